@@ -224,6 +224,7 @@ export const slowTests = {
     ['lab/network/geo-replication', 258, 'shard'],
     ['lab/network/gluster-tls', 134, 'shard'],
     ['lab/network/mesh', 200, 'shard'],
+    ['lab/network/storage-network', 240, 'shard'],
     ['lab/repairs/corrupt-files', 90, 'shard'],
     ['lab/repairs/missing-copies', 90, 'shard'],
     ['lab/repairs/replace-brick', 420, 'gate'],

@@ -8,6 +8,7 @@ import { whyIpv6Missing } from '../../shared/model/report/missing-ipv6.ts';
 import type { SectionName } from '../../shared/model/report/report.ts';
 import { type FailedSection, hasFailed, seen } from '../../shared/model/report/section.ts';
 import { judgeUnit, runs } from '../../shared/runtime/unit-state.ts';
+import { ownBrickHost } from '../observe/used-hosts.ts';
 import { checkBus, checkClock, checkCoordinator, checkMembership } from './link-checks.ts';
 import type { Facts, UnitName } from './look-around.ts';
 
@@ -27,7 +28,8 @@ export const checks: Readonly<Record<string, (facts: Facts) => Diagnosis | null>
   bus: checkBus,
 };
 
-function checkName({ config: { name }, sections }: Facts): Diagnosis {
+function checkName({ config, sections }: Facts): Diagnosis {
+  const name = ownBrickHost(sections) ?? config.name;
   const found = seen(sections.names)?.find((each) => each.name === name);
   const elsewhere = `Other servers use this name for this server: add "ADDRESS ${name}" to /etc/hosts, or set name in /etc/mortar/agent.toml.`;
   if (found === undefined || found.error !== null) {
@@ -36,11 +38,11 @@ function checkName({ config: { name }, sections }: Facts): Diagnosis {
   }
   const addresses = found.addresses.join(', ');
   if (addresses === '') return ailing('wrong', `${name} has no address on this host`, elsewhere);
-  if (found.isLoopback)
+  if (!found.isLocal && name === addresses)
     return ailing(
       'wrong',
-      `${name} resolves to ${addresses} on this host`,
-      findingCatalogue['name-on-loopback'].remedy,
+      `its bricks use ${name}, which this host does not have`,
+      findingCatalogue['address-changed'].remedy.replace('SERVER', 'this host'),
     );
   if (!found.isLocal)
     return ailing('wrong', `${name} resolves to ${addresses}, the address of another host`, elsewhere);

@@ -17,6 +17,7 @@ import { systemResolver } from '../observe/names.ts';
 import { sectionNames } from '../observe/observation.ts';
 import type { Look } from '../observe/observer.ts';
 import { observeServer } from '../observe/observers.ts';
+import { ownBrickHost } from '../observe/used-hosts.ts';
 import { createPrivilegedClient } from '../privileged-client.ts';
 import {
   type BusCall,
@@ -107,9 +108,12 @@ function oneAfterAnother(look: Look): Look {
   };
 }
 
-async function knock({ name }: AgentConfig, { ports }: Sections): Promise<Facts['ownPorts']> {
+async function knock(config: AgentConfig, sections: Sections): Promise<Facts['ownPorts']> {
+  const name = ownBrickHost(sections) ?? config.name;
+  // An address that this server has lost says nothing about its firewall.
+  if (seen(sections.names)?.find((each) => each.name === name)?.isLocal === false) return [];
   const probe = createTcpProbe(systemResolver, connectByTcp, systemClock);
-  const bricks = (seen(ports) ?? []).filter(({ process }) => process === 'glusterfsd');
+  const bricks = (seen(sections.ports) ?? []).filter(({ process }) => process === 'glusterfsd');
   const tried = [...new Set([glusterdPort, ...bricks.map(({ port }) => port)])];
   return Promise.all(
     tried.map(async (port) => ({ port, result: (await probe(name, port, knockLimitMs)).result })),

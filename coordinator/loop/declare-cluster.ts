@@ -7,6 +7,7 @@ import {
   type DeclaredCluster,
   machinesOf,
 } from '../../shared/model/declared/declared-cluster.ts';
+import { declaredAddressesOf } from '../../shared/model/declared/storage-network.ts';
 import type { PlanRecord } from '../../shared/model/plan/plan.ts';
 import type { Risk } from '../../shared/model/plan/risk.ts';
 import type { State } from '../core/cluster/state.ts';
@@ -180,7 +181,7 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
  */
 function isDeclared(before: DeclaredCluster | null, machine: string, address: string): boolean {
   const known = before === null ? [] : machinesOf(before);
-  return known.some((each) => each.name === machine && each.address === address);
+  return known.some((each) => each.name === machine && declaredAddressesOf(each).includes(address));
 }
 
 /** The plans of new volumes. They are stored to run exactly as previewed. */

@@ -64,7 +64,10 @@ export function createPeriodicJobs(edges: JobEdges): Periodic[] {
     },
     {
       periodMs: rosterEveryMs,
-      task: () => mesh.sendRoster(makeRoster(viewCluster(live.view(), clock.now()), live.view().epoch)),
+      task() {
+        const state = live.view();
+        mesh.sendRoster(makeRoster(viewCluster(state, clock.now()), state.epoch, state.declaration?.cluster));
+      },
       failure: 'the mesh was not told',
     },
     {

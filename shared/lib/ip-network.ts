@@ -49,6 +49,19 @@ export function isWithinNetwork(inner: Network, outer: Network): boolean {
   );
 }
 
+/** Returns the first of `addresses` that shares the most leading bytes of a network with `target`. Null if none is of its family. */
+export function nearestAddress(addresses: readonly string[], target: string): string | null {
+  const wanted = parseAddress(target);
+  let nearest: { address: string; distance: number } | null = null;
+  for (const address of addresses) {
+    const own = parseAddress(address);
+    if (own === null || own.family !== wanted?.family) continue;
+    const distance = Math.ceil((own.first ^ wanted.first).toString(16).length / 2);
+    if (nearest === null || distance < nearest.distance) nearest = { address, distance };
+  }
+  return nearest?.address ?? null;
+}
+
 /** Returns the key for limits per caller. For IPv6 it is the /64 network, because one host can use all addresses in it. */
 export function callerNetwork(address: string): string {
   // Sockets for both address families report IPv4 addresses in this form.

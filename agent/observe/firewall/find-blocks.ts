@@ -1,6 +1,6 @@
 // Finds the firewall rules that drop traffic which Gluster or a gateway needs on this server. PURE.
 
-import { type Network, networkAround, parseNetwork } from '../../../shared/lib/ip-network.ts';
+import { type Network, nearestAddress, networkAround, parseNetwork } from '../../../shared/lib/ip-network.ts';
 import { glusterdPort } from '../../../shared/model/mesh/roster.ts';
 import {
   type FirewallBlock,
@@ -95,8 +95,8 @@ function connections({ own, peers, brickPorts }: Needs): Connection[] {
   );
   const outside = peers.slice(0, mostCheckedPeers).flatMap((peer) => {
     const other = parseNetwork(peer);
-    const self = ownNetworks.find(({ family }) => family === other?.family);
-    if (other === null || self === undefined) return [];
+    const self = parseNetwork(nearestAddress(own, peer) ?? '');
+    if (other === null || self === null) return [];
     const incoming = ports.map((port) => connection('in', peer, other, self, port));
     return [...incoming, connection('out', peer, self, other, glusterdPort)];
   });

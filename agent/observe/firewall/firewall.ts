@@ -7,6 +7,7 @@ import type { Firewall, GatewayNeed } from '../../../shared/model/report/firewal
 import type { Sections } from '../../../shared/model/report/report.ts';
 import { hasFailed, seen } from '../../../shared/model/report/section.ts';
 import { type Look, type Observer, rootLimitMs } from '../observer.ts';
+import { storageAddresses } from '../used-hosts.ts';
 import { findBlocks, findGatewayBlocks, type Needs } from './find-blocks.ts';
 import { parseRuleset } from './ruleset.ts';
 
@@ -59,16 +60,8 @@ function withoutCounts(json: string): string {
   return json.replaceAll(/"(packets|bytes|expires|used)": \d+/g, '"$1": 0');
 }
 
-function needsOf({ names, ports }: Sections): Needs {
-  const resolved = seen(names) ?? [];
-  const addressesOf = (isLocal: boolean) => [
-    ...new Set(
-      resolved
-        .filter((each) => each.isLocal === isLocal && !each.isLoopback)
-        .flatMap(({ addresses }) => addresses),
-    ),
-  ];
-  const bricks = (seen(ports) ?? []).filter(({ process }) => process === 'glusterfsd');
+function needsOf(sections: Sections): Needs {
+  const bricks = (seen(sections.ports) ?? []).filter(({ process }) => process === 'glusterfsd');
   const brickPorts = [...new Set(bricks.map(({ port }) => port))].sort((a, b) => a - b);
-  return { own: addressesOf(true), peers: addressesOf(false), brickPorts };
+  return { ...storageAddresses(sections), brickPorts };
 }

@@ -23,6 +23,8 @@ export const BrickView = Type.Object({
   /** Whether the data of its server is recent enough to act on. */
   isFresh: Type.Boolean(),
   isUp: Nullable(Type.Boolean()),
+  /** Whether it is up, but its partners cannot reach it. Missing if not. */
+  isCutOff: Type.Optional(Type.Boolean()),
   pid,
   port,
   mountPoint,
@@ -45,32 +47,36 @@ export function viewBricks(volume: ClusterVolume): BrickView[] {
 
 /** Returns the bricks of one subvolume in Gluster's order. */
 export function viewBricksOf({ volume }: ClusterVolume, subvolume: Subvolume): BrickView[] {
-  return subvolume.bricks.map(({ brick, server, seen, isUp, sizeBytes, freeBytes, inodesFree }) => ({
-    volume: volume.name,
-    subvolume: subvolume.index,
-    host: brick.host,
-    path: brick.path,
-    isArbiter: brick.isArbiter,
-    server: server?.name ?? null,
-    isFresh: server?.isFresh ?? false,
-    isUp,
-    pid: seen?.pid ?? null,
-    port: seen?.port ?? null,
-    mountPoint: seen?.mountPoint ?? null,
-    hasVolumeId: seen?.hasVolumeId ?? null,
-    pendingHeals: seen?.pendingHeals ?? null,
-    lingeringHeals: seen?.lingeringHeals ?? null,
-    walk: seen?.walk ?? null,
-    sizeBytes,
-    freeBytes,
-    inodesFree,
-  }));
+  return subvolume.bricks.map(
+    ({ brick, server, seen, isUp, isCutOff, sizeBytes, freeBytes, inodesFree }) => ({
+      volume: volume.name,
+      subvolume: subvolume.index,
+      host: brick.host,
+      path: brick.path,
+      isArbiter: brick.isArbiter,
+      server: server?.name ?? null,
+      isFresh: server?.isFresh ?? false,
+      isUp,
+      ...(isCutOff && { isCutOff }),
+      pid: seen?.pid ?? null,
+      port: seen?.port ?? null,
+      mountPoint: seen?.mountPoint ?? null,
+      hasVolumeId: seen?.hasVolumeId ?? null,
+      pendingHeals: seen?.pendingHeals ?? null,
+      lingeringHeals: seen?.lingeringHeals ?? null,
+      walk: seen?.walk ?? null,
+      sizeBytes,
+      freeBytes,
+      inodesFree,
+    }),
+  );
 }
 
-/** Counts `bricks` by the state of their process. */
+/** Counts `bricks` by their state. Those that are cut off count as down. */
 export function countStates(
-  bricks: readonly Pick<BrickView, 'isUp'>[],
+  bricks: readonly Pick<BrickView, 'isUp' | 'isCutOff'>[],
 ): Record<'up' | 'down' | 'unknown', number> {
-  const count = (state: boolean | null) => bricks.filter(({ isUp }) => isUp === state).length;
+  const count = (state: boolean | null) =>
+    bricks.filter(({ isUp, isCutOff }) => (isUp && !isCutOff) === state).length;
   return { up: count(true), down: count(false), unknown: count(null) };
 }

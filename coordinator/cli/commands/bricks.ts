@@ -58,8 +58,12 @@ export const brickList: List<BrickView> = {
   empty: 'No bricks.\n',
 };
 
-function stateOf({ isUp, isFresh, walk }: BrickView): string {
+function stateOf({ isUp, isCutOff, isFresh, walk }: BrickView): string {
   const state = isUp === null ? 'unknown' : isUp ? 'up' : 'down';
-  const notes = [isFresh ? [] : ['stale'], walk?.tampered.length ? ['tampered'] : []].flat();
+  const notes = [
+    isFresh ? [] : ['stale'],
+    isCutOff ? ['unreachable'] : [],
+    walk?.tampered.length ? ['tampered'] : [],
+  ].flat();
   return notes.length === 0 ? state : `${state} (${notes.join(', ')})`;
 }

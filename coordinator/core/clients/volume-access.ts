@@ -2,11 +2,8 @@
 // with directories applies only to exactly those, so its entry for `/` admits no client to any other directory.
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { isWithinNetwork, networkAround, parseNetwork } from '../../../shared/lib/ip-network.ts';
-import {
-  type DeclaredCluster,
-  machinesOf,
-  namesOf,
-} from '../../../shared/model/declared/declared-cluster.ts';
+import { type DeclaredCluster, machinesOf } from '../../../shared/model/declared/declared-cluster.ts';
+import { hostsEntriesOf } from '../../../shared/model/declared/storage-network.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { resolvedNames } from '../pool/resolved-names.ts';
 import { allowOption, readAllowList } from './allow-list.ts';
@@ -94,7 +91,7 @@ export function knownNames(declared: DeclaredCluster | undefined, cluster: Clust
       name,
       answers.flatMap(({ addresses }) => addresses),
     );
-  for (const machine of declared === undefined ? [] : machinesOf(declared))
-    for (const name of namesOf(machine)) known.set(name, [machine.address]);
+  for (const { address, names } of declared === undefined ? [] : machinesOf(declared).flatMap(hostsEntriesOf))
+    for (const name of names) known.set(name, [address]);
   return known;
 }

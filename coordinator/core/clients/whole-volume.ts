@@ -1,6 +1,7 @@
 // Who may mount a whole volume, and not only a share. The S3 service runs code that is stored with objects, because Swift stores them as Python
 // objects. So only servers may reach them, which run such code anyway.
 import { type Machine, namesOf } from '../../../shared/model/declared/declared-cluster.ts';
+import { declaredAddressesOf } from '../../../shared/model/declared/storage-network.ts';
 import { listed } from '../cluster/wording.ts';
 import { readAllowList } from './allow-list.ts';
 
@@ -16,7 +17,7 @@ export function whyUnsafeForObjects(
   const known = new Set([
     '127.0.0.1',
     'localhost',
-    ...servers.flatMap((each) => [each.address, ...namesOf(each)]),
+    ...servers.flatMap((each) => [...declaredAddressesOf(each), ...namesOf(each)]),
   ]);
   const others = [...readAllowList(allow ?? '*')]
     .filter(([directory]) => '/shares/'.startsWith(directory.replace(/\/*$/, '/')))

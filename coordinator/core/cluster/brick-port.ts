@@ -20,6 +20,7 @@ export function isHanging(member: ClusterBrick): boolean {
   return brick?.isDiskHanging === true || portOf(member)?.isStalled === true;
 }
 
-export function isDownOrHanging(member: ClusterBrick): boolean {
-  return member.isUp === false || isHanging(member);
+/** Whether the brick is known not to count for a quorum. */
+export function isUnavailable(member: ClusterBrick): boolean {
+  return member.isUp === false || member.isCutOff === true || isHanging(member);
 }

@@ -70,6 +70,8 @@ export interface ClusterBrick extends SpaceIfKnown {
   readonly isMissing: boolean;
   /** Whether it has lacked most files of its set for minutes; missing if not. */
   readonly staysUnfilled?: true;
+  /** Whether it is up, but its partners cannot reach it; missing if not. */
+  readonly isCutOff?: true;
   /** Whether it is up; null if unknown, for example on an offline server that may still be alive. */
   readonly isUp: boolean | null;
   /** How many bricks of the volume share its filesystem, including this one. */

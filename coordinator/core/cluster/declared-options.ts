@@ -10,6 +10,7 @@ import {
   namesOf,
 } from '../../../shared/model/declared/declared-cluster.ts';
 import { type DeclaredVolume, typeOf } from '../../../shared/model/declared/declared-volumes.ts';
+import { declaredAddressesOf } from '../../../shared/model/declared/storage-network.ts';
 import { whyNeverSet } from '../../../shared/model/volume/unsettable-options.ts';
 import { storedValue } from '../../../shared/model/volume/volume-options.ts';
 
@@ -35,11 +36,13 @@ const optionsOf = memoize((volume: DeclaredVolume, cluster: DeclaredCluster): re
 });
 
 function authAllow(cluster: DeclaredCluster, allow: readonly string[]): string {
-  const addresses = new Map<string, string>(
-    machinesOf(cluster).flatMap((machine) => namesOf(machine).map((name) => [name, machine.address])),
+  const addresses = new Map<string, string[]>(
+    machinesOf(cluster).flatMap((machine) =>
+      namesOf(machine).map((name) => [name, declaredAddressesOf(machine)]),
+    ),
   );
-  const servers = cluster.servers.flatMap((server) => [server.address, ...namesOf(server)]);
-  const others = allow.map((each) => addresses.get(each) ?? each);
+  const servers = cluster.servers.flatMap((server) => [...declaredAddressesOf(server), ...namesOf(server)]);
+  const others = allow.flatMap((each) => addresses.get(each) ?? each);
   return [...new Set([...servers, ...others])].sort(compareText).join(',');
 }
 

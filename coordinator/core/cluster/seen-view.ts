@@ -2,13 +2,18 @@
 // a full view replaces all earlier ones.
 
 import type { Reading, View } from '../../../shared/model/mesh/view.ts';
-import type { ServerName } from '../../../shared/model/names.ts';
+import type { HostName, ServerName } from '../../../shared/model/names.ts';
 
 export type SeenReading = Omit<Reading, 'probedAgoMs' | 'answeredAgoMs'> & {
   /** ms since 1970 by the coordinator's clock. */
   readonly probedAt: number;
   readonly answeredAt: number | null;
 };
+
+/** The name or address that was probed. */
+export function probedHost({ host, server }: SeenReading): HostName {
+  return host ?? server;
+}
 
 export interface SeenView {
   readonly server: ServerName;

@@ -8,20 +8,16 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import { type BundleContent, hashOfContent } from '../../../shared/model/configuration/bundle.ts';
 import type { ConfigurationState } from '../../../shared/model/configuration/configuration-state.ts';
 import type { ServerConfiguration } from '../../../shared/model/configuration/server-configuration.ts';
-import {
-  type DeclaredCluster,
-  machinesOf,
-  namesOf,
-} from '../../../shared/model/declared/declared-cluster.ts';
+import { type DeclaredCluster, machinesOf } from '../../../shared/model/declared/declared-cluster.ts';
 import { slotsOf } from '../../../shared/model/declared/declared-disks.ts';
 import { mostMountsOnOne } from '../../../shared/model/declared/declared-mounts.ts';
+import { hostsEntriesOf } from '../../../shared/model/declared/storage-network.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { type ProvidedDisk, slotOfDisk } from '../../../shared/model/plan/provided-disk.ts';
 import { withDeclared } from '../../../shared/model/report/offered-slot.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import { serverNamed } from '../cluster/cluster.ts';
+import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { offeredDisks } from '../cluster/disk-supply.ts';
 import { stableList } from '../cluster/stable-list.ts';
 import type { State } from '../cluster/state.ts';
@@ -195,7 +191,7 @@ export function whyTooLarge(cluster: DeclaredCluster): string | null {
 const compile = memoize((cluster: DeclaredCluster): { declared: Map<string, Content>; removed: Content } => {
   const { drift } = cluster.configuration;
   const machines = sortedByText(machinesOf(cluster), ({ name }) => name);
-  const hosts = machines.map((machine) => ({ address: machine.address, names: namesOf(machine) }));
+  const hosts = machines.flatMap(hostsEntriesOf);
   const firewallOf = compileFirewall(cluster);
   const variants = new Map<string, Content>();
   const servers = new Map(cluster.servers.map((server) => [server.name, server]));

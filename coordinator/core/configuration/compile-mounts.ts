@@ -8,17 +8,14 @@ import { isIpv4Address } from '../../../shared/lib/ip-address.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { type BundleMount, mostVolfileServers } from '../../../shared/model/configuration/bundle.ts';
 import { mountPointForS3 } from '../../../shared/model/configuration/s3-content.ts';
-import {
-  type DeclaredCluster,
-  type Machine,
-  namesOf,
-} from '../../../shared/model/declared/declared-cluster.ts';
+import type { DeclaredCluster, Machine } from '../../../shared/model/declared/declared-cluster.ts';
+import { declaredAddressesOf, hostsEntriesOf } from '../../../shared/model/declared/storage-network.ts';
 import { isServerName, type ServerName } from '../../../shared/model/names.ts';
 import { usesIpv6 } from '../../../shared/model/volume/ipv6.ts';
 import { hasQuota, subvolumesOf, type Volume } from '../../../shared/model/volume/volume.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import { bricksOf } from '../cluster/cluster.ts';
+import { bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import { stableList } from '../cluster/stable-list.ts';
+import { namesOnLoopback } from '../pool/resolved-names.ts';
 
 /** The size of a mount with nine servers of usual names and some options. */
 export const charsOfMount = 600;
@@ -42,6 +39,8 @@ export interface MountableVolumes {
   readonly byName: ReadonlyMap<string, MountableVolume>;
   /** Whether any server has reported its volumes. */
   readonly areKnown: boolean;
+  /** The names that resolve to a loopback address on some server. */
+  readonly onLoopback?: ReadonlySet<string>;
 }
 
 export const unknownVolumes: MountableVolumes = { byName: new Map(), areKnown: false };
@@ -54,15 +53,22 @@ export const mountableVolumes = memoize((cluster: Cluster): MountableVolumes => 
       first === undefined ? [] : [entryOf(first.volume, others.length + 1, ...replacedHosts(first))],
     ),
   );
-  return toMountable(entries, groups.size > 0 || cluster.servers.some(({ gluster }) => gluster !== null));
+  return toMountable(
+    entries,
+    groups.size > 0 || cluster.servers.some(({ gluster }) => gluster !== null),
+    ...cluster.servers.filter(({ role }) => role === 'server').flatMap(namesOnLoopback),
+  );
 });
 
 type Entry = readonly [name: string, volume: MountableVolume];
 
-const toMountable = memoize((entries: readonly Entry[], areKnown: boolean) => ({
-  byName: new Map(entries),
-  areKnown,
-}));
+const toMountable = memoize(
+  (entries: readonly Entry[], areKnown: boolean, ...onLoopback: readonly string[]) => ({
+    byName: new Map(entries),
+    areKnown,
+    onLoopback: new Set(onLoopback),
+  }),
+);
 
 /** Clients of GlusterFS 10 and 11 have no common notation for IPv6 addresses. The names of their servers replace them. */
 function replacedHosts(volume: ClusterVolume): ServerName[] {
@@ -91,7 +97,7 @@ export function compileMounts(
 ): BundleMount[] | undefined {
   const declared = (cluster.mounts ?? []).filter(({ on }) => setOf(on).has(machine));
   if (declared.length === 0) return undefined;
-  const own = new Set<string>(namesByMachine(cluster.servers, cluster.clients).get(machine));
+  const own = ownSources(machinesByName(cluster.servers, cluster.clients).get(machine), volumes);
   return declared
     .map(({ volume, at, options }): BundleMount => {
       const lookUp = at === mountPointForS3(volume) ? volumeForGateway : volumeNamed;
@@ -100,7 +106,13 @@ export function compileMounts(
       const inOrder = [...servers].sort(
         (a, b) => Number(own.has(b)) - Number(own.has(a)) || compareText(a, b),
       );
-      const mount = { volume, at, servers: inOrder.slice(0, mostVolfileServers), options, waits };
+      const mount = {
+        volume,
+        at,
+        servers: inOrder.slice(0, mostVolfileServers).map((host) => own.get(host) ?? host),
+        options,
+        waits,
+      };
       return isIpv6 && !isDeclaredAsIpv4(inOrder[0], cluster) ? { ...mount, isIpv6 } : mount;
     })
     .sort((a, b) => compareText(a.at, b.at));
@@ -112,10 +124,26 @@ function isDeclaredAsIpv4(name: ServerName | undefined, { servers }: DeclaredClu
 }
 
 const setOf = memoize((names: readonly string[]) => new Set(names));
-const namesByMachine = memoize(
-  (servers: readonly Machine[], clients: readonly Machine[]): ReadonlyMap<string, readonly ServerName[]> =>
-    new Map([...servers, ...clients].map((machine) => [machine.name, namesOf(machine)])),
+const machinesByName = memoize(
+  (servers: readonly Machine[], clients: readonly Machine[]): ReadonlyMap<string, Machine> =>
+    new Map([...servers, ...clients].map((machine) => [machine.name, machine])),
 );
+
+/**
+ * What `machine` mounts from, for each of its own names and addresses. A client that has connected over the loopback reaches no backup
+ * server, so the address replaces a name on Debian's line with 127.0.1.1. That line does not affect IPv6.
+ */
+function ownSources(
+  machine: Machine | undefined,
+  { onLoopback }: MountableVolumes,
+): ReadonlyMap<string, ServerName> {
+  if (machine === undefined) return new Map();
+  const ofNames = hostsEntriesOf(machine).flatMap(({ address, names }) =>
+    names.map((name) => [name, onLoopback?.has(name) && !address.includes(':') ? address : name]),
+  );
+  const ofAddresses = declaredAddressesOf(machine).map((address) => [address, address]);
+  return new Map([...ofNames, ...ofAddresses] as [string, ServerName][]);
+}
 
 /** The volume called `name`. If it is missing, `waits` says so. */
 export function volumeNamed(name: string, { byName, areKnown }: MountableVolumes): MountableVolume {

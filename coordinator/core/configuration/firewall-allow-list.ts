@@ -5,6 +5,7 @@ import { formatNetwork, type Network, networkAround, parseNetwork } from '../../
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { FirewallContent } from '../../../shared/model/configuration/bundle.ts';
 import { type DeclaredCluster, machinesOf } from '../../../shared/model/declared/declared-cluster.ts';
+import { declaredAddressesOf } from '../../../shared/model/declared/storage-network.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 
 /** The firewall of each machine; undefined if Mortar does not manage it. */
@@ -27,7 +28,7 @@ export function compileFirewall(
 function allowedNetworks(cluster: DeclaredCluster): string[] | null {
   const { firewall } = cluster;
   if (firewall === undefined || !firewall.manage) return null;
-  return outermost([...machinesOf(cluster).map(({ address }) => address), ...firewall.allow]);
+  return outermost([...machinesOf(cluster).flatMap(declaredAddressesOf), ...firewall.allow]);
 }
 
 /** Those of `clients` that the firewall of the servers keeps from the ports of GlusterFS. */

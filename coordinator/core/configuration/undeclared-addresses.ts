@@ -4,10 +4,10 @@
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import { declaredAddressesOf } from '../../../shared/model/declared/storage-network.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { seen } from '../../../shared/model/report/section.ts';
-import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
-import { serverNamed } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
 
 export interface UndeclaredAddress {
@@ -24,16 +24,20 @@ export function undeclaredAddresses(
   cluster: Cluster,
 ): readonly UndeclaredAddress[] {
   return (['servers', 'clients'] as const).flatMap((list) =>
-    declared[list].flatMap(({ name, address }, index): UndeclaredAddress[] => {
-      const own = addressesOf(serverNamed(cluster, name));
-      if (own === null || hasAddress(own, address)) return [];
-      const owner = ownersByAddress(cluster).get(normalizeAddress(address));
-      // A client may be behind a router and use its address; glusterd needs an address of its own.
-      if (list === 'clients' && owner === undefined) return [];
-      const whose = owner === undefined ? '' : `, which is that of ${owner}`;
-      const sentence = `${name} does not have the address ${address}${whose}; it has ${listed(own, 8) || 'none'}`;
-      return [{ machine: name, address, pointer: `/${list}/${index}/address`, sentence }];
-    }),
+    declared[list].flatMap((machine, index) =>
+      declaredAddressesOf(machine).flatMap((address): UndeclaredAddress[] => {
+        const { name } = machine;
+        const own = addressesOf(serverNamed(cluster, name));
+        if (own === null || hasAddress(own, address)) return [];
+        const owner = ownersByAddress(cluster).get(normalizeAddress(address));
+        // A client may be behind a router and use its address; glusterd needs an address of its own.
+        if (list === 'clients' && owner === undefined) return [];
+        const whose = owner === undefined ? '' : `, which is that of ${owner}`;
+        const sentence = `${name} does not have the address ${address}${whose}; it has ${listed(own, 8) || 'none'}`;
+        const key = address === machine.address ? 'address' : 'storage_address';
+        return [{ machine: name, address, pointer: `/${list}/${index}/${key}`, sentence }];
+      }),
+    ),
   );
 }
 

@@ -169,15 +169,17 @@ function byName(cluster: DeclaredCluster | null): Map<string, Described> {
   return new Map([...servers, ...clients].map((one) => [one.name, one]));
 }
 
-function describe({ role, name, address, aliases }: Described): string {
-  return `${role} ${name} (${[address, ...aliases].join(', ')})`;
+function describe({ role, name, address, aliases, storage_name, storage_address }: Described): string {
+  const storage = [storage_name, storage_address].filter((each) => each !== undefined).join(', ');
+  return `${role} ${name} (${[address, ...aliases].join(', ')}${storage && `; storage: ${storage}`})`;
 }
 
 function differencesOf(before: Described, after: Described): string[] {
   const parts: string[] = [];
   if (before.role !== after.role) parts.push(`becomes a ${after.role}`);
-  if (before.address !== after.address) parts.push(`address ${before.address} becomes ${after.address}`);
-  if (before.zone !== after.zone) parts.push(`zone ${before.zone ?? 'none'} becomes ${after.zone ?? 'none'}`);
+  for (const key of ['address', 'storage_address', 'storage_name', 'zone'] as const)
+    if (before[key] !== after[key])
+      parts.push(`${key} ${before[key] ?? 'none'} becomes ${after[key] ?? 'none'}`);
   const { come, gone } = compareLists(before.aliases, after.aliases);
   if (come.length > 0) parts.push(`${listed(come)} becomes an alias`);
   if (gone.length > 0) parts.push(`${listed(gone)} is no longer an alias`);

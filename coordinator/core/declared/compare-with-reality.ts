@@ -38,7 +38,6 @@ const codes: ReadonlySet<FindingCode> = new Set([
   'mount-waiting',
   'name-not-as-declared',
   'name-disagrees',
-  'name-on-loopback',
 ]);
 
 /** Those that are about a slot count only for declared slots. */

@@ -1,22 +1,16 @@
 // Exports the existing cluster as a declaration: the previous declaration and all other reporting servers, with the address by which all
 // servers reach them, and their slots. If servers disagree about a value, it is left out and reported, not guessed.
 
-import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
-import { isLoopbackAddress, whyUnreachable } from '../../../shared/lib/ip-address.ts';
-import { memoize } from '../../../shared/lib/memoize.ts';
+import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import {
   type DeclaredCluster,
   machinesOf,
   namesOf,
 } from '../../../shared/model/declared/declared-cluster.ts';
-import type { ServerName } from '../../../shared/model/names.ts';
-import type { NameResolution } from '../../../shared/model/report/network.ts';
 import { hasFailed } from '../../../shared/model/report/section.ts';
-import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
-import { listed } from '../cluster/wording.ts';
-import { namesInGluster } from '../pool/known-names.ts';
-import { commonAddresses, resolvedNames } from '../pool/resolved-names.ts';
+import { exportMachine } from './export-machine.ts';
 import { exportMounts } from './export-mounts.ts';
 import { slotsToDeclare } from './export-slots.ts';
 import { exportVolumes } from './export-volumes.ts';
@@ -37,14 +31,12 @@ export function exportCluster(declared: DeclaredCluster | null, cluster: Cluster
   for (const server of cluster.servers) {
     const { name, role, zone } = server;
     if (known.has(name)) continue;
-    const address = addressOf(name, cluster);
-    if ('why' in address) {
-      leftOutMachines.push(`${name} is left out: ${address.why}`);
+    const machine = exportMachine(server, cluster, known);
+    if ('why' in machine) {
+      leftOutMachines.push(`${name} is left out: ${machine.why}`);
       continue;
     }
-    const aliases = aliasesOf(server, address.found, cluster).filter((alias) => !known.has(alias));
-    for (const each of [name, ...aliases]) known.add(each);
-    const machine = { name, address: address.found, aliases };
+    for (const each of namesOf(machine)) known.add(each);
     if (role === 'client') {
       clients.push(machine);
       continue;
@@ -88,43 +80,4 @@ function unknownParts(cluster: Cluster): string[] {
       ...(why === null ? [] : [`volumes may be left out: ${why}`]),
     ];
   });
-}
-
-/** The address of `name` that all servers agree on, or a clause that says why there is none. */
-function addressOf(name: string, cluster: Cluster): { found: string } | { why: string } {
-  const { distinct, answersTo } = resolvedNames(cluster);
-  const given = (distinct.get(name) ?? []).flatMap((answer) => withUsableAddresses(answer) ?? []);
-  if (given.length === 0) return { why: 'no server resolves its name to an address that others could reach' };
-  const common = commonAddresses(given).sort(compareText);
-  const [found, ...more] = common;
-  if (found === undefined) {
-    const parts = answersTo(name).flatMap(({ server, answer }) => {
-      const usable = withUsableAddresses(answer);
-      return usable === null ? [] : `${listed(usable.addresses) || 'nothing'} on ${server}`;
-    });
-    return { why: `its name is ${listed(parts)}` };
-  }
-  return more.length > 0 ? { why: `its name has several addresses: ${listed(common)}` } : { found };
-}
-
-/** Null if a server resolves the name only to the loopback address, which does not show how others reach it. */
-const withUsableAddresses = memoize((answer: NameResolution): NameResolution | null => {
-  const addresses = answer.addresses.filter((address) => whyUnreachable(address) === null);
-  return addresses.length === 0 && answer.addresses.some(isLoopbackAddress) ? null : { ...answer, addresses };
-});
-
-/** The other names of this server in Gluster, if they have the same address. */
-function aliasesOf({ name, gluster }: ClusterServer, address: string, cluster: Cluster): ServerName[] {
-  return (gluster === null ? [] : namesInGluster(cluster, gluster.uuid))
-    .filter((each) => each !== name && isName(each))
-    .filter((each) => {
-      const found = addressOf(each, cluster);
-      return 'found' in found && found.found === address;
-    })
-    .sort(compareText) as ServerName[];
-}
-
-/** Peers may be known by an address or a name in capitals, which cannot be declared. */
-function isName(text: string): boolean {
-  return /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/.test(text) && !/^[0-9.]+$/.test(text);
 }

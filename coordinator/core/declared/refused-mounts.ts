@@ -2,6 +2,7 @@
 // still opens. A client passes if any of its addresses, or a name that Mortar cannot resolve, may admit it.
 import { type PlacedProblem, pointerOf } from '../../../shared/lib/json-pointer.ts';
 import type { DeclaredCluster, Machine } from '../../../shared/model/declared/declared-cluster.ts';
+import { storageAddressOf } from '../../../shared/model/declared/storage-network.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { allowOption } from '../clients/allow-list.ts';
 import { accessOf, type KnownNames, knownNames, mayMount, rejectOption } from '../clients/volume-access.ts';
@@ -20,10 +21,11 @@ export function refusedMounts(declared: DeclaredCluster, cluster: Cluster): Plac
       const option = client === undefined ? null : refusingOption(options, client, cluster, known);
       if (client === undefined || option === null) return [];
       const isKey = option === allowOption && declared.volumes[index]?.allow !== undefined;
-      const fix = option === allowOption ? `add ${isKey ? name : client.address} to` : 'remove it from';
+      const fix =
+        option === allowOption ? `add ${isKey ? name : storageAddressOf(client)} to` : 'remove it from';
       return {
         pointer: `/volumes/${index}${pointerOf(isKey ? ['allow'] : ['options', option])}`,
-        sentence: `${name} (${client.address}) is shut out of ${volume}, but is declared to mount it on ${at}: ${fix} this list, or remove the mount`,
+        sentence: `${name} (${storageAddressOf(client)}) is shut out of ${volume}, but is declared to mount it on ${at}: ${fix} this list, or remove the mount`,
       };
     });
   });
@@ -32,11 +34,12 @@ export function refusedMounts(declared: DeclaredCluster, cluster: Cluster): Plac
 /** The one of `options` that keeps `client` from mounting the whole volume; null if none does. */
 export function refusingOption(
   options: Readonly<Record<string, string>>,
-  { name, address }: Machine,
+  client: Machine,
   cluster: Cluster,
   known: KnownNames,
 ): string | null {
-  const others = seen(serverNamed(cluster, name)?.state.report.sections.addresses) ?? [];
+  const address = storageAddressOf(client);
+  const others = seen(serverNamed(cluster, client.name)?.state.report.sections.addresses) ?? [];
   const admits = (option: string, addresses: readonly string[]): boolean => {
     const access = accessOf({ [option]: options[option] ?? '' });
     return addresses.some((each) => mayMount(access, '/', each, known, () => true));

@@ -14,7 +14,8 @@ import { hasFailed, seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { compileFirewall } from '../configuration/firewall-allow-list.ts';
-import { answersByName } from '../pool/resolved-names.ts';
+import { glusterHosts } from '../pool/gluster-hosts.ts';
+import { addressesOfHost, answersByName, resolvedNames } from '../pool/resolved-names.ts';
 import type { DeclarationChange } from './declaration-change.ts';
 
 export interface ShutOut {
@@ -58,19 +59,44 @@ export function findShutOut(
     ([address, servers]) =>
       `${address} is connected to Gluster on ${listed(servers)}, and will be blocked the next time it connects`,
   );
+  const storage = undeclaredStorage(after, cluster).filter(({ address }) => old(address) && !now(address));
   const isStricter = allowedBefore === undefined || !new Set(allowedBefore).isSubsetOf(new Set(allowed));
   const restricted = after.servers.filter(({ name }) => isStricter || !known.has(name));
   return {
-    problems: [...members].map(([peer, addresses]) => ({
-      pointer: '/firewall',
-      sentence: `${peer} (${listed(addresses)}) is in the pool and would be blocked: declare it, or add its address to firewall.allow`,
-    })),
+    problems: [
+      ...storage.map(({ problem }) => problem),
+      ...[...members]
+        .filter(([, addresses]) => !storage.some(({ address }) => addresses.includes(address)))
+        .map(([peer, addresses]) => ({
+          pointer: '/firewall',
+          sentence: `${peer} (${listed(addresses)}) is in the pool and would be blocked: declare it, or add its address to firewall.allow`,
+        })),
+    ],
     changes: [...blocked, ...describeUnchecked(restricted, cluster)].map((sentence) => ({
       kind: 'remove',
       subject: 'firewall',
       sentence,
     })),
   };
+}
+
+/** The addresses of declared servers that GlusterFS uses under a host whose address the declaration does not set. */
+function undeclaredStorage(
+  declared: DeclaredCluster,
+  cluster: Cluster,
+): { address: string; problem: PlacedProblem }[] {
+  return declared.servers.flatMap((machine, index) => {
+    const own = seen(serverNamed(cluster, machine.name)?.state.report.sections.addresses) ?? [];
+    const used = (glusterHosts(cluster.servers).get(machine.name) ?? [])
+      .filter((host) => !namesOf(machine).some((name) => name === host))
+      .flatMap((host) => addressesOfHost(resolvedNames(cluster), host));
+    return own
+      .filter((address) => used.includes(address))
+      .map((address) => {
+        const sentence = `GlusterFS uses the address ${address} of ${machine.name}, which the firewall would block: declare it as storage_address, or add it to firewall.allow`;
+        return { address, problem: { pointer: `/servers/${index}`, sentence } };
+      });
+  });
 }
 
 /** Warns of the servers whose peers or clients are unknown, if their rules become stricter. A refusal could prevent the repair of a firewall. */

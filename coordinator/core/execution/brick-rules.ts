@@ -1,6 +1,6 @@
 // The rules of the steps that create a volume, add bricks to it or replace one of them. They are done when every server that must show the
 // change shows it, with one configuration. If the volume has other bricks than the plan expects, the plan fails.
-import { type BrickName, includesBrick } from '../../../shared/model/plan/goal.ts';
+import { type BrickName, includesBrick, placeOf } from '../../../shared/model/plan/goal.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
@@ -103,7 +103,7 @@ export const createVolumeRule: StepRule<'create-volume'> = {
   whyNotYet(step, cluster) {
     const members = membersBeside(step, cluster);
     const names = members.map(({ name }) => name);
-    const stranger = step.bricks.find(({ host }) => !names.includes(host));
+    const stranger = step.bricks.map(placeOf).find(({ host }) => !names.includes(host));
     if (stranger !== undefined) return `${stranger.host} is not in the pool of ${step.server}`;
     return closedCreationGates({ cluster, members, names, adding: step.bricks })[0] ?? null;
   },

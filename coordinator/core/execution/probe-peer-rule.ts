@@ -1,7 +1,7 @@
 // The rule of a probe-peer step. It is done when both servers list each other as connected members, and the server that ran it lists the
-// new one by its canonical name.
+// new one by the probed name.
 
-import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { probedServer, type StepOf } from '../../../shared/model/plan/step.ts';
 import type { Gluster, Peer } from '../../../shared/model/report/gluster.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { describeUnread, unreadOn } from '../cluster/unread.ts';
@@ -10,7 +10,6 @@ import { describePeerState } from '../pool/disconnected.ts';
 import { findClones } from '../pool/find-clones.ts';
 import { whyNoIpv6Probe } from '../pool/ipv6.ts';
 import { whyTooNewToJoin } from '../pool/mixed-versions.ts';
-import { knowsAs } from '../pool/peer-names.ts';
 import {
   changeByCommand,
   failed,
@@ -27,9 +26,9 @@ export const probePeerRule: StepRule<'probe-peer'> = {
   ...changeByCommand,
 
   observe(step, cluster) {
-    const [told, other] = [serverNamed(cluster, step.server), serverNamed(cluster, step.name)];
+    const [told, other] = [serverNamed(cluster, step.server), serverNamed(cluster, probedServer(step))];
     if (!hasGlusterd(told)) return unknown(`no recent data about glusterd on ${step.server}`);
-    if (!hasGlusterd(other)) return unknown(`no recent data about glusterd on ${step.name}`);
+    if (!hasGlusterd(other)) return unknown(`no recent data about glusterd on ${probedServer(step)}`);
     return lookBetween(step, told, other);
   },
 
@@ -38,7 +37,7 @@ export const probePeerRule: StepRule<'probe-peer'> = {
   awaitsOperator: (step, cluster) => whyNoIpv6Probe(bothServers(step, cluster), step.name),
 
   whyNotYet(step, cluster) {
-    const names = [step.server, step.name];
+    const names = [step.server, probedServer(step)];
     const members = cluster.servers.flatMap((server) =>
       names.includes(server.name) && server.gluster !== null
         ? [{ uuid: server.gluster.uuid, name: server.name, server }]
@@ -55,7 +54,7 @@ export const probePeerRule: StepRule<'probe-peer'> = {
 };
 
 function bothServers(step: ProbePeer, cluster: Cluster): ClusterServer[] {
-  return [serverNamed(cluster, step.server), serverNamed(cluster, step.name)].flatMap(
+  return [serverNamed(cluster, step.server), serverNamed(cluster, probedServer(step))].flatMap(
     (server) => server ?? [],
   );
 }
@@ -84,7 +83,7 @@ function lookBetween(step: ProbePeer, told: GlusterServer, other: GlusterServer)
   }
   if (mine?.isMember !== true || !mine.isConnected) return notJoined(told, other, mine);
   if (theirs?.isMember !== true || !theirs.isConnected) return notJoined(other, told, theirs);
-  return knowsAs(told, other) ? { kind: 'shown', note: null } : { kind: 'absent' };
+  return mine.hostNames.includes(step.name) ? { kind: 'shown', note: null } : { kind: 'absent' };
 }
 
 function notJoined(observer: ClusterServer, other: ClusterServer, peer: Peer | undefined): StepObservation {

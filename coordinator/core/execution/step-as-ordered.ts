@@ -1,6 +1,6 @@
 // Completes a step with what was unknown when its plan was written.
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
-import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import { probedServer, type Step, type StepOf } from '../../../shared/model/plan/step.ts';
 import { allowOption } from '../clients/allow-list.ts';
 import { withPresentAccess } from '../clients/share-access.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
@@ -31,7 +31,7 @@ export function stepAsOrdered(
  */
 function withReported(step: Step, progress: StepProgress, cluster: Cluster): Step {
   if (step.kind === 'probe-peer' && step.peer === null) {
-    return { ...step, peer: serverNamed(cluster, step.name)?.gluster?.uuid ?? null };
+    return { ...step, peer: serverNamed(cluster, probedServer(step))?.gluster?.uuid ?? null };
   }
   if ((step.kind === 'start-volume' || step.kind === 'set-option') && step.volumeId === null) {
     const volumes = serverNamed(cluster, step.server)?.gluster?.volumes;

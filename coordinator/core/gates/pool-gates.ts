@@ -11,6 +11,7 @@ import { describeUnread, hiddenVolumes, unreadOn } from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeDisconnected } from '../pool/disconnected.ts';
 import { describePortShortage, freePortsOn } from '../pool/free-ports.ts';
+import { glusterHosts } from '../pool/gluster-hosts.ts';
 import { relevantEvidence } from '../pool/mesh/relevant-evidence.ts';
 import { describeUnreachable, unreachablePairs } from '../pool/mesh/unreachable-pairs.ts';
 import { inMixedPools } from '../pool/mixed-versions.ts';
@@ -59,8 +60,8 @@ export const poolGates: Gates<GateName<'pool'>, PoolQuestion> = {
     const ways = [
       ...describeUnreachable(unreachablePairs(cluster, staying)),
       // The address belongs to another machine.
-      ...(relevantEvidence(cluster)?.misled ?? []).flatMap(({ observer, name, address }) =>
-        staying.has(observer) && staying.has(name) ? [`${observer} resolves ${name} to ${address}`] : [],
+      ...(relevantEvidence(cluster)?.misled ?? []).flatMap(({ observer, name, host, address }) =>
+        staying.has(observer) && staying.has(name) ? [`${observer} resolves ${host} to ${address}`] : [],
       ),
     ];
     return ways.length === 0 ? null : listed(ways);
@@ -77,12 +78,12 @@ export const poolGates: Gates<GateName<'pool'>, PoolQuestion> = {
   'names-agree': ({ cluster, names }) => {
     const problems = findNameProblems(cluster);
     if (problems.length === 0) return null;
-    const asked = new Set(names);
-    // A server that resolves its own name to 127.0.1.1, as on Debian, only gets a finding. Resolving another server to it is an error.
-    const wrong = problems.filter(
-      ({ code, name, servers }) =>
-        asked.has(name) && (code === 'name-disagrees' || servers.some((server) => server !== name)),
+    const hosts = glusterHosts(cluster.servers);
+    // The name of a server stands for its hosts in GlusterFS.
+    const asked = new Set(
+      names.flatMap((name): readonly string[] => hosts.get(name as ServerName) ?? [name]),
     );
+    const wrong = problems.filter(({ name }) => asked.has(name));
     return wrong.length === 0 ? null : listed(wrong.map((problem) => problem.sentence));
   },
 

@@ -1,6 +1,7 @@
 // Checks a plan that creates a volume: whole sets on separate servers and zones, enough space for the declared size, and no disk with two
 // bricks of the volume. It shares no code with placement.
 
+import { placeOf } from '../../../shared/model/plan/goal.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
@@ -18,7 +19,8 @@ export function checkCreation(plan: PlanFor<'create-volume'>, cluster: Cluster, 
   if (step === undefined || others.length > 0) {
     return [broken('form', 'a volume is made by exactly one create-volume step')];
   }
-  const { bricks, volume: name } = step;
+  const name = step.volume;
+  const bricks = step.bricks.map(placeOf);
   const { sizeBytes, subvolumes } = plan.goal;
   const options = plan.steps.filter((each) => each.kind === 'set-option');
   const volume = volumeToBe(name, step, step.server, options);

@@ -1,6 +1,6 @@
 // Checks a plan that forms a pool. No server may be probed that is a clone, is in another pool, is not the server that the plan was written
 // for, or whose glusterd was not started before.
-import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { probedServer, type StepOf } from '../../../shared/model/plan/step.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { checkSteps } from '../plans/check-steps.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
@@ -12,7 +12,7 @@ export function checkPool(plan: PlanFor<'form-pool'>, cluster: Cluster): Violati
   const started = new Set<string>();
   const violations = checkSteps(plan, cluster);
   for (const step of plan.steps) {
-    const named = step.kind === 'probe-peer' ? [step.server, step.name] : [step.server];
+    const named = step.kind === 'probe-peer' ? [step.server, probedServer(step)] : [step.server];
     const stranger = named.find((name) => !wanted.has(name));
     if (stranger !== undefined) violations.push(broken('form', `${stranger} is not a server of the goal`));
     if (step.kind === 'start-glusterd') started.add(step.server);
@@ -28,11 +28,9 @@ export function checkPool(plan: PlanFor<'form-pool'>, cluster: Cluster): Violati
   return violations;
 }
 
-function checkProbe(
-  { server, name, peer }: StepOf<'probe-peer'>,
-  started: ReadonlySet<string>,
-  cluster: Cluster,
-): Violation[] {
+function checkProbe(step: StepOf<'probe-peer'>, started: ReadonlySet<string>, cluster: Cluster): Violation[] {
+  const { server, peer } = step;
+  const name = probedServer(step);
   if (server === name) return [broken('form', `${name} is to probe itself`)];
   const other = serverNamed(cluster, name);
   if (other?.isFresh !== true) return [broken(6, `no recent data from ${name}`)];

@@ -2,8 +2,8 @@
 // declaration can be previewed as a whole.
 import type { DeclaredVolume } from '../../../shared/model/declared/declared-volumes.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
-import type { GoalOf } from '../../../shared/model/plan/goal.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import { type GoalOf, placeOf } from '../../../shared/model/plan/goal.ts';
+import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { unreadOn } from '../cluster/unread.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
@@ -14,6 +14,7 @@ import { checkAllowed } from '../plans/check-allowed.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { validProposal } from '../plans/stored-plans.ts';
+import { needsHostName } from '../pool/ipv6.ts';
 import { poolOf } from '../pool/pool.ts';
 import { pooled } from '../pool/pooled.ts';
 import { checkCreation } from './check-creation.ts';
@@ -24,6 +25,7 @@ import {
   optionsOf,
   planCreation,
   stepsAfterCreation,
+  withStorageHost,
 } from './plan-creation.ts';
 import { poolToForm } from './plan-pool.ts';
 import { volumeToBe } from './volume-to-be.ts';
@@ -63,7 +65,7 @@ export const createVolumeGoal: GoalRule<'create-volume'> = {
     const first = isWhole
       ? []
       : [`the pool comes first: ${pool.differences[0] ?? pool.obstacles[0]?.sentence}`];
-    const gates = [...first, ...gatesNow(state, whole, goal, server)];
+    const gates = [...whyNameless(cluster, found), ...first, ...gatesNow(state, whole, goal, server)];
     const may = `${name} can be created`;
     return answerWithPlan(found, may, `${name} cannot be created now`, gates, check(found));
   },
@@ -74,7 +76,7 @@ export const createVolumeGoal: GoalRule<'create-volume'> = {
     const pool = poolToForm(state, cluster);
     const [server] = pool.servers;
     if (server === undefined || pool.steps.length > 0) return 'the servers are not one pool yet';
-    return gatesNow(state, cluster, plan.goal, server.name)[0] ?? null;
+    return whyNameless(cluster, plan)[0] ?? gatesNow(state, cluster, plan.goal, server.name)[0] ?? null;
   },
 
   check: (plan, cluster, policyOf) => checkCreation(plan, cluster, policyOf(plan.goal.volume)),
@@ -107,14 +109,27 @@ function whyOutdated(state: State, cluster: Cluster, plan: PlanFor<'create-volum
   const wanted = stepsAfterCreation(step.server, declared.name, optionsOf(state, declared));
   const policy = policyOf(state, declared.name);
   const placement = { ...policy.placement, allowTags: declared.tags };
-  const bricks = step.kind === 'create-volume' && declared.tags.length > 0 ? step.bricks : [];
+  const bricks = step.kind === 'create-volume' ? step.bricks : [];
   // An unknown slot has not lost its tags. The plan waits for it.
-  const onKnownSlots = bricks.filter((brick) => !isSlotAwaited(cluster, brick));
+  const onKnownSlots = bricks
+    .map(placeOf)
+    .filter((brick) => declared.tags.length > 0 && !isSlotAwaited(cluster, brick));
   const isAsDeclared =
+    bricks.every((brick) => withStorageHost(state, cluster, brick).host === brick.host) &&
     checkAllowed(onKnownSlots, { cluster, policy: { ...policy, placement } }).length === 0 &&
     JSON.stringify(plan.goal) === JSON.stringify(creationOf(declared)) &&
     JSON.stringify(rest) === JSON.stringify(wanted);
   return isAsDeclared ? null : sentence;
+}
+
+function whyNameless(cluster: Cluster, { steps }: PlanFor<'create-volume'>): string[] {
+  return steps
+    .flatMap((step) => (step.kind === 'create-volume' ? step.bricks : []))
+    .filter((brick) => needsHostName(brick.host, serverNamed(cluster, placeOf(brick).host)))
+    .map(
+      ({ host, server }) =>
+        `GlusterFS 11 cannot start bricks on the bare IPv6 address ${host}: set storage_name for ${server}`,
+    );
 }
 
 function gatesNow(

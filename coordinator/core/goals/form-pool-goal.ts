@@ -1,6 +1,7 @@
 // Forms one pool of the declared servers that are online. Declaring servers requests this; other servers are left alone.
 
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
+import { hostsEntriesOf } from '../../../shared/model/declared/storage-network.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
@@ -90,19 +91,26 @@ function gatesNow(state: State, cluster: Cluster, { servers, silent, steps }: Po
  * machine.
  */
 function whyNamesNotSet(state: State, servers: readonly ClusterServer[]): string[] {
-  const addresses = new Map(
-    state.declaration?.cluster.servers.map(({ name, address }) => [name, normalizeAddress(address)]),
-  );
+  const online = new Set(servers.map(({ name }) => name));
+  const entries = (state.declaration?.cluster.servers ?? [])
+    .filter(({ name }) => online.has(name))
+    .flatMap((machine) =>
+      hostsEntriesOf(machine).map(({ address, names: [name = ''] }) => ({
+        owner: machine.name,
+        name,
+        declared: normalizeAddress(address),
+      })),
+    );
   return servers.flatMap((server) => {
     const wanted = state.configurations.get(server.name);
     if (wanted === undefined || !hasTaken(server.state.report, wanted)) {
       return [`${server.name} has not applied its configuration yet`];
     }
     const names = answersByName(seen(server.state.report.sections.names) ?? []);
-    const wrong = servers.find(({ name }) => {
+    const wrong = entries.find(({ owner, name, declared }) => {
       const answer = names.get(name)?.addresses ?? [];
-      const isRight = answer.some((address) => normalizeAddress(address) === addresses.get(name));
-      return name !== server.name && !isRight;
+      const isRight = answer.some((address) => normalizeAddress(address) === declared);
+      return owner !== server.name && !isRight;
     });
     return wrong === undefined
       ? []

@@ -3,8 +3,9 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared/declared-volumes.ts';
+import { storageHosts } from '../../../shared/model/declared/storage-network.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
-import type { GoalOf } from '../../../shared/model/plan/goal.ts';
+import { type GoalOf, type NewBrick, placeOf } from '../../../shared/model/plan/goal.ts';
 import type { Candidate } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { whyNotWithoutQuota } from '../../../shared/model/volume/unsettable-options.ts';
@@ -21,6 +22,7 @@ import { reservationsFor } from '../placement/reservations.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
 import { placeSteps, writePlan } from '../plans/write-plan.ts';
+import { glusterHosts } from '../pool/gluster-hosts.ts';
 import { poolOf } from '../pool/pool.ts';
 import { volumeToBe } from './volume-to-be.ts';
 
@@ -60,7 +62,7 @@ export function planCreation(
     `${goal.volume} is declared as ${describeDeclared(goal)}`,
     `${counted(sets.length, 'subvolume')} of ${describeVolumeType(goal)} have ${formatBytes(after.freeBytes)} for files`,
   ];
-  return writePlan(state, cluster, goal, stepsOf(goal, sets, expectedBytes, options), {
+  return writePlan(state, cluster, goal, stepsOf(state, cluster, goal, sets, expectedBytes, options), {
     reasons,
     after,
     placement,
@@ -115,7 +117,17 @@ export function stepsAfterCreation(
   ];
 }
 
+/** `brick` of a new volume, under the declared host of its server. A member that is not declared keeps the one that GlusterFS uses. */
+export function withStorageHost({ declaration }: State, { servers }: Cluster, brick: NewBrick): NewBrick {
+  const { host: server, path } = placeOf(brick);
+  const declared = declaration && storageHosts(declaration.cluster).get(server);
+  const host = declared ?? glusterHosts(servers).get(server)?.[0] ?? server;
+  return { host, path, ...(host !== server && { server }) };
+}
+
 function stepsOf(
+  state: State,
+  cluster: Cluster,
   goal: GoalOf<'create-volume'>,
   sets: readonly BrickSet[],
   expectedBytes: number,
@@ -135,7 +147,9 @@ function stepsOf(
       arbiterCount,
       disperseCount,
       redundancyCount,
-      bricks: bricks.map((brick) => ({ host: brick.server, path: brick.path })),
+      bricks: bricks.map((brick) =>
+        withStorageHost(state, cluster, { host: brick.server, path: brick.path }),
+      ),
       expectedBytes,
     },
     ...stepsAfterCreation(server, volume, options),
@@ -145,7 +159,7 @@ function stepsOf(
 /** The declared options that a new volume accepts. */
 export function optionsOf({ declaration }: State, declared: DeclaredVolume): WantedOption[] {
   if (declaration === null) return [];
-  const servers = declaration.cluster.servers.map(({ name }) => name);
+  const servers = [...storageHosts(declaration.cluster).values()];
   return declaredOptions(declaration.cluster, declared)
     .filter(({ option }) => whyNotWithoutQuota(declared.name, option) === null)
     .map(({ option, value }) => ({

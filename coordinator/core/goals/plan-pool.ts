@@ -1,6 +1,7 @@
 // Decides how the declared servers become one pool: which server probes the others, what prevents it, and the steps. Gluster offers only
 // probes: a member probes a new server, and probing a member by another name adds that name.
 
+import { storageHosts } from '../../../shared/model/declared/storage-network.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
@@ -9,6 +10,7 @@ import { type Cluster, type ClusterServer, onlineServers, serverNamed } from '..
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { findClones } from '../pool/find-clones.ts';
+import { brickHostsOf } from '../pool/gluster-hosts.ts';
 import { whyTooNewToJoin } from '../pool/mixed-versions.ts';
 import { findMisnamed, type Misnamed, type PoolServer } from '../pool/peer-names.ts';
 
@@ -47,12 +49,18 @@ export function poolChanges(state: State, cluster: Cluster): PoolChanges {
   const names = membersToBe(state);
   const online = onlineServers(cluster).filter(({ name }) => names.has(name));
   return changesAmong(
-    online.map(({ name, gluster, state: { report } }) => ({ name, gluster, isUnread: isUnread(report) })),
+    online.map(({ name, gluster, state: { report } }) => {
+      const host = (state.declaration && storageHosts(state.declaration.cluster).get(name)) ?? name;
+      const isHostInUse = gluster !== null && brickHostsOf(cluster.servers, gluster.uuid).includes(host);
+      return { name, host, gluster, isHostInUse, isUnread: isUnread(report) };
+    }),
   );
 }
 
 interface OnlineServer extends PoolServer {
   readonly isUnread: boolean;
+  /** Whether it has bricks under its `host`. Then all members recognise that host, whatever they call the peer. */
+  readonly isHostInUse: boolean;
 }
 
 /** A glusterd that has never answered, does not hang and has no bricks is that of a new server. */
@@ -97,7 +105,10 @@ function changesAmong(servers: readonly OnlineServer[]): PoolChanges {
     obstacles,
     differences:
       names.length === 0
-        ? renamed.map(({ by, of }) => `${by.name} does not know ${of.name} by that name`)
+        ? renamed.map(
+            ({ by, of }) =>
+              `${by.name} does not know ${of.name} ${of.host === of.name ? 'by that name' : `as ${of.host}`}`,
+          )
         : [outside],
     steps: [
       ...starting.map(({ name }): Step => ({ kind: 'start-glusterd', server: name })),
@@ -135,7 +146,8 @@ function outsidePoolOf(first: PoolServer, others: readonly PoolServer[]): PoolSe
   const uuids = new Set(peers.map(({ uuid }) => uuid));
   const names = new Set(peers.flatMap(({ hostNames }) => hostNames));
   return others.filter(
-    ({ name, gluster }) => !(gluster === null ? names.has(name) : uuids.has(gluster.uuid)),
+    ({ name, host, gluster }) =>
+      !(gluster === null ? names.has(name) || names.has(host) : uuids.has(gluster.uuid)),
   );
 }
 
@@ -160,15 +172,23 @@ function whyNotTaken({ name, gluster }: PoolServer, first: PoolServer): string |
  */
 function misnamed(
   first: PoolServer,
-  members: readonly PoolServer[],
+  members: readonly OnlineServer[],
   joining: readonly PoolServer[],
 ): Misnamed[] {
-  const found = findMisnamed(members);
+  const found = findMisnamed(members).filter(({ of }) =>
+    members.some((member) => member === of && !member.isHostInUse),
+  );
   const [newcomer] = joining;
   const isKnown = members.length > 1 || newcomer === undefined;
   return isKnown ? found : [...found, { by: newcomer, of: first }];
 }
 
-function probeStep({ name: server }: PoolServer, { name, gluster }: PoolServer): Step {
-  return { kind: 'probe-peer', server, name, peer: gluster?.uuid ?? null };
+function probeStep({ name: server }: PoolServer, { name, host, gluster }: PoolServer): Step {
+  return {
+    kind: 'probe-peer',
+    server,
+    name: host,
+    ...(host !== name && { member: name }),
+    peer: gluster?.uuid ?? null,
+  };
 }

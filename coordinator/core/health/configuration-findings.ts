@@ -2,7 +2,7 @@
 // /etc/hosts is the cause, it is included.
 
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
+import { isLoopbackAddress, normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import type {
@@ -17,8 +17,8 @@ import {
   type DeclaredCluster,
   type Machine,
   machinesOf,
-  namesOf,
 } from '../../../shared/model/declared/declared-cluster.ts';
+import { hostsEntriesOf } from '../../../shared/model/declared/storage-network.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { NameResolution } from '../../../shared/model/report/network.ts';
@@ -111,12 +111,18 @@ function partsToCheck(
   return partKinds.filter((kind) => content[kind] !== undefined || parts[kind]?.state === 'refused');
 }
 
-/** The machine of each declared name. */
-type Owners = ReadonlyMap<string, Machine>;
+/** The machine of each declared name, with the address of that name. */
+type Owners = ReadonlyMap<string, Pick<Machine, 'name' | 'address'>>;
 
 const ownersIn = memoize(
   (declared: DeclaredCluster): Owners =>
-    new Map(machinesOf(declared).flatMap((machine) => namesOf(machine).map((name) => [name, machine]))),
+    new Map(
+      machinesOf(declared).flatMap((machine) =>
+        hostsEntriesOf(machine).flatMap(({ address, names }) =>
+          names.map((name) => [name, { name: machine.name, address }] as const),
+        ),
+      ),
+    ),
 );
 
 function findBehind(state: State, { name, state: { report } }: ClusterServer, now: number): Finding[] {
@@ -210,7 +216,11 @@ function describeLine(line: string): string {
 }
 
 function findConflicts({ server, sections }: Report, hosts: HostsState, owners: Owners): Finding[] {
-  const byName = Map.groupBy(hosts.conflicts, ({ name }) => name);
+  // Debian's line with the own name of the server is judged in loopback-findings.ts.
+  const others = hosts.conflicts.filter(
+    ({ name, address }) => !isLoopbackAddress(address) || owners.get(name)?.name !== server,
+  );
+  const byName = Map.groupBy(others, ({ name }) => name);
   return sortedByText(byName, ([name]) => name).map(([name, conflicts]) => {
     const lines = conflicts.map(
       (conflict) => `line ${conflict.line} of /etc/hosts gives it ${describeAddress(conflict, owners)}`,

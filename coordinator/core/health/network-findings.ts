@@ -13,11 +13,12 @@ import { describeBlock } from '../pool/mesh/blocking-rules.ts';
 import { concludeMesh } from '../pool/mesh/conclude-mesh.ts';
 import { findNameProblems } from '../pool/name-problems.ts';
 import { answersByName } from '../pool/resolved-names.ts';
+import { loopbackFindings } from './loopback-findings.ts';
 import { makeFinding } from './make-finding.ts';
 
 /**
  * Adds the findings of the mesh to `findings`, without those that the mesh explains better: offline servers with a known cause, and names
- * that resolve to a known wrong machine.
+ * that resolve to a known wrong machine, or not at all.
  */
 export function withMesh(findings: readonly Finding[], cluster: Cluster): Finding[] {
   // An agent that restarts, or waits for a busy disk, misses a few beats. That harms no volume, so it is no alarm while its data is fresh.
@@ -29,7 +30,11 @@ export function withMesh(findings: readonly Finding[], cluster: Cluster): Findin
       .filter(({ code }) => code === 'server-dead' || code === 'server-off-bus' || code === 'network-split')
       .flatMap(({ servers }) => servers),
   );
-  const misleading = new Set(mesh.flatMap(({ code, subject }) => (code === 'name-disagrees' ? subject : [])));
+  const misleading = new Set(
+    mesh.flatMap(({ code, subject }) =>
+      code === 'name-disagrees' || code === 'name-unresolved' ? subject : [],
+    ),
+  );
   const isExplained = ({ code, subject }: Finding): boolean =>
     (code === 'server-silent' && explained.has(subject)) ||
     (code === 'name-disagrees' && misleading.has(subject));
@@ -40,7 +45,11 @@ export function withMesh(findings: readonly Finding[], cluster: Cluster): Findin
 }
 
 export function nameFindings(cluster: Cluster): Finding[] {
-  return findNameProblems(cluster).map(({ code, name, sentence }) => makeFinding(code, name, sentence));
+  const disagreeing = findNameProblems(cluster).filter(({ code }) => code === 'name-disagrees');
+  return [
+    ...disagreeing.map(({ code, name, sentence }) => makeFinding(code, name, sentence)),
+    ...loopbackFindings(cluster),
+  ];
 }
 
 /** The maximum number of rules in a sentence; the report has all of them. */

@@ -6,6 +6,7 @@ import type { FindingCode, FindingName } from '../../../shared/model/findings/fi
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { BrickOfVolume } from '../cluster/brick-by-spec.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { probedHost } from '../cluster/seen-view.ts';
 import { concludeMesh } from '../pool/mesh/conclude-mesh.ts';
 import { relevantEvidence } from '../pool/mesh/relevant-evidence.ts';
 import { lostQuorumFor } from '../pool/server-quorum.ts';
@@ -26,7 +27,7 @@ export type FindSuspects = (
 /** The number of peers on which causes are searched for one finding. In a split network, each server can miss hundreds. */
 const mostPeers = 8;
 
-const ofMesh: readonly FindingCode[] = ['server-dead', 'network-split'];
+const ofMesh: readonly FindingCode[] = ['server-dead', 'network-split', 'address-changed'];
 const ofGlusterd: readonly FindingCode[] = [
   'peer-identity-changed',
   'peer-outside',
@@ -35,7 +36,7 @@ const ofGlusterd: readonly FindingCode[] = [
 ];
 /** Must list every code of `troublesOfPeer`, and the next one those of `troublesOfNetwork`. */
 const ofPeer: readonly FindingCode[] = [...ofMesh, 'server-silent', ...ofGlusterd];
-const ofNetwork: readonly FindingCode[] = ['path-blocked', 'name-disagrees'];
+const ofNetwork: readonly FindingCode[] = ['path-blocked', 'name-disagrees', 'name-unresolved'];
 
 /** One isolated server misses hundreds of peers, so codes without any finding are not searched. */
 export const suspectsOfDisconnect: FindSuspects = (subject, cluster, isFound, hasCode) => {
@@ -73,8 +74,8 @@ function troublesOfNetwork(
     ...named('path-blocked', name),
     ...named('path-blocked', observer),
     ...[name, ...hostNames]
-      .map((subject): FindingName => ({ code: 'name-disagrees', subject }))
-      .filter((suspect) => isFound(suspect) && !isResolvedOn(observer, suspect.subject, cluster)),
+      .flatMap((host) => [...named('name-disagrees', host), ...named('name-unresolved', host)])
+      .filter((suspect) => isFound(suspect) && !isResolvedOn(observer, name, suspect.subject, cluster)),
   ];
 }
 
@@ -87,12 +88,14 @@ function isMissedMore({ observers }: DoubtedPeer, other: DoubtedPeer): boolean {
 
 const setOf = memoize((names: readonly string[]) => new Set(names));
 
-/** Whether the probes of `observer` show that `name` leads to the right server. */
-function isResolvedOn(observer: ServerName, name: string, cluster: Cluster): boolean {
+/** Whether the probes of `observer` show that `host` leads to the server `name`. */
+function isResolvedOn(observer: ServerName, name: string, host: string, cluster: Cluster): boolean {
   const reading = serverNamed(cluster, observer)?.view?.readings.get(name as ServerName);
   const misled = relevantEvidence(cluster)?.misled ?? [];
   return (
-    reading?.reach === 'answers' && !misled.some((each) => each.observer === observer && each.name === name)
+    reading?.reach === 'answers' &&
+    probedHost(reading) === host &&
+    !misled.some((each) => each.observer === observer && each.name === name)
   );
 }
 

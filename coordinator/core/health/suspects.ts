@@ -8,7 +8,7 @@ import { unsafeQuotasOn } from '../../../shared/model/volume/quota-daemon.ts';
 import { hasQuota } from '../../../shared/model/volume/volume.ts';
 import { missedBricks } from '../clients/cut-off-clients.ts';
 import { brickBySpec } from '../cluster/brick-by-spec.ts';
-import { isDownOrHanging, isHanging } from '../cluster/brick-port.ts';
+import { isHanging, isUnavailable } from '../cluster/brick-port.ts';
 import {
   brickSpec,
   bricksOf,
@@ -20,6 +20,7 @@ import {
   volumeByName,
   volumesNamed,
 } from '../cluster/cluster.ts';
+import { glusterHosts } from '../pool/gluster-hosts.ts';
 import { needsHostName } from '../pool/ipv6.ts';
 import { concludeMesh } from '../pool/mesh/conclude-mesh.ts';
 import type { MeshConclusion } from '../pool/mesh/mesh-conclusion.ts';
@@ -44,8 +45,8 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
       .flatMap(({ volume, subvolumes }) =>
         subvolumes.filter(({ index }) => subject === subvolumeSubject(volume, index)),
       )
-      .flatMap(({ bricks }) => bricks.filter(isDownOrHanging))
-      .map(troublesOfBrick),
+      .flatMap(({ bricks }) => bricks.filter(isUnavailable))
+      .map((member) => (member.isCutOff ? blocksAround(member, cluster) : troublesOfBrick(member))),
 
   'brick-down': (subject, cluster) => {
     const found = brickBySpec(cluster, subject);
@@ -139,6 +140,11 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
 
   'quota-daemon-down': (subject, cluster) => [unsafeQuotasOf(serverNamed(cluster, subject))],
   'glusterd-down': (subject) => [named('store-full', subject)],
+  'address-not-own': (subject) => [named('address-changed', subject)],
+  'name-disagrees': (subject, { servers }) =>
+    [...glusterHosts(servers)]
+      .filter(([, hosts]) => hosts.some((host) => host === subject))
+      .map(([name]) => named('address-changed', name)),
   'get-state-fails': (subject) => [named('store-full', subject)],
   'section-failed': (subject, cluster) => {
     const [name = '', section = ''] = subject.split('/');
@@ -162,9 +168,12 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
   // The probes explain it only if they fail on every one of these clients.
   'client-cut-off': (subject, cluster) => {
     const volume = volumeByName(cluster, subject);
-    const lists = [...(volume ? missedBricks(cluster, volume).keys() : [])].map((client) =>
-      concludeMesh(cluster).filter(
-        ({ code, servers }) => code.endsWith('-blocked') && servers.includes(client as ServerName),
+    const lists = [...(volume ? missedBricks(cluster, volume) : [])].map(([client, bricks]) =>
+      concludeMesh(cluster).filter(({ code, subject: server, servers }) =>
+        code === 'address-changed'
+          ? bricks.every(({ peer }) => peer === serverNamed(cluster, server)?.gluster?.uuid)
+          : (code.endsWith('-blocked') || code === 'name-unresolved') &&
+            servers.includes(client as ServerName),
       ),
     );
     return lists.every((list) => list.length > 0) ? lists : [];
@@ -185,6 +194,10 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
 
 function troublesOfBrick({ brick, isUp }: ClusterBrick): FindingName[] {
   return isUp ? [] : named(isUp === null ? 'brick-unknown' : 'brick-down', brickSpec(brick));
+}
+
+function blocksAround({ server }: ClusterBrick, cluster: Cluster): FindingName[] {
+  return concludeMesh(cluster).filter(({ servers }) => server !== null && servers.includes(server.name));
 }
 
 function troublesOfDisk(spec: string, cluster: Cluster): FindingName[] {
@@ -216,7 +229,7 @@ function bricksBehindMount(subject: string, cluster: Cluster): Suspects {
   const volume = volumeByName(cluster, mounted ?? declared ?? '');
   if (volume === undefined) return [];
   const isBeyond = ({ code, servers: part }: MeshConclusion) =>
-    code === 'network-split' &&
+    (code === 'network-split' || code === 'address-changed') &&
     bricksOf(volume).some(
       ({ server }) => server && part.includes(server.name) !== part.includes(machine as ServerName),
     );

@@ -1,6 +1,6 @@
 // The condition of a volume: whether all bricks of each subvolume are up, and if not, whether it can still be used.
 import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume/volume.ts';
-import { isDownOrHanging } from '../cluster/brick-port.ts';
+import { isUnavailable } from '../cluster/brick-port.ts';
 import type { ClusterBrick, ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
 
@@ -27,7 +27,7 @@ export function conditionOf({ volume, subvolumes }: ClusterVolume): VolumeCondit
       const name = `subvolume ${index + 1}`;
       const unknown = bricks.filter(({ isUp }) => isUp === null).length;
       if (kind === 'unknown') return `no data about ${unknown} of ${bricks.length} bricks in ${name}`;
-      const up = bricks.filter(({ isUp }) => isUp === true).length;
+      const up = bricks.filter(({ isUp, isCutOff }) => isUp === true && !isCutOff).length;
       return `${name} has ${up} of ${bricks.length} bricks up`;
     });
   return { kind, sentence: listed(words) };
@@ -54,7 +54,7 @@ function countIn(value: string | undefined): number {
 }
 
 interface SetQuorum {
-  /** The bricks that are down or hang. */
+  /** The bricks that are down, hang or are cut off. */
   readonly down: readonly ClusterBrick[];
   readonly needed: number;
   readonly isLost: boolean;
@@ -62,7 +62,7 @@ interface SetQuorum {
 
 /** Bricks in an unknown state count as up. */
 export function quorumOfSet(volume: Volume, bricks: readonly ClusterBrick[]): SetQuorum {
-  const down = bricks.filter(isDownOrHanging);
+  const down = bricks.filter(isUnavailable);
   const needed = neededBricks(volume, down[0] !== bricks[0]);
   return { down, needed, isLost: bricks.length - down.length < needed };
 }

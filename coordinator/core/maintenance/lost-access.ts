@@ -115,10 +115,20 @@ export function whyCutOff(cluster: Cluster, server: ClusterServer, shared: Share
   ];
 }
 
-/** The hosts whose probes of the brick fail, and the clients that are not connected to it. */
+/** The hosts whose probes of the brick fail, the peers that have lost its server, and the clients that are not connected to it. */
 function hostsWithout(cluster: Cluster, volume: ClusterVolume, member: ClusterBrick): string[] {
   const clients = [...missedBricks(cluster, volume)].filter(([, bricks]) => bricks.includes(member.brick));
-  return [...blockedToBrick(cluster, member).map(({ from }) => from), ...clients.map(([client]) => client)];
+  // Older agents may probe another network than GlusterFS uses.
+  const peers = member.server?.gluster
+    ? membersAmong(cluster.servers).filter(
+        ({ gluster }) => doubtsOf(gluster).get(member.brick.peer)?.isConnected === false,
+      )
+    : [];
+  return [
+    ...blockedToBrick(cluster, member).map(({ from }) => from),
+    ...peers.map(({ name }) => name),
+    ...clients.map(([client]) => client),
+  ];
 }
 
 export function whyQuorumLost(cluster: Cluster, server: ClusterServer): string[] {

@@ -8,6 +8,7 @@ import { isHost, type NewBrick, placeOf } from '../../../shared/model/plan/goal.
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { knownNames, namesOfBricks } from './known-names.ts';
+import { addressesOfHost, resolvedNames } from './resolved-names.ts';
 
 export interface BrickHost {
   readonly host: HostName;
@@ -28,10 +29,14 @@ export function brickHost(cluster: Cluster, { name: volume, bricks }: Volume, se
     return { host: server, note: null };
   const inOtherVolumes = uuid === undefined ? [] : namesOfBricks(cluster, uuid);
   const names = found === undefined ? [] : [...inOtherVolumes, ...knownNames(cluster, found)];
+  const addressesOf = (host: string): string[] => addressesOfHost(resolvedNames(cluster), host);
+  // Names that look alike can be in different networks.
+  const remoteness = (name: string): number =>
+    Math.min(unfit, ...addressesOf(name).map((address) => distance(address, others.flatMap(addressesOf))));
   const [best] = names
     .filter(isHost)
     .filter((name) => rank(name) < unfit)
-    .sort((a, b) => rank(a) - rank(b));
+    .sort((a, b) => rank(a) - rank(b) || remoteness(a) - remoteness(b));
   if (best !== undefined && best !== (server as string)) return { host: best, note: null };
   const note = `the bricks of ${volume} are named like ${others[0]}, and no such name of ${server} is known: its brick is named ${server}, which every client must be able to resolve`;
   return { host: server, note };

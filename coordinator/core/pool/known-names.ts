@@ -48,18 +48,20 @@ export function namesInGluster(cluster: Cluster, uuid: PeerUuid): string[] {
   return [...new Set([...ofPeers, ...namesOfBricks(cluster, uuid)])];
 }
 
-/** Collected once for all servers, because each server lists all others. */
-const namesByPeer = memoize((members: readonly Member[]): ReadonlyMap<PeerUuid, ReadonlySet<string>> => {
-  const names = new Map<PeerUuid, Set<string>>();
-  for (const { gluster } of members) {
-    for (const { uuid, hostNames } of gluster.peers) {
-      const known = names.get(uuid);
-      if (known === undefined) names.set(uuid, new Set(hostNames));
-      else for (const name of hostNames) known.add(name);
+/** A primary name is first. Collected once for all servers, because each server lists all others. */
+export const namesByPeer = memoize(
+  (members: readonly Member[]): ReadonlyMap<PeerUuid, ReadonlySet<string>> => {
+    const names = new Map<PeerUuid, Set<string>>();
+    for (const { gluster } of members) {
+      for (const { uuid, hostNames } of gluster.peers) {
+        const known = names.get(uuid);
+        if (known === undefined) names.set(uuid, new Set(hostNames));
+        else for (const name of hostNames) known.add(name);
+      }
     }
-  }
-  return names;
-});
+    return names;
+  },
+);
 
 export function namesOfBricks(cluster: Cluster, uuid: PeerUuid): string[] {
   return (

@@ -1,13 +1,16 @@
 // Finds pools that run both GlusterFS 10 and 11. Version 11 cannot copy the configuration of a volume from version 10.
+
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { followUpgradeGuide } from '../../../shared/model/findings/catalogue/mixed-versions.ts';
 import { isAtLeast11 } from '../../../shared/model/report/gluster-version.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import { allMembersAmong, type Member } from '../cluster/members.ts';
-import type { PoolServer } from './peer-names.ts';
 
 /** Why `joining` would be left without the volumes of `member`; null if it would not, has volumes already, or a version is unknown. */
-export function whyTooNewToJoin(joining: PoolServer, member: PoolServer): string | null {
+export function whyTooNewToJoin(
+  joining: Pick<ClusterServer, 'name' | 'gluster'>,
+  member: Pick<ClusterServer, 'name' | 'gluster'>,
+): string | null {
   const [own, pool] = [joining.gluster, member.gluster];
   if (own === null || pool === null || own.volumes.length > 0 || pool.volumes.length === 0) return null;
   if (!isAtLeast11(own.version) || isAtLeast11(pool.version)) return null;

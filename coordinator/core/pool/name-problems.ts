@@ -1,38 +1,62 @@
-// Finds names that Gluster would resolve to the wrong machine: names with a different address on one server, and names that wrongly point
-// to the loopback address. Findings show all of them; a gate checks those of one pool.
+// Finds names that Gluster would resolve to the wrong machine: names with a different address on one server, and names of other servers
+// that point to the loopback address. Findings show all of them; a gate checks those of one pool.
 
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { NameResolution } from '../../../shared/model/report/network.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterServer, onlineServers } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
-import { commonAddresses, type ResolvedNames, resolvedNames, type ServerAnswer } from './resolved-names.ts';
+import { namesInGluster } from './known-names.ts';
+import {
+  commonAddresses,
+  namesOnLoopback,
+  type ResolvedNames,
+  resolvedNames,
+  type ServerAnswer,
+} from './resolved-names.ts';
+import { uuidOf } from './unclaimed-peers.ts';
 
 export interface NameProblem {
   readonly code: 'name-on-loopback' | 'name-disagrees';
   readonly name: string;
-  /** The servers that resolve it to the loopback address; empty for a disagreement. */
-  readonly servers: readonly string[];
   readonly sentence: string;
 }
 
 /** The problems with the names that online servers resolve. */
-export function findNameProblems(cluster: Cluster): readonly NameProblem[] {
-  return problemsIn(resolvedNames(cluster));
-}
+export const findNameProblems = memoize((cluster: Cluster): readonly NameProblem[] => [
+  ...disagreementsIn(resolvedNames(cluster)),
+  ...foreignOnLoopback(cluster),
+]);
 
-const problemsIn = memoize(({ distinct, answersTo }: ResolvedNames): readonly NameProblem[] =>
-  sortedByText(distinct, ([name]) => name).flatMap(([name, answers]) => [
-    ...(answers.some(({ isLoopback }) => isLoopback) ? [loopbackProblem(name, answersTo(name))] : []),
-    ...(disagree(answers) ? [disagreement(name, answersTo(name))] : []),
-  ]),
+const disagreementsIn = memoize(({ distinct, answersTo }: ResolvedNames): readonly NameProblem[] =>
+  sortedByText(distinct, ([name]) => name).flatMap(([name, answers]) =>
+    disagree(answers) ? disagreement(name, answersTo(name)) : [],
+  ),
 );
 
-function loopbackProblem(name: string, answers: readonly ServerAnswer[]): NameProblem {
-  const servers = answers.filter(({ answer }) => answer.isLoopback).map(({ server }) => server);
-  const sentence = `on ${listed(servers)}, the name ${name} resolves to a loopback address`;
-  return { code: 'name-on-loopback', name, servers, sentence };
+/** glusterd takes the bricks of the other server for its own. */
+function foreignOnLoopback(cluster: Cluster): NameProblem[] {
+  return onlineServers(cluster).flatMap((server) =>
+    namesOnLoopback(server)
+      .filter((name) => name !== server.name && (ownersOfNames(cluster).get(name) ?? server) !== server)
+      .map((name): NameProblem => {
+        const sentence = `on ${server.name}, the name ${name} resolves to a loopback address`;
+        return { code: 'name-on-loopback', name, sentence };
+      }),
+  );
 }
+
+const ownersOfNames = memoize(
+  (cluster: Cluster): ReadonlyMap<string, ClusterServer> =>
+    new Map(
+      cluster.servers.flatMap((server) => {
+        const uuid = uuidOf(cluster.servers, server);
+        return [server.name, ...(uuid === undefined ? [] : namesInGluster(cluster, uuid))].map(
+          (name) => [name, server] as const,
+        );
+      }),
+    ),
+);
 
 /**
  * Servers disagree if no address is common to all: a server may know more of its own addresses than others do. Loopback answers are
@@ -52,7 +76,7 @@ function disagreement(name: string, answers: readonly ServerAnswer[]): NameProbl
     ([addresses, alike]) => `${addresses} (on ${listed(alike.map(({ server }) => server))})`,
   );
   const sentence = `the name ${name} resolves to ${listed(parts)}`;
-  return { code: 'name-disagrees', name, servers: [], sentence };
+  return { code: 'name-disagrees', name, sentence };
 }
 
 /** Cached, because servers share equal answers. */

@@ -1,30 +1,27 @@
 // The names by which the members of a pool know each other.
 
 import { memoize } from '../../../shared/lib/memoize.ts';
-import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
+import type { HostName, PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import type { Gluster } from '../../../shared/model/report/gluster.ts';
 import type { ClusterServer } from '../cluster/cluster.ts';
 import { stableList } from '../cluster/stable-list.ts';
 
-/** Whether `observer` lists the other server as a peer under its canonical name. */
-export function knowsAs({ gluster }: ClusterServer, other: ClusterServer): boolean {
-  const peer = gluster?.peers.find(({ uuid }) => uuid === other.gluster?.uuid);
-  return peer?.hostNames.includes(other.name) === true;
-}
-
 /** A server without the parts that beats change. */
-export type PoolServer = Pick<ClusterServer, 'name' | 'gluster'>;
+export interface PoolServer extends Pick<ClusterServer, 'name' | 'gluster'> {
+  /** The name or address by which its peers are to know it. */
+  readonly host: HostName;
+}
 
 export interface Misnamed {
   readonly by: PoolServer;
   readonly of: PoolServer;
 }
 
-/** Each member that another one does not know by its canonical name, with the first such other one. Both need a glusterd. */
+/** Each member that another one does not know by its host, with the first such other one. Both need a glusterd. */
 export function findMisnamed(members: readonly PoolServer[]): Misnamed[] {
   const identities = stableList(
-    members.flatMap(({ name, gluster }) =>
-      gluster === null ? [] : identityOf(gluster.peers, name, gluster.uuid),
+    members.flatMap(({ name, host, gluster }) =>
+      gluster === null ? [] : identityOf(gluster.peers, name, host, gluster.uuid),
     ),
   );
   const observers = new Map<ServerName, PoolServer>();
@@ -41,11 +38,12 @@ export function findMisnamed(members: readonly PoolServer[]): Misnamed[] {
 
 interface Identity {
   readonly name: ServerName;
+  readonly host: HostName;
   readonly uuid: PeerUuid;
 }
 
 const identityOf = memoize(
-  (_: Gluster['peers'], name: ServerName, uuid: PeerUuid): Identity => ({ name, uuid }),
+  (_: Gluster['peers'], name: ServerName, host: HostName, uuid: PeerUuid): Identity => ({ name, host, uuid }),
 );
 
 /** Cached, because a thousand servers each list a thousand peers. */
@@ -53,7 +51,7 @@ const unknownTo = memoize(({ peers }: Gluster, identities: readonly Identity[]):
   const places = placesByUuid(identities);
   const unknown: (Identity | null)[] = [...identities];
   for (const { uuid, hostNames } of peers)
-    for (const [at, { name }] of places.get(uuid) ?? []) if (hostNames.includes(name)) unknown[at] = null;
+    for (const [at, { host }] of places.get(uuid) ?? []) if (hostNames.includes(host)) unknown[at] = null;
   return unknown.filter((identity) => identity !== null);
 });
 

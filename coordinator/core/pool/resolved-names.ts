@@ -1,13 +1,13 @@
 // How the online servers resolve names. A pool of a thousand servers reports a million answers, and nearly all answers to one name are
 // equal. So decide by the distinct answers, and look up the servers only to name them.
 
+import { isLoopbackAddress, normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { isSameJson } from '../../../shared/lib/same-json.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { NameResolution } from '../../../shared/model/report/network.ts';
 import { seen } from '../../../shared/model/report/section.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import { onlineServers } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterServer, onlineServers } from '../cluster/cluster.ts';
 import { stableList } from '../cluster/stable-list.ts';
 
 type Answers = readonly NameResolution[];
@@ -25,7 +25,7 @@ export interface ResolvedNames {
 }
 
 /** Returns the same object until an answer changes, or a server goes online or offline. */
-export const resolvedNames = memoize((cluster: Cluster): ResolvedNames => {
+export const resolvedNames = memoize((cluster: Pick<Cluster, 'servers'>): ResolvedNames => {
   const answering = onlineServers(cluster).flatMap(({ name, state }) => {
     const answers = seen(state.report.sections.names);
     return answers === null ? [] : { name, answers };
@@ -76,3 +76,19 @@ export function commonAddresses([first, ...others]: Answers): string[] {
     first?.addresses.filter((address) => others.every(({ addresses }) => addresses.includes(address))) ?? []
   );
 }
+
+/** The addresses that any server finds for `host`, without the loopback. `host` may be an address itself. */
+export function addressesOfHost({ distinct }: ResolvedNames, host: string): string[] {
+  const literal = normalizeAddress(host);
+  const all = literal === null ? (distinct.get(host) ?? []).flatMap(({ addresses }) => addresses) : [literal];
+  return all.filter((address) => !isLoopbackAddress(address));
+}
+
+/** The names that resolve to a loopback address on `server`, by its last report. */
+export function namesOnLoopback({ state }: ClusterServer): readonly string[] {
+  return onLoopback(seen(state.report.sections.names) ?? []);
+}
+
+const onLoopback = memoize((answers: Answers): readonly string[] =>
+  answers.filter(({ isLoopback }) => isLoopback).map(({ name }) => name),
+);

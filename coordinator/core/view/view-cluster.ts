@@ -10,6 +10,7 @@ import type { State } from '../cluster/state.ts';
 import { findDead } from '../pool/mesh/find-gone.ts';
 import { lastingUnfilled } from '../redundancy/unfilled-bricks.ts';
 import { ownersAmong } from './brick-places.ts';
+import { markCutOff } from './cut-off-bricks.ts';
 import { isFresh } from './server-online.ts';
 import { findUnknownSlots } from './unknown-slots.ts';
 import { viewServer } from './view-server.ts';
@@ -32,7 +33,8 @@ export function viewCluster(state: State, now: number): Cluster {
   const dead = findDead(servers, now);
   const owners = ownersAmong(servers, dead);
   const unfilled = lastingUnfilled(state.unfilledSince ?? {}, now);
-  const volumes = viewVolumes(servers, owners, { now, missingSince: state.missingSince, unfilled });
+  const reported = viewVolumes(servers, owners, { now, missingSince: state.missingSince, unfilled });
+  const volumes = markCutOff(reported, { servers, now });
   let slots: Cluster['slots'] | undefined;
   let unknown: Cluster['serversWithUnknownSlots'] | undefined;
   return {

@@ -65,7 +65,7 @@ export const BundleContent = Type.Object({
   /** How manual changes are handled. */
   drift: OneOf(driftPolicies),
   /** Mortar’s block of /etc/hosts, in this order. Without entries, there is no block. */
-  hosts: Type.Array(HostsEntry, { maxItems: 2_000 }),
+  hosts: Type.Array(HostsEntry, { maxItems: 4_000 }),
   firewall: Type.Optional(FirewallContent),
   /** Slots for bricks in addition to those in the server's own file. They are permissions, so nothing is written for them. */
   slots: Type.Optional(Type.Array(OfferedSlot, { maxItems: mostSlots })),

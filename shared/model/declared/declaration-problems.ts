@@ -42,7 +42,13 @@ export function declarationProblems(cluster: DeclaredCluster): PlacedProblem[] {
   }
   // After all canonical names, so a conflict is always reported for the alias.
   for (const list of ['servers', 'clients'] as const) {
-    for (const [index, { name, aliases }] of cluster[list].entries()) {
+    for (const [index, { name, aliases, address, storage_name, storage_address = address }] of cluster[
+      list
+    ].entries()) {
+      if (storage_address !== address)
+        takeAddress(storage_address, name, `/${list}/${index}/storage_address`);
+      if (storage_name !== undefined)
+        takeName(storage_name, `the storage name of ${name}`, `/${list}/${index}/storage_name`);
       for (const [at, alias] of aliases.entries()) {
         takeName(alias, `an alias of ${name}`, `/${list}/${index}/aliases/${at}`);
       }

@@ -20,23 +20,36 @@ const mostAliases = 16;
 /** Each disk, the pool, and for each volume its options, its shares and five informational items. */
 const mostPieces = mostMachines * mostSlots + 1 + mostVolumes * 7;
 
+const addressText = { maxLength: 45, pattern: '^[0-9a-f.:]+$', 'x-kind': 'address' } as const;
+
 const machine = {
   name: Described(
     ServerName,
     'the canonical host name in lower case, such as "alpha": in brick specs, probes and on the bus',
   ),
   address: Type.String({
-    maxLength: 45,
-    pattern: '^[0-9a-f.:]+$',
-    'x-kind': 'address',
+    ...addressText,
     description:
-      'the one address by which all others reach it on the storage network, such as "10.0.0.11", IPv6 in lower case',
+      'the address of its name, by which all others reach it, such as "10.0.0.11", IPv6 in lower case',
   }),
   aliases: Type.Array(Described(ServerName, 'another name in lower case'), {
     maxItems: mostAliases,
     default: [],
     description: `other names of the same machine, such as ["gluster1"], at most ${mostAliases}; keep those by which bricks were made`,
   }),
+  storage_address: Type.Optional(
+    Type.String({
+      ...addressText,
+      description:
+        'its address in the network of GlusterFS, such as "192.168.7.11": peers and new bricks use it instead of its name',
+    }),
+  ),
+  storage_name: Type.Optional(
+    Described(
+      ServerName,
+      'a name for its storage address, such as "san1": peers and new bricks use it instead of the bare address',
+    ),
+  ),
 };
 
 export const DeclaredServer = Strict({
@@ -135,7 +148,7 @@ export function ownerOfAlias(cluster: DeclaredCluster | undefined, alias: string
   return machines.find(({ aliases }) => aliases.some((each) => each === alias))?.name;
 }
 
-/** Returns the canonical name, then the aliases. */
-export function namesOf({ name, aliases }: Machine): ServerName[] {
-  return [name, ...aliases];
+/** Returns the canonical name, then the aliases and the storage name. */
+export function namesOf({ name, aliases, storage_name }: Machine): ServerName[] {
+  return [name, ...aliases, ...(storage_name === undefined ? [] : [storage_name])];
 }

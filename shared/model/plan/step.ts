@@ -204,11 +204,18 @@ export const ProbePeer = Type.Object({
   kind: Type.Literal('probe-peer'),
   /** A member, on which the command runs. */
   server: ServerName,
-  /** The canonical name of the other server. */
-  name: ServerName,
+  /** The name or address of the other server in GlusterFS. */
+  name: HostName,
+  /** Its name in Mortar, if that differs. */
+  member: Type.Optional(ServerName),
   /** The expected UUID of its glusterd. Another host with the same name is not added. Null in a plan that first starts glusterd. */
   peer: Nullable(PeerUuid),
 });
+
+/** Returns the name of the probed server in Mortar. */
+export function probedServer({ name, member }: Static<typeof ProbePeer>): ServerName {
+  return member ?? (name as ServerName);
+}
 
 /** Creates a volume without starting it. */
 export const CreateVolume = Type.Object({
@@ -217,7 +224,7 @@ export const CreateVolume = Type.Object({
   volume: NewVolumeName,
   ...volumeCounts,
   /** In Gluster's order: each consecutive set is a subvolume, with an arbiter last. */
-  bricks: Type.Array(Type.Object({ host: ServerName, path: AbsolutePath }), { minItems: 1, maxItems: 1000 }),
+  bricks: Type.Array(NewBrick, { minItems: 1, maxItems: 1000 }),
   /** The future amount of data on each data brick, which other placements must leave free. */
   expectedBytes: Type.Integer({ minimum: 0 }),
   isForced,

@@ -111,14 +111,12 @@ test('of a server that is well, every check says so', () => {
   expect(examined.filter(({ condition }) => condition !== 'ok')).toEqual([]);
 });
 
+test('its own name on the loopback is no problem', () => {
+  const facts = { ...healthy, ...withName({ isLoopback: true, addresses: ['127.0.1.1'] }) };
+  expect(checks.name?.(facts)?.condition).toBe('ok');
+});
+
 const troubles: [what: string, change: Partial<Facts>, check: string, condition: string, said: RegExp][] = [
-  [
-    'its name on the loopback',
-    withName({ isLoopback: true, addresses: ['127.0.1.1'] }),
-    'name',
-    'wrong',
-    /127\.0\.1\.1 on this host/,
-  ],
   ['a name without an address', withName({ addresses: [], isLocal: false }), 'name', 'wrong', /no address/],
   ['the name of another machine', withName({ isLocal: false }), 'name', 'wrong', /another host/],
   ['a resolver that hangs', withName({ error: 'no answer', addresses: [] }), 'name', 'unknown', /no answer/],

@@ -63,7 +63,7 @@ describeLab('a server on the closed bus', () => {
     );
     expect(await ailing()).toEqual(['bus']);
     await server.sh('nft delete table inet test; cp /etc/hosts /run/hosts');
-    await server.sh(`sed 's/^[^ ]*\\(.*${server.name}\\)/127.0.1.1\\1/' /run/hosts >/etc/hosts`);
+    await server.sh(`sed /${server.name}/d /run/hosts >/etc/hosts`);
     expect(await ailing()).toEqual(['name']);
     await server.sh('cat /run/hosts >/etc/hosts; systemctl stop mortar-privileged');
     expect(await ailing()).toEqual(['mortar-privileged']);

@@ -82,11 +82,11 @@ describeLab('a declared cluster', () => {
       expect(stdout).toContain(`[[servers]]\nname = "${name}"\naddress = "${address}"\n`);
   });
 
-  test('is not needed to find the line of Debian’s that leads a server’s name to itself', async () => {
-    await second.sh(`sed -i '1i 127.0.1.1 ${second.name}' ${hosts}`);
+  test('is not needed to find the name of another server on the loopback', async () => {
+    await second.sh(`sed -i '1i 127.0.1.1 gluster1' ${hosts}`);
     expect(await finding('name-on-loopback')).toMatchObject({
-      subject: second.name,
-      sentence: `on ${second.name}, the name ${second.name} resolves to a loopback address`,
+      subject: 'servers',
+      sentence: `on ${second.name}, the name gluster1 resolves to a loopback address`,
     });
     await second.sh(`sed -i 1d ${hosts}`);
     await noFinding('name-on-loopback');

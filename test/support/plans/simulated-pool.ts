@@ -6,6 +6,7 @@ import { reconcile } from '../../../coordinator/core/reconcile.ts';
 import { type BrickName, type NewBrick, placeOf } from '../../../shared/model/plan/goal.ts';
 import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import { probedServer } from '../../../shared/model/plan/step.ts';
 import {
   buildState,
   type ClusterSpec,
@@ -180,7 +181,7 @@ export function apply(pool: SimulatedPool, { step }: Order): void {
       );
       return;
     case 'probe-peer':
-      pool.cluster.pools = joined(pool.cluster.pools ?? [], step.server, step.name);
+      pool.cluster.pools = joined(pool.cluster.pools ?? [], step.server, probedServer(step));
       return;
     case 'create-volume': {
       const { replicaCount, arbiterCount, disperseCount, redundancyCount } = step;

@@ -7,6 +7,8 @@ import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
 import type { SeenReading, SeenView } from '../../cluster/seen-view.ts';
 import { freshReportMs } from '../../cluster/state.ts';
+import { type GlusterHosts, glusterHosts } from '../gluster-hosts.ts';
+import { addressesOfHost, resolvedNames } from '../resolved-names.ts';
 import { findMisled, type Misled } from './find-misled.ts';
 import type { Witness } from './witness.ts';
 
@@ -25,6 +27,9 @@ export interface Evidence {
   /** The readings of servers about their own address. */
   readonly own: ReadonlyMap<ServerName, SeenReading>;
   readonly misled: readonly Misled[];
+  /** The readings with a failed lookup of another server. They say nothing about the network, and are in none of the lists above. */
+  readonly unresolved: readonly Witness[];
+  readonly hosts: GlusterHosts;
 }
 
 /** The evidence in the views of `servers`, which are sorted by name; cached. */
@@ -46,19 +51,51 @@ export function gatherFrom(
   const known = new Set(servers.map(({ name }) => name));
   const silentSince = silentAmong(servers, now);
   const current = views.filter(({ server }) => !silentSince.has(server));
-  return { heard: known.difference(silentSince), silentSince, ...groupReadings(known, current) };
+  const hosts = glusterHosts(servers);
+  const resolved = resolvedNames({ servers });
+  // Older agents probe the name of a server even if GlusterFS uses another network. That only shows whether the server is alive.
+  const counts = ({ server, host, address }: SeenReading): boolean =>
+    host !== undefined ||
+    (silentSince.has(server) && address !== null) ||
+    (hosts.get(server) ?? [server]).some(
+      (used) => used === server || addressesOfHost(resolved, used).includes(address ?? ''),
+    );
+  const testimonies: Witness[] = [];
+  const unresolved: Witness[] = [];
+  for (const { server: observer, readings } of current) {
+    for (const reading of readings.values()) {
+      if (!known.has(reading.server) || !counts(reading)) continue;
+      if (reading.result !== 'no-name') testimonies.push({ observer, reading });
+      else if (reading.reach === 'unreachable' && observer !== reading.server)
+        unresolved.push({ observer, reading });
+    }
+  }
+  return {
+    heard: known.difference(silentSince),
+    silentSince,
+    hosts,
+    unresolved,
+    ...groupReadings(testimonies),
+  };
+}
+
+/** `evidence` without the probes from and to `servers`. */
+export function withoutServers(evidence: Evidence, servers: ReadonlySet<string>): Evidence {
+  if (servers.size === 0) return evidence;
+  const own = [...evidence.own].map(([observer, reading]) => ({ observer, reading }));
+  const kept = [...evidence.about.values(), own]
+    .flat()
+    .filter(({ observer, reading }) => !servers.has(observer) && !servers.has(reading.server));
+  return {
+    ...evidence,
+    ...groupReadings(kept),
+    misled: evidence.misled.filter(({ name }) => !servers.has(name)),
+  };
 }
 
 function groupReadings(
-  known: ReadonlySet<ServerName>,
-  views: readonly SeenView[],
-): Omit<Evidence, 'heard' | 'silentSince'> {
-  const testimonies: Witness[] = [];
-  for (const { server: observer, readings } of views) {
-    for (const reading of readings.values()) {
-      if (known.has(reading.server)) testimonies.push({ observer, reading });
-    }
-  }
+  testimonies: readonly Witness[],
+): Pick<Evidence, 'about' | 'unreachable' | 'own' | 'misled'> {
   const misled = findMisled(testimonies);
   const isMisled = new Set(misled.map(({ observer, name }) => `${observer} ${name}`));
   const own = new Map<ServerName, SeenReading>();

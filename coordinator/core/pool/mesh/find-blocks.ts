@@ -43,7 +43,7 @@ export function findBlocks(
 }
 
 function isInVain({ reading }: Witness): boolean {
-  return reading.reach === 'unreachable' && reading.result !== 'no-name';
+  return reading.reach === 'unreachable';
 }
 
 /** Servers that cannot reach many servers that others can, with the unreachable ones. */

@@ -4,6 +4,7 @@ import { sortedByText } from '../../../../shared/lib/compare-text.ts';
 import { atTime } from '../../../../shared/lib/time.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { ClusterServer } from '../../cluster/cluster.ts';
+import { probedHost } from '../../cluster/seen-view.ts';
 import { listed } from '../../cluster/wording.ts';
 import { type Evidence, silentAmong } from './evidence.ts';
 import type { MeshConclusion } from './mesh-conclusion.ts';
@@ -28,7 +29,7 @@ export function findGone(evidence: Evidence): { conclusions: MeshConclusion[]; d
   const dead: { server: ServerName; since: number }[] = [];
   for (const [server, since] of evidence.silentSince) {
     const witnesses = evidence.about.get(server) ?? [];
-    const inVain = witnesses.filter(isInVain);
+    const inVain = witnesses.filter((witness) => isInVain(witness, evidence));
     const isLost = inVain.length > 0 && inVain.length >= Math.min(leastWitnesses, evidence.heard.size);
     const lastAnswerAt = Math.max(
       since,
@@ -54,8 +55,10 @@ export function isServing({ silentSince, about }: Evidence, server: ServerName):
   });
 }
 
-function isInVain({ reading }: Witness): boolean {
-  return reading.reach === 'unreachable' && reading.result !== 'no-name' && reading.helpers.reached === 0;
+/** An agent reports another host than the main one only if the main one has responded. */
+function isInVain({ reading }: Witness, { hosts }: Evidence): boolean {
+  const isPartial = hosts.get(reading.server)?.includes(probedHost(reading), 1) === true;
+  return reading.reach === 'unreachable' && reading.helpers.reached === 0 && !isPartial;
 }
 
 function offBus(server: ServerName, since: number, alive: readonly Witness[]): MeshConclusion {

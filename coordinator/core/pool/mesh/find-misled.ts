@@ -1,11 +1,14 @@
 // Finds names that resolve to the wrong machine on one server. Probes may be answered there, so nothing else reveals the error.
 import { sortedByText } from '../../../../shared/lib/compare-text.ts';
-import type { ServerName } from '../../../../shared/model/names.ts';
+import type { HostName, ServerName } from '../../../../shared/model/names.ts';
+import { probedHost } from '../../cluster/seen-view.ts';
 import type { Witness } from './witness.ts';
 
 export interface Misled {
   readonly observer: ServerName;
   readonly name: ServerName;
+  /** The name of that server that was probed. */
+  readonly host: HostName;
   readonly address: string;
   /** The address for the other servers, and for the server itself. */
   readonly expected: string;
@@ -15,34 +18,38 @@ export interface Misled {
 
 /** Every observer that resolves a server's name to another address than the others do. */
 export function findMisled(witnesses: readonly Witness[]): Misled[] {
-  const groups = Map.groupBy(witnesses, ({ reading }) => reading.server);
-  const byTarget = sortedByText(groups, ([name]) => name);
-  const expected = new Map<ServerName, string>();
-  for (const [name, about] of byTarget) {
-    const address = agreedAddress(name, about);
-    if (address !== null) expected.set(name, address);
+  const groups = Map.groupBy(witnesses, ({ reading }) => probedHost(reading));
+  const byHost = sortedByText(groups, ([host]) => host);
+  const expected = new Map<HostName, string>();
+  const owners = new Map<string, ServerName | undefined>();
+  for (const [host, about] of byHost) {
+    const address = agreedAddress(about);
+    if (address === null) continue;
+    expected.set(host, address);
+    // If two servers claim one address, the first by name counts.
+    if (!owners.has(address)) owners.set(address, about[0]?.reading.server);
   }
-  // If two servers claim one address, the first by name counts.
-  const owners = new Map([...expected].reverse().map(([name, address]) => [address, name]));
-  return byTarget.flatMap(([, about]) =>
+  return byHost.flatMap(([host, about]) =>
     about.flatMap(({ observer, reading: { server, address } }) => {
-      const wanted = expected.get(server);
+      const wanted = expected.get(host);
       if (wanted === undefined || address === null || address === wanted) return [];
       // A server with IPv4 and IPv6 addresses may be resolved to either.
       if (isLoopback(address) || isIpv6(address) !== isIpv6(wanted)) return [];
-      return [{ observer, name: server, address, expected: wanted, leadsTo: owners.get(address) ?? null }];
+      return [
+        { observer, name: server, host, address, expected: wanted, leadsTo: owners.get(address) ?? null },
+      ];
     }),
   );
 }
 
 /** The most frequent answer; if several are equally frequent, the server's own. Null if there is neither. */
-function agreedAddress(name: ServerName, about: readonly Witness[]): string | null {
+function agreedAddress(about: readonly Witness[]): string | null {
   const votes = new Map<string, number>();
   let own: string | null = null;
   for (const { observer, reading } of about) {
     if (reading.address === null || isLoopback(reading.address)) continue;
     votes.set(reading.address, (votes.get(reading.address) ?? 0) + 1);
-    if (observer === name) own = reading.address;
+    if (observer === reading.server) own = reading.address;
   }
   const most = Math.max(0, ...votes.values());
   const leading = [...votes].filter(([, count]) => count === most).map(([address]) => address);

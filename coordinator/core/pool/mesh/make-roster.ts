@@ -1,9 +1,12 @@
-// Builds the roster of servers that agents may probe, from all reports: their names, the ports of their bricks, and which servers share
+// Builds the roster of servers that agents may probe, from all reports: their hosts, the ports of their bricks, and which servers share
 // sets or volumes. Clients probe servers too, which reveals blocked connections on their side. Clients themselves have no ports to probe.
 import { canonicalJson } from '../../../../shared/lib/canonical-json.ts';
 import { sha256Hex } from '../../../../shared/lib/hash.ts';
 import { dayMs } from '../../../../shared/lib/time.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
+import { storageHosts } from '../../../../shared/model/declared/storage-network.ts';
 import {
+  mostRosterHosts,
   mostRosterPorts,
   mostRosterServers,
   mostRosterShares,
@@ -12,12 +15,13 @@ import {
 } from '../../../../shared/model/mesh/roster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
+import { glusterHosts } from '../gluster-hosts.ts';
 import { heardAt } from './evidence.ts';
 
 const forgottenMs = 7 * dayMs;
 
 /** The roster of `cluster`; it has the same generation if servers, ports and shares are the same. */
-export function makeRoster(cluster: Cluster, epoch: number): Roster {
+export function makeRoster(cluster: Cluster, epoch: number, declared?: DeclaredCluster): Roster {
   const sets = new Map<ServerName, Set<number>>();
   const volumes = new Map<ServerName, Set<number>>();
   const ports = new Map<ServerName, Set<number>>();
@@ -40,12 +44,25 @@ export function makeRoster(cluster: Cluster, epoch: number): Roster {
     .map(
       ({ name }): RosterServer => ({
         name,
+        ...hostsToProbe(cluster, declared, name),
         ports: numbersOf(ports, name).slice(0, mostRosterPorts),
         sets: numbersOf(sets, name).slice(0, mostRosterShares),
         volumes: numbersOf(volumes, name).slice(0, mostRosterShares),
       }),
     );
   return { epoch, generation: sha256Hex(canonicalJson(servers)).slice(0, 16), servers };
+}
+
+/** A declared storage network is probed before GlusterFS uses it. */
+function hostsToProbe(
+  { servers }: Cluster,
+  declared: DeclaredCluster | undefined,
+  name: ServerName,
+): Pick<RosterServer, 'hosts'> {
+  const used = glusterHosts(servers).get(name) ?? [];
+  const wanted = (declared && storageHosts(declared).get(name)) ?? name;
+  const hosts = wanted === name || used.includes(wanted) ? used : [...used, wanted];
+  return hosts.every((host) => host === name) ? {} : { hosts: hosts.slice(0, mostRosterHosts) };
 }
 
 function addTo(groups: Map<ServerName, Set<number>>, name: ServerName, value: number): void {

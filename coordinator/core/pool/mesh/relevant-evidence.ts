@@ -26,7 +26,9 @@ const gather = memoize((servers: readonly ClusterServer[], now: number): Evidenc
 /** The servers that are unreachable or have a closed port. */
 function failedIn({ readings }: SeenView): ServerName[] {
   return [...readings.values()]
-    .filter(({ reach, closed }) => reach === 'unreachable' || closed.length > 0)
+    .filter(
+      ({ reach, result, closed }) => reach === 'unreachable' || result === 'refused' || closed.length > 0,
+    )
     .map(({ server }) => server);
 }
 

@@ -1,11 +1,12 @@
 // Lists servers that cannot reach each other, and those that have not tried, for checks before a change.
 
 import { sortedByText } from '../../../../shared/lib/compare-text.ts';
+import { hostInUrl } from '../../../../shared/lib/ip-address.ts';
 import { memoize } from '../../../../shared/lib/memoize.ts';
 import { glusterdPort, mostInFullMesh } from '../../../../shared/model/mesh/roster.ts';
-import type { ServerName } from '../../../../shared/model/names.ts';
+import type { HostName, ServerName } from '../../../../shared/model/names.ts';
 import type { Cluster, ClusterBrick, ClusterServer } from '../../cluster/cluster.ts';
-import type { SeenView } from '../../cluster/seen-view.ts';
+import { probedHost, type SeenView } from '../../cluster/seen-view.ts';
 import { listed, listNames } from '../../cluster/wording.ts';
 import { isCurrent } from './evidence.ts';
 import { closedPorts } from './find-closed-bricks.ts';
@@ -15,6 +16,10 @@ export interface UnreachablePair {
   readonly from: ServerName;
   readonly to: ServerName;
   readonly port: number;
+  /** The probed host, if that is not the name of the server. */
+  readonly host?: HostName | undefined;
+  /** The name whose lookup has failed, if that is the cause. */
+  readonly unresolved?: HostName;
 }
 
 /**
@@ -27,8 +32,11 @@ export function unreachablePairs(cluster: Cluster, servers: ReadonlySet<ServerNa
 
 /** One sentence for each port that cannot be reached. */
 export function describeUnreachable(pairs: readonly UnreachablePair[]): string[] {
-  return [...Map.groupBy(pairs, ({ to, port }) => `${to}:${port}`)].map(
-    ([target, alike]) => `${listed(alike.map(({ from }) => from))} cannot reach ${target}`,
+  const byFailure = Map.groupBy(pairs, ({ to, host = to, port, unresolved }) =>
+    unresolved === undefined ? `reach ${hostInUrl(host)}:${port}` : `resolve ${unresolved}`,
+  );
+  return [...byFailure].map(
+    ([failure, alike]) => `${listed(alike.map(({ from }) => from))} cannot ${failure}`,
   );
 }
 
@@ -47,11 +55,20 @@ const allUnreachable = memoize((cluster: Cluster): readonly UnreachablePair[] =>
     .flatMap(([to, witnesses]) => witnesses.map(({ observer, reading }) => ({ from: observer, to, reading })))
     .concat([...evidence.own].map(([server, reading]) => ({ from: server, to: server, reading })))
     .filter(({ reading }) => reading.reach === 'unreachable')
-    .map(({ from, to }) => ({ from, to, port: glusterdPort }));
+    .map(({ from, to, reading }) => ({ from, to, port: glusterdPort, host: reading.host }));
+  const toNames = evidence.unresolved.map(({ observer, reading }) => ({
+    from: observer,
+    to: reading.server,
+    port: glusterdPort,
+    unresolved: probedHost(reading),
+  }));
   const toBricks = closedPorts(cluster, evidence).flatMap(({ host, port, closedTo }) =>
     closedTo.map((from) => ({ from, to: host, port })),
   );
-  return sortedByText([...toGlusterd, ...toBricks], ({ from, to, port }) => `${to} ${from} ${port}`);
+  return sortedByText(
+    [...toGlusterd, ...toNames, ...toBricks],
+    ({ from, to, port }) => `${to} ${from} ${port}`,
+  );
 });
 
 /**

@@ -31,11 +31,12 @@ export function SubvolumeTable({ subvolumes }: { subvolumes: readonly SubvolumeV
 function Bricks({ bricks }: { bricks: SubvolumeView['bricks'] }) {
   return (
     <ul class="bricks">
-      {bricks.map(({ host, path, server, isUp, isArbiter, pendingHeals }) => (
+      {bricks.map(({ host, path, server, isUp, isCutOff, isArbiter, pendingHeals }) => (
         <li key={`${host}:${path}`}>
           {server === null ? host : <a href={linkTo('servers', server)}>{host}</a>} <Path of={path} />{' '}
           {isArbiter && <Badge tone="quiet">arbiter</Badge>}
           {isUp === false && <Badge tone="critical">down</Badge>}
+          {isCutOff && <Badge tone="critical">unreachable</Badge>}
           {isUp === null && <Badge tone="quiet">unknown</Badge>}
           {pendingHeals !== null && pendingHeals > 0 && (
             <Badge tone="warning">{counted(pendingHeals, 'pending heal')}</Badge>

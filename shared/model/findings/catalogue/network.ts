@@ -24,6 +24,23 @@ export const aboutNetwork = {
     remedy:
       'Check the switch or the link between the two sides, and the power of the smaller side. Do not change any volume until both sides are connected again.',
   },
+  'address-changed': {
+    severity: 'critical',
+    // At a boot, the storage network can come up after the agent.
+    graceMs: 10_000,
+    cause:
+      'The server got another address, from DHCP or by hand, or its storage interface is not configured.',
+    remedy:
+      'To go back, give SERVER its old address again, and restart glusterd there if its bricks are down. To keep the new address, follow "A changed address" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host.',
+  },
+  'name-unresolved': {
+    severity: 'critical',
+    // A busy resolver can miss a few lookups.
+    graceMs: 10_000,
+    cause: 'The name is neither in /etc/hosts nor in DNS, or the DNS server does not respond.',
+    remedy:
+      'Add the name to /etc/hosts on these hosts, or repair DNS. Existing connections continue to work, but new ones fail. To check it: getent ahosts, followed by the name.',
+  },
   'path-blocked': {
     severity: 'critical',
     // When a server returns, the others notice it one after another.
@@ -163,7 +180,7 @@ export const aboutNetwork = {
     severity: 'warning',
     cause: 'Debian’s installer writes the host name on the line of 127.0.1.1 in /etc/hosts.',
     remedy:
-      'In /etc/hosts on that server, remove the name from the line that begins with 127., and add a line with the storage address of the server and the name. Then mount its GlusterFS volumes again.',
+      'In /etc/hosts on these servers, remove the name from the line that begins with 127. Unless the name is in cluster.toml or DNS, add a line with its storage address. Then mount their GlusterFS volumes again.',
   },
   'name-disagrees': {
     severity: 'warning',

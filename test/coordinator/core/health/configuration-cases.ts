@@ -180,7 +180,7 @@ export const configurationCases: [string, () => [string, string, string][], [str
       [
         'hosts-conflict',
         'gluster2/gluster2',
-        'on gluster2, the name gluster2 is declared as 10.0.0.2, but line 2 of /etc/hosts gives it 127.0.1.1 and line 2 of /etc/hosts gives it 10.7.7.7; it resolves to 10.0.0.2',
+        'on gluster2, the name gluster2 is declared as 10.0.0.2, but line 2 of /etc/hosts gives it 10.7.7.7; it resolves to 10.0.0.2',
       ],
     ],
   ],

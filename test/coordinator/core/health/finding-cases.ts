@@ -244,9 +244,9 @@ export const findingCases: [string, () => [string, string, string][], [string, s
     ],
   ],
   [
-    'a name that points to the machine itself',
-    () => found(withChange('gluster2', named('gluster2', { addresses: ['127.0.1.1'], isLoopback: true }))),
-    [['name-on-loopback', 'gluster2', 'on gluster2, the name gluster2 resolves to a loopback address']],
+    'the name of another server on the loopback',
+    () => found(withChange('gluster2', named('gluster1', { addresses: ['127.0.1.1'], isLoopback: true }))),
+    [['name-on-loopback', 'servers', 'on gluster2, the name gluster1 resolves to a loopback address']],
   ],
   [
     'a name that is another address on one server',

@@ -2,7 +2,7 @@
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { buildState, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
 import { type ChangeReading, meshViews, unreachable } from '../../../support/reports/mesh-views.ts';
-import { clusterWith, found, named, withChange } from './finding-cases.ts';
+import { clusterWith, found, named, seen, withChange } from './finding-cases.ts';
 
 const names = ['gluster1', 'gluster2', 'gluster3'];
 /** The port of the only brick of each server. */
@@ -157,6 +157,37 @@ export const meshCases: [string, () => [string, string, string][], [string, stri
         'brick-port-blocked',
         'gluster1',
         'gluster2 and gluster3 cannot reach the brick port 50000 of gluster1, and no other server can: a firewall on gluster1 drops incoming traffic to its bricks',
+      ],
+    ],
+  ],
+  [
+    'a name that one server cannot look up',
+    () =>
+      foundWith((from, to) =>
+        from === 'gluster2' && to === 'gluster1'
+          ? { ...unreachable(), result: 'no-name', address: null }
+          : {},
+      ),
+    [
+      [
+        'name-unresolved',
+        'gluster1',
+        'gluster2 cannot resolve gluster1, the name by which GlusterFS reaches gluster1',
+      ],
+    ],
+  ],
+  [
+    'a server with another address',
+    () =>
+      found({
+        ...withChange('gluster2', () => ({ addresses: seen(['10.0.0.9']) })),
+        views: meshViews(names, (_, to) => (to === 'gluster2' ? unreachable() : {})),
+      }),
+    [
+      [
+        'address-changed',
+        'gluster2',
+        'gluster2 now has 10.0.0.9, but its peers and bricks use 10.0.0.2 (gluster2)',
       ],
     ],
   ],

@@ -249,7 +249,11 @@ test.each<[string, () => State, string[]]>([
           },
         },
       ),
-    ['network-split gluster3', 'mount-not-answering gluster2:/mnt/big <- network-split gluster3'],
+    [
+      'network-split gluster3',
+      'mount-not-answering gluster2:/mnt/big <- network-split gluster3',
+      'subvolume-down big/2 <- network-split gluster3',
+    ],
   ],
   [
     'a mount that waits for the quota daemon',
