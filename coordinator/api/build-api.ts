@@ -41,6 +41,7 @@ import { addMoveRoutes } from './routes/move.ts';
 import { addNotificationRoutes } from './routes/notifications.ts';
 import { addPlanRoutes } from './routes/plans.ts';
 import { addPolicyPreviewRoutes } from './routes/policy-preview.ts';
+import { addRiskRoutes } from './routes/risks.ts';
 import { addSearchRoutes } from './routes/search.ts';
 import { addServerRoutes } from './routes/servers.ts';
 import { addShareRoutes } from './routes/shares.ts';
@@ -74,6 +75,7 @@ const routes = [
   addSlotRoutes,
   addBrickRoutes,
   addMountRoutes,
+  addRiskRoutes,
   addVolumeRoutes,
   addShareRoutes,
   addForecastRoutes,

@@ -28,6 +28,7 @@ import { addPlanList } from './commands/plans.ts';
 import { addPolicyCommand } from './commands/policy.ts';
 import { addReplaceKeyCommand } from './commands/replace-key.ts';
 import { addRestoreCommand } from './commands/restore.ts';
+import { addRisksCommand } from './commands/risks.ts';
 import { addServerChangeCommands } from './commands/server-changes.ts';
 import { addServersCommand } from './commands/servers.ts';
 import { addShareCommand } from './commands/share.ts';
@@ -87,6 +88,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
     addDfCommand,
     addTopCommand,
     addForecastCommand,
+    addRisksCommand,
     addSlotsCommand,
     addBricksCommand,
     addMountsCommand,
@@ -120,7 +122,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
 };
 
 /** Commands that show something in detail and not in a list with `--sort`. */
-const otherNouns = ['events', 'forecast', 'config'];
+const otherNouns = ['events', 'forecast', 'risks', 'config'];
 
 /** Lets users type `volume` for `volumes` and `tokens` for `token`, unless that is another command. */
 function addOtherNumber(command: Command, program: Command): void {

@@ -17,7 +17,7 @@ export const allowListIncomplete: Hazard = {
   id: 'allow-list-incomplete',
   appliesTo: ({ volume }) => volume.volume.options[allowOption] !== undefined,
   trigger: 'Bricks change while auth.allow lacks a server.',
-  harm: 'Bricks crash, or peers reject each other.',
+  harm: 'Bricks can crash, or peers reject each other.',
   response: 'Refuses replacements, and expansions if the list has directories.',
   advice: 'Run the command in the refusal.',
   effects: { add: [noAdd], layout: [], move: [], remove: [], commit: [], replace: [noReplacement] },

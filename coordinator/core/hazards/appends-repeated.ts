@@ -10,7 +10,7 @@ const risk = warn(
 export const appendsRepeated: Hazard = {
   id: 'appends-repeated',
   trigger: 'A program appends to a moving file.',
-  harm: 'The write is stored twice.',
+  harm: 'The write can be stored twice.',
   response: 'Warns. By default, moves need approval.',
   advice: 'Pause such programs, for example loggers.',
   effects: { add: [], layout: [], move: [risk], remove: [risk], commit: [], replace: [] },

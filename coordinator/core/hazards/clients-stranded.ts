@@ -11,7 +11,7 @@ const risk = warn('clients-stranded', detect);
 export const clientsStranded: Hazard = {
   id: 'clients-stranded',
   trigger: 'Bricks change while a client reaches no glusterd.',
-  harm: 'It misses files, and silently loses writes.',
+  harm: 'It misses files, and can silently lose writes.',
   response: 'Only replaces bricks, even if the volume is full.',
   advice: 'Remount the reported client.',
   guide: { page: 'recovery.md', heading: 'Stranded clients' },

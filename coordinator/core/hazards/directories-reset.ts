@@ -9,7 +9,7 @@ import type { Hazard, Situation, Symptom } from './hazard.ts';
 export const directoriesReset: Hazard = {
   id: 'directories-reset',
   trigger: 'Bricks are added while directories are in use.',
-  harm: 'Directories lose their owner, mode or setgid bit.',
+  harm: 'Directories can lose their owner, mode or setgid bit.',
   response: 'Marks and records them first, and undoes damage.',
   advice: 'Add bricks only with Mortar.',
   guide: { page: 'risks.md', heading: 'Changes without Mortar' },

@@ -9,7 +9,7 @@ const risk = warn(
 export const filesDuplicatedInCrash: Hazard = {
   id: 'files-duplicated-in-crash',
   trigger: 'A server crashes just after files have left it.',
-  harm: 'Their old copies return.',
+  harm: 'Their old copies can return.',
   response: 'Warns, but does not detect them.',
   advice: 'Check for names that are listed twice.',
   effects: { add: [], layout: [], move: [risk], remove: [risk], commit: [], replace: [] },

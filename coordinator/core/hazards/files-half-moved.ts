@@ -16,7 +16,7 @@ const repair = wait(({ volume }) => whyHalfMoved(volume));
 export const filesHalfMoved: Hazard = {
   id: 'files-half-moved',
   trigger: 'A move is interrupted.',
-  harm: 'A file exists twice. The next move can restore old content.',
+  harm: 'A file can exist twice. The next move can restore old content.',
   response: 'Searches the bricks. Moves wait for the repair.',
   advice: 'Repair the reported files.',
   guide: { page: 'recovery.md', heading: 'Half-moved files' },

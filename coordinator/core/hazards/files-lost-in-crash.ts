@@ -10,7 +10,7 @@ const risk = warn(
 export const filesLostInCrash: Hazard = {
   id: 'files-lost-in-crash',
   trigger: 'A server crashes within 30 seconds of receiving moved files.',
-  harm: 'These files are lost, even with replicas.',
+  harm: 'These files can be lost, even with replicas.',
   response: 'Warns, but does not detect the loss.',
   advice: 'Have a backup, or mount bricks with wsync.',
   guide: { page: 'risks.md', heading: 'Protect moves against power failures' },

@@ -14,7 +14,7 @@ export const hardLinksLost: Hazard = {
   id: 'hard-links-lost',
   versions: { name: '11 and later', includes: isAtLeast11 },
   trigger: 'A subvolume is removed.',
-  harm: 'Files with hard links silently lose names.',
+  harm: 'Files with hard links can silently lose names.',
   response: 'Warns. Refuses during its first scan, or if it finds hard links.',
   advice: 'List the names first, and restore them afterwards.',
   guide: { page: 'repairs.md', heading: 'Hard links' },

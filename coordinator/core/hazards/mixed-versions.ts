@@ -14,7 +14,7 @@ export const mixedVersions: Hazard = {
   id: 'mixed-versions',
   appliesTo: ({ volume }) => volume.volume.kind === 'disperse',
   trigger: 'A dispersed volume runs on both GlusterFS 10 and 11.',
-  harm: 'Renames fail, and files lose redundancy.',
+  harm: 'Renames can fail, and files lose redundancy.',
   response: 'Only replaces bricks, with a warning.',
   advice: 'Stop the volume for the upgrade.',
   effects: { add: [hold], layout: [hold], move: [hold], remove: [hold], commit: [hold], replace: [risk] },

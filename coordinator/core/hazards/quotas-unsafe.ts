@@ -12,7 +12,7 @@ export const quotasUnsafe: Hazard = {
   versions: { name: '11', includes: servesOneQuota },
   appliesTo: ({ volume }) => hasQuota(volume.volume),
   trigger: 'Two volumes of a pool have quotas.',
-  harm: 'Their clients hang.',
+  harm: 'Their clients can hang.',
   response: 'Reports it, and keeps all shares on one volume.',
   advice: 'Use quotas on one volume.',
   guide: { page: 'recovery.md', heading: 'Quotas on several volumes' },

@@ -20,7 +20,7 @@ const refusal = refuse(({ volume, leaving = [] }) => {
 export const rootAttributesLost: Hazard = {
   id: 'root-attributes-lost',
   trigger: 'Bricks are added while the root has an ACL or quota.',
-  harm: 'They refuse some users, and ignore the quota.',
+  harm: 'They can refuse some users, and ignore the quota.',
   response: 'Copies both. Refuses removals that would lose them.',
   advice: 'Follow the finding if the copy fails.',
   effects: { add: [], layout: [], move: [], remove: [refusal], commit: [refusal], replace: [] },

@@ -9,7 +9,7 @@ export const shardsDiverted: Hazard = {
   id: 'shards-diverted',
   appliesTo: ({ volume }) => isSharded(volume.volume),
   trigger: 'A sharded subvolume is below cluster.min-free-disk.',
-  harm: 'Writes fail with "Stale file handle".',
+  harm: 'Writes can fail with "Stale file handle".',
   response: 'Reports it.',
   advice: 'Enlarge its disks. A limit of 1% gains time.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },

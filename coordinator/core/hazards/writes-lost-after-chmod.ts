@@ -9,7 +9,7 @@ const risk = warn(
 export const writesLostAfterChmod: Hazard = {
   id: 'writes-lost-after-chmod',
   trigger: 'A program runs chmod on a moving file.',
-  harm: 'Later writes are lost without an error.',
+  harm: 'Later writes can be lost without an error.',
   response: 'Warns. By default, moves need approval.',
   advice: 'Pause programs that change permissions.',
   effects: { add: [], layout: [], move: [risk], remove: [risk], commit: [], replace: [] },

@@ -14,13 +14,14 @@ import type {
 } from '../../api/views/configuration-view.ts';
 import type { DeclaredView } from '../../api/views/declaration-view.ts';
 import type { ForecastView, HistoryView } from '../../api/views/forecast-view.ts';
+import type { HazardView } from '../../api/views/hazard-view.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
 import type { JoinTokenView } from '../../api/views/join-token-view.ts';
 import type { JournalView } from '../../api/views/journal-view.ts';
 import type { MaintenanceView } from '../../api/views/maintenance-view.ts';
 import type { MeshView } from '../../api/views/mesh-view.ts';
 import type { MountView } from '../../api/views/mount-view.ts';
-import type { ListedTarget, ShownTarget } from '../../api/views/notification-view.ts';
+import type { ListedTarget } from '../../api/views/notification-view.ts';
 import type { ListedPlan, PlanView } from '../../api/views/plan-view.ts';
 import type { PolicySettingView } from '../../api/views/policy-preview-view.ts';
 import type { NamesView, SearchView } from '../../api/views/search-view.ts';
@@ -79,6 +80,10 @@ export const questions = {
   volumes: (filters: Filters) => question<Listed<VolumeSummary>>('/v1/volumes', filters, ['volumes']),
   volume: (name: string) =>
     question<VolumeView>(`/v1/volumes/${encode(name)}`, {}, ['volumes', 'plans', 'findings']),
+  risks: (volume: string) => ({
+    ...question<{ items: readonly HazardView[] }>('/v1/risks', { volume }, ['volumes']),
+    restMs: 10_000,
+  }),
   shares: (filters: Filters) => question<Listed<ShareView>>('/v1/shares', filters, ['volumes', 'journal']),
   share: (name: string) => question<ShareView>(`/v1/shares/${encode(name)}`, {}, ['volumes', 'journal']),
   capacity: (days: string) => ({

@@ -1,4 +1,4 @@
-// One volume: space and forecast, the current decision with its reasons, and its subvolumes.
+// One volume: space and forecast, the current decision with its reasons, its subvolumes and its risks.
 import { counted } from '../../../shared/lib/counted.ts';
 import { furtherReasons } from '../../../shared/model/volume/volume-words.ts';
 import type { VolumeView } from '../../api/views/volume-view.ts';
@@ -14,6 +14,7 @@ import { PlanActions } from '../components/plans/plan-actions.tsx';
 import { JobFacts } from '../components/plans/progress.tsx';
 import { UseChart } from '../components/space/use-chart.tsx';
 import { VolumeSpace } from '../components/space/volume-space.tsx';
+import { Hazards } from '../components/volumes/hazards.tsx';
 import { Replicas } from '../components/volumes/replicas.tsx';
 import { SubvolumeTable } from '../components/volumes/subvolume-table.tsx';
 import { VolumeChanges } from '../components/volumes/volume-changes.tsx';
@@ -45,6 +46,7 @@ export function VolumeScreen({ name }: { name: string }) {
           <Section title="Subvolumes" aside={<small>fullest first</small>}>
             <SubvolumeTable subvolumes={volume.subvolumes} />
           </Section>
+          <Hazards volume={name} />
         </>
       )}
     </Answered>

@@ -45,6 +45,7 @@ const routes = [
   'get /v1/plans',
   'get /v1/plans/{id}',
   'get /v1/policy-settings',
+  'get /v1/risks',
   'get /v1/search',
   'get /v1/server-map',
   'get /v1/servers',

@@ -113,6 +113,8 @@ await ask('getMesh', 'GET /v1/mesh?server=gluster1');
 await ask('listSlots', 'GET /v1/slots?server=gluster1');
 await ask('listBricks', 'GET /v1/bricks?volume=films&limit=1');
 await ask('listMounts', 'GET /v1/mounts');
+// One hazard is enough for an example.
+(await ask('listRisks', 'GET /v1/risks?volume=films')).items.splice(1);
 await ask('listVolumes', 'GET /v1/volumes?order=fullest');
 await ask('getVolume', 'GET /v1/volumes/films');
 const { policy } = await ask('getPolicy', 'GET /v1/volumes/films/policy');
