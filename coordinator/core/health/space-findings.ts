@@ -12,7 +12,6 @@ import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
-import { whyNotStarted } from '../decisions/approve-plan.ts';
 import { isHeldUp } from '../execution/concurrent-plans.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
 import { areInodesEven } from '../gates/spread-evenly.ts';
@@ -60,7 +59,7 @@ function findFull(
   const headroom = conclusion?.headroom;
   const appends = headroom?.appends == null ? '' : `; ${headroom.appends}`;
   const planned = detailsOfPlan(state, cluster.now, decision?.plan);
-  const obstacle = conclusion && whyHeldBack(state, cluster, conclusion);
+  const obstacle = conclusion && whyHeldBack(conclusion);
   // The version of an offline server is unknown, which is no lasting obstacle.
   const whyStaying = () =>
     isSeen
@@ -121,16 +120,9 @@ function findFull(
 }
 
 /** What prevents a change of the volume, unless it has a finding of its own, as a reached limit does. */
-function whyHeldBack(
-  state: State,
-  cluster: Cluster,
-  { decision, limits }: GrowthConclusion,
-): string | undefined {
-  if (decision.kind === 'blocked') return limits.length === 0 ? decision.reasons[0] : undefined;
-  // These decisions do not check an open proposal.
-  const isUnchecked = decision.kind === 'off' || decision.kind === 'waiting';
-  const record = isUnchecked && decision.plan !== null ? state.plans.get(decision.plan) : undefined;
-  return record?.status === 'proposed' ? (whyNotStarted(state, cluster, record) ?? undefined) : undefined;
+function whyHeldBack({ decision, limits, whyProposalWaits }: GrowthConclusion): string | undefined {
+  if (decision.kind !== 'blocked') return whyProposalWaits;
+  return limits.length === 0 ? decision.reasons[0] : undefined;
 }
 
 /** The advice for a volume whose current plan `id` gives it space, or null. */

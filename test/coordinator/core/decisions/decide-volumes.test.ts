@@ -135,6 +135,24 @@ test('no decision names a proposal that could not be saved', () => {
   expect(decisions.flatMap(({ plan }) => plan ?? [])).toEqual(plans.map(({ plan }) => plan.id));
 });
 
+test('proposals are checked in turns while their volumes wait for the hold time, as after a restart', () => {
+  const first = createLoop(many, inMode('plan'));
+  times(3, () => first(0));
+  const { plans } = first(0).state;
+  const activate = createLoop(
+    many,
+    Object.fromEntries(Object.keys(many).map((name) => [name, { mode: 'plan', holdSeconds: 300 }])),
+  );
+  const heldBack = times(
+    3,
+    (at) =>
+      activate(at, { ...bricksDown, rest: { plans } }).findings.filter(({ sentence }) =>
+        sentence.includes('cannot be changed now'),
+      ).length,
+  );
+  expect(heldBack).toEqual([10, 20, 25]);
+});
+
 test('declared changes are checked in turns, and the first one starts first', () => {
   const options = { 'performance.readdir-ahead': 'on' };
   const volumes = Object.keys(many).map((name) => ({
