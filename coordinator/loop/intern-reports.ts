@@ -81,7 +81,7 @@ function createPool<K, T extends object>(
 }
 
 /**
- * `beat`, with equal parts taken from `before`, the previous one of the same run. With 10,000 servers most disks do not change within a
+ * `beat`, with equal parts taken from `before`, the previous one of the same run. Most disks do not change within a
  * second, and objects that are dropped at once cost the garbage collector nothing.
  */
 export function internBeat(beat: Beat, before: Beat): Beat {

@@ -15,7 +15,7 @@ const mostAsked = 5;
 /** The name of the server for each unclaimed UUID; null if no agent reports from it. */
 export type UnclaimedPeers = ReadonlyMap<PeerUuid, ServerName | null>;
 
-const none: ReadonlyMap<never, never> = new Map();
+const none: ReadonlyMap<PeerUuid, null> = new Map();
 
 export const unclaimedPeers = memoize((servers: readonly ClusterServer[]): UnclaimedPeers => {
   const uuids = unclaimedUuids(allMembersAmong(servers));

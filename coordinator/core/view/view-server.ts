@@ -1,9 +1,11 @@
 // Combines the last report of a server with its newest beat.
+
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName, Zone } from '../../../shared/model/names.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import { answering } from '../../../shared/model/report/filesystem.ts';
 import type { ListeningPort } from '../../../shared/model/report/network.ts';
 import type { Beat } from '../../../shared/model/report/report.ts';
@@ -31,18 +33,14 @@ export const viewServer = memoize(
       view,
       // A declared zone takes precedence over the server's own configuration.
       zone: (declared && zonesOf(declared).get(name)) ?? report.zone ?? null,
-      tags: report.tags ?? none,
+      tags: report.tags ?? [],
       role: roleOf(report, declared),
       gluster: seen(gluster),
       filesystems: filesystemsAfter(
-        seen(filesystems) ?? none,
-        beatAfter(filesystems, state)?.filesystems ?? none,
+        seen(filesystems) ?? [],
+        beatAfter(filesystems, state)?.filesystems ?? [],
       ),
-      bricks: bricksAfter(
-        seen(bricks) ?? none,
-        beatAfter(bricks, state)?.bricks ?? none,
-        stalledAmong(seen(ports) ?? none),
-      ),
+      bricks: bricksAfter(seen(bricks) ?? [], beatAfter(bricks, state)?.bricks ?? [], seen(ports) ?? []),
     };
   },
 );
@@ -63,69 +61,25 @@ function beatAfter(section: Section<unknown>, { report, reportAt, beat, beatAt }
 /** With those that do not respond. */
 type Reported = Parameters<typeof answering>[0];
 
-/** One list, so that everything that is cached with it stays valid. */
-const none: never[] = [];
+function filesystemsAfter(reported: Reported, news: Beat['filesystems']): Filesystem[] {
+  const newer = new Map(news.map((each) => [each.mountPoint, each]));
+  return sortedByText(answering(reported), ({ mountPoint }) => mountPoint).map((filesystem) => {
+    const { freeBytes, inodesFree } = newer.get(filesystem.mountPoint) ?? filesystem;
+    return { ...filesystem, freeBytes, inodesFree };
+  });
+}
 
-/** Cached: without news of them, the lists stay the same while other parts of the reports change. */
-const filesystemsAfter = memoize((reported: Reported, news: Beat['filesystems']) =>
-  renew(filesystemsByPlace(reported), news, placeOfFilesystem, (filesystem, { freeBytes, inodesFree }) => {
-    const isSame = filesystem.freeBytes === freeBytes && filesystem.inodesFree === inodesFree;
-    return isSame ? filesystem : { ...filesystem, freeBytes, inodesFree };
-  }),
-);
-
-const bricksAfter = memoize(
-  (reported: readonly Brick[], news: Beat['bricks'], stalled: readonly number[]) => {
-    const bricks = renew(bricksByPlace(reported), news, placeOfBrick, (brick, { isUp }) =>
-      isUp === brick.isUp ? brick : { ...brick, isUp },
-    );
-    const hangs = ({ isUp, isDiskHanging, port }: Brick) =>
-      isUp && (isDiskHanging || stalled.includes(port ?? 0));
-    // A process that hangs is neither up nor down.
-    return bricks.some(hangs)
-      ? bricks.map((brick) => (hangs(brick) ? { ...brick, isUp: null } : brick))
-      : bricks;
-  },
-);
-
-const stalledAmong = memoize((ports: readonly ListeningPort[]): readonly number[] => {
+function bricksAfter(
+  reported: readonly Brick[],
+  news: Beat['bricks'],
+  ports: readonly ListeningPort[],
+): Brick[] {
+  const newer = new Map(news.map((each) => [each.path, each]));
   const stalled = ports.filter(({ isStalled }) => isStalled).map(({ port }) => port);
-  return stalled.length === 0 ? none : stalled;
-});
-
-const placeOfFilesystem = ({ mountPoint }: { readonly mountPoint: string }): string => mountPoint;
-const placeOfBrick = ({ path }: { readonly path: string }): string => path;
-
-/** A list of a report, sorted by the place of its items, with the positions of the items of each place. */
-interface Placed<T> {
-  readonly items: readonly T[];
-  readonly at: ReadonlyMap<string, readonly number[]>;
-}
-
-function placed<T>(items: readonly T[], placeOf: (item: T) => string): Placed<T> {
-  const inOrder = sortedByText(items, placeOf);
-  return { items: inOrder, at: Map.groupBy(inOrder.keys(), (at) => placeOf(inOrder[at] as T)) };
-}
-
-const filesystemsByPlace = memoize((reported: Reported) => placed(answering(reported), placeOfFilesystem));
-const bricksByPlace = memoize((reported: readonly Brick[]) => placed(reported, placeOfBrick));
-
-/** The items, updated with `news` for the same places; the same list if there is no news. */
-function renew<T, N>(
-  { items, at }: Placed<T>,
-  news: readonly N[],
-  placeOf: (news: N) => string,
-  withNews: (item: T, news: N) => T,
-): readonly T[] {
-  let renewed = items as T[];
-  for (const each of news) {
-    for (const index of at.get(placeOf(each)) ?? []) {
-      const item = renewed[index] as T;
-      const next = withNews(item, each);
-      if (next === item) continue;
-      if (renewed === items) renewed = [...items];
-      renewed[index] = next;
-    }
-  }
-  return renewed;
+  return sortedByText(reported, ({ path }) => path).map((brick) => {
+    const { isUp } = newer.get(brick.path) ?? brick;
+    // A process that hangs is neither up nor down.
+    const hangs = isUp && (brick.isDiskHanging || stalled.includes(brick.port ?? 0));
+    return { ...brick, isUp: hangs ? null : isUp };
+  });
 }

@@ -74,18 +74,15 @@ const serverStateOf = memoize((report: Report, server: SyntheticServer, now: num
     run: report.run,
     sequence: 1,
     sentAt: now,
-    filesystems: movesOf(server, ...server.disks.map(freeBytesOf)),
-    bricks: noBricks,
+    filesystems: server.disks.map((disk) => ({
+      mountPoint: disk.path,
+      freeBytes: freeBytesOf(disk),
+      inodesFree: 0,
+    })),
+    bricks: [],
   };
   return { name: server.name, report, reportAt: now, beat, beatAt: now };
 });
-
-const noBricks: Beat['bricks'] = [];
-
-/** Cached, so that conclusions about the disks stay valid while no file is written to them. */
-const movesOf = memoize((server: SyntheticServer, ...freeBytes: readonly number[]) =>
-  server.disks.map(({ path }, at) => ({ mountPoint: path, freeBytes: freeBytes[at] ?? 0, inodesFree: 0 })),
-);
 
 /** What the reports of all servers have in common. */
 interface Shared {
