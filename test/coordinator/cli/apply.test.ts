@@ -205,7 +205,7 @@ test.each([
   [
     'an unknown key',
     `${one}mount = 1\n`,
-    'line 6, column 1: unknown key servers[0].mount; allowed in servers[0]: name, address, aliases, zone',
+    'line 6, column 1: unknown key servers[0].mount; allowed in servers[0]: name, address, aliases, storage_address',
   ],
   [
     'a name with an underscore',

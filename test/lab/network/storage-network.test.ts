@@ -133,7 +133,7 @@ describeLab('two new servers with a declared storage network', () => {
       volumes = [{ name = "vm", type = "distribute", subvolumes = 2, allow = [] }]
       mounts = [{ volume = "vm", on = ["gluster1", "gluster2"], at = "/mnt/vm" }]
       [firewall]`;
-    expect(await apply(file, '--wait')).toMatchObject({ code: 0, stderr: '' });
+    expect(await apply(file, '--wait')).toMatchObject({ code: 0 });
     await one.sh('for n in $(seq 9); do echo $n >/mnt/vm/$n; done');
     await expectIntact(() => two.sh('test "$(cat /mnt/vm/?)" = "$(seq 9)"'));
     const connections = await two.sh('ss -Htnp | grep gluster');

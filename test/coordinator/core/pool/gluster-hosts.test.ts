@@ -6,6 +6,7 @@ import { exportCluster } from '../../../../coordinator/core/declared/export-clus
 import { closedPoolGates } from '../../../../coordinator/core/gates/pool-gates.ts';
 import { conditionOf } from '../../../../coordinator/core/health/volume-condition.ts';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
+import { brickHost } from '../../../../coordinator/core/pool/brick-host.ts';
 import { makeRoster } from '../../../../coordinator/core/pool/mesh/make-roster.ts';
 import { poolOf } from '../../../../coordinator/core/pool/pool.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
@@ -158,6 +159,14 @@ test('peers in another network than the bricks are probed too', () => {
   );
   const { servers } = makeRoster(viewOf(stateInLayout('storage names', { change })), 1);
   expect(servers[1]?.hosts).toEqual(['san2', '10.0.0.2']);
+});
+
+test('a new brick gets the name in the network of its volume, even if that looks different', () => {
+  const change: NetworkSpec['change'] = (report) =>
+    JSON.parse(JSON.stringify(report).replaceAll('san3', 'fast'));
+  const volume = { members: 2, bricks: ['gluster1:b1/films', 'gluster2:b1/films'] };
+  const cluster = viewOf(stateInLayout('storage names', { volume, change }));
+  expect(brickHost(cluster, cluster.volumes[0]!.volume, cluster.servers[2]!.name).host).toBe('fast');
 });
 
 describe('older agents, which probe the names of the servers,', () => {
