@@ -1,9 +1,9 @@
 // Compares the offered slots with the mounted filesystems. The mount table is checked first: the directory of an unmounted disk still
-// exists, and a brick created in it would fill the root filesystem.
+// exists, and a brick created in it would fill the root filesystem. Only a root slot may be there.
 import { describeError, MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
 import { isReadOnly, isWithin, type MountTable } from '../../shared/lib/mount-table.ts';
 import { whyNoBrickPath } from '../../shared/model/declared/mount-rules.ts';
-import type { Slot, SlotProblem } from '../../shared/model/report/slot.ts';
+import { isRootSlot, type Slot, type SlotProblem } from '../../shared/model/report/slot.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import type { LookValue } from '../../shared/protocol/privileged.ts';
 import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';
@@ -41,9 +41,15 @@ export function observeSlots(
       };
       return Promise.all(
         slots.map(async (slot): Promise<Slot> => {
-          const { path, mountPoint, tags } = slot;
+          const { path, mountPoint, tags, keepFreePercent } = slot;
           const found = slot.disk === undefined ? null : diskOf(slot);
-          const description = { path, mountPoint, tags, ...(found && { disk: found.disk }) };
+          const description = {
+            path,
+            mountPoint,
+            tags,
+            ...(found && { disk: found.disk }),
+            ...(keepFreePercent !== undefined && { keepFreePercent }),
+          };
           const noBricks = whyNoBrickPath(path);
           if (noBricks !== null) {
             const sentence = `${path} cannot hold bricks: ${noBricks}`;
@@ -80,7 +86,7 @@ function judgeMount(slot: SlotConfig, table: MountTable): Problem | null {
     const lies = table.mountOf(mountPoint) === root ? ', so it is on the root filesystem' : '';
     return problem('unmounted', `nothing is mounted on ${mountPoint}${lies}`);
   }
-  if (mount.deviceNumber === root.deviceNumber) {
+  if (mount.deviceNumber === root.deviceNumber && !isRootSlot(slot)) {
     return problem('on-root-filesystem', `${path} is on the root filesystem, which bricks would fill`);
   }
   if (!brickFilesystemTypes.has(mount.type)) {
@@ -94,6 +100,10 @@ function judgeMount(slot: SlotConfig, table: MountTable): Problem | null {
     return problem('read-only', `the filesystem on ${mountPoint} is mounted read-only`);
   }
   const deepest = table.mountOf(path);
+  if (deepest !== mount && isRootSlot(slot)) {
+    const sentence = `${path} is on ${deepest.mountPoint}, not on the root filesystem: offer it in slots instead of root_slot`;
+    return problem('disk-refused', sentence);
+  }
   if (deepest !== mount) {
     return problem('unmounted', `${path} is on ${deepest.mountPoint}, not on ${mountPoint} as configured`);
   }
@@ -111,7 +121,9 @@ async function readSlot(
     slot.mountPoint === slot.path ? ofPath : files.stat(slot.mountPoint),
     statOfRoot(),
   ]);
-  const wrong = judgeDirectory(slot, status, mountStatus, rootStatus);
+  // The directory is created with its first brick.
+  if (status === null && isRootSlot(slot)) return { problem: null, entries: [] };
+  const wrong = judgeDirectory(slot, status, mountStatus, isRootSlot(slot) ? null : rootStatus);
   if (wrong) return { problem: wrong, entries: null };
   return { problem: null, entries: await files.list(slot.path, maxEntries) };
 }

@@ -1,4 +1,5 @@
 // The whole agent over a bus in memory, a server in memory and a clock that a test moves.
+
 import { afterEach, expect, test } from 'vitest';
 import { type Agent, createAgent } from '../../agent/agent.ts';
 import type { Resolver } from '../../agent/observe/names.ts';
@@ -13,6 +14,7 @@ import { everyServer, subjects } from '../../shared/protocol/subjects.ts';
 import { createDroppedMessages } from '../../shared/runtime/dropped-messages.ts';
 import { agentConfig, staying } from '../support/agent/agent-config.ts';
 import { createFakeServer } from '../support/agent/fake-server.ts';
+import { idleLooks } from '../support/agent/idle-looks.ts';
 import { createMemoryBus } from '../support/bus/memory-bus.ts';
 import { sampleBrick, sampleGluster, sampleVolume } from '../support/reports/sample-sections.ts';
 import { recordLog } from '../support/runtime/log-recorder.ts';
@@ -44,19 +46,7 @@ function run(options: { isBusAway?: boolean } = {}) {
     async look<K extends LookName>(name: K) {
       looks.push(name);
       if (root.isAway) throw new MortarError('privileged-unavailable', 'no response');
-      const values: { [N in LookName]: LookValue<N> } = {
-        configuration: { state: { generation: 0, hash: null, parts: {} }, names: ['declared'], slots: [] },
-        firewall: { json: '', listing: '', problem: null },
-        ...{
-          ...root,
-          ports: [],
-          disks: [],
-          mounts: [],
-          unmounted: [],
-          inventory: [],
-          rootUsage: { logBytes: null, bricks: null },
-        },
-      };
+      const values: { [N in LookName]: LookValue<N> } = { ...idleLooks, ...root };
       return structuredClone(values[name]);
     },
     ticket: () => 'a ticket of this test',
@@ -228,7 +218,7 @@ test('while the privileged process is away it reports what it sees itself, and a
     'beating; cannot collect gluster, bricks, ports, configuration, firewall, mounts, inventory, unmounted',
   );
   await clock.advance(60_000);
-  expect(records.filter((record) => record.level === 'warn')).toHaveLength(7);
+  expect(records.filter((record) => record.level === 'warn')).toHaveLength(8);
   root.isAway = false;
   await clock.advance(1_500);
   expect(reports.at(-1)).toMatchObject({ epoch: 3, sections: { gluster: { kind: 'seen' } } });

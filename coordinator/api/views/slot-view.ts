@@ -1,4 +1,5 @@
 // A slot as the API returns it, PURE: its filesystem, its bricks, and why it is unusable, if it is.
+
 import { type Static, Type } from 'typebox';
 import { AbsolutePath, ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { SlotDisk } from '../../../shared/model/report/disk.ts';
@@ -8,12 +9,13 @@ import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpace } from '../../core/cluster/brick-space.ts';
 import type { ClusterSlot } from '../../core/cluster/cluster.ts';
 import { openPlans } from '../../core/cluster/plan-index.ts';
+import { freeFor } from '../../core/cluster/root-reserve.ts';
 import type { Reservation } from '../../core/placement/placement-request.ts';
 import { plannedPlaces } from '../../core/placement/reservations.ts';
 import type { Snapshot } from '../../loop/coordination.ts';
 import { Amount, Count } from './page.ts';
 
-const { path, mountPoint, tags, problem } = Slot.properties;
+const { path, mountPoint, tags, problem, keepFreePercent } = Slot.properties;
 
 export const SlotView = Type.Object({
   server: ServerName,
@@ -25,6 +27,8 @@ export const SlotView = Type.Object({
   problem,
   /** The declared disk of the slot, which may still need formatting. Null if none was declared. */
   disk: Nullable(SlotDisk),
+  /** Only for a slot on the root filesystem: the share that is kept for the system. */
+  keepFreePercent,
   isFresh: Type.Boolean(),
   device: Nullable(Type.String()),
   filesystemType: Nullable(Type.String()),
@@ -58,14 +62,16 @@ const keyOf = ({ server, mountPoint }: Pick<Reservation, 'server' | 'mountPoint'
   `${server} ${mountPoint}`;
 
 /** Bricks on one filesystem share its free space, so the largest of their reserves applies to all of them. */
-function reserveOn({ filesystem, bricks }: ClusterSlot, volumes: ReadonlyMap<string, Volume>): number | null {
+function reserveOn(slot: ClusterSlot, volumes: ReadonlyMap<string, Volume>): number | null {
+  const { filesystem, bricks } = slot;
   if (filesystem === null) return null;
+  const keptBytes = filesystem.isRoot ? filesystem.freeBytes - freeFor({ options: {} }, slot) : 0;
   const reserves = bricks.map(
     ({ volume }) => brickSpace(volumes.get(volume) ?? { options: {} }, filesystem)?.reservedBytes ?? null,
   );
   return reserves.reduce<number | null>(
     (most, reserve) => (most === null || reserve === null ? null : Math.max(most, reserve)),
-    0,
+    keptBytes,
   );
 }
 
@@ -78,6 +84,7 @@ function viewSlot({ server, slot, tags, filesystem, isFresh, bricks }: ClusterSl
     tags: [...tags],
     problem: slot.problem,
     disk: slot.disk ?? null,
+    ...(slot.keepFreePercent !== undefined && { keepFreePercent: slot.keepFreePercent }),
     isFresh,
     device: filesystem?.device ?? null,
     filesystemType: isBlank ? null : (filesystem?.type ?? null),

@@ -15,7 +15,7 @@ const mostOverheadShare = 0.02;
  * does not need it again.
  */
 export function unusedOverhead({ filesystem, bricks }: Pick<ClusterSlot, 'filesystem' | 'bricks'>): number {
-  if (filesystem === null || bricks.length > 0) return 0;
+  if (filesystem === null || filesystem.isRoot || bricks.length > 0) return 0;
   const { sizeBytes, freeBytes, rootFreeBytes = 0 } = filesystem;
   return Math.min(sizeBytes - freeBytes - rootFreeBytes, sizeBytes * mostOverheadShare);
 }
@@ -29,7 +29,7 @@ const defaultReserve = '1';
  */
 export function brickSpace(
   { options }: Pick<Volume, 'options'>,
-  filesystem: Pick<Filesystem, 'sizeBytes' | 'freeBytes' | 'rootFreeBytes'>,
+  filesystem: Pick<Filesystem, 'sizeBytes' | 'freeBytes' | 'rootFreeBytes' | 'usage'>,
   bricks = 1,
 ): BrickSpace | null {
   const reserveOf = parseReserve(options);
@@ -37,13 +37,21 @@ export function brickSpace(
   const { sizeBytes, freeBytes, rootFreeBytes = 0 } = filesystem;
   const unusedBytes = freeBytes + rootFreeBytes;
   const reservedBytes = Math.min(unusedBytes, reserveOf(sizeBytes));
+  const systemBytes = systemBytesOf(sizeBytes - unusedBytes, filesystem.usage);
   const share = (bytes: number): number => Math.floor(bytes / bricks);
   return {
     sizeBytes: share(sizeBytes),
     freeBytes: share(Math.min(freeBytes, unusedBytes - reservedBytes)),
-    heldBytes: share(sizeBytes - unusedBytes),
+    heldBytes: share(sizeBytes - unusedBytes - systemBytes),
+    ...(systemBytes > 0 && { systemBytes: share(systemBytes) }),
     reservedBytes: share(reservedBytes),
   };
+}
+
+/** Since the measurement, new bytes count as the bricks' and freed ones as the system's, so a copy of a brick gets too much room rather than too little. */
+function systemBytesOf(usedBytes: number, usage: Filesystem['usage']): number {
+  const { bytes = 0, otherBytes = 0 } = usage?.bricks ?? {};
+  return Math.max(0, Math.min(otherBytes, usedBytes - bytes));
 }
 
 const parseReserve = memoize((options: Volume['options']) =>

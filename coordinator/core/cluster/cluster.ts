@@ -50,8 +50,10 @@ export interface BrickSpace {
   readonly sizeBytes: number;
   /** What clients can still write. */
   readonly freeBytes: number;
-  /** The written bytes. Together with `reservedBytes` they are the used space in `df`. */
+  /** The written bytes. Together with `systemBytes` and `reservedBytes` they are the used space in `df`. */
   readonly heldBytes: number;
+  /** What a root filesystem holds outside its bricks, which no heal or move copies. Missing on other filesystems, and until it is measured. */
+  readonly systemBytes?: number;
   /** The part of the rest that storage.reserve keeps free. */
   readonly reservedBytes: number;
 }

@@ -18,9 +18,11 @@ export function spaceOn(cluster: Cluster, names: readonly ServerName[]): ServerS
 }
 
 function leastFreeUnderBricks({ bricks, filesystems }: ClusterServer): number {
-  const mountPoints = new Set(bricks.map(({ mountPoint }) => mountPoint));
+  const mountPoints = new Set(
+    bricks.filter(({ hasVolumeId }) => hasVolumeId !== false).map(({ mountPoint }) => mountPoint),
+  );
   const used = filesystems.filter(
-    ({ mountPoint, isRoot, sizeBytes }) => mountPoints.has(mountPoint) && !isRoot && sizeBytes > 0,
+    ({ mountPoint, sizeBytes }) => mountPoints.has(mountPoint) && sizeBytes > 0,
   );
   return Math.min(...used.map(({ freeBytes, sizeBytes }) => (100 * freeBytes) / sizeBytes));
 }

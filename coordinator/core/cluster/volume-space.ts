@@ -11,7 +11,11 @@ export function viewSubvolume(index: number, bricks: readonly ClusterBrick[], da
   const size = smallest(data.map((member) => member.sizeBytes));
   const free = smallest(data.map((member) => member.freeBytes));
   if (size === null || free === null) return { index, bricks, ...unknownSpace, freePercent: null };
-  const unused = data.map((member) => (member.sizeBytes ?? 0) - (member.heldBytes ?? 0));
+  const unused = data.map(
+    (member) => (member.sizeBytes ?? 0) - (member.heldBytes ?? 0) - (member.systemBytes ?? 0),
+  );
+  const used = size - Math.min(...unused);
+  const held = Math.min(used, Math.max(...data.map((member) => member.heldBytes ?? 0)));
   const reserved = data.map((member) => member.reservedBytes ?? 0);
   return {
     index,
@@ -19,7 +23,8 @@ export function viewSubvolume(index: number, bricks: readonly ClusterBrick[], da
     sizeBytes: size * dataBricks,
     freeBytes: free * dataBricks,
     freePercent: (100 * free) / size,
-    heldBytes: (size - Math.min(...unused)) * dataBricks,
+    heldBytes: held * dataBricks,
+    ...(used > held && { systemBytes: (used - held) * dataBricks }),
     reservedBytes: Math.max(...reserved) * dataBricks,
   };
 }
@@ -121,7 +126,7 @@ export function mountedSpace(
     if (sizeBytes === null || freeBytes === null || heldBytes === null || reservedBytes === null) return null;
     sum.sizeBytes += sizeBytes;
     sum.freeBytes += freeBytes;
-    sum.usedBytes += heldBytes + reservedBytes;
+    sum.usedBytes += heldBytes + (reporting.systemBytes ?? 0) + reservedBytes;
     sum.reservedBytes += reservedBytes;
   }
   if (quota.kind !== 'set' || !quota.isShown) return sum;

@@ -1,4 +1,5 @@
 // Compares two declarations for a review before the new one is applied: one sorted entry for each added, changed or removed object.
+
 import { present } from '../../../shared/lib/assert.ts';
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { isSameJson } from '../../../shared/lib/same-json.ts';
@@ -15,6 +16,7 @@ import {
 } from '../../../shared/model/declared/declared-disks.ts';
 import type { DeclaredFirewall } from '../../../shared/model/declared/declared-firewall.ts';
 import { type DeclaredVolume, sizeOf } from '../../../shared/model/declared/declared-volumes.ts';
+import { rootSlotsOf } from '../../../shared/model/declared/root-slot.ts';
 import { parseVolumeType } from '../../../shared/model/volume/volume-type.ts';
 import { listed } from '../cluster/wording.ts';
 import { compareNfs } from './compare-nfs.ts';
@@ -258,7 +260,11 @@ export function differencesOfSlots(before: WithSlots, after: WithSlots): string[
       isSameJson(old, now) ? [] : [`${formatted(now)} (declared before: ${describeDisk(old)})`],
     removed: (disk) => `${describeDisk(disk)} stays as it is, and ${disk.mount} is no longer offered`,
   });
-  const { come, gone } = compareLists(before.slots, after.slots);
+  const directories = ({ slots = [], root_slot: root }: WithSlots): string[] => [
+    ...slots,
+    ...rootSlotsOf(root).map((slot) => `${slot.path} (root filesystem, ${slot.keepFreePercent}% kept free)`),
+  ];
+  const { come, gone } = compareLists(directories(before), directories(after));
   if (come.length > 0) parts.push(`${listed(come)} ${come.length === 1 ? 'is' : 'are'} offered for bricks`);
   if (gone.length > 0) parts.push(`${listed(gone)} ${gone.length === 1 ? 'is' : 'are'} no longer offered`);
   return parts;

@@ -124,8 +124,10 @@ function compareOffered(declared: DeclaredCluster, server: ClusterServer): RealD
   });
 }
 
-function whatDiffers({ disk: wanted }: OfferedSlot, found: Slot | undefined): string | null {
+function whatDiffers({ disk: wanted, keepFreePercent }: OfferedSlot, found: Slot | undefined): string | null {
   if (found === undefined) return 'and the server does not offer it: its agent knows no declared slots yet';
+  if (found.keepFreePercent !== keepFreePercent)
+    return 'and its agent.toml, which takes precedence, differs in root_slot';
   const { disk } = found;
   if (wanted === undefined) return null;
   if (disk === undefined) return 'but the agent.toml of that server offers it without a disk, which holds';

@@ -1,9 +1,11 @@
 // Exports the slots of an undeclared server as a declaration. A blank disk is reported but left out, because declaring it would format it
 // at once.
+
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { DeclaredServer } from '../../../shared/model/declared/declared-cluster.ts';
 import type { DeclaredDisk } from '../../../shared/model/declared/declared-disks.ts';
 import { whyNoBrickPath } from '../../../shared/model/declared/mount-rules.ts';
+import type { RootSlot } from '../../../shared/model/declared/root-slot.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { SlotDisk } from '../../../shared/model/report/disk.ts';
 import type { Slot } from '../../../shared/model/report/slot.ts';
@@ -19,14 +21,24 @@ export function slotsToDeclare(
   const disks: DeclaredDisk[] = [];
   const slots: AbsolutePath[] = [];
   const omissions: string[] = [];
+  let root: RootSlot | undefined;
   for (const slot of sortedByText(reported, ({ path }) => path)) {
+    if (slot.keepFreePercent !== undefined) {
+      root = { path: slot.path, keep_free_percent: slot.keepFreePercent };
+      continue;
+    }
     const why = whyNotDeclared(slot);
     const disk = slot.disk == null ? null : diskOf(slot.path, slot.disk);
     if (why !== null) omissions.push(`${machine.name}:${slot.path} is left out: ${why}`);
     else if (disk === null) slots.push(slot.path);
     else disks.push(disk);
   }
-  const server = { ...machine, ...(slots.length > 0 && { slots }), ...(disks.length > 0 && { disks }) };
+  const server = {
+    ...machine,
+    ...(slots.length > 0 && { slots }),
+    ...(root && { root_slot: root }),
+    ...(disks.length > 0 && { disks }),
+  };
   return { server, omissions };
 }
 

@@ -19,7 +19,7 @@ export function mountObstacles(declared: DeclaredCluster, cluster: Cluster): Pla
         ...(server?.bricks ?? []).map(({ path, volume }) => ({ path, what: `a brick of ${volume}` })),
         ...slots.flatMap(({ path, mountPoint }) => [
           { path, what: 'a slot' },
-          { path: mountPoint, what: 'the disk of a slot' },
+          ...(mountPoint === '/' ? [] : [{ path: mountPoint, what: 'the disk of a slot' }]),
         ]),
       ];
       const inTheWay = places.find(({ path }) => isWithin(at, path) || isWithin(path, at));

@@ -1,5 +1,6 @@
 // Repeats the search for remaining files if the commit of a removal had to wait. A client that has missed the removal still creates
-// files on the leaving bricks, and the commit would drop them.
+// files on the leaving bricks, and the commit would drop them. Likewise, the directories of new bricks are checked again before a
+// command with `force`, which would accept an unmounted disk or the brick of another volume.
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { State } from '../cluster/state.ts';
@@ -7,6 +8,9 @@ import { epochOf, withRedone, withStep } from './step-progress.ts';
 
 /** Usually the next step follows a check at once. */
 const checkLifeMs = 10_000;
+
+/** All directories of a large plan are made within this time. */
+const directoryLifeMs = 60_000;
 
 const mostChecks = 20;
 
@@ -21,7 +25,16 @@ export function withChecksRedone(
   now: number,
 ): PlanRecord | null {
   const { plan, steps } = record;
-  if (plan.steps[index]?.kind !== 'remove-brick-commit' || steps[index]?.status !== 'waiting') return null;
+  const step = plan.steps[index];
+  if (step === undefined || steps[index]?.status !== 'waiting') return null;
+  if ('isForced' in step) {
+    const redone = withRedone(record, index);
+    const directories = steps.filter(({ status }, at) => status !== redone.steps[at]?.status);
+    return directories.some(({ endedAt }) => Math.abs(now - (endedAt ?? 0)) > directoryLifeMs)
+      ? redone
+      : null;
+  }
+  if (step.kind !== 'remove-brick-commit') return null;
   const first = plan.steps.slice(0, index).findLastIndex((step) => !isCheck(step)) + 1;
   const checks = steps.slice(first, index);
   const hasWaited = steps[index].message !== null;
@@ -43,8 +56,12 @@ function isCurrent({ epoch, outcomes }: State, check: StepProgress, usedAt: numb
 }
 
 /** Why the checks before the step at `index` are not repeated again; null if they are. */
-export function whyCheckLimitReached({ steps }: PlanRecord, index: number): string | null {
+export function whyCheckLimitReached({ plan, steps }: PlanRecord, index: number): string | null {
+  const next =
+    plan.steps[index]?.kind === 'remove-brick-commit'
+      ? 'the removal could never be committed'
+      : 'could never be added';
   return (steps[index - 1]?.attempts ?? 0) < mostChecks
     ? null
-    : `the bricks were checked ${mostChecks} times, and the removal could never be committed right afterwards`;
+    : `the bricks were checked ${mostChecks} times, and ${next} right afterwards`;
 }

@@ -1,5 +1,6 @@
 // Repeats the checks of an approval that prevent harm and are not gates, right before the order. The checks of a whole plan cannot be
 // repeated, because its earlier steps have changed what they expect.
+
 import { placeOf } from '../../../shared/model/plan/goal.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
@@ -7,6 +8,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { checkLimit, movesFiles } from '../plans/check-move.ts';
 import { checkPlace, sharesFilesystem } from '../plans/check-place.ts';
+import { checkRoot } from '../plans/check-root.ts';
 import { checkSlot, type SlotContext } from '../plans/check-slot.ts';
 import { contextOf } from '../plans/policy-of.ts';
 import { whyOntoItself } from '../plans/session-steps.ts';
@@ -21,7 +23,7 @@ export function whyCheckFails(step: Step, plan: Plan, cluster: Cluster, state: S
   if (volume === undefined) return null;
   const context = { ...contextOf(state, cluster, volume), isPrepared: true };
   if (step.kind === 'create-session') return whyOntoItself(context, step.target);
-  const [violation] = checkStep(step, plan, context);
+  const [violation] = [...checkStep(step, plan, context), ...checkRoot(step, volume, cluster)];
   return violation === undefined ? null : describeViolation(violation);
 }
 

@@ -7,20 +7,33 @@ import type { Spread } from '../hazards/hazard.ts';
 
 /** The fill of `subvolumes` before and after; null if the space of one is unknown. */
 export function spreadEvenly(subvolumes: readonly Subvolume[]): Spread | null {
-  const sum = sumSpace(subvolumes);
-  if (sum === null) return null;
-  const { sizeBytes, freeBytes } = sum;
-  const share = sizeBytes === 0 ? 0 : freeBytes / sizeBytes;
+  if (sumSpace(subvolumes) === null) return null;
+  const share = evenShare(subvolumes);
   const spread = subvolumes.map((subvolume) => ({
     index: subvolume.index,
     sizeBytes: subvolume.sizeBytes ?? 0,
     freeBytesBefore: subvolume.freeBytes ?? 0,
-    freeBytesAfter: Math.round((subvolume.sizeBytes ?? 0) * share),
+    freeBytesAfter: Math.min(Math.round((subvolume.sizeBytes ?? 0) * share), mostFree(subvolume)),
   }));
   const freed = spread.map(({ freeBytesBefore, freeBytesAfter }) =>
     Math.max(0, freeBytesAfter - freeBytesBefore),
   );
   return { subvolumes: spread, movingBytes: freed.reduce((sum, bytes) => sum + bytes, 0) };
+}
+
+/** The free share of those subvolumes that can reach a common one. */
+function evenShare(subvolumes: readonly Subvolume[], movedBytes = 0): number {
+  const { sizeBytes = 0, freeBytes = 0 } = sumSpace(subvolumes) ?? {};
+  const share = sizeBytes === 0 ? 0 : (freeBytes - movedBytes) / sizeBytes;
+  const emptied = subvolumes.find((each) => mostFree(each) < (each.sizeBytes ?? 0) * share);
+  if (emptied === undefined) return share;
+  const others = subvolumes.filter((each) => each !== emptied);
+  return evenShare(others, movedBytes + (emptied.heldBytes ?? 0));
+}
+
+/** The system's files on a root filesystem do not move. */
+function mostFree({ freeBytes, heldBytes, systemBytes }: Subvolume): number {
+  return systemBytes ? (freeBytes ?? 0) + (heldBytes ?? 0) : Number.POSITIVE_INFINITY;
 }
 
 /** `its subvolumes have between 10.0% and 90.0% free`. */

@@ -5,7 +5,7 @@
 import { placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
 import { versionNumbers } from '../../../shared/model/report/gluster-version.ts';
 import { seen } from '../../../shared/model/report/section.ts';
-import { isBlankDisk } from '../../../shared/model/report/slot.ts';
+import { isBlankDisk, isRootSlot } from '../../../shared/model/report/slot.ts';
 import { isTaskActive, type Volume } from '../../../shared/model/volume/volume.ts';
 import { describeVolumeType } from '../../../shared/model/volume/volume-type.ts';
 import { differInAllowListAlone } from '../clients/allow-list.ts';
@@ -120,7 +120,11 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
       if (slot === undefined || !slot.isFresh) return `no recent data about ${where}`;
       if (slot.slot.problem !== null) return `${where}: ${slot.slot.problem.sentence}`;
       if (isBlankDisk(slot.slot)) return `${where} is a blank disk that is not formatted yet`;
-      if (slot.filesystem === null || slot.filesystem.isRoot || slot.filesystem.isReadOnly) {
+      if (
+        slot.filesystem === null ||
+        slot.filesystem.isRoot !== isRootSlot(slot.slot) ||
+        slot.filesystem.isReadOnly
+      ) {
         return `${where} is not on a writable filesystem of its own`;
       }
     }

@@ -7,6 +7,7 @@ import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { checkNewSubvolumes } from '../plans/check-growth.ts';
+import { checkRoot } from '../plans/check-root.ts';
 import { capacityOf, checkSpace, filesystemOf, sizeWith } from '../plans/check-space.ts';
 import { checkSteps, isPlacing } from '../plans/check-steps.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
@@ -33,6 +34,7 @@ export function checkCreation(plan: PlanFor<'create-volume'>, cluster: Cluster, 
     ...checkSteps(plan, cluster),
     ...checkForm(plan, step, cluster),
     ...checkNewSubvolumes(plan, bricks, context, step.expectedBytes),
+    ...checkRoot(step, volume, cluster),
     ...checkSpace(plan, name, volume.space, sizeWith(bricks, context)),
     ...brokenIf(isSmall, 'limits', `${name} would have less room for files than it is declared with`),
     ...brokenIf(isOtherCount, 'form', `${name} would have another number of subvolumes than is declared`),

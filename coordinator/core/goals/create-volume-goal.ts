@@ -1,9 +1,11 @@
 // Creates a volume that is declared but does not exist yet. Before the servers form a pool, it is placed as if they did, so the result of a
 // declaration can be previewed as a whole.
+
 import type { DeclaredVolume } from '../../../shared/model/declared/declared-volumes.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { type GoalOf, placeOf } from '../../../shared/model/plan/goal.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { reserveOption } from '../cluster/root-reserve.ts';
 import type { State } from '../cluster/state.ts';
 import { unreadOn } from '../cluster/unread.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
@@ -107,6 +109,11 @@ function whyOutdated(state: State, cluster: Cluster, plan: PlanFor<'create-volum
   const [step, ...rest] = plan.steps.slice(at);
   if (declared === undefined || step === undefined) return sentence;
   const wanted = stepsAfterCreation(step.server, declared.name, optionsOf(state, declared));
+  // The reserve for root slots is not declared. The check of the plan covers it.
+  const addsReserve = 'isForced' in step && declared.options[reserveOption] === undefined;
+  const planned = rest.filter(
+    (each) => !(addsReserve && each.kind === 'set-option' && each.option === reserveOption),
+  );
   const policy = policyOf(state, declared.name);
   const placement = { ...policy.placement, allowTags: declared.tags };
   const bricks = step.kind === 'create-volume' ? step.bricks : [];
@@ -118,7 +125,7 @@ function whyOutdated(state: State, cluster: Cluster, plan: PlanFor<'create-volum
     bricks.every((brick) => withStorageHost(state, cluster, brick).host === brick.host) &&
     checkAllowed(onKnownSlots, { cluster, policy: { ...policy, placement } }).length === 0 &&
     JSON.stringify(plan.goal) === JSON.stringify(creationOf(declared)) &&
-    JSON.stringify(rest) === JSON.stringify(wanted);
+    JSON.stringify(planned) === JSON.stringify(wanted);
   return isAsDeclared ? null : sentence;
 }
 

@@ -1,5 +1,6 @@
 // Writes the steps that create a declared volume: first blank disks and directories, then the volume, its options and its start. A crash
 // between two steps leaves empty directories, or a volume that clients cannot mount yet.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared/declared-volumes.ts';
@@ -8,19 +9,22 @@ import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { type GoalOf, type NewBrick, placeOf } from '../../../shared/model/plan/goal.ts';
 import type { Candidate } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
+import { isRootSlot } from '../../../shared/model/report/slot.ts';
 import { whyNotWithoutQuota } from '../../../shared/model/volume/unsettable-options.ts';
 import { describeVolumeType } from '../../../shared/model/volume/volume-type.ts';
 import { allowOption, joinAllowLists } from '../clients/allow-list.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
 import { openPlans } from '../cluster/plan-index.ts';
+import { reserveOption } from '../cluster/root-reserve.ts';
 import type { State } from '../cluster/state.ts';
 import { type BrickSet, shapeOf } from '../placement/brick-set.ts';
 import { placeLargest, placeVolume, type Sized } from '../placement/place-bricks.ts';
-import { rulesOf } from '../placement/placement-request.ts';
+import { type PlacementGround, rulesOf } from '../placement/placement-request.ts';
 import { reservationsFor } from '../placement/reservations.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
+import { forceFor, reserveFor } from '../plans/root-steps.ts';
 import { placeSteps, writePlan } from '../plans/write-plan.ts';
 import { glusterHosts } from '../pool/gluster-hosts.ts';
 import { poolOf } from '../pool/pool.ts';
@@ -62,7 +66,13 @@ export function planCreation(
     `${goal.volume} is declared as ${describeDeclared(goal)}`,
     `${counted(sets.length, 'subvolume')} of ${describeVolumeType(goal)} have ${formatBytes(after.freeBytes)} for files`,
   ];
-  return writePlan(state, cluster, goal, stepsOf(state, cluster, goal, sets, expectedBytes, options), {
+  const { reservePercent } = reserveFor(
+    volume.volume,
+    sets.flatMap((set) => set.bricks),
+  );
+  const reserve = reservePercent === undefined ? [] : [{ option: reserveOption, value: `${reservePercent}` }];
+  const steps = stepsOf(state, cluster, goal, sets, expectedBytes, [...options, ...reserve]);
+  return writePlan(state, cluster, goal, steps, {
     reasons,
     after,
     placement,
@@ -93,7 +103,16 @@ function placeCreation({ state, cluster, volume, policy }: VolumeContext, declar
   const sizes = [...largest.filter((bytes) => bytes > 1).sort((a, b) => b - a), 1];
   const sizeBytes = sizeOf(declared);
   const [first = 1, ...others] = sizeBytes === null ? sizes : [sizeBytes];
-  return placeLargest((bytes) => placeVolume(ground, { ...asked, sizeBytes: bytes }), [first, ...others]);
+  const placeOn = (allowed: PlacementGround): Sized =>
+    placeLargest((bytes) => placeVolume(allowed, { ...asked, sizeBytes: bytes }), [first, ...others]);
+  // A large root would otherwise win against smaller disks.
+  const onDisks = placeOn({
+    ...ground,
+    whyUnwanted: ({ slot }) =>
+      isRootSlot(slot) ? 'it is on the root filesystem, and other slots suffice' : null,
+  });
+  const needsRoots = onDisks.placement.missing !== null && cluster.slots.some(({ slot }) => isRootSlot(slot));
+  return needsRoots ? placeOn(ground) : onDisks;
 }
 
 /** `replica 3, 10 TiB in 2 subvolumes`. */
@@ -151,6 +170,7 @@ function stepsOf(
         withStorageHost(state, cluster, { host: brick.server, path: brick.path }),
       ),
       expectedBytes,
+      ...forceFor(bricks),
     },
     ...stepsAfterCreation(server, volume, options),
   ];

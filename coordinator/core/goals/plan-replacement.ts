@@ -15,6 +15,7 @@ import { reservationsFor } from '../placement/reservations.ts';
 import { sharesFilesystem } from '../plans/check-place.ts';
 import type { Target } from '../plans/plan-request.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
+import { reserveFor } from '../plans/root-steps.ts';
 import { sessionNote } from '../plans/session-steps.ts';
 import { newBrick, placeSteps } from '../plans/write-plan.ts';
 import { brickHost } from '../pool/brick-host.ts';
@@ -155,6 +156,7 @@ function stepsFor(input: ReplacementInput, chosen: ChosenBrick, expectedBytes: n
       new: brick,
       mountPoint: slot.slot.mountPoint,
       expectedBytes,
+      ...reserveFor(volume, [chosen]),
     },
     { kind: 'heal', ...of, brick: { host: brick.host, path } },
   ];

@@ -1,4 +1,4 @@
-// Findings about single bricks: those that are down, those whose disk is missing, replaced or the root filesystem, and those with files that
+// Findings about single bricks: those that are down, those whose disk is missing or replaced, and those with files that
 // are corrupt or were changed directly, bypassing Gluster.
 
 import { counted } from '../../../shared/lib/counted.ts';
@@ -7,7 +7,7 @@ import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import type { BrickWalk, TamperKind } from '../../../shared/model/report/brick-walk.ts';
 import { seen as seenIn } from '../../../shared/model/report/section.ts';
-import type { Slot } from '../../../shared/model/report/slot.ts';
+import { isRootSlot, type Slot } from '../../../shared/model/report/slot.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import {
   brickSpec,
@@ -25,7 +25,6 @@ export function subvolumeFindings({ volume, subvolumes }: ClusterVolume): Findin
     ...subvolume.bricks.flatMap((member) => [
       ...findDown(volume, member),
       ...findDisk(volume, member),
-      ...findOnRoot(member),
       ...findHiddenSpace(volume, member),
       ...findTampering(volume, subvolume, member),
       ...findCorruption(volume, member),
@@ -61,7 +60,7 @@ function findDown(volume: Volume, { brick, server, seen, isUp, isMissing }: Clus
   return find(`${server.name} is offline`, 'offline');
 }
 
-function findDisk(volume: Volume, { brick, seen, server }: ClusterBrick): Finding[] {
+function findDisk(volume: Volume, { brick, seen, server, filesystem }: ClusterBrick): Finding[] {
   if (seen === null || server?.isFresh !== true) return [];
   // This spares the search for the slots of nearly all bricks.
   const isServing = seen.isUp === true && seen.mountPoint !== null && seen.hasVolumeId === true;
@@ -70,10 +69,11 @@ function findDisk(volume: Volume, { brick, seen, server }: ClusterBrick): Findin
   const slot = slotOf(server, brick.path);
   const mountPoint = seen.mountPoint ?? slot?.mountPoint;
   const mounted = server.filesystems.find((filesystem) => filesystem.mountPoint === mountPoint);
+  const isInRootSlot = slot !== undefined && isRootSlot(slot);
   // A brick that was never started is empty too.
   const isNew =
     volume.status === 'started' &&
-    mounted?.isRoot === false &&
+    (mounted?.isRoot === false || isInRootSlot) &&
     seen.isUp === false &&
     (slot?.problem ?? null) === null &&
     (seen.mountPoint === null ? isGoneFrom(slot, brick.path) : isEmpty(seen));
@@ -81,11 +81,13 @@ function findDisk(volume: Volume, { brick, seen, server }: ClusterBrick): Findin
   const details = { VOLUME: volume.name, SERVER: server.name, BRICK: spec, MOUNT: mount };
   const findings: Finding[] = [];
   if (isNew) {
-    const sentence = `the disk of the brick ${spec} of ${volume.name} was replaced by an empty one, mounted on ${mountPoint}`;
+    const sentence = isInRootSlot
+      ? `the directory of the brick ${spec} of ${volume.name} was deleted or emptied`
+      : `the disk of the brick ${spec} of ${volume.name} was replaced by an empty one, mounted on ${mountPoint}`;
     const as = volume.kind === 'distribute' ? 'without-copies' : undefined;
     findings.push(makeFinding('disk-replaced', spec, sentence, { ...details, as }));
   }
-  const why = whyNotThere(seen, mounted?.isRoot === true);
+  const why = whyNotThere(seen, mounted?.isRoot === true && filesystem === null && !isInRootSlot);
   if (why !== null) {
     const sentence = isNew
       ? `the brick ${spec} of ${volume.name} is not on the disk that is mounted: ${why}`
@@ -95,10 +97,10 @@ function findDisk(volume: Volume, { brick, seen, server }: ClusterBrick): Findin
   return findings;
 }
 
-function whyNotThere({ mountPoint, hasVolumeId }: Brick, isOnRoot: boolean): string | null {
+function whyNotThere({ mountPoint, hasVolumeId }: Brick, isStrayOnRoot: boolean): string | null {
   if (mountPoint === null) return 'its path cannot be reached';
   if (hasVolumeId === false) return 'the directory at its path has no volume ID';
-  return isOnRoot && hasVolumeId !== true ? 'its path is on the root filesystem' : null;
+  return isStrayOnRoot ? 'its path is on the root filesystem' : null;
 }
 
 /**
@@ -119,15 +121,6 @@ function isGoneFrom(slot: Slot | undefined, path: string): boolean {
 function slotOf({ state }: ClusterServer, path: string): Slot | undefined {
   const around = (seenIn(state.report.sections.slots) ?? []).filter((slot) => isWithin(path, slot.path));
   return around.sort((a, b) => b.path.length - a.path.length)[0];
-}
-
-/** Without the volume's mark the directory is not a brick but the mount point below one, which has its own finding. */
-function findOnRoot({ brick, seen, server, filesystem }: ClusterBrick): Finding[] {
-  if (filesystem !== null || server?.isFresh !== true || seen?.hasVolumeId !== true) return [];
-  if (server.filesystems.find(({ mountPoint }) => mountPoint === seen.mountPoint)?.isRoot !== true) return [];
-  const spec = brickSpec(brick);
-  const sentence = `the brick ${spec} is on the root filesystem of its server`;
-  return [makeFinding('brick-on-root', spec, sentence, { VOLUME: seen.volume, BRICK: spec })];
 }
 
 /** Mortar's own figures are those of the filesystem, so only what clients see is wrong. */

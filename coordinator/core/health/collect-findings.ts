@@ -1,5 +1,6 @@
 // Finds all problems and notable facts at each activation from the newest reports. A finding disappears when its cause does. Old reports of
 // offline servers are not treated as current.
+
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
@@ -25,6 +26,7 @@ import { redundancyFindings } from './redundancy-findings.ts';
 import { replicationFindings } from './replication-findings.ts';
 import { reportFindings } from './report-findings.ts';
 import { serverFindings } from './server-findings.ts';
+import { systemDiskFindings } from './system-disk-findings.ts';
 import { traceCauses } from './trace-causes.ts';
 import { unreadFindings } from './unread-findings.ts';
 import { volumeFindings } from './volume-findings.ts';
@@ -46,6 +48,7 @@ export function collectFindings(
     ...glusterFindings(state, cluster),
     ...unreadFindings(cluster),
     ...diskFindings(state, cluster),
+    ...systemDiskFindings(cluster),
     ...diskSupplyFindings(state, cluster),
     ...cluster.volumes.flatMap(subvolumeFindings),
     ...cluster.volumes.flatMap(optionFindings),

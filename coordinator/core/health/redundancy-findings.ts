@@ -4,6 +4,7 @@ import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { isHanging } from '../cluster/brick-port.ts';
 import { brickSpec, type Cluster, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
+import { belongsOnRoot } from '../cluster/root-reserve.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { describeUnknownBacklog, healBacklog } from '../gates/heal-backlog.ts';
@@ -127,11 +128,12 @@ function findForgotten(volume: Volume, { bricks }: Subvolume): Finding[] {
   if (!isIdle || bricks.every(({ seen, staysUnfilled }) => seen?.isRootDirty && !staysUnfilled)) return [];
   const unfilled = unfilledBricks(bricks);
   const ofKind = volume.kind === 'disperse' ? 'dispersed' : undefined;
-  return unfilled.map(({ brick, server, filesystem }) => {
+  return unfilled.map((member) => {
+    const { brick, server, filesystem } = member;
     const spec = brickSpec(brick);
     const sentence = `the brick ${spec} of ${volume.name} lacks most files of its subvolume, and no heal is pending`;
     const withoutDisk = server?.filesystems.length === 0 ? 'disk-unknown' : 'on-root';
-    const ofDisk = filesystem?.isRoot === false ? ofKind : withoutDisk;
+    const ofDisk = filesystem?.isRoot === false || belongsOnRoot(member, bricks) ? ofKind : withoutDisk;
     const as = hasAllFiles(volume, bricks, unfilled) ? ofDisk : 'no-source';
     return makeFinding('brick-not-healed', spec, sentence, {
       as,

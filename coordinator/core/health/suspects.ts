@@ -139,6 +139,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
   ],
 
   'quota-daemon-down': (subject, cluster) => [unsafeQuotasOf(serverNamed(cluster, subject))],
+  'root-low-on-space': (subject) => [named('store-full', subject)],
   'glusterd-down': (subject) => [named('store-full', subject)],
   'address-not-own': (subject) => [named('address-changed', subject)],
   'name-disagrees': (subject, { servers }) =>

@@ -35,7 +35,7 @@ export interface SlotSet {
 }
 
 /**
- * The best set, or null. The slots are ranked in this order:
+ * The best set, or null. A member gets a root slot only if no other is left for it. The slots are ranked in this order:
  *
  * 1. Zones: one member in each zone of the level where law 3 separates members. If there are too few zones, members are spread as evenly as
  *    possible.
@@ -48,7 +48,7 @@ export interface SlotSet {
  * 5. The exact fill, then the name: server, then path. The result is never random.
  */
 export function chooseSet(choice: Choice): SlotSet | null {
-  if (choice.request.missing.arbiters > 0) return chooseWithArbiters(choice);
+  if (choice.request.missing.arbiters > 0) return chooseWithFewRoots(choice);
   const partial = pickData(choice, []);
   return partial && { data: byServer(reusedSet(choice, partial) ?? partial.picks), arbiters: [] };
 }
@@ -73,7 +73,9 @@ function pickWithSmall(choice: Choice, arbiters: readonly UsableSlot[], small: n
   const partial = startSet(choice, arbiters);
   for (let at = 0; partial !== null && at < choice.request.missing.data; at += 1) {
     const mostBytes = at < small ? choice.mostBrickBytes : Number.POSITIVE_INFINITY;
-    const pick = descend(choice, partial, choice.tree.root, mostBytes);
+    const pick =
+      descend({ ...choice, avoidsRoots: true }, partial, choice.tree.root, mostBytes) ??
+      descend(choice, partial, choice.tree.root, mostBytes);
     if (pick === null) return null;
     addMember(choice, partial, pick);
   }
@@ -121,10 +123,15 @@ function compareFills(a: number, b: number): number {
 }
 
 /** The remaining slots of a server that fit data and have at most `mostBytes`. */
-function dataSlotsOn({ judge, taken }: Choice, server: TreeNode, mostBytes: number): UsableSlot[] {
+function dataSlotsOn(
+  { judge, taken, avoidsRoots }: Choice,
+  server: TreeNode,
+  mostBytes: number,
+): UsableSlot[] {
   const usable = judge(server.name).filter(isUsable);
   return usable.filter(
-    ({ leaf, fits }) => fits === 'data' && !taken.has(leaf) && leaf.sizeBytes <= mostBytes,
+    ({ leaf, fits }) =>
+      fits === 'data' && !taken.has(leaf) && leaf.sizeBytes <= mostBytes && !(avoidsRoots && leaf.isRoot),
   );
 }
 
@@ -150,6 +157,16 @@ function pickOn(choice: Choice, server: TreeNode, mostBytes = Number.POSITIVE_IN
       (a, b) => apart(a) - apart(b) || fill(a) - fill(b) || compareText(a.slot.slot.path, b.slot.slot.path),
     );
   return best ?? null;
+}
+
+/** Arbiters are drawn to small filesystems, as roots often are. If one root is needed, it rather holds the arbiter than data. */
+function chooseWithFewRoots(choice: Choice): SlotSet | null {
+  const best = chooseWithArbiters(choice);
+  if (best === null || rootsAmong([...best.data, ...best.arbiters]) === 0) return best;
+  const taken = new Set([...choice.taken, ...choice.tree.leaves.filter(({ isRoot }) => isRoot)]);
+  return (
+    chooseWithArbiters({ ...choice, taken }) ?? chooseWithArbiters({ ...choice, avoidsRoots: true }) ?? best
+  );
 }
 
 /**
@@ -209,6 +226,7 @@ function reusedSet(choice: Choice, partial: PartialSet): UsableSlot[] | null {
     const picks = servers.flatMap((server) => pickOn(choice, server) ?? []);
     const reused = picks.length === size ? startSet(choice, picks) : null;
     if (reused === null || !isSmallEnough(choice, picks) || spreadOf(reused) > spreadOf(partial)) continue;
+    if (rootsAmong(picks) > rootsAmong(partial.picks)) continue;
     const isHardlyFuller = fillsOf(request, picks).every((fills, kind) =>
       fills.every((fill, at) => fill <= (limits[kind]?.[at] ?? 0) + tolerance),
     );
@@ -247,6 +265,10 @@ function spreadOf({ members }: PartialSet): number {
   let squares = 0;
   for (const [node, count] of members) if (node.level > 0) squares += count * count;
   return squares;
+}
+
+function rootsAmong(picks: readonly UsableSlot[]): number {
+  return picks.filter(({ leaf }) => leaf.isRoot).length;
 }
 
 function byServer(picks: readonly UsableSlot[]): UsableSlot[] {

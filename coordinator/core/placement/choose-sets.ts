@@ -1,12 +1,14 @@
 // Chooses several subvolumes in turn: each takes the best remaining slots, and its expected content counts for the next. If this gives too
 // few sets (for example with two slots on one server and one each on two others), the search is repeated with the maximum possible number
 // as its goal.
+
 import type { Space } from '../../../shared/model/plan/plan.ts';
+import { freeFor } from '../cluster/root-reserve.ts';
 import { addSpace, noSpace } from './brick-set.ts';
 import { chooseSet, type SlotSet } from './choose-set.ts';
 import { addCopyset } from './copysets.ts';
 import { type Budget, expectedOn, type Search } from './partial-set.ts';
-import { freeFor, type PlacementRequest } from './placement-request.ts';
+import type { PlacementRequest } from './placement-request.ts';
 import type { UsableSlot } from './slot-eligibility.ts';
 import type { BrickRole } from './slot-verdict.ts';
 import { placeOf, reserve, rollBack, type TreeLeaf, type TreeNode } from './zone-tree.ts';

@@ -1,14 +1,16 @@
 // Explains a placement: why each slot was taken or not, and what was missing for more subvolumes.
+
 import { counted } from '../../../shared/lib/counted.ts';
 import type { Candidate } from '../../../shared/model/plan/plan.ts';
 import { isBlankDisk } from '../../../shared/model/report/slot.ts';
 import type { ClusterSlot } from '../cluster/cluster.ts';
+import { freeFor } from '../cluster/root-reserve.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeDisconnected } from '../pool/disconnected.ts';
 import { awaitedServers, describeAwaited } from './awaited-servers.ts';
 import type { Chosen } from './choose-sets.ts';
 import { expectedOn, type Search } from './partial-set.ts';
-import { freeFor, type PlacementGround, type PlacementRequest } from './placement-request.ts';
+import type { PlacementGround, PlacementRequest } from './placement-request.ts';
 import { isUsable, type SlotJudge, whyNotAllowed } from './slot-eligibility.ts';
 import type { BrickRole, SlotVerdict } from './slot-verdict.ts';
 import { fillWith, placeOf, type TreeNode } from './zone-tree.ts';

@@ -18,6 +18,8 @@ export interface Search {
 
 /** The input for choosing one set. */
 export interface Choice extends Search {
+  /** Set while only slots outside root filesystems are tried. */
+  readonly avoidsRoots?: true;
   /** The filesystems that earlier sets use. */
   readonly taken: ReadonlySet<TreeLeaf>;
   /** One budget for bricks on slots that fit data, whatever their role, and one for all bricks. */

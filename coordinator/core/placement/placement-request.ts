@@ -203,11 +203,6 @@ export function rulesOf(
   };
 }
 
-/** What clients could write to a brick of the volume on the slot; 0 if unknown. */
-export function freeFor(request: PlacementRequest, { filesystem }: ClusterSlot): number {
-  return (filesystem && brickSpace(request, filesystem)?.freeBytes) ?? 0;
-}
-
 export interface Reservation {
   readonly server: string;
   readonly mountPoint: string;

@@ -1,16 +1,17 @@
 // Decides which slots may take a brick of a volume, with a reason for all others. These are the hard rules; choose-set.ts ranks the usable
 // slots.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { isBlankDisk } from '../../../shared/model/report/slot.ts';
 import { unusedOverhead } from '../cluster/brick-space.ts';
 import { brickSpec, type ClusterBrick, type ClusterSlot } from '../cluster/cluster.ts';
+import { freeFor, leastUsablePercent, whyNoReserve } from '../cluster/root-reserve.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { findDisconnected } from '../pool/disconnected.ts';
 import { freePortsOn } from '../pool/free-ports.ts';
 import { whyTlsFails } from '../pool/tls.ts';
 import { limitToPorts } from './limit-to-ports.ts';
 import {
-  freeFor,
   type PlacementGround,
   type PlacementInput,
   type PlacementRequest,
@@ -19,6 +20,7 @@ import {
   requestGrowth,
 } from './placement-request.ts';
 import type { BrickRole, SlotVerdict } from './slot-verdict.ts';
+import { whyUnusable } from './unusable-slot.ts';
 import {
   placeOf,
   type TreeLeaf,
@@ -35,9 +37,6 @@ export const arbiterShare = 0.01;
 export function contentOf(bytes: number, isArbiter: boolean): number {
   return Math.round(isArbiter ? bytes * arbiterShare : bytes);
 }
-
-/** A report lists at most this many entries of a slot. With that many, a name may be taken without being listed. */
-const mostEntries = 1000;
 
 export interface UsableSlot extends SlotVerdict {
   readonly leaf: TreeLeaf;
@@ -156,23 +155,6 @@ function judgeSlot(place: TreeSlot, rules: Rules): SlotVerdict {
   return reason === null ? judgeSize(place, rules) : refused(place, reason);
 }
 
-function whyUnusable({ slot, server, filesystem, isFresh, isHanging, bricks }: ClusterSlot): string | null {
-  if (!isFresh) return `${server} is offline`;
-  if (slot.problem !== null) return slot.problem.sentence;
-  if (isBlankDisk(slot) && bricks.length > 0)
-    return `the brick ${bricks[0]?.path} belongs on its disk, which is blank`;
-  if (filesystem === null) return `the filesystem at ${slot.mountPoint} is unknown`;
-  if (filesystem.isRoot) return 'it is on the root filesystem';
-  if (filesystem.isReadOnly) return 'its filesystem is read-only';
-  if (isHanging) return 'writes to its filesystem hang';
-  if (filesystem.sizeBytes === 0) return 'the size of its filesystem is unknown';
-  if (slot.entries === null) return 'its existing entries could not be read';
-  if (slot.entries.length >= mostEntries) {
-    return `it has ${mostEntries} entries or more, too many to find a free name`;
-  }
-  return null;
-}
-
 function whyRetiring({ server }: ClusterSlot, { ground }: Rules): string | null {
   return ground.cluster.retiring.has(server) ? `${server} is being retired` : null;
 }
@@ -234,11 +216,17 @@ function whyFull({ slot, leaf }: TreeSlot, { request, ground }: Rules, holdsByte
   const freeBytes = freeFor(request, slot) - takenBytes;
   const comingBytes = Math.max(0, holdsBytes - (request.fixed.length > 0 ? unusedOverhead(slot) : 0));
   const freePercent = (100 * (freeBytes - comingBytes)) / filesystem.sizeBytes;
-  if (freePercent >= ground.minFreePercent) return null;
-  if (ground.minFreePercent === 0) {
-    return `it has ${formatBytes(Math.max(0, freeBytes))} free, but ${formatBytes(holdsBytes)} are needed`;
+  // A nearly full root is often the reason for a new volume, and gets room when its files move there.
+  const isFounding = filesystem.isRoot && request.bricks.length === 0;
+  const leastPercent = Math.min(ground.minFreePercent, isFounding ? leastUsablePercent : 100);
+  if (freePercent >= leastPercent) return null;
+  const kept = filesystem.isRoot
+    ? ` (keep_free_percent keeps ${slot.slot.keepFreePercent}% for the system)`
+    : '';
+  if (leastPercent === 0) {
+    return `it has ${formatBytes(Math.max(0, freeBytes))} free, but ${formatBytes(holdsBytes)} are needed${kept}`;
   }
-  const level = `below the threshold of ${ground.minFreePercent}%`;
+  const level = `below the threshold of ${leastPercent}%${kept}`;
   if (holdsBytes > 0) {
     return `with ${formatBytes(holdsBytes)} more it would have ${inPercent(Math.max(0, freePercent))} free, ${level}`;
   }
@@ -250,7 +238,9 @@ function judgeSize(place: TreeSlot, rules: Rules): SlotVerdict {
   const { volume, shape, likeBytes, mustHoldBytes, isAnySize } = rules.request;
   const size = place.slot.filesystem?.sizeBytes ?? 0;
   const unfit =
-    (mustHoldBytes > 0 ? whyFull(place, rules, mustHoldBytes) : null) ?? whyShortOfBytes(place, rules);
+    (mustHoldBytes > 0 ? whyFull(place, rules, mustHoldBytes) : null) ??
+    whyShortOfBytes(place, rules) ??
+    whyNoReserve(rules.request, rules.request.bricks, place.slot);
   const isLarge = isAnySize || likeBytes === null || size >= likeBytes * smallestDataShare;
   if (isLarge && unfit === null) return { slot: place.slot, leaf: place.leaf, fits: 'data', reason: '' };
   const sizes = `its filesystem has ${formatBytes(size)}, but the smallest data brick of ${volume} has ${formatBytes(likeBytes ?? 0)}`;

@@ -2,6 +2,7 @@
 
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
+import { isRootSlot } from '../../../shared/model/report/slot.ts';
 import type { Cluster, ClusterServer, ClusterSlot } from '../cluster/cluster.ts';
 import { slotsByServer } from '../cluster/cluster-index.ts';
 import { copysetsOf, scatterWidthOf } from './copysets.ts';
@@ -23,6 +24,7 @@ export interface TreeNode {
 /** A filesystem that may hold bricks. */
 export interface TreeLeaf {
   readonly server: TreeNode;
+  readonly isRoot: boolean;
   readonly sizeBytes: number;
   usedBytes: number;
   /** The expected bytes that are not written yet but certain: a brick must fit in addition to them. */
@@ -51,7 +53,7 @@ export interface ZoneTree {
   readonly undo: (() => void)[];
 }
 
-/** The tree of all servers of `cluster`, without reservations. Root filesystems and those of unknown size are left out. */
+/** The tree of all servers of `cluster`, without reservations. Filesystems of unknown size and roots that are not offered are left out. */
 export function buildTree(cluster: Cluster): ZoneTree {
   const root: TreeNode = makeNode('', 0, null, null);
   const holders = cluster.servers.filter(({ role }) => role === 'server');
@@ -195,16 +197,17 @@ function attachLeaves(
 }
 
 function leafUnder(
-  { filesystem }: ClusterSlot,
+  { slot, filesystem }: ClusterSlot,
   server: TreeNode,
   byDevice: Map<string, FilledLeaf>,
 ): TreeLeaf | null {
-  if (filesystem === null || filesystem.isRoot || filesystem.sizeBytes === 0) return null;
-  const { sizeBytes, freeBytes, deviceNumber } = filesystem;
+  if (filesystem === null || (filesystem.isRoot && !isRootSlot(slot)) || filesystem.sizeBytes === 0)
+    return null;
+  const { sizeBytes, freeBytes, deviceNumber, isRoot } = filesystem;
   const known = byDevice.get(deviceNumber);
   if (known !== undefined) return known;
   const usedBytes = sizeBytes - freeBytes;
-  const leaf = { server, sizeBytes, usedBytes, reservedBytes: 0, fractions: 0, bricks: 0 };
+  const leaf = { server, isRoot, sizeBytes, usedBytes, reservedBytes: 0, fractions: 0, bricks: 0 };
   byDevice.set(deviceNumber, leaf);
   return leaf;
 }

@@ -27,7 +27,7 @@ export function checkFilesystemPlan(
     const isFresh = serverNamed(cluster, step.server)?.isFresh === true;
     if (!isFresh || seen === undefined) {
       violations.push(broken(6, `no recent data about the filesystem on ${where}`));
-    } else if (seen.isRoot || seen.isReadOnly || !isDescribed(step, seen)) {
+    } else if (seen.isReadOnly || !isDescribed(step, seen)) {
       violations.push(broken(6, `the filesystem on ${where} is not the one that the plan was written for`));
     }
     const holdsBrick = bricksOf(volume).some(

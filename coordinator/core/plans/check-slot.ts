@@ -1,12 +1,15 @@
 // Checks the place of one new brick, for a growth and for a replacement. The limits repeat those of placement on purpose, which keeps this
 // check independent.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { type BrickName, isSameBrick, slotPathOf } from '../../../shared/model/plan/goal.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
+import { isRootSlot } from '../../../shared/model/report/slot.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
-import { brickSpace, unusedOverhead } from '../cluster/brick-space.ts';
+import { unusedOverhead } from '../cluster/brick-space.ts';
 import { brickSpec, bricksOf, type ClusterSlot, type ClusterVolume } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
+import { freeFor, leastUsablePercent } from '../cluster/root-reserve.ts';
 import { findDisconnected } from '../pool/disconnected.ts';
 import type { PoolMember } from '../pool/pool.ts';
 import type { VolumeInCluster } from './policy-of.ts';
@@ -56,7 +59,7 @@ export function checkSlot(
     return [broken(6, `${spec} does not lie directly in a slot with a mounted filesystem`)];
   }
   const violations: Violation[] = [];
-  if (slot.filesystem.isRoot || slot.filesystem.isReadOnly) {
+  if ((slot.filesystem.isRoot && !isRootSlot(slot.slot)) || slot.filesystem.isReadOnly) {
     violations.push(broken(6, `the filesystem of ${spec} is the root filesystem or read-only`));
   }
   if (slot.isHanging) violations.push(broken(6, `writes to the filesystem of ${spec} hang`));
@@ -103,12 +106,13 @@ function checkSize(
 ): Violation[] {
   const { filesystem } = slot;
   const { isArbiter, likeBytes, holdsBytes = 0, besidesBytes = 0, level } = asked;
-  const leastFreePercent = level?.freePercent ?? 0;
+  const isFounding = isRootSlot(slot.slot) && volume.bricks.length === 0;
+  const leastFreePercent = Math.min(level?.freePercent ?? 0, isFounding ? leastUsablePercent : 100);
   const leastInodesPercent = level?.freeInodesPercent ?? 0;
   const leastFreeBytes = (level?.freeBytes ?? 0) / dataBricksPerSubvolume(volume);
   const { sizeBytes = 0, inodes = 0, inodesFree = 0 } = filesystem ?? {};
   if (!(sizeBytes > 0)) return [broken(6, `the size of the filesystem of ${spec} is unknown`)];
-  const freeBytes = (filesystem && brickSpace(volume, filesystem)?.freeBytes) ?? 0;
+  const freeBytes = freeFor(volume, slot);
   const violations: Violation[] = [];
   const least = (likeBytes ?? 0) * (isArbiter ? leastArbiterShare : leastDataShare);
   if (!(sizeBytes >= least)) {

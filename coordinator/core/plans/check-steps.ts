@@ -1,5 +1,6 @@
 // Checks for every plan, whatever its goal: the plan is well-formed, and the goal needs each of its steps. A step without a purpose is
 // refused, even if it looks harmless.
+
 import { counted } from '../../../shared/lib/counted.ts';
 import {
   type GoalKind,
@@ -15,6 +16,7 @@ import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { poolOf } from '../pool/pool.ts';
+import { checkRoot } from './check-root.ts';
 import { hashPlan } from './hash-plan.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
 
@@ -81,6 +83,7 @@ function checkVolumes({ goal, steps }: Plan, cluster: Cluster): Violation[] {
     return [
       ...brokenIf(isMember === false, 6, `${step.server} is not in the pool of ${step.volume}`),
       ...brokenIf(isOfTask, 'form', 'a step has a task ID before the plan runs'),
+      ...(volume === undefined ? [] : checkRoot(step, volume, cluster)),
     ];
   });
   return [...names, ...found];

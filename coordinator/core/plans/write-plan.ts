@@ -1,6 +1,7 @@
 // Writes plans, whose steps leave no choice to the servers. New subvolumes first get every blank disk and brick directory, then join the
 // volume by one add-brick. A crash between two steps leaves either empty directories, which the next plan avoids, or a larger volume that
 // only lacks the new layout of its old directories.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { atTime } from '../../../shared/lib/time.ts';
@@ -23,6 +24,7 @@ import type { PlanWith } from './goal-rule.ts';
 import { hashPlan } from './hash-plan.ts';
 import { moveSteps } from './move-steps.ts';
 import type { VolumeContext, VolumeInCluster } from './policy-of.ts';
+import { forceFor, reserveFor, rootNotes } from './root-steps.ts';
 import { stepsForNewServers } from './session-steps.ts';
 import { withSettings } from './step-hazards.ts';
 
@@ -71,7 +73,11 @@ export function writePlan<G extends Goal>(
     writtenAt: cluster.now,
     hash: hashPlan({ goal, steps: [...steps] }),
     steps: [...steps],
-    reasons: [...reasons, ...quotaNote(cluster, goal, Math.max(before.sizeBytes, after.sizeBytes))],
+    reasons: [
+      ...reasons,
+      ...rootNotes(steps),
+      ...quotaNote(cluster, goal, Math.max(before.sizeBytes, after.sizeBytes)),
+    ],
     risks: [...risks, ...findRisks(steps, cluster, state)],
     candidates: placement?.candidates ?? [],
     before,
@@ -144,6 +150,8 @@ export function addSteps(
       volumeId: id,
       brickCountBefore: present.length,
       bricks: bricks.map((brick) => newBrick(context, brick)),
+      ...forceFor(bricks),
+      ...reserveFor(context.volume.volume, bricks),
     },
   ];
 }

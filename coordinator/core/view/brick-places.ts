@@ -64,7 +64,7 @@ export function placeOf(
   owner: Owner | null,
 ): Pick<ClusterBrick, 'brick' | 'server' | 'seen' | 'isMissing' | 'filesystem'> {
   const seen = owner && seenOn(owner, volume, brick);
-  const filesystem = owner && filesystemUnder(seen, owner);
+  const filesystem = owner && filesystemUnder(volume, seen, owner);
   const server = owner?.server ?? null;
   const reported = server?.state.report.sections.bricks;
   const isMissing =
@@ -79,13 +79,19 @@ export function placeOf(
 
 /** The filesystem of a brick of `volume` on the server with this inventory; null if it is unknown or not mounted. */
 export function filesystemOf(volume: Volume, brick: VolumeBrick, inventory: Inventory): Filesystem | null {
-  return filesystemUnder(seenOn(inventory, volume, brick), inventory);
+  return filesystemUnder(volume, seenOn(inventory, volume, brick), inventory);
 }
 
-function filesystemUnder(seen: Brick | null, { filesystems }: Inventory): Filesystem | null {
+/** `gluster volume start force` also marks the empty directory below an unmounted disk, so on the root filesystem the mark is no proof. */
+function isProvenBrick({ hasVolumeId, isBlank, isUp, pendingHeals }: Brick, { status }: Volume): boolean {
+  return hasVolumeId === true && !isBlank && (isUp === true || pendingHeals !== null || status === 'created');
+}
+
+function filesystemUnder(volume: Volume, seen: Brick | null, { filesystems }: Inventory): Filesystem | null {
   const mounted = filesystems.get(seen?.mountPoint ?? '');
-  // A directory on the root filesystem, or without the volume's mark, means that the brick's disk is not mounted.
-  if (mounted === undefined || mounted.isRoot || seen?.hasVolumeId === false) return null;
+  // A directory without the volume's mark means that the brick's disk is not mounted.
+  if (mounted === undefined || seen === null || seen.hasVolumeId === false) return null;
+  if (mounted.isRoot && !isProvenBrick(seen, volume)) return null;
   // A failed statfs leaves a size of zero, which means unknown, not full.
   return mounted.sizeBytes > 0 ? mounted : null;
 }

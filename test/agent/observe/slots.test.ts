@@ -45,6 +45,17 @@ test('a mounted disk is a slot without a problem, with what already lies in it',
   ]);
 });
 
+test.each<[string, (server: FakeServer) => void, object]>([
+  ['does not exist yet', () => {}, { problem: null, entries: [], keepFreePercent: 10 }],
+  ['exists', (server) => server.directory('/srv/bricks', ['vol1']), { problem: null, entries: ['vol1'] }],
+  ['is on a disk', (server) => server.mount({ mountPoint: '/srv' }), { problem: { code: 'disk-refused' } }],
+])('a root slot that %s', async (_, prepare, expected) => {
+  const server = createFakeServer();
+  prepare(server);
+  const offered = { ...slot('/srv/bricks', '/'), keepFreePercent: 10 };
+  expect(await observe(server, offered).look()).toMatchObject([expected]);
+});
+
 test('of a full directory 1,000 names are told', async () => {
   const server = createFakeServer();
   server.mount({ mountPoint: '/bricks/b1' });

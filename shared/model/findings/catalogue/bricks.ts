@@ -3,6 +3,7 @@
 import { minuteMs } from '../../../lib/time.ts';
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
 import type { FindingKind } from './finding-kind.ts';
+import { aboutSystemDisk } from './system-disk.ts';
 
 /** Disks in fstab also have such a unit. */
 const mountAndStart =
@@ -46,7 +47,7 @@ export const aboutBricks = {
   'slot-refused': {
     severity: 'warning',
     cause:
-      'The slot is on the root filesystem, at a path that Gluster cannot handle, or on a declared disk that cannot be formatted because it is not blank.',
+      'The slot is on the root filesystem without root_slot, at a path that Gluster cannot handle, or on a declared disk that cannot be formatted because it is not blank.',
     remedy:
       'Correct the slot in /etc/mortar/agent.toml or cluster.toml. Mortar formats only blank disks. The slot is not used until then.',
     cases: {
@@ -191,13 +192,7 @@ export const aboutBricks = {
       'Check the disk on SERVER (dmesg, smartctl -a). Do not disable the detection: clients would read the corrupt copies. To repair the files, follow "Corrupt files" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. First list them.',
     command: 'gluster volume bitrot VOLUME scrub status',
   },
-  'brick-on-root': {
-    severity: 'warning',
-    cause: 'The volume was created with force, which also accepts a directory on the root filesystem.',
-    remedy: 'Move the brick to its own disk. Otherwise a full volume also fills the root filesystem.',
-    command: 'mortar replace-brick VOLUME BRICK',
-    actions: ['replace-brick'],
-  },
+  ...aboutSystemDisk,
   'df-too-small': {
     severity: 'warning',
     // After a removal of bricks, the number and the volume are reported at different times.
@@ -249,8 +244,8 @@ export const aboutBricks = {
   },
   'store-full': {
     severity: 'critical',
-    cause: 'Logs, dumps or other files have filled the filesystem of /var, or it is read-only.',
+    cause: 'Logs, bricks or other files have filled the filesystem of /var, or it is read-only.',
     remedy:
-      'Free space on that server (du -xh /var | sort -h lists the largest directories), or repair /var if it is read-only. Until then, Mortar changes no volume: the change would fail on that server and succeed on the others.',
+      'Free space on that server (du -xh --max-depth=3 / /var | sort -h lists the largest directories), or repair /var if it is read-only. Until then, Mortar changes no volume: the change would fail on that server and succeed on the others.',
   },
 } as const satisfies Record<string, FindingKind>;

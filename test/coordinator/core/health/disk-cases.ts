@@ -65,9 +65,14 @@ export const diskCases: typeof findingCases = [
       [
         'brick-on-root',
         'gluster2:/bricks/b1/vol1-1',
-        'the brick gluster2:/bricks/b1/vol1-1 is on the root filesystem of its server',
+        'the brick gluster2:/bricks/b1/vol1-1 is on the root filesystem of its server, and storage.reserve of vol1 keeps less than 10% free',
       ],
     ],
+  ],
+  [
+    'a root filesystem that is filling',
+    () => foundWithRoot({ freeBytes: 2 * 1024 ** 3 }),
+    [['root-low-on-space', 'gluster2', 'the root filesystem of gluster2 is 90.0% full']],
   ],
   [
     'a brick that divides its space although it is alone on its filesystem',
@@ -130,7 +135,10 @@ export const diskCases: typeof findingCases = [
   [
     'a full disk under glusterd',
     () => foundWithRoot({ freeBytes: 1 }),
-    [['store-full', 'gluster2', fullStore]],
+    [
+      ['store-full', 'gluster2', fullStore],
+      ['root-low-on-space', 'gluster2', 'the root filesystem of gluster2 is 99.9% full'],
+    ],
   ],
   [
     'the same without inodes',

@@ -10,6 +10,8 @@ import { gluster, taskOn } from '../../../support/reports/section-changes.ts';
 import { all, big, bricks, entries, films, later, servers, traced } from './cause-states.ts';
 import { seen } from './finding-cases.ts';
 
+const lowRoot = 'root-low-on-space gluster2 <- store-full gluster2';
+
 /** The root filesystem without any room. */
 function fullRoot({ filesystems }: Report['sections']) {
   const [first] = seenValue(filesystems);
@@ -221,7 +223,7 @@ test.each<[string, () => State, string[]]>([
         { servers, volumes: films, withoutGlusterd: ['gluster2'] },
         { change: onServer('gluster2', fullRoot) },
       ),
-    ['store-full gluster2', 'glusterd-down gluster2 <- store-full gluster2'],
+    ['store-full gluster2', 'glusterd-down gluster2 <- store-full gluster2', lowRoot],
   ],
   [
     'a full disk on which get-state can write nothing',
@@ -233,7 +235,7 @@ test.each<[string, () => State, string[]]>([
       }));
       return buildState({ servers, volumes: films }, { change });
     },
-    ['store-full gluster2', 'get-state-fails gluster2 <- store-full gluster2'],
+    ['store-full gluster2', lowRoot, 'get-state-fails gluster2 <- store-full gluster2'],
   ],
   [
     'a mount that does not reach a brick beyond a split',

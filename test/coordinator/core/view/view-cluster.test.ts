@@ -143,8 +143,9 @@ describe('a brick', () => {
       }),
     ],
     [
-      'it is on the root filesystem',
-      ({ filesystems }) => ({
+      'it is an empty directory on the root filesystem',
+      ({ filesystems, bricks }) => ({
+        bricks: seen(seenValue(bricks).map((brick) => ({ ...brick, isBlank: true }))),
         filesystems: seen(seenValue(filesystems).map((filesystem) => ({ ...filesystem, isRoot: true }))),
       }),
     ],

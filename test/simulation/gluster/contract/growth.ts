@@ -103,6 +103,15 @@ export const growthCases: readonly ContractCase[] = [
     },
   },
   {
+    name: 'force accepts a brick on the root partition',
+    async run(pool) {
+      await must(pool, 1, `volume create rooted ${bricks(pool, [1], '/rooted')} force`);
+      await must(pool, 1, `volume add-brick rooted ${bricks(pool, [2], '/rooted')} force`);
+      expect((await stateOfVolume(pool, 1, 'rooted')).bricks).toHaveLength(2);
+      await must(pool, 1, 'volume delete rooted');
+    },
+  },
+  {
     name: 'what a brick that is down misses is noted on the others, and healed when it is back',
     async run(pool) {
       await pool.killBrick(2, 'rep', '/b/b/rep');

@@ -1,0 +1,85 @@
+// Findings about the root filesystems of servers: those that are filling, and bricks that could fill them.
+import { formatBytes } from '../../../shared/lib/bytes.ts';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import {
+  brickSpec,
+  bricksOf,
+  type Cluster,
+  type ClusterServer,
+  type ClusterVolume,
+  type Subvolume,
+} from '../cluster/cluster.ts';
+import {
+  fullWithReserve,
+  keepsFree,
+  keptPercentOn,
+  reserveOption,
+  unusedPercent,
+} from '../cluster/root-reserve.ts';
+import { inPercent } from '../cluster/wording.ts';
+import { makeFinding } from './make-finding.ts';
+
+/** The warning comes this much before the kept space. GlusterFS diverts new files 10% before it, so an expanded volume causes none. */
+const marginPercent = 5;
+/** Enough for a system without bricks, however large its disk is. */
+const ampleBytes = 10 * 1024 ** 3;
+
+export function systemDiskFindings({ servers, volumes }: Cluster): Finding[] {
+  return [
+    ...servers.filter(({ isFresh, role }) => isFresh && role === 'server').flatMap(findFilling),
+    ...volumes.flatMap((volume) => volume.subvolumes.flatMap((set) => findUnreserved(volume, set))),
+  ];
+}
+
+function findFilling(server: ClusterServer): Finding[] {
+  const { name, filesystems, bricks } = server;
+  const root = filesystems.find(({ isRoot, sizeBytes }) => isRoot && sizeBytes > 0);
+  if (root === undefined || unusedPercent(root) >= keptPercentOn(server) + marginPercent) return [];
+  const volume = bricks.find(({ mountPoint }) => mountPoint === root.mountPoint)?.volume;
+  if (volume === undefined && root.freeBytes >= ampleBytes) return [];
+  const { words, as } = describeUsage(root);
+  const sentence = `the root filesystem of ${name} is ${inPercent(100 - unusedPercent(root))} full${words}`;
+  return [makeFinding('root-low-on-space', name, sentence, { as, SERVER: name, VOLUME: volume })];
+}
+
+/** Logs are the cheapest to remove, so they are the cause as soon as they take as much as the margin. */
+function describeUsage({ usage, sizeBytes }: Filesystem): { words: string; as?: 'logs' | 'bricks' } {
+  if (usage?.logBytes == null) return { words: '' };
+  const { logBytes, bricks } = usage;
+  const otherBytes = Math.max(0, (bricks?.otherBytes ?? 0) - logBytes);
+  const rest =
+    bricks === null
+      ? ''
+      : `, bricks ${formatBytes(bricks.bytes)}, and other files ${formatBytes(otherBytes)}`;
+  const words = `: logs take ${formatBytes(logBytes)}${rest}`;
+  if (100 * logBytes >= marginPercent * sizeBytes) return { words, as: 'logs' };
+  return (bricks?.bytes ?? 0) > otherBytes ? { words, as: 'bricks' } : { words };
+}
+
+function findUnreserved(whole: ClusterVolume, set: Subvolume): Finding[] {
+  const { volume } = whole;
+  return set.bricks.flatMap(({ brick, server, filesystem }) => {
+    if (filesystem?.isRoot !== true || brick.isArbiter || server?.isFresh !== true) return [];
+    const percent = keptPercentOn(server);
+    if (keepsFree(volume, filesystem, percent)) return [];
+    const spec = brickSpec(brick);
+    const sentence = `the brick ${spec} is on the root filesystem of its server, and ${reserveOption} of ${volume.name} keeps less than ${percent}% free`;
+    const details = {
+      as: caseOf(whole, set, percent),
+      VOLUME: volume.name,
+      BRICK: spec,
+      NUMBER: `${percent}`,
+    };
+    return makeFinding('brick-on-root', spec, sentence, details);
+  });
+}
+
+function caseOf(whole: ClusterVolume, { bricks }: Subvolume, percent: number): string | undefined {
+  const hasCopies = bricks.length > 1;
+  if (fullWithReserve(bricksOf(whole), percent) !== undefined)
+    return hasCopies ? 'full' : 'full-without-copies';
+  return hasCopies && bricks.filter(({ filesystem }) => filesystem?.isRoot).length === 1
+    ? 'beside-disks'
+    : undefined;
+}

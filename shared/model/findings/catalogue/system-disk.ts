@@ -1,0 +1,60 @@
+// Findings about the root filesystem of a server.
+import type { FindingKind } from './finding-kind.ts';
+
+const unreserved =
+  'The brick was created by hand, or storage.reserve was lowered. A full volume then also fills the root filesystem, which stops glusterd.';
+const tooFull = 'The volume is too full for a larger storage.reserve.';
+
+export const aboutSystemDisk = {
+  'brick-on-root': {
+    severity: 'warning',
+    cause: unreserved,
+    remedy:
+      'Reserve space for the system. Clients lose that share of every brick of the volume. If cluster.toml declares the option, change it there.',
+    command: 'gluster volume set VOLUME storage.reserve NUMBER',
+    cases: {
+      'beside-disks': {
+        cause: unreserved,
+        remedy:
+          'Move the brick to a disk, like the others of its subvolume, or set storage.reserve of the volume to NUMBER.',
+        command: 'mortar replace-brick VOLUME BRICK',
+        actions: ['replace-brick'],
+      },
+      full: {
+        cause: `${unreserved} ${tooFull}`,
+        remedy: 'Delete files, or move the brick to a disk.',
+        command: 'mortar replace-brick VOLUME BRICK',
+        actions: ['replace-brick'],
+      },
+      'full-without-copies': {
+        cause: `${unreserved} ${tooFull}`,
+        remedy: 'Delete files, or expand the volume and then remove the subvolume of this brick.',
+        command: 'mortar grow VOLUME',
+        actions: ['grow'],
+      },
+    },
+  },
+  'root-low-on-space': {
+    severity: 'warning',
+    cause: 'Files are filling the root filesystem. When it is full, glusterd stops.',
+    remedy:
+      'Delete files, or move them to a volume. Never delete files in a brick directly. List the largest directories.',
+    on: 'SERVER',
+    command: 'du -xh --max-depth=3 / | sort -h | tail -20',
+    cases: {
+      bricks: {
+        cause: 'Bricks take more of the root filesystem than anything else.',
+        remedy: 'Delete files through a mount, enlarge the disk, or expand and rebalance the volume.',
+        command: 'mortar volumes VOLUME',
+        actions: ['show-volume'],
+      },
+      logs: {
+        cause: 'Logs are filling the root filesystem. GlusterFS can repeat one error many times a second.',
+        remedy:
+          'Fix the error that the largest log repeats, then empty it with truncate -s 0: a deleted log keeps its space while it is open. List the largest logs.',
+        on: 'SERVER',
+        command: 'du -axh /var/log | sort -h | tail -20',
+      },
+    },
+  },
+} as const satisfies Record<string, FindingKind>;

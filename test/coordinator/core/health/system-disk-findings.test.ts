@@ -1,0 +1,54 @@
+// What is found about a volume whose bricks are all on root filesystems.
+import { expect, test } from 'vitest';
+import { reconcile } from '../../../../coordinator/core/reconcile.ts';
+import { alikeServers, buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
+import { onRoots, type RootSpec } from '../../../support/clusters/root-disks.ts';
+
+function findings(freePercent: number, reserve: string | null, root: RootSpec = {}) {
+  const bricks = [1, 2, 3].map((number) => `gluster${number}:root/v`);
+  const state = buildState(
+    {
+      servers: alikeServers(3, { root: { freePercent } }),
+      volumes: { vol1: { kind: 'replicate', members: 3, bricks, reserve } },
+    },
+    { change: onRoots(root) },
+  );
+  return reconcile(state, morning).findings;
+}
+const remedyOf = (code: string, found: ReturnType<typeof findings>) =>
+  found.find((each) => each.code === code)?.remedy;
+
+test('with a reserve and free space, nothing needs attention', () => {
+  expect(findings(60, '10').filter(({ severity }) => severity !== 'info')).toEqual([]);
+});
+
+test.each([
+  [60, null, /storage.reserve 10$/],
+  [60, 25, /storage.reserve 25$/],
+  [9, null, /mortar replace-brick vol1/],
+])('without a reserve, %i percent free and %s kept, the remedy is %s', (free, keepFreePercent, remedy) => {
+  expect(remedyOf('brick-on-root', findings(free, null, { keepFreePercent }))).toMatch(remedy);
+});
+
+test.each([
+  [30, 40, /\/var\/log/],
+  [1, 70, /mortar volumes vol1/],
+  [1, 5, /largest directories/],
+])('a full root with %i GiB of logs and %i GiB of bricks has the remedy %s', (logs, bricks, remedy) => {
+  const usage = { logBytes: logs * GiB, bricks: { bytes: bricks * GiB, otherBytes: (88 - bricks) * GiB } };
+  expect(remedyOf('root-low-on-space', findings(12, '10', { filesystem: { usage } }))).toMatch(remedy);
+});
+
+test('the blocks that ext4 reserves for root count as free', () => {
+  expect(
+    remedyOf('root-low-on-space', findings(12, '10', { filesystem: { rootFreeBytes: 5 * GiB } })),
+  ).toBeUndefined();
+});
+
+test('a directory that a forced start has marked below an unmounted disk is not a brick', () => {
+  const codes = findings(60, null, { keepFreePercent: null, brick: { isUp: false, isBlank: true } }).map(
+    ({ code }) => code,
+  );
+  expect(codes).toContain('brick-unmounted');
+  expect(codes).not.toContain('brick-on-root');
+});
