@@ -222,10 +222,8 @@ function isGone({ bricks }: Volume, step: Removal): boolean {
   );
 }
 
-/** An agent of an earlier version does not report whether a brick is leaving; a running task implies it. */
-function hasOpenRemoval(volume: Volume, step: Removal): boolean {
-  const leaving = volume.bricks.filter((brick) => includesBrick(step.bricks, brick));
-  return leaving.some(({ isLeaving }) => isLeaving ?? isTaskActive(volume.rebalance.status));
+function hasOpenRemoval({ bricks }: Volume, step: Removal): boolean {
+  return bricks.some((brick) => brick.isLeaving && includesBrick(step.bricks, brick));
 }
 
 /** Whether the task before the step is a removal of the same bricks that has failed without a failed file. */

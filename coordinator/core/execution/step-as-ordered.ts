@@ -47,8 +47,7 @@ function withReported(step: Step, progress: StepProgress, cluster: Cluster): Ste
   }
   if (!('taskIdBefore' in step)) return step;
   if (progress.attempts === 0) return { ...step, taskIdBefore: taskOn(step, cluster) };
-  // Plans that an earlier version of Mortar began have it in the plan.
-  return { ...step, taskIdBefore: progress.taskIdBefore ?? step.taskIdBefore };
+  return { ...step, taskIdBefore: progress.taskIdBefore ?? null };
 }
 
 /** The clients of shares are part of an option with others, which may have changed since the plan was written. */

@@ -132,11 +132,9 @@ function findBehind(state: State, { name, state: { report } }: ClusterServer, no
   const behind = `${name} has not applied generation ${wanted.generation} of its configuration`;
   const finding = (why: string) => [makeFinding('configuration-behind', name, `${behind}: ${why}`)];
   const { configuration } = report.sections;
-  if (configuration === undefined)
-    return finding(`its agent, ${report.agentVersion}, does not support configuration`);
   if (state.intent.isFrozen) return finding('the cluster is frozen. To resume changes: mortar thaw');
-  if (configuration.kind === 'failed') return finding(configuration.message);
-  const { generation } = configuration.value;
+  if (configuration?.kind === 'failed') return finding(configuration.message);
+  const generation = configuration?.value.generation ?? 0;
   return finding(`it has ${generation === 0 ? 'none' : `generation ${generation}`}`);
 }
 

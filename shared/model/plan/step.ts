@@ -169,7 +169,7 @@ export const SetThrottle = Type.Object({
 export const RebalanceStop = Type.Object({
   kind: Type.Literal('rebalance-stop'),
   ...onVolume,
-  /** The task before the one to stop, which must not be stopped itself. Missing in records of older versions. */
+  /** The task before the one to stop, which must not be stopped itself. */
   sparedTaskId: Type.Optional(Nullable(Type.String({ maxLength: 64 }))),
 });
 

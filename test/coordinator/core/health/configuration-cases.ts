@@ -30,7 +30,7 @@ const applied: HostsState = {
 export function configured(
   says: Partial<HostsState>,
   change: {
-    taken?: Partial<ConfigurationState> | null;
+    taken?: Partial<ConfigurationState>;
     behindMs?: number;
     /** Instead of one with names alone. */
     cluster?: DeclaredCluster;
@@ -53,10 +53,6 @@ export function configured(
       ...(isChanged && change.resolves?.alpha ? { addresses: change.resolves.alpha } : {}),
     };
     const sections = { ...report.sections, names: seen([...resolutions, alpha]), configuration: seen(value) };
-    if (isChanged && change.taken === null) {
-      const { configuration: _, ...without } = sections;
-      return { ...report, sections: without };
-    }
     return { ...report, sections };
   };
   const since = morning - (change.behindMs ?? 0);
@@ -136,17 +132,6 @@ export const configurationCases: [string, () => [string, string, string][], [str
     ],
   ],
   [
-    'an agent that is too old to know of configurations',
-    () => found(configured({}, { taken: null, behindMs: 60_000 })),
-    [
-      [
-        'configuration-behind',
-        'gluster2',
-        'gluster2 has not applied generation 1 of its configuration: its agent, 0.2.0, does not support configuration',
-      ],
-    ],
-  ],
-  [
     'a server that is behind for a moment',
     () => found(configured({}, { taken: { generation: 0, hash: null, parts: {} }, behindMs: 30_000 })),
     [],
@@ -196,7 +181,7 @@ export const configurationCases: [string, () => [string, string, string][], [str
     ],
   ],
   [
-    'a firewall that an older agent does not know, on all three',
+    'a part that the agents do not report, on all three',
     () => found(configured({}, { cluster: walled })),
     names.map((name) => [
       'configuration-refused',
