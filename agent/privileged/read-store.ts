@@ -2,7 +2,7 @@
 // command returns this data, and the files are available while glusterd is down. The `info` files also contain passwords, so only the named
 // keys are returned.
 import { basename, join } from 'node:path';
-import { MortarError } from '../../shared/lib/errors.ts';
+import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
 import { glusterdNeverRan } from '../../shared/model/report/brick.ts';
 import type { UnsupportedPart } from '../../shared/model/volume/volume.ts';
@@ -82,12 +82,13 @@ export interface Store {
   unread: ReadonlyMap<string, string>;
 }
 
-/** Returns the store in `directory`. Throws MortarError('bad-output') if it is missing or unreadable. */
+/** Returns the store in `directory`. Throws MortarError: 'never-started' if it is missing, 'bad-output' if it is unreadable. */
 export async function readStore(edges: StoreEdges, directory: string): Promise<Store> {
   try {
     const uuid = valueIn('UUID', (await readOrNull(edges, join(directory, 'glusterd.info'))) ?? '');
     const names = await namesIn(edges, join(directory, 'vols'));
-    if (!uuid) throw new MortarError('bad-output', names.length === 0 ? noUuidYet : uuidLost);
+    if (!uuid && names.length === 0) throw new MortarError('never-started', noUuidYet);
+    if (!uuid) throw new MortarError('bad-output', uuidLost);
     const volumes: StoredVolume[] = [];
     const unread = new Map<string, string>();
     for (const name of names) {
@@ -100,7 +101,8 @@ export async function readStore(edges: StoreEdges, directory: string): Promise<S
     }
     return { uuid, volumes, unread };
   } catch (error) {
-    throw new MortarError('bad-output', `cannot read glusterd's store in ${directory}`, { cause: error });
+    const code = errorCodeOf(error) === 'never-started' ? 'never-started' : 'bad-output';
+    throw new MortarError(code, `cannot read glusterd's store in ${directory}`, { cause: error });
   }
 }
 

@@ -31,6 +31,7 @@ export const problemTable = {
   'gluster-refused': { status: 502, title: 'Refused by Gluster' },
   internal: { status: 500, title: 'Internal error' },
   'not-found': { status: 404, title: 'Not found' },
+  'never-started': { status: 503, title: 'Program never started' },
   'not-installed': { status: 503, title: 'Program not installed' },
   'order-refused': { status: 502, title: 'Order refused by the server' },
   'output-too-large': { status: 502, title: 'Output too large' },

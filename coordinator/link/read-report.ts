@@ -4,6 +4,7 @@ import type { Gluster } from '../../shared/model/report/gluster.ts';
 import { seen } from '../../shared/model/report/section.ts';
 import type { Volume } from '../../shared/model/volume/volume.ts';
 import { withNewerSections } from '../../shared/protocol/earlier-coordinators.ts';
+import { withSectionCodes } from '../../shared/protocol/failure-codes.ts';
 import { type Decoded, decodeMessage, mostUnpackedBytes } from '../../shared/protocol/messages.ts';
 import { unpack } from '../../shared/protocol/packing.ts';
 
@@ -49,7 +50,7 @@ export function createReportReader(): (data: Uint8Array) => Decoded<'report'> {
 
 function decode(data: Uint8Array): Decoded<'report'> {
   const decoded = decodeMessage('report', data);
-  return decoded.ok ? { ...decoded, body: withNewerSections(decoded.body) } : decoded;
+  return decoded.ok ? { ...decoded, body: withSectionCodes(withNewerSections(decoded.body)) } : decoded;
 }
 
 /**

@@ -2,6 +2,7 @@
 // are counted, logged once per sender and dropped. From a newer agent, only the unknown parts are dropped.
 import type { ServerName } from '../../shared/model/names.ts';
 import type { Report } from '../../shared/model/report/report.ts';
+import { withRefusalCode } from '../../shared/protocol/failure-codes.ts';
 import {
   type Decoded,
   decodeMessage,
@@ -26,9 +27,10 @@ export function receiveFromServers(
   const readReport = createReportReader();
   const decode = (kind: Incoming, data: Uint8Array) =>
     kind === 'report' ? readReport(data) : decodeMessage(kind, data);
+  const coded: typeof handlers = { ...handlers, outcome: (body) => handlers.outcome(withRefusalCode(body)) };
   const ends = (['beat', 'report', 'outcome', 'view', 'hail'] as const).map((kind) =>
     bus.subscribe(everyServer[kind], (message) => {
-      const handle = handlers[kind] as (body: Message<MessageKind>) => void;
+      const handle = coded[kind] as (body: Message<MessageKind>) => void;
       const problem = take(kind, message, decode(kind, message.data), handle);
       if (problem !== null) drop(message.subject, problem);
     }),

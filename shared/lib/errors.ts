@@ -14,6 +14,7 @@ export const errorCodes = [
   'gluster-busy',
   'gluster-refused',
   'internal',
+  'never-started',
   'not-found',
   'not-installed',
   'order-refused',

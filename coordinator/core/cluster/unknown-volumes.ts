@@ -1,6 +1,5 @@
 // Tells a volume or peer that is gone from one that no server can report at the moment.
 
-import { glusterdNeverRan } from '../../../shared/model/report/brick.ts';
 import { hasFailed } from '../../../shared/model/report/section.ts';
 import { bricksOf, type Cluster, type ClusterServer, serverNamed, volumeById } from './cluster.ts';
 import { membersAmong } from './members.ts';
@@ -19,7 +18,7 @@ export function whyVolumesUnknown(cluster: Cluster, server: ClusterServer): stri
   if (role === 'client' || !hasFailed(gluster)) return null;
   // Agents read their bricks from the files of glusterd, which are missing if it has never run.
   const areBricksKnown =
-    !hasFailed(bricks) || (bricks.message.includes(glusterdNeverRan) && bricks.lastSeenAt === null);
+    !hasFailed(bricks) || (bricks.code === 'never-started' && bricks.lastSeenAt === null);
   const areKnown = areBricksKnown
     ? !isFresh || server.bricks.every(({ volumeId }) => volumeById(cluster, volumeId) !== undefined)
     : isKnownToPeer(cluster, server);

@@ -44,7 +44,12 @@ export function afterRefusal(outcome: Outcome, progress: StepProgress, now: numb
     return { kind: 'fail', sentence: `given up after ${attempts} attempts: ${outcome.message}` };
   }
   const backOffMs = Math.min(longestBackOffMs, 1000 * 2 ** refusals);
-  return { kind: 'retry', at: now + restAfter(outcome.orderId, backOffMs), message: outcome.message };
+  return {
+    kind: 'retry',
+    at: now + restAfter(outcome.orderId, backOffMs),
+    message: outcome.message,
+    refusalCode: outcome.code,
+  };
 }
 
 /** Whether the newest order is not repeated if it is refused. */

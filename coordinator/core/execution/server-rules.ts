@@ -27,16 +27,13 @@ function serverRule<K extends StepKind>(
 /** glusterd runs and starts at boot. systemd allows the unit 90 s, the command 100 s. */
 export const startGlusterdRule = serverRule<'start-glusterd'>({ limitMs: 130_000 });
 
-/** How agents of earlier versions refuse to search a removed brick. Nothing in their reports tells them apart. */
-const refusalOfOldAgent = / is (no|not a) brick of /;
-
 /** A brick that leaves its volume has no files left. */
 export const checkEmptiedRule = serverRule<'check-emptied'>({
   /** The search may take 10 min. */
   limitMs: 660_000,
 
-  observe: ({ isRemoved, server }, _, { message }) =>
-    isRemoved && refusalOfOldAgent.test(message ?? '')
+  observe: ({ isRemoved, server }, _, { refusalCode }) =>
+    isRemoved && refusalCode === 'unknown-brick'
       ? { kind: 'shown', note: `skipped: the agent of ${server} is too old to search a removed brick` }
       : { kind: 'absent' },
 });

@@ -53,6 +53,7 @@ export function giveOrder(
     ...((followUp || before?.status === 'ordered') && { [counter]: (before?.[counter] ?? 0) + 1 }),
     // A reminder follows an order that was not refused.
     ...(isReminder && { refusals: 0 }),
+    ...(before?.refusalCode && { refusalCode: null }),
     orderId: order.id,
     ...('taskIdBefore' in step ? { taskIdBefore: step.taskIdBefore } : {}),
     orderedAt: now,
@@ -71,11 +72,11 @@ export function giveOrder(
 /** The change to a step whose order was refused, or whose task has failed. */
 export function awaitingRetry(
   { refusals = 0, failedTasks = 0 }: StepProgress,
-  { at, message, taskIdBefore }: Extract<Transition, { kind: 'retry' }>,
+  { at, message, refusalCode, taskIdBefore }: Extract<Transition, { kind: 'retry' }>,
 ): Partial<StepProgress> {
   const waiting = { status: 'waiting', retryAt: at, message } as const;
   return taskIdBefore === undefined
-    ? { ...waiting, refusals: refusals + 1 }
+    ? { ...waiting, refusals: refusals + 1, ...(refusalCode && { refusalCode }) }
     : { ...waiting, refusals: 0, failedTasks: failedTasks + 1, taskIdBefore };
 }
 

@@ -2,6 +2,7 @@
 // other code asks here, so a new kind needs only one file.
 
 import type { VolumeId } from '../../../shared/model/names.ts';
+import type { RefusalCode } from '../../../shared/model/plan/order.ts';
 import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import {
@@ -39,6 +40,7 @@ export type Transition =
       readonly kind: 'retry';
       readonly at: number;
       readonly message: string;
+      readonly refusalCode?: RefusalCode | undefined;
       /** The failed task, which no longer counts as ours. */
       readonly taskIdBefore?: string;
     }

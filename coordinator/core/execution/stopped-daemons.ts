@@ -21,12 +21,12 @@ type Heal = StepOf<'heal'>;
 export function daemonsToStart(
   step: Heal,
   cluster: Cluster,
-  { attempts, refusals = 0, message }: StepProgress,
+  { attempts, refusals = 0, refusalCode }: StepProgress,
 ): NonNullable<Heal['daemonsToStart']> {
   if (attempts === 0) return [];
   const isOwn = ({ volume }: ClusterVolume) => volume.id === step.volumeId;
   // Servers report only the daemons of their own bricks, but GlusterFS refuses a heal if the daemon of any peer is down.
-  const isRefused = refusals > 1 && /Self-heal daemon is not running/.test(message ?? '');
+  const isRefused = refusals > 1 && refusalCode === 'heal-daemon-down';
   const lacksHealDaemon = (each: ClusterVolume) =>
     needsHealDaemon(each.volume) && (bricksWithoutDaemon(each).length > 0 || (isRefused && isOwn(each)));
   return (serverNamed(cluster, step.server)?.gluster?.volumes ?? [])

@@ -59,8 +59,7 @@ function findOverdueRenewal({ server, sentAt, renewal }: Report): Finding[] {
   return [makeFinding('credential-expires', server, sentence)];
 }
 
-/** The message of agents of an earlier version, which use only get-state. glusterd is up in this case. */
-const failingGetState = /^get-state: Failed to get daemon state/;
+/** For agents of the first release, which depend on get-state. */
 const wayOut =
   'update its mortar-agent, or turn cluster.lookup-optimize off and run gluster volume rebalance VOLUME fix-layout start for the volume whose brick was replaced';
 
@@ -87,14 +86,13 @@ function findFailedSections({ server, sections }: Report, role: Role): Finding[]
     if (role === 'client' && (section === 'gluster' || section === 'bricks')) return [];
     if (content.kind !== 'failed') return [];
     const { code, lastSeenAt, message } = content;
-    const isBlind = section === 'gluster' && failingGetState.test(message);
     // The gluster command ran there and could not connect to glusterd.
-    if (section === 'gluster' && code === 'command-failed' && !isBlind) {
+    if (section === 'gluster' && code === 'command-failed') {
       const sentence = `glusterd on ${server} does not respond: ${message}`;
       return [makeFinding('glusterd-down', server, sentence, { SERVER: server })];
     }
     const last = lastSeenAt === null ? 'never read' : `last read at ${atTime(lastSeenAt)}`;
-    const sentence = `${server} cannot read ${sectionWords[section as SectionName]} (${last}): ${message}${isBlind ? `; ${wayOut}` : ''}`;
+    const sentence = `${server} cannot read ${sectionWords[section as SectionName]} (${last}): ${message}${code === 'get-state-failed' ? `; ${wayOut}` : ''}`;
     const details = isWithoutRoot(content) ? { as: 'without-root', SERVER: server } : {};
     return [makeFinding('section-failed', `${server}/${section}`, sentence, details)];
   });

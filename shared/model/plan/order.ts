@@ -42,6 +42,10 @@ export type Order = Static<typeof Order>;
 export const outcomeKinds = ['done', 'busy', 'failed', 'refused', 'unknown'] as const;
 export type OutcomeKind = (typeof outcomeKinds)[number];
 
+/** The reasons for a refusal that change what is ordered next. */
+export const RefusalCode = OneOf(['unknown-brick', 'heal-daemon-down']);
+export type RefusalCode = Static<typeof RefusalCode>;
+
 /**
  * The result of an order. done: the effect exists, from this order or before. busy: Gluster was busy, so try again. failed: Gluster
  * returned an error. refused: the order was invalid and did not begin. unknown: it began, but its result has not been reported, so check before another
@@ -54,6 +58,8 @@ export const Outcome = Type.Object({
   server: ServerName,
   kind: OneOf(outcomeKinds, otherwise('unknown')),
   message: Type.String({ maxLength: 4096 }),
+  /** Only the coordinator sets this (protocol/failure-codes.ts). */
+  code: Type.Optional(RefusalCode),
   beganAt: Milliseconds,
   endedAt: Milliseconds,
 });

@@ -4,6 +4,7 @@ import { type Static, Type } from 'typebox';
 import { AbsolutePath, PlanId, ServerName } from '../names.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { Goal } from './goal.ts';
+import { RefusalCode } from './order.ts';
 import { planStatuses } from './plan-statuses.ts';
 import { Risk } from './risk.ts';
 import { Step } from './step.ts';
@@ -111,7 +112,7 @@ export const StepProgress = Type.Object({
   attempts: Type.Integer({ minimum: 0 }),
   orderId: Nullable(Type.String()),
   orderedAt: Nullable(Milliseconds),
-  /** The time of the first order. Missing in records of older versions. */
+  /** The time of the first order. Missing before it. */
   firstOrderedAt: Type.Optional(Milliseconds),
   /** The time until which the server may begin the newest order. */
   deadline: Nullable(Milliseconds),
@@ -119,6 +120,8 @@ export const StepProgress = Type.Object({
   taskIdBefore: Type.Optional(Nullable(Type.String({ maxLength: 64 }))),
   /** How many orders were refused since the step began, its last task failed, or its last reminder. */
   refusals: Type.Optional(Type.Integer({ minimum: 0 })),
+  /** Why the newest order was refused. Null or missing if it was not, or for a reason without a code. */
+  refusalCode: Type.Optional(Nullable(RefusalCode)),
   /** How many orders repeated one that had no known effect. */
   repeats: Type.Optional(Type.Integer({ minimum: 0 })),
   /** How many orders repeated one that has started work, but may not have reached every server. */
@@ -142,8 +145,7 @@ export const StepProgress = Type.Object({
   /** The earliest time for the next attempt. */
   retryAt: Nullable(Milliseconds),
   /**
-   * Since when the step could neither be ordered nor be seen in progress, and the epoch of that observation. Null if this is not the case.
-   * Missing also in records of older versions.
+   * Since when the step could neither be ordered nor be seen in progress, and the epoch of that observation. Null or missing otherwise.
    */
   stalled: Type.Optional(Nullable(Type.Object({ since: Milliseconds, epoch: Type.Integer({ minimum: 0 }) }))),
   endedAt: Nullable(Milliseconds),

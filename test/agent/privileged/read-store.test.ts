@@ -95,13 +95,13 @@ test('a server without any volume has none', async () => {
 });
 
 test.each([
-  ['there is no store', ['.'], glusterdNeverRan],
-  ['glusterd has never run', ['glusterd.info', 'vols'], glusterdNeverRan],
-  ['glusterd has lost its UUID', ['glusterd.info'], 'no UUID, but there are volumes'],
-])('it is an error where %s', async (_, missing, reason) => {
+  ['there is no store', ['.'], 'never-started', glusterdNeverRan],
+  ['glusterd has never run', ['glusterd.info', 'vols'], 'never-started', glusterdNeverRan],
+  ['glusterd has lost its UUID', ['glusterd.info'], 'bad-output', 'no UUID, but there are volumes'],
+])('it is an error where %s', async (_, missing, code, reason) => {
   for (const name of missing) rmSync(join(directory, name), { recursive: true });
   await expect(readStore(edges, directory)).rejects.toMatchObject({
-    code: 'bad-output',
+    code,
     cause: { message: expect.stringContaining(reason) },
   });
 });

@@ -1,12 +1,13 @@
 // What comes off the bus: good messages reach their handlers, anything else is dropped with its reason.
 import { expect, test } from 'vitest';
 import { receiveFromServers } from '../../../coordinator/link/receive.ts';
-import type { ServerName } from '../../../shared/model/names.ts';
-import type { Beat } from '../../../shared/model/report/report.ts';
+import type { PlanId, ServerName } from '../../../shared/model/names.ts';
+import type { Outcome } from '../../../shared/model/plan/order.ts';
+import type { Beat, Report } from '../../../shared/model/report/report.ts';
 import { encodeMessage } from '../../../shared/protocol/messages.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
 import { createMemoryBus } from '../../support/bus/memory-bus.ts';
-import { sampleBeat } from '../../support/reports/sample-report.ts';
+import { sampleBeat, sampleReport } from '../../support/reports/sample-report.ts';
 
 const server = 'gluster1' as ServerName;
 const text = (value: string) => new TextEncoder().encode(value);
@@ -14,15 +15,17 @@ const text = (value: string) => new TextEncoder().encode(value);
 function setUp() {
   const bus = createMemoryBus();
   const beats: Beat[] = [];
+  const reports: Report[] = [];
+  const outcomes: Outcome[] = [];
   const dropped: [string, string][] = [];
   const end = receiveFromServers(bus.connect(), (sender, problem) => dropped.push([sender, problem]), {
     beat: (beat) => beats.push(beat),
-    report: () => {},
-    outcome: () => {},
+    report: (report) => reports.push(report),
+    outcome: (outcome) => outcomes.push(outcome),
     view: () => {},
     hail: () => {},
   });
-  return { agent: bus.connect(), beats, dropped, end };
+  return { agent: bus.connect(), beats, reports, outcomes, dropped, end };
 }
 
 test('a good beat reaches its handler', async () => {
@@ -73,4 +76,33 @@ test('nothing arrives after the end', async () => {
   agent.publish(subjects.beat(server), encodeMessage('beat', sampleBeat(server)));
   await agent.flush();
   expect(beats).toEqual([]);
+});
+
+test.each([
+  ['/b is no brick of vol1', 'unknown-brick'],
+  ['Staging failed on gluster4. Error: Self-heal daemon is not running.', 'heal-daemon-down'],
+  ['/b is not a brick of vol1', undefined],
+  ['Another transaction is in progress', undefined],
+])('the refusal "%s" arrives with the code %s', async (message, code) => {
+  const { agent, outcomes } = setUp();
+  const order = { orderId: 'a', plan: 'grow-vol1-000003' as PlanId, stepIndex: 0, server };
+  const outcome: Outcome = { ...order, kind: 'refused', message, beganAt: 1, endedAt: 2 };
+  agent.publish(subjects.outcome(server), encodeMessage('outcome', outcome));
+  await agent.flush();
+  expect(outcomes).toEqual([{ ...outcome, code }]);
+});
+
+test.each([
+  ['bricks', 'bad-output', 'glusterd.info holds no UUID: glusterd has never run', 'never-started'],
+  ['bricks', 'bad-output', 'no UUID, but there are volumes', 'bad-output'],
+  ['gluster', 'command-failed', 'get-state: Failed to get daemon state. Check', 'get-state-failed'],
+  ['gluster', 'command-failed', 'get-state: Connection failed', 'command-failed'],
+] as const)('the section %s with %s and "%s" arrives as %s', async (name, code, message, expected) => {
+  const { agent, reports } = setUp();
+  const report = sampleReport(server);
+  const failed = { kind: 'failed', failedAt: 1, code, message, lastSeenAt: null };
+  const sections = { ...report.sections, [name]: failed };
+  agent.publish(subjects.report(server), encodeMessage('report', { ...report, sections }));
+  await agent.flush();
+  expect(reports[0]?.sections[name]).toEqual({ ...failed, code: expected });
 });

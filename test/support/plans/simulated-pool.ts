@@ -7,6 +7,7 @@ import { type BrickName, type NewBrick, placeOf } from '../../../shared/model/pl
 import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { probedServer } from '../../../shared/model/plan/step.ts';
+import { withRefusalCode } from '../../../shared/protocol/failure-codes.ts';
 import {
   buildState,
   type ClusterSpec,
@@ -92,7 +93,10 @@ function carryOut(pool: SimulatedPool, order: Order): Outcome | null {
 export function answer(pool: SimulatedPool, kind: Outcome['kind'], message?: string): void {
   const order = pool.orders.at(-1);
   if (order === undefined) throw new Error('nothing was ordered');
-  const outcomes = new Map(pool.memory.outcomes).set(order.id, outcomeOf(pool, order, kind, message));
+  const outcomes = new Map(pool.memory.outcomes).set(
+    order.id,
+    withRefusalCode(outcomeOf(pool, order, kind, message)),
+  );
   pool.memory = { ...pool.memory, outcomes };
 }
 

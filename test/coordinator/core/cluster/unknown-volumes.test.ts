@@ -15,7 +15,9 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import type { DeletedShare } from '../../../../shared/model/share/share-intents.ts';
+import { withSectionCodes } from '../../../../shared/protocol/failure-codes.ts';
 import {
   alikeServers,
   buildState,
@@ -38,8 +40,12 @@ const apart: ClusterSpec = {
 const share = { name: 'docs', volume: 'vol1', deletedAt: morning, deletesFiles: true } as DeletedShare;
 const withoutGlusterd = onServer('gluster1', () => ({ gluster: failed }));
 const withoutRoot = onServer('gluster1', () => ({ gluster: failed, bricks: failed }));
-const withoutStore = (message: string) =>
-  onServer('gluster1', () => ({ gluster: failed, bricks: { ...failed, code: 'bad-output', message } }));
+const withoutStore = (message: string) => (report: Report) =>
+  withSectionCodes(
+    onServer('gluster1', () => ({ gluster: failed, bricks: { ...failed, code: 'bad-output', message } }))(
+      report,
+    ),
+  );
 
 function look(pool: ClusterSpec, spec: StateSpec) {
   const state = buildState(pool, {

@@ -105,7 +105,6 @@ test('a file on a removed brick fails the plan, and nothing is stopped', () => {
 
 test.each([
   ['/b is no brick of vol1', { attempts: 1, message: expect.stringMatching(/^skipped: .* too old/) }],
-  ['/b is not a brick of vol1', { attempts: 1, message: expect.stringMatching(/^skipped: .* too old/) }],
   ['the disk of /b is not mounted', { attempts: 2, message: null }],
 ])('the search of a removed brick after the refusal "%s"', (refusal, progress) => {
   const pool = checkedPool();

@@ -93,13 +93,13 @@ test.each([undefined, 'busy', 'failed'] as const)('the plan ends soon if it stay
 });
 
 test.each([
-  ['Staging failed on gluster4. Error: Self-heal daemon is not running.', ['vol1']],
-  ['Another transaction is in progress', []],
-])('without a report, the refusal "%s" starts it for %j', (message, expected) => {
+  ['heal-daemon-down' as const, ['vol1']],
+  [null, []],
+])('without a report, the refusal "%s" starts it for %j', (refusalCode, expected) => {
   const pool = replacingBeside();
   const { plan, steps } = run(pool, 5, half);
   const cluster = viewCluster(stateOf(pool, quiet), pool.now);
-  const refused = { ...steps.at(-1)!, refusals: 2, message };
+  const refused = { ...steps.at(-1)!, refusals: 2, refusalCode };
   const wanted = daemonsToStart(plan.steps.at(-1) as StepOf<'heal'>, cluster, refused);
   expect(wanted.map(({ volume }) => volume)).toEqual(expected);
 });

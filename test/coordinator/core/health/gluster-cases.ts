@@ -101,7 +101,7 @@ export const glusterCases: typeof findingCases = [
       found(
         withChange('gluster2', () => ({
           gluster: {
-            ...{ kind: 'failed', failedAt: morning, code: 'command-failed', lastSeenAt: null },
+            ...{ kind: 'failed', failedAt: morning, code: 'get-state-failed', lastSeenAt: null },
             message: 'get-state: Failed to get daemon state. Check glusterd log file for more details',
           },
         })),
