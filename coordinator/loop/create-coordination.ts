@@ -9,7 +9,7 @@ import type { Store } from '../store/open-store.ts';
 import type { JournalEntry } from '../store/store.ts';
 import type { Activation } from './activate.ts';
 import { createChangeFeed } from './change-feed.ts';
-import type { RequestEdges, Snapshot } from './coordination.ts';
+import type { Snapshot } from './coordination.ts';
 import { createDeclaring } from './declare-cluster.ts';
 import type { FindingTracker } from './finding-tracker.ts';
 import type { LiveChange, LiveState } from './live-state.ts';
@@ -19,6 +19,7 @@ import type { Moving } from './move-coordinator.ts';
 import type { Notifier } from './notifier.ts';
 import { createPlanRequests } from './plan-requests.ts';
 import { createPolicyRequests } from './policy-requests.ts';
+import type { RequestEdges } from './request-edges.ts';
 import { createShareRequests } from './share-requests.ts';
 import { topicParts } from './topic-parts.ts';
 

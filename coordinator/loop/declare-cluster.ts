@@ -41,8 +41,8 @@ import { findShutOut } from '../core/declared/shut-out.ts';
 import { cutOffBy } from '../core/plans/access-risks.ts';
 import { proposePlan } from '../core/plans/propose-plan.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
-import type { RequestEdges } from './coordination.ts';
 import { entryOfPolicy } from './journal-entries.ts';
+import type { RequestEdges } from './request-edges.ts';
 
 /** The maximum number of changes in a journal entry; the full declaration is in the store. */
 const mostNamed = 20;

@@ -9,7 +9,7 @@ import { serverNamed } from '../core/cluster/cluster.ts';
 import { noSuchServer } from '../core/cluster/unknown-names.ts';
 import { beginMaintenance, withoutMaintenance } from '../core/maintenance/follow-maintenance.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
-import type { RequestEdges } from './coordination.ts';
+import type { RequestEdges } from './request-edges.ts';
 
 /** The servers to take down, one after another, and how long each may be offline. */
 export interface MaintenanceRequest extends Pick<Maintenance, 'limitMs' | 'reason'> {

@@ -14,8 +14,8 @@ import type { PlanRequest } from '../core/plans/plan-request.ts';
 import { proposePlan } from '../core/plans/propose-plan.ts';
 import { whyTooManyProposals } from '../core/plans/stored-plans.ts';
 import type { JournalEntry } from '../store/store.ts';
-import type { RequestEdges } from './coordination.ts';
 import { describeStop } from './journal-entries.ts';
+import type { RequestEdges } from './request-edges.ts';
 
 /** The updated record, or one sentence for each reason of a refusal. */
 export type PlanAnswer =

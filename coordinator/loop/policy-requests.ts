@@ -3,8 +3,8 @@
 import type { VolumeName } from '../../shared/model/names.ts';
 import type { ClusterIntent, ClusterRequest } from '../../shared/model/policy/cluster-intent.ts';
 import type { Policy } from '../../shared/model/policy/policy.ts';
-import type { RequestEdges } from './coordination.ts';
 import { entryOfPolicy } from './journal-entries.ts';
+import type { RequestEdges } from './request-edges.ts';
 
 export function createPolicyRequests({ live, clock, commit }: RequestEdges) {
   return {

@@ -5,7 +5,7 @@ import type { Share } from '../../shared/model/share/share.ts';
 import type { Refusal, ShareChange } from '../core/declared/change-shares.ts';
 import { previewShare, type SharePreview } from '../core/declared/preview-share.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
-import type { RequestEdges } from './coordination.ts';
+import type { RequestEdges } from './request-edges.ts';
 
 export function createShareRequests({ live, clock, commit }: RequestEdges) {
   return {

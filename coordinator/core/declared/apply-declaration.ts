@@ -17,7 +17,8 @@ import { whyNotConsented } from '../plans/access-risks.ts';
 import type { PlanRequest } from '../plans/plan-request.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
-import { type DeclaredWork, declaredWork } from './declared-work.ts';
+import { declaredWork } from './declared-work.ts';
+import type { DeclaredWork } from './piece-of-work.ts';
 import { whyHeldBack } from './why-held-back.ts';
 import type { Held } from './why-shares-wait.ts';
 

@@ -1,7 +1,6 @@
 // Lists what is declared but not done yet, except for names and firewall rules: disks, the pool, volumes and their options. Each piece that
 // can be done is a request for a goal, like those of operators. Applying the declaration is the approval.
 
-import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import { pointerOf } from '../../../shared/lib/json-pointer.ts';
 import type { Declaration } from '../../../shared/model/declared/declared-cluster.ts';
 import { type Cluster, volumesNamed } from '../cluster/cluster.ts';
@@ -11,19 +10,9 @@ import { disksToPrepare } from '../goals/disks-to-prepare.ts';
 import { creationOf, describeDeclared } from '../goals/plan-creation.ts';
 import { poolChanges } from '../goals/plan-pool.ts';
 import type { PlanRequest } from '../plans/plan-request.ts';
+import type { DeclaredWork } from './piece-of-work.ts';
 import { shareWork } from './share-work.ts';
 import { whyMayExist } from './why-may-exist.ts';
-
-export interface DeclaredWork {
-  /** The object of the piece as one word: `alpha:/bricks/b1`, `pool`, a volume's name, or `films/shares`. */
-  readonly subject: string;
-  /** Null if the difference is only reported. */
-  readonly request: PlanRequest | null;
-  /** The difference. */
-  readonly sentence: string;
-  /** Why it is impossible, however long it waits. Such a declaration is refused. */
-  readonly obstacles: readonly PlacedProblem[];
-}
 
 /** All pieces in the order in which they must be done, including those of shares that are not declared. */
 export function declaredWork(state: State, cluster: Cluster): DeclaredWork[] {

@@ -22,7 +22,8 @@ import { bytesOf, type NewDisk, withDisks, withProvided } from '../growth/disks-
 import { hashPlan } from '../plans/hash-plan.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
 import { viewCluster } from '../view/view-cluster.ts';
-import { type DeclaredWork, declaredWork } from './declared-work.ts';
+import { declaredWork } from './declared-work.ts';
+import type { DeclaredWork } from './piece-of-work.ts';
 
 /** The maximum number of slots with a reason in one refusal; the slots API lists all problems. */
 const mostSlots = 12;

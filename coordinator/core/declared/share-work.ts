@@ -16,7 +16,7 @@ import type { State } from '../cluster/state.ts';
 import { isDeclaredVolume } from '../cluster/unknown-names.ts';
 import { hadTimeToReport, isAnyGlusterdOnline, whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { shareSteps } from '../goals/set-shares-goal.ts';
-import type { DeclaredWork } from './declared-work.ts';
+import type { DeclaredWork } from './piece-of-work.ts';
 import { whyMayExist } from './why-may-exist.ts';
 
 export function shareWork(state: State, cluster: Cluster): DeclaredWork[] {

@@ -1,5 +1,7 @@
 // Findings about the way from clients to the gateways: firewall rules that drop their traffic, and who has the floating address.
-import { type DeclaredNfs, floatingHost } from '../../../shared/model/declared/declared-nfs.ts';
+
+import type { DeclaredNfs } from '../../../shared/model/declared/declared-gateways.ts';
+import { floatingHost } from '../../../shared/model/declared/declared-nfs.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { GatewayBlock } from '../../../shared/model/report/firewall.ts';

@@ -1,6 +1,6 @@
 // The NFS exports of a gateway, as a part of its configuration.
 import { type Static, Type } from 'typebox';
-import { FloatingAddress, mostGateways } from '../declared/declared-nfs.ts';
+import { FloatingAddress, mostGateways } from '../declared/declared-gateways.ts';
 import { NetworkText, VolumeName } from '../names.ts';
 import { Nullable } from '../schema.ts';
 import { mostShareClients, mostShares, ShareName } from '../share/share.ts';

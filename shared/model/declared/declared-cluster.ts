@@ -7,9 +7,8 @@ import { Described, Nullable, OneOf, Strict } from '../schema.ts';
 import { CutOff } from './cut-off.ts';
 import { declaredSlots } from './declared-disks.ts';
 import { DeclaredFirewall } from './declared-firewall.ts';
+import { DeclaredNfs, DeclaredS3 } from './declared-gateways.ts';
 import { DeclaredMount, mostMounts } from './declared-mounts.ts';
-import { DeclaredNfs } from './declared-nfs.ts';
-import { DeclaredS3 } from './declared-s3.ts';
 import { DeclaredShares } from './declared-shares.ts';
 import { DeclaredVolumes, mostVolumes } from './declared-volumes.ts';
 

@@ -1,44 +1,21 @@
-// The NFS gateways in cluster.toml, and checks that a schema cannot express. They export shares to clients without GlusterFS.
-import { type Static, Type } from 'typebox';
+// Checks the NFS gateways in cluster.toml beyond their schema. They export shares to clients without GlusterFS.
+
 import { didYouMean } from '../../lib/did-you-mean.ts';
 import { hostInUrl, whyUnreachable } from '../../lib/ip-address.ts';
 import { formatNetwork, networkAround, parseNetwork } from '../../lib/ip-network.ts';
 import { type PlacedProblem, problemAt } from '../../lib/json-pointer.ts';
 import { shellWord } from '../../lib/shell-word.ts';
-import { ServerName } from '../names.ts';
-import { Described, Strict } from '../schema.ts';
+import type { ServerName } from '../names.ts';
 import type { Share } from '../share/share.ts';
 import type { DeclaredCluster } from './declared-cluster.ts';
+import type { DeclaredNfs } from './declared-gateways.ts';
 
-/** Each gateway can serve all clients. More than two only help if several servers fail together. */
-export const mostGateways = 8;
 export const nfsPort = 2049;
-
-/** An IPv4 address with the length of its network. */
-export const FloatingAddress = Type.String({ maxLength: 18, pattern: '^[0-9.]+/[0-9]{1,2}$' });
 
 /** Returns `10.0.5.100` for `10.0.5.100/24`. */
 export function floatingHost(address: string): string {
   return address.replace(/\/.*/, '');
 }
-
-export const DeclaredNfs = Strict(
-  {
-    gateways: Type.Array(Described(ServerName, 'the canonical name of a declared server'), {
-      minItems: 1,
-      maxItems: mostGateways,
-      description: `the servers that export shares with NFS, such as ["gluster1", "gluster2"], at most ${mostGateways}`,
-    }),
-    address: Type.Optional(
-      Described(
-        FloatingAddress,
-        'an unused IPv4 address with the length of its network, such as "10.0.5.100/24": one of the gateways has it at any time',
-      ),
-    ),
-  },
-  { description: 'a table [nfs] with gateways, the servers that export shares with NFS' },
-);
-export type DeclaredNfs = Static<typeof DeclaredNfs>;
 
 type Declared = Pick<DeclaredCluster, 'servers' | 'clients' | 'nfs'>;
 

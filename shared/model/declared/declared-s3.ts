@@ -1,37 +1,13 @@
-// The S3 gateway in cluster.toml, and checks that a schema cannot express. It serves the objects of shares to S3 and Swift clients.
-import { type Static, Type } from 'typebox';
+// Checks the S3 gateway in cluster.toml beyond its schema. It serves the objects of shares to S3 and Swift clients.
+
 import { hostInUrl } from '../../lib/ip-address.ts';
 import { type PlacedProblem, problemAt } from '../../lib/json-pointer.ts';
 import { isWithin } from '../../lib/mount-table.ts';
 import { mountsForS3 } from '../configuration/s3-content.ts';
 import { glusterdPort } from '../mesh/roster.ts';
-import { AbsolutePath, ServerName } from '../names.ts';
-import { Described, Strict } from '../schema.ts';
 import type { DeclaredCluster } from './declared-cluster.ts';
+import type { DeclaredS3 } from './declared-gateways.ts';
 import { nfsPort, whyNoGateway } from './declared-nfs.ts';
-
-export const DeclaredS3 = Strict(
-  {
-    gateway: Described(
-      ServerName,
-      'the canonical name of the declared server that serves S3 and Swift clients',
-    ),
-    port: Type.Integer({
-      minimum: 1_024,
-      maximum: 32_767,
-      default: 7_483,
-      description: 'the port of the gateway for S3 and Swift, from 1024 to 32767',
-    }),
-    host: Type.Optional(
-      Described(ServerName, 'the name by which clients reach the gateway, such as "s3.example.com"'),
-    ),
-    certificate: Type.Optional(
-      Described(AbsolutePath, 'a PEM file on the gateway with a certificate for host, and its key'),
-    ),
-  },
-  { description: 'a table [s3] with gateway, the server that serves S3 and Swift clients' },
-);
-export type DeclaredS3 = Static<typeof DeclaredS3>;
 
 /** Returns all problems of the table [s3]. Empty if it can be applied. */
 export function s3Problems(

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { accountFindings } from '../../../../coordinator/core/health/account-findings.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { DeclaredNfs } from '../../../../shared/model/declared/declared-nfs.ts';
+import type { DeclaredNfs } from '../../../../shared/model/declared/declared-gateways.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
 import type { NfsMount } from '../../../../shared/model/report/nfs-mount.ts';
 import type { Share } from '../../../../shared/model/share/share.ts';

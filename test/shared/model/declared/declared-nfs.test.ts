@@ -1,6 +1,7 @@
 // What is wrong with declared NFS gateways, each with its place in the file, and how clients mount from them.
 import { describe, expect, test } from 'vitest';
-import { type DeclaredNfs, nfsMount, nfsProblems } from '../../../../shared/model/declared/declared-nfs.ts';
+import type { DeclaredNfs } from '../../../../shared/model/declared/declared-gateways.ts';
+import { nfsMount, nfsProblems } from '../../../../shared/model/declared/declared-nfs.ts';
 import type { ShareName } from '../../../../shared/model/share/share.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 

@@ -1,12 +1,8 @@
 // What is wrong with a declared S3 gateway, and the commands for its clients.
 import { expect, test } from 'vitest';
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
-import {
-  type DeclaredS3,
-  s3Commands,
-  s3Endpoint,
-  s3Problems,
-} from '../../../../shared/model/declared/declared-s3.ts';
+import type { DeclaredS3 } from '../../../../shared/model/declared/declared-gateways.ts';
+import { s3Commands, s3Endpoint, s3Problems } from '../../../../shared/model/declared/declared-s3.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 
 const machines = declare({ alpha: '10.0.0.1 g1', gamma: 'fd00::3', 'client:web': '10.0.5.9' });
