@@ -56,7 +56,7 @@ function findDown(volume: Volume, { brick, server, seen, isUp, isMissing }: Clus
     return find(why, 'no-quorum');
   }
   if (server.isFresh && seen?.isUp === false)
-    return [makeFinding('brick-down', spec, sentence, { VOLUME: volume.name })];
+    return [makeFinding('brick-down', spec, sentence, { VOLUME: volume.name, BRICK: spec })];
   return find(`${server.name} is offline`, 'offline');
 }
 

@@ -49,11 +49,7 @@ export function makeFinding(
   const kind: FindingKind = findingCatalogue[code];
   const advice = as === undefined ? kind : kind.cases?.[as];
   assert(advice !== undefined, `${code} has no case ${as}`);
-  const values: Readonly<Record<string, Value>> = {
-    ...(code === 'brick-down' && { BRICK: subject }),
-    ...others,
-    VOLUME,
-  };
+  const values: Readonly<Record<string, Value>> = { ...others, VOLUME };
   const fill = (text: string): string =>
     text.replace(/\b[A-Z]{4,}\b/g, (word) =>
       word === 'PEERS' ? (PEERS ?? word) : [values[word] ?? word].flat().map(shellWord).join(' '),
