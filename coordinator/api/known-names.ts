@@ -10,7 +10,7 @@ import type { PlanId } from '../../shared/model/names.ts';
 import type { Policy } from '../../shared/model/policy/policy.ts';
 import { brickSpec, bricksOf } from '../core/cluster/cluster.ts';
 import { isDeclaredVolume, noSuchServer, noSuchVolume } from '../core/cluster/unknown-names.ts';
-import type { Snapshot } from '../loop/coordination.ts';
+import type { Snapshot } from '../loop/snapshot.ts';
 import { viewZones } from './views/zone-view.ts';
 
 interface Asked {

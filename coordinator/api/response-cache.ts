@@ -1,6 +1,7 @@
 // Caches responses until the state changes, because dashboards, scripts and monitoring repeat the same requests.
 import type { FastifyRequest, onSendHookHandler, preParsingHookHandler } from 'fastify';
-import type { Coordination, Snapshot } from '../loop/coordination.ts';
+import type { Coordination } from '../loop/coordination.ts';
+import type { Snapshot } from '../loop/snapshot.ts';
 import { isStrict } from './known-names.ts';
 import type { Api } from './typed-instance.ts';
 

@@ -9,7 +9,6 @@ import type { Store } from '../store/open-store.ts';
 import type { JournalEntry } from '../store/store.ts';
 import type { Activation } from './activate.ts';
 import { createChangeFeed } from './change-feed.ts';
-import type { Snapshot } from './coordination.ts';
 import { createDeclaring } from './declare-cluster.ts';
 import type { FindingTracker } from './finding-tracker.ts';
 import type { LiveChange, LiveState } from './live-state.ts';
@@ -21,6 +20,7 @@ import { createPlanRequests } from './plan-requests.ts';
 import { createPolicyRequests } from './policy-requests.ts';
 import type { RequestEdges } from './request-edges.ts';
 import { createShareRequests } from './share-requests.ts';
+import type { Snapshot } from './snapshot.ts';
 import { topicParts } from './topic-parts.ts';
 
 /** Building the view of a large cluster takes some ms. Queries within this time share a view unless something has changed. */

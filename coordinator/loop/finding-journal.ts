@@ -15,7 +15,7 @@ import { concludedIn, newNotifications, type ToldMatters } from '../core/notific
 import { writeFindingEntry } from '../store/finding-entries.ts';
 import type { Store } from '../store/open-store.ts';
 import type { JournalEntry } from '../store/store.ts';
-import type { Snapshot } from './coordination.ts';
+import type { Snapshot } from './snapshot.ts';
 
 /** Earlier than notifications report it: the newest entries should not look like current problems for long. */
 const goneMs = minuteMs;

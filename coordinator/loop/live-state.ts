@@ -9,15 +9,10 @@ import type { Beat, Report } from '../../shared/model/report/report.ts';
 import type { Share } from '../../shared/model/share/share.ts';
 import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
 import { type Chore, subjectOf } from '../core/cluster/chore.ts';
+import type { ServerState } from '../core/cluster/cluster.ts';
 import { withRecords } from '../core/cluster/plan-index.ts';
 import { mergeView, type SeenView } from '../core/cluster/seen-view.ts';
-import {
-  type CarriedOver,
-  type Reconciliation,
-  returnWindowMs,
-  type ServerState,
-  type State,
-} from '../core/cluster/state.ts';
+import { type CarriedOver, type Reconciliation, returnWindowMs, type State } from '../core/cluster/state.ts';
 import { endedPlansInMemory, type StoreChange, type StoredReport } from '../store/store.ts';
 import { createInterning, internBeat } from './intern-reports.ts';
 import { createResizes } from './resized-filesystems.ts';

@@ -10,11 +10,11 @@ import { makeRoster } from '../core/pool/mesh/make-roster.ts';
 import { missedServers } from '../core/pool/mesh/missed-servers.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
 import type { Store } from '../store/open-store.ts';
-import type { Snapshot } from './coordination.ts';
 import { createFindingJournal } from './finding-journal.ts';
 import type { FindingTracker } from './finding-tracker.ts';
 import type { LiveState } from './live-state.ts';
 import type { ReportSaver } from './report-saver.ts';
+import type { Snapshot } from './snapshot.ts';
 
 /** How often changed reports and the start times of findings are written to the cache. */
 const saveCacheEveryMs = 1_000;

@@ -5,7 +5,7 @@ import type { ServerName } from '../../shared/model/names.ts';
 import { answering } from '../../shared/model/report/filesystem.ts';
 import type { Beat, Report } from '../../shared/model/report/report.ts';
 import { seen } from '../../shared/model/report/section.ts';
-import type { ServerState } from '../core/cluster/state.ts';
+import type { ServerState } from '../core/cluster/cluster.ts';
 
 /** An agent may send a measurement from before its report in one beat, and repeat it in four more (agent/link/beat.ts). */
 const outdatedBeats = 5;

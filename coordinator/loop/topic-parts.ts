@@ -3,7 +3,7 @@
 import type { ChangeTopic } from '../../shared/model/change.ts';
 import { isUnderWay } from '../../shared/model/plan/plan.ts';
 import { progressOf } from '../core/execution/job-progress.ts';
-import type { Snapshot } from './coordination.ts';
+import type { Snapshot } from './snapshot.ts';
 
 export type TopicParts = Readonly<Record<ChangeTopic, readonly unknown[]>>;
 

@@ -9,7 +9,8 @@ import { type Cluster, type ClusterServer, serverNamed } from '../../core/cluste
 import { spaceOn } from '../../core/cluster/server-space.ts';
 import { noSuchServer } from '../../core/cluster/unknown-names.ts';
 import { noTrouble, type Trouble, troubleByServer } from '../../core/health/trouble-by-server.ts';
-import type { Coordination, Snapshot } from '../../loop/coordination.ts';
+import type { Coordination } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 import { foundBy } from '../known-names.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, passes, searchText } from '../views/page.ts';

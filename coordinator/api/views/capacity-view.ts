@@ -10,7 +10,7 @@ import type { State } from '../../core/cluster/state.ts';
 import { type SubvolumeKey, subvolumeKey } from '../../core/cluster/subvolume-key.ts';
 import type { Sample } from '../../core/forecast/sample.ts';
 import { trendOf, usefulHistoryMs } from '../../core/forecast/trend.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 import { Amount, Count } from './page.ts';
 
 /** A chart shows no more points. */

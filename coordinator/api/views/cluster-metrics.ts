@@ -15,7 +15,7 @@ import {
 import { openPlans } from '../../core/cluster/plan-index.ts';
 import { conditionOf } from '../../core/health/volume-condition.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 import { viewForecast } from './forecast-view.ts';
 import { viewHealth } from './health-view.ts';
 

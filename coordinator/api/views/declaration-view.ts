@@ -7,8 +7,8 @@ import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { withPolicies } from '../../core/declared/declared-policies.ts';
 import { withShares } from '../../core/declared/declared-shares.ts';
 import { exportCluster } from '../../core/declared/export-cluster.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
 import type { DeclarationPreview } from '../../loop/declare-cluster.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 
 export const DeclaredView = Type.Object({
   cluster: Nullable(DeclaredCluster),

@@ -13,7 +13,7 @@ import { judgeForecast } from '../../core/forecast/judge-forecast.ts';
 import { forecastQuota, forecastSubvolume } from '../../core/growth/fill-rate.ts';
 import { forecastPromise, forecastShare } from '../../core/growth/forecast-shares.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 import { Amount, Count } from './page.ts';
 
 /** The history that is used if the policy ignores forecasts: a day, as in the default policy. */

@@ -6,7 +6,7 @@ import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import { applies, assess } from '../../core/hazards/assess.ts';
 import { allOperations, type Hazard, type Situation } from '../../core/hazards/hazard.ts';
 import { hazardTable } from '../../core/hazards/hazard-table.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 
 export const HazardView = Type.Object({
   id: Type.String({ description: 'Stable name of the hazard.' }),

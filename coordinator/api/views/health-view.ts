@@ -12,7 +12,7 @@ import { openPlans } from '../../core/cluster/plan-index.ts';
 import type { Role } from '../../core/cluster/role.ts';
 import { whyVolumesUnknown } from '../../core/cluster/unknown-volumes.ts';
 import { healthOf } from '../../core/health/health-of.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 import { countStates } from './brick-view.ts';
 import { MaintenanceView, viewMaintenance } from './maintenance-view.ts';
 import { Count, keyOfParts } from './page.ts';

@@ -9,7 +9,7 @@ import { type Cluster, serverNamed } from '../../core/cluster/cluster.ts';
 import type { State } from '../../core/cluster/state.ts';
 import { type Progress, progressOf } from '../../core/maintenance/follow-maintenance.ts';
 import { foreseeOutage } from '../../core/maintenance/foresee-outage.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 
 const { startedAt, endsAt, reason, by, next, total } = Maintenance.properties;
 const sentences = Type.Array(Type.String());

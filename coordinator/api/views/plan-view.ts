@@ -11,7 +11,7 @@ import { whyNotStarted } from '../../core/decisions/approve-plan.ts';
 import { progressOf } from '../../core/execution/job-progress.ts';
 import { currentRisks, recordedRisks, withCurrentRisks } from '../../core/plans/find-risks.ts';
 import type { Preview } from '../../core/plans/goal-rule.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 import type { JournalPage } from '../../store/store.ts';
 import { JournalView, viewJournal } from './journal-view.ts';
 import { Amount, Count } from './page.ts';

@@ -10,7 +10,7 @@ import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import type { State } from '../../core/cluster/state.ts';
 import { decideGrowth } from '../../core/decisions/decide-growth.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 import { Count } from './page.ts';
 import { PolicyWarning, viewWarning } from './policy-warning.ts';
 import { decisionOn } from './volume-view.ts';

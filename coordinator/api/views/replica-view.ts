@@ -6,7 +6,7 @@ import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import { replicaStates, replicasOf } from '../../core/cluster/volume-replicas.ts';
 import { replicaSubject } from '../../core/health/replication-findings.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 
 export const ReplicaView = Type.Object({
   target: Type.String({ description: '`USER@HOST::VOLUME`' }),

@@ -9,7 +9,7 @@ import { serverNamed } from '../../core/cluster/cluster.ts';
 import { wantedContent } from '../../core/configuration/compile-bundles.ts';
 import { mountableVolumes } from '../../core/configuration/compile-mounts.ts';
 import { unservedVolumes } from '../../core/configuration/compile-s3.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 
 const { name, createdAt, createdBy } = ShareKey.properties;
 

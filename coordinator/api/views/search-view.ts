@@ -3,7 +3,7 @@
 import { type Static, Type } from 'typebox';
 import { OneOf } from '../../../shared/model/schema.ts';
 import { brickSpec } from '../../core/cluster/cluster.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 import { nameKey } from './page.ts';
 
 const mostHits = 20;

@@ -4,7 +4,7 @@ import { ServerName, Zone } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import { spaceOn } from '../../core/cluster/server-space.ts';
 import { noTrouble, troubleByServer } from '../../core/health/trouble-by-server.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 import { Count, nameKey } from './page.ts';
 
 export const ServerMapView = Type.Object({

@@ -14,7 +14,7 @@ import { slotsOfServer } from '../../core/cluster/cluster-index.ts';
 import { roles } from '../../core/cluster/role.ts';
 import { spaceOn } from '../../core/cluster/server-space.ts';
 import { noTrouble, type Trouble } from '../../core/health/trouble-by-server.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 import { countStates } from './brick-view.ts';
 import { Amount, Count } from './page.ts';
 import { SlotView, viewSlots } from './slot-view.ts';

@@ -20,7 +20,7 @@ import { mountableVolumes } from '../../core/configuration/compile-mounts.ts';
 import { blockedClients } from '../../core/configuration/firewall-allow-list.ts';
 import type { SharePreview } from '../../core/declared/preview-share.ts';
 import { describeFailure, shareFailures } from '../../core/declared/why-shares-wait.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 import { FullAt, shareFullAt } from './forecast-view.ts';
 import { S3View, viewS3 } from './s3-view.ts';
 

@@ -12,7 +12,7 @@ import { openPlans } from '../../core/cluster/plan-index.ts';
 import { freeFor } from '../../core/cluster/root-reserve.ts';
 import type { Reservation } from '../../core/placement/placement-request.ts';
 import { plannedPlaces } from '../../core/placement/reservations.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 import { Amount, Count } from './page.ts';
 
 const { path, mountPoint, tags, problem, keepFreePercent } = Slot.properties;

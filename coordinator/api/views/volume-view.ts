@@ -11,7 +11,7 @@ import { decideGrowth } from '../../core/decisions/decide-growth.ts';
 import { conditionOf, conditions } from '../../core/health/volume-condition.ts';
 import { currentRisks } from '../../core/plans/find-risks.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
-import type { Snapshot } from '../../loop/coordination.ts';
+import type { Snapshot } from '../../loop/snapshot.ts';
 import { BrickView, countStates, viewBricksOf } from './brick-view.ts';
 import { FullAt, firstFullAt } from './forecast-view.ts';
 import { Amount, Count } from './page.ts';

@@ -7,7 +7,7 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import { quotedWord } from '../../../shared/lib/shell-word.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import type { Member } from '../cluster/members.ts';
+import type { ReportingMember } from '../cluster/members.ts';
 import { variantsOf } from '../cluster/volume-reports.ts';
 import { reportingMembersOf } from '../pool/pool.ts';
 
@@ -22,7 +22,7 @@ export function withPeerNames(cluster: Cluster, volume: ClusterVolume, value: st
   return missing.length === 0 ? value : joinAllowLists([value, missing.join(',')]);
 }
 
-const peerNamesAmong = memoize((members: readonly Member[]): readonly string[] => {
+const peerNamesAmong = memoize((members: readonly ReportingMember[]): readonly string[] => {
   const names = new Set<string>();
   for (const { gluster } of members) {
     for (const { hostNames, writtenAs } of gluster.peers) {

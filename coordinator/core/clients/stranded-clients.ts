@@ -11,7 +11,7 @@ import { seen } from '../../../shared/model/report/section.ts';
 import { isOptionOn, type Volume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { onlineServers } from '../cluster/cluster.ts';
-import type { Member } from '../cluster/members.ts';
+import type { ReportingMember } from '../cluster/members.ts';
 import { listed } from '../cluster/wording.ts';
 import { membersListedBy, reportingMembersOf } from '../pool/pool.ts';
 import {
@@ -104,7 +104,7 @@ interface Pool {
 }
 
 /** Null unless every glusterd runs and is reported: a client may be waiting for one of them. */
-const viewPool = memoize((members: readonly Member[], cluster: Cluster): Pool | null => {
+const viewPool = memoize((members: readonly ReportingMember[], cluster: Cluster): Pool | null => {
   const names = new Set(members.filter(({ isFresh }) => isFresh).map(({ name }) => name));
   const servers = hostsAmong(cluster.servers).filter(({ name }) => names.has(name));
   if (members.some(({ gluster }) => membersListedBy(gluster).size > servers.length)) return null;

@@ -7,11 +7,20 @@ import type { Space } from '../../../shared/model/plan/plan.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import type { Gluster } from '../../../shared/model/report/gluster.ts';
+import type { Beat, Report } from '../../../shared/model/report/report.ts';
 import type { Slot } from '../../../shared/model/report/slot.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import type { Role } from './role.ts';
 import type { SeenView } from './seen-view.ts';
-import type { ServerState } from './state.ts';
+
+export interface ServerState {
+  readonly name: ServerName;
+  readonly report: Report;
+  readonly reportAt: number;
+  /** The newest beat of the same run of the agent; null before the first one. */
+  readonly beat: Beat | null;
+  readonly beatAt: number | null;
+}
 
 export interface ClusterServer {
   readonly name: ServerName;

@@ -7,12 +7,12 @@ import type { Gluster } from '../../../shared/model/report/gluster.ts';
 import type { ClusterServer } from './cluster.ts';
 import { stableList } from './stable-list.ts';
 
-export interface Member extends Pick<ClusterServer, 'name' | 'role' | 'isFresh'> {
+export interface ReportingMember extends Pick<ClusterServer, 'name' | 'role' | 'isFresh'> {
   readonly gluster: Gluster;
 }
 
 /** Those of `servers` that have a glusterd, online or not, in the same order. */
-export const allMembersAmong = memoize((servers: readonly ClusterServer[]): readonly Member[] =>
+export const allMembersAmong = memoize((servers: readonly ClusterServer[]): readonly ReportingMember[] =>
   stableList(
     servers.flatMap(({ gluster, name, role, isFresh }) =>
       gluster === null ? [] : memberOf(gluster, name, role, isFresh),
@@ -21,14 +21,16 @@ export const allMembersAmong = memoize((servers: readonly ClusterServer[]): read
 );
 
 /** The online servers that have a glusterd. */
-export function membersAmong(servers: readonly ClusterServer[]): readonly Member[] {
+export function membersAmong(servers: readonly ClusterServer[]): readonly ReportingMember[] {
   return onlineAmong(allMembersAmong(servers));
 }
 
-const onlineAmong = memoize((members: readonly Member[]) => members.filter(({ isFresh }) => isFresh));
+const onlineAmong = memoize((members: readonly ReportingMember[]) =>
+  members.filter(({ isFresh }) => isFresh),
+);
 
 const memberOf = memoize(
-  (gluster: Gluster, name: ServerName, role: ClusterServer['role'], isFresh: boolean): Member => ({
+  (gluster: Gluster, name: ServerName, role: ClusterServer['role'], isFresh: boolean): ReportingMember => ({
     name,
     role,
     isFresh,

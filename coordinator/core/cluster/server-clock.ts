@@ -1,7 +1,7 @@
 // Converts the times of servers to the coordinator's clock. The sections of a report may be older than the report.
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Section } from '../../../shared/model/report/section.ts';
-import type { ServerState } from './state.ts';
+import type { ServerState } from './cluster.ts';
 
 /** How long before `sentAt` the section was read, ms, by the same clock. Limited to a minute in case that clock was changed. */
 export function ageOf(section: Section<unknown>, sentAt: number): number {

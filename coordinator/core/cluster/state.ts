@@ -14,27 +14,18 @@ import type { ClusterIntent } from '../../../shared/model/policy/cluster-intent.
 import type { Decision } from '../../../shared/model/policy/decision.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { Dropped } from '../../../shared/model/report/dropped.ts';
-import type { Beat, Report } from '../../../shared/model/report/report.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
 import type { ShareChanges, ShareIntents } from '../../../shared/model/share/share-intents.ts';
 import type { History } from '../forecast/fold-history.ts';
 import type { MissingSince } from './brick-up.ts';
 import type { Chores } from './chore.ts';
+import type { ServerState } from './cluster.ts';
 import type { GrowthConclusion } from './conclusion.ts';
 import type { DiskSupply } from './disk-supply.ts';
 import type { OwnCondition } from './own-condition.ts';
 import type { SeenView } from './seen-view.ts';
 import type { SubvolumeKey } from './subvolume-key.ts';
 import type { LastTurns } from './take-turns.ts';
-
-export interface ServerState {
-  readonly name: ServerName;
-  readonly report: Report;
-  readonly reportAt: number;
-  /** The newest beat of the same run of the agent; null before the first one. */
-  readonly beat: Beat | null;
-  readonly beatAt: number | null;
-}
 
 export interface State {
   readonly epoch: number;

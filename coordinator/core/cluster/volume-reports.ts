@@ -8,7 +8,7 @@ import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
 import type { Unread } from '../../../shared/model/report/gluster.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterServer, ClusterVolume } from './cluster.ts';
-import { allMembersAmong, type Member, membersAmong } from './members.ts';
+import { allMembersAmong, membersAmong, type ReportingMember } from './members.ts';
 import { findUnread } from './unread.ts';
 
 export interface VolumeReport<Server = ClusterServer> {
@@ -40,7 +40,7 @@ export function variantsOf(servers: readonly ClusterServer[], volume: Volume): r
 }
 
 const variantsById = memoize(
-  (members: readonly Member[]): ReadonlyMap<VolumeId, readonly Volume[]> =>
+  (members: readonly ReportingMember[]): ReadonlyMap<VolumeId, readonly Volume[]> =>
     new Map(collectReports(groupPoolViews(members)).map(({ id, all }) => [id, [...new Set(all)]])),
 );
 
@@ -50,7 +50,7 @@ interface PoolView {
   /** Unreadable entries of their glusterds. A server with such entries has its own view. */
   readonly unread: readonly Unread[];
   readonly isFresh: boolean;
-  readonly servers: readonly Member[];
+  readonly servers: readonly ReportingMember[];
 }
 
 /** What the views report about one volume, in their order. */
@@ -67,7 +67,7 @@ export function mergeVolumes(servers: readonly ClusterServer[]): readonly Merged
   return merge(allMembersAmong(servers));
 }
 
-const merge = memoize((servers: readonly Member[]): readonly MergedVolume[] => {
+const merge = memoize((servers: readonly ReportingMember[]): readonly MergedVolume[] => {
   const views = groupPoolViews(servers);
   // One list for all volumes that every server knows, so that they share what is cached with it.
   const allServers = namesOf(views);
@@ -88,9 +88,9 @@ const merge = memoize((servers: readonly Member[]): readonly MergedVolume[] => {
 });
 
 /** The views of `servers`, in the order of their first servers. */
-function groupPoolViews(servers: readonly Member[]): PoolView[] {
-  const fresh = new Map<readonly Volume[], Member[]>();
-  const silent = new Map<readonly Volume[], Member[]>();
+function groupPoolViews(servers: readonly ReportingMember[]): PoolView[] {
+  const fresh = new Map<readonly Volume[], ReportingMember[]>();
+  const silent = new Map<readonly Volume[], ReportingMember[]>();
   const views: PoolView[] = [];
   for (const server of servers) {
     const { volumes, unread = [] } = server.gluster;
@@ -177,7 +177,7 @@ function haveSameBricks(a: Volume, b: Volume): boolean {
 function isPeerOfAny(views: readonly PoolView[], others: readonly PoolView[]): boolean {
   if (views.length === 0) return false;
   const uuids = new Set(others.flatMap(({ servers }) => servers.map(({ gluster }) => gluster.uuid)));
-  const isPeer = ({ gluster }: Member): boolean =>
+  const isPeer = ({ gluster }: ReportingMember): boolean =>
     !uuids.has(gluster.uuid) && gluster.peers.some((peer) => peer.isMember && uuids.has(peer.uuid));
   return views.some(({ servers }) => servers.some(isPeer));
 }

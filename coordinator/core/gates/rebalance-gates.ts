@@ -4,9 +4,9 @@ import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts'
 import { whyNoInodesToBalance } from './inode-room.ts';
 import { spreadEvenly } from './spread-evenly.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
-import { type GateInput, questionOf, type VolumeQuestion } from './volume-gates.ts';
+import { type GateInput, type GateQuestion, questionOf } from './volume-gates.ts';
 
-const rebalanceGates: Gates<GateName<'rebalance'>, VolumeQuestion> = {
+const rebalanceGates: Gates<GateName<'rebalance'>, GateQuestion> = {
   'several-subvolumes': ({ volume: { volume, subvolumes } }) =>
     subvolumes.length > 1 ? null : `${volume.name} has only one subvolume`,
 

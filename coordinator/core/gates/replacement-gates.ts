@@ -25,12 +25,12 @@ import { whyUnsupported } from './unsupported-volume.ts';
 import {
   closedGates,
   type GateInput,
+  type GateQuestion,
   type IgnoredMembers,
   questionOf,
-  type VolumeQuestion,
 } from './volume-gates.ts';
 
-interface Question extends VolumeQuestion {
+interface Question extends GateQuestion {
   readonly found: BrickInSet;
   readonly isDead: boolean;
   readonly givenUp: IgnoredMembers;

@@ -8,11 +8,11 @@ import type { Spread } from '../hazards/hazard.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { type Receiver, whyNoInodesToDrain } from './inode-room.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
-import { closedLayoutGates, type GateInput, questionOf, type VolumeQuestion } from './volume-gates.ts';
+import { closedLayoutGates, type GateInput, type GateQuestion, questionOf } from './volume-gates.ts';
 
 type FreeLevel = Pick<Policy['level'], 'freePercent' | 'freeBytes'>;
 
-interface Question extends VolumeQuestion {
+interface Question extends GateQuestion {
   readonly leaving: readonly Subvolume[];
   readonly rest: readonly Subvolume[];
   /** What each subvolume must keep free; the policy's thresholds if known. Otherwise the volume would grow again at once. */

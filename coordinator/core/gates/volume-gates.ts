@@ -42,11 +42,11 @@ export interface GateInput extends Pick<PoolQuestion, 'cluster' | 'running' | 'i
 }
 
 /** The input with the remaining parts of the volume and its pool. */
-export interface VolumeQuestion extends PoolQuestion, GateInput {
+export interface GateQuestion extends PoolQuestion, GateInput {
   readonly bricks: readonly ClusterBrick[];
 }
 
-export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
+export const volumeGates: Gates<GateName<'volume'>, GateQuestion> = {
   'volume-started': ({ volume: { volume } }) =>
     volume.status === 'started' ? null : `${volume.name} is not started (it is ${volume.status})`,
 
@@ -162,7 +162,7 @@ export const volumeGates: Gates<GateName<'volume'>, VolumeQuestion> = {
   'heals-done': (question) => whyHealsPending(question.volume, observed(question)),
 };
 
-export const layoutGates: Gates<GateName<'layout'>, VolumeQuestion> = {
+export const layoutGates: Gates<GateName<'layout'>, GateQuestion> = {
   /** Without the observations of this gate, stranded clients would go unnoticed (hazards/clients-stranded.ts). */
   'clients-follow': () => null,
 };
@@ -258,7 +258,7 @@ function mayBeInSplitBrain({ volume, subvolumes }: ClusterVolume): boolean {
 }
 
 /** The bricks and the pool of the volume that `input` is about, without what is given up. */
-export function questionOf<Input extends GateInput>(input: Input): Input & VolumeQuestion {
+export function questionOf<Input extends GateInput>(input: Input): Input & GateQuestion {
   const { cluster, volume, adding = [], givenUp = { bricks: [], members: [] } } = input;
   const pool = poolOf(cluster, volume);
   const hosts = [...volume.volume.bricks, ...adding].map(({ host }) => host);
@@ -272,7 +272,7 @@ export function questionOf<Input extends GateInput>(input: Input): Input & Volum
 }
 
 /** The bricks that their servers currently report. Missing reports are covered by the observations. */
-function observed({ bricks }: VolumeQuestion): ClusterBrick[] {
+function observed({ bricks }: GateQuestion): ClusterBrick[] {
   return bricks.filter(
     ({ server }) => server?.isFresh === true && seen(server.state.report.sections.bricks) !== null,
   );

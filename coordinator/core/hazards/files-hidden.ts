@@ -6,7 +6,7 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import { isOptionOn, isSharded, type Volume } from '../../../shared/model/volume/volume.ts';
 import { hasDirectoryMounts } from '../clients/directory-mounts.ts';
 import { asDeclared } from '../cluster/declared-options.ts';
-import { type Member, membersAmong } from '../cluster/members.ts';
+import { membersAmong, type ReportingMember } from '../cluster/members.ts';
 import { type Hazard, refuse, type Situation, type Symptom, setFirst, setsOption, warn } from './hazard.ts';
 
 export const lookupOption = 'cluster.lookup-optimize';
@@ -116,7 +116,7 @@ function findHiddenFiles({ cluster, volume: { volume, subvolumes } }: Situation)
 
 /** The volumes whose last rebalance or removal has moved files. */
 const withMovedFiles = memoize(
-  (members: readonly Member[]) =>
+  (members: readonly ReportingMember[]) =>
     new Set(
       members.flatMap(({ gluster }) =>
         gluster.volumes.flatMap(({ id, rebalance }) => (hasMovedFiles(rebalance) ? [id] : [])),

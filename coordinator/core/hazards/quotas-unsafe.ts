@@ -3,7 +3,7 @@
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { servesOneQuota, unsafeQuotasOn } from '../../../shared/model/volume/quota-daemon.ts';
 import { hasQuota } from '../../../shared/model/volume/volume.ts';
-import { type Member, membersAmong } from '../cluster/members.ts';
+import { membersAmong, type ReportingMember } from '../cluster/members.ts';
 import { listed } from '../cluster/wording.ts';
 import type { Hazard, Symptom } from './hazard.ts';
 
@@ -20,7 +20,7 @@ export const quotasUnsafe: Hazard = {
   poolFindings: ({ servers }) => findUnsafeQuotas(membersAmong(servers)),
 };
 
-const findUnsafeQuotas = memoize((members: readonly Member[]): readonly Symptom[] => {
+const findUnsafeQuotas = memoize((members: readonly ReportingMember[]): readonly Symptom[] => {
   const names = new Set(members.flatMap(({ gluster }) => unsafeQuotasOn(gluster)));
   const sentence = `${listed([...names].sort())} have quotas, but GlusterFS 11 can only serve those of one volume per pool: their clients can hang`;
   return names.size === 0 ? [] : [{ code: 'quotas-unsafe', subject: 'servers', sentence }];

@@ -6,7 +6,7 @@ import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { Gluster, TlsProblem } from '../../../shared/model/report/gluster.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { type Member, membersAmong } from '../cluster/members.ts';
+import { membersAmong, type ReportingMember } from '../cluster/members.ts';
 import type { State } from '../cluster/state.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { makeFinding } from './make-finding.ts';
@@ -22,7 +22,7 @@ export function glusterFindings(state: State, cluster: Cluster): Finding[] {
   ];
 }
 
-function findVersions(members: readonly Member[]): readonly Finding[] {
+function findVersions(members: readonly ReportingMember[]): readonly Finding[] {
   const known = members.filter(({ role }) => role === 'server');
   const byVersion = Map.groupBy(
     known,
@@ -39,7 +39,7 @@ function findVersions(members: readonly Member[]): readonly Finding[] {
   return findings;
 }
 
-function findTlsProblems(members: readonly Member[]): readonly Finding[] {
+function findTlsProblems(members: readonly ReportingMember[]): readonly Finding[] {
   return members.flatMap(({ name, gluster }) => {
     if (gluster.tlsProblems === undefined) return [];
     const inUse = gluster.tlsProblems.filter((problem) => usersOf(problem, gluster).length > 0);
@@ -62,7 +62,11 @@ function usersOf(problem: TlsProblem, { uuid, volumes }: Gluster): string[] {
 }
 
 /** A rebalance that a plan has started is reported by that plan. */
-function findFailedRebalances(state: State, cluster: Cluster, members: readonly Member[]): Finding[] {
+function findFailedRebalances(
+  state: State,
+  cluster: Cluster,
+  members: readonly ReportingMember[],
+): Finding[] {
   const failed = failedRebalances(members);
   if (failed.size === 0) return [];
   return cluster.volumes.flatMap(({ volume }) => {
@@ -76,7 +80,7 @@ function findFailedRebalances(state: State, cluster: Cluster, members: readonly 
   });
 }
 
-const failedRebalances = memoize((members: readonly Member[]) => {
+const failedRebalances = memoize((members: readonly ReportingMember[]) => {
   const failed = members.flatMap(({ name, gluster }) =>
     gluster.volumes.filter(hasFailed).map(({ id, rebalance }) => ({ name, id, rebalance })),
   );
@@ -111,7 +115,7 @@ const withTaskProblems = memoize((volumes: readonly Volume[]) =>
   volumes.filter(({ rebalance }) => taskProblems.some(({ flag }) => rebalance[flag])),
 );
 
-function findStuckTasks(members: readonly Member[]): readonly Finding[] {
+function findStuckTasks(members: readonly ReportingMember[]): readonly Finding[] {
   return taskProblems.flatMap(({ code, flag, describe }) => {
     const stuck = members.flatMap(({ name, gluster }) =>
       withTaskProblems(gluster.volumes)

@@ -5,7 +5,7 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
-import { allMembersAmong, type Member, membersAmong } from '../cluster/members.ts';
+import { allMembersAmong, membersAmong, type ReportingMember } from '../cluster/members.ts';
 import { listed } from '../cluster/wording.ts';
 import { describePeerState } from '../pool/disconnected.ts';
 import { findClones } from '../pool/find-clones.ts';
@@ -42,8 +42,8 @@ export const findDoubtedPeers = memoize(({ servers }: Cluster) =>
 
 const doubtedAmong = memoize(
   (
-    members: readonly Member[],
-    doubting: readonly Member[],
+    members: readonly ReportingMember[],
+    doubting: readonly ReportingMember[],
     unclaimed: UnclaimedPeers,
   ): ReadonlyMap<string, DoubtedPeer> => {
     const names = new Map([
@@ -69,7 +69,7 @@ const doubtedAmong = memoize(
   },
 );
 
-const doubtingMembers = memoize((members: readonly Member[]): readonly Member[] => {
+const doubtingMembers = memoize((members: readonly ReportingMember[]): readonly ReportingMember[] => {
   const outsiders = new Set(outsidersAmong(members));
   return members.filter((member) => doubtsOf(member.gluster).size > 0 && !outsiders.has(member));
 });
@@ -102,7 +102,7 @@ function findChangedIdentities({ servers }: Cluster): Finding[] {
 }
 
 /** What follows from the glusterds alone; cached while none of them has news. */
-const findAmongMembers = memoize((members: readonly Member[]): readonly Finding[] => [
+const findAmongMembers = memoize((members: readonly ReportingMember[]): readonly Finding[] => [
   ...members.flatMap((member) => findLostPeers(member, members)),
   ...outsidersAmong(members).map(({ name }) => {
     const sentence = `${name} is not in the pool: no online server lists it as a peer`;
@@ -115,7 +115,7 @@ const findAmongMembers = memoize((members: readonly Member[]): readonly Finding[
 ]);
 
 /** A server that was removed from its pool is no longer listed by its peers. */
-function findLostPeers({ name, gluster }: Member, members: readonly Member[]): Finding[] {
+function findLostPeers({ name, gluster }: ReportingMember, members: readonly ReportingMember[]): Finding[] {
   if (gluster.peers.length > 0 || gluster.unread !== undefined) return [];
   const other = members.find((each) => hasPeer(each, gluster.uuid));
   if (other === undefined) return [];
@@ -126,7 +126,7 @@ function findLostPeers({ name, gluster }: Member, members: readonly Member[]): F
 
 /** Only connected peers; others have a different finding. */
 const findPeersWithoutAgent = memoize(
-  (members: readonly Member[], unclaimed: UnclaimedPeers): readonly Finding[] =>
+  (members: readonly ReportingMember[], unclaimed: UnclaimedPeers): readonly Finding[] =>
     [...unclaimed].flatMap(([uuid, server]) => {
       if (server !== null || members.some(({ gluster }) => doubtsOf(gluster).has(uuid))) return [];
       const lister = members.find(({ gluster }) => membersListedBy(gluster).has(uuid));
@@ -151,7 +151,7 @@ function namesOfPeer(servers: readonly Linked[], { name, gluster }: Linked) {
  * The members of a pool that no longer knows them, for example a dead server that was removed and then came back with its old bricks and
  * volumes. They are connected to none of their peers, although some of these are online, and none of these lists them as a peer.
  */
-const outsidersAmong = memoize((fresh: readonly Member[]): readonly Member[] =>
+const outsidersAmong = memoize((fresh: readonly ReportingMember[]): readonly ReportingMember[] =>
   fresh.filter((member) => {
     // In a healthy pool this ends at the first peer of each server, even in large pools.
     if (member.gluster.peers.some(({ isConnected }) => isConnected)) return false;

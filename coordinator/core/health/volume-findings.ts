@@ -10,7 +10,7 @@ import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { differInAllowListAlone } from '../clients/allow-list.ts';
 import { brickSpec, type Cluster, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
-import { type Member, membersAmong } from '../cluster/members.ts';
+import { membersAmong, type ReportingMember } from '../cluster/members.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { findUnread } from '../cluster/unread.ts';
@@ -85,7 +85,7 @@ function findDivergence(state: State, cluster: Cluster, seen: ClusterVolume): re
 
 function describeDivergence(
   volume: Volume,
-  members: readonly Member[],
+  members: readonly ReportingMember[],
   without: readonly string[],
   mixed: ReadonlySet<string>,
 ): readonly Finding[] {
@@ -116,10 +116,12 @@ export function serversWithout(cluster: Cluster, volume: ClusterVolume): readonl
   return without.some(isUnread) ? without.filter((name) => !isUnread(name)) : without;
 }
 
-const onlineExcept = memoize((members: readonly Member[], names: readonly string[]): readonly string[] => {
-  const excluded = new Set(names);
-  return members.filter(({ name, isFresh }) => isFresh && !excluded.has(name)).map(({ name }) => name);
-});
+const onlineExcept = memoize(
+  (members: readonly ReportingMember[], names: readonly string[]): readonly string[] => {
+    const excluded = new Set(names);
+    return members.filter(({ name, isFresh }) => isFresh && !excluded.has(name)).map(({ name }) => name);
+  },
+);
 
 /** Cached, because servers share equal volumes. */
 const generationOf = memoize(

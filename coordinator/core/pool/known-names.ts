@@ -6,7 +6,7 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
-import { allMembersAmong, type Member } from '../cluster/members.ts';
+import { allMembersAmong, type ReportingMember } from '../cluster/members.ts';
 import type { PoolMember } from './pool.ts';
 import { resolvedNames } from './resolved-names.ts';
 
@@ -50,7 +50,7 @@ export function namesInGluster(cluster: Cluster, uuid: PeerUuid): string[] {
 
 /** A primary name is first. Collected once for all servers, because each server lists all others. */
 export const namesByPeer = memoize(
-  (members: readonly Member[]): ReadonlyMap<PeerUuid, ReadonlySet<string>> => {
+  (members: readonly ReportingMember[]): ReadonlyMap<PeerUuid, ReadonlySet<string>> => {
     const names = new Map<PeerUuid, Set<string>>();
     for (const { gluster } of members) {
       for (const { uuid, hostNames } of gluster.peers) {

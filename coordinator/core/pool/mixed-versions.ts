@@ -4,7 +4,7 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import { followUpgradeGuide } from '../../../shared/model/findings/catalogue/mixed-versions.ts';
 import { isAtLeast11 } from '../../../shared/model/report/gluster-version.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
-import { allMembersAmong, type Member } from '../cluster/members.ts';
+import { allMembersAmong, type ReportingMember } from '../cluster/members.ts';
 
 /** Why `joining` would be left without the volumes of `member`; null if it would not, has volumes already, or a version is unknown. */
 export function whyTooNewToJoin(
@@ -22,7 +22,7 @@ export function inMixedPools(servers: Cluster['servers']): ReadonlySet<string> {
   return mixedAmong(allMembersAmong(servers));
 }
 
-const mixedAmong = memoize((members: readonly Member[]): ReadonlySet<string> => {
+const mixedAmong = memoize((members: readonly ReportingMember[]): ReadonlySet<string> => {
   const isNew = new Map(members.map(({ gluster }) => [gluster.uuid, isAtLeast11(gluster.version)]));
   if (new Set(isNew.values()).size < 2) return new Set();
   const mixed = members.filter(({ gluster }) =>

@@ -6,7 +6,7 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import type { Gluster, Peer } from '../../../shared/model/report/gluster.ts';
 import { type Cluster, type ClusterServer, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
-import { allMembersAmong, type Member } from '../cluster/members.ts';
+import { allMembersAmong, type ReportingMember } from '../cluster/members.ts';
 
 export interface PoolMember {
   readonly uuid: PeerUuid;
@@ -22,16 +22,19 @@ export function poolOf(cluster: Cluster, { knownBy }: ClusterVolume): readonly P
 
 /** A member of a pool without what beats change. `reported` is null if no agent reports its glusterd. */
 interface ListedMember extends Omit<PoolMember, 'server'> {
-  readonly reported: Member | null;
+  readonly reported: ReportingMember | null;
 }
 
-const listedFor = memoize((knownBy: readonly ServerName[], members: readonly Member[]) => {
+const listedFor = memoize((knownBy: readonly ServerName[], members: readonly ReportingMember[]) => {
   const names = new Set(knownBy);
   return listPool(members, ({ name }) => names.has(name));
 });
 
 /** The members of the volume's pool that report a glusterd, online or not. Unlike `poolOf`, beats do not change this list. */
-export function reportingMembersOf({ servers }: Cluster, { knownBy }: ClusterVolume): readonly Member[] {
+export function reportingMembersOf(
+  { servers }: Cluster,
+  { knownBy }: ClusterVolume,
+): readonly ReportingMember[] {
   return reportingAmong(listedFor(knownBy, allMembersAmong(servers)));
 }
 
@@ -49,7 +52,7 @@ export function uuidsListedBy(servers: readonly Pick<ClusterServer, 'gluster'>[]
 
 /** Every member of the pool that a server is or was in, as online servers see it; sorted by name. */
 export function poolWith(cluster: Cluster, uuid: PeerUuid): readonly PoolMember[] {
-  const knows = (member: Member): boolean => member.gluster.uuid === uuid || hasPeer(member, uuid);
+  const knows = (member: ReportingMember): boolean => member.gluster.uuid === uuid || hasPeer(member, uuid);
   return withServers(listPool(allMembersAmong(cluster.servers), knows), cluster);
 }
 
@@ -84,7 +87,10 @@ export function livingMembers(pool: readonly PoolMember[]): readonly PoolMember[
 }
 
 /** The pool as listed by the online ones of `members` that pass `knows`, sorted by name. Of several clones the last one counts. */
-function listPool(members: readonly Member[], knows: (member: Member) => boolean): ListedMember[] {
+function listPool(
+  members: readonly ReportingMember[],
+  knows: (member: ReportingMember) => boolean,
+): ListedMember[] {
   const knowers = members.filter((member) => member.isFresh && knows(member));
   const uuids = uuidsListedBy(knowers);
   const byUuid = new Map(members.map((member) => [member.gluster.uuid, member]));

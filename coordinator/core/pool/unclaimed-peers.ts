@@ -6,7 +6,7 @@ import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import type { Gluster } from '../../../shared/model/report/gluster.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import type { ClusterServer } from '../cluster/cluster.ts';
-import { allMembersAmong, type Member } from '../cluster/members.ts';
+import { allMembersAmong, type ReportingMember } from '../cluster/members.ts';
 import { membersListedBy, uuidsListedBy } from './pool.ts';
 
 /** Members use the same names for a peer, but one that was probed only by its address may lack a name. */
@@ -31,7 +31,7 @@ export function uuidOf(
 }
 
 /** The UUIDs that online members list as peers, and that no member has. */
-const unclaimedUuids = memoize((members: readonly Member[]): readonly PeerUuid[] => {
+const unclaimedUuids = memoize((members: readonly ReportingMember[]): readonly PeerUuid[] => {
   const claimed = new Set(members.map(({ gluster }) => gluster.uuid));
   return [...uuidsListedBy(members.filter(({ isFresh }) => isFresh)).difference(claimed)];
 });

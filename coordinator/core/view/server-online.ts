@@ -1,8 +1,7 @@
 // Decides whether a server is online or offline: by the age of its last report and its last beat.
 
-import type { ClusterServer } from '../cluster/cluster.ts';
-import { onlineServers } from '../cluster/cluster.ts';
-import { freshBeatMs, freshReportMs, type ServerState } from '../cluster/state.ts';
+import { type ClusterServer, onlineServers, type ServerState } from '../cluster/cluster.ts';
+import { freshBeatMs, freshReportMs } from '../cluster/state.ts';
 
 /** Whether report and beat belong to the same run and are both recent. */
 export function isFresh({ report, reportAt, beat, beatAt }: ServerState, now: number): boolean {

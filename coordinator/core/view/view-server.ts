@@ -10,11 +10,10 @@ import { answering } from '../../../shared/model/report/filesystem.ts';
 import type { ListeningPort } from '../../../shared/model/report/network.ts';
 import type { Beat } from '../../../shared/model/report/report.ts';
 import { type Section, seen } from '../../../shared/model/report/section.ts';
-import type { ClusterServer } from '../cluster/cluster.ts';
+import type { ClusterServer, ServerState } from '../cluster/cluster.ts';
 import { roleOf } from '../cluster/role.ts';
 import type { SeenView } from '../cluster/seen-view.ts';
 import { ageOf } from '../cluster/server-clock.ts';
-import type { ServerState } from '../cluster/state.ts';
 
 /** Cached: a server without new messages is the same object in successive clusters. */
 export const viewServer = memoize(

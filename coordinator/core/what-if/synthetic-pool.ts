@@ -4,7 +4,7 @@ import { present } from '../../../shared/lib/assert.ts';
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { AbsolutePath, PeerUuid, ServerName, VolumeId, Zone } from '../../../shared/model/names.ts';
 import type { VolumeBrick } from '../../../shared/model/volume/volume.ts';
-import type { ServerState } from '../cluster/state.ts';
+import type { ServerState } from '../cluster/cluster.ts';
 import { type SubvolumeKey, subvolumeKey } from '../cluster/subvolume-key.ts';
 import type { Shape } from '../placement/brick-set.ts';
 import { arbiterShare } from '../placement/slot-eligibility.ts';

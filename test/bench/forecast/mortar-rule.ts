@@ -1,8 +1,8 @@
 // Mortar in the backtest: the product's own functions and nothing beside them. Each step becomes the report and the beat of
 // a server; viewCluster, takeSamples and decideGrowth see what they see in a coordinator, with the default policy, and
 // the plan that comes out says how much is added. What is done here is only what the loop does: it remembers.
-import type { ClusterVolume } from '../../../coordinator/core/cluster/cluster.ts';
-import type { ServerState, State } from '../../../coordinator/core/cluster/state.ts';
+import type { ClusterVolume, ServerState } from '../../../coordinator/core/cluster/cluster.ts';
+import type { State } from '../../../coordinator/core/cluster/state.ts';
 import { startPlan } from '../../../coordinator/core/decisions/approve-plan.ts';
 import { decideGrowth } from '../../../coordinator/core/decisions/decide-growth.ts';
 import { addSample, noHistory } from '../../../coordinator/core/forecast/fold-history.ts';

@@ -1,7 +1,8 @@
 // The API of keys for S3 and Swift: a secret is in one response only, and refusals have their reason.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { viewShares } from '../../../coordinator/api/views/share-view.ts';
-import type { ServerState, State } from '../../../coordinator/core/cluster/state.ts';
+import type { ServerState } from '../../../coordinator/core/cluster/cluster.ts';
+import type { State } from '../../../coordinator/core/cluster/state.ts';
 import { wantedContent } from '../../../coordinator/core/configuration/compile-bundles.ts';
 import { mountableVolumes } from '../../../coordinator/core/configuration/compile-mounts.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';

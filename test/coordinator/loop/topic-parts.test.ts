@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
-import type { Snapshot } from '../../../coordinator/loop/coordination.ts';
+import type { Snapshot } from '../../../coordinator/loop/snapshot.ts';
 import { changedTopics, topicParts } from '../../../coordinator/loop/topic-parts.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { alikeServers, buildState, morning, policyWith } from '../../support/clusters/cluster-builder.ts';

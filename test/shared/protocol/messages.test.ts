@@ -2,7 +2,7 @@
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { ServerState } from '../../../coordinator/core/cluster/state.ts';
+import type { ServerState } from '../../../coordinator/core/cluster/cluster.ts';
 import {
   decodeMessage,
   encodeMessage,

@@ -1,8 +1,9 @@
 // Builds the core's State from a short description of a cluster: servers with disks and volumes with bricks. Everything is healthy unless
 // described otherwise. The result consists of complete reports, as agents would send them.
 
+import type { ServerState } from '../../../coordinator/core/cluster/cluster.ts';
 import { soundCondition } from '../../../coordinator/core/cluster/own-condition.ts';
-import { freshBeatMs, type ServerState, type State } from '../../../coordinator/core/cluster/state.ts';
+import { freshBeatMs, type State } from '../../../coordinator/core/cluster/state.ts';
 import { viewsOf } from '../../../coordinator/core/what-if/synthetic-state.ts';
 import { version } from '../../../shared/lib/version.ts';
 import type { AbsolutePath, ServerName, VolumeName, Zone } from '../../../shared/model/names.ts';

@@ -44,10 +44,18 @@ test('the good tree keeps every rule', () => {
 });
 
 const core = 'coordinator/core/add.ts';
+const sum = 'coordinator/core/sum.ts';
 const alive = 'agent/agent.ts';
 const body = good[alive];
 const breaks: [rule: string, change: Record<string, string | null>, found: string][] = [
-  ['import law', { [alive]: `${body}import './main.ts';` }, `${alive} imports agent/main.ts`],
+  ['import law', { [alive]: `${body}import '../${core}';` }, `${alive} imports ${core}`],
+  [
+    'a cycle',
+    { [core]: "// Adds.\nimport './sum.ts';", [sum]: "// Sums.\nimport type { Add } from './add.ts';" },
+    `${core} → ${sum} → ${core}`,
+  ],
+  ['search sentences', { [core]: '// Adds.\n/is down/.test(last.message);' }, `${core}: .test(last.message`],
+  ['search sentences', { [core]: "// Adds.\nremedy.includes('grow');" }, `${core}: remedy.includes('`],
   ['named in package.json', { [alive]: `${body}import 'lodash';` }, `${alive}: lodash`],
   [
     'the core is pure',

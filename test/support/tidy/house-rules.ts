@@ -2,6 +2,7 @@
 // violations in the tree, one line each.
 
 import { findBrokenLinks } from './broken-links.ts';
+import { findImportCycles } from './import-cycles.ts';
 import { findForbiddenImports } from './import-law.ts';
 import { findModuleState, findOtherCaches } from './module-state.ts';
 import { findUnplainWording } from './plain-wording.ts';
@@ -34,8 +35,21 @@ const impure = [
 const unfinished = /\b(TOD[O]|FIXM[E]|XX[X])\b/;
 const someonesMachine = /(?<![\w.}~-])\/(home|Users|root|work)\/[\w.]/;
 
+const behindEdges = /^(coordinator\/(core|loop|api|cli|dashboard)|shared\/model)\//;
+const prose = String.raw`\b(message|sentence|remedy|reason|summary|problem)\b`;
+const wordSearch = new RegExp(
+  String.raw`\.(test|exec)\([\w.?]*${prose}|${prose}\??\.(includes|startsWith|endsWith|indexOf|match)\(\W`,
+);
+
 export const rules: Rule[] = [
   { name: 'every import is allowed by the import law', find: findForbiddenImports },
+  { name: 'no imports form a cycle, not even those of types', find: findImportCycles },
+  {
+    name: 'only the edges search sentences for words',
+    find: eachSource(({ path, text }) =>
+      behindEdges.test(path) ? (wordSearch.exec(text)?.[0] ?? null) : null,
+    ),
+  },
   { name: 'every imported package is named in package.json', find: findUnnamedPackages },
   {
     name: 'the core is pure: no clock, no chance, no await, no output',

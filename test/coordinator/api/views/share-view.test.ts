@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { viewShares } from '../../../../coordinator/api/views/share-view.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { Snapshot } from '../../../../coordinator/loop/coordination.ts';
+import type { Snapshot } from '../../../../coordinator/loop/snapshot.ts';
 import type { Share } from '../../../../shared/model/share/share.ts';
 import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';

@@ -4,7 +4,7 @@ import { viewCapacity } from '../../../../coordinator/api/views/capacity-view.ts
 import { totalSpace } from '../../../../coordinator/core/cluster/counted-space.ts';
 import { subvolumeKey } from '../../../../coordinator/core/cluster/subvolume-key.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { Snapshot } from '../../../../coordinator/loop/coordination.ts';
+import type { Snapshot } from '../../../../coordinator/loop/snapshot.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
 import {
   alikeServers,

@@ -13,9 +13,9 @@ import { closedShrinkGates } from '../../../../coordinator/core/gates/shrink-gat
 import {
   closedGates,
   closedLayoutGates,
+  type GateQuestion,
   layoutGates,
   questionOf,
-  type VolumeQuestion,
   volumeGates,
 } from '../../../../coordinator/core/gates/volume-gates.ts';
 import { findBrick } from '../../../../coordinator/core/redundancy/brick-in-set.ts';
@@ -125,7 +125,7 @@ const allServers = ['gluster1', 'gluster2', 'gluster3'];
 const adding = allServers.map((host) => ({ host, path: '/bricks/b2/vol1-3' }) as NewBrick);
 
 /** With all glusterds offline no server reports the volume, which stays as it was. */
-function questionIn(cluster: Cluster): VolumeQuestion {
+function questionIn(cluster: Cluster): GateQuestion {
   const volume = (cluster.volumes[0] ?? healthy.volumes[0]) as ClusterVolume;
   return questionOf({ cluster, volume, running: [], adding });
 }
@@ -140,7 +140,7 @@ const needs = kinds.flatMap((kind) =>
 
 test('with every observation there, all gates of a healthy volume are open', () => {
   for (const kind of kinds) {
-    const table = gates[kind] as Gates<string, VolumeQuestion>;
+    const table = gates[kind] as Gates<string, GateQuestion>;
     expect(closedOf(gateTable[kind], table, questionIn(healthy))).toEqual([]);
   }
 });
@@ -151,7 +151,7 @@ describe.each(needs)('the gate $gate is closed without $observation', ({ kind, g
     ['from one', ['gluster2']],
   ])('%s', (_, servers) => {
     const cluster = viewCluster(without(observation, servers), morning);
-    const table = gates[kind] as Gates<string, VolumeQuestion>;
+    const table = gates[kind] as Gates<string, GateQuestion>;
     const [sentence] = closedOf(gateTable[kind], table, questionIn(cluster), [gate]);
     expect(sentence).toMatch(removals[observation].says);
     if (servers.length === 1) expect(sentence).toContain('gluster2');

@@ -1,7 +1,11 @@
 // What the reports of all servers amount to: who is fresh, whose brick is whose, how full each subvolume is.
 import { describe, expect, test } from 'vitest';
-import { bricksOf, type ClusterVolume } from '../../../../coordinator/core/cluster/cluster.ts';
-import type { ServerState, State } from '../../../../coordinator/core/cluster/state.ts';
+import {
+  bricksOf,
+  type ClusterVolume,
+  type ServerState,
+} from '../../../../coordinator/core/cluster/cluster.ts';
+import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { PeerUuid, ServerName } from '../../../../shared/model/names.ts';
 import type { Volume } from '../../../../shared/model/volume/volume.ts';
