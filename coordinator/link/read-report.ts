@@ -1,10 +1,11 @@
 // Decodes reports. Every glusterd lists all volumes of its pool, which is most of a report in a large pool. The list is byte-identical on
 // all members, so it is parsed and validated once.
+
+import { withSectionCodes } from '../../shared/model/failure-codes.ts';
 import type { Gluster } from '../../shared/model/report/gluster.ts';
 import { seen } from '../../shared/model/report/section.ts';
 import type { Volume } from '../../shared/model/volume/volume.ts';
 import { withNewerSections } from '../../shared/protocol/earlier-coordinators.ts';
-import { withSectionCodes } from '../../shared/protocol/failure-codes.ts';
 import { type Decoded, decodeMessage, mostUnpackedBytes } from '../../shared/protocol/messages.ts';
 import { unpack } from '../../shared/protocol/packing.ts';
 

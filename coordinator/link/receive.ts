@@ -1,8 +1,9 @@
 // Receives beats, reports, outcomes, views and hails. Messages that do not fit their schema, or whose server does not match their subject,
 // are counted, logged once per sender and dropped. From a newer agent, only the unknown parts are dropped.
+
+import { withRefusalCode } from '../../shared/model/failure-codes.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import type { Report } from '../../shared/model/report/report.ts';
-import { withRefusalCode } from '../../shared/protocol/failure-codes.ts';
 import {
   type Decoded,
   decodeMessage,

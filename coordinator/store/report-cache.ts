@@ -5,9 +5,9 @@
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import type { Database } from 'better-sqlite3';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
+import { withSectionCodes } from '../../shared/model/failure-codes.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import { Report } from '../../shared/model/report/report.ts';
-import { withSectionCodes } from '../../shared/protocol/failure-codes.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { KnownFinding } from '../core/health/follow-findings.ts';
 import { historyIn } from './history.ts';

@@ -58,7 +58,7 @@ export const Outcome = Type.Object({
   server: ServerName,
   kind: OneOf(outcomeKinds, otherwise('unknown')),
   message: Type.String({ maxLength: 4096 }),
-  /** Only the coordinator sets this (protocol/failure-codes.ts). */
+  /** Only the coordinator sets this (model/failure-codes.ts). */
   code: Type.Optional(RefusalCode),
   beganAt: Milliseconds,
   endedAt: Milliseconds,

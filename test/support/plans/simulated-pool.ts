@@ -3,11 +3,11 @@
 
 import type { Reconciliation, State } from '../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
+import { withRefusalCode } from '../../../shared/model/failure-codes.ts';
 import { type BrickName, type NewBrick, placeOf } from '../../../shared/model/plan/goal.ts';
 import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { probedServer } from '../../../shared/model/plan/step.ts';
-import { withRefusalCode } from '../../../shared/protocol/failure-codes.ts';
 import {
   buildState,
   type ClusterSpec,

@@ -14,10 +14,10 @@ import type { PlanRequest } from '../../../../coordinator/core/plans/plan-reques
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
+import { withSectionCodes } from '../../../../shared/model/failure-codes.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
 import type { Report } from '../../../../shared/model/report/report.ts';
 import type { DeletedShare } from '../../../../shared/model/share/share-intents.ts';
-import { withSectionCodes } from '../../../../shared/protocol/failure-codes.ts';
 import {
   alikeServers,
   buildState,

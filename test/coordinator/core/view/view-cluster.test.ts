@@ -20,6 +20,8 @@ import {
 } from '../../../support/clusters/cluster-builder.ts';
 import { seen } from '../health/finding-cases.ts';
 
+type ServerChange = (server: ServerState) => Partial<ServerState>;
+
 const replica3: ClusterSpec = {
   servers: alikeServers(3, { b1: { freePercent: 50 }, b2: {} }),
   volumes: {
@@ -37,11 +39,7 @@ function volumeOf(state: State): ClusterVolume {
   return volume;
 }
 
-function withServer(
-  state: State,
-  name: string,
-  change: (server: ServerState) => Partial<ServerState>,
-): State {
+function withServer(state: State, name: string, change: ServerChange): State {
   const servers = new Map(state.servers);
   const server = servers.get(name as ServerName);
   if (server !== undefined) servers.set(server.name, { ...server, ...change(server) });
@@ -59,7 +57,7 @@ function withWord(server: string, change: (volume: Volume) => Partial<Volume>) {
 }
 
 describe('a server', () => {
-  test.each<[string, (server: ServerState) => Partial<ServerState>, boolean]>([
+  test.each<[string, ServerChange, boolean]>([
     ['is fresh with a report and a beat of now', () => ({}), true],
     ['is fresh with a report of 75s ago', () => ({ reportAt: morning - 75_000 }), true],
     ['is not fresh with an older report', () => ({ reportAt: morning - 75_001 }), false],

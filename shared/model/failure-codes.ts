@@ -1,9 +1,9 @@
 // Gives codes to the failures that agents describe only in words: those of a released agent, or of GlusterFS. The coordinator does this on
 // arrival, so that its decisions never depend on a sentence.
-import type { Outcome, RefusalCode } from '../model/plan/order.ts';
-import { glusterdNeverRan } from '../model/report/brick.ts';
-import type { Report } from '../model/report/report.ts';
-import type { Section } from '../model/report/section.ts';
+import type { Outcome, RefusalCode } from './plan/order.ts';
+import { glusterdNeverRan } from './report/brick.ts';
+import type { Report } from './report/report.ts';
+import type { Section } from './report/section.ts';
 
 const refusals: readonly (readonly [RegExp, RefusalCode])[] = [
   // Only agents of the first release have these words. They cannot search a brick after its removal.
