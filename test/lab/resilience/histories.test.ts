@@ -20,7 +20,7 @@ for (const distribution of distributions) {
         say: (line) => process.stderr.write(`${line}\n`),
         onLine: () => {},
         onPlayed(played) {
-          if (played.faults.length > 0) failures.push(describePlayed(played, distribution));
+          if (played.faults.length > 0) failures.push(describePlayed(played));
         },
       });
       expect(failures.join('\n')).toBe('');

@@ -4,9 +4,10 @@ import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
 import { createRandom } from '../../simulation/random.ts';
 import { foundCluster, type Volume, type Wound } from '../machinery/histories/cluster-model.ts';
 import { compareViews, type Views } from '../machinery/histories/compare-views.ts';
+import { plainSite } from './plain-site.ts';
 
 const mebibyte = 1024 ** 2;
-const cluster = { ...foundCluster('10.77.1', 3, createRandom(1)), spelling: 'upper' as const };
+const cluster = { ...foundCluster(plainSite, 1, createRandom(1)), spelling: 'upper' as const };
 const space = { sizeBytes: 400 * mebibyte, freeBytes: 300 * mebibyte };
 const known = {
   name: 'films',
@@ -123,6 +124,15 @@ test.each<{ what: string; views: Views; differences: (string | RegExp)[] }>([
   {
     what: 'an alarm about a wound',
     views: { ...calm, cluster: wounded({ server: 2, disk: 1 }), findings: [down] },
+    differences: [],
+  },
+  {
+    what: 'an alarm about a wound, by its IPv6 address',
+    views: {
+      ...calm,
+      cluster: { ...wounded({ server: 2, disk: 1 }), layout: { ...cluster.layout, family: 'ipv6' } },
+      findings: [{ ...down, subject: 'fd77:1::2:/bricks/b1/Films' }],
+    },
     differences: [],
   },
   {

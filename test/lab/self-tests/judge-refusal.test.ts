@@ -9,13 +9,14 @@ import {
   withSet,
 } from '../machinery/histories/cluster-model.ts';
 import { findUntrue } from '../machinery/histories/judge-refusal.ts';
+import { plainSite } from './plain-site.ts';
 
 const random = createRandom(1);
 const empty: Volume = { name: 'films', shape: 'replica 3', stem: 'x', sets: [], options: {}, leaving: null };
 
 function clusterWith(change: Partial<Volume>, sets = 1): Cluster {
   let cluster: Cluster = {
-    ...foundCluster('10.77.1', 3, random),
+    ...foundCluster(plainSite, 1, random),
     spelling: 'name',
     volumes: [{ ...empty, ...change }],
   };

@@ -1,24 +1,37 @@
 // Tests the generation of histories without a lab: the same seed gives the same history, and each step is possible after the previous ones.
 import { expect, test } from 'vitest';
 import { bricksOf, type Cluster, membersOf, specOf } from '../machinery/histories/cluster-model.ts';
-import { stepKinds, writeHistory } from '../machinery/histories/write-history.ts';
+import { drawSite } from '../machinery/histories/site.ts';
+import { type HistoryShape, stepKinds, writeHistory } from '../machinery/histories/write-history.ts';
 
-const shape = { steps: 12, servers: 3, network: '10.77.1' };
+const shapeOf = (seed: number): HistoryShape => ({ steps: 12, site: drawSite(seed, 'bookworm'), subnet: 1 });
 const seeds = Array.from({ length: 300 }, (_, at) => at + 1);
-const histories = seeds.map((seed) => writeHistory(seed, shape));
+const histories = seeds.map((seed) => writeHistory(seed, shapeOf(seed)));
 
 test('a seed is the same history each time, and another seed is another one', () => {
-  expect(writeHistory(7, shape)).toEqual(histories[6]);
+  expect(writeHistory(7, shapeOf(7))).toEqual(histories[6]);
   expect(new Set(histories.map((history) => JSON.stringify(history))).size).toBe(seeds.length);
 });
 
 test('a longer history begins as a shorter one does', () => {
-  expect(writeHistory(7, { ...shape, steps: 5 })).toEqual(histories[6]?.slice(0, 5));
+  expect(writeHistory(7, { ...shapeOf(7), steps: 5 })).toEqual(histories[6]?.slice(0, 5));
 });
 
 test('every kind of step is taken by some seed', () => {
   const taken = new Set(histories.flat().map(({ kind }) => kind));
   expect([...taken].sort()).toEqual([...stepKinds].sort());
+});
+
+test('every layout is drawn, with two servers and with three', () => {
+  const sites = new Set(seeds.map((seed) => JSON.stringify(shapeOf(seed).site)));
+  expect(sites.size).toBe(3 * 2 * 2 * 2 * 2);
+});
+
+test('a site without names never types one', () => {
+  const commands = histories
+    .flat()
+    .flatMap((step) => (step.after.layout.hosts === 'addresses' ? step.commands : []));
+  expect(commands.filter(({ line }) => /\b(gluster|san|g)\d/i.test(line))).toEqual([]);
 });
 
 test('bricks lie on members of the pool, each in a directory of its own, those of a set on different servers', () => {

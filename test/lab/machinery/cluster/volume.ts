@@ -36,7 +36,11 @@ export async function makeVolume(
 }
 
 /** Returns the command that mounts a volume from `source`. */
-export function mountCommand(source: Server, volume: string, mountPoint: string): string {
+export function mountCommand(
+  source: Pick<Server, 'host' | 'layout'>,
+  volume: string,
+  mountPoint: string,
+): string {
   const options = source.layout.family === 'ipv6' ? ' -o xlator-option=transport.address-family=inet6' : '';
   return `mount -t glusterfs${options} ${source.host}:/${volume} ${mountPoint}`;
 }

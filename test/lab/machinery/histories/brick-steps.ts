@@ -17,6 +17,7 @@ import {
   type Volume,
   withVolume,
 } from './cluster-model.ts';
+import { acceptsAddresses } from './site.ts';
 import { awaitEnd, awaitHeal, gluster, specsOf } from './typed-commands.ts';
 
 export const replaceBrick: DrawStep = (cluster, random) => {
@@ -44,7 +45,10 @@ export const resetBrick: DrawStep = (cluster, random) => {
   const volume = pickVolume(cluster, random, canRenewBricks);
   if (volume === null) return null;
   const old = random.pick(bricksOf(volume));
-  const fresh = random.chance(0.3) ? { ...old, host: spell(cluster, old.server, 'address') } : old;
+  const fresh =
+    random.chance(0.3) && acceptsAddresses(cluster)
+      ? { ...old, host: spell(cluster, old.server, 'address') }
+      : old;
   return {
     commands: [
       gluster(cluster, random, `volume reset-brick ${volume.name} ${specOf(old)} start`),

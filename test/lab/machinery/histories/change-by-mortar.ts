@@ -8,14 +8,13 @@ import { carryOut, type MortarLab, writerProgram } from '../../mortar.ts';
 import { expectVerified } from '../clients/expect-intact.ts';
 import type { Server } from '../servers/server.ts';
 import { unmount } from '../servers/unmount.ts';
-import { mountPointOf } from './client.ts';
+import { mountFrom, mountPointOf } from './client.ts';
 import {
   type Brick,
   bricksOf,
   type Cluster,
   hasCopies,
   soundMemberOf,
-  spell,
   type Volume,
 } from './cluster-model.ts';
 import { findUntrue, type Goal, goals } from './judge-refusal.ts';
@@ -147,7 +146,7 @@ async function startWriter(
       await client.sh(`touch ${list}.stop`);
       const { error, file } = await meanwhile;
       const again = `${mountPoint}.again`;
-      const mount = `mkdir ${again}; mount -t glusterfs ${spell(cluster, soundMemberOf(cluster))}:/${volume} ${again}`;
+      const mount = `mkdir ${again}; ${mountFrom(cluster, volume, again)}`;
       const read = `${writerProgram} verify ${again}/written ${list}; ${unmount(again)} && rmdir ${again}`;
       const damage = await expectVerified(await client.sh(`${mount}; ${read}`)).then(
         () => null,

@@ -3,9 +3,9 @@
 
 import { ok } from 'node:assert';
 import { expectIntact } from '../clients/expect-intact.ts';
-import { spaceOf } from '../cluster/volume.ts';
+import { mountCommand, spaceOf } from '../cluster/volume.ts';
 import type { Server } from '../servers/server.ts';
-import { type Cluster, membersOf, spell } from './cluster-model.ts';
+import { type Cluster, soundMemberOf, spell } from './cluster-model.ts';
 import { keptDirectory } from './volume-steps.ts';
 
 export interface ClientSight {
@@ -27,19 +27,29 @@ export function mountPointOf(volume: string): string {
 
 /** Gives the client only the names that the site uses. A site that uses addresses needs none. */
 export async function teachNames(client: Server, cluster: Cluster): Promise<void> {
-  const names = cluster.isMember.map((_, at) => `${cluster.network}.${at + 1}\t${spell(cluster, at + 1)}\n`);
+  const names = cluster.isMember.map(
+    (_, at) => `${spell(cluster, at + 1, 'address')}\t${spell(cluster, at + 1)}\n`,
+  );
   const known = cluster.spelling === 'address' ? '' : names.join('');
   await client.writeFile('/etc/hosts', `127.0.0.1\tlocalhost\n${known}`);
 }
 
+/** Returns the command that mounts a volume from a server without damage. */
+export function mountFrom(cluster: Cluster, volume: string, mountPoint: string): string {
+  return mountCommand(
+    { host: spell(cluster, soundMemberOf(cluster)), layout: cluster.layout },
+    volume,
+    mountPoint,
+  );
+}
+
 /** Mounts a volume and creates files in it that must remain from then on. */
 export async function mountVolume(client: Server, cluster: Cluster, volume: string): Promise<void> {
-  const source = `${spell(cluster, membersOf(cluster)[0] ?? 1)}:/${volume}`;
   const script = `
-    mkdir -p "$1"; mount -t glusterfs "$2" "$1"; mkdir -p "$1${keptDirectory}"
+    mkdir -p "$1"; ${mountFrom(cluster, volume, '"$1"')}; mkdir -p "$1${keptDirectory}"
     for n in $(seq ${files}); do echo "file $n" >"$1${keptDirectory}/$n"; done`;
-  const { code, stderr } = await client.run(['sh', '-euc', script, 'sh', mountPointOf(volume), source]);
-  if (code !== 0) throw new Error(`the client cannot use ${source}: ${stderr.trim()}`);
+  const { code, stderr } = await client.run(['sh', '-euc', script, 'sh', mountPointOf(volume)]);
+  if (code !== 0) throw new Error(`the client cannot use ${volume}: ${stderr.trim()}`);
 }
 
 export async function lookAtMount(client: Server, volume: string): Promise<ClientSight> {

@@ -3,6 +3,10 @@
 import { present } from '../../../../shared/lib/assert.ts';
 import type { Random } from '../../../simulation/random.ts';
 import { type Shape, shapes } from '../cluster/volume.ts';
+import { addressIn, glusterNetwork, nameIn } from '../host/addresses.ts';
+import { serverName } from '../host/lab-record.ts';
+import { hasBricksOnRoot } from '../layout.ts';
+import { acceptsAddresses, type Site } from './site.ts';
 
 /** The ways to write a server's name: `gluster1`, `g1`, `gluster1.storage.example.org`, `GLUSTER1` or `10.77.3.1`. */
 export const spellings = ['name', 'short', 'long', 'upper', 'address'] as const;
@@ -11,7 +15,7 @@ export type Spelling = (typeof spellings)[number];
 export interface Brick {
   /** Index of its server, from 1. */
   readonly server: number;
-  /** Index of its disk on that server, from 1. */
+  /** Index of its disk on that server, from 1, or `rootDisk`. */
   readonly disk: number;
   /** As passed to Gluster. */
   readonly host: string;
@@ -40,9 +44,8 @@ export interface Wound {
   readonly disk: number | null;
 }
 
-export interface Cluster {
-  /** The first three numbers of the servers' addresses. */
-  readonly network: string;
+export interface Cluster extends Site {
+  readonly subnet: number;
   readonly spelling: Spelling;
   /** Whether each server is in the pool, in order. */
   readonly isMember: readonly boolean[];
@@ -69,12 +72,17 @@ export interface Step {
 export type DrawStep = (cluster: Cluster, random: Random) => Step | null;
 
 export const disksPerServer = 3;
+export const rootDisk = 0;
 
-export function foundCluster(network: string, servers: number, random: Random): Cluster {
+export function foundCluster(site: Site, subnet: number, random: Random): Cluster {
+  const possible = spellings.filter((spelling) =>
+    spelling === 'address' ? acceptsAddresses(site) : site.layout.hosts === 'names',
+  );
   return {
-    network,
-    spelling: random.pick(spellings),
-    isMember: Array.from({ length: servers }, () => true),
+    ...site,
+    subnet,
+    spelling: random.pick(possible),
+    isMember: Array.from({ length: site.servers }, () => true),
     volumes: [],
     wound: null,
     made: 0,
@@ -82,19 +90,26 @@ export function foundCluster(network: string, servers: number, random: Random): 
 }
 
 /** Returns the name of `server` as the site writes it, or in the given spelling. */
-export function spell({ network, spelling }: Cluster, server: number, as: Spelling = spelling): string {
+export function spell(cluster: Cluster, server: number, as: Spelling = cluster.spelling): string {
+  const network = glusterNetwork(cluster.layout);
+  const name = nameIn(network, server);
   switch (as) {
     case 'name':
-      return `gluster${server}`;
+      return name;
     case 'short':
       return `g${server}`;
     case 'long':
-      return `gluster${server}.storage.example.org`;
+      return `${name}.storage.example.org`;
     case 'upper':
-      return `GLUSTER${server}`;
+      return name.toUpperCase();
     case 'address':
-      return `${network}.${server}`;
+      return addressIn(network, cluster, server);
   }
+}
+
+/** Returns all names that Mortar may use for a server. */
+export function namesOf(cluster: Cluster, server: number): string[] {
+  return [serverName(server), spell(cluster, server), spell(cluster, server, 'address')];
 }
 
 export function specOf({ host, path }: Pick<Brick, 'host' | 'path'>): string {
@@ -144,8 +159,12 @@ export function withSet(cluster: Cluster, volume: Volume, random: Random): Clust
   );
 }
 
+/** Returns a brick on the given disk, unless the layout has the bricks of that server on its root. */
 export function brickOn(cluster: Cluster, place: Pick<Brick, 'server' | 'disk'>, directory: string): Brick {
-  return { ...place, host: spell(cluster, place.server), path: `/bricks/b${place.disk}/${directory}` };
+  const host = spell(cluster, place.server);
+  return hasBricksOnRoot(cluster.layout, place.server)
+    ? { ...place, disk: rootDisk, host, path: `/srv/${directory}` }
+    : { ...place, host, path: `/bricks/b${place.disk}/${directory}` };
 }
 
 export function volumeNamed({ volumes }: Cluster, name: string): Volume {

@@ -1,7 +1,7 @@
 // The oracle, PURE: compares Mortar's view of a cluster with those of Gluster and a client at the same time.
 import type { ListedFinding } from '../../../../shared/model/findings/finding.ts';
 import type { ClientSight } from './client.ts';
-import { type Cluster, spell } from './cluster-model.ts';
+import { type Cluster, namesOf } from './cluster-model.ts';
 
 /** A volume as shown by `gluster volume info` or by Mortar, with bricks in Gluster's order as HOST:PATH. */
 export interface KnownVolume {
@@ -91,7 +91,7 @@ function compareErrors({ cluster, gluster, clients, findings }: Views): string[]
   const isTold = (words: readonly string[]) => told.some((finding) => speaksOf(finding, words));
   const unexplained = clients.flatMap(({ volume, errors }) => {
     const bricks = gluster.find(({ name }) => name === volume)?.bricks ?? [];
-    const hosts = bricks.map((brick) => brick.slice(0, brick.indexOf(':')));
+    const hosts = bricks.map((brick) => brick.slice(0, brick.indexOf(':/')));
     const areFilesMissing = errors.every((error) => /No such file|cannot be read$/.test(error));
     const areHidden = findings.some(({ code, subject }) => code === 'files-hidden' && subject === volume);
     return errors.length === 0 || (areFilesMissing && areHidden) || isTold([volume, ...hosts])
@@ -116,18 +116,14 @@ function findFalseAlarms({ cluster, clients, findings }: Views): string[] {
     .map(({ code, subject, sentence }) => `all is well, and Mortar has ${code} ${subject}: ${sentence}`);
 }
 
-/** Returns all names that a finding may use for a server. */
-function namesOf(cluster: Cluster, server: number): string[] {
-  return [spell(cluster, server, 'name'), spell(cluster, server), spell(cluster, server, 'address')];
-}
-
 function speaksOf({ subject, sentence }: ListedFinding, words: readonly string[]): boolean {
-  const said = `${subject} ${sentence}`.toLowerCase().split(/[\s,:;/()"]+/);
-  return words.some((word) => said.includes(word.toLowerCase()));
+  // A colon ends a word, except in an IPv6 address.
+  const said = `${subject} ${sentence}`.toLowerCase().match(/[\da-f:]+::[\da-f]+|[^\s,:;/()"]+/g);
+  return words.some((word) => said?.includes(word.toLowerCase()));
 }
 
 function withSmallHost(brick: string): string {
-  const colon = brick.indexOf(':');
+  const colon = brick.indexOf(':/');
   return `${brick.slice(0, colon).toLowerCase()}${brick.slice(colon)}`;
 }
 

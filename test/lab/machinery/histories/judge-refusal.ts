@@ -7,7 +7,8 @@ import {
   disksPerServer,
   hasCopies,
   membersOf,
-  spell,
+  namesOf,
+  rootDisk,
   type Volume,
 } from './cluster-model.ts';
 
@@ -66,16 +67,13 @@ export function findUntrue(
 
 function speaksOfWound(reason: string, cluster: Cluster): boolean {
   const { wound } = cluster;
-  return (
-    wound !== null &&
-    [spell(cluster, wound.server, 'name'), spell(cluster, wound.server)].some((name) => reason.includes(name))
-  );
+  return wound !== null && namesOf(cluster, wound.server).some((name) => reason.includes(name));
 }
 
 /** Returns the number of members that have a disk without a brick of the volume. */
 function serversWithRoom(volume: Volume, cluster: Cluster): number {
   return membersOf(cluster).filter((server) => {
-    const taken = bricksOf(volume).filter((brick) => brick.server === server);
+    const taken = bricksOf(volume).filter((brick) => brick.server === server && brick.disk !== rootDisk);
     return new Set(taken.map(({ disk }) => disk)).size < disksPerServer;
   }).length;
 }

@@ -3,6 +3,7 @@ import { parseArgs } from 'node:util';
 import { distributions } from '../host/lab-record.ts';
 import { describePlayed } from './play-history.ts';
 import { playSeeds } from './play-seeds.ts';
+import { describeSite } from './site.ts';
 
 const usage = `npm run test:histories -- [OPTIONS]
   --seeds N          how many histories to play (10)
@@ -51,8 +52,8 @@ async function play(): Promise<void> {
       const isWell = played.faults.length === 0;
       say(
         isWell
-          ? `seed ${played.seed}: ${seconds}, ${played.lines.at(-1)}`
-          : describePlayed(played, distribution),
+          ? `seed ${played.seed} (${describeSite(played.site)}): ${seconds}, ${played.lines.at(-1)}`
+          : describePlayed(played),
       );
     },
   });

@@ -4,13 +4,15 @@ import { describeError } from '../../../../shared/lib/errors.ts';
 import { createRandom } from '../../../simulation/random.ts';
 import { changeByMortar, drawChange } from './change-by-mortar.ts';
 import { mountVolume, teachNames } from './client.ts';
-import { type Cluster, type Command, spell } from './cluster-model.ts';
+import type { Cluster, Command } from './cluster-model.ts';
 import { settle } from './look-at-cluster.ts';
-import { type Pool, serversInPool } from './pool.ts';
+import { namePeers, type Pool } from './pool.ts';
+import { describeSite, type Site } from './site.ts';
 import { writeHistory } from './write-history.ts';
 
 export interface Played {
   readonly seed: number;
+  readonly site: Site;
   /** All commands and problems in order, in the form of a shell session. */
   readonly lines: readonly string[];
   /** Errors of Mortar or of the history itself; empty if there were none. */
@@ -30,7 +32,7 @@ export async function playHistory(
   count: number,
   onLine: (line: string) => void,
 ): Promise<Played> {
-  const { mortar, client, network } = pool;
+  const { mortar, client, site } = pool;
   const lines: string[] = [];
   const faults: string[] = [];
   const tell = (line: string) => {
@@ -45,14 +47,14 @@ export async function playHistory(
   const differ = async (cluster: Cluster) =>
     blame(await settle(pool, cluster, faults, (difference) => onLine(`  waiting: ${difference}`)));
 
-  const steps = writeHistory(seed, { steps: count, servers: serversInPool, network });
+  const steps = writeHistory(seed, { steps: count, site, subnet: mortar.lab.subnet });
   let cluster: Cluster | null = null;
   try {
     for (const { kind, commands, after } of steps) {
       tell(`# ${kind}`);
       if (cluster === null) {
         await teachNames(client, after);
-        await pool.namePeers(after.isMember.map((_, at) => spell(after, at + 1)));
+        await namePeers(pool, after);
       }
       for (const command of commands) {
         tell(`gluster${command.on}# ${command.line}`);
@@ -64,7 +66,7 @@ export async function playHistory(
       cluster = after;
       await differ(after);
     }
-    if (cluster === null) return { seed, lines, faults };
+    if (cluster === null) return { seed, site, lines, faults };
     const change = drawChange(cluster, createRandom(`change ${seed}`));
     tell(`# Mortar is asked for: ${JSON.stringify(change.wanted)} of ${change.volume.name}`);
     const changed = await changeByMortar(mortar, client, cluster, change);
@@ -74,7 +76,7 @@ export async function playHistory(
   } catch (error) {
     blame([`this history cannot be played: ${describeError(error)}`]);
   }
-  return { seed, lines, faults };
+  return { seed, site, lines, faults };
 }
 
 async function type({ mortar }: Pool, { on, line }: Command): Promise<void> {
@@ -93,12 +95,12 @@ async function type({ mortar }: Pool, { on, line }: Command): Promise<void> {
 }
 
 /** Formats a failed history for developers. */
-export function describePlayed({ seed, lines, faults }: Played, distribution: string): string {
+export function describePlayed({ seed, site, lines, faults }: Played): string {
   return [
-    `seed ${seed} on ${distribution} fails:`,
+    `seed ${seed} (${describeSite(site)}) fails:`,
     ...faults.map((fault) => `  ${fault}`),
     '  what was typed:',
     ...lines.map((line) => `    ${line}`),
-    `  to play it again: node test/lab/machinery/histories/main.ts --seeds 1 --from ${seed} --distribution ${distribution}`,
+    `  to play it again: node test/lab/machinery/histories/main.ts --seeds 1 --from ${seed} --distribution ${site.distribution}`,
   ].join('\n');
 }

@@ -1,8 +1,8 @@
-// Plays many seeds on a few pools in parallel. A pool that cannot be cleared after a history is replaced with a new one.
-import { describeError } from '../../../../shared/lib/errors.ts';
+// Plays many seeds, a few in parallel. Each gets new servers in its own layout.
 import type { Distribution } from '../host/lab-record.ts';
 import { type Played, playHistory } from './play-history.ts';
-import { type Pool, startPool } from './pool.ts';
+import { startPool } from './pool.ts';
+import { drawSite } from './site.ts';
 
 export interface SeedsToPlay {
   readonly seeds: readonly number[];
@@ -27,27 +27,10 @@ async function playOn(
   left: number[],
   { distribution, steps, say, onLine, onPlayed }: Omit<SeedsToPlay, 'seeds' | 'pools'>,
 ): Promise<void> {
-  let pool: Pool | null = null;
-  try {
-    for (let seed = left.shift(); seed !== undefined; seed = left.shift()) {
-      pool ??= await startPool({ name, distribution, say });
-      const beganAt = performance.now();
-      onPlayed(await playHistory(pool, seed, steps, onLine), performance.now() - beganAt);
-      pool = left.length === 0 ? pool : await cleared(pool, say);
-    }
-  } finally {
-    await pool?.stop();
-  }
-}
-
-/** Returns the pool in its initial state; null if that failed and the pool was stopped. */
-async function cleared(pool: Pool, say: (line: string) => void): Promise<Pool | null> {
-  try {
-    await pool.clear();
-    return pool;
-  } catch (error) {
-    say(`a pool is booted again: ${describeError(error)}`);
-    await pool.stop();
-    return null;
+  for (let seed = left.shift(); seed !== undefined; seed = left.shift()) {
+    const beganAt = performance.now();
+    const pool = await startPool(name, drawSite(seed, distribution), say);
+    const played = await playHistory(pool, seed, steps, onLine).finally(pool.mortar.stop);
+    onPlayed(played, performance.now() - beganAt);
   }
 }

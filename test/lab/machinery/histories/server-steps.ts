@@ -20,7 +20,7 @@ export const detachPeer: DrawStep = (cluster, random) => {
   if (cluster.wound !== null || members.length < 3 || idle.length === 0) return null;
   const server = random.pick(idle);
   const after = withMember(cluster, server, false);
-  return { commands: [gluster(after, random, `peer detach ${spell(cluster, server, 'name')}`)], after };
+  return { commands: [gluster(after, random, `peer detach ${spell(cluster, server)}`)], after };
 };
 
 export const attachPeer: DrawStep = (cluster, random) => {

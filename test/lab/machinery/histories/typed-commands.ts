@@ -1,6 +1,14 @@
 // Commands that several steps use. PURE.
 import type { Random } from '../../../simulation/random.ts';
-import { type Brick, type Cluster, type Command, membersOf, specOf, type Volume } from './cluster-model.ts';
+import {
+  type Brick,
+  type Cluster,
+  type Command,
+  membersOf,
+  rootDisk,
+  specOf,
+  type Volume,
+} from './cluster-model.ts';
 
 /** Runs on any member of the pool, because Gluster accepts commands on all of them. */
 export function gluster(cluster: Cluster, random: Random, words: string): Command {
@@ -9,6 +17,11 @@ export function gluster(cluster: Cluster, random: Random, words: string): Comman
 
 export function specsOf(bricks: readonly Brick[]): string {
   return bricks.map(specOf).join(' ');
+}
+
+/** Returns the end of a command that creates these bricks. */
+export function newSpecsOf(bricks: readonly Brick[]): string {
+  return `${specsOf(bricks)}${bricks.some(({ disk }) => disk === rootDisk) ? ' force' : ''}`;
 }
 
 /** Starts a rebalance, or only a fix-layout if `how` is `fix-layout start`, and waits for its end. */

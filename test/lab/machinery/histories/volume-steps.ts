@@ -10,12 +10,13 @@ import {
   membersOf,
   pickVolume,
   type Step,
+  spell,
   type Volume,
   volumeNamed,
   withSet,
   withVolume,
 } from './cluster-model.ts';
-import { awaitHeal, gluster, rebalance, specsOf } from './typed-commands.ts';
+import { awaitHeal, gluster, newSpecsOf, rebalance, specsOf } from './typed-commands.ts';
 
 /** Names given by people and by programs. Kubernetes names volumes after the claim, its namespace and a UUID. */
 const volumeNames = [
@@ -64,7 +65,7 @@ export const createVolume: DrawStep = (cluster, random) => {
   for (let sets = random.between(1, shape === 'distribute' ? 3 : 2); sets > 0; sets -= 1) {
     after = withSet(after, volumeNamed(after, name), random);
   }
-  const words = [name, ...shapes[shape].args, specsOf(bricksOf(volumeNamed(after, name)))].join(' ');
+  const words = [name, ...shapes[shape].args, newSpecsOf(bricksOf(volumeNamed(after, name)))].join(' ');
   return {
     commands: [
       gluster(cluster, random, `volume create ${words}`),
@@ -83,7 +84,7 @@ export const setOption: DrawStep = (cluster, random) => {
 /** Allows only the site's machines to mount the volume, by their addresses. */
 export const restrictClients: DrawStep = (cluster, random) => {
   const volume = pickVolume(cluster, random);
-  const machines = [...cluster.isMember, 'the client'].map((_, at) => `${cluster.network}.${at + 1}`);
+  const machines = [...cluster.isMember, 'the client'].map((_, at) => spell(cluster, at + 1, 'address'));
   return volume && set(cluster, random, volume, 'auth.allow', machines.join(','));
 };
 
@@ -120,7 +121,7 @@ export const addBricks: DrawStep = (cluster, random) => {
   const follow = random.pick([null, 'fix-layout start', 'start'] as const);
   return {
     commands: [
-      gluster(cluster, random, `volume add-brick ${volume.name} ${specsOf(added)}`),
+      gluster(cluster, random, `volume add-brick ${volume.name} ${newSpecsOf(added)}`),
       ...(follow === null ? [] : rebalance(cluster, random, volume, follow)),
     ],
     after,

@@ -3,6 +3,7 @@ import { createRandom, type Random } from '../../../simulation/random.ts';
 import { abandonRemoval, endRemoval, refillDisk, replaceBrick, resetBrick, swapDisk } from './brick-steps.ts';
 import { type Cluster, type DrawStep, foundCluster, type Step } from './cluster-model.ts';
 import { attachPeer, detachPeer, reinstallServer, restartGlusterd, restoreServer } from './server-steps.ts';
+import type { Site } from './site.ts';
 import {
   addBricks,
   addCopies,
@@ -46,16 +47,15 @@ export interface HistoryStep extends Step {
 export interface HistoryShape {
   /** Maximum number of steps. */
   readonly steps: number;
-  readonly servers: number;
-  /** The first three numbers of the servers' addresses. */
-  readonly network: string;
+  readonly site: Site;
+  readonly subnet: number;
 }
 
 /** The same seed and shape give the same steps. With more steps, the history only gets longer. */
-export function writeHistory(seed: number, { steps, servers, network }: HistoryShape): HistoryStep[] {
+export function writeHistory(seed: number, { steps, site, subnet }: HistoryShape): HistoryStep[] {
   const random = createRandom(`history ${seed}`);
   const history: HistoryStep[] = [];
-  let cluster = foundCluster(network, servers, random.stream('site'));
+  let cluster = foundCluster(site, subnet, random.stream('site'));
   while (history.length < steps) {
     const step = drawStep(cluster, random.stream(`step ${history.length}`));
     history.push(step);
