@@ -51,7 +51,13 @@ export function asDeclared(
   cluster: DeclaredCluster | null,
   name: string,
 ): { options: Record<string, string> } {
-  const volume = cluster?.volumes.find((each) => each.name === name);
-  const all = cluster === null || volume === undefined ? [] : declaredOptions(cluster, volume);
-  return { options: Object.fromEntries(all.map(({ option, value }) => [option, value])) };
+  return { options: (cluster && optionsByVolume(cluster).get(name)) ?? {} };
 }
+
+const optionsByVolume = memoize((cluster: DeclaredCluster) => {
+  const recordOf = (volume: DeclaredVolume) =>
+    Object.fromEntries(declaredOptions(cluster, volume).map(({ option, value }) => [option, value]));
+  return new Map<string, Record<string, string>>(
+    cluster.volumes.map((volume) => [volume.name, recordOf(volume)]),
+  );
+});

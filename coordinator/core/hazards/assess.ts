@@ -1,6 +1,7 @@
 // Answers every question about the hazards of a volume from the table. Previews, approvals, orders, risks and findings all ask here, so they
 // cannot disagree. Only the detectors that a question needs are run.
 
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Risk } from '../../../shared/model/plan/risk.ts';
 import { bricksOf } from '../cluster/cluster.ts';
 import type { Effect, Hazard, Operation, Setting, Situation, Symptom } from './hazard.ts';
@@ -19,14 +20,11 @@ export interface Assessment {
 
 export function assess(situation: Situation, table: readonly Hazard[] = hazardTable): Assessment {
   const present = <K extends Effect['kind']>(kind: K, operations: readonly Operation[]) =>
-    table.flatMap((hazard) => {
-      const effects = effectsOf(hazard, kind, operations);
-      if (effects.length === 0 || !applies(hazard, situation)) return [];
-      return effects.flatMap((effect) => {
-        const { detect }: Effect = effect;
-        const sentence = typeof detect === 'string' ? detect : detect(situation);
-        return sentence === null ? [] : [{ effect, sentence }];
-      });
+    effectsIn(table, kind, operations).flatMap(({ hazard, effect }) => {
+      if (!applies(hazard, situation)) return [];
+      const { detect }: Effect = effect;
+      const sentence = typeof detect === 'string' ? detect : detect(situation);
+      return sentence === null ? [] : [{ effect, sentence }];
     });
   const refusals = (...operations: Operation[]) =>
     present('refuse', operations).map(({ sentence }) => sentence);
@@ -41,21 +39,34 @@ export function assess(situation: Situation, table: readonly Hazard[] = hazardTa
       present('warn', operations).map(({ effect, sentence }) => ({ code: effect.code, sentence })),
     settings: (operation) => present('set-first', [operation]).map(({ effect }) => effect.setting),
     findings: () =>
-      table.flatMap((hazard) =>
-        hazard.findings && applies(hazard, situation) ? hazard.findings(situation) : [],
-      ),
+      table
+        .filter((hazard) => hazard.findings && applies(hazard, situation))
+        .flatMap(({ findings }) => findings?.(situation) ?? []),
   };
 }
 
-/** The effects of that kind which `hazard` can have on the operations, each once. */
-export function effectsOf<K extends Effect['kind']>(
-  { effects }: Hazard,
+interface Entry<K extends Effect['kind'] = Effect['kind']> {
+  readonly hazard: Hazard;
+  readonly effect: Extract<Effect, { kind: K }>;
+}
+
+/** The effects of that kind which hazards can have on the operations, each once. */
+export function effectsIn<K extends Effect['kind']>(
+  table: readonly Hazard[],
   kind: K,
   operations: readonly Operation[],
-): Extract<Effect, { kind: K }>[] {
-  const all = new Set(operations.flatMap((operation) => effects[operation]));
-  return [...all].filter((effect): effect is Extract<Effect, { kind: K }> => effect.kind === kind);
+): Entry<K>[] {
+  return entriesOf(table).filter(
+    ({ hazard, effect }) =>
+      effect.kind === kind && operations.some((operation) => hazard.effects[operation].includes(effect)),
+  ) as Entry<K>[];
 }
+
+const entriesOf = memoize((table: readonly Hazard[]): Entry[] =>
+  table.flatMap((hazard) =>
+    [...new Set(Object.values(hazard.effects).flat())].map((effect) => ({ hazard, effect })),
+  ),
+);
 
 /** Whether the volume can have the hazard with its type, options and versions. A server of unknown version closes the gates anyway. */
 export function applies({ versions, appliesTo }: Hazard, situation: Situation): boolean {

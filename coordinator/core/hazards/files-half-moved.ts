@@ -5,7 +5,13 @@ import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { FoundFiles } from '../../../shared/model/report/brick-walk.ts';
 import type { InterruptedMove } from '../../../shared/model/report/gluster.ts';
 import { isTaskActive, type Volume } from '../../../shared/model/volume/volume.ts';
-import { brickSpec, type ClusterBrick, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
+import {
+  brickSpec,
+  bricksOf,
+  type ClusterBrick,
+  type ClusterVolume,
+  type Subvolume,
+} from '../cluster/cluster.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { type Hazard, type Symptom, wait } from './hazard.ts';
 
@@ -21,11 +27,10 @@ export const filesHalfMoved: Hazard = {
   advice: 'Repair the reported files.',
   guide: { page: 'recovery.md', heading: 'Half-moved files' },
   effects: { add: [], layout: [], move: [repair], remove: [repair], commit: [], replace: [] },
-  findings: ({ volume: { volume, subvolumes } }) =>
-    subvolumes.flatMap((subvolume) => [
-      ...findHalfMoved(volume, subvolume),
-      ...subvolume.bricks.flatMap((member) => findFailedSearch(volume, member)),
-    ]),
+  findings: ({ volume }) => [
+    ...findHalfMoved(volume),
+    ...bricksOf(volume).flatMap((member) => findFailedSearch(volume.volume, member)),
+  ],
 };
 
 /** Why files of `volume` must be searched for or repaired before others move, in one sentence; null if they need not. */
@@ -52,15 +57,11 @@ export function noteRestart({ failedTasks = 0 }: StepProgress): string[] {
   return failedTasks === 0 ? [] : [`an earlier attempt failed: to check for half-moved files, ${advice}`];
 }
 
-function findHalfMoved(volume: Volume, subvolume: Subvolume): Symptom[] {
-  return halfMovedOn(subvolume, volume).map(({ spec, sentence }) => {
-    const effect = `clients of ${volume.name} may read outdated copies`;
-    return {
-      code: 'files-half-moved',
-      subject: spec,
-      sentence: `${sentence}: ${effect}`,
-      details: { VOLUME: volume.name },
-    };
+function findHalfMoved(volume: ClusterVolume): Symptom[] {
+  const { name } = volume.volume;
+  return halfMovedIn(volume).map(({ spec, sentence: files }) => {
+    const sentence = `${files}: clients of ${name} may read outdated copies`;
+    return { code: 'files-half-moved', subject: spec, sentence, details: { VOLUME: name } };
   });
 }
 
@@ -70,14 +71,8 @@ function findFailedSearch(volume: Volume, member: ClusterBrick): Symptom[] {
   if (server?.isFresh !== true || move?.problem == null) return [];
   const spec = brickSpec(brick);
   const sentence = `the brick ${spec} of ${volume.name} cannot be searched for half-moved files: ${move.problem}`;
-  return [
-    {
-      code: 'brick-not-searched',
-      subject: spec,
-      sentence,
-      details: { VOLUME: volume.name, SERVER: server.name, BRICK: spec },
-    },
-  ];
+  const details = { VOLUME: volume.name, SERVER: server.name, BRICK: spec };
+  return [{ code: 'brick-not-searched', subject: spec, sentence, details }];
 }
 
 /** All bricks of a subvolume have the same files, so only the first that reports some is listed. */

@@ -4,7 +4,7 @@ import type { Risk } from '../../../shared/model/plan/risk.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { effectsOf } from '../hazards/assess.ts';
+import { effectsIn } from '../hazards/assess.ts';
 import { hazardTable } from '../hazards/hazard-table.ts';
 import { accessRisks } from './access-risks.ts';
 import { brickRisks } from './brick-risks.ts';
@@ -44,6 +44,6 @@ export function recordedRisks({ steps, risks }: Plan): Risk[] {
   return risks ?? (steps.some(movesFiles) ? [...risksOfEveryMove] : []);
 }
 
-const risksOfEveryMove: readonly Risk[] = hazardTable
-  .flatMap((hazard) => effectsOf(hazard, 'warn', ['move']))
-  .flatMap(({ code, detect }) => (typeof detect === 'string' ? { code, sentence: detect } : []));
+const risksOfEveryMove: readonly Risk[] = effectsIn(hazardTable, 'warn', ['move']).flatMap(
+  ({ effect: { code, detect } }) => (typeof detect === 'string' ? { code, sentence: detect } : []),
+);

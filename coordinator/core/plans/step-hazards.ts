@@ -5,7 +5,7 @@ import type { Risk } from '../../../shared/model/plan/risk.ts';
 import type { Step, StepKind } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { volumeById } from '../cluster/cluster.ts';
-import { assess, effectsOf } from '../hazards/assess.ts';
+import { assess, effectsIn } from '../hazards/assess.ts';
 import { type Operation, operationOfStep, type Situation, setsOption } from '../hazards/hazard.ts';
 import { hazardTable } from '../hazards/hazard-table.ts';
 
@@ -56,7 +56,7 @@ export function optionStep({ name, id }: Volume, server: ServerName, option: str
 /** The plan's notes about the options that `steps` set for `operation`. */
 export function settingNotes(steps: readonly Step[], operation: Operation): string[] {
   if (!operationsIn(steps).includes(operation)) return [];
-  return hazardTable
-    .flatMap((hazard) => effectsOf(hazard, 'set-first', [operation]))
-    .flatMap(({ setting }) => (steps.some((step) => setsOption(step, setting)) ? setting.note : []));
+  return effectsIn(hazardTable, 'set-first', [operation]).flatMap(({ effect: { setting } }) =>
+    steps.some((step) => setsOption(step, setting)) ? setting.note : [],
+  );
 }

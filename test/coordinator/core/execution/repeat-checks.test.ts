@@ -1,4 +1,4 @@
-// Checks before an order for plans that change no bricks. The others are in late-hazards.test.ts.
+// Checks before an order for plans that change no bricks. The others are in hazard-table.test.ts.
 import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { startPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';

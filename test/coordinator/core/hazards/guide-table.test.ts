@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { effectsOf } from '../../../../coordinator/core/hazards/assess.ts';
+import { effectsIn } from '../../../../coordinator/core/hazards/assess.ts';
 import { allOperations, type Hazard } from '../../../../coordinator/core/hazards/hazard.ts';
 import { hazardTable } from '../../../../coordinator/core/hazards/hazard-table.ts';
 
@@ -12,7 +12,7 @@ const betweenMarkers = /(?<=<!-- hazards -->\n).*(?=<!-- \/hazards -->)/s;
 
 function rowOf(hazard: Hazard): string {
   const { id, versions, trigger, harm, response, advice, guide } = hazard;
-  const codes = effectsOf(hazard, 'warn', allOperations).map(({ code }) => code);
+  const codes = effectsIn([hazard], 'warn', allOperations).map(({ effect }) => effect.code);
   const names = [...new Set([id, ...codes])].map((name) => `\`${name}\``).join(', ');
   const link = guide && `[${advice}](${guide.page}#${guide.heading.toLowerCase().replaceAll(' ', '-')})`;
   const cells = [versions ? `${names} (${versions.name})` : names, trigger, harm, response, link ?? advice];
