@@ -2,7 +2,6 @@
 
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
-import { isHanging } from '../cluster/brick-port.ts';
 import { brickSpec, type Cluster, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { belongsOnRoot } from '../cluster/root-reserve.ts';
 import type { State } from '../cluster/state.ts';
@@ -46,7 +45,7 @@ function findDown(volume: Volume, { index, bricks }: Subvolume): Finding[] {
   const { down, needed, isLost } = quorumOfSet(volume, bricks);
   if (!isLost) return [];
   const rule = bricks.length === 1 ? '' : `, but ${needed} of its ${bricks.length} bricks must be up`;
-  const state = down.some(isHanging) ? 'not responding' : 'down';
+  const state = down.some(({ isUp }) => isUp !== false) ? 'not responding' : 'down';
   const why = `${listBricks(down)} ${down.length === 1 ? 'is' : 'are'} ${state}${rule}`;
   const sentence = `subvolume ${index + 1} of ${volume.name} is offline: ${why}`;
   return [makeFinding('subvolume-down', subvolumeSubject(volume, index), sentence)];
