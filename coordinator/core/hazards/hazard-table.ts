@@ -5,6 +5,7 @@ import { allowListIncomplete } from './allow-list-incomplete.ts';
 import { allowListOutdated } from './allow-list-outdated.ts';
 import { appendsRepeated } from './appends-repeated.ts';
 import { bricksHalfAdded } from './bricks-half-added.ts';
+import { bricksNeedNames } from './bricks-need-names.ts';
 import { clientsStranded } from './clients-stranded.ts';
 import { deletedOpenFiles } from './deleted-open-files.ts';
 import { directoriesMissing } from './directories-missing.ts';
@@ -55,4 +56,5 @@ export const hazardTable: readonly Hazard[] = [
   mixedVersions,
   clientsStranded,
   quotasUnsafe,
+  bricksNeedNames,
 ];

@@ -3,11 +3,22 @@
 import { atTime } from '../../../shared/lib/time.ts';
 import type { MountsState } from '../../../shared/model/configuration/configuration-state.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
-import { type GlusterMount, knownOptions } from '../../../shared/model/report/gluster-mount.ts';
+import {
+  type GlusterMount,
+  knownOptions,
+  type UnmountedLine,
+} from '../../../shared/model/report/gluster-mount.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { lastingMissed } from '../clients/cut-off-clients.ts';
-import { brickSpec, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
+import { mountOptions } from '../clients/mount-options.ts';
+import {
+  brickSpec,
+  type Cluster,
+  type ClusterVolume,
+  onlineServers,
+  volumeByName,
+} from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { makeFinding } from './make-finding.ts';
@@ -16,14 +27,18 @@ export function mountFindings({ server, sections }: Report): Finding[] {
   const mounts = seen(sections.mounts) ?? [];
   const declared = seen(sections.configuration)?.parts.mounts?.mounts ?? [];
   return [
-    ...mounts.flatMap((mount) => findSilent(server, mount)),
     ...mounts.flatMap((mount) => findLocalFiles(server, mount)),
+    ...(seen(sections.unmounted) ?? []).map((line) => unmountedFinding(server, line)),
     ...declared.flatMap((mount) => findMissing(server, mount)),
   ];
 }
 
+/** The findings that depend on the volumes, which a client does not report. */
 export function clientFindings(state: State, cluster: Cluster): Finding[] {
-  return cluster.volumes.flatMap((volume) => findCutOff(state, cluster, volume));
+  const silent = onlineServers(cluster).flatMap(({ name, state: { report } }) =>
+    (seen(report.sections.mounts) ?? []).flatMap((mount) => findSilent(name, mount, cluster)),
+  );
+  return [...silent, ...cluster.volumes.flatMap((volume) => findCutOff(state, cluster, volume))];
 }
 
 /** Clients that miss the same bricks share a clause. */
@@ -49,7 +64,7 @@ const answerWords = {
   failing: 'has been failing',
 } as const;
 
-function findSilent(name: string, mount: GlusterMount): Finding[] {
+function findSilent(name: string, mount: GlusterMount, cluster: Cluster): Finding[] {
   const { mountPoint, source, volume, answer, error, since, mended, isOwn } = mount;
   const subject = `${name}:${mountPoint}`;
   const what = `the mount of ${volume ?? source} on ${subject}`;
@@ -58,7 +73,7 @@ function findSilent(name: string, mount: GlusterMount): Finding[] {
     const why = answer === 'silent' || error === null ? '' : `: ${error}`;
     const sentence = `${what} ${answerWords[answer]} since ${atTime(since)}${whose}${why}`;
     const foreignCase = mount.isBoundPart ? 'bound' : 'by-hand';
-    const OPTIONS = knownOptions(mount).join(',') || 'defaults';
+    const OPTIONS = mountOptions(knownOptions(mount), volumeByName(cluster, volume ?? '')?.volume, source);
     const details = {
       as: isOwn ? undefined : foreignCase,
       SERVER: name,
@@ -74,6 +89,13 @@ function findSilent(name: string, mount: GlusterMount): Finding[] {
   if (mended === null) return slow;
   const sentence = `${what} was mounted again at ${atTime(mended.at)}: ${mended.reason}`;
   return [...slow, makeFinding('mount-mended', subject, sentence)];
+}
+
+function unmountedFinding(name: string, { mountPoint, source, volume, hasFiles }: UnmountedLine): Finding {
+  const subject = `${name}:${mountPoint}`;
+  const files = hasFiles ? ', and the directory has local files' : '';
+  const sentence = `${volume ?? source} on ${subject} is in /etc/fstab, but not mounted${files}`;
+  return makeFinding('fstab-unmounted', subject, sentence, { SERVER: name, MOUNT: mountPoint });
 }
 
 function findLocalFiles(name: string, { mountPoint, hidesFiles }: GlusterMount): Finding[] {

@@ -6,7 +6,7 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { Dropped } from '../../../shared/model/report/dropped.ts';
-import type { UnmountedLine } from '../../../shared/model/report/gluster-mount.ts';
+import { whyIpv6Missing } from '../../../shared/model/report/missing-ipv6.ts';
 import { type Report, type SectionName, sectionValues } from '../../../shared/model/report/report.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/report/section.ts';
 import { servedQuotasOn } from '../../../shared/model/volume/quota-daemon.ts';
@@ -17,21 +17,17 @@ import { listed } from '../cluster/wording.ts';
 import { freePortsIn } from '../pool/free-ports.ts';
 import { silentDiskFindings } from './disk-findings.ts';
 import { findBlockedServices } from './gateway-findings.ts';
-import { findMissingIpv6, findUnnamedBricks } from './ipv6-findings.ts';
 import { makeFinding } from './make-finding.ts';
 import { mountFindings } from './mount-findings.ts';
 
 export function reportFindings(cluster: Cluster): Finding[] {
-  return onlineServers(cluster)
-    .flatMap(({ state, role }) => findIn(state.report, role))
-    .concat(cluster.volumes.flatMap(findUnnamedBricks));
+  return onlineServers(cluster).flatMap(({ state, role }) => findIn(state.report, role));
 }
 
 const findIn = memoize((report: Report, role: Role): readonly Finding[] => [
   ...findFailedSections(report, role),
   ...silentDiskFindings(report),
   ...mountFindings(report),
-  ...(seen(report.sections.unmounted) ?? []).map((line) => unmountedFinding(report.server, line)),
   ...findQuotaDaemonDown(report),
   ...findNoFreePort(report),
   ...findMissingIpv6(report, role),
@@ -109,11 +105,11 @@ function findQuotaDaemonDown({ server, sections }: Report): Finding[] {
   return [makeFinding('quota-daemon-down', server, sentence, { VOLUME: first, SERVER: server })];
 }
 
-function unmountedFinding(name: string, { mountPoint, source, volume, hasFiles }: UnmountedLine): Finding {
-  const subject = `${name}:${mountPoint}`;
-  const files = hasFiles ? ', and the directory has local files' : '';
-  const sentence = `${volume ?? source} on ${subject} is in /etc/fstab, but not mounted${files}`;
-  return makeFinding('fstab-unmounted', subject, sentence, { SERVER: name, MOUNT: mountPoint });
+function findMissingIpv6({ server, sections }: Report, role: Role): Finding[] {
+  const sentence = role === 'server' ? whyIpv6Missing(server, sections) : null;
+  return sentence === null
+    ? []
+    : [makeFinding('glusterd-without-ipv6', server, sentence, { SERVER: server })];
 }
 
 function findNoFreePort(report: Report): Finding[] {

@@ -1,6 +1,7 @@
 // Predicts the effects of shutting down a server now: inaccessible files, interrupted operations, and clients that mount volumes from it.
 // Unknown state counts as an obstacle.
 
+import { hostOfSource } from '../../../shared/model/declared/mount-rules.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { isTaskActive } from '../../../shared/model/volume/volume.ts';
 import { isHanging } from '../cluster/brick-port.ts';
@@ -146,7 +147,7 @@ function mountsFrom(cluster: Cluster, server: ClusterServer): string[] {
     ({ name, state }) =>
       name !== server.name &&
       seen(state.report.sections.mounts)?.some(
-        ({ isOwn, source }) => !isOwn && names.has(source.slice(0, source.indexOf(':'))),
+        ({ isOwn, source }) => !isOwn && names.has(hostOfSource(source)),
       ),
   );
   if (mounting.length === 0) return [];

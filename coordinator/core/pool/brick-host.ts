@@ -7,6 +7,7 @@ import type { HostName, ServerName } from '../../../shared/model/names.ts';
 import { isHost, type NewBrick, placeOf } from '../../../shared/model/plan/goal.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { needsHostName } from './ipv6.ts';
 import { knownNames, namesOfBricks } from './known-names.ts';
 import { addressesOfHost, resolvedNames } from './resolved-names.ts';
 
@@ -35,7 +36,7 @@ export function brickHost(cluster: Cluster, { name: volume, bricks }: Volume, se
     Math.min(unfit, ...addressesOf(name).map((address) => distance(address, others.flatMap(addressesOf))));
   const [best] = names
     .filter(isHost)
-    .filter((name) => rank(name) < unfit)
+    .filter((name) => rank(name) < unfit && !needsHostName(name, found))
     .sort((a, b) => rank(a) - rank(b) || remoteness(a) - remoteness(b));
   if (best !== undefined && best !== (server as string)) return { host: best, note: null };
   const note = `the bricks of ${volume} are named like ${others[0]}, and no such name of ${server} is known: its brick is named ${server}, which every client must be able to resolve`;

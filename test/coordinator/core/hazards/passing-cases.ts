@@ -58,6 +58,10 @@ export const passingCases: Record<string, HazardCase> = {
     of: 'directories-reset',
     appears: { change: everywhere(bricks({ isRootLocked: true })) },
   },
+  'IPv6 on GlusterFS 11': {
+    of: 'bricks-need-names',
+    appears: { change: all(everywhere(runs('11.1')), set({ 'transport.address-family': 'inet6' }).change) },
+  },
   'a quota on GlusterFS 11': {
     of: 'quotas-unsafe',
     appears: { change: all(everywhere(runs('11.1')), set({ 'features.quota': 'on' }).change) },

@@ -14,6 +14,7 @@ import {
   buildState,
   type ClusterSpec,
   morning,
+  onServer,
   type StateSpec,
 } from '../../../support/clusters/cluster-builder.ts';
 import { createPool, runToEnd } from '../../../support/plans/simulated-pool.ts';
@@ -212,4 +213,18 @@ test('a proposal of an earlier version, which named them by the names of servers
   const { hash, steps } = ask(clusterWith(byAddress), { plans });
   expect(hash).not.toBe(old.hash);
   expect(specsOf(steps).map(({ host }) => host)).not.toContain('gluster1');
+});
+
+test.each([
+  ['10.3', 'fd00::4'],
+  ['11.1', 'gluster4'],
+])('beside IPv6 addresses, a server with GlusterFS %s is called %s', (version, host) => {
+  const spec = clusterWith({ gluster1: 'fd00::1', gluster2: 'fd00::2', gluster3: 'fd00::3' });
+  const withVersion = onServer(
+    'gluster4',
+    gluster(() => ({ version })),
+  );
+  const state = buildState(spec, { change: (report) => withVersion(knownAs('fd00::4').change!(report)) });
+  const cluster = viewCluster(state, morning);
+  expect(brickHost(cluster, cluster.volumes[0]!.volume, 'gluster4' as ServerName).host).toBe(host);
 });
