@@ -10,6 +10,7 @@ import { clientsStranded } from './clients-stranded.ts';
 import { deletedOpenFiles } from './deleted-open-files.ts';
 import { directoriesMissing } from './directories-missing.ts';
 import { directoriesReset } from './directories-reset.ts';
+import { directoriesUnlisted } from './directories-unlisted.ts';
 import { filesDuplicatedInCrash } from './files-duplicated-in-crash.ts';
 import { filesHalfMoved } from './files-half-moved.ts';
 import { filesHidden } from './files-hidden.ts';
@@ -57,4 +58,5 @@ export const hazardTable: readonly Hazard[] = [
   clientsStranded,
   quotasUnsafe,
   bricksNeedNames,
+  directoriesUnlisted,
 ];

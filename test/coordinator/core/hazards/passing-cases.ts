@@ -66,4 +66,5 @@ export const passingCases: Record<string, HazardCase> = {
     of: 'quotas-unsafe',
     appears: { change: all(everywhere(runs('11.1')), set({ 'features.quota': 'on' }).change) },
   },
+  'directories on new bricks': { of: 'directories-unlisted', appears: {} },
 };
