@@ -21,6 +21,7 @@ import { locksLost } from './locks-lost.ts';
 import { mixedVersions } from './mixed-versions.ts';
 import { modeForced } from './mode-forced.ts';
 import { movesLimited } from './moves-limited.ts';
+import { newFilesUnreadable } from './new-files-unreadable.ts';
 import { quotasUnsafe } from './quotas-unsafe.ts';
 import { rebalanceDeletesFiles } from './rebalance-deletes-files.ts';
 import { rootAttributesLost } from './root-attributes-lost.ts';
@@ -59,4 +60,5 @@ export const hazardTable: readonly Hazard[] = [
   quotasUnsafe,
   bricksNeedNames,
   directoriesUnlisted,
+  newFilesUnreadable,
 ];

@@ -67,4 +67,5 @@ export const passingCases: Record<string, HazardCase> = {
     appears: { change: all(everywhere(runs('11.1')), set({ 'features.quota': 'on' }).change) },
   },
   'directories on new bricks': { of: 'directories-unlisted', appears: {} },
+  'racing creates on a full subvolume': { of: 'new-files-unreadable', appears: {} },
 };
