@@ -18,6 +18,7 @@ import { filesLostInCrash } from './files-lost-in-crash.ts';
 import { hardLinksLost } from './hard-links-lost.ts';
 import type { Hazard } from './hazard.ts';
 import { locksLost } from './locks-lost.ts';
+import { lookupsHang } from './lookups-hang.ts';
 import { mixedVersions } from './mixed-versions.ts';
 import { modeForced } from './mode-forced.ts';
 import { movesLimited } from './moves-limited.ts';
@@ -61,4 +62,5 @@ export const hazardTable: readonly Hazard[] = [
   bricksNeedNames,
   directoriesUnlisted,
   newFilesUnreadable,
+  lookupsHang,
 ];
