@@ -82,7 +82,10 @@ export function previewDeclared(state: State, now: number): DeclaredPreview {
 
 /** The approvals that applying the previewed declaration gives. A plan for disks leaves the places of the volume's bricks open. */
 export function consentsIn({ pieces }: DeclaredPreview): NonNullable<Declaration['consents']> {
-  return pieces.map(({ subject, plan, disks }) => {
+  // The first consent of a subject counts, and a volume may be called "pool" too. Forming the pool needs no hash.
+  const rank = ({ plan }: DeclaredPiece): number => Number(plan?.goal.kind === 'form-pool');
+  const ordered = pieces.toSorted((a, b) => rank(a) - rank(b));
+  return ordered.map(({ subject, plan, disks }) => {
     const hash = plan?.hash ?? null;
     if (disks === undefined) return { subject, hash };
     return { subject, hash: null, disks: { bytes: bytesOf(disks), hash } };

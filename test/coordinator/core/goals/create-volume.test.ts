@@ -1,7 +1,7 @@
 // Declared volumes come about: placed before the pool is there, made with their options, and adopted where they are there already.
 import { expect, test } from 'vitest';
 import { checkPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
-import { previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
+import { consentsIn, previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
@@ -50,6 +50,12 @@ function run(pool: SimulatedPool, declared: DeclaredCluster, seconds = 400): voi
     pool.now += 1000;
   }
 }
+
+test('the consent for a volume called "pool" is not that for forming the pool', () => {
+  const shown = preview(withVolumes(volume('pool', 'replica 3')), bare);
+  expect(shown.pieces.map(({ plan }) => plan?.goal.kind)).toEqual(['form-pool', 'create-volume']);
+  expect(consentsIn(shown)[0]?.hash).toBe(shown.pieces[1]?.plan?.hash);
+});
 
 test('a volume is made with its options before it is started', () => {
   const shard = { options: { 'features.shard-block-size': '64MB' }, allow: ['web', '10.0.1.*'] };
