@@ -36,7 +36,9 @@ const reportedStore = memoize(({ sections }: Report): Filesystem | SilentFilesys
 export function isStoreFull(server: ClusterServer | undefined): boolean {
   const store = server === undefined ? null : storeOf(server);
   if (store === null || isSilent(store)) return false;
-  return store.isReadOnly || store.freeBytes < leastStoreBytes || lacksInodes(store, leastStoreInodes);
+  // glusterd runs as root, so it can use the blocks that ext4 reserves.
+  const freeBytes = store.freeBytes + (store.rootFreeBytes ?? 0);
+  return store.isReadOnly || freeBytes < leastStoreBytes || lacksInodes(store, leastStoreInodes);
 }
 
 /** The consequence for the servers called `names`, in one sentence. */

@@ -50,16 +50,17 @@ describeLab('servers with only a root disk', () => {
   });
 
   /** Waits until `mortar COMMAND` prints `wanted`, or without that, succeeds. */
-  const until = (command: string, wanted?: RegExp) =>
-    waitFor(`mortar ${command}`, planLimitMs, async () => {
+  async function until(command: string, wanted?: RegExp): Promise<void> {
+    const ask = (words: string) => beta.run(['sh', '-c', `mortar ${words} 2>&1`]);
+    await waitFor(`mortar ${command}`, planLimitMs, async () => {
       // Each call starts Node.
-      await sleep(2_000);
-      const { code, stdout, stderr } = await beta.run(['sh', '-c', `mortar ${command}`]);
-      if (wanted?.test(stdout) ?? code === 0) return true;
-      throw new Error(
-        stdout + stderr + (await beta.sh('mortar health; mortar plans; mortar volumes pool; true')),
-      );
+      await sleep(3_000);
+      const { code, stdout } = await ask(command);
+      return wanted?.test(stdout) ?? code === 0;
+    }).catch(async (cause: unknown) => {
+      throw new Error((await ask(command)).stdout + (await ask('status')).stdout, { cause });
     });
+  }
 
   async function enrol(server: Server, options = ''): Promise<void> {
     await server.sh('dpkg --install /packages/mortar-runtime_*.deb /packages/mortar-agent_*.deb');
@@ -110,7 +111,7 @@ describeLab('servers with only a root disk', () => {
     await beta.sh('mortar policy pool --set mode=auto --set limits.maxBricks=3 --set holdSeconds=0');
     // Clients learn of a full subvolume with the next file after a second.
     await alpha.sh(`cd ${pool}; n=0
-      while [ $(df --output=pcent . | tr -dc 0-9) -lt 83 ] && [ $n -lt 40 ]; do n=$((n + 1)); fallocate -l 40M film$n; sleep 0.5; done`);
+      while [ $(df --output=pcent . | tr -dc 0-9) -lt 83 ] && [ $n -lt 50 ]; do n=$((n + 1)); fallocate -l 40M film$n; sleep 0.5; done`);
     await until('plans', /grow-pool.*done/);
     expect(await alpha.sh('gluster volume info pool')).toContain(`${gamma.name}:/srv/gluster-vol/pool-3`);
     await expectUploads();

@@ -16,7 +16,7 @@ describeLab('bricks on root filesystems', () => {
     mortar = await startMortarLab({
       ...{ name: 'root-bricks', servers: 3, slots: ['/bricks/b1'], diskSizeBytes: 600 * mebibyte },
       layout: { bricks: 'root' },
-      agentLines: ['root_slot = { path = "/srv/offered" }'],
+      agentLines: ['[root_slot]', 'path = "/srv/offered"'],
     });
     first = mortar.lab.server(1);
     // More than a disk holds, so plans must tell the system's files from those of bricks.

@@ -39,6 +39,7 @@ const full = { freeBytes: 3 * 1024 ** 2 };
 
 test.each<[string, Record<string, FilesystemChange>, boolean]>([
   ['a full root filesystem', { '/': full }, true],
+  ['space that only root can use', { '/': { ...full, rootFreeBytes: GiB } }, false],
   ['a full /var', { '/': {}, '/var': full }, true],
   ['a /var that can only be read', { '/': {}, '/var': { isReadOnly: true } }, true],
   ['a /var without inodes', { '/': {}, '/var': { inodesFree: 10 } }, true],
