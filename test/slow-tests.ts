@@ -90,6 +90,7 @@ export const slowTests = {
     ['coordinator/core/goals/shrinking', 3, 'main'],
     ['coordinator/core/growth/a-year', 15, 'main+shard'],
     ['coordinator/core/growth/size-growth', 2, 'main+shard'],
+    ['coordinator/core/hazards/hazard-table', 15, 'main'],
     ['coordinator/core/health/collect-findings', 3, 'main'],
     ['coordinator/core/kept-conclusions', 15, 'main+shard'],
     ['coordinator/core/laws', 80, 'main+shard'],
