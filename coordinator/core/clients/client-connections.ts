@@ -7,6 +7,7 @@ import { seen } from '../../../shared/model/report/section.ts';
 import type { VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import { portOf } from '../cluster/brick-port.ts';
 import type { Cluster, ClusterBrick, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
+import { bricksOf } from '../cluster/cluster.ts';
 import { stableList } from '../cluster/stable-list.ts';
 
 export interface Connections {
@@ -63,10 +64,10 @@ const clientFinder = memoize((hosts: readonly Host[]): ClientAt => {
   };
 });
 
-export const connectionsIn = memoize(({ subvolumes }: ClusterVolume): readonly (readonly Connections[])[] =>
-  subvolumes
-    .map(({ bricks }) => bricks.map(connectionsOf).filter((each) => each !== null))
-    .filter((set) => set.length > 0),
+export const connectionsIn = memoize((volume: ClusterVolume): readonly Connections[] =>
+  bricksOf(volume)
+    .map(connectionsOf)
+    .filter((each) => each !== null),
 );
 
 function connectionsOf(member: ClusterBrick): Connections | null {

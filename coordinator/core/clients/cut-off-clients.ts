@@ -49,7 +49,7 @@ function keysOf(missed: MissedBricks, id: VolumeId): readonly string[] {
 
 const compareConnections = memoize((volume: ClusterVolume, clientAt: ClientAt): MissedBricks => {
   const clientsOf = ({ addresses }: Connections) => clientsAmong(addresses, clientAt);
-  const all = connectionsIn(volume).flat();
+  const all = connectionsIn(volume);
   if (new Set(all.map((each) => clientsOf(each).size)).size < 2) return new Map();
   const witnesses = all.filter(({ isShared }) => !isShared);
   const known = onSeveralServers(witnesses, clientsOf);

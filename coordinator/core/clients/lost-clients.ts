@@ -56,11 +56,7 @@ export function lostClients(
 
 /** The hosts outside of the pool that use the volume. Members of the pool log in with a password. */
 export function clientsOf(cluster: Cluster, volume: ClusterVolume): Client[] {
-  const connected = new Set(
-    connectionsIn(volume)
-      .flat()
-      .flatMap(({ addresses }) => addresses),
-  );
+  const connected = new Set(connectionsIn(volume).flatMap(({ addresses }) => addresses));
   // A client can have the same address as a server in the network of its containers.
   for (const name of volume.knownBy)
     for (const address of seen(serverNamed(cluster, name)?.state.report.sections.addresses) ?? [])

@@ -76,11 +76,11 @@ const isAddress = (client: string): boolean => normalizeAddress(client) !== null
 
 /** Clients that miss bricks have their own finding. An address that only one server sees may be that of a container on it. */
 function onAllBricks(volume: ClusterVolume, clientAt: ClientAt): ReadonlySet<string> {
-  const bricks = connectionsIn(volume)
-    .flat()
-    .filter(({ isShared }) => !isShared);
+  const bricks = connectionsIn(volume).filter(({ isShared }) => !isShared);
   if (bricks.every(({ server }) => server === bricks[0]?.server)) return new Set();
-  return bricks.map(({ addresses }) => clientsAmong(addresses, clientAt)).reduce((a, b) => a.intersection(b));
+  return bricks
+    .map(({ addresses }) => clientsAmong(addresses, clientAt))
+    .reduce((a, b) => (a.isSubsetOf(b) ? a : a.intersection(b)));
 }
 
 interface HostMount extends GlusterMount {

@@ -1,6 +1,5 @@
 // Matches bricks with the servers that hold them, by peer UUID.
 
-import { memoize } from '../../../shared/lib/memoize.ts';
 import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import { type Brick, mostBricks } from '../../../shared/model/report/brick.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
@@ -43,14 +42,11 @@ export function ownersAmong(servers: readonly ClusterServer[], dead: ReadonlySet
   return owners;
 }
 
-/** Cached with these lists, which stay the same while other parts of the server's reports change. */
-export const inventoryOf = memoize(
-  (listed: readonly Brick[], filesystems: readonly Filesystem[]): Inventory => {
-    const bricks = new Map<string, Brick>();
-    for (const brick of listed) if (!bricks.has(brick.path)) bricks.set(brick.path, brick);
-    return { listed, bricks, filesystems: filesystemsByMountPoint(filesystems) };
-  },
-);
+export function inventoryOf(listed: readonly Brick[], filesystems: readonly Filesystem[]): Inventory {
+  const bricks = new Map<string, Brick>();
+  for (const brick of listed) if (!bricks.has(brick.path)) bricks.set(brick.path, brick);
+  return { listed, bricks, filesystems: filesystemsByMountPoint(filesystems) };
+}
 
 /** The first one if two have the same mount point. */
 function filesystemsByMountPoint(filesystems: readonly Filesystem[]): ReadonlyMap<string, Filesystem> {

@@ -6,7 +6,6 @@ import {
   takeTurns,
   turnsPerActivation,
 } from '../../../../coordinator/core/cluster/take-turns.ts';
-import { randomCases } from '../../../support/random/random-cases.ts';
 
 const anyTasks = fc
   .array(fc.record({ emergencyRank: fc.constantFrom(undefined, undefined, 0, 1), isMarked: fc.boolean() }), {
@@ -30,7 +29,6 @@ test('every task gets a turn, although others are emergencies or always due', ()
       }
       expect(tasks.filter(({ key }) => (last.get(key)?.result ?? -1) < round)).toEqual([]);
     }),
-    { numRuns: randomCases(100) },
   );
 });
 
@@ -49,6 +47,5 @@ test('when an obstacle ends for several tasks, the first of them starts', () => 
       }
       expect(started[0]).toBe(tasks.find(({ isMarked }) => isMarked)?.key);
     }),
-    { numRuns: randomCases(100) },
   );
 });
