@@ -16,7 +16,7 @@ function rowOf(hazard: Hazard): string {
   const names = [...new Set([id, ...codes])].map((name) => `\`${name}\``).join(', ');
   const link = guide && `[${advice}](${guide.page}#${guide.heading.toLowerCase().replaceAll(' ', '-')})`;
   const cells = [versions ? `${names} (${versions.name})` : names, trigger, harm, response, link ?? advice];
-  return `| ${cells.join(' | ')} |`.replace(/\b(auth|cluster|network|storage)\.[a-z-]+/g, '`$&`');
+  return `| ${cells.join(' | ')} |`.replace(/(?<=[ [])(auth|cluster|network|storage)\.[a-z-]+/g, '`$&`');
 }
 
 const table = [
