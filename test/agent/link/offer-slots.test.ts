@@ -52,6 +52,8 @@ test.each([
   ['', ['/dev/null'], undefined, 'A blank disk is declared'],
   ['', ['/'], undefined, 'use --root-slot'],
   ['', [`${disk}/my bricks`], undefined, 'has a space'],
+  ['', [disk], disk, 'so use --slot'],
+  ['[[slots]]\npath = "/bricks/b1"', [], '/bricks/b1', 'would be invalid'],
   ['', [disk], '/etc/bricks', 'belongs to the system'],
   ['slots = [{ path = "/bricks/b1" }]', [disk], undefined, 'edit that file'],
 ])('refuses %#, and keeps the file', async (text, slots, rootSlot, why) => {
