@@ -21,7 +21,7 @@ import type { JournalView } from '../../api/views/journal-view.ts';
 import type { MaintenanceView } from '../../api/views/maintenance-view.ts';
 import type { MeshView } from '../../api/views/mesh-view.ts';
 import type { MountView } from '../../api/views/mount-view.ts';
-import type { ListedTarget } from '../../api/views/notification-view.ts';
+import type { ListedTarget, ShownTarget } from '../../api/views/notification-view.ts';
 import type { ListedPlan, PlanView } from '../../api/views/plan-view.ts';
 import type { PolicySettingView } from '../../api/views/policy-preview-view.ts';
 import type { NamesView, SearchView } from '../../api/views/search-view.ts';
