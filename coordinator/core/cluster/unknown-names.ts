@@ -4,6 +4,7 @@ import { ownerOfAlias } from '../../../shared/model/declared/declared-cluster.ts
 import { describeAlias } from '../../../shared/model/names.ts';
 import type { Cluster } from './cluster.ts';
 import type { State } from './state.ts';
+import { describeUnread, unreadOn } from './unread.ts';
 
 /** Whether a volume called `name` is declared, even if it does not exist yet. */
 export function isDeclaredVolume({ declaration }: State, name: string): boolean {
@@ -11,7 +12,9 @@ export function isDeclaredVolume({ declaration }: State, name: string): boolean 
 }
 
 /** Why there is no volume called `name`, with the most similar name. */
-export function noSuchVolume({ volumes }: Cluster, name: string): string {
+export function noSuchVolume({ servers, volumes }: Cluster, name: string): string {
+  const unread = unreadOn(servers, 'volume').find(({ entry }) => entry.name === name);
+  if (unread !== undefined) return describeUnread(unread.server.name, unread.entry);
   const names = volumes.map(({ volume }) => volume.name);
   return `no server reports a volume called ${name}${didYouMean(name, names)}`;
 }

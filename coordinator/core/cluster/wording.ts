@@ -1,5 +1,7 @@
 // Formats percentages, lists and times for sentences (sizes and durations: shared/lib). The result does not depend on the machine's locale
 // or time zone.
+
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type ClusterBrick } from './cluster.ts';
 
 /** `12.3%`: one decimal, rounded down, so 19.99% does not read as "20.0%, below 20%". */
@@ -22,4 +24,9 @@ export function listNames(items: readonly { readonly name: string }[]): string {
 
 export function listBricks(members: readonly ClusterBrick[]): string {
   return listed(members.map(({ brick }) => brickSpec(brick)));
+}
+
+/** `films/2`: the subject for the subvolume with index 1. */
+export function subvolumeSubject({ name }: Volume, index: number): string {
+  return `${name}/${index + 1}`;
 }

@@ -41,9 +41,9 @@ export function whyNotStarted(state: State, cluster: Cluster, record: PlanRecord
   const [violation] = checkPlan(record.plan, cluster, policiesOf(state));
   const hazards = assessSteps(record.plan.steps, { state, cluster });
   return (
+    hazards.refusals()[0] ??
     goalRuleOf(record.plan.goal).whyNotNow(state, cluster, record) ??
     (violation && describeViolation(violation)) ??
-    hazards.refusals()[0] ??
     hazards.waits()[0] ??
     null
   );

@@ -3,6 +3,7 @@
 import { planRebalance } from '../goals/plan-rebalance.ts';
 import { checkRebalance } from '../goals/rebalance-goal.ts';
 import { growthWithoutLayout } from '../growth/past-rebalances.ts';
+import { assess } from '../hazards/assess.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { describeViolation } from '../plans/violation.ts';
@@ -18,11 +19,11 @@ export function whyLayoutIncomplete({ state, volume, policy }: VolumeFacts): str
     : `the rebalance of ${growth.plan.id} has failed, so some directories may not use the new bricks`;
 }
 
-/** The decision to fix the layout of a volume that needs space; null if no growth has left it incomplete. */
+/** The decision to fix the layout of a volume that needs space; null if no growth has left it incomplete, or a hazard prevents it. */
 export function whetherLayoutFixed(question: Question): Answer | null {
   const { state, volume, policy } = question;
   const why = whyLayoutIncomplete(question);
-  if (why === null) return null;
+  if (why === null || assess(question).obstacles(['layout']).length > 0) return null;
   const { name, id } = volume.volume;
   const goal = { kind: 'rebalance', volume: name, volumeId: id, isLayoutOnly: true, throttle: null } as const;
   const crossing = describeCrossing(question);

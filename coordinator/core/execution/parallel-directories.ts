@@ -44,7 +44,7 @@ export function withDirectoryOutcomes({ outcomes }: State, record: PlanRecord, n
   }, record);
 }
 
-interface Situation {
+interface DirectoryContext {
   readonly progress: StepProgress;
   /** The current step gets its message from advance-plan.ts. */
   readonly isCurrent: boolean;
@@ -54,7 +54,7 @@ interface Situation {
 
 function changeAfter(
   outcome: Outcome,
-  { progress, isCurrent, isEnding, now }: Situation,
+  { progress, isCurrent, isEnding, now }: DirectoryContext,
 ): Partial<StepProgress> {
   const { kind, message } = outcome;
   if (kind === 'done')

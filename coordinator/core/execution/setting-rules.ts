@@ -8,7 +8,7 @@ import { closedGates, gatesWithoutOptions, type VolumeGateName } from '../gates/
 import { observeChange } from './observe-change.ts';
 import { changeByCommand, poolServers, type StepRule, type VolumeStep, volumeOfStep } from './step-rule.ts';
 
-type Setting = 'set-option' | 'set-throttle' | 'start-volume';
+type SettingKind = 'set-option' | 'set-throttle' | 'start-volume';
 
 export const setOptionRule = ruleOf<'set-option'>(
   ({ option, value }) => `${option} = ${value}`,
@@ -29,7 +29,7 @@ export const setThrottleRule = ruleOf<'set-throttle'>(
 );
 
 /** The rule of a setting called `what`, which a volume has if `isIn` returns true. The gates in `except` are ignored. */
-function ruleOf<K extends Setting>(
+function ruleOf<K extends SettingKind>(
   what: (step: StepOf<K>) => string,
   isIn: (volume: Volume, step: StepOf<K>) => boolean,
   except: (cluster: Cluster, volume: ClusterVolume, step: StepOf<K>) => readonly VolumeGateName[],

@@ -7,8 +7,7 @@ import type { Hazard } from './hazard.ts';
 export const lookupsHang: Hazard = {
   id: 'lookups-hang',
   versions: { name: 'before 11', includes: (version) => !isAtLeast11(version) },
-  appliesTo: ({ volume }) => volume.subvolumes.length > 1,
-  trigger: 'One client looks up a name while another creates it.',
+  trigger: 'With several subvolumes, one client looks up a name while another creates it.',
   harm: 'Rarely, the program hangs until its mount is ended.',
   response: 'Does not detect this. Plans turn cluster.lookup-optimize off, which makes it likelier.',
   advice: 'Use GlusterFS 11.1 on clients.',

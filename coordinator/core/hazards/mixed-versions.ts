@@ -19,7 +19,7 @@ export const mixedVersions: Hazard = {
   advice: 'Stop the volume for the upgrade.',
   effects: { add: [hold], layout: [hold], move: [hold], remove: [hold], commit: [hold], replace: [risk] },
   findings({ volume }) {
-    const sentence = whyBrickVersionsDiffer(volume);
+    const sentence = volume.volume.status === 'started' ? whyBrickVersionsDiffer(volume) : null;
     return sentence === null
       ? []
       : [{ code: 'brick-versions-differ', subject: volume.volume.name, sentence }];

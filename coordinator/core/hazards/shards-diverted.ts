@@ -2,6 +2,7 @@
 
 import { isSharded } from '../../../shared/model/volume/volume.ts';
 import { parseSpaceLimit } from '../cluster/brick-space.ts';
+import { subvolumeSubject } from '../cluster/wording.ts';
 import type { Hazard, Situation, Symptom } from './hazard.ts';
 import { freeDiskLimit } from './moves-limited.ts';
 
@@ -25,7 +26,12 @@ function findDivertedShards({ volume: { volume, subvolumes } }: Situation): Symp
       return [];
     const sentence = `subvolume ${index + 1} of ${name} has less free space than cluster.min-free-disk (${limit}): writes to new shards can fail`;
     return [
-      { code: 'shards-diverted', subject: `${name}/${index + 1}`, sentence, details: { VOLUME: name } },
+      {
+        code: 'shards-diverted',
+        subject: subvolumeSubject(volume, index),
+        sentence,
+        details: { VOLUME: name },
+      },
     ];
   });
 }

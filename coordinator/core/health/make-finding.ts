@@ -9,7 +9,6 @@ import { aboutVolumes } from '../../../shared/model/findings/catalogue/volumes.t
 import { type Finding, type FindingCode, findingCatalogue } from '../../../shared/model/findings/finding.ts';
 import { writeRemedy } from '../../../shared/model/findings/remedy.ts';
 import { severities } from '../../../shared/model/findings/severity.ts';
-import type { Volume } from '../../../shared/model/volume/volume.ts';
 
 /** The words in capitals in a remedy that stand for a value. */
 type Placeholder =
@@ -63,11 +62,6 @@ export function makeFinding(
   });
   const finding = { code, severity: kind.severity, subject, sentence, cause: advice.cause };
   return { ...finding, ...writeRemedy(advice, fill), ...(actions.length > 0 && { actions }) };
-}
-
-/** `films/2`: the subject for the subvolume with index 1. */
-export function subvolumeSubject({ name }: Volume, index: number): string {
-  return `${name}/${index + 1}`;
 }
 
 /** The volume that `subject` names; undefined if it names something else, such as a subvolume (`films/2`). */

@@ -5,7 +5,7 @@ import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { belongsOnRoot } from '../cluster/root-reserve.ts';
 import type { State } from '../cluster/state.ts';
-import { listBricks } from '../cluster/wording.ts';
+import { listBricks, subvolumeSubject } from '../cluster/wording.ts';
 import { describeUnknownBacklog, healBacklog } from '../gates/heal-backlog.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import {
@@ -16,7 +16,7 @@ import {
   volumesWithoutDaemon,
 } from '../redundancy/heal-daemons.ts';
 import { hasAllFiles, unevenSets, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
-import { makeFinding, subvolumeSubject } from './make-finding.ts';
+import { makeFinding } from './make-finding.ts';
 import { hasAdvancingPlan, newlyHealing } from './plan-findings.ts';
 import { neededBricks, quorumOfSet } from './volume-condition.ts';
 

@@ -20,12 +20,12 @@ import {
   volumeByName,
   volumesNamed,
 } from '../cluster/cluster.ts';
+import { subvolumeSubject } from '../cluster/wording.ts';
 import { glusterHosts } from '../pool/gluster-hosts.ts';
 import { needsHostName } from '../pool/ipv6.ts';
 import { concludeMesh } from '../pool/mesh/conclude-mesh.ts';
 import type { MeshConclusion } from '../pool/mesh/mesh-conclusion.ts';
 import { bricksWithoutDaemon, volumesWithoutDaemon } from '../redundancy/heal-daemons.ts';
-import { subvolumeSubject } from './make-finding.ts';
 import { findDoubtedPeers } from './peer-findings.ts';
 import {
   type FindSuspects,

@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { HazardView } from '../../../coordinator/api/views/hazard-view.ts';
 import { buildState, type StateSpec } from '../../support/clusters/cluster-builder.ts';
+import { gluster } from '../../support/reports/section-changes.ts';
 import { serveOnPort } from '../api/served-state.ts';
 import { everywhere, plans, runs, set } from '../core/hazards/case-parts.ts';
 import { runMortar } from './run-mortar.ts';
@@ -52,4 +53,20 @@ test('an unknown volume is an error', async () => {
     code: 1,
     stderr: 'mortar: no server reports a volume called films; available: vol1\n',
   });
+});
+
+test('a volume that no server can read is answered with the reason', async () => {
+  const halfAdded = gluster(({ volumes }) => ({
+    volumes: [],
+    unread: volumes.map(({ id, name }) => ({
+      kind: 'volume',
+      id,
+      name,
+      problem: 'it lists 7',
+      listedBrickCount: 7,
+    })),
+  }));
+  expect((await risks(['vol1'], { change: everywhere(halfAdded) })).stderr).toContain(
+    'vol1 has half-added bricks',
+  );
 });

@@ -11,7 +11,6 @@ import {
   type ClusterSpec,
   onServer,
   type StateSpec,
-  type VolumeSpec,
 } from '../../../support/clusters/cluster-builder.ts';
 import {
   activate,
@@ -81,14 +80,17 @@ function failRebalance(pool: SimulatedPool): void {
 }
 
 test.each([
-  ['auto', 'auto', 'done'],
-  ['auto', 'off', 'done'],
-  ['plan', 'auto', 'proposed'],
+  ['auto', 'auto', '0000', ['done']],
+  ['auto', 'off', '0000', ['done']],
+  ['plan', 'auto', '0000', ['proposed']],
+  ['auto', 'auto', '0644', []],
 ] as const)(
-  'a growth whose rebalance has left such files gets one fix-layout, with mode=%s and balance.mode=%s',
-  (mode, balanceMode, end) => {
+  'a growth whose rebalance has left such files gets a fix-layout, with mode=%s, balance.mode=%s and the forced mode %s: %j',
+  (mode, balanceMode, forced, ends) => {
     const pool = createPool(full);
     failRebalance(pool);
+    const volume = pool.cluster.volumes.vol1!;
+    volume.options = { ...volume.options, 'storage.force-create-mode': forced };
     const vol1 = { ...auto, mode, balance: { ...balance, mode: balanceMode } };
     for (let minute = 0; minute < 40; minute += 1) {
       activate(pool, {
@@ -99,8 +101,11 @@ test.each([
       pool.now += 60_000;
     }
     expect([...pool.memory.plans.values()]).toMatchObject([
-      { status: 'failed', message: expect.stringContaining('half-moved file') },
-      { status: end, plan: { steps: [{ kind: 'fix-layout' }] } },
+      {
+        status: 'failed',
+        message: expect.stringContaining(forced === '0000' ? 'half-moved file' : 'force-create-mode'),
+      },
+      ...ends.map((status) => ({ status, plan: { steps: [{ kind: 'fix-layout' }] } })),
     ]);
     const { decisions } = activate(pool, { policies: { vol1 }, change: halfMoved });
     expect(decisions[0]?.sentence).not.toContain('mortar rebalance');

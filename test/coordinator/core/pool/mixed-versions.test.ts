@@ -84,6 +84,8 @@ test.each([
     expect(effects.join().includes('must be stopped first')).toBe(kind === 'disperse' && !failsNow);
     const declared = { name: volume.volume.name, type: 'replica 3', tags: [], options: {} };
     const stopped = { ...volume, volume: { ...volume.volume, status: 'stopped' as const } };
+    expect(hazards.findings().map(({ code }) => code)).toEqual(failsNow ? ['brick-versions-differ'] : []);
+    expect(assess({ state, cluster, volume: stopped }).findings()).toEqual([]);
     const { told } = compareVolume(declare({}), declared, cluster, stopped);
     expect(told.join().includes('once all its servers run GlusterFS 11')).toBe(failsNow);
   },
