@@ -11,6 +11,7 @@ import {
   type ClusterSpec,
   onServer,
   type StateSpec,
+  type VolumeSpec,
 } from '../../../support/clusters/cluster-builder.ts';
 import {
   activate,
