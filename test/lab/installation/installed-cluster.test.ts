@@ -24,7 +24,7 @@ const policy = {
 };
 
 interface Plan {
-  readonly id: string;
+  readonly goal: string;
   readonly status: string;
 }
 
@@ -73,7 +73,7 @@ describeLab('three servers with the packages', () => {
   const plans = async (): Promise<Plan[]> => {
     // Each call starts Node.
     await sleep(1_000);
-    return (await ask('plans')).items;
+    return (await ask('plans')).items.filter(({ goal }: Plan) => goal === 'grow');
   };
 
   test('are healthy and have a mounted volume after the quick start of the README', async () => {
