@@ -1,4 +1,5 @@
 // Plays many seeds, a few in parallel. Each gets new servers in its own layout.
+import { setup as bundleOnce } from '../cluster/bundles.ts';
 import type { Distribution } from '../host/lab-record.ts';
 import { type Played, playHistory } from './play-history.ts';
 import { startPool } from './pool.ts';
@@ -19,7 +20,9 @@ export interface SeedsToPlay {
 export async function playSeeds({ seeds, pools, ...options }: SeedsToPlay): Promise<void> {
   const left = [...seeds];
   const numbers = Array.from({ length: Math.min(pools, left.length) }, (_, at) => at + 1);
-  await Promise.all(numbers.map((number) => playOn(`histories-${process.pid}-${number}`, left, options)));
+  const removeBundles = await bundleOnce();
+  const plays = numbers.map((number) => playOn(`histories-${process.pid}-${number}`, left, options));
+  await Promise.all(plays).finally(removeBundles);
 }
 
 async function playOn(
