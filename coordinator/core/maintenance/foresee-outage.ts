@@ -61,6 +61,7 @@ export function findObstacles(state: State, cluster: Cluster, server: ClusterSer
   const sets = setsOn(cluster, server);
   const staying = new Set(sets.flatMap(({ up }) => up.flatMap((member) => member.server ?? [])));
   const unknown = whyVolumesUnknown(cluster, server) ?? whyReachUnknown(cluster, [...staying]);
+  const heals = pendingHeals(cluster, server);
   return [
     ...otherMaintenance(state, server),
     ...(unknown === null ? [] : [unknown]),
@@ -69,7 +70,7 @@ export function findObstacles(state: State, cluster: Cluster, server: ClusterSer
     ...sets.flatMap((set) => whyCutOff(cluster, server, set)),
     ...new Set(sets.flatMap(whyCannotReconnect)),
     ...whyQuorumLost(cluster, server),
-    ...pendingHeals(cluster, server),
+    ...(heals.length > 0 ? heals : whyTooEarly(sets)),
     ...sets.flatMap(
       ({ set, up }) =>
         describeUnfilled(unfilledBricks(set.bricks).filter((member) => up.includes(member))) ?? [],
@@ -108,6 +109,15 @@ export function pendingHeals(cluster: Cluster, server: ClusterServer): string[] 
     const unknown = unknownBacklog(volume.kind, up, isSharing);
     return unknown.length === 0 ? [] : [describeUnknownBacklog(unknown)];
   });
+}
+
+/**
+ * A brick that has just started may have missed writes, although no heal shows yet: the counts of the others are up to half a minute old,
+ * and in a dispersed set new marks look like files in flight. `lingeringHeals` is null until an agent has watched a process for a minute.
+ */
+function whyTooEarly(sets: readonly SharedSet[]): string[] {
+  const started = sets.flatMap(({ up }) => up.filter((member) => member.seen?.lingeringHeals === null));
+  return started.length === 0 ? [] : [describeUnknownBacklog(started)];
 }
 
 /** The part of a rebalance that runs on the server would fail. */

@@ -47,8 +47,6 @@ for (const [name, distribution, shape, layout] of cases) {
     }
 
     async function expectNoAlarm(): Promise<void> {
-      // The check waits for the results of all probes.
-      for (const server of mortar.lab.servers) await untilSpare(server);
       expect((await mortar.get('/v1/findings?severity=critical')).items).toEqual([]);
     }
 
@@ -86,9 +84,8 @@ for (const [name, distribution, shape, layout] of cases) {
     });
     afterAll(() => mortar?.stop());
 
-    test('has no critical finding', expectNoAlarm);
-
     test('expands automatically, with the hosts that its bricks have', async () => {
+      await expectNoAlarm();
       await mortar.send('PUT', '/v1/volumes/films/policy', eagerPolicy(2 * bricks));
       const { sizeBytes, freeBytes } = await spaceOf(client, mountPoint);
       await client.sh(
@@ -120,19 +117,25 @@ for (const [name, distribution, shape, layout] of cases) {
       await expectNoAlarm();
     });
 
-    test('serves its client without each server that may go offline', async () => {
-      for (const server of mortar.lab.servers) {
+    test('has no critical finding when all probes have results', async () => {
+      await untilSpare(client);
+      await expectNoAlarm();
+    });
+
+    // The second server is asked at once, while the first one still lacks files.
+    test('serves its client while two servers go offline in turn', async () => {
+      for (const server of mortar.lab.servers.slice(0, 2)) {
         await stopWhenAllowed(server);
         await untilOthersAreNeeded(server);
         await server.sh('systemctl start glusterd');
         await waitUntilConnected(mortar.lab.servers);
       }
-      await expectNoAlarm();
     });
 
     if (layout.networks === 'two') {
       test('can spare only the server that has lost the storage network', async () => {
-        const isolated = mortar.lab.server(2);
+        const isolated = mortar.lab.server(3);
+        await untilSpare(client);
         isolated.cutNetwork('storage');
         await untilOthersAreNeeded(isolated);
         await stopWhenAllowed(isolated);

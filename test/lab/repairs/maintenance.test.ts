@@ -13,7 +13,7 @@ import { describeLab } from '../machinery/describe-lab.ts';
 import { syncDisks } from '../machinery/faults/power-cut.ts';
 import { readHealth } from '../machinery/operator/follow-remedy.ts';
 import { codeUnder } from '../machinery/operator/read-guide.ts';
-import { type MortarLab, startMortarLab, writerProgram } from '../mortar.ts';
+import { type MortarLab, startMortarLab, untilReported, writerProgram } from '../mortar.ts';
 
 const mebibyte = 1024 ** 2;
 const name = 'maintenance';
@@ -34,6 +34,11 @@ describeLab('servers in maintenance', () => {
   beforeAll(async () => {
     mortar = await startMortarLab({ name, servers: 4, clients: 1, diskSizeBytes: 400 * mebibyte });
     await makeVolume(mortar.lab.servers, { name: 'vol1', shape: 'replica 3', slot: '/bricks/b1' });
+    await untilReported(mortar, 'vol1', 3);
+    await mortar.until('the check to allow it', async () => {
+      const { isSafe } = await mortar.get('/v1/servers/gluster1/outage');
+      return isSafe;
+    });
   });
   afterAll(() => mortar?.stop());
 
@@ -41,10 +46,6 @@ describeLab('servers in maintenance', () => {
     const client = mortar.lab.server(4);
     await client.sh(`mkdir ${mountPoint}
       mount -t glusterfs -o backup-volfile-servers=gluster2:gluster3 gluster1:/vol1 ${mountPoint}`);
-    await mortar.until('the check to allow it', async () => {
-      const { isSafe } = await mortar.get('/v1/servers/gluster1/outage');
-      return isSafe;
-    });
     const writing = client.sh(
       `${writerProgram} write ${mountPoint} ${list} ${200 * mebibyte} ${mebibyte / 4}`,
       {

@@ -47,6 +47,18 @@ const healing = onServer('gluster1', ({ bricks }) => ({
   },
 }));
 
+const restarted = onServer('gluster1', ({ bricks }) => ({
+  bricks: {
+    kind: 'seen',
+    seenAt: morning,
+    value: seenValue(bricks).map((each) => ({ ...each, pendingHeals: 0, lingeringHeals: null })),
+  },
+}));
+
+test('a server whose own brick has just started can go offline again', () => {
+  expect(foresee(clusterWith(replica3), { change: restarted }, 'gluster1').obstacles).toEqual([]);
+});
+
 test.each<[string, ClusterSpec, StateSpec, RegExp]>([
   [
     'files without another copy',
@@ -98,6 +110,18 @@ test.each<[string, ClusterSpec, StateSpec, RegExp]>([
     clusterWith(replica3),
     { change: healing },
     /^subvolume 1 of films has pending heals on gluster1:\/bricks\/b1\/films$/,
+  ],
+  [
+    'a replica that has just started, before the others have counted what it missed',
+    clusterWith(replica3),
+    { change: restarted },
+    /^gluster1:\S+ may have pending heals/,
+  ],
+  [
+    'a brick of a disperse 2+1 that has just started',
+    clusterWith({ kind: 'disperse', members: 3, redundancy: 1, bricks: on(1, 2, 3) }),
+    { change: restarted },
+    /^gluster1:\S+ may have pending heals/,
   ],
   [
     'files that are being moved',
