@@ -212,7 +212,7 @@ export const slowTests = {
     ['lab/installation/dispersed-upgrade', 90, 'shard'],
     ['lab/installation/gluster-upgrade', 15, 'shard'],
     ['lab/installation/joining', 90, 'shard'],
-    ['lab/installation/layouts', 400, 'shard'],
+    ['lab/installation/layouts', 900, 'shard'],
     ['lab/installation/packages', 330, 'shard'],
     ['lab/installation/root-disks', 300, 'shard'],
     ['lab/moves/appends', 90, 'shard'],
