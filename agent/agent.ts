@@ -4,7 +4,8 @@ import { AssertionError } from '../shared/lib/assert.ts';
 import { version } from '../shared/lib/version.ts';
 import type { ConfigurationState, FirewallState } from '../shared/model/configuration/configuration-state.ts';
 import type { Report, SectionName, SectionValue } from '../shared/model/report/report.ts';
-import { hasFailed, type Section } from '../shared/model/report/section.ts';
+import { hasFailed, type Section, seen } from '../shared/model/report/section.ts';
+import { usesIpv6 } from '../shared/model/volume/ipv6.ts';
 import { encodeMessage } from '../shared/protocol/messages.ts';
 import { subjects } from '../shared/protocol/subjects.ts';
 import type { Bus } from '../shared/runtime/bus.ts';
@@ -88,7 +89,12 @@ export function createAgent(edges: AgentEdges): Agent {
     runMesh({
       ...link,
       origin: createOrigins(config.name, run, clock),
-      probe: createTcpProbe(resolver, connectTcp, clock),
+      probe: createTcpProbe(
+        resolver,
+        connectTcp,
+        clock,
+        () => seen(observation.sections().gluster)?.volumes.some(usesIpv6) === true,
+      ),
       onTrouble: () => lookForRules(observation, clock),
       onError,
     });

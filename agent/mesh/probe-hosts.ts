@@ -8,18 +8,21 @@ import type { ProbeOutcome, TcpProbe } from './tcp-probe.ts';
 interface Attempt {
   /** The main one first. */
   readonly hosts: readonly HostName[];
+  /** How many of the first `hosts` have bricks. */
+  readonly brickHostCount: number;
   readonly port: number;
   readonly timeoutMs: number;
-  /** Servers use every network of the pool. A client may be in only one of them. */
+  /** Servers use every network of the pool. A client needs one that has bricks. */
   readonly needsAll: boolean;
 }
 
 /** Returns the outcome that decides, with its host. Servers try the ports of bricks on the main host only. */
 export async function probeHosts(
   probe: TcpProbe,
-  { hosts, port, timeoutMs, needsAll }: Attempt,
+  { hosts, brickHostCount, port, timeoutMs, needsAll }: Attempt,
 ): Promise<ProbeOutcome & { readonly host: HostName }> {
-  const tried = needsAll && port !== glusterdPort ? hosts.slice(0, 1) : hosts;
+  const ofServers = port === glusterdPort ? hosts : hosts.slice(0, 1);
+  const tried = needsAll ? ofServers : hosts.slice(0, brickHostCount);
   const outcomes = await Promise.all(
     tried.map(async (host) => ({ ...(await probe(host, port, timeoutMs)), host })),
   );

@@ -44,7 +44,7 @@ export function runMesh(edges: MeshEdges): RunningMesh {
   const now = createSteadyTime(clock);
   const ends: Array<() => void> = [];
   const rumours = new Map<ServerName, () => void>();
-  let hosts = new Map<ServerName, RosterServer['hosts']>();
+  let listed = new Map<ServerName, RosterServer>();
   let epoch = 0;
   let isContested = false;
   let isRunning = false;
@@ -83,7 +83,8 @@ export function runMesh(edges: MeshEdges): RunningMesh {
 
   async function tryPort(action: Extract<MeshAction, { kind: 'probe' }>): Promise<void> {
     const { id, target, port, timeoutMs } = action;
-    const attempt = { hosts: hosts.get(target) ?? [target], port, timeoutMs, needsAll: hosts.has(server) };
+    const { hosts = [target], brickHostCount = 1 } = listed.get(target) ?? {};
+    const attempt = { hosts, brickHostCount, port, timeoutMs, needsAll: listed.has(server) };
     const { result, address, host } = await probeHosts(probe, attempt);
     act(mesh.probed(id, result, address, now(), host));
   }
@@ -110,7 +111,7 @@ export function runMesh(edges: MeshEdges): RunningMesh {
     isContested = roster.epoch < epoch;
     if (isContested) return;
     epoch = roster.epoch;
-    hosts = new Map(roster.servers.map((each) => [each.name, each.hosts]));
+    listed = new Map(roster.servers.map((each) => [each.name, each]));
     mesh.setRoster(roster, now());
     const near = new Set(mesh.neighbours());
     for (const [name, end] of rumours) {

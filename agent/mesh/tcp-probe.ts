@@ -2,6 +2,7 @@
 // is returned, never thrown. A refused connection differs from a timeout: it is a response from the host.
 import { connect } from 'node:net';
 import { systemCodeOf } from '../../shared/lib/errors.ts';
+import { isIpv6Address } from '../../shared/lib/ip-address.ts';
 import type { ProbeResult } from '../../shared/model/mesh/view.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import { createOneAtATime } from '../../shared/runtime/one-at-a-time.ts';
@@ -24,7 +25,13 @@ const mostLookups = 4;
 /** A slower resolver also makes Gluster's own connections slow. */
 const lookupLimitMs = 1_000;
 
-export function createTcpProbe(resolver: Resolver, connectTo: TcpConnect, clock: Clock): TcpProbe {
+/** For a name with addresses of both families, GlusterFS uses IPv4 unless it is set up for IPv6. */
+export function createTcpProbe(
+  resolver: Resolver,
+  connectTo: TcpConnect,
+  clock: Clock,
+  prefersIpv6: () => boolean = () => false,
+): TcpProbe {
   const lookups = createOneAtATime(clock, mostLookups);
   /** Probes of two ports of one server share a lookup. */
   const underWay = new Map<string, Promise<string | null>>();
@@ -49,8 +56,7 @@ export function createTcpProbe(resolver: Resolver, connectTo: TcpConnect, clock:
       .run(`the resolver for ${name}`, lookupLimitMs, () => resolve(name))
       // A failed lookup is a result of the probe, not an error.
       .then(
-        // Always uses the same address, because the resolver may change their order.
-        (addresses) => addresses.toSorted()[0] ?? null,
+        (addresses) => chooseAddress(addresses, prefersIpv6()),
         () => null,
       )
       .finally(() => running.delete(found));
@@ -71,6 +77,12 @@ export function createTcpProbe(resolver: Resolver, connectTo: TcpConnect, clock:
     if (address === null) return { result: 'no-name', address };
     return { result: await connectTo(address, port, timeoutMs), address };
   };
+}
+
+/** Always the same address, because the resolver may change their order. */
+function chooseAddress(addresses: readonly string[], prefersIpv6: boolean): string | null {
+  const sorted = addresses.toSorted();
+  return sorted.find((address) => isIpv6Address(address) === prefersIpv6) ?? sorted[0] ?? null;
 }
 
 /** Results by error code. A firewall on this host causes EPERM or EACCES. */

@@ -13,7 +13,7 @@ import { delayBefore } from './decide-mending.ts';
 import { findOwnUnits } from './find-units.ts';
 import { createMender } from './mend-mounts.ts';
 import { createMountPointLocks } from './mount-point-locks.ts';
-import { type LeavingMount, type Survey, surveyMounts } from './survey-mounts.ts';
+import { type LeavingMount, type Survey, type SurveyedMount, surveyMounts } from './survey-mounts.ts';
 import type { MountWatch } from './watch-mounts.ts';
 import { removeMount, type WriteEdges, writeMount } from './write-mounts.ts';
 
@@ -41,6 +41,7 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
   /** `nextAt` is a time of `clock.elapsed`. */
   const refusedRemovals = new Map<string, { count: number; nextAt: number; problem: string }>();
   let wantedNow: { readonly generation: number; readonly mounts: readonly BundleMount[] } | null = null;
+  const writes = { begun: 0, ended: 0 };
   const periodic = createPeriodic({
     clock,
     periodMs: mendEveryMs,
@@ -103,6 +104,13 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
     return problem;
   }
 
+  async function look(wanted: Wanted<'mounts'>): Promise<PartLook<'mounts'>> {
+    const endedBefore = writes.ended;
+    const { declared, leaving } = await surveyMounts(note(wanted), edges);
+    const overlapsWrite = writes.begun > endedBefore;
+    return judge({ declared: overlapsWrite ? declared.map(aboutToStart) : declared, leaving });
+  }
+
   function judge({ declared, leaving }: Survey): PartLook<'mounts'> {
     const waiting = (name: string) => {
       const refusal = refusedRemovals.get(name);
@@ -132,12 +140,16 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
       await systemctl.run('daemon-reload');
       periodic.start();
     },
-    look: (wanted) =>
-      surveyMounts(note(wanted), edges)
-        .then(judge)
-        .catch((error) => refusedBy(error, { mounts: [] })),
-    write: async (wanted) =>
-      turns.take(() => write(wanted)) ?? 'another change of the mounts on this host is in progress',
+    look: (wanted) => look(wanted).catch((error) => refusedBy(error, { mounts: [] })),
+    async write(wanted) {
+      writes.begun += 1;
+      try {
+        return await (turns.take(() => write(wanted)) ??
+          'another change of the mounts on this host is in progress');
+      } finally {
+        writes.ended += 1;
+      }
+    },
     async watched() {
       const watched = await watch.look();
       // The repairs use the same probes, each of which costs a process.
@@ -157,6 +169,14 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
       await turns.idle();
     },
   };
+}
+
+/** A unit that is written but not yet started looks like one that an operator has stopped. */
+function aboutToStart(surveyed: SurveyedMount): SurveyedMount {
+  const { judgement } = surveyed;
+  return judgement.state === 'stopped'
+    ? { ...surveyed, judgement: { ...judgement, state: 'starting', reason: null } }
+    : surveyed;
 }
 
 function factsOf(

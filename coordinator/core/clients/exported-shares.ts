@@ -3,6 +3,7 @@
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Declaration } from '../../../shared/model/declared/declared-cluster.ts';
+import { floatingHost } from '../../../shared/model/declared/declared-nfs.ts';
 import type { NfsMount } from '../../../shared/model/report/nfs-mount.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { filesOfShare, type Share } from '../../../shared/model/share/share.ts';
@@ -33,7 +34,7 @@ const exportedAt = memoize(
   (shares: readonly Share[], declaration: Declaration | null, reported: string): ExportedShares => {
     const { nfs, servers = [] } = declaration?.cluster ?? {};
     const gateways = servers.filter(({ name }) => nfs?.gateways.includes(name));
-    const floating = nfs?.address?.split('/', 1) ?? [];
+    const floating = nfs?.address ? [floatingHost(nfs.address)] : [];
     const addresses = [...gateways.map(({ address }) => address), ...floating, ...reported.split(' ')];
     const exported = shares.filter((share) => share.nfs);
     return {

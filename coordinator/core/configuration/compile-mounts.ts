@@ -4,7 +4,7 @@
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { misspeltFor } from '../../../shared/lib/did-you-mean.ts';
-import { isIpv4Address } from '../../../shared/lib/ip-address.ts';
+import { isIpv4Address, isIpv6Address } from '../../../shared/lib/ip-address.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { type BundleMount, mostVolfileServers } from '../../../shared/model/configuration/bundle.ts';
 import { mountPointForS3 } from '../../../shared/model/configuration/s3-content.ts';
@@ -139,7 +139,7 @@ function ownSources(
 ): ReadonlyMap<string, ServerName> {
   if (machine === undefined) return new Map();
   const ofNames = hostsEntriesOf(machine).flatMap(({ address, names }) =>
-    names.map((name) => [name, onLoopback?.has(name) && !address.includes(':') ? address : name]),
+    names.map((name) => [name, onLoopback?.has(name) && !isIpv6Address(address) ? address : name]),
   );
   const ofAddresses = declaredAddressesOf(machine).map((address) => [address, address]);
   return new Map([...ofNames, ...ofAddresses] as [string, ServerName][]);

@@ -1,6 +1,11 @@
 // Exports the names and addresses of one host, such that a declaration of them changes nothing for GlusterFS.
 import { compareText } from '../../../shared/lib/compare-text.ts';
-import { isLoopbackAddress, normalizeAddress, whyUnreachable } from '../../../shared/lib/ip-address.ts';
+import {
+  isIpv6Address,
+  isLoopbackAddress,
+  normalizeAddress,
+  whyUnreachable,
+} from '../../../shared/lib/ip-address.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { DeclaredClient } from '../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
@@ -47,7 +52,8 @@ function managementAddress(server: ClusterServer, cluster: Cluster, storage: str
   const named = addressOf(server.name, cluster);
   if ('found' in named) return named.found;
   const [other = storage, ...more] = addressesInCommonNetworks(server, cluster).filter(
-    (address) => networkOf(address) !== networkOf(storage) && address.includes(':') === storage.includes(':'),
+    (address) =>
+      networkOf(address) !== networkOf(storage) && isIpv6Address(address) === isIpv6Address(storage),
   );
   return more.length === 0 ? other : storage;
 }

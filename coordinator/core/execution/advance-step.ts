@@ -1,6 +1,7 @@
 // Decides what to do about a plan's current step, from the reports, the outcome of its order and the obstacles. A sent order alone proves
 // nothing.
 
+import { isIpv6Address } from '../../../shared/lib/ip-address.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step, StepKind } from '../../../shared/model/plan/step.ts';
@@ -74,18 +75,25 @@ const laterSteps: ReadonlySet<StepKind> = new Set([
   'start-session',
 ]);
 
+/** Older agents also drop an order to probe an IPv6 address, or to create a volume on one. */
+function needsLaterAgent(step: Step): boolean {
+  if (step.kind === 'probe-peer') return isIpv6Address(step.name);
+  if (step.kind === 'create-volume') return step.bricks.some(({ host }) => isIpv6Address(host));
+  return laterSteps.has(step.kind);
+}
+
 /** A failure if the agent of the step's server has dropped its order. An agent forgets dropped messages when it is upgraded. */
 function observeMisunderstood(
-  { kind, server: name }: Step,
+  step: Step,
   cluster: Cluster,
   { status }: StepProgress,
 ): StepObservation | null {
-  if (status !== 'ordered' || !laterSteps.has(kind)) return null;
-  const dropped = serverNamed(cluster, name)?.state.report.dropped ?? [];
+  if (status !== 'ordered' || !needsLaterAgent(step)) return null;
+  const dropped = serverNamed(cluster, step.server)?.state.report.dropped ?? [];
   const isDropped = dropped.some(
     ({ sender, reason }) => reason === 'not-understood' && /\.order\.[^.]+$/.test(sender),
   );
-  const sentence = `the agent of ${name} is too old for this step: upgrade mortar-agent there, then try again`;
+  const sentence = `the agent of ${step.server} is too old for this step: upgrade mortar-agent there, then try again`;
   return isDropped ? failed(sentence) : null;
 }
 

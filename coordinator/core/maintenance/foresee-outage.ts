@@ -1,6 +1,7 @@
 // Predicts the effects of shutting down a server now: inaccessible files, interrupted operations, and clients that mount volumes from it.
 // Unknown state counts as an obstacle.
 
+import { floatingHost } from '../../../shared/model/declared/declared-nfs.ts';
 import { hostOfSource } from '../../../shared/model/declared/mount-rules.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { isTaskActive } from '../../../shared/model/volume/volume.ts';
@@ -180,7 +181,7 @@ function gatewayClients(
     (gateway) => gateway !== name && serverNamed(cluster, gateway)?.isFresh === true,
   );
   const until = `until ${name} is online again`;
-  const [floating = ''] = nfs?.address?.split('/', 1) ?? [];
+  const floating = floatingHost(nfs?.address ?? '');
   const hasFloating = seen(report.sections.addresses)?.includes(floating) === true;
   const effects: string[] = [];
   if (isGateway && exported.length > 0) {

@@ -17,6 +17,8 @@ import {
 import { membersAmong } from '../cluster/members.ts';
 import { listBricks, listed, listNames } from '../cluster/wording.ts';
 import { neededBricks } from '../health/volume-condition.ts';
+import { missesBrick } from '../pool/mesh/probed-network.ts';
+import { relevantEvidence } from '../pool/mesh/relevant-evidence.ts';
 import { blockedToBrick } from '../pool/mesh/unreachable-pairs.ts';
 import { doubtsOf, offlineMembers, type PoolMember, poolWith } from '../pool/pool.ts';
 import { type LostQuorum, lostQuorum, needsServerQuorum } from '../pool/server-quorum.ts';
@@ -55,13 +57,18 @@ export function whyUnavailable({ volume: { volume }, set, up }: SharedSet): stri
     : [`${name} would go offline: ${others}, and its quorum needs ${needed}`];
 }
 
+/** A brick that its partners cannot reach does not count for a quorum. */
+function withoutCutOff(shared: SharedSet): SharedSet {
+  return { ...shared, up: shared.up.filter(({ isCutOff }) => !isCutOff) };
+}
+
 function isAvailableWith(shared: SharedSet, up: readonly ClusterBrick[]): boolean {
   return whyUnavailable({ ...shared, up }).length === 0;
 }
 
 /** Names the remaining bricks that are up but cannot stand in for those on the server. */
 export function whyImpaired(shared: SharedSet): string[] {
-  const { volume, set, up } = shared;
+  const { volume, set, up } = withoutCutOff(shared);
   const isFull = ({ freeBytes, filesystem }: ClusterBrick): boolean =>
     freeBytes === 0 || (filesystem !== null && lacksInodes(filesystem, 1));
   const isWritable = isAvailableWith(
@@ -93,7 +100,7 @@ export function whyCannotReconnect({ volume: { volume }, set }: SharedSet): stri
 export function whyCutOff(cluster: Cluster, server: ClusterServer, shared: SharedSet): string[] {
   const { volume, set, up } = shared;
   if (!isAvailableWith(shared, up)) return [];
-  const blocked = new Map(set.bricks.map((member) => [member, hostsWithout(cluster, volume, member)]));
+  const blocked = new Map(up.map((member) => [member, hostsWithout(cluster, volume, member)]));
   const isBlocked = (host: string, member: ClusterBrick): boolean =>
     blocked.get(member)?.includes(host) === true;
   const own = set.bricks.filter((member) => member.server?.name === server.name && member.isUp !== false);
@@ -102,22 +109,36 @@ export function whyCutOff(cluster: Cluster, server: ClusterServer, shared: Share
   if (membersAmong(cluster.servers).length > 2) hosts.delete(server.name);
   const dependent = [...hosts].filter(
     (host) =>
-      own.some((member) => !isBlocked(host, member)) &&
+      own.some((member) => !hasLost(cluster, volume, host, member)) &&
       !isAvailableWith(
         shared,
         up.filter((member) => !isBlocked(host, member)),
       ),
   );
-  if (dependent.length === 0) return [];
+  if (dependent.length === 0) return whyUnavailable(withoutCutOff(shared));
   const missed = up.filter((member) => dependent.some((host) => isBlocked(host, member)));
   return [
     `clients would lose access to subvolume ${set.index + 1} of ${volume.volume.name}: ${listed(dependent)} cannot reach ${listBricks(missed)}`,
   ];
 }
 
+/** Whether `host` certainly does without the brick already. Its connection survives a failed lookup, and a fault in another network. */
+function hasLost(cluster: Cluster, volume: ClusterVolume, host: string, member: ClusterBrick): boolean {
+  const witnesses = (member.server && relevantEvidence(cluster)?.about.get(member.server.name)) ?? [];
+  return (
+    witnesses.some(({ observer, reading }) => observer === host && missesBrick(cluster, reading, member)) ||
+    clientsWithout(cluster, volume, member).includes(host)
+  );
+}
+
+function clientsWithout(cluster: Cluster, volume: ClusterVolume, { brick }: ClusterBrick): string[] {
+  return [...missedBricks(cluster, volume)].flatMap(([client, bricks]) =>
+    bricks.includes(brick) ? client : [],
+  );
+}
+
 /** The hosts whose probes of the brick fail, the peers that have lost its server, and the clients that are not connected to it. */
 function hostsWithout(cluster: Cluster, volume: ClusterVolume, member: ClusterBrick): string[] {
-  const clients = [...missedBricks(cluster, volume)].filter(([, bricks]) => bricks.includes(member.brick));
   // Older agents may probe another network than GlusterFS uses.
   const peers = member.server?.gluster
     ? membersAmong(cluster.servers).filter(
@@ -127,7 +148,7 @@ function hostsWithout(cluster: Cluster, volume: ClusterVolume, member: ClusterBr
   return [
     ...blockedToBrick(cluster, member).map(({ from }) => from),
     ...peers.map(({ name }) => name),
-    ...clients.map(([client]) => client),
+    ...clientsWithout(cluster, volume, member),
   ];
 }
 

@@ -2,9 +2,8 @@
 // bricks decides. The partners in a volume without copies are all its servers.
 import type { ServerName } from '../../../shared/model/names.ts';
 import { bricksOf, type Cluster, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
-import { probedHost } from '../cluster/seen-view.ts';
+import { missesBrick } from '../pool/mesh/probed-network.ts';
 import { relevantEvidence } from '../pool/mesh/relevant-evidence.ts';
-import { addressesOfHost, resolvedNames } from '../pool/resolved-names.ts';
 
 type Misses = (observer: ServerName, member: ClusterBrick) => boolean;
 
@@ -23,15 +22,9 @@ export function markCutOff(
     );
   if (failed.length === 0) return volumes;
   const readings = new Map(failed.map(({ observer, reading }) => [`${observer} ${reading.server}`, reading]));
-  const misses: Misses = (observer, { brick, server, seen }) => {
-    const reading = readings.get(`${observer} ${server?.name}`);
-    if (reading === undefined) return false;
-    // A brick that has just restarted refuses connections.
-    const isClosed = reading.closed.some(({ port, result }) => port === seen?.port && result !== 'refused');
-    const isItsHost =
-      probedHost(reading) === brick.host ||
-      addressesOfHost(resolvedNames(cluster), brick.host).includes(reading.address ?? '');
-    return isItsHost && (reading.reach === 'unreachable' || isClosed);
+  const misses: Misses = (observer, member) => {
+    const reading = readings.get(`${observer} ${member.server?.name}`);
+    return reading !== undefined && missesBrick(cluster, reading, member);
   };
   return volumes.map((volume) => {
     const groups =

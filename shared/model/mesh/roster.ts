@@ -27,6 +27,8 @@ export const RosterServer = Type.Object({
   name: ServerName,
   /** The names or addresses by which GlusterFS reaches it, the main one first. Missing if that is only `name`. Older agents ignore it. */
   hosts: Type.Optional(Type.Array(HostName, { minItems: 1, maxItems: mostRosterHosts })),
+  /** How many of the first `hosts` have bricks. Missing unless there are several. */
+  brickHostCount: Type.Optional(Type.Integer({ minimum: 2 })),
   /** The current ports of its bricks. */
   ports: Type.Array(Port, { maxItems: mostRosterPorts }),
   /** The subvolumes of its bricks, as numbers that are valid only within this roster. Servers with a common one heal each other. */

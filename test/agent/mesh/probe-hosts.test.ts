@@ -19,6 +19,18 @@ test.each([
     result: silent.includes(host) ? 'timeout' : 'open',
     address: null,
   });
-  const { host, result } = await probeHosts(probe, { hosts, port, timeoutMs: 1, needsAll });
+  const { host, result } = await probeHosts(probe, {
+    hosts,
+    brickHostCount: 2,
+    port,
+    timeoutMs: 1,
+    needsAll,
+  });
   expect(`${host} ${result}`).toBe(expected);
+});
+
+test.each([24_007, 50_000])('a client does not reach port %i by a host without bricks', async (port) => {
+  const probe: TcpProbe = async (host) => ({ result: host === 'san1' ? 'timeout' : 'open', address: null });
+  const attempt = { hosts, brickHostCount: 1, port, timeoutMs: 1, needsAll: false };
+  expect(await probeHosts(probe, attempt)).toMatchObject({ host: 'san1', result: 'timeout' });
 });

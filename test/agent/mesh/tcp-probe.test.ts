@@ -92,3 +92,17 @@ test('a connection ends with a reset, which Gluster does not log', async () => {
   const [error] = await once(socket.resume(), 'error');
   expect([await probed, error.code]).toEqual(['open', 'ECONNRESET']);
 });
+
+test.each([
+  [['2001:db8::1', '203.0.113.1'], false, '203.0.113.1'],
+  [['10.0.0.1', 'fd00::1'], true, 'fd00::1'],
+  [['fd00::1'], false, 'fd00::1'],
+])('of %j, with a preference for IPv6 %s, it takes %s', async (g1, prefersIpv6, address) => {
+  const probe = createTcpProbe(
+    resolver({ g1 }),
+    async () => 'open',
+    systemClock,
+    () => prefersIpv6,
+  );
+  expect(await probe('g1', 1, 100)).toMatchObject({ address });
+});

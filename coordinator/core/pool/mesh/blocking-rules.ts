@@ -1,9 +1,11 @@
 // Adds the firewall rules that explain a blocked connection, as the server's agent has read them. Rules that certainly drop the traffic
 // come first. A rule that may drop it is marked as such, and named only if a connection is really blocked.
 import type { FindingCode } from '../../../../shared/model/findings/finding.ts';
+import type { ServerName } from '../../../../shared/model/names.ts';
 import type { FirewallBlock, Way } from '../../../../shared/model/report/firewall.ts';
 import { seen } from '../../../../shared/model/report/section.ts';
 import { type Cluster, serverNamed } from '../../cluster/cluster.ts';
+import { listed } from '../../cluster/wording.ts';
 import type { MeshConclusion } from './mesh-conclusion.ts';
 
 /** The maximum number of rules in a sentence. */
@@ -33,6 +35,17 @@ export function withRules(conclusion: MeshConclusion, cluster: Cluster): MeshCon
   return words.length === 0
     ? conclusion
     : { ...conclusion, sentence: `${conclusion.sentence}; ${words.join('; ')}` };
+}
+
+/** What to say in place of blaming the firewalls of `suspects`. Null unless all their rules were read, and none may drop the traffic. */
+export function whyNoFirewall(cluster: Cluster, suspects: readonly ServerName[]): string | null {
+  const isClear = suspects.every((name) => {
+    const firewall = seen(serverNamed(cluster, name)?.state.report.sections.firewall);
+    return firewall?.problem === null && firewall.blocks.every(({ way }) => way === 'loopback');
+  });
+  return isClear
+    ? `no blocking rule was found on ${listed(suspects)}, so check the network between the hosts`
+    : null;
 }
 
 /** The rule of `block` and its location: `the rule "…" in chain input of table inet filter drops it`. */

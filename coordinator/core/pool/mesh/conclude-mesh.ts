@@ -48,6 +48,7 @@ export function concludeFrom(cluster: Cluster, all: Evidence): MeshConclusion[] 
     ...readdressed,
     ...split.conclusions,
     ...findBlocks(
+      cluster,
       evidence,
       (observer, target) => isExplained(observer, target) || isOpen(target) || starting.has(target),
     ),

@@ -3,7 +3,9 @@ import { sortedByText } from '../../../../shared/lib/compare-text.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
 import { glusterdPort } from '../../../../shared/model/mesh/roster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
 import { listed } from '../../cluster/wording.ts';
+import { whyNoFirewall } from './blocking-rules.ts';
 import type { Evidence } from './evidence.ts';
 import type { MeshConclusion } from './mesh-conclusion.ts';
 import type { Witness } from './witness.ts';
@@ -12,6 +14,7 @@ import type { Witness } from './witness.ts';
 const manyTargets = 3;
 
 export function findBlocks(
+  cluster: Cluster,
   evidence: Evidence,
   isExplained: (observer: ServerName, target: ServerName) => boolean,
 ): MeshConclusion[] {
@@ -36,8 +39,8 @@ export function findBlocks(
   const isBlocked = (observer: ServerName, target: ServerName): boolean =>
     byTarget.get(target)?.some((witness) => witness.observer === observer && isInVain(witness)) === true;
   return [
-    ...[...blind].map(([observer, missed]) => ownWayOut(observer, missed)),
-    ...[...byTarget].flatMap(([target, about]) => blockOf(target, about, isBlocked)),
+    ...[...blind].map(([observer, missed]) => ownWayOut(cluster, observer, missed)),
+    ...[...byTarget].flatMap(([target, about]) => blockOf(cluster, target, about, isBlocked)),
     ...ownBlocks,
   ];
 }
@@ -61,13 +64,17 @@ function findBlind(witnesses: readonly Witness[]): Map<ServerName, ServerName[]>
   return new Map(sortedByText(blind, ([observer]) => observer));
 }
 
-function ownWayOut(observer: ServerName, targets: readonly ServerName[]): MeshConclusion {
+function ownWayOut(cluster: Cluster, observer: ServerName, targets: readonly ServerName[]): MeshConclusion {
   const names = targets.length > 5 ? counted(targets.length, 'server') : listed(targets);
-  const sentence = `${observer} cannot reach ${names} on port ${glusterdPort}, but others can: a firewall on ${observer}, or its switch, drops its outgoing traffic`;
+  const cause =
+    whyNoFirewall(cluster, [observer]) ??
+    `a firewall on ${observer}, or its switch, drops its outgoing traffic`;
+  const sentence = `${observer} cannot reach ${names} on port ${glusterdPort}, but others can: ${cause}`;
   return { code: 'path-blocked', subject: observer, servers: [observer], sentence };
 }
 
 function blockOf(
+  cluster: Cluster,
   target: ServerName,
   about: readonly Witness[],
   isBlocked: (observer: ServerName, target: ServerName) => boolean,
@@ -82,19 +89,26 @@ function blockOf(
   const reachedBy = about.filter(({ reading }) => reading.reach === 'answers').length;
   const canOthers = reachedBy > 0 || inVain.some(({ reading }) => reading.helpers.reached > 0);
   if (!canOthers) {
-    const sentence = `${target} is online, but no other server can reach its port ${glusterdPort} (tried by ${listed(observers)}): a firewall on ${target} drops incoming traffic`;
+    const cause = whyNoFirewall(cluster, [target]) ?? `a firewall on ${target} drops incoming traffic`;
+    const sentence = `${target} is online, but no other server can reach its port ${glusterdPort} (tried by ${listed(observers)}): ${cause}`;
     return conclude([target, ...observers], sentence);
   }
   if (observers.length === 1 && isBlocked(target, first.observer)) {
     // Both servers report each other; one conclusion is enough.
     if (first.observer > target) return [];
     const both = `${first.observer} and ${target}`;
-    const sentence = `${both} cannot reach each other on port ${glusterdPort}, but others reach both: a firewall on one of them or between them drops the traffic`;
+    const cause =
+      whyNoFirewall(cluster, [first.observer, target]) ??
+      'a firewall on one of them or between them drops the traffic';
+    const sentence = `${both} cannot reach each other on port ${glusterdPort}, but others reach both: ${cause}`;
     return conclude([first.observer, target], sentence);
   }
   const others = reachedBy > 0 ? counted(reachedBy, 'other server') : 'others';
   const where = observers.length === 1 ? first.observer : 'these servers';
-  const sentence = `${listed(observers)} cannot reach ${target}:${glusterdPort}, but ${others} can: a firewall on ${target}, on ${where} or between them drops the traffic`;
+  const cause =
+    whyNoFirewall(cluster, [target, ...observers]) ??
+    `a firewall on ${target}, on ${where} or between them drops the traffic`;
+  const sentence = `${listed(observers)} cannot reach ${target}:${glusterdPort}, but ${others} can: ${cause}`;
   return conclude([target, ...observers], sentence);
 }
 

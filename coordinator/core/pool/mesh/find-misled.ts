@@ -1,5 +1,6 @@
 // Finds names that resolve to the wrong machine on one server. Probes may be answered there, so nothing else reveals the error.
 import { sortedByText } from '../../../../shared/lib/compare-text.ts';
+import { isIpv6Address } from '../../../../shared/lib/ip-address.ts';
 import type { HostName, ServerName } from '../../../../shared/model/names.ts';
 import { probedHost } from '../../cluster/seen-view.ts';
 import type { Witness } from './witness.ts';
@@ -34,7 +35,7 @@ export function findMisled(witnesses: readonly Witness[]): Misled[] {
       const wanted = expected.get(host);
       if (wanted === undefined || address === null || address === wanted) return [];
       // A server with IPv4 and IPv6 addresses may be resolved to either.
-      if (isLoopback(address) || isIpv6(address) !== isIpv6(wanted)) return [];
+      if (isLoopback(address) || isIpv6Address(address) !== isIpv6Address(wanted)) return [];
       return [
         { observer, name: server, host, address, expected: wanted, leadsTo: owners.get(address) ?? null },
       ];
@@ -55,10 +56,6 @@ function agreedAddress(about: readonly Witness[]): string | null {
   const leading = [...votes].filter(([, count]) => count === most).map(([address]) => address);
   if (leading.length === 1) return leading[0] ?? null;
   return own !== null && leading.includes(own) ? own : null;
-}
-
-function isIpv6(address: string): boolean {
-  return address.includes(':');
 }
 
 export function isLoopback(address: string): boolean {

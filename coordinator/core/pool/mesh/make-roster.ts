@@ -14,8 +14,9 @@ import {
   type RosterServer,
 } from '../../../../shared/model/mesh/roster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
-import { glusterHosts } from '../gluster-hosts.ts';
+import { type Cluster, serverNamed } from '../../cluster/cluster.ts';
+import { brickHostsOf, glusterHosts } from '../gluster-hosts.ts';
+import { uuidOf } from '../unclaimed-peers.ts';
 import { heardAt } from './evidence.ts';
 
 const forgottenMs = 7 * dayMs;
@@ -58,11 +59,15 @@ function hostsToProbe(
   { servers }: Cluster,
   declared: DeclaredCluster | undefined,
   name: ServerName,
-): Pick<RosterServer, 'hosts'> {
+): Pick<RosterServer, 'hosts' | 'brickHostCount'> {
   const used = glusterHosts(servers).get(name) ?? [];
   const wanted = (declared && storageHosts(declared).get(name)) ?? name;
   const hosts = wanted === name || used.includes(wanted) ? used : [...used, wanted];
-  return hosts.every((host) => host === name) ? {} : { hosts: hosts.slice(0, mostRosterHosts) };
+  if (hosts.every((host) => host === name)) return {};
+  const server = serverNamed({ servers }, name);
+  const uuid = server && uuidOf(servers, server);
+  const brickHostCount = uuid === undefined ? 0 : brickHostsOf(servers, uuid).length;
+  return { hosts: hosts.slice(0, mostRosterHosts), ...(brickHostCount > 1 && { brickHostCount }) };
 }
 
 function addTo(groups: Map<ServerName, Set<number>>, name: ServerName, value: number): void {

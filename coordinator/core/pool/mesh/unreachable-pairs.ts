@@ -10,6 +10,7 @@ import { probedHost, type SeenView } from '../../cluster/seen-view.ts';
 import { listed, listNames } from '../../cluster/wording.ts';
 import { isCurrent } from './evidence.ts';
 import { closedPorts } from './find-closed-bricks.ts';
+import { unwatchedPeers } from './probed-network.ts';
 import { relevantEvidence } from './relevant-evidence.ts';
 
 export interface UnreachablePair {
@@ -90,7 +91,19 @@ export function whyReachUnknown(cluster: Cluster, servers: readonly ClusterServe
     if (untried.length > 0)
       return `${name} has not yet probed ${listNames(untried)}; if this persists, run "mortar-agent doctor" on ${name}`;
   }
-  return null;
+  return whyUnwatched(cluster, servers);
+}
+
+function whyUnwatched(cluster: Cluster, servers: readonly ClusterServer[]): string | null {
+  const names = new Set(servers.map(({ name }) => name));
+  const older = servers.filter(({ name }) =>
+    unwatchedPeers(cluster)
+      .get(name)
+      ?.some((peer) => names.has(peer)),
+  );
+  return older.length === 0
+    ? null
+    : `the network of the bricks has not been probed from ${listNames(older)}; if this persists, update mortar-agent there`;
 }
 
 /** The servers for which a view has a conclusive probe result. */

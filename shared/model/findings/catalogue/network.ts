@@ -45,9 +45,9 @@ export const aboutNetwork = {
     severity: 'critical',
     // When a server returns, the others notice it one after another.
     graceMs: 10_000,
-    cause: 'A firewall on one of the two servers, or between them, blocks traffic to glusterd.',
+    cause: 'Traffic to glusterd is lost on one of the two servers, or between them.',
     remedy:
-      'Compare the firewalls of the servers named (nft list ruleset): every server must reach port 24007 of every other. To see all connections: mortar mesh.',
+      'Every server must reach port 24007 of every other. If a firewall is named, check its rules (nft list ruleset). Otherwise check the links, routes and packet filters between the servers. To see all connections: mortar mesh.',
     actions: ['show-mesh'],
   },
   'own-address-blocked': {

@@ -46,6 +46,20 @@ test('a mount is written as a unit, enabled and mounted; then there is nothing m
   expect(systemd.commands.slice(done)).toEqual([]);
 });
 
+test('a new mount is starting while its unit is written, and stopped only after an unmount', async () => {
+  const wish = wanted(mount());
+  const states: string[] = [];
+  const part: MountsPart = machine.create(systemFilesystem, async (command) => {
+    if (command.args.includes('enable') || command.args.includes('start'))
+      states.push(...statesIn(await part.look(wish)));
+    return systemd.runCommand(command);
+  });
+  await part.write(wish);
+  expect(states).toEqual(['starting', 'starting']);
+  systemd.unmount(films);
+  expect(statesIn(await part.look(wish))).toEqual(['stopped']);
+});
+
 test('one that waits is not begun, and one that was mounted stays while its volume is stopped', async () => {
   const part = create();
   const waits = 'there is no volume films yet';

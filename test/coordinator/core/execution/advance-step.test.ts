@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { nextTransition } from '../../../../coordinator/core/execution/advance-step.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
 import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import type { MaintenanceWindow } from '../../../../shared/model/policy/window.ts';
 import type { Dropped } from '../../../../shared/model/report/dropped.ts';
@@ -98,7 +98,20 @@ test('a plan ends at once when its volume was deleted, and there is nothing to s
   expect(ordered(pool)).toEqual(['remove-brick-start']);
 });
 
-test('a step that the agent is too old for fails at once, and says so', () => {
+const probeOf = (name: string) => ({ kind: 'probe-peer', name, member: 'gluster9', peer: null });
+const creationOn = (host: string) => ({
+  kind: 'create-volume',
+  volume: 'new',
+  bricks: [{ host, path: '/bricks/b2/new', server: 'gluster1' }],
+});
+
+test.each([
+  [{ kind: 'set-share', volume: 'films', share: photos.name, sizeBytes: photos.size, files: 'none' }, true],
+  [probeOf('fd00::9'), true],
+  [probeOf('10.0.0.9'), false],
+  [creationOn('fd00::1'), true],
+  [creationOn('10.0.0.1'), false],
+])('after a dropped order, %j fails at once because the agent is too old: %s', (fields, isTooOld) => {
   const sent = stateWith([photos]);
   const dropped: Dropped[] = [
     {
@@ -120,10 +133,7 @@ test('a step that the agent is too old for fails at once, and says so', () => {
     const volumeId = cluster.volumes[0]!.volume.id;
     return nextTransition({
       ...{ state, cluster, now: morning },
-      step: {
-        ...{ kind: 'set-share', server: 'gluster1' as ServerName, volume: 'films' as VolumeName, volumeId },
-        ...{ share: photos.name, sizeBytes: photos.size, files: 'none' },
-      },
+      step: { server: 'gluster1', volumeId, ...fields } as Step,
       progress: {
         ...{
           status: 'ordered',
@@ -136,9 +146,7 @@ test('a step that the agent is too old for fails at once, and says so', () => {
       },
     });
   };
-  expect(next(dropped)).toMatchObject({
-    kind: 'fail',
-    sentence: expect.stringContaining('the agent of gluster1 is too old'),
-  });
+  const sentence = expect.stringContaining('the agent of gluster1 is too old');
+  expect(next(dropped)).toMatchObject(isTooOld ? { kind: 'fail', sentence } : { kind: 'wait' });
   expect(next([]).kind).toBe('wait');
 });

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import type { HostName } from '../../../../shared/model/names.ts';
 import {
   alikeServers,
   buildState,
@@ -68,6 +69,23 @@ describe('blocked connections', () => {
     ],
   ])('%s', (_, reading, obstacles) => {
     expect(obstaclesWith(reading)).toEqual(obstacles);
+  });
+
+  test.each([
+    ['a failed lookup', { result: 'no-name' as const, address: null }],
+    ['a fault in another network', { host: '172.16.0.2' as HostName, address: '172.16.0.2' }],
+  ])('a host still depends on the server after %s', (_, failure) => {
+    const reading: ChangeReading = (from, to) => {
+      if (to === 'gluster2' && from !== to) return { ...unreachable(), ...failure };
+      return from === 'gluster4' && to === 'gluster3' ? unreachable() : {};
+    };
+    expect(obstaclesWith(reading)).toEqual(lost('gluster4', 'gluster3'));
+  });
+
+  test('a brick that is cut off does not count, even if no host reaches the server', () => {
+    expect(obstaclesWith((from, to) => (from === to ? {} : unreachable()))).toEqual([
+      expect.stringContaining('would go offline: 1 of 3 bricks'),
+    ]);
   });
 
   test('enough bricks can still be reached', () => {

@@ -150,14 +150,16 @@ test('a failed lookup is reported as such', () => {
   ]);
 });
 
+const peersByManagement = onServer(
+  'gluster1',
+  gluster(({ peers }) => ({
+    peers: peers.map((peer, at) => ({ ...peer, hostNames: [`10.0.0.${at + 2}`, ...peer.hostNames] })),
+  })),
+);
+
 test('peers in another network than the bricks are probed too', () => {
-  const change = onServer(
-    'gluster1',
-    gluster(({ peers }) => ({
-      peers: peers.map((peer, at) => ({ ...peer, hostNames: [`10.0.0.${at + 2}`, ...peer.hostNames] })),
-    })),
-  );
-  const { servers } = makeRoster(viewOf(stateInLayout('storage names', { change })), 1);
+  const { servers } = makeRoster(viewOf(stateInLayout('storage names', { change: peersByManagement })), 1);
+  expect(servers[1]?.brickHostCount).toBeUndefined();
   expect(servers[1]?.hosts).toEqual(['san2', '10.0.0.2']);
 });
 
@@ -175,6 +177,18 @@ describe('older agents, which probe the names of the servers,', () => {
   test.each([noName, unreachable()])('cause no alarm with $result', (reading) => {
     const state = { ...stateInLayout('storage names'), views: meshViews(names, () => reading) };
     expect([...causesIn(state), ...closedGates(state)]).toEqual([]);
+  });
+
+  test('are enough if glusterd connects in the network of the bricks', () => {
+    expect(obstaclesFor(2, { ...stateInLayout('storage names'), views: meshViews(names) })).toEqual([]);
+  });
+
+  test('must be updated if it connects in another one', () => {
+    const current = stateInLayout('storage names', { change: peersByManagement });
+    expect(obstaclesFor(2, current)).toEqual([]);
+    expect(obstaclesFor(2, { ...current, views: meshViews(names) })).toEqual([
+      expect.stringMatching(/not been probed from gluster1;.* update mortar-agent/),
+    ]);
   });
 
   test('do not hide a disconnected peer from the maintenance check', () => {
@@ -201,4 +215,15 @@ test.each([
   };
   const state = stateInLayout('own names', { change, volume: { options: { 'auth.allow': allow } } });
   expect(causesIn(state)).toEqual(expected.map((each) => expect.stringMatching(each)));
+});
+
+test.each([
+  [null, 'no blocking rule was found on gluster1, so check the network between the hosts'],
+  ['nft failed', 'a firewall on gluster1 drops incoming traffic'],
+])('a blocked path, if the problem with reading the rules is %s', (problem, cause) => {
+  const change = onServer('gluster1', () => ({ firewall: seen({ blocks: [], problem }) }));
+  const reading: ChangeReading = (from, to) => (from !== to && to === 'gluster1' ? unreachable() : {});
+  expect(causesIn(stateInLayout('own names', { change, reading }))).toContainEqual(
+    expect.stringMatching(`^path-blocked: .*: ${cause}$`),
+  );
 });
