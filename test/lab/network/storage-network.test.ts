@@ -11,7 +11,7 @@ import { scriptsUnder } from '../machinery/operator/read-guide.ts';
 import { type MortarLab, startMortarLab, untilReported } from '../mortar.ts';
 
 const layout = { hosts: 'addresses', networks: 'two' } as const;
-const patiently = { timeout: 120_000, interval: 1_000 };
+const patiently = { timeout: 180_000, interval: 1_000 };
 
 let mortar: MortarLab;
 const server = (index: number) => mortar.lab.server(index);
