@@ -57,9 +57,10 @@ export function effectsIn<K extends Effect['kind']>(
   operations: readonly Operation[],
 ): Entry<K>[] {
   return entriesOf(table).filter(
-    ({ hazard, effect }) =>
-      effect.kind === kind && operations.some((operation) => hazard.effects[operation].includes(effect)),
-  ) as Entry<K>[];
+    (entry): entry is Entry & Entry<K> =>
+      entry.effect.kind === kind &&
+      operations.some((operation) => entry.hazard.effects[operation].includes(entry.effect)),
+  );
 }
 
 const entriesOf = memoize((table: readonly Hazard[]): Entry[] =>
