@@ -1,12 +1,15 @@
 // Compares the offered slots with the mounted filesystems. The mount table is checked first: the directory of an unmounted disk still
 // exists, and a brick created in it would fill the root filesystem. Only a root slot may be there.
+
 import { describeError, MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
 import { isReadOnly, isWithin, type MountTable } from '../../shared/lib/mount-table.ts';
 import { whyNoBrickPath } from '../../shared/model/declared/mount-rules.ts';
-import { isRootSlot, type Slot, type SlotProblem } from '../../shared/model/report/slot.ts';
+import { isRootSlot, missingDiskOf, type Slot, type SlotProblem } from '../../shared/model/report/slot.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import type { LookValue } from '../../shared/protocol/privileged.ts';
+import { unlessMissing } from '../../shared/runtime/files.ts';
 import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';
+import { parseFstab } from '../../shared/runtime/parse-fstab.ts';
 import { askForDisks, judgeUnmounted } from './disks.ts';
 import type { FileStatus, Files } from './files.ts';
 import { brickFilesystemTypes } from './filesystems.ts';
@@ -115,6 +118,8 @@ async function readSlot(
   files: Files,
   statOfRoot: () => ReturnType<Files['stat']>,
 ): Promise<Pick<Slot, 'problem' | 'entries'>> {
+  const misplaced = isRootSlot(slot) ? await judgeFstab(slot, files) : null;
+  if (misplaced) return { problem: misplaced, entries: null };
   const ofPath = files.stat(slot.path);
   const [status, mountStatus, rootStatus] = await Promise.all([
     ofPath,
@@ -126,6 +131,14 @@ async function readSlot(
   const wrong = judgeDirectory(slot, status, mountStatus, isRootSlot(slot) ? null : rootStatus);
   if (wrong) return { problem: wrong, entries: null };
   return { problem: null, entries: await files.list(slot.path, maxEntries) };
+}
+
+/** A root slot must not become usable because a disk failed to mount. */
+async function judgeFstab({ path }: SlotConfig, files: Files): Promise<Problem | null> {
+  const disk = missingDiskOf(path, [], parseFstab((await unlessMissing(files.readText('/etc/fstab'))) ?? ''));
+  if (disk === null) return null;
+  const sentence = `${path} belongs on ${disk}, which is in /etc/fstab, but not mounted: mount it and offer it in slots instead of root_slot`;
+  return problem('disk-refused', sentence);
 }
 
 /** Also compares the devices, because a symbolic link may lead out of the mount that the table shows. */

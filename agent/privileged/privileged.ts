@@ -18,6 +18,7 @@ import { createGlusterCli } from './gluster-cli.ts';
 import { startSearcher } from './half-moved/start-searcher.ts';
 import type { HostEdges } from './host-edges.ts';
 import { createKeyring } from './keyring.ts';
+import { markMissingDisks } from './missing-disks.ts';
 import { findUnmountedLines } from './mounts/fstab-mounts.ts';
 import { createConnectionFinder } from './mounts/mount-connections.ts';
 import { createMountsPart } from './mounts/mounts-part.ts';
@@ -169,7 +170,12 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       ),
       bricks: shareLook(
         'bricks',
-        () => lookAtBricks(brickEdges).then(markHanging).then(syncNewBricks).then(rootMeter.noteBricks),
+        () =>
+          lookAtBricks(brickEdges)
+            .then((bricks) => markMissingDisks(bricks, step))
+            .then(markHanging)
+            .then(syncNewBricks)
+            .then(rootMeter.noteBricks),
         clock,
       ),
       ports: shareLook('ports', () => edges.lookAtPorts(), clock),

@@ -2,9 +2,9 @@
 // also covers mounts in other namespaces, which no table here lists.
 import { join } from 'node:path';
 import type { MountTable } from '../../../shared/lib/mount-table.ts';
+import { unescapeOctal } from '../../../shared/lib/unescape-octal.ts';
 import { readTextOrNull } from '../../../shared/runtime/files.ts';
-import { type FstabLine, parseFstab } from '../parse-fstab.ts';
-import { unescapeOctal } from '../unescape-octal.ts';
+import { type FstabLine, parseFstab } from '../../../shared/runtime/parse-fstab.ts';
 import type { DiskEdges } from './disk-edges.ts';
 import type { BlockDevice } from './find-block-device.ts';
 

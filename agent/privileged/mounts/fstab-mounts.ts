@@ -4,8 +4,8 @@ import { isAbsolute } from 'node:path';
 import type { MountTable } from '../../../shared/lib/mount-table.ts';
 import { mostGlusterMounts, type UnmountedLine } from '../../../shared/model/report/gluster-mount.ts';
 import { readFirstNames, readTextOrNull, unlessMissing } from '../../../shared/runtime/files.ts';
+import { type FstabLine, parseFstab } from '../../../shared/runtime/parse-fstab.ts';
 import type { HostEdges } from '../host-edges.ts';
-import { type FstabLine, parseFstab } from '../parse-fstab.ts';
 import { glusterType, volumeOfSource } from './gluster-source.ts';
 
 const maxFstabBytes = 1024 * 1024;
@@ -14,7 +14,10 @@ export const placeLimitMs = 5_000;
 
 export type FstabEdges = Pick<HostEdges, 'filesystem' | 'fstabPath' | 'oneAtATime' | 'readMounts'>;
 
-export async function readFstab({ filesystem, fstabPath }: FstabEdges): Promise<FstabLine[]> {
+export async function readFstab({
+  filesystem,
+  fstabPath,
+}: Pick<HostEdges, 'filesystem' | 'fstabPath'>): Promise<FstabLine[]> {
   return parseFstab((await readTextOrNull(filesystem, fstabPath, maxFstabBytes)) ?? '');
 }
 

@@ -4,6 +4,7 @@
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { unlessMissing } from '../../../shared/runtime/files.ts';
+import { findMissingDisk } from '../missing-disks.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { allMoved, findUnmoved } from './find-unmoved.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
@@ -67,8 +68,9 @@ function describeLeft({ server, volume, isRemoved }: StepOf<'check-emptied'>, pa
 /** An unmounted disk looks empty too. A removed brick keeps the ID of its volume. */
 async function whyNotLook(
   { volume, volumeId, path, isRemoved }: StepOf<'check-emptied'>,
-  { gluster, readMounts, runCommand, filesystem }: StepEdges,
+  edges: StepEdges,
 ): Promise<string | null> {
+  const { gluster, readMounts, runCommand } = edges;
   if (!isRemoved) {
     const found = await gluster.readVolume(volume);
     if (found?.id !== volumeId || !found.bricks.some((brick) => brick.path === path))
@@ -79,9 +81,13 @@ async function whyNotLook(
   // The mount may be that of a directory above the mount point.
   const attributes = await readBrickAttributes(path, runCommand);
   if (attributes.kind !== 'read') return `the volume ID of ${path} cannot be read`;
-  // `start force` also writes the ID below an unmounted disk, but only a brick that has run has indices.
   const isThere =
-    attributes.volumeId === volumeId &&
-    (mount !== undefined || (await unlessMissing(filesystem.lstat(`${path}/.glusterfs/indices`))) !== null);
+    attributes.volumeId === volumeId && (mount !== undefined || (await isRootBrick(path, edges)));
   return isThere ? null : `the disk of ${path} is not mounted`;
+}
+
+/** `start force` also writes the ID below an unmounted disk that is listed nowhere, but only a brick that has run has indices. */
+async function isRootBrick(path: string, edges: StepEdges): Promise<boolean> {
+  if ((await findMissingDisk(path, edges)) !== null) return false;
+  return (await unlessMissing(edges.filesystem.lstat(`${path}/.glusterfs/indices`))) !== null;
 }

@@ -79,5 +79,7 @@ async function whyNotThere(step: StepOf<'heal'>, edges: StepEdges): Promise<stri
     return `${path} is not a known brick of ${step.volume}`;
   }
   const { mountPoint } = (await edges.readMounts()).mountOf(path);
-  return mountPoint === '/' && !isOfferedOnRoot(path, edges) ? `${path} lies on the root filesystem` : null;
+  return mountPoint === '/' && !(await isOfferedOnRoot(path, edges))
+    ? `${path} lies on the root filesystem`
+    : null;
 }

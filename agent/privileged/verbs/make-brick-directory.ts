@@ -44,15 +44,19 @@ interface Walk {
 
 async function walkTo(step: MakeBrickDirectory, edges: StepEdges): Promise<Walk> {
   const mounts = await edges.readMounts();
-  const reason = mountProblem(step, mounts, edges);
+  const reason = await mountProblem(step, mounts, edges);
   return reason === null ? walkFrom(step, edges.filesystem) : { reason, missing: [] };
 }
 
-function mountProblem(step: MakeBrickDirectory, mounts: MountTable, edges: StepEdges): string | null {
+async function mountProblem(
+  step: MakeBrickDirectory,
+  mounts: MountTable,
+  edges: StepEdges,
+): Promise<string | null> {
   const { mountPoint, path } = step;
   const mount = mounts.mountAt(mountPoint);
   if (!mount) return `nothing is mounted on ${mountPoint}`;
-  const isOffered = mountPoint === '/' && isOfferedOnRoot(path, edges);
+  const isOffered = mountPoint === '/' && (await isOfferedOnRoot(path, edges));
   if (mount.deviceNumber === mounts.mountAt('/')?.deviceNumber && !isOffered) {
     return `${path} is on the root filesystem, and not in the root_slot of this server`;
   }

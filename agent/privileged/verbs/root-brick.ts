@@ -1,19 +1,19 @@
 // What the verbs need for a brick on the root filesystem. GlusterFS accepts one only with `force`: --wignore-partition applies to
 // reset-brick alone. `force` skips three more checks, which Mortar makes itself: that a brick is not a mount point and not part of a volume
 // (make-brick-directory.ts), and that a subvolume has no two bricks on one server (brick-sets.ts).
+
 import { dirname } from 'node:path';
-import { isWithin } from '../../../shared/lib/mount-table.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { isRootSlot } from '../../../shared/model/report/slot.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
+import { findMissingDisk, type PlaceEdges } from '../missing-disks.ts';
 import { type Applied, problemOfChange, type StepEdges } from './verb.ts';
 
 /** Whether an operator has permitted a brick at `path` on the root filesystem. The place of a disk is never meant, even if it is unmounted. */
-export function isOfferedOnRoot(path: string, { slots }: Pick<StepEdges, 'slots'>): boolean {
-  const offered = slots();
+export async function isOfferedOnRoot(path: string, edges: PlaceEdges): Promise<boolean> {
   return (
-    offered.some((slot) => isRootSlot(slot) && slot.path === dirname(path)) &&
-    !offered.some(({ mountPoint }) => mountPoint !== '/' && isWithin(path, mountPoint))
+    edges.slots().some((slot) => isRootSlot(slot) && slot.path === dirname(path)) &&
+    (await findMissingDisk(path, edges)) === null
   );
 }
 

@@ -1,5 +1,5 @@
 // Parses the output of `stat` and `getfattr` for many paths, PURE. The output omits missing paths.
-import { unescapeOctal } from '../unescape-octal.ts';
+import { unescapeOctal } from '../../../shared/lib/unescape-octal.ts';
 import { type Entry, type Identity, mostClockErrorMs } from './judge-entry.ts';
 
 /** The inode data of one path. */

@@ -1,7 +1,8 @@
 // The space that a root filesystem keeps for the system. Only storage.reserve makes a brick refuse writes, and it applies to all bricks of a
 // volume. Arbiters store no content, so they need none.
-import { isWithin } from '../../../shared/lib/mount-table.ts';
+
 import { defaultKeepFreePercent } from '../../../shared/model/declared/root-slot.ts';
+import { slotPathOf } from '../../../shared/model/plan/goal.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { isRootSlot, type Slot } from '../../../shared/model/report/slot.ts';
@@ -26,10 +27,12 @@ export function keptPercentOn(server: ClusterServer): number {
 }
 
 /** Whether a member of `set` is on a root filesystem on purpose. Among bricks on disks, it may have been reset below an unmounted one. */
-export function belongsOnRoot({ brick, server }: ClusterBrick, set: readonly ClusterBrick[]): boolean {
-  const slot = rootSlotOf(server);
+export function belongsOnRoot(
+  { brick, server, filesystem }: ClusterBrick,
+  set: readonly ClusterBrick[],
+): boolean {
   return (
-    (slot !== undefined && isWithin(brick.path, slot.path)) ||
+    (filesystem !== null && slotPathOf(brick.path) === rootSlotOf(server)?.path) ||
     set.every(({ filesystem }) => filesystem?.isRoot)
   );
 }
@@ -65,6 +68,21 @@ export function fullWithReserve(bricks: readonly ClusterBrick[], percent: number
   return bricks.find(
     ({ filesystem }) => filesystem && unusedPercent(filesystem) < percent + leastUsablePercent,
   );
+}
+
+/**
+ * Whether a volume with `bricks` is expanded onto the slot without its reserve. The reserve would stop the writes to a root that the volume
+ * is filling already, and only the expansion can relieve that root. brick-on-root asks for the reserve afterwards.
+ */
+export function postponesReserve(
+  volume: WithOptions,
+  bricks: readonly ClusterBrick[],
+  slot: ClusterSlot,
+): boolean {
+  const percent = missingReserve(volume, slot);
+  if (percent === null || volume.options[reserveOption] !== undefined) return false;
+  const onRoots = bricks.filter(({ brick, filesystem }) => filesystem?.isRoot && !brick.isArbiter);
+  return fullWithReserve(onRoots, percent) !== undefined;
 }
 
 /** Why a volume with `bricks` cannot get the reserve that the slot needs; null if it can, or has it. A reserve that is set is never changed. */

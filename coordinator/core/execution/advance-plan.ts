@@ -93,6 +93,9 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
       case 'order': {
         const redone = withChecksRedone(state, current, index, now);
         if (redone !== null) {
+          // A check removes the marks that a running add-brick has just written.
+          const openUntil = stored.status === 'ordered' ? mayRunUntil(state, [stored], now) : null;
+          if (openUntil !== null) return { record: current, orders: [], wakeAt: openUntil };
           const why = whyCheckLimitReached(current, index);
           if (why === null) return advanceInSequence(state, cluster, redone, now);
           return stopAfterFailure(state, withFailure(current, index, why, now), why, now);

@@ -26,7 +26,7 @@ export function withChecksRedone(
 ): PlanRecord | null {
   const { plan, steps } = record;
   const step = plan.steps[index];
-  if (step === undefined || steps[index]?.status !== 'waiting') return null;
+  if (step === undefined) return null;
   if ('isForced' in step) {
     const redone = withRedone(record, index);
     const directories = steps.filter(({ status }, at) => status !== redone.steps[at]?.status);
@@ -34,7 +34,7 @@ export function withChecksRedone(
       ? redone
       : null;
   }
-  if (step.kind !== 'remove-brick-commit') return null;
+  if (step.kind !== 'remove-brick-commit' || steps[index]?.status !== 'waiting') return null;
   const first = plan.steps.slice(0, index).findLastIndex((step) => !isCheck(step)) + 1;
   const checks = steps.slice(first, index);
   const hasWaited = steps[index].message !== null;

@@ -5,6 +5,7 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
+import { isRootSlot } from '../../../shared/model/report/slot.ts';
 import { brickSpec, type ClusterSlot } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import { inPercent, listed } from '../cluster/wording.ts';
@@ -75,18 +76,27 @@ export function planReplacement(input: ReplacementInput): Replacement {
   return { steps, reasons, risks: riskOf('heal-fills-disk', overflow), missing, placement };
 }
 
-/** A brick that is down also gets a slot without room for the holes, because the sparse files may have been deleted since the scan. */
+/**
+ * A brick that is down also gets a disk without room for the holes, because the sparse files may have been deleted since the scan. It never
+ * gets such a root slot: heals ignore storage.reserve.
+ */
 function placeWithHoles(
   input: ReplacementInput,
   holeBytes: number,
+  ground: PlacementInput = groundOf(input),
 ): { placement: Placement; expectedBytes: number; hasRoomForHoles: boolean } {
   const { index, member } = input.found;
-  const ground = groundOf(input);
   const placement = placeReplacement(ground, index, member, holeBytes);
   if (placement.sets.length === 0 && holeBytes > 0 && member.isUp === false)
-    return { ...placeWithHoles(input, 0), hasRoomForHoles: false };
+    return { ...placeWithHoles(input, 0, withoutRoots(ground)), hasRoomForHoles: false };
   const { expectedBytes } = requestReplacement(ground, index, member, holeBytes);
   return { placement, expectedBytes, hasRoomForHoles: true };
+}
+
+function withoutRoots(ground: PlacementInput): PlacementInput {
+  const whyUnwanted = (slot: ClusterSlot): string | null =>
+    ground.whyUnwanted?.(slot) ?? (isRootSlot(slot.slot) ? 'the heal could fill the root filesystem' : null);
+  return { ...ground, whyUnwanted };
 }
 
 /** Also without known holes: the last scan can be days old, and not all agents measure them. */

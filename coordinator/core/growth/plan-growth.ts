@@ -12,7 +12,7 @@ import { ongoing } from '../execution/concurrent-plans.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
 import { closedGrowthGates, closedHealGate } from '../gates/volume-gates.ts';
 import { assess } from '../hazards/assess.ts';
-import { addSpace, shapeOf } from '../placement/brick-set.ts';
+import { shapeOf } from '../placement/brick-set.ts';
 import { type PlacementInput, rulesOf } from '../placement/placement-request.ts';
 import { reservationsFor } from '../placement/reservations.ts';
 import { checkGrowth } from '../plans/check-growth.ts';
@@ -31,6 +31,7 @@ import { crossedLevels } from './level.ts';
 import { openProposal } from './past-growths.ts';
 import { describeTarget, freePercentOf, type Growth, sizeGrowth } from './size-growth.ts';
 import { whyBricksAddNothing } from './weigh-quota.ts';
+import { type ReserveEffect, weighReserve } from './weigh-reserve.ts';
 
 export type GrowthPlan = PlannedGrowth | NoGrowth;
 
@@ -124,14 +125,16 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
     if (limits.length > 0) return { ...outcome, kind: 'limited', reasons: limits };
     return { ...outcome, kind: 'no-room', reasons: [missing ?? 'no slot can take a brick'] };
   }
-  const after = addSpace(before, placement.added);
-  const ending = endingOf(growth, placement.added, after);
+  const effect = weighReserve(growth, placement);
+  const { after } = effect;
+  const ending = endingOf(growth, placement.added, effect);
   const bricks = sets.flatMap((set) => set.bricks);
   const servers = [...new Set(bricks.map(({ server }) => server))];
   const steps = growthSteps(growth, bricks, ending.kind);
   const reasons = [
     growth.trigger,
     ...describeGain(growth, sets.length, after),
+    ...effect.notes,
     ...limits,
     missing && `no more than that is possible: ${missing}`,
     ending.note,
@@ -186,17 +189,21 @@ interface Ending {
  * one or if a subvolume would stay below its threshold, because new bricks do not empty old ones. `balance.intervalSeconds` does not apply:
  * the new bricks certainly take files. Files do not move while some need a repair.
  */
-function endingOf({ state, cluster, volume, policy }: Growth, added: Space, after: Space): Ending {
+function endingOf(
+  { state, cluster, volume, policy }: Growth,
+  added: Space,
+  { reserved, after }: ReserveEffect,
+): Ending {
   if (policy.rebalance === 'none') return { kind: null, note: null };
   const isAsked = policy.rebalance === 'data';
-  const crossed = policy.balance.mode === 'auto' ? crossedLevels(volume, policy) : [];
+  const crossed = policy.balance.mode === 'auto' ? crossedLevels(reserved, policy) : [];
   // Promises to shares concern the volume as a whole.
   const stays = crossed.find(({ by }) => by !== 'promised');
   if (!isAsked && stays === undefined) return { kind: 'fix-layout', note: null };
   const why =
     assess({ state, cluster, volume }).obstacles(['move'], closedHealGate({ cluster, volume }))[0] ??
     whyNoInodesToBalance(volume.subvolumes, [{ ...added, bricks: [] }]) ??
-    (isAsked || stays?.by === 'inodes' ? null : whyLittleGain(volume.fullest, after, policy));
+    (isAsked || stays?.by === 'inodes' ? null : whyLittleGain(reserved.fullest, after, policy));
   if (why !== null) return { kind: 'fix-layout', note: `only the layout is fixed: ${why}` };
   const note =
     stays && `a rebalance follows: without it, ${volume.volume.name} would still have ${stays.words}`;

@@ -4,6 +4,7 @@
 import { counted } from '../../../shared/lib/counted.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
+import { slotPathOf } from '../../../shared/model/plan/goal.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import type { BrickWalk, TamperKind } from '../../../shared/model/report/brick-walk.ts';
 import { seen as seenIn } from '../../../shared/model/report/section.ts';
@@ -63,13 +64,13 @@ function findDown(volume: Volume, { brick, server, seen, isUp, isMissing }: Clus
 function findDisk(volume: Volume, { brick, seen, server, filesystem }: ClusterBrick): Finding[] {
   if (seen === null || server?.isFresh !== true) return [];
   // This spares the search for the slots of nearly all bricks.
-  const isServing = seen.isUp === true && seen.mountPoint !== null && seen.hasVolumeId === true;
+  const isServing = seen.isUp === true && filesystem !== null && seen.hasVolumeId === true;
   if (isServing) return [];
   const spec = brickSpec(brick);
   const slot = slotOf(server, brick.path);
   const mountPoint = seen.mountPoint ?? slot?.mountPoint;
   const mounted = server.filesystems.find((filesystem) => filesystem.mountPoint === mountPoint);
-  const isInRootSlot = slot !== undefined && isRootSlot(slot);
+  const isInRootSlot = slot !== undefined && isRootSlot(slot) && seen.missingDisk === undefined;
   // A brick that was never started is empty too.
   const isNew =
     volume.status === 'started' &&
@@ -77,7 +78,7 @@ function findDisk(volume: Volume, { brick, seen, server, filesystem }: ClusterBr
     seen.isUp === false &&
     (slot?.problem ?? null) === null &&
     (seen.mountPoint === null ? isGoneFrom(slot, brick.path) : isEmpty(seen));
-  const mount = slot?.mountPoint ?? brick.path.slice(0, brick.path.lastIndexOf('/'));
+  const mount = seen.missingDisk ?? slot?.mountPoint ?? slotPathOf(brick.path);
   const details = { VOLUME: volume.name, SERVER: server.name, BRICK: spec, MOUNT: mount };
   const findings: Finding[] = [];
   if (isNew) {
@@ -92,7 +93,8 @@ function findDisk(volume: Volume, { brick, seen, server, filesystem }: ClusterBr
     const sentence = isNew
       ? `the brick ${spec} of ${volume.name} is not on the disk that is mounted: ${why}`
       : `the disk of the brick ${spec} of ${volume.name} is not mounted: ${why}`;
-    findings.push(makeFinding('brick-unmounted', spec, sentence, details));
+    const as = seen.isUp && seen.hasVolumeId && mounted?.isRoot ? 'running' : undefined;
+    findings.push(makeFinding('brick-unmounted', spec, sentence, { ...details, as }));
   }
   return findings;
 }
@@ -117,9 +119,11 @@ function isGoneFrom(slot: Slot | undefined, path: string): boolean {
   return slot?.entries?.includes(first) === false;
 }
 
-/** The innermost slot that contains `path`. */
+/** The innermost slot that contains `path`. Deeper in a root slot, `path` may belong to an unmounted disk. */
 function slotOf({ state }: ClusterServer, path: string): Slot | undefined {
-  const around = (seenIn(state.report.sections.slots) ?? []).filter((slot) => isWithin(path, slot.path));
+  const around = (seenIn(state.report.sections.slots) ?? []).filter((slot) =>
+    isRootSlot(slot) ? slotPathOf(path) === slot.path : isWithin(path, slot.path),
+  );
   return around.sort((a, b) => b.path.length - a.path.length)[0];
 }
 

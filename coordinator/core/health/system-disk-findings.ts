@@ -1,7 +1,7 @@
 // Findings about the root filesystems of servers: those that are filling, and bricks that could fill them.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
-import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import { type Filesystem, lacksInodes } from '../../../shared/model/report/filesystem.ts';
 import {
   brickSpec,
   bricksOf,
@@ -22,6 +22,8 @@ import { makeFinding } from './make-finding.ts';
 
 /** The warning comes this much before the kept space. GlusterFS diverts new files 10% before it, so an expanded volume causes none. */
 const marginPercent = 5;
+/** storage.reserve keeps no inodes free. */
+const leastInodesPercent = 10;
 /** Enough for a system without bricks, however large its disk is. */
 const ampleBytes = 10 * 1024 ** 3;
 
@@ -33,9 +35,22 @@ export function systemDiskFindings({ servers, volumes }: Cluster): Finding[] {
 }
 
 function findFilling(server: ClusterServer): Finding[] {
-  const { name, filesystems, bricks } = server;
-  const root = filesystems.find(({ isRoot, sizeBytes }) => isRoot && sizeBytes > 0);
-  if (root === undefined || unusedPercent(root) >= keptPercentOn(server) + marginPercent) return [];
+  const root = server.filesystems.find(({ isRoot, sizeBytes }) => isRoot && sizeBytes > 0);
+  // Both have the same code and subject.
+  return root === undefined
+    ? []
+    : [...findFewBytes(server, root), ...findFewInodes(server, root)].slice(0, 1);
+}
+
+function findFewInodes({ name }: ClusterServer, root: Filesystem): Finding[] {
+  if (!lacksInodes(root, (root.inodes * leastInodesPercent) / 100)) return [];
+  const sentence = `the root filesystem of ${name} has only ${inPercent((100 * root.inodesFree) / root.inodes)} of its inodes free`;
+  return [makeFinding('root-low-on-space', name, sentence, { as: 'inodes', SERVER: name })];
+}
+
+function findFewBytes(server: ClusterServer, root: Filesystem): Finding[] {
+  const { name, bricks } = server;
+  if (unusedPercent(root) >= keptPercentOn(server) + marginPercent) return [];
   const volume = bricks.find(({ mountPoint }) => mountPoint === root.mountPoint)?.volume;
   if (volume === undefined && root.freeBytes >= ampleBytes) return [];
   const { words, as } = describeUsage(root);

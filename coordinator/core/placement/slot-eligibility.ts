@@ -5,7 +5,7 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { isBlankDisk } from '../../../shared/model/report/slot.ts';
 import { unusedOverhead } from '../cluster/brick-space.ts';
 import { brickSpec, type ClusterBrick, type ClusterSlot } from '../cluster/cluster.ts';
-import { freeFor, leastUsablePercent, whyNoReserve } from '../cluster/root-reserve.ts';
+import { freeFor, leastUsablePercent, postponesReserve, whyNoReserve } from '../cluster/root-reserve.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { findDisconnected } from '../pool/disconnected.ts';
 import { freePortsOn } from '../pool/free-ports.ts';
@@ -234,13 +234,18 @@ function whyFull({ slot, leaf }: TreeSlot, { request, ground }: Rules, holdsByte
   return `${once} only ${inPercent(Math.max(0, freePercent))} free, ${level}`;
 }
 
+function whyUnprotected({ slot }: TreeSlot, { request }: Rules): string | null {
+  const isPostponed = request.fixed.length === 0 && postponesReserve(request, request.bricks, slot);
+  return isPostponed ? null : whyNoReserve(request, request.bricks, slot);
+}
+
 function judgeSize(place: TreeSlot, rules: Rules): SlotVerdict {
   const { volume, shape, likeBytes, mustHoldBytes, isAnySize } = rules.request;
   const size = place.slot.filesystem?.sizeBytes ?? 0;
   const unfit =
     (mustHoldBytes > 0 ? whyFull(place, rules, mustHoldBytes) : null) ??
     whyShortOfBytes(place, rules) ??
-    whyNoReserve(rules.request, rules.request.bricks, place.slot);
+    whyUnprotected(place, rules);
   const isLarge = isAnySize || likeBytes === null || size >= likeBytes * smallestDataShare;
   if (isLarge && unfit === null) return { slot: place.slot, leaf: place.leaf, fits: 'data', reason: '' };
   const sizes = `its filesystem has ${formatBytes(size)}, but the smallest data brick of ${volume} has ${formatBytes(likeBytes ?? 0)}`;

@@ -18,10 +18,12 @@ export function checkPlace(
   const { isArbiter } = member.brick;
   const sizes = others.flatMap(({ brick, sizeBytes }) => (brick.isArbiter ? [] : (sizeBytes ?? [])));
   const inodes = others.map(({ filesystem: fs }) => (fs === null ? 0 : fs.inodes - fs.inodesFree));
+  const holeBytes =
+    step.mountPoint === '/' ? filledHoleBytes(context.volume, others) : holesToFit(context.volume, found);
   const asked = {
     brick: placeOf(step.new),
     isArbiter,
-    holdsBytes: mostHeld(others) + holesToFit(context.volume, found),
+    holdsBytes: mostHeld(others) + holeBytes,
     holdsInodes: Math.max(0, ...inodes),
     // An arbiter needs room for one inode per file. A data brick may be smaller than the others, which makes its set smaller.
     likeBytes: sizes.length === 0 || !isArbiter ? null : Math.min(...sizes),
@@ -33,7 +35,7 @@ export function checkPlace(
   return checkSlot(asked, context);
 }
 
-/** A brick that is down may be replaced without room for the holes of sparse files. */
+/** A brick that is down may be replaced by a disk without room for the holes of sparse files. */
 export function holesToFit(volume: ClusterVolume, { member, others }: BrickInSet): number {
   return member.isUp === false ? 0 : filledHoleBytes(volume, others);
 }

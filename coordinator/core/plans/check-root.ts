@@ -4,7 +4,7 @@ import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { isRootSlot } from '../../../shared/model/report/slot.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
-import { missingReserve, whyNoReserve } from '../cluster/root-reserve.ts';
+import { missingReserve, postponesReserve, whyNoReserve } from '../cluster/root-reserve.ts';
 import { findBrick } from '../redundancy/brick-in-set.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
 
@@ -22,6 +22,12 @@ export function checkRoot(step: Step, volume: ClusterVolume, cluster: Cluster): 
   const unprotected = onRoot.flatMap(({ spec, slot, at }) => {
     const needed = missingReserve(volume.volume, slot);
     if (needed === null || isArbiterAt(at, step, volume)) return [];
+    if (
+      step.kind === 'add-brick' &&
+      planned < needed &&
+      postponesReserve(volume.volume, bricksOf(volume), slot)
+    )
+      return [];
     const why =
       whyNoReserve(volume.volume, bricksOf(volume), slot) ??
       (planned >= needed ? null : `the plan does not keep ${needed}% free for the system`);

@@ -2,8 +2,8 @@
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { isRootSlot } from '../../../shared/model/report/slot.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
-import { brickSpec } from '../cluster/cluster.ts';
-import { missingReserve, reserveOption } from '../cluster/root-reserve.ts';
+import { brickSpec, bricksOf, type ClusterVolume } from '../cluster/cluster.ts';
+import { missingReserve, postponesReserve, reserveOption } from '../cluster/root-reserve.ts';
 import { listed } from '../cluster/wording.ts';
 import type { ChosenBrick } from '../placement/brick-set.ts';
 
@@ -21,6 +21,18 @@ export function reserveFor(
     isArbiter ? [] : (missingReserve(volume, slot) ?? []),
   );
   return percents.length === 0 ? {} : { reservePercent: Math.max(...percents) };
+}
+
+/** The same for bricks that are added to `whole`. */
+export function reserveForAdded(
+  whole: ClusterVolume,
+  bricks: readonly BrickOnSlot[],
+): { reservePercent?: number } {
+  const present = bricksOf(whole);
+  return reserveFor(
+    whole.volume,
+    bricks.filter(({ slot }) => !postponesReserve(whole.volume, present, slot)),
+  );
 }
 
 /** The notes of a plan with `steps` about both. */

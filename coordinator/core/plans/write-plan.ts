@@ -24,7 +24,7 @@ import type { PlanWith } from './goal-rule.ts';
 import { hashPlan } from './hash-plan.ts';
 import { moveSteps } from './move-steps.ts';
 import type { VolumeContext, VolumeInCluster } from './policy-of.ts';
-import { forceFor, reserveFor, rootNotes } from './root-steps.ts';
+import { forceFor, reserveForAdded, rootNotes } from './root-steps.ts';
 import { stepsForNewServers } from './session-steps.ts';
 import { withSettings } from './step-hazards.ts';
 
@@ -151,7 +151,7 @@ export function addSteps(
       brickCountBefore: present.length,
       bricks: bricks.map((brick) => newBrick(context, brick)),
       ...forceFor(bricks),
-      ...reserveFor(context.volume.volume, bricks),
+      ...reserveForAdded(context.volume, bricks),
     },
   ];
 }

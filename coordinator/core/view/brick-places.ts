@@ -3,6 +3,8 @@
 import type { PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import { type Brick, mostBricks } from '../../../shared/model/report/brick.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import { seen as seenIn } from '../../../shared/model/report/section.ts';
+import { missingDiskOf, type Slot } from '../../../shared/model/report/slot.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import { type ClusterBrick, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { findUnread } from '../cluster/unread.ts';
@@ -13,6 +15,7 @@ export interface Inventory {
   /** By path; the first one if two have the same path. */
   readonly bricks: ReadonlyMap<string, Brick>;
   readonly filesystems: ReadonlyMap<string, Filesystem>;
+  readonly slots: readonly Slot[];
 }
 
 export interface Owner extends Inventory {
@@ -28,7 +31,7 @@ export function ownersAmong(servers: readonly ClusterServer[], dead: ReadonlySet
   const toOwner = (server: ClusterServer): Owner => ({
     server,
     isDead: dead.has(server.name),
-    ...inventoryOf(server.bricks, server.filesystems),
+    ...inventoryOf(server.bricks, server.filesystems, seenIn(server.state.report.sections.slots) ?? []),
   });
   const owners = new Map<PeerUuid, Owner | null>();
   for (const server of servers) {
@@ -42,10 +45,14 @@ export function ownersAmong(servers: readonly ClusterServer[], dead: ReadonlySet
   return owners;
 }
 
-export function inventoryOf(listed: readonly Brick[], filesystems: readonly Filesystem[]): Inventory {
+export function inventoryOf(
+  listed: readonly Brick[],
+  filesystems: readonly Filesystem[],
+  slots: readonly Slot[],
+): Inventory {
   const bricks = new Map<string, Brick>();
   for (const brick of listed) if (!bricks.has(brick.path)) bricks.set(brick.path, brick);
-  return { listed, bricks, filesystems: filesystemsByMountPoint(filesystems) };
+  return { listed, bricks, filesystems: filesystemsByMountPoint(filesystems), slots };
 }
 
 /** The first one if two have the same mount point. */
@@ -83,11 +90,17 @@ function isProvenBrick({ hasVolumeId, isBlank, isUp, pendingHeals }: Brick, { st
   return hasVolumeId === true && !isBlank && (isUp === true || pendingHeals !== null || status === 'created');
 }
 
-function filesystemUnder(volume: Volume, seen: Brick | null, { filesystems }: Inventory): Filesystem | null {
+function filesystemUnder(
+  volume: Volume,
+  seen: Brick | null,
+  { filesystems, slots }: Inventory,
+): Filesystem | null {
   const mounted = filesystems.get(seen?.mountPoint ?? '');
   // A directory without the volume's mark means that the brick's disk is not mounted.
   if (mounted === undefined || seen === null || seen.hasVolumeId === false) return null;
   if (mounted.isRoot && !isProvenBrick(seen, volume)) return null;
+  // Older agents do not report a missing disk.
+  if (seen.mountPoint === '/' && (seen.missingDisk ?? missingDiskOf(seen.path, slots)) !== null) return null;
   // A failed statfs leaves a size of zero, which means unknown, not full.
   return mounted.sizeBytes > 0 ? mounted : null;
 }

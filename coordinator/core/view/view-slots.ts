@@ -32,7 +32,7 @@ function slotsOn(
 ): ClusterSlot[] {
   const slots = seen(state.report.sections.slots) ?? [];
   if (slots.length === 0) return [];
-  const inventory = inventoryOf(bricks, filesystems);
+  const inventory = inventoryOf(bricks, filesystems, slots);
   const known = bricksOn(inventory, inVolumes);
   const byDevice = Map.groupBy(known, (brick) => brick.deviceNumber);
   const hanging = inventory.listed.filter(({ isDiskHanging }) => isDiskHanging);

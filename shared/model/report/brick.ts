@@ -57,6 +57,8 @@ export const Brick = Type.Object({
   port: Nullable(Port),
   /** The mount point of the filesystem that contains `path`. Null if the path is inaccessible. */
   mountPoint: Nullable(AbsolutePath),
+  /** The mount point of an unmounted disk, if `path` is below it on the root filesystem. Missing in reports of older agents. */
+  missingDisk: Type.Optional(AbsolutePath),
   /** Whether trusted.glusterfs.volume-id on `path` matches the volume. Null if the attribute is unreadable. */
   hasVolumeId: Nullable(Type.Boolean()),
   /** Entries in .glusterfs/indices/xattrop: the pending heals from this brick. Null if unknown. */

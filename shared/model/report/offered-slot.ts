@@ -26,12 +26,16 @@ const validPlainPath = Compile(PlainPath);
 
 /**
  * Merges `own` with the slots in `declared` that do not conflict with it, up to the maximum in a report. The server's own file takes
- * precedence for its paths and mount points.
+ * precedence for its paths and mount points. A root slot of either source is left out if it overlaps another slot.
  */
 export function withDeclared<S extends OfferedSlot>(own: readonly S[], declared: readonly S[]): S[] {
   const taken = new Set(own.flatMap(({ path, mountPoint }) => [path, mountPoint]));
   const others = declared.filter(({ path, mountPoint }) => !taken.has(path) && !taken.has(mountPoint));
-  return [...own, ...others].slice(0, mostSlots);
+  const all = [...own, ...others];
+  const disks = all.filter((slot) => !isRootSlot(slot));
+  return all
+    .filter((slot) => !isRootSlot(slot) || whyNoRootSlot(slot.path, disks) === null)
+    .slice(0, mostSlots);
 }
 
 /** Returns one sentence about a problem in `slots` that a schema cannot detect, or null. */

@@ -1,5 +1,7 @@
 // A location for bricks on a server. Unusable slots are also reported, with the reason.
+
 import { type Static, Type } from 'typebox';
+import { isWithin } from '../../lib/mount-table.ts';
 import { AbsolutePath } from '../names.ts';
 import { Nullable, OneOf, otherwise, unknownProblem } from '../schema.ts';
 import { SlotDisk } from './disk.ts';
@@ -50,6 +52,16 @@ export type Slot = Static<typeof Slot>;
 /** Whether an operator has offered the slot on the root filesystem. Any other slot there has lost its disk. */
 export function isRootSlot({ keepFreePercent }: Pick<Slot, 'keepFreePercent'>): boolean {
   return keepFreePercent !== undefined;
+}
+
+/** For a `path` on the root filesystem: the mount point above it where `slots` or `fstab` expect a disk; null if there is none. */
+export function missingDiskOf(
+  path: string,
+  slots: readonly Pick<Slot, 'mountPoint'>[],
+  fstab: readonly { readonly where: string }[] = [],
+): AbsolutePath | null {
+  const places = [...slots.map(({ mountPoint }) => mountPoint), ...fstab.map(({ where }) => where)];
+  return (places.find((place) => place !== '/' && isWithin(path, place)) ?? null) as AbsolutePath | null;
 }
 
 /** Whether the slot is a disk that must be formatted before it can hold a brick. */

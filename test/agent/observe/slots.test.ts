@@ -49,6 +49,11 @@ test.each<[string, (server: FakeServer) => void, object]>([
   ['does not exist yet', () => {}, { problem: null, entries: [], keepFreePercent: 10 }],
   ['exists', (server) => server.directory('/srv/bricks', ['vol1']), { problem: null, entries: ['vol1'] }],
   ['is on a disk', (server) => server.mount({ mountPoint: '/srv' }), { problem: { code: 'disk-refused' } }],
+  [
+    'is on an unmounted disk',
+    (server) => server.file('/etc/fstab', 'LABEL=a /srv/ xfs nofail'),
+    { problem: { code: 'disk-refused' } },
+  ],
 ])('a root slot that %s', async (_, prepare, expected) => {
   const server = createFakeServer();
   prepare(server);

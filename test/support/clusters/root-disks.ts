@@ -1,8 +1,10 @@
 // Turns the disk called `root` of a described cluster into the root filesystem of its server, with /bricks/root as its root slot.
+
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
+import type { Slot } from '../../../shared/model/report/slot.ts';
 import { seenAt } from '../reports/seen-at.ts';
 import { seenValue } from './cluster-builder.ts';
 
@@ -10,6 +12,7 @@ export interface RootSpec {
   /** Null if the root is not offered. */
   keepFreePercent?: number | null;
   filesystem?: Partial<Filesystem>;
+  slot?: Partial<Slot>;
   brick?: Partial<Brick>;
 }
 
@@ -17,6 +20,7 @@ export interface RootSpec {
 export function onRoots({
   keepFreePercent = 10,
   filesystem,
+  slot: offered,
   brick,
 }: RootSpec = {}): (report: Report) => Report {
   const isRoot = ({ mountPoint }: { mountPoint: string | null }) => mountPoint === '/bricks/root';
@@ -31,7 +35,9 @@ export function onRoots({
     const changed = {
       filesystems: seen(moved(disks, { isRoot: true, ...filesystem })),
       slots: seen(
-        keepFreePercent === null ? slots.filter((slot) => !isRoot(slot)) : moved(slots, { keepFreePercent }),
+        keepFreePercent === null
+          ? slots.filter((slot) => !isRoot(slot))
+          : moved(slots, { keepFreePercent, ...offered }),
       ),
       bricks: seen(moved(seenValue(sections.bricks), brick)),
     };

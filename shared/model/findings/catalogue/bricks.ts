@@ -159,6 +159,13 @@ export const aboutBricks = {
     remedy: 'Mount the disk and start the brick. Do not create its directory by hand on the root filesystem.',
     on: 'SERVER',
     command: mountAndStart,
+    cases: {
+      running: {
+        cause: 'The brick runs on the root filesystem, but a slot or /etc/fstab expects a disk on MOUNT.',
+        remedy:
+          'Mounting the disk now would hide the newest files of the brick. Remove that slot or line of fstab, then keep or move the brick.',
+      },
+    },
   },
   'disk-replaced': {
     severity: 'critical',

@@ -22,13 +22,14 @@ export const aboutSystemDisk = {
       },
       full: {
         cause: `${unreserved} ${tooFull}`,
-        remedy: 'Delete files, or move the brick to a disk.',
+        remedy: 'Delete files, expand and rebalance the volume, or move the brick to a disk.',
         command: 'mortar replace-brick VOLUME BRICK',
         actions: ['replace-brick'],
       },
       'full-without-copies': {
         cause: `${unreserved} ${tooFull}`,
-        remedy: 'Delete files, or expand the volume and then remove the subvolume of this brick.',
+        remedy:
+          'Delete files, or expand the volume onto a disk or a root slot and rebalance it. Then set storage.reserve to NUMBER.',
         command: 'mortar grow VOLUME',
         actions: ['grow'],
       },
@@ -47,6 +48,14 @@ export const aboutSystemDisk = {
         remedy: 'Delete files through a mount, enlarge the disk, or expand and rebalance the volume.',
         command: 'mortar volumes VOLUME',
         actions: ['show-volume'],
+      },
+      inodes: {
+        cause:
+          'Many small files are using up the inodes of the root filesystem. Without inodes, glusterd stops.',
+        remedy:
+          'Delete files, or enlarge the disk. Delete the files of a brick only through a mount. List the directories with the most files.',
+        on: 'SERVER',
+        command: 'du -x --inodes --max-depth=3 / | sort -n | tail -20',
       },
       logs: {
         cause: 'Logs are filling the root filesystem. GlusterFS can repeat one error many times a second.',

@@ -1,9 +1,11 @@
 // Where a brick may be on the root filesystem, and the commands that add it.
+
 import { expect, onTestFinished, test } from 'vitest';
 import { isOfferedOnRoot } from '../../../../agent/privileged/verbs/root-brick.ts';
 import { runStep } from '../../../../agent/privileged/verbs/run-step.ts';
 import type { VolumeId } from '../../../../shared/model/names.ts';
 import type { OfferedSlot } from '../../../../shared/model/report/offered-slot.ts';
+import { noDisks } from '../disks/no-disks.ts';
 import { glusterFixture, withBricks } from '../gluster-stand-in.ts';
 import { addBrickStep } from '../orders/make-order.ts';
 import { openVerbs } from './verbs-on-stand-in.ts';
@@ -16,8 +18,13 @@ test.each([
   ['beside the root slot', [{ ...root, path: '/srv/other' }], false],
   ['in an ordinary slot with the mount /', [{ path: root.path, mountPoint: '/' }], false],
   ['where a disk belongs', [root, { path: '/srv', mountPoint: '/srv' }], false],
-])('whether a brick is permitted %s', (_, slots, isPermitted) => {
-  expect(isOfferedOnRoot('/srv/bricks/films-1', { slots: () => slots as OfferedSlot[] })).toBe(isPermitted);
+])('whether a brick is permitted %s', async (_, slots, isPermitted) => {
+  expect(
+    await isOfferedOnRoot('/srv/bricks/films-1', {
+      slots: () => slots as OfferedSlot[],
+      disks: { ...noDisks, fstabPath: '/nonexistent' },
+    }),
+  ).toBe(isPermitted);
 });
 
 test('the reserve is set before the forced add-brick', async () => {

@@ -143,7 +143,10 @@ export const diskCases: typeof findingCases = [
   [
     'the same without inodes',
     () => foundWithRoot({ inodesFree: 9 }),
-    [['store-full', 'gluster2', fullStore]],
+    [
+      ['store-full', 'gluster2', fullStore],
+      ['root-low-on-space', 'gluster2', 'the root filesystem of gluster2 has only 0.0% of its inodes free'],
+    ],
   ],
   ['nothing of one with room', () => foundWithRoot({}), []],
 ];

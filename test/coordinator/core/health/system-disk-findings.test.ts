@@ -1,6 +1,10 @@
 // What is found about a volume whose bricks are all on root filesystems.
+
 import { expect, test } from 'vitest';
+import { belongsOnRoot } from '../../../../coordinator/core/cluster/root-reserve.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { alikeServers, buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
 import { onRoots, type RootSpec } from '../../../support/clusters/root-disks.ts';
 
@@ -51,4 +55,43 @@ test('a directory that a forced start has marked below an unmounted disk is not 
   );
   expect(codes).toContain('brick-unmounted');
   expect(codes).not.toContain('brick-on-root');
+});
+
+test.each([
+  [1000, 99, expect.stringContaining('--inodes')],
+  [1000, 100, undefined],
+  [0, 0, undefined],
+])('the warning about a root with %i inodes, %i of them free', (inodes, inodesFree, remedy) => {
+  expect(remedyOf('root-low-on-space', findings(60, '10', { filesystem: { inodes, inodesFree } }))).toEqual(
+    remedy,
+  );
+});
+
+const above = '/bricks' as AbsolutePath;
+
+test.each<[string, RootSpec]>([
+  ['fstab', { brick: { missingDisk: above } }],
+  ['a slot', { slot: { mountPoint: above, keepFreePercent: undefined as never } }],
+])('a brick that runs on the root where %s expects a disk lacks that disk', (_, root) => {
+  const found = findings(60, null, root);
+  expect(remedyOf('brick-unmounted', found)).toContain('would hide the newest files');
+  expect(remedyOf('brick-on-root', found)).toBeUndefined();
+});
+
+test.each([
+  ['/bricks/root', true],
+  ['/bricks', false],
+])('whether /bricks/root/v belongs to the root slot %s: %s', (path, belongs) => {
+  const slot = { path: path as AbsolutePath };
+  const emptied = findings(60, '10', { slot, brick: { isUp: false, isBlank: true } });
+  expect(emptied.some(({ code }) => code === 'disk-replaced')).toBe(belongs);
+  const state = buildState(
+    {
+      servers: alikeServers(2, { root: {}, b1: {} }),
+      volumes: { vol1: { kind: 'replicate', members: 2, bricks: ['gluster1:root/v', 'gluster2:b1/v'] } },
+    },
+    { change: onRoots({ slot }) },
+  );
+  const { bricks } = viewCluster(state, morning).volumes[0]!.subvolumes[0]!;
+  expect(belongsOnRoot(bricks[0]!, bricks)).toBe(belongs);
 });

@@ -1,5 +1,7 @@
 // Plans with bricks on root filesystems: existing ones are ordinary, and new ones need a root slot, `force` and a reserve.
+
 import { describe, expect, test } from 'vitest';
+import { checkPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { exportCluster } from '../../../../coordinator/core/declared/export-cluster.ts';
 import { spreadEvenly } from '../../../../coordinator/core/gates/spread-evenly.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
@@ -22,6 +24,7 @@ import {
 import { declare } from '../../../support/clusters/declare.ts';
 import { declaring } from '../../../support/clusters/declaring.ts';
 import { onRoots, type RootSpec } from '../../../support/clusters/root-disks.ts';
+import { bricksOn } from '../../../support/plans/replacement-cases.ts';
 import { activate, createPool, runToEnd } from '../../../support/plans/simulated-pool.ts';
 
 const volume = 'vol1' as VolumeName;
@@ -50,6 +53,7 @@ function preview(cluster: ClusterSpec, request: PlanRequest, root: RootSpec = {}
   if ('notFound' in answer) throw new Error(answer.notFound);
   const steps = answer.decision.kind === 'blocked' ? [] : (answer.plan?.steps ?? []);
   return {
+    plan: answer.plan,
     steps,
     adding: steps.find(({ kind }) => ['add-brick', 'replace-brick', 'create-volume'].includes(kind)),
     mounts: steps.flatMap((step) => (step.kind === 'make-brick-directory' ? step.mountPoint : [])),
@@ -151,6 +155,33 @@ test.each([
   pool.now += waitMs;
   expect(runToEnd(pool, spec).status).toBe('done');
   expect(pool.orders.findIndex(({ step }) => step.kind === 'add-brick')).toBe(count);
+});
+
+test.each([1, 2])(
+  'a lost forced order is repeated in epoch %i only after its end and new checks',
+  (epoch) => {
+    const pool = createPool(clusterOf(alikeServers(3, { b1: low, root: {} }), 'b1'));
+    const spec = { change: onRoots(), policies: { vol1: autoPolicy } };
+    pool.interfere = () => (pool.orders.length === 4 ? 'lost' : undefined);
+    for (let turn = 0; turn < 10; turn += 1) activate(pool, spec);
+    pool.now += 120_000;
+    expect(activate(pool, { ...spec, epoch }).orders).toEqual([]);
+    pool.now += 900_000;
+    expect(runToEnd(pool, { ...spec, epoch }).status).toBe('done');
+    expect(pool.orders.flatMap(({ step }, at) => (step.kind === 'add-brick' ? at : []))).toEqual([3, 7]);
+  },
+);
+
+test('a brick that is down gets a root slot only with room for the holes of sparse files', () => {
+  const servers = alikeServers(3, { b1: { freePercent: 60 }, root: {} });
+  const spec = clusterOf(servers, 'b1', { kind: 'disperse', redundancy: 1, down: ['gluster1:b1/v'] });
+  const walk = { passedFrom: 0, entries: 1, tampered: [], hasMore: false, holeBytes: 70 * GiB };
+  const sparse = buildState(spec, {
+    change: (report) => onRoots()(bricksOn('gluster2', { walk }).change!(report)),
+  });
+  expect(previewRequest(sparse, replace('b1'), morning)).toMatchObject({ decision: { kind: 'no-room' } });
+  const { plan } = preview(spec, replace('b1'));
+  expect(checkPlan(plan!, viewCluster(sparse, morning), () => autoPolicy)[0]?.sentence).toMatch(/too full/);
 });
 
 describe('the files of the system', () => {

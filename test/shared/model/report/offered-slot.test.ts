@@ -22,3 +22,15 @@ test('of more slots than a report holds the server’s own come first', () => {
   const offered = withDeclared(own, [slot('/b/1'), slot('/b/2')]);
   expect([offered.length, offered.at(-1)?.path]).toEqual([mostSlots, '/b/1']);
 });
+
+test.each([
+  ['/srv', 1],
+  ['/srv/bricks/d1', 1],
+  ['/srv/other', 2],
+])('a root slot and the disk %s from different files make %i slots', (path, count) => {
+  const root = { ...slot('/srv/bricks', '/'), keepFreePercent: 10 };
+  for (const merged of [withDeclared([root], [slot(path)]), withDeclared([slot(path)], [root])]) {
+    expect(merged).toHaveLength(count);
+    expect(merged).toContainEqual(slot(path));
+  }
+});

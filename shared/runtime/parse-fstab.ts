@@ -1,6 +1,6 @@
 // Parses fstab(5). PURE.
 import { normalize } from 'node:path';
-import { unescapeOctal } from './unescape-octal.ts';
+import { unescapeOctal } from '../lib/unescape-octal.ts';
 
 export interface FstabLine {
   /** The source of the mount: `UUID=…`, a device, `alpha:/films`. */
