@@ -46,7 +46,7 @@ const answers: Record<string, [answer: RegExp, isOutage: boolean]> = {
     /^photos: 1 GiB on films, pending/m,
     false,
   ],
-  'mortar risks films': [/directories-reset/, false],
+  'mortar risks films': [/^writes-lost-after-chmod\n +Trigger: /m, false],
   'mortar contexts': [/^No contexts in /m, false],
   'mortar freeze --reason why': [/^The cluster is frozen: why\./m, false],
 };
