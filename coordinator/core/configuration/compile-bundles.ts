@@ -140,7 +140,7 @@ const contentsOf = memoize(
 const mostWithParts = 4_000;
 const variantsOf = memoize((_: Content) => new Map<string, Content>());
 
-/** The names of a thousand machines are hashed only once for all machines with the same `parts`. */
+/** Machines with the same `parts` share one result. Hashing the names of all machines for each of them takes 3 s at the design size. */
 function withParts(content: Content, parts: Partial<BundleContent>): Content {
   const variants = variantsOf(content);
   const key = JSON.stringify(parts);

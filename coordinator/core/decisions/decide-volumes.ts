@@ -8,6 +8,7 @@ import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import { openPlansFor, plansFor, withRecords } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import {
+  isDue,
   type LastTurns,
   type Task,
   type Turns,
@@ -20,7 +21,7 @@ import { policyOf } from '../plans/policy-of.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { startPlan, whyNotStarted } from './approve-plan.ts';
-import { conclude, decideEvaluated, decideGrowth } from './decide-growth.ts';
+import { conclude, decideEvaluated } from './decide-growth.ts';
 import type { VolumeQuestion } from './question.ts';
 import { describeCrossing } from './question.ts';
 import { answerAlone, askAbout } from './volume-questions.ts';
@@ -44,15 +45,7 @@ interface VolumeTask extends Task {
 
 /** Decides about each volume of `cluster`, which is the view of `state`. At most `mostTurns` of them are planned. */
 export function decideVolumes(state: State, cluster: Cluster, mostTurns?: number): DecidedVolumes {
-  const common = [
-    state.intent,
-    state.declaration,
-    state.shares,
-    runningPlans(state).map(({ plan }) => plan.id),
-  ];
-  const tasks = cluster.volumes.map((volume) =>
-    taskOf(askAbout(state, cluster, volume, cluster.now), common),
-  );
+  const tasks = tasksOf(state, cluster, cluster.volumes);
   const byUrgency = [...tasks.entries()].sort(([, a], [, b]) => rankOf(a.question) - rankOf(b.question));
   const costly = byUrgency
     .map(([, task]) => task)
@@ -68,6 +61,12 @@ export function decideVolumes(state: State, cluster: Cluster, mostTurns?: number
     if (records.length > 0) current = { ...current, plans: withRecords(current.plans, records) };
   }
   return { plans: current.plans, conclusions, ...turns.end() };
+}
+
+function tasksOf(state: State, cluster: Cluster, volumes: Cluster['volumes']): VolumeTask[] {
+  const running = runningPlans(state).map(({ plan }) => plan.id);
+  const common = [state.intent, state.declaration?.changedAt ?? null, running];
+  return volumes.map((volume) => taskOf(askAbout(state, cluster, volume, cluster.now), common));
 }
 
 function taskOf(question: VolumeQuestion, common: Task['inputs']): VolumeTask {
@@ -121,7 +120,9 @@ function repeatLast({ key, question, alone }: VolumeTask): GrowthConclusion {
     return last === undefined ? alone : { ...alone, whyProposalWaits: last.whyProposalWaits };
   const sentence = `${describeCrossing(question)}; it is planned after other volumes`;
   const queued = conclude(question, { kind: 'waiting', sentence });
-  if (last?.decision.plan !== queued.decision.plan) return queued;
+  const named = last?.decision.plan ?? null;
+  const isValid = named === null || question.state.plans.get(named)?.status === 'proposed';
+  if (last === undefined || !isValid) return queued;
   const { decision, limits, isRebalanceUseful, whyProposalWaits, wakeAt } = last;
   return { ...queued, decision, limits, isRebalanceUseful, whyProposalWaits, wakeAt };
 }
@@ -133,12 +134,16 @@ function repeatLast({ key, question, alone }: VolumeTask): GrowthConclusion {
 export function yieldsToEmergency(state: State, cluster: Cluster, { goal }: Plan): boolean {
   const subject = volumeOf(goal);
   if (subject === null) return false;
-  return cluster.volumes
+  const volumes = cluster.volumes
     .filter(({ volume: { name } }) => name !== subject && state.emergencySince.has(name))
-    .filter(({ volume: { name } }) => policyOf(state, name).mode === 'auto')
-    .sort((a, b) => (a.fullest?.freePercent ?? 100) - (b.fullest?.freePercent ?? 100))
+    .filter(({ volume: { name } }) => policyOf(state, name).mode === 'auto');
+  const tasks = tasksOf(state, cluster, volumes).filter(({ alone }) => alone === null);
+  const due = tasks.filter((task) => isDue(task, state.volumeTurns, cluster.now));
+  // Too many to ask now: they get their turns first.
+  if (due.length > turnsPerActivation) return true;
+  return [...new Set([...due, ...tasks])]
     .slice(0, turnsPerActivation)
-    .some((volume) => startsPlan(decideGrowth(state, cluster, volume, false)));
+    .some(({ question }) => startsPlan(decideEvaluated(question, cluster, false)));
 }
 
 /** Emergencies first, then the fullest. Volumes in other modes than `auto` come last, and keep their order by name (placement/reservations.ts). */

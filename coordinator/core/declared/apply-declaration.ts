@@ -39,7 +39,7 @@ export function applyDeclaration(state: State, cluster: Cluster): AppliedDeclara
   const pieces = openWork(state, cluster).map((work) => ({
     ...work,
     key: `${work.subject} ${work.request?.kind}`,
-    inputs: [state.declaration, state.intent, state.shares],
+    inputs: [state.declaration?.changedAt ?? null, state.intent],
     held: work.request && whyHeldBack(state, cluster, work.request, work.subject),
   }));
   const costly = pieces.filter(({ request, held }) => request !== null && held === null);

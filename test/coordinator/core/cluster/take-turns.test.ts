@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   type LastTurns,
+  type Task,
   takeTurns,
   turnsPerActivation,
 } from '../../../../coordinator/core/cluster/take-turns.ts';
@@ -35,17 +36,49 @@ test('every task gets a turn, although others are emergencies or always due', ()
 test('when an obstacle ends for several tasks, the first of them starts', () => {
   fc.assert(
     fc.property(anyTasks, fc.integer({ min: 20, max: 30 }), (tasks, endsAt) => {
-      let last: LastTurns<null> = new Map();
-      const started: string[] = [];
-      for (let now = 0; now < 100 && started.length === 0; now += 1) {
-        const turns = takeTurns(tasks, last, now);
-        for (const task of tasks.filter(turns.has)) {
-          if (now < endsAt || !task.isMarked) turns.finish(task, null, null);
-          else if (turns.claimStart(task)) started.push(task.key);
-        }
-        last = turns.end().turns;
-      }
-      expect(started[0]).toBe(tasks.find(({ isMarked }) => isMarked)?.key);
+      const started = firstStart(
+        () => tasks,
+        (at, now) => now >= endsAt && tasks[at]!.isMarked,
+      );
+      expect(started).toBe(tasks.find(({ isMarked }) => isMarked)?.key ?? null);
     }),
   );
 });
+
+/** The key of the first task that starts; `canStart` gets the place of a task, and `tasksAt` the number of the activation. */
+function firstStart(
+  tasksAt: (now: number) => Task[],
+  canStart: (at: number, now: number) => boolean,
+): string | null {
+  let last: LastTurns<null> = new Map();
+  for (let now = 0; now < 500; now += 1) {
+    const tasks = tasksAt(now);
+    const turns = takeTurns(tasks, last, now);
+    for (const [at, task] of tasks.entries()) {
+      if (!turns.has(task)) continue;
+      if (!canStart(at, now)) turns.finish(task, null, null);
+      else if (turns.claimStart(task)) return task.key;
+    }
+    last = turns.end().turns;
+  }
+  return null;
+}
+
+test('a task behind many stuck ones starts, although other plans make all of them due again and again', () => {
+  const tasksAt = (now: number) =>
+    Array.from({ length: 100 }, (_, at) => ({ key: `task${at}`, inputs: [now] }));
+  expect(firstStart(tasksAt, (at, now) => at === 99 && now % 3 > 0)).toBe('task99');
+});
+
+test.each([0, 7, 14, 19])(
+  'a new task does not overtake emergency %i, whose obstacle has just ended',
+  (ready) => {
+    const emergencies = Array.from({ length: 20 }, (_, at) => ({
+      key: `task${at}`,
+      inputs: [],
+      emergencyRank: 0,
+    }));
+    const tasksAt = (now: number) => (now < 5 ? emergencies : [...emergencies, { key: 'new', inputs: [] }]);
+    expect(firstStart(tasksAt, (at, now) => now >= 5 && (at === ready || at === 20))).toBe(`task${ready}`);
+  },
+);

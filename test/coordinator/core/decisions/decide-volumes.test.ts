@@ -175,3 +175,40 @@ test('declared changes are checked in turns, and the first one starts first', ()
   expect(waiting).toEqual([10, 20, 25]);
   expect(times(2, (at) => activate(at, declared).started).flat()).toEqual([expect.stringContaining('v10')]);
 });
+
+test('an emergency precedes a declared change, although many fuller ones cannot be expanded', () => {
+  const stuck = Object.keys(many);
+  const limits = { maxBricks: 1, maxSizeBytes: null, maxGrowthsPerDay: 2 };
+  const activate = createLoop(
+    { ...Object.fromEntries(stuck.map((name) => [name, free(1)])), a: free(50), z: free(2) },
+    Object.fromEntries(stuck.map((name) => [name, { limits }])),
+  );
+  const options = { 'performance.readdir-ahead': 'on' };
+  const volumes = [{ name: 'a' as VolumeName, type: 'distribute', subvolumes: 1, tags: [], options }];
+  const declared = declaring({ ...declare({ gluster1: '10.0.0.1' }), volumes });
+  activate(0, bricksDown);
+  expect(times(10, (at) => activate(at, declared).started).flat()[0]).toBe('expand z');
+});
+
+test('a proposed rebalance stays the decision between the turns of its volume', () => {
+  const names = Object.keys(many).slice(0, 11);
+  const disks = names.flatMap((name) => [
+    [name, free(12)],
+    [`${name}b`, free(90)],
+  ]);
+  const volumes = names.map((name) => [
+    name,
+    { kind: 'distribute', bricks: [`gluster1:${name}/${name}`, `gluster1:${name}b/${name}`] },
+  ]);
+  const policy = { holdSeconds: 0, balance: { ...policyWith({}).balance, mode: 'auto' as const } };
+  let state = buildState(
+    { servers: { gluster1: Object.fromEntries(disks) }, volumes: Object.fromEntries(volumes) },
+    { policies: Object.fromEntries(names.map((name) => [name, policy])) },
+  );
+  const proposed = times(4, () => {
+    const { plans, decisions, volumeTurns = new Map() } = reconcile(state, morning);
+    state = { ...state, volumeTurns, plans: withRecords(state.plans, plans) };
+    return decisions.filter(({ plan }) => plan?.startsWith('rebalance')).length;
+  });
+  expect(proposed).toEqual([10, 11, 11, 11]);
+});
