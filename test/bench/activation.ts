@@ -1,9 +1,11 @@
 // What an activation costs the core. Only the CPU time of its thread counts, which depends on the machine, but little on its other work.
+
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { type Cost, idle, type Scenario, scenarios, tenth } from './activation/scenarios.ts';
 import { type Bench, type BenchRow, medianOf, type Samples } from './bench.ts';
+import { heapOption } from './scale.ts';
 
 /** Ten times the volumes may cost this many times as much. */
 const mostFactor = 12;
@@ -25,6 +27,7 @@ export const activation: Bench = {
 
 async function measure({ name }: Scenario): Promise<Cost> {
   const { stdout } = await promisify(execFile)(process.execPath, [
+    heapOption,
     join(import.meta.dirname, 'activation/main.ts'),
     name,
   ]);

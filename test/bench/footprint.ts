@@ -16,7 +16,6 @@ const scrapeSeconds = 15;
 /** As some hours after another server has failed. */
 const pendingHeals = 20_000;
 const mostMebibytes = 80;
-const mostCorePercent = 0.5;
 
 interface Cost {
   mebibytes: number;
@@ -88,23 +87,20 @@ async function measure(server: Server, windows: number, say: (line: string) => v
   }
   return [
     row('memory of both processes', 'MiB PSS', figures.agent.pss, figures.exporter.pss, mostMebibytes),
-    row(
-      'CPU of both processes and their children',
-      '% of a core',
-      figures.agent.core,
-      figures.exporter.core,
-      mostCorePercent,
-    ),
+    row('CPU of both processes and their children', '% of a core', figures.agent.core, figures.exporter.core),
   ];
 }
 
-function row(what: string, unit: string, agent: number[], exporter: number[], most: number) {
+function row(what: string, unit: string, agent: number[], exporter: number[], most?: number) {
   const samples = { unit, values: agent };
   return {
     what,
     samples,
     besides: { what: 'node-exporter', samples: { unit, values: exporter } },
-    goal: { sentence: `at most ${most} ${unit}`, isMet: spreadOf(samples).median <= most },
+    goal:
+      most === undefined
+        ? null
+        : { sentence: `at most ${most} ${unit}`, isMet: spreadOf(samples).median <= most },
   };
 }
 

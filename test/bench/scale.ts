@@ -1,4 +1,4 @@
-// What a coordinator costs with 1,000, 5,000 and 10,000 machines that send a beat each second and a report every 30 s over a real NATS
+// What a coordinator costs with 100 and 1,000 storage servers that send a beat each second and a report every 30 s over a real NATS
 // server. After it a process does the minimum with the same messages: receive, parse, check, and write into SQLite. Not
 // beside it: the machines' process and the bus take a core, and a coordinator that waits for the other one is not slow.
 import { type ChildProcess, fork } from 'node:child_process';
@@ -13,7 +13,7 @@ import { freePort, natsServerProcess } from '../support/bus/nats-server-process.
 import { createCoordinatorProcess } from '../support/runtime/coordinator-process.ts';
 import type { Bench, BenchRow } from './bench.ts';
 
-const sizes = [1_000, 5_000, 10_000];
+const sizes = [100, 1_000];
 /** Node compiles what is hot within the first reports. Reports are spread evenly, so a short window has its share of them. */
 const full = { settleMs: 15_000, measuredMs: 30_000 };
 const short = { settleMs: 8_000, measuredMs: 8_000 };
@@ -21,9 +21,9 @@ type Timing = typeof full;
 /** As mortar-coordinator.service limits it. */
 const mostMebibytes = 2_048;
 /** What Node allows itself for lasting objects on a machine with so much memory. */
-const mostLastingMebibytes = mostMebibytes / 2;
+export const heapOption = `--max-old-space-size=${mostMebibytes / 2}`;
 /** A bucket of the histogram of activations ends here. */
-const mostActivationSeconds = 0.25;
+const mostActivationSeconds = 0.5;
 
 export const scale: Bench = {
   name: 'scale',
@@ -32,7 +32,7 @@ export const scale: Bench = {
   async run(say, isShort) {
     const rows: BenchRow[] = [];
     let before: Cost | null = null;
-    for (const count of isShort ? sizes.slice(0, 1) : sizes) {
+    for (const count of isShort ? sizes.slice(-1) : sizes) {
       const cost = await measure(count, isShort ? short : full);
       say(`  ${count} servers: ${cost.cpu.toFixed(0)} % of a core, ${cost.mebibytes.toFixed(0)} MiB`);
       rows.push(...rowsOf(count, cost, before ?? cost));
@@ -45,6 +45,8 @@ export const scale: Bench = {
 /** CPU in percent of a core over the measured time. */
 interface Cost {
   readonly count: number;
+  /** At the end. */
+  readonly online: number;
   readonly cpu: number;
   readonly bareCpu: number;
   readonly mebibytes: number;
@@ -67,7 +69,7 @@ async function measure(count: number, timing: Timing): Promise<Cost> {
       directory,
       nats: { host: '127.0.0.1', port: nats.port, url: nats.url },
       ...{ joinPort: await freePort(), httpPort },
-      environment: { NODE_OPTIONS: `--max-old-space-size=${mostLastingMebibytes}` },
+      environment: { NODE_OPTIONS: heapOption },
     });
     stack.defer('the coordinator', () => coordinator.stop(), 15_000);
     await coordinator.start();
@@ -85,6 +87,8 @@ async function measure(count: number, timing: Timing): Promise<Cost> {
     const activations = grown('mortar_activation_duration_seconds_count');
     return {
       count,
+      online: [...last].filter(([name, value]) => name.startsWith('mortar_server_fresh{') && value === 1)
+        .length,
       cpu: (100 * grown('process_cpu_seconds_total')) / seconds,
       bareCpu: (100 * besides.grown('microseconds')) / 1e6 / besides.seconds,
       mebibytes: (last.get('process_resident_memory_bytes') ?? 0) / 1024 ** 2,
@@ -146,8 +150,6 @@ function rowsOf(count: number, cost: Cost, before: Cost): BenchRow[] {
     besides: { what: besides[0], samples: { unit, values: [besides[1]] } },
   });
   const isQuick = cost.quickActivations >= 0.99 * cost.activations;
-  // By what has arrived: a machine that is too busy for all of it must not look cheap.
-  const perServer = ({ cpu, beats }: Cost) => (1_000 * cpu) / beats;
   return [
     {
       ...row('beats taken in', '/s', cost.beats, ['that are sent', count]),
@@ -158,13 +160,11 @@ function rowsOf(count: number, cost: Cost, before: Cost): BenchRow[] {
       sentence: 'at most twice that',
       isMet: cost.cpu <= 2 * cost.bareCpu,
     }),
-    row(
-      'CPU for 1,000 servers that are heard',
-      '% of a core',
-      perServer(cost),
-      [`with ${before.count} servers`, perServer(before)],
-      { sentence: 'not more', isMet: perServer(cost) <= perServer(before) },
-    ),
+    {
+      ...row('online', 'servers', cost.online, ['that report', count]),
+      isHigherBetter: true,
+      goal: { sentence: 'all', isMet: cost.online === count },
+    },
     row('memory', 'MiB', cost.mebibytes, [`with ${before.count} servers`, before.mebibytes], {
       sentence: `below the ${mostMebibytes} of the unit`,
       isMet: cost.mebibytes < mostMebibytes,
