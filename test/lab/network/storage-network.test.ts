@@ -69,7 +69,11 @@ describeLab('a pool by bare addresses, whose firewall admits only the storage ne
     await expect
       .poll(causes, patiently)
       .toEqual([expect.stringMatching(/^network-split: gluster3 is cut off/)]);
-    expect(await check('gluster2')).toContain(`gluster1 cannot reach ${server(3).host}:/bricks/b1/vm-1`);
+    expect(await check('gluster2')).toMatch(
+      new RegExp(
+        `must not go offline now:\n.*(gluster1 cannot reach ${server(3).host}:|1 of 3 bricks would be up)`,
+      ),
+    );
     expect(await mortar.get('/v1/volumes/vm')).toMatchObject({
       bricksUp: { up: 2 },
       condition: { kind: 'degraded' },
