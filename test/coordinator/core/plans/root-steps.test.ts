@@ -174,7 +174,8 @@ test.each([1, 2])(
 
 test('a brick that is down gets a root slot only with room for the holes of sparse files', () => {
   const servers = alikeServers(3, { b1: { freePercent: 60 }, root: {} });
-  const spec = clusterOf(servers, 'b1', { kind: 'disperse', redundancy: 1, down: ['gluster1:b1/v'] });
+  const gluster1 = { b1: { isMounted: false, isDown: true }, root: {} };
+  const spec = clusterOf({ ...servers, gluster1 }, 'b1', { kind: 'disperse', redundancy: 1 });
   const walk = { passedFrom: 0, entries: 1, tampered: [], hasMore: false, holeBytes: 70 * GiB };
   const sparse = buildState(spec, {
     change: (report) => onRoots()(bricksOn('gluster2', { walk }).change!(report)),
