@@ -15,10 +15,11 @@ import {
   needsHealDaemon,
   volumesWithoutDaemon,
 } from '../redundancy/heal-daemons.ts';
+import { neededBricks } from '../redundancy/needed-bricks.ts';
 import { hasAllFiles, unevenSets, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
 import { makeFinding } from './make-finding.ts';
 import { hasAdvancingPlan, newlyHealing } from './plan-findings.ts';
-import { neededBricks, quorumOfSet } from './volume-condition.ts';
+import { quorumOfSet } from './volume-condition.ts';
 
 export function redundancyFindings(state: State, cluster: Cluster): Finding[] {
   return cluster.volumes

@@ -9,14 +9,15 @@ import type { ClusterIntent } from '../../../shared/model/policy/cluster-intent.
 import { brickKey } from '../cluster/brick-up.ts';
 import { brickSpec, type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { freshBeatMs, type State } from '../cluster/state.ts';
+import { setsOn } from '../gates/lost-access.ts';
+import { pendingHeals } from '../gates/outage-gates.ts';
 import { findDisconnected } from '../pool/disconnected.ts';
 import { isServing } from '../pool/mesh/find-gone.ts';
 import { relevantEvidence } from '../pool/mesh/relevant-evidence.ts';
 import { describeUnreachable, unreachablePairs } from '../pool/mesh/unreachable-pairs.ts';
 import { poolWith } from '../pool/pool.ts';
 import { describeUnfilled } from '../redundancy/unfilled-bricks.ts';
-import { findObstacles, pendingHeals } from './foresee-outage.ts';
-import { setsOn } from './lost-access.ts';
+import { findObstacles } from './foresee-outage.ts';
 
 /** How long a server must be healthy before the next one may go down: its services start one after another. */
 export const settledMs = minuteMs;
@@ -158,7 +159,7 @@ function whyNotBack({ unfilledSince = {} }: State, cluster: Cluster, server: Clu
     ...down.map(
       ({ brick, isUp }) => `${brickSpec(brick)} is ${isUp === false ? 'down' : 'in an unknown state'}`,
     ),
-    ...pendingHeals(cluster, server),
+    ...pendingHeals(setsOn(cluster, server)),
     ...(unfilled === null ? [] : [unfilled]),
   ];
 }

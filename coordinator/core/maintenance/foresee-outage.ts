@@ -4,37 +4,17 @@
 import { floatingHost } from '../../../shared/model/declared/declared-nfs.ts';
 import { hostOfSource } from '../../../shared/model/declared/mount-rules.ts';
 import { seen } from '../../../shared/model/report/section.ts';
-import { isTaskActive } from '../../../shared/model/volume/volume.ts';
-import { isHanging } from '../cluster/brick-port.ts';
 import { type Cluster, type ClusterServer, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
-import { variantsOf } from '../cluster/volume-reports.ts';
-import { listBricks, listed, listNames } from '../cluster/wording.ts';
+import { listed, listNames } from '../cluster/wording.ts';
 import { mayRunUntil } from '../execution/latest-possible-end.ts';
-import {
-  describeUnknownBacklog,
-  hasUndeliveredData,
-  healBacklog,
-  unknownBacklog,
-  whyNotCompared,
-} from '../gates/heal-backlog.ts';
+import { type SharedSet, setsOn, whyUnavailable } from '../gates/lost-access.ts';
+import { closedOutageGates, whyRebalancing } from '../gates/outage-gates.ts';
 import { upgradeWarning, whyBrickVersionsDiffer } from '../hazards/mixed-versions.ts';
-import { neededBricks } from '../health/volume-condition.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { knownNames } from '../pool/known-names.ts';
-import { whyReachUnknown } from '../pool/mesh/unreachable-pairs.ts';
 import { toleratedLosses } from '../redundancy/brick-in-set.ts';
-import { describeUnfilled, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
-import {
-  type SharedSet,
-  setsOn,
-  whyCannotReconnect,
-  whyCutOff,
-  whyImpaired,
-  whyQuorumLost,
-  whyUnavailable,
-} from './lost-access.ts';
+import { neededBricks } from '../redundancy/needed-bricks.ts';
 
 export interface Outage {
   /** Why the server must not go down now, one sentence each; empty if it may. */
@@ -60,23 +40,9 @@ export function foreseeOutage(state: State, cluster: Cluster, server: ClusterSer
 
 export function findObstacles(state: State, cluster: Cluster, server: ClusterServer): string[] {
   const sets = setsOn(cluster, server);
-  const staying = new Set(sets.flatMap(({ up }) => up.flatMap((member) => member.server ?? [])));
-  const unknown = whyVolumesUnknown(cluster, server) ?? whyReachUnknown(cluster, [...staying]);
-  const heals = pendingHeals(cluster, server);
   return [
     ...otherMaintenance(state, server),
-    ...(unknown === null ? [] : [unknown]),
-    ...sets.flatMap(whyUnavailable),
-    ...sets.flatMap(whyImpaired),
-    ...sets.flatMap((set) => whyCutOff(cluster, server, set)),
-    ...new Set(sets.flatMap(whyCannotReconnect)),
-    ...whyQuorumLost(cluster, server),
-    ...(heals.length > 0 ? heals : whyTooEarly(sets)),
-    ...sets.flatMap(
-      ({ set, up }) =>
-        describeUnfilled(unfilledBricks(set.bricks).filter((member) => up.includes(member))) ?? [],
-    ),
-    ...sets.flatMap(({ set }) => whyNotCompared(set.bricks) ?? []),
+    ...closedOutageGates(cluster, server, sets),
     ...volumesOf(sets).flatMap((volume) => whyRebalancing(cluster, volume)),
     ...whyOrdered(state, cluster.now),
   ];
@@ -89,42 +55,6 @@ function volumesOf(sets: readonly SharedSet[]): ClusterVolume[] {
 function otherMaintenance({ intent }: State, server: ClusterServer): string[] {
   const other = intent.maintenance?.server ?? server.name;
   return other === server.name ? [] : [`${other} is in maintenance and may go offline at any moment`];
-}
-
-/** The pending or unknown heals in the subvolumes with bricks on `server`; one sentence each. */
-export function pendingHeals(cluster: Cluster, server: ClusterServer): string[] {
-  return setsOn(cluster, server).flatMap(({ volume: { volume }, set }) => {
-    if (volume.kind === 'distribute') return [];
-    const up = set.bricks.filter(({ isUp }) => isUp === true);
-    const isSharing = up.length < set.bricks.length;
-    const name = `subvolume ${set.index + 1} of ${volume.name}`;
-    // A brick that hangs may resume, and deliver data that only it has.
-    const hanging = set.bricks.filter(
-      (member) => isHanging(member) && hasUndeliveredData(volume.kind, member),
-    );
-    const waiting = [...healBacklog(volume.kind, up, isSharing), ...hanging];
-    if (waiting.length > 0) return [`${name} has pending heals on ${listBricks(waiting)}`];
-    // Otherwise it counts as down, because a restart of its server may be the only remedy.
-    const unseen = set.bricks.filter((member) => member.isUp === null && !isHanging(member));
-    if (unseen.length > 0) return [`the number of pending heals on ${listBricks(unseen)} is unknown`];
-    const unknown = unknownBacklog(volume.kind, up, isSharing);
-    return unknown.length === 0 ? [] : [describeUnknownBacklog(unknown)];
-  });
-}
-
-/**
- * A brick that has just started may have missed writes, although no heal shows yet: the counts of the others are up to half a minute old,
- * and in a dispersed set new marks look like files in flight. `lingeringHeals` is null until an agent has watched a process for a minute.
- */
-function whyTooEarly(sets: readonly SharedSet[]): string[] {
-  const started = sets.flatMap(({ up }) => up.filter((member) => member.seen?.lingeringHeals === null));
-  return started.length === 0 ? [] : [describeUnknownBacklog(started)];
-}
-
-/** The part of a rebalance that runs on the server would fail. */
-function whyRebalancing({ servers }: Cluster, { volume }: ClusterVolume): string[] {
-  const isMoving = variantsOf(servers, volume).some(({ rebalance }) => isTaskActive(rebalance.status));
-  return isMoving ? [`files of ${volume.name} are being moved between its bricks`] : [];
 }
 
 /** Held plans give no new orders, but one that is in flight must end first. */

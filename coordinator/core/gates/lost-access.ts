@@ -16,7 +16,6 @@ import {
 } from '../cluster/cluster.ts';
 import { membersAmong } from '../cluster/members.ts';
 import { listBricks, listed, listNames } from '../cluster/wording.ts';
-import { neededBricks } from '../health/volume-condition.ts';
 import { missesBrick } from '../pool/mesh/probed-network.ts';
 import { relevantEvidence } from '../pool/mesh/relevant-evidence.ts';
 import { blockedToBrick } from '../pool/mesh/unreachable-pairs.ts';
@@ -25,6 +24,7 @@ import { type LostQuorum, lostQuorum, needsServerQuorum } from '../pool/server-q
 import { whyTlsFails } from '../pool/tls.ts';
 import { uuidOf } from '../pool/unclaimed-peers.ts';
 import { toleratedLosses } from '../redundancy/brick-in-set.ts';
+import { neededBricks } from '../redundancy/needed-bricks.ts';
 
 /** A subvolume with bricks on the server; `up` are its bricks that are up elsewhere. */
 export interface SharedSet {
