@@ -206,6 +206,7 @@ export const slowTests = {
     ['lab/health/hanging-volumes', 89, 'shard'],
     ['lab/health/quotas', 33, 'shard'],
     ['lab/health/tampering', 120, 'shard'],
+    ['lab/health/usage', 150, 'shard'],
     ['lab/installation/adoption', 43, 'shard'],
     ['lab/installation/another-machine', 140, 'shard'],
     ['lab/installation/bare-servers', 75, 'shard'],

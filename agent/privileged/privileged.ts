@@ -33,6 +33,7 @@ import { createTickets } from './orders/tickets.ts';
 import { readMounts } from './read-mounts.ts';
 import { createComparer } from './replication/comparer.ts';
 import { type CountInodes, createHeldCounter } from './root-observers/count-held.ts';
+import { createLeftoverFinder } from './root-observers/find-leftovers.ts';
 import { watchHangingDisks } from './root-observers/hanging-disks.ts';
 import { createHealMarks } from './root-observers/heal-marks.ts';
 import { lookAtBricks } from './root-observers/look-at-bricks.ts';
@@ -157,6 +158,8 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const checkTls = watchTls(host);
     const rootMeter = createRootMeter(host);
     stack.defer('the measuring of the root filesystem', () => rootMeter.stop());
+    const leftovers = createLeftoverFinder(host, config.brickWalk);
+    stack.defer('the search for leftovers', () => leftovers.stop());
     const looks = {
       gluster: shareLook(
         'gluster',
@@ -175,6 +178,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
             .then((bricks) => markMissingDisks(bricks, step))
             .then(markHanging)
             .then(syncNewBricks)
+            .then(leftovers.withLeftovers)
             .then(rootMeter.noteBricks),
         clock,
       ),

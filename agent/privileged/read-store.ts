@@ -57,6 +57,12 @@ export interface StoredBrick {
   sharers?: number;
 }
 
+export interface VolumeShape {
+  readonly subvolumes: number;
+  /** Into how many parts a subvolume divides each file. */
+  readonly dataBricks: number;
+}
+
 export interface StoredVolume {
   name: string;
   id: string;
@@ -66,6 +72,7 @@ export interface StoredVolume {
   /** Whether Gluster stores the times of its files itself. */
   hasTimes: boolean;
   isDispersed: boolean;
+  shape: VolumeShape;
   unsupported: UnsupportedPart[];
   /** Its geo-replication sessions. */
   sessions: Session[];
@@ -201,10 +208,19 @@ async function readVolume(edges: StoreEdges, directory: string, uuid: string): P
     checksum: isUnchanged && cksum !== null ? parseCksum(cksum) : null,
     hasTimes,
     isDispersed: Number(valueIn('disperse_count', info)) > 0,
+    shape: shapeIn(info),
     unsupported: unsupportedParts(info),
     sessions: parseSessions(info),
     bricks,
     served,
+  };
+}
+
+function shapeIn(info: string): VolumeShape {
+  const count = (key: string): number => Number(valueIn(key, info)) || 0;
+  return {
+    subvolumes: count('count') / (count('disperse_count') || count('replica_count') || 1),
+    dataBricks: Math.max(1, count('disperse_count') - count('redundancy_count')),
   };
 }
 

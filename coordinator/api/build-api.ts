@@ -47,6 +47,7 @@ import { addServerRoutes } from './routes/servers.ts';
 import { addShareRoutes } from './routes/shares.ts';
 import { addSigningKeyRoutes } from './routes/signing-key.ts';
 import { addSlotRoutes } from './routes/slots.ts';
+import { addUsageRoutes } from './routes/usage.ts';
 import { addVolumeRoutes } from './routes/volumes.ts';
 import { addZoneRoutes } from './routes/zones.ts';
 import { takeTurns } from './take-turns.ts';
@@ -76,6 +77,7 @@ const routes = [
   addBrickRoutes,
   addMountRoutes,
   addRiskRoutes,
+  addUsageRoutes,
   addVolumeRoutes,
   addShareRoutes,
   addForecastRoutes,

@@ -30,6 +30,7 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   listSlots: 'viewer',
   listBricks: 'viewer',
   listMounts: 'viewer',
+  getUsage: 'viewer',
   listRisks: 'viewer',
   listVolumes: 'viewer',
   listShares: 'viewer',

@@ -37,6 +37,7 @@ import { addSlotsCommand } from './commands/slots.ts';
 import { addStatusCommand } from './commands/status.ts';
 import { addTokenCommands } from './commands/token.ts';
 import { addTopCommand } from './commands/top.ts';
+import { addUsageCommand } from './commands/usage.ts';
 import { addVolumeChangeCommands } from './commands/volume-changes.ts';
 import { addVolumesCommand } from './commands/volumes.ts';
 import { addWhatIfCommand } from './commands/what-if.ts';
@@ -86,6 +87,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
     addVolumesCommand,
     addDescribeCommand,
     addDfCommand,
+    addUsageCommand,
     addTopCommand,
     addForecastCommand,
     addRisksCommand,

@@ -115,6 +115,8 @@ export interface BrickWalkConfig {
   /** From 0 to 1. */
   busyShare: number;
   restMs: number;
+  /** Set if the operator has chosen `restMs`, which then also applies to small bricks. */
+  isRestFixed?: true;
   lookAgainMs: number;
 }
 
@@ -160,6 +162,7 @@ export function resolveAgentConfig(file: AgentConfigFile, hostName: string): Age
       entriesPerSecond: file.brick_walk?.entries_per_second ?? 50,
       busyShare: (file.brick_walk?.busy_percent ?? 10) / 100,
       restMs: (file.brick_walk?.rest_seconds ?? 86_400) * 1_000,
+      ...(file.brick_walk?.rest_seconds !== undefined && { isRestFixed: true }),
       // Longer than Gluster takes to create, heal or move a file. Only the largest files take longer, and they show no signs meanwhile.
       lookAgainMs: (file.brick_walk?.look_again_seconds ?? 600) * 1_000,
     },

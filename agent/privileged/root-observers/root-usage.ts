@@ -1,17 +1,13 @@
-// Measures how much of the root filesystem its bricks and the logs take. That reads every inode of the bricks, so it runs in the background
-// at the lowest priority, and a look returns the previous result.
-import { AssertionError } from '../../../shared/lib/assert.ts';
-import { describeError, MortarError } from '../../../shared/lib/errors.ts';
-import { hourMs } from '../../../shared/lib/time.ts';
+// Measures how much of the root filesystem its bricks and the logs take.
 import { type Brick, estimateFiles } from '../../../shared/model/report/brick.ts';
 import type { RootUsage } from '../../../shared/model/report/filesystem.ts';
+import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { HostEdges } from '../host-edges.ts';
+import { bytesIn, inBackground, usedBytesAt } from './measure-quietly.ts';
 
 const logDirectory = '/var/log';
 /** Measuring takes at most 2% of the time, and happens at most once per regular report. */
-const restFactor = 50;
-const leastRestMs = 20_000;
-const limits = { timeoutMs: hourMs, maxOutputBytes: 8 * 1024 ** 2 };
+const rest = { factor: 50, leastMs: 20_000 };
 /** .glusterfs has up to this many directories of one block, each for its first file. */
 const store = { mostDirectories: 65_536, directoryBytes: 4_096 };
 
@@ -26,40 +22,21 @@ type MeterEdges = Pick<HostEdges, 'clock' | 'log' | 'runCommand' | 'readMounts'>
 
 export function createRootMeter(edges: MeterEdges): RootMeter {
   const stopping = new AbortController();
-  const latestLogs = inBackground<number>(edges);
-  const latestBricks = inBackground<RootUsage['bricks']>(edges);
+  const latestLogs = inBackground<number>(edges, rest);
+  const latestBricks = inBackground<RootUsage['bricks']>(edges, rest);
   let bricks: readonly Brick[] | null = null;
-
-  /** Returns the numbers that `pattern` finds in the output. `du` exits with 1 if a file disappears, so only the output counts. */
-  async function numbersOf(command: readonly string[], pattern: RegExp): Promise<number[]> {
-    const { stdout } = await edges.runCommand({
-      ...limits,
-      file: 'chrt',
-      args: ['--idle', '0', ...command],
-      ignoresStderr: true,
-      signal: stopping.signal,
-    });
-    const found = pattern.exec(stdout);
-    if (found === null) throw new MortarError('bad-output', `${command[0]} printed no result`);
-    return found.slice(1).map(Number);
-  }
-
-  /** Each file of a brick has a second name in .glusterfs. Skipping these spares `du` a table of all inodes. */
-  async function bytesIn(paths: readonly string[]): Promise<number> {
-    if (paths.length === 0) return 0;
-    const command = ['du', '-scxlD', '-B1', '--exclude=.glusterfs', '--', ...paths];
-    const [bytes = 0] = await numbersOf(command, /^(\d+)\ttotal$/m);
-    return bytes;
-  }
+  const run: RunCommand = (command) => edges.runCommand({ ...command, signal: stopping.signal });
 
   /** The filesystem is read first, so what clients write meanwhile does not count as the system's. */
   async function measureBricks(own: readonly Brick[]): Promise<RootUsage['bricks']> {
-    const statfs = ['stat', '-f', '-c', '%b %f %S', '/'];
-    const [blocks = 0, free = 0, blockBytes = 0] = await numbersOf(statfs, /^(\d+) (\d+) (\d+)$/m);
-    let bytes = await bytesIn(own.map(({ path }) => path));
+    const usedBytes = await usedBytesAt('/', run);
+    let bytes = await bytesIn(
+      own.map(({ path }) => path),
+      run,
+    );
     for (const { held } of own)
       bytes += Math.min(estimateFiles(held ?? []), store.mostDirectories) * store.directoryBytes;
-    return { bytes, otherBytes: Math.max(0, (blocks - free) * blockBytes - bytes) };
+    return { bytes, otherBytes: Math.max(0, usedBytes - bytes) };
   }
 
   return {
@@ -73,38 +50,10 @@ export function createRootMeter(edges: MeterEdges): RootMeter {
         path !== null && table.mountOf(path).deviceNumber === table.mountOf('/').deviceNumber;
       const own = bricks?.filter(({ mountPoint }) => isOnRoot(mountPoint));
       return {
-        logBytes: isOnRoot(logDirectory) ? latestLogs(logDirectory, () => bytesIn([logDirectory])) : 0,
+        logBytes: isOnRoot(logDirectory) ? latestLogs(logDirectory, () => bytesIn([logDirectory], run)) : 0,
         bricks: own ? latestBricks(own.map(({ path }) => path).join('\n'), () => measureBricks(own)) : null,
       };
     },
     stop: () => stopping.abort(),
-  };
-}
-
-/** Returns a function that gives the last result for a subject, or null, and starts another measurement if one is due. */
-function inBackground<T>({
-  clock,
-  log,
-}: MeterEdges): (subject: string, measure: () => Promise<T>) => T | null {
-  let last: { subject: string; value: T | null; dueAt: number } | null = null;
-  let isRunning = false;
-
-  async function renew(subject: string, measure: () => Promise<T>): Promise<void> {
-    isRunning = true;
-    const beganAt = clock.elapsed();
-    const value = await measure().catch((error: unknown) => {
-      if (error instanceof AssertionError) throw error;
-      log.debug({ error: describeError(error) }, 'cannot measure the root filesystem');
-      return null;
-    });
-    const restMs = Math.max(leastRestMs, restFactor * (clock.elapsed() - beganAt));
-    last = { subject, value, dueAt: clock.elapsed() + restMs };
-    isRunning = false;
-  }
-
-  return (subject, measure) => {
-    const known = last?.subject === subject ? last : null;
-    if (!isRunning && (known === null || clock.elapsed() >= known.dueAt)) void renew(subject, measure);
-    return known?.value ?? null;
   };
 }

@@ -21,6 +21,9 @@ export type Entry = {
   readonly links: number;
   /** The part of its size that takes no space on the disk. */
   readonly holeBytes: number;
+  /** Its blocks, and the part of them that GlusterFS shows to clients: none beyond the end of the file. */
+  readonly diskBytes: number;
+  readonly shownBytes: number;
   /** ms since 1970. */
   readonly modifiedAt: number;
 } & (
@@ -36,6 +39,8 @@ export interface Identity {
   readonly notedAt: number | null;
   /** Whether it is a DHT link file, or the file is being moved. */
   readonly isPointer: boolean;
+  /** The blocks of all its shards, on any subvolume. Missing if it is not sharded. */
+  readonly shardedBytes?: number;
 }
 
 /** Gluster stores the client's time, and the disk the server's. Clocks in use differ by less than a day, even one set to local time. */

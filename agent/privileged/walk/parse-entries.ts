@@ -3,7 +3,7 @@ import { unescapeOctal } from '../../../shared/lib/unescape-octal.ts';
 import { type Entry, type Identity, mostClockErrorMs } from './judge-entry.ts';
 
 /** The inode data of one path. */
-export type StatLine = Pick<Entry, 'type' | 'hasMoveBits' | 'inode' | 'links' | 'holeBytes' | 'modifiedAt'>;
+export type StatLine = Omit<Entry, 'path' | 'place'>;
 
 /** Format for `stat`. NUL ends each path, because names may contain any other character. */
 export const statFormat = '%f %i %h %s %b %.9Y %n\\0';
@@ -26,6 +26,8 @@ export function parseStat(text: string): Map<string, StatLine> {
       inode: Number(inode),
       links: Number(links),
       holeBytes: Math.max(0, Number(size) - Number(blocks) * blockBytes),
+      diskBytes: Number(blocks) * blockBytes,
+      shownBytes: Math.min(Number(blocks), Math.ceil(Number(size) / blockBytes)) * blockBytes,
       modifiedAt: Math.round(Number(seconds) * 1000),
     });
   }
@@ -42,7 +44,7 @@ function typeOf(mode: number): StatLine['type'] {
 export type Attributes = Omit<Identity, 'link'>;
 
 /** The attributes to read, for `getfattr -m`. */
-export const attributePattern = '^trusted\\.(gfid|glusterfs\\.mdata|glusterfs\\.dht\\.linkto)$';
+export const attributePattern = '^trusted\\.(gfid|glusterfs\\.(mdata|dht\\.linkto|shard\\.file-size))$';
 
 /** Parses the output of `getfattr -d -e hex`, by path; paths without a gfid are omitted. */
 export function parseAttributes(text: string): Map<string, Attributes> {
@@ -55,6 +57,7 @@ export function parseAttributes(text: string): Map<string, Attributes> {
       gfid: gfid.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'),
       notedAt: notedTime(values.get('trusted.glusterfs.mdata')),
       isPointer: values.has('trusted.glusterfs.dht.linkto'),
+      ...shardsIn(values.get('trusted.glusterfs.shard.file-size')),
     });
   }
   return found;
@@ -82,4 +85,10 @@ function notedTime(hex: string | undefined): number | null {
   const [ctime, mtime] = [timeAt(9), timeAt(25)];
   // A write never lowers the time, so one that was set to the future is not that of the last write.
   return mtime - ctime > mostClockErrorMs ? null : mtime;
+}
+
+/** The third of four 64-bit numbers counts the blocks. GlusterFS can miscount them below zero. */
+function shardsIn(hex: string | undefined): Pick<Identity, 'shardedBytes'> {
+  if (hex === undefined || !/^[0-9a-f]{64}$/.test(hex)) return {};
+  return { shardedBytes: Math.max(0, Number(Buffer.from(hex, 'hex').readBigInt64BE(16))) * blockBytes };
 }

@@ -3,12 +3,14 @@
 import { join } from 'node:path';
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
+import { mostUsageRows } from '../../../shared/model/report/brick-usage.ts';
 import type { BrickWalk } from '../../../shared/model/report/brick-walk.ts';
 import type { BrickWalkConfig } from '../../../shared/protocol/agent-config.ts';
 import type { Timer } from '../../../shared/runtime/clock.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { HostEdges } from '../host-edges.ts';
-import { readStore } from '../read-store.ts';
+import { readStore, type VolumeShape } from '../read-store.ts';
+import { usedBytesAt } from '../root-observers/measure-quietly.ts';
 import { expectBrick } from '../root-observers/read-brick-attributes.ts';
 import { lookAtEntries, mostEntries } from './look-at-entries.ts';
 import { readWindowsBelow } from './read-window.ts';
@@ -26,6 +28,10 @@ const listEveryMs = 30_000;
 const thereMs = 30_000;
 /** Pause after an error of a brick. */
 const retryMs = 600_000;
+/** A small brick costs little, so it rests only this long. Otherwise a new volume would seem empty for a day. */
+const shortRest = { leastMs: 600_000, msPerEntry: 10_000 };
+/** For the lists of all bricks together, which are a part of every report. */
+const usageRowsPerServer = 200;
 
 export interface WalkerEdges
   extends Pick<
@@ -44,6 +50,7 @@ export interface Walker {
 
 interface Turner extends BrickKey {
   hasTimes: boolean;
+  shape: VolumeShape;
   walk: OneBrickWalk | null;
   /** A time of `clock.elapsed`. */
   retryAt: number;
@@ -90,8 +97,8 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
     if (clock.now() - listedAt < listEveryMs && clock.now() >= listedAt) return;
     listedAt = clock.now();
     const { uuid, volumes } = await readStore(edges, edges.storeDirectory);
-    const found = volumes.flatMap(({ id, hasTimes, bricks: all }) =>
-      all.filter(({ peer }) => peer === uuid).map(({ path }) => ({ volumeId: id, path, hasTimes })),
+    const found = volumes.flatMap(({ id, hasTimes, shape, bricks: all }) =>
+      all.filter(({ peer }) => peer === uuid).map(({ path }) => ({ volumeId: id, path, hasTimes, shape })),
     );
     // Ordered by last turn, so every brick gets one.
     const known = bricks.flatMap((brick) => found.filter((each) => isSameBrick(each, brick)));
@@ -119,7 +126,15 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
     brick.walk ??= await walkBrick(brick, {
       clock,
       store,
-      restMs: config.restMs,
+      restMs: (entries) =>
+        config.isRestFixed
+          ? config.restMs
+          : Math.min(config.restMs, shortRest.leastMs + entries * shortRest.msPerEntry),
+      readUsedBytes: () => usedBytesAt(brick.path, runStoppable),
+      tallyRules: () => ({
+        ...brick.shape,
+        rows: Math.min(mostUsageRows, Math.floor(usageRowsPerServer / bricks.length)),
+      }),
       lookAgainMs: config.lookAgainMs,
       count: mostEntries,
       mustBeThere: () => mustBeThere(brick),

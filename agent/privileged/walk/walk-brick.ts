@@ -3,6 +3,7 @@
 import type { BrickWalk } from '../../../shared/model/report/brick-walk.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
 import { type Entry, judgeEntry } from './judge-entry.ts';
+import { addToTally, emptyTally, type TallyRules } from './tally-usage.ts';
 import type { BrickKey, WalkState, WalkStore } from './walk-store.ts';
 import { type ReadWindow, type TreeWalk, walkTree } from './walk-tree.ts';
 import {
@@ -26,8 +27,11 @@ export interface BrickWalkEdges {
   mustBeThere(): Promise<void>;
   /** As lookAtEntries, for this brick. */
   look(paths: readonly string[]): Promise<Entry[]>;
-  /** Pause between two passes. */
-  restMs: number;
+  /** The used space of its whole filesystem. */
+  readUsedBytes(): Promise<number>;
+  tallyRules(): TallyRules;
+  /** Pause after a pass over that many entries. */
+  restMs(entries: number): number;
   /** Time from the first look at a suspect to the second, which confirms it, and between later ones. */
   lookAgainMs: number;
   /** Maximum number of entries per turn. */
@@ -89,6 +93,7 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
       watched,
       hasMore,
       holeBytes,
+      ...(state.tally && { tally: addToTally(state.tally, entries, edges.tallyRules()) }),
       entries: state.entries + paths.length,
       cursor: tree.cursor(),
     };
@@ -107,15 +112,32 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
   /** An interrupted pass continues at once. */
   function beginsNow(): boolean {
     if (state.cursor !== null) return true;
-    if (state.passed !== null && !isOver(state.passed.to, restMs, clock.now())) return false;
-    state = { ...state, beganAt: Math.round(clock.now()), entries: 0, holeBytes: 0, hasMore: false };
+    const { passed, usage, entries } = state;
+    if (passed && usage && !isOver(passed.to, restMs(entries), clock.now())) return false;
+    state = {
+      ...state,
+      beganAt: Math.round(clock.now()),
+      entries: 0,
+      holeBytes: 0,
+      tally: emptyTally,
+      hasMore: false,
+    };
     return true;
   }
 
   async function end(): Promise<number> {
     tree = null;
     const passed = { from: state.beganAt, to: Math.round(clock.now()) };
-    state = { ...state, cursor: null, passed, passedHoleBytes: state.holeBytes ?? 0, hadMore: state.hasMore };
+    const { tally, ...others } = state;
+    const usage = tally && { usage: { ...tally, filesystemBytes: await edges.readUsedBytes() } };
+    state = {
+      ...others,
+      ...usage,
+      cursor: null,
+      passed,
+      passedHoleBytes: state.holeBytes ?? 0,
+      hadMore: state.hasMore,
+    };
     await save();
     return 1;
   }
@@ -134,7 +156,7 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
         isPassNext = !isPassNext;
         return count;
       } catch (error) {
-        // The remaining entries are checked when the walk continues, from the start of a window.
+        // The remaining entries are checked when the walk continues.
         tree = null;
         throw error;
       }
@@ -152,6 +174,7 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
         hasMore: state.hadMore || state.hasMore,
         ...(holeBytes > 0 && { holeBytes }),
         ...(hasHardLinks && { hasHardLinks }),
+        ...(state.usage && { usage: state.usage }),
       };
     },
   };

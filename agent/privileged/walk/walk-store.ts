@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { type Static, Type } from 'typebox';
 import { errorCodeOf } from '../../../shared/lib/errors.ts';
 import { Compile } from '../../../shared/model/compile.ts';
+import { BrickUsage, UsageTally } from '../../../shared/model/report/brick-usage.ts';
 import { mostWatched } from '../../../shared/model/report/brick-walk.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import { readTextFile, sweepUnfinished, writeFileDurably } from '../../../shared/runtime/files.ts';
@@ -23,6 +24,9 @@ export const WalkState = Type.Object({
   holeBytes: Type.Optional(Type.Integer({ minimum: 0 })),
   /** The start of the last pass that saw a file with several names. */
   linkedPass: Type.Optional(Type.Integer({ minimum: 0 })),
+  /** The usage in the last complete pass, and in the current one. Missing for a pass that an earlier version began. */
+  usage: Type.Optional(BrickUsage),
+  tally: Type.Optional(UsageTally),
   /** Null between two passes. */
   cursor: Nullable(Cursor),
   watched: Type.Array(Watched, { maxItems: mostWatched }),

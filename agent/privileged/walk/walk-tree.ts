@@ -18,7 +18,13 @@ export type ReadWindow = (directory: string, from: number, count: number) => Pro
 
 /** The position of a walk: the window in each directory from the top down. */
 export const Cursor = Type.Array(
-  Type.Object({ directory: Type.String(), from: Type.Integer({ minimum: 0 }) }),
+  Type.Object({
+    directory: Type.String(),
+    from: Type.Integer({ minimum: 0 }),
+    /** How many entries and subdirectories of the window are finished. Earlier versions did not store them. */
+    taken: Type.Optional(Type.Integer({ minimum: 0 })),
+    entered: Type.Optional(Type.Integer({ minimum: 0 })),
+  }),
   { maxItems: mostDepth },
 );
 export type Cursor = Static<typeof Cursor>;
@@ -26,7 +32,7 @@ export type Cursor = Static<typeof Cursor>;
 export interface TreeWalk {
   /** Returns the next entries to check, after about `count` reads of any kind; null at the end of the brick. */
   next(count: number): Promise<string[] | null>;
-  /** The position to resume from after a restart; at most one window is repeated. */
+  /** The position to resume from after a restart. */
   cursor(): Cursor;
 }
 
@@ -36,13 +42,15 @@ interface Frame {
   readonly isLast: boolean;
   readonly paths: string[];
   readonly directories: string[];
+  taken: number;
+  entered: number;
 }
 
 /** Starts a walk at `cursor`; null walks the whole brick. */
 export async function walkTree(readWindow: ReadWindow, cursor: Cursor | null): Promise<TreeWalk> {
   const frames: Frame[] = [];
-  for (const { directory, from } of cursor ?? [{ directory: '', from: 0 }]) {
-    const frame = await readFrame(directory, from);
+  for (const { directory, from, taken = 0, entered = 0 } of cursor ?? [{ directory: '', from: 0 }]) {
+    const frame = { ...(await readFrame(directory, from)), taken, entered };
     const parent = frames.at(-1);
     if (parent) passOver(parent, directory);
     frames.push(frame);
@@ -50,15 +58,24 @@ export async function walkTree(readWindow: ReadWindow, cursor: Cursor | null): P
 
   async function readFrame(directory: string, from: number): Promise<Frame> {
     const listed = await readWindow(directory, from, windowNames);
-    const frame = { directory, from, isLast: listed.length < windowNames, paths: [], directories: [] };
+    const frame = {
+      directory,
+      from,
+      isLast: listed.length < windowNames,
+      paths: [],
+      directories: [],
+      taken: 0,
+      entered: 0,
+    };
     for (const { name, isDirectory } of listed) addEntry(frame, name, isDirectory);
     return frame;
   }
 
   /** Moves down, to the next window, or back up. */
   async function move(frame: Frame): Promise<void> {
-    const below = frame.directories.shift();
+    const below = frame.directories[frame.entered];
     if (below !== undefined) {
+      frame.entered += 1;
       if (frames.length < mostDepth) frames.push(await readFrame(below, 0));
       return;
     }
@@ -72,16 +89,18 @@ export async function walkTree(readWindow: ReadWindow, cursor: Cursor | null): P
       for (let reads = 0; reads < count; ) {
         const frame = frames.at(-1);
         if (frame === undefined) break;
-        const taken = frame.paths.splice(0, count - reads);
+        const taken = frame.paths.slice(frame.taken, frame.taken + count - reads);
+        frame.taken += taken.length;
         paths.push(...taken);
         reads += taken.length;
-        if (frame.paths.length > 0) continue;
+        if (frame.taken < frame.paths.length) continue;
+        frame.paths.length = 0;
         await move(frame);
         reads += 1;
       }
       return paths.length === 0 && frames.length === 0 ? null : paths;
     },
-    cursor: () => frames.map(({ directory, from }) => ({ directory, from })),
+    cursor: () => frames.map(({ directory, from, taken, entered }) => ({ directory, from, taken, entered })),
   };
 }
 
@@ -93,11 +112,11 @@ function addEntry(frame: Frame, name: string, isDirectory: boolean): void {
   if (isDirectory && place !== 'link') frame.directories.push(path);
 }
 
-/** Skips the entries before `directory`, which were walked already. If it no longer exists, the whole parent is walked again. */
+/** Skips the entries before `directory`, which were walked already. If it no longer exists, the next one has taken its place. */
 function passOver(parent: Frame, directory: string): void {
-  parent.paths.splice(0);
+  parent.taken = parent.paths.length;
   const at = parent.directories.indexOf(directory);
-  if (at >= 0) parent.directories.splice(0, at + 1);
+  parent.entered = at >= 0 ? at + 1 : Math.max(0, parent.entered - 1);
 }
 
 export type PathRole =

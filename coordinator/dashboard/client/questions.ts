@@ -29,6 +29,7 @@ import type { ServerMapView } from '../../api/views/server-map-view.ts';
 import type { ServerSummary, ServerView } from '../../api/views/server-view.ts';
 import type { ShareView } from '../../api/views/share-view.ts';
 import type { TokenView } from '../../api/views/token-view.ts';
+import type { UsageView } from '../../api/views/usage-view.ts';
 import type { PolicyView, VolumeSummary, VolumeView } from '../../api/views/volume-view.ts';
 import type { ZoneView } from '../../api/views/zone-view.ts';
 
@@ -80,6 +81,10 @@ export const questions = {
   volumes: (filters: Filters) => question<Listed<VolumeSummary>>('/v1/volumes', filters, ['volumes']),
   volume: (name: string) =>
     question<VolumeView>(`/v1/volumes/${encode(name)}`, {}, ['volumes', 'plans', 'findings']),
+  usage: (name: string) => ({
+    ...question<UsageView>(`/v1/volumes/${encode(name)}/usage`, {}, ['volumes']),
+    restMs: 10_000,
+  }),
   risks: (volume: string) => ({
     ...question<{ items: readonly HazardView[] }>('/v1/risks', { volume }, ['volumes']),
     restMs: 10_000,

@@ -12,6 +12,7 @@ import { Reasons, Sentence } from '../components/elements/text.tsx';
 import { Candidates } from '../components/plans/candidates.tsx';
 import { PlanActions } from '../components/plans/plan-actions.tsx';
 import { JobFacts } from '../components/plans/progress.tsx';
+import { Usage } from '../components/space/usage.tsx';
 import { UseChart } from '../components/space/use-chart.tsx';
 import { VolumeSpace } from '../components/space/volume-space.tsx';
 import { Hazards } from '../components/volumes/hazards.tsx';
@@ -46,6 +47,7 @@ export function VolumeScreen({ name }: { name: string }) {
           <Section title="Subvolumes" aside={<small>fullest first</small>}>
             <SubvolumeTable subvolumes={volume.subvolumes} />
           </Section>
+          <Usage volume={name} />
           <Hazards volume={name} />
         </>
       )}

@@ -3,6 +3,7 @@
 import { type Static, Type } from 'typebox';
 import { compareText } from '../../lib/compare-text.ts';
 import { Nullable, OneOf } from '../schema.ts';
+import { BrickUsage } from './brick-usage.ts';
 
 export const tamperKinds = [
   /** Without trusted.gfid, so not created by Gluster. For example a new file, or one that an editor replaced on saving. */
@@ -54,5 +55,7 @@ export const BrickWalk = Type.Object({
   holeBytes: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Whether a file had several names in one of these two passes. Missing if none had, and in reports of older agents. */
   hasHardLinks: Type.Optional(Type.Boolean()),
+  /** Of the last complete pass. Missing before it, and in reports of older agents. */
+  usage: Type.Optional(BrickUsage),
 });
 export type BrickWalk = Static<typeof BrickWalk>;

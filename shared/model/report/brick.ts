@@ -3,6 +3,7 @@ import { type Static, Type } from 'typebox';
 import { AbsolutePath, VolumeId, VolumeName } from '../names.ts';
 import { inPlace, Nullable } from '../schema.ts';
 import { mostShares } from '../share/share.ts';
+import { Leftover, mostUsageRows } from './brick-usage.ts';
 import { BrickWalk } from './brick-walk.ts';
 import { BrickReplica, mostSessions } from './replication.ts';
 
@@ -100,6 +101,8 @@ export const Brick = Type.Object({
   sharers: Type.Optional(Type.Integer({ minimum: 2 })),
   /** Files that were written to the brick outside GlusterFS. Null before the first walk. */
   walk: Type.Optional(Nullable(BrickWalk)),
+  /** The former bricks on its filesystem. Only one brick of each filesystem has them, and none before the search has ended. */
+  leftovers: Type.Optional(Type.Array(Leftover, { maxItems: mostUsageRows })),
   /**
    * Whether the root directory is dirty (trusted.afr.dirty). On a new brick this lasts until it has been compared with the others; on any
    * brick it is true for moments while a client creates something there. Null if unknown.

@@ -26,6 +26,7 @@ test('the volumes, whose bricks they are, and their generation are read', async 
         checksum: 865628872,
         hasTimes: true,
         isDispersed: false,
+        shape: { subvolumes: 1, dataBricks: 1 },
         unsupported: [],
         sessions: [],
         served: [],

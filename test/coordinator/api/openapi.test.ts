@@ -61,6 +61,7 @@ const routes = [
   'get /v1/volumes/{name}/forecast',
   'get /v1/volumes/{name}/history',
   'get /v1/volumes/{name}/policy',
+  'get /v1/volumes/{name}/usage',
   'get /v1/zones',
   'patch /v1/cluster',
   'patch /v1/maintenance',

@@ -12,6 +12,8 @@ const file = {
   inode: 7,
   links: 2,
   holeBytes: 0,
+  diskBytes: 4_096,
+  shownBytes: 512,
   modifiedAt: at,
 } as const;
 const named = (

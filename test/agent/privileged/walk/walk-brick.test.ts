@@ -15,6 +15,8 @@ const foreign = (path: string): Entry => ({
   inode: 1,
   links: 1,
   holeBytes: 0,
+  diskBytes: 4_096,
+  shownBytes: 512,
   modifiedAt: 1,
   place: 'names',
   identity: null,
@@ -34,7 +36,9 @@ async function startWalk(entryAt: (path: string) => Entry) {
   };
   const names = Array.from({ length: 20 }, (_, index) => ({ name: `f${index}`, isDirectory: false }));
   const walk = await walkBrick(brick, {
-    ...{ clock, store, restMs: 1_000_000, lookAgainMs: 1_000, count: 4 },
+    ...{ clock, store, restMs: () => 1_000_000, lookAgainMs: 1_000, count: 4 },
+    readUsedBytes: async () => 0,
+    tallyRules: () => ({ subvolumes: 1, dataBricks: 1, rows: 3 }),
     mustBeThere: async () => {},
     readWindow: async (_, from, count) => names.slice(from, from + count),
     look: async (paths) => paths.map(entryAt),

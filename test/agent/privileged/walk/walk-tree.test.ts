@@ -2,7 +2,6 @@
 // are read by read-window, which start-walker's test does.
 import { describe, expect, test } from 'vitest';
 import {
-  type Cursor,
   isLinkPath,
   mostDepth,
   placeOf,
@@ -39,18 +38,13 @@ const expected = [
 
 async function walkAll(count: number, isPutDown: boolean): Promise<string[]> {
   const seen: string[] = [];
-  let cursor: Cursor | null = null;
   let walk = await walkTree(readerOf(tree), null);
   for (let turns = 0; turns < 100_000; turns += 1) {
     const paths = await walk.next(count);
     if (paths === null) return seen;
     expect(paths.length).toBeLessThanOrEqual(count);
     seen.push(...paths);
-    const next = walk.cursor();
-    // Within a window it would begin at its start again, and never come further.
-    const hasMoved = JSON.stringify(next) !== JSON.stringify(cursor);
-    cursor = next;
-    if (isPutDown && hasMoved) walk = await walkTree(readerOf(tree), cursor);
+    if (isPutDown) walk = await walkTree(readerOf(tree), walk.cursor());
   }
   throw new Error('it never ended');
 }
@@ -59,8 +53,8 @@ test.each([1, 7, 128, 100_000])('in steps of %i', async (count) => {
   expect((await walkAll(count, false)).sort()).toEqual(expected);
 });
 
-test('put down and taken up again, it misses nothing', async () => {
-  expect([...new Set(await walkAll(5_000, true))].sort()).toEqual(expected);
+test.each([7, 128, 5_000])('resumed after every %i entries, it misses and repeats nothing', async (count) => {
+  expect((await walkAll(count, true)).sort()).toEqual(expected);
 });
 
 test('a directory that is gone when the walk is taken up again costs only what was in it', async () => {

@@ -114,6 +114,7 @@ await ask('listSlots', 'GET /v1/slots?server=gluster1');
 await ask('listBricks', 'GET /v1/bricks?volume=films&limit=1');
 await ask('listMounts', 'GET /v1/mounts');
 // One hazard is enough for an example.
+await ask('getUsage', 'GET /v1/volumes/films/usage');
 (await ask('listRisks', 'GET /v1/risks?volume=films')).items.splice(1);
 await ask('listVolumes', 'GET /v1/volumes?order=fullest');
 await ask('getVolume', 'GET /v1/volumes/films');

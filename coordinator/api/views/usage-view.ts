@@ -1,0 +1,120 @@
+// Where the space of a volume is, from the last walk of its bricks. Each subvolume counts once.
+import { type Static, Type } from 'typebox';
+import { VolumeName } from '../../../shared/model/names.ts';
+import { type BrickUsage, largestFirst, mostUsageRows } from '../../../shared/model/report/brick-usage.ts';
+import { Nullable } from '../../../shared/model/schema.ts';
+import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
+import type { Cluster, ClusterBrick, ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
+import { DiskUsageView, viewDiskUsages } from './disk-usage-view.ts';
+
+const Amount = Type.Object({ count: Type.Integer(), bytes: Type.Integer() });
+type Amount = Static<typeof Amount>;
+
+const PathUsage = Type.Object({
+  path: Type.String({ description: 'From the root of the volume.' }),
+  bytes: Type.Integer({ description: 'As du counts it on a client.' }),
+  files: Type.Integer(),
+  isPartial: Type.Boolean({ description: 'Whether it can be larger: a subvolume has not listed it.' }),
+});
+export type PathUsage = Static<typeof PathUsage>;
+
+export const UsageView = Type.Object({
+  volume: VolumeName,
+  scannedAt: Nullable(Type.Integer({ description: 'The start of the oldest scan in these figures.' })),
+  unscanned: Type.Array(Type.Integer(), { description: 'Subvolumes without a complete scan, from 0.' }),
+  files: Nullable(
+    Type.Object(Amount.properties, { description: 'Null while a subvolume has no complete scan.' }),
+  ),
+  deletedOpen: Nullable(
+    Type.Object(Amount.properties, { description: 'Deleted files that a client has open now.' }),
+  ),
+  orphans: Nullable(
+    Type.Object(Amount.properties, { description: 'Files in .glusterfs that have lost their name.' }),
+  ),
+  directories: Type.Array(PathUsage, {
+    description: 'The largest, each followed by its largest subdirectories.',
+  }),
+  largestFiles: Type.Array(PathUsage),
+  disks: Type.Array(DiskUsageView),
+});
+export type UsageView = Static<typeof UsageView>;
+
+interface Scan extends BrickUsage {
+  readonly at: number;
+}
+
+export function viewUsage(cluster: Cluster, whole: ClusterVolume): UsageView {
+  const found = whole.subvolumes.map(scanOf);
+  const scans = found.filter((scan) => scan !== undefined);
+  const isComplete = scans.length === found.length;
+  const sum = (key: 'files' | 'namedBytes' | 'linkedBytes'): number =>
+    Math.round(scans.reduce((total, scan) => total + scan[key], 0));
+  return {
+    volume: whole.volume.name,
+    scannedAt: scans.length === 0 ? null : Math.min(...scans.map(({ at }) => at)),
+    unscanned: found.flatMap((scan, index) => (scan ? [] : [index])),
+    files: isComplete
+      ? { count: sum('files'), bytes: Math.max(sum('namedBytes'), sum('linkedBytes')) }
+      : null,
+    deletedOpen: amountIn(whole, ({ seen }) =>
+      seen && seen.deletedFiles === undefined ? { count: 0, bytes: 0 } : seen?.deletedFiles,
+    ),
+    orphans: amountIn(whole, ({ seen }) => seen?.walk?.usage?.orphans),
+    directories: asTree(sumDirectories(found)),
+    largestFiles: largestFirst(scans.flatMap(({ largestFiles }) => largestFiles))
+      .slice(0, mostUsageRows)
+      .map((file) => ({ ...file, path: `/${file.path}`, isPartial: false })),
+    disks: viewDiskUsages(cluster, whole),
+  };
+}
+
+function dataBricksOf({ bricks }: Subvolume): ClusterBrick[] {
+  return bricks.filter(({ brick }) => !brick.isArbiter);
+}
+
+/** A brick that was down or new during its scan lacked files. So the scan is that of the fullest brick, unless that one is down. */
+function scanOf(subvolume: Subvolume): Scan | undefined {
+  const scans = dataBricksOf(subvolume).flatMap(({ seen, server, isUp }) => {
+    const { usage, passedFrom } = seen?.walk ?? {};
+    if (server === null || usage === undefined || passedFrom == null) return [];
+    const { reportAt, report } = server.state;
+    return { ...usage, at: Math.round(passedFrom + reportAt - report.sentAt), isUp: isUp === true };
+  });
+  return scans.sort((a, b) => Number(b.isUp) - Number(a.isUp) || b.linkedBytes - a.linkedBytes)[0];
+}
+
+/** A subvolume has lost as much space as its worst brick. Null if none of its bricks is known. */
+function amountIn(
+  whole: ClusterVolume,
+  amountOf: (brick: ClusterBrick) => Amount | null | undefined,
+): Amount | null {
+  const total = { count: 0, bytes: 0 };
+  for (const subvolume of whole.subvolumes) {
+    const [worst] = largestFirst(dataBricksOf(subvolume).flatMap((brick) => amountOf(brick) ?? []));
+    if (worst === undefined) return null;
+    total.count += worst.count;
+    total.bytes += worst.bytes * dataBricksPerSubvolume(whole.volume);
+  }
+  return total;
+}
+
+function sumDirectories(scans: readonly (Scan | undefined)[]): PathUsage[] {
+  const isCut = (scan: Scan | undefined): boolean => scan?.hasMoreDirectories ?? true;
+  const cutLists = scans.filter(isCut).length;
+  const rows = scans.flatMap((scan) => scan?.directories.map((row) => ({ ...row, scan })) ?? []);
+  return [...Map.groupBy(rows, ({ path }) => path)].map(([path, parts]) => ({
+    path: `/${path}`,
+    bytes: Math.round(parts.reduce((sum, { bytes }) => sum + bytes, 0)),
+    files: parts.reduce((sum, { files }) => sum + files, 0),
+    isPartial: parts.filter(({ scan }) => isCut(scan)).length < cutLists,
+  }));
+}
+
+function asTree(directories: readonly PathUsage[]): PathUsage[] {
+  const parentOf = ({ path }: PathUsage): string => path.slice(0, path.lastIndexOf('/'));
+  const { top = [], below = [] } = Object.groupBy(largestFirst(directories), (row) =>
+    parentOf(row) === '' ? 'top' : 'below',
+  );
+  const children = Map.groupBy(below.slice(0, mostUsageRows), parentOf);
+  return top.slice(0, mostUsageRows).flatMap((row) => [row, ...(children.get(row.path) ?? [])]);
+}

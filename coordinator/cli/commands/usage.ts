@@ -1,0 +1,77 @@
+// `mortar usage VOLUME`: shows what takes the space of a volume and of its disks.
+import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { formatDuration } from '../../../shared/lib/duration.ts';
+import {
+  amountTitles,
+  describeAmount,
+  describeOrigin,
+  describeUnscanned,
+  diskPartTitles,
+} from '../../../shared/model/volume/usage-words.ts';
+import type { DiskUsageView } from '../../api/views/disk-usage-view.ts';
+import type { PathUsage, UsageView } from '../../api/views/usage-view.ts';
+import type { MortarCommand } from '../mortar-command.ts';
+import { type Column, renderTable } from '../table.ts';
+
+export function addUsageCommand(program: MortarCommand): void {
+  program
+    .apiCommand('usage <volume>', 'Show what takes the space of a volume')
+    .watchAction(async (run, volume: string) => {
+      run.show(
+        await run.client.get<UsageView>(`/v1/volumes/${encodeURIComponent(volume)}/usage`),
+        renderUsage,
+      );
+    });
+}
+
+type Table = readonly [columns: readonly Column[], rows: readonly string[][]];
+
+const path = (title: string): Column => ({ title, canShrink: true });
+const number = (title: string): Column => ({ title: title.toUpperCase(), align: 'right' });
+const size = (bytes: number | null): string => (bytes === null ? 'unknown' : formatBytes(bytes));
+
+function renderUsage(usage: UsageView, width: number | null): string {
+  const { scannedAt, unscanned, directories, largestFiles, disks } = usage;
+  const line = (title: string, text: string): string => `${`${title}:`.padEnd(18)}${text}`;
+  const lines = [
+    describeUnscanned(unscanned),
+    scannedAt === null ? null : line('Scanned', `${formatDuration(Math.max(0, Date.now() - scannedAt))} ago`),
+    ...amountTitles.map(([key, title]) => line(title, describeAmount(usage[key]))),
+  ];
+  const tables: Table[] = [
+    [[path('DIRECTORY'), number('SIZE'), number('FILES')], directories.map(cellsOf)],
+    [[path('LARGEST FILES'), number('SIZE')], largestFiles.map(cellsOf)],
+    ...diskTables(disks),
+  ];
+  return [
+    `${lines.filter((text) => text !== null).join('\n')}\n`,
+    ...tables.flatMap(([columns, rows]) => (rows.length === 0 ? [] : renderTable(columns, rows, width))),
+  ].join('\n');
+}
+
+function cellsOf(row: PathUsage): string[] {
+  return [row.path, `${row.isPartial ? 'at least ' : ''}${size(row.bytes)}`, `${row.files}`];
+}
+
+function diskTables(disks: readonly DiskUsageView[]): Table[] {
+  // A narrow table drops the columns that have only dashes.
+  const part = (bytes: number | null): string => (bytes === 0 ? '-' : size(bytes));
+  return [
+    [
+      [
+        path('DISK'),
+        ...diskPartTitles.map(([key, title]) => ({ ...number(title), canDrop: key === 'usedBytes' })),
+      ],
+      disks.map((disk) => [
+        `${disk.server}:${disk.mountPoint}`,
+        ...diskPartTitles.map(([key]) => part(disk[key])),
+      ]),
+    ],
+    [
+      [{ title: 'LEFTOVER' }, number('SIZE'), { title: 'FROM', isText: true }],
+      disks.flatMap(({ server, leftovers }) =>
+        leftovers.map((left) => [`${server}:${left.path}`, size(left.bytes), describeOrigin(left.volume)]),
+      ),
+    ],
+  ];
+}

@@ -1,0 +1,52 @@
+// What takes the space of a brick and of its disk, as the last walk found it. Only the current state is kept.
+import { type Static, Type } from 'typebox';
+import { inPlace, Nullable } from '../schema.ts';
+
+/** The length of each list: of files, and of the directories of one level. */
+export const mostUsageRows = 16;
+/** Shares are in the second level. */
+export const usageLevels = 2;
+export const maxUsagePathChars = 1_024;
+
+const Bytes = Type.Integer({ minimum: 0 });
+const Count = Type.Integer({ minimum: 0 });
+const Path = Type.String({ maxLength: maxUsagePathChars });
+
+/** `bytes` is what `du` on a client counts for this subvolume. It has fractions, because hard links divide a file among their names. */
+export const UsageRow = Type.Object({ path: Path, bytes: Type.Number({ minimum: 0 }), files: Count });
+export type UsageRow = Static<typeof UsageRow>;
+
+export const UsageTally = Type.Object({
+  /** The sum of all names, and that of all gfid links. Only the second includes files that the walk cannot reach by name. */
+  namedBytes: Type.Number({ minimum: 0 }),
+  linkedBytes: Type.Number({ minimum: 0 }),
+  files: Count,
+  /** The blocks of the brick on its own disk. */
+  diskBytes: Bytes,
+  /** Files that have only their gfid link, and their blocks. */
+  orphans: Type.Object({ count: Count, bytes: Bytes }),
+  /** During a walk, each level also has the directory that is being read. */
+  directories: Type.Array(UsageRow, { maxItems: usageLevels * (mostUsageRows + 1), ...inPlace }),
+  hasMoreDirectories: Type.Boolean(),
+  largestFiles: Type.Array(UsageRow, { maxItems: mostUsageRows }),
+});
+export type UsageTally = Static<typeof UsageTally>;
+
+export const BrickUsage = Type.Object({
+  ...UsageTally.properties,
+  /** The used space of the whole filesystem at the end of the walk. */
+  filesystemBytes: Bytes,
+});
+export type BrickUsage = Static<typeof BrickUsage>;
+
+/** A directory that was a brick, and still has its files. */
+export const Leftover = Type.Object({
+  path: Path,
+  volumeId: Nullable(Type.String({ maxLength: 64 })),
+  bytes: Bytes,
+});
+export type Leftover = Static<typeof Leftover>;
+
+export function largestFirst<T extends { readonly bytes: number }>(rows: readonly T[]): T[] {
+  return rows.toSorted((a, b) => b.bytes - a.bytes);
+}

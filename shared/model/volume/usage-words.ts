@@ -1,0 +1,33 @@
+// The words about the usage of a volume that the command and the page share.
+import { formatBytes } from '../../lib/bytes.ts';
+import { counted } from '../../lib/counted.ts';
+
+export const amountTitles = [
+  ['files', 'Files'],
+  ['deletedOpen', 'Deleted but open'],
+  ['orphans', 'Orphans'],
+] as const;
+
+export const diskPartTitles = [
+  ['usedBytes', 'Used'],
+  ['ownBytes', 'This volume'],
+  ['otherVolumesBytes', 'Other volumes'],
+  ['leftoverBytes', 'Leftovers'],
+  ['otherBytes', 'Other data'],
+  ['changedBytes', 'Since scan'],
+] as const;
+
+export function describeAmount(amount: { readonly count: number; readonly bytes: number } | null): string {
+  if (amount === null) return 'unknown';
+  return amount.count === 0 ? 'none' : `${formatBytes(amount.bytes)} in ${counted(amount.count, 'file')}`;
+}
+
+/** Null if all subvolumes were scanned. */
+export function describeUnscanned(unscanned: readonly number[]): string | null {
+  if (unscanned.length === 0) return null;
+  return `No complete scan yet of ${counted(unscanned.length, 'subvolume')}. It needs a current agent that is online; brick_walk in agent.toml sets its speed.`;
+}
+
+export function describeOrigin(volume: string | null): string {
+  return volume === null ? 'a deleted volume' : `a former brick of ${volume}`;
+}
