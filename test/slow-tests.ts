@@ -20,6 +20,7 @@ export const slowTests = {
     ['agent/mesh/neighbours', 3, 'main'],
     ['agent/mesh/tcp-probe', 3, 'main'],
     ['agent/privileged/disks/judge-disk', 3, 'main'],
+    ['agent/privileged/entries/', 6, 'main'],
     ['agent/privileged/gluster-cli', 3, 'main'],
     ['agent/privileged/gluster/damaged-output', 15, 'main+shard'],
     ['agent/privileged/gluster/one-damaged-entry', 15, 'main+shard'],

@@ -1,4 +1,5 @@
 // Writes values into commands that people paste into a shell, PURE. A word has nothing that a terminal, a page or a chat changes on the way.
+import { inOctal } from './path-text.ts';
 
 /** A full stop or a comma at the end would look like a part of the sentence. */
 const plain = /^(?!=)[\p{L}\p{N}_@%+=:,./-]+(?<![.,:])$/u;
@@ -20,11 +21,6 @@ export function quotedWord(value: string): string {
   // dash lacks $'…', so it is only used for the last line breaks, which $(…) drops.
   const head = value.replace(/\n+$/, '');
   const breaks = '\\n'.repeat(value.length - head.length);
-  return `"$(printf '${head.replace(/^-|[^\w./-]/gu, inOctal)}')"${breaks === '' ? '' : `$'${breaks}'`}`;
-}
-
-function inOctal(letter: string): string {
-  return [...new TextEncoder().encode(letter)]
-    .map((byte) => `\\${byte.toString(8).padStart(3, '0')}`)
-    .join('');
+  const format = head.replace(/^-|[^\w./-]/gu, (letter) => inOctal(new TextEncoder().encode(letter)));
+  return `"$(printf '${format}')"${breaks === '' ? '' : `$'${breaks}'`}`;
 }

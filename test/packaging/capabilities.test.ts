@@ -14,6 +14,9 @@ const needs: Readonly<Record<string, readonly string[]>> = {
   glusterfs: [],
   // trusted.* is for root only.
   getfattr: ['DAC_READ_SEARCH', 'SYS_ADMIN'],
+  setfattr: ['SYS_ADMIN'],
+  tar: ['DAC_READ_SEARCH', 'SYS_ADMIN'],
+  prlimit: [],
   chrt: [],
   find: ['DAC_READ_SEARCH'],
   stat: [],

@@ -17,7 +17,7 @@ export function* listFileLinks(procDirectory: string, pid: number): Generator<st
 }
 
 /** A path, or a name such as `socket:[123]`; null if the file was closed. */
-function readFileLink(link: string): string | null {
+export function readFileLink(link: string): string | null {
   return tryOrNull(() => readlinkSync(link));
 }
 

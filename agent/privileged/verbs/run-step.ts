@@ -1,7 +1,7 @@
 // Runs one step: check, act, check again. The result is the state found at the end, not the exit code of a command. A failed command whose
 // effect exists counts as done, and a successful one without effect does not.
 import { AssertionError } from '../../../shared/lib/assert.ts';
-import { describeError } from '../../../shared/lib/errors.ts';
+import { describeError, errorCodeOf } from '../../../shared/lib/errors.ts';
 import type { OutcomeKind } from '../../../shared/model/plan/order.ts';
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import { verbs } from './table.ts';
@@ -26,6 +26,7 @@ export async function runStep(step: Step, edges: StepEdges): Promise<StepResult>
     applied = await verb.apply(step, edges);
   } catch (error) {
     if (error instanceof AssertionError) throw error;
+    if (errorCodeOf(error) === 'order-refused') return { kind: 'refused', message: describeError(error) };
     // Nothing was changed, so a retry is safe. The usual cause is a glusterd that is starting.
     return { kind: 'busy', message: `not tried: ${describeError(error)}` };
   }

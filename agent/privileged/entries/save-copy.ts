@@ -1,0 +1,179 @@
+// Saves an entry before a repair overwrites or deletes it. The copy is a tar archive, because this process may neither give files away nor
+// set their setuid bits. Its name depends on the state of the entry, so a repeated step finds its copy and never overwrites an earlier one.
+import type { BigIntStats } from 'node:fs';
+import { mkdir, rename, rm, stat, statfs } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
+import { sha256Hex } from '../../../shared/lib/hash.ts';
+import { inOctal, pathBytes } from '../../../shared/lib/path-text.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
+import {
+  keptFreeBytes,
+  mostSavedBytes,
+  mostSavedEntries,
+  savedRoot,
+} from '../../../shared/model/plan/saved-copies.ts';
+import { isThere, sweepUnfinished, syncPath, writeFileDurably } from '../../../shared/runtime/files.ts';
+import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
+import { onOneLine, type RunCommand } from '../../../shared/runtime/run-command.ts';
+import { readAttributes } from './entry-attributes.ts';
+import { forEachChild, type OpenEntry, withEntry } from './open-entry.ts';
+
+export interface SaveEdges {
+  readonly runCommand: RunCommand;
+  /** Replaces /var/backups/mortar. */
+  readonly savedRoot?: string;
+}
+
+export interface SavedCopy {
+  readonly archive: string;
+  /** The `contentVersion` of each entry in it. */
+  readonly versions: ReadonlySet<string>;
+}
+
+interface Survey extends Pick<SavedCopy, 'versions'> {
+  readonly sizeBytes: number;
+  /** Differs after any change of an entry. */
+  readonly state: string;
+}
+
+/** An order has eleven minutes. */
+const timeoutMs = 8 * minuteMs;
+
+/**
+ * Saves `entry` with all that it contains in `folder`, and resolves when the copy survives a power failure. Throws MortarError:
+ * 'order-refused' if a limit forbids it, 'conflict' if the entry has changed since it was opened.
+ */
+export async function saveCopy(entry: OpenEntry, folder: string, edges: SaveEdges): Promise<SavedCopy> {
+  const found = await survey(entry);
+  const stem = await stemFor(entry, found.state, folder, edges);
+  const archive = `${stem}.tar`;
+  if (!(await isThere(systemFilesystem, archive))) await writeArchive(entry, found, archive, edges);
+  // This also syncs the name of the archive.
+  await writeNote(entry, stem, edges);
+  return { archive, versions: found.versions };
+}
+
+/** The same for a repair that only changes owner, mode or attributes. Returns the path of the JSON file that has them. */
+export async function saveAttributes(entry: OpenEntry, folder: string, edges: SaveEdges): Promise<string> {
+  const stem = await stemFor(entry, stateOf(entry.stats), folder, edges);
+  await expectRoom(entry, dirname(stem), 0);
+  return writeNote(entry, stem, edges);
+}
+
+/** Differs after a write, but not after the removal of another hard link. */
+export function contentVersion({ ino, size, mtimeNs }: BigIntStats): string {
+  return `${ino} ${size} ${mtimeNs}`;
+}
+
+export function changedMeanwhile({ root, path }: OpenEntry): MortarError {
+  return new MortarError('conflict', `${join(root, path)} has just changed; stop the programs that use it`);
+}
+
+function stateOf(stats: BigIntStats): string {
+  return `${contentVersion(stats)} ${stats.ctimeNs}`;
+}
+
+async function survey(top: OpenEntry): Promise<Survey> {
+  const versions = new Set<string>();
+  const states: string[] = [];
+  let sizeBytes = 0;
+  async function add(entry: OpenEntry): Promise<void> {
+    const { stats } = entry;
+    if (stats.dev !== top.stats.dev) throw refusal(top, `a filesystem is mounted on ${entry.path}`);
+    if (states.push(stateOf(stats)) > mostSavedEntries)
+      throw refusal(top, `it has more than ${mostSavedEntries} entries`);
+    sizeBytes += Math.min(Number(stats.size), Number(stats.blocks) * 512);
+    if (sizeBytes > mostSavedBytes) throw refusal(top, `it has more than ${formatBytes(mostSavedBytes)}`);
+    versions.add(contentVersion(stats));
+    await forEachChild(entry, add);
+  }
+  await add(top);
+  return { versions, sizeBytes, state: sha256Hex(states.sort().join()) };
+}
+
+/** Creates the folder, and returns the path of the copy without an extension. */
+async function stemFor(entry: OpenEntry, state: string, folder: string, edges: SaveEdges): Promise<string> {
+  const root = edges.savedRoot ?? savedRoot;
+  const directory = join(root, folder);
+  for (const [path, forbidden] of [
+    [root, 0o022],
+    [directory, 0o077],
+  ] as const) {
+    await mkdir(path, { recursive: true, mode: 0o700 });
+    const { uid, mode } = await stat(path);
+    if (uid !== process.getuid?.() || (mode & forbidden) !== 0)
+      throw refusal(entry, `${path} must belong to root with mode 0700`);
+    await syncPath(systemFilesystem, dirname(path));
+  }
+  // Orders run one at a time, so there is no other writer.
+  await sweepUnfinished(systemFilesystem, directory);
+  const source = join(entry.root, entry.path);
+  const label = basename(source).replace(/^[.-]|[^\w.-]+/g, '_');
+  return join(directory, `${label.slice(0, 64)}.${sha256Hex(`${source} ${state}`).slice(0, 16)}`);
+}
+
+/** Returns the bytes that may be written. */
+async function expectRoom(entry: OpenEntry, directory: string, sizeBytes: number): Promise<number> {
+  const { bavail, blocks, bsize } = await statfs(directory);
+  const keptBytes = keptFreeBytes(blocks * bsize);
+  const roomBytes = bavail * bsize - keptBytes;
+  if (sizeBytes < roomBytes) return roomBytes;
+  throw refusal(
+    entry,
+    `its ${formatBytes(sizeBytes)} would leave less than ${formatBytes(keptBytes)} free in ${directory}. Free some space, or make ${dirname(directory)} a link to a larger disk`,
+  );
+}
+
+async function writeArchive(
+  entry: OpenEntry,
+  found: Survey,
+  archive: string,
+  edges: SaveEdges,
+): Promise<void> {
+  const roomBytes = await expectRoom(entry, dirname(archive), found.sizeBytes);
+  const temporary = join(dirname(archive), `.${systemFilesystem.randomName()}.tmp`);
+  try {
+    // The kernel enforces the limit, because a compressed or growing file needs more than was counted. tar follows no link.
+    const { code, signal, stderr, isTimedOut } = await edges.runCommand({
+      file: 'prlimit',
+      args: [
+        ...[`--fsize=${roomBytes}`, '--core=0', 'tar', '--create', `--file=${temporary}`, '--sparse'],
+        ...['--numeric-owner', '--xattrs', '--xattrs-include=*', `--directory=${entry.parent}`],
+        ...['--unquote', inOctal(pathBytes(basename(entry.path)))],
+      ],
+      timeoutMs,
+      maxOutputBytes: 1024 * 1024,
+    });
+    if ((await withEntry(entry.root, entry.path, survey))?.state !== found.state)
+      throw changedMeanwhile(entry);
+    if (isTimedOut) throw refusal(entry, `this takes more than ${timeoutMs / minuteMs} minutes`);
+    if (signal === 'SIGXFSZ') throw refusal(entry, `${dirname(archive)} has too little free space`);
+    // tar only warns about what it leaves out.
+    if (code !== 0 || stderr !== '') throw refusal(entry, onOneLine(stderr, 300) || 'tar was stopped');
+    await syncPath(systemFilesystem, temporary);
+    await rename(temporary, archive);
+  } finally {
+    await rm(temporary, { force: true });
+  }
+}
+
+async function writeNote(entry: OpenEntry, stem: string, { runCommand }: SaveEdges): Promise<string> {
+  const { uid, gid, mode, mtime } = entry.stats;
+  const note = {
+    path: join(entry.root, entry.path),
+    owner: `${uid}:${gid}`,
+    mode: (mode & 0o7777n).toString(8),
+    modified: mtime,
+    attributes: await readAttributes(entry, runCommand),
+  };
+  const path = `${stem}.json`;
+  if (await isThere(systemFilesystem, path)) await syncPath(systemFilesystem, dirname(path));
+  else await writeFileDurably(systemFilesystem, path, `${JSON.stringify(note, null, 2)}\n`, { mode: 0o600 });
+  return path;
+}
+
+function refusal({ root, path }: OpenEntry, why: string): MortarError {
+  return new MortarError('order-refused', `cannot save ${join(root, path)}: ${why}`);
+}
