@@ -41,6 +41,7 @@ import { addMoveRoutes } from './routes/move.ts';
 import { addNotificationRoutes } from './routes/notifications.ts';
 import { addPlanRoutes } from './routes/plans.ts';
 import { addPolicyPreviewRoutes } from './routes/policy-preview.ts';
+import { addRepairRoutes } from './routes/repairs.ts';
 import { addRiskRoutes } from './routes/risks.ts';
 import { addSearchRoutes } from './routes/search.ts';
 import { addServerRoutes } from './routes/servers.ts';
@@ -84,6 +85,7 @@ const routes = [
   addPolicyPreviewRoutes,
   addMeshRoutes,
   addPlanRoutes,
+  addRepairRoutes,
   addClusterRoutes,
   addDeclarationRoutes,
   addConfigurationRoutes,

@@ -42,6 +42,7 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   getForecast: 'viewer',
   getHistory: 'viewer',
   listPlans: 'viewer',
+  listRepairs: 'viewer',
   getPlan: 'viewer',
   getCluster: 'viewer',
   getDeclaredCluster: 'viewer',
@@ -52,6 +53,7 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
 
   planVolume: 'operator',
   planServer: 'operator',
+  planRepair: 'operator',
   approvePlan: 'operator',
   cancelPlan: 'operator',
   pausePlan: 'operator',

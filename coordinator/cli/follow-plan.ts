@@ -30,6 +30,8 @@ export function describeProgress(plan: PlanView): Omit<Progress, 'isOver'> {
     return { step: `waiting for approval${next} ${id}`, detail: '' };
   }
   const current = steps.find(({ progress }) => progress.status !== 'done');
+  // A repair then waits for the end of its finding.
+  if (current === undefined && status === 'running') return { step: plan.message ?? status, detail: '' };
   if (current === undefined || stoppingSince !== null) return { step: `${id} is ${status}`, detail: '' };
   const place = `step ${ordinal(current.index)} of ${steps.length}`;
   const step = status === 'running' ? place : `${status}, ${place}`;

@@ -26,6 +26,7 @@ import { addNotifyCommands } from './commands/notify.ts';
 import { addPlanCommand, addWaitCommand } from './commands/plan.ts';
 import { addPlanList } from './commands/plans.ts';
 import { addPolicyCommand } from './commands/policy.ts';
+import { addRepairCommand } from './commands/repair.ts';
 import { addReplaceKeyCommand } from './commands/replace-key.ts';
 import { addRestoreCommand } from './commands/restore.ts';
 import { addRisksCommand } from './commands/risks.ts';
@@ -104,6 +105,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
     addPlanCommand,
     addWaitCommand,
     addPolicyCommand,
+    addRepairCommand,
     addVolumeChangeCommands,
     addServerChangeCommands,
     addShareCommand,

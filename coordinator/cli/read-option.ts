@@ -6,7 +6,7 @@ import { describeError, MortarError } from '../../shared/lib/errors.ts';
 
 /** Returns the ms in `text`, the value of `option`. Throws MortarError('bad-input') if it is no duration from 1 s to `mostMs`. */
 export function readDuration(option: string, text: string, mostMs: number): number {
-  const ms = parse(option, () => parseDuration(text));
+  const ms = readOption(option, () => parseDuration(text));
   if (ms >= 1000 && ms <= mostMs) return ms;
   throw new MortarError(
     'bad-input',
@@ -21,10 +21,11 @@ export function readLifetime(ttl: string, mostSeconds: number): number {
 
 /** Returns the bytes in `text`, the size that was given to `command`. Throws MortarError('bad-input') if it is no size. */
 export function readSize(command: Command, text: string): number {
-  return parse(optionOf(command, 'size') ?? 'size', () => parseBytes(text));
+  return readOption(optionOf(command, 'size') ?? 'size', () => parseBytes(text));
 }
 
-function parse(option: string, read: () => number): number {
+/** Returns what `read` does, and names `option` in its error. */
+export function readOption<T>(option: string, read: () => T): T {
   try {
     return read();
   } catch (cause) {

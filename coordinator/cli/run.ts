@@ -53,7 +53,7 @@ interface ApiOptions extends Choice {
 }
 
 /** Throws MortarError('bad-input') for an option that only lists have. Commands that change something call it before they do. */
-function refuseListOptions(options: ApiOptions): void {
+export function refuseListOptions(options: ApiOptions): void {
   const { output } = options;
   const misplaced = [
     ...(output === 'name' || output === 'csv' ? [`-o ${output}`] : []),

@@ -17,6 +17,7 @@ import { isAnyGlusterdOnline } from './cluster/unknown-volumes.ts';
 import { compileBundles } from './configuration/compile-bundles.ts';
 import { behindSince, pendingBundles } from './configuration/pending-bundles.ts';
 import { endObsoleteProposals } from './decisions/approve-plan.ts';
+import { decideRepairs } from './decisions/decide-repairs.ts';
 import { decideVolumes, yieldsToEmergency } from './decisions/decide-volumes.ts';
 import { restoreLimit } from './decisions/restore-limit.ts';
 import { type AppliedDeclaration, applyDeclaration } from './declared/apply-declaration.ts';
@@ -24,6 +25,7 @@ import { settleShares } from './declared/share-work.ts';
 import { advancePlan } from './execution/advance-plan.ts';
 import { isChangingPool, plansInTurn } from './execution/concurrent-plans.ts';
 import { ordersToSend, unreadOutUntil } from './execution/orders-to-send.ts';
+import { advanceRepair, isRepair, needsCurrentFindings } from './goals/repairs/advance-repair.ts';
 import { isEmergency, judgeLevel } from './growth/level.ts';
 import { collectFindings } from './health/collect-findings.ts';
 import { followMaintenance } from './maintenance/follow-maintenance.ts';
@@ -37,7 +39,7 @@ import { viewCluster } from './view/view-cluster.ts';
 interface Decided
   extends Pick<
     Reconciliation,
-    'plans' | 'orders' | 'crossedSince' | 'emergencySince' | 'volumeTurns' | 'declaredTurns'
+    'plans' | 'orders' | 'crossedSince' | 'emergencySince' | 'volumeTurns' | 'declaredTurns' | 'repairTurns'
   > {
   /** `state` with these plans and orders. */
   readonly current: State;
@@ -53,7 +55,13 @@ interface Decided
 export function reconcile(state: State, now: number): Reconciliation {
   const cluster = viewCluster(state, now);
   const chores = orderChores(state, cluster);
-  const { current, conclusions, waiting, message, wakes, ...changes } = decide({ ...state, chores }, cluster);
+  const findings = needsCurrentFindings(state)
+    ? collectFindings(state, cluster, [], [])
+    : (state.findings ?? []);
+  const { current, conclusions, waiting, message, wakes, ...changes } = decide(
+    { ...state, chores, findings },
+    cluster,
+  );
   const sharing = settleShares(current, cluster);
   const configurations = compileBundles(state, cluster);
   const behind = behindSince(state.behindSince, configurations, cluster);
@@ -97,7 +105,9 @@ export function decide(state: State, cluster: Cluster, mostTurns?: number): Deci
   const advance = (): void => {
     if (unreadUntil !== null) return;
     for (const record of plansInTurn(current, cluster)) {
-      const next = advancePlan(current, cluster, record, now);
+      const next = isRepair(record)
+        ? advanceRepair(current, cluster, record)
+        : advancePlan(current, cluster, record, now);
       adopt(next.record);
       orders.push(...next.orders);
       for (const order of next.orders) known.set(order.id, order);
@@ -124,6 +134,9 @@ export function decide(state: State, cluster: Cluster, mostTurns?: number): Deci
   current = { ...current, plans: decided.plans };
   wakes.push(decided.wakeAt, ...conclusions.map((conclusion) => conclusion.wakeAt));
   if (runningPlans(current).length > runningBefore) advance();
+  // Its first order follows in the next activation, which checks the cause with the newest findings.
+  const repairs = decideRepairs(current, cluster);
+  if (repairs.record !== null) adopt(repairs.record);
 
   const changed =
     current.plans === plans
@@ -134,6 +147,7 @@ export function decide(state: State, cluster: Cluster, mostTurns?: number): Deci
     conclusions,
     volumeTurns: decided.turns,
     declaredTurns: declared.turns,
+    repairTurns: repairs.turns,
     waiting: declared.waiting,
     message,
     wakes,

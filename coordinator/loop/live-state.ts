@@ -258,6 +258,8 @@ function carriedOver(from: Partial<CarriedOver>): Required<CarriedOver> {
     emergencySince: from.emergencySince ?? new Map(),
     volumeTurns: from.volumeTurns ?? new Map(),
     declaredTurns: from.declaredTurns ?? new Map(),
+    repairTurns: from.repairTurns ?? new Map(),
+    findings: from.findings ?? [],
     chores: from.chores ?? new Map(),
     missingSince: from.missingSince ?? {},
     unfilledSince: from.unfilledSince ?? {},

@@ -19,7 +19,7 @@ const Subject = Type.String({
   'x-kind': 'place',
   description: 'Subject of the finding; default: all findings with the code.',
 });
-const Code = OneOf(findingCodes, {
+export const Code = OneOf(findingCodes, {
   description: 'The code of a finding.',
   'x-listed-in': 'man mortar-findings',
 });

@@ -144,7 +144,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
 }
 
 /** Returns the preview of `wanted`. With `propose`, also creates its plan in the name of the caller. */
-function answerRequest(
+export function answerRequest(
   coordination: Coordination,
   wanted: PlanRequest,
   request: FastifyRequest & { readonly body: { readonly propose?: boolean } },

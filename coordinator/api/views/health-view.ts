@@ -91,7 +91,13 @@ function whyNoneKnown({ servers, volumes }: Cluster): string | null {
 }
 
 /** Returns a sort key: most severe first, causes before their consequences, then by code and subject. */
-export function findingKey({ code, severity, subject, sentence, causedBy }: Finding): string {
+export function findingKey({
+  code,
+  severity,
+  subject,
+  sentence,
+  causedBy,
+}: Omit<Finding, 'cause' | 'remedy'>): string {
   const rank = String(severities.length - severities.indexOf(severity));
   return keyOfParts(rank, causedBy === undefined ? 'cause' : 'consequence', code, subject, sentence);
 }

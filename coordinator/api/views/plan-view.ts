@@ -1,9 +1,11 @@
 // A plan as the API returns it, PURE: its goal and progress. The full view adds the steps, all slots considered, and the journal.
 import { type Static, Type } from 'typebox';
+import { FindingName } from '../../../shared/model/findings/finding.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { describeStep } from '../../../shared/model/plan/describe-step.ts';
 import { describeGoal, goalKinds, volumeOf } from '../../../shared/model/plan/goal.ts';
 import { Balance, Plan, PlanRecord, StepProgress, stepsOf } from '../../../shared/model/plan/plan.ts';
+import { Guidance } from '../../../shared/model/plan/repair.ts';
 import { Step } from '../../../shared/model/plan/step.ts';
 import { Verdict } from '../../../shared/model/policy/decision.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
@@ -27,6 +29,8 @@ const summary = {
   goal: OneOf(goalKinds),
   /** The goal in a few words: `grow vol1`. */
   purpose: Type.String(),
+  /** The finding that it repairs. Missing for other goals. */
+  finding: Type.Optional(FindingName),
   status,
   /** Identifies the content for an approval: the same steps for the same goal have the same hash. */
   hash,
@@ -81,6 +85,7 @@ export const PlanView = Type.Object({
   candidates,
   /** The usage of each subvolume before and after the plan. Null unless the plan rebalances the volume. */
   balance: Nullable(Balance),
+  details: Plan.properties.details,
   /** Null unless a heal, a rebalance or a removal of bricks is in progress. */
   job: Nullable(JobView),
   /** Why the plan cannot be approved now. Null if it can, and for a plan that is not pending approval. */
@@ -101,6 +106,8 @@ export const PreviewView = Type.Object({
   descriptions: Type.Array(Type.String()),
   /** The stored plan, if the request was to create it. */
   proposed: Nullable(PlanSummary),
+  /** For a repair: what it has found, and what can be chosen. */
+  guidance: Type.Optional(Guidance),
 });
 export type PreviewView = Static<typeof PreviewView>;
 
@@ -119,6 +126,7 @@ export function summarizePlan({ plan, steps, ...record }: PlanRecord, { state, c
     volume: volumeOf(plan.goal),
     goal: plan.goal.kind,
     purpose: describeGoal(plan.goal),
+    ...(plan.goal.kind === 'repair' && { finding: { code: plan.goal.code, subject: plan.goal.subject } }),
     hash: plan.hash,
     writtenAt: plan.writtenAt,
     reasons: plan.reasons,
@@ -144,7 +152,7 @@ export function summarizePlan({ plan, steps, ...record }: PlanRecord, { state, c
 
 /** Returns a preview, with the record of the plan if it was stored. */
 export function viewPreview(
-  { decision, plan, timeToFull }: Preview,
+  { decision, plan, timeToFull, guidance }: Preview,
   stored: PlanRecord | null,
   seen: Seen,
 ): PreviewView {
@@ -155,6 +163,7 @@ export function viewPreview(
     timeToFull: { ...timeToFull },
     descriptions: shown === null ? [] : shown.steps.map(describeStep),
     proposed: stored && summarizePlan(stored, seen),
+    ...(guidance && { guidance }),
   };
 }
 
@@ -168,6 +177,7 @@ export function viewPlan(record: PlanRecord, { state, cluster }: Seen, journal: 
     }),
     candidates: record.plan.candidates,
     balance: record.plan.balance ?? null,
+    ...(record.plan.details && { details: record.plan.details }),
     job: progressOf(record, cluster),
     obstacle: record.status === 'proposed' ? whyNotStarted(state, cluster, record) : null,
     journal: viewJournal(journal),

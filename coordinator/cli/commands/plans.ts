@@ -5,6 +5,7 @@ import { planStatuses, planWords } from '../../../shared/model/plan/plan-statuse
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
 import { type List, shareField } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
+import { renderDetails } from '../render-guidance.ts';
 import { renderRisks } from '../render-risks.ts';
 import type { Run } from '../run.ts';
 import { printable, renderTable } from '../table.ts';
@@ -142,8 +143,9 @@ function renderPlan(plan: PlanView, width: number | null): string {
     width,
   );
   const balance = plan.balance == null ? '' : `${renderBalance(plan.balance, width)}\n`;
+  const tables = [...renderDetails(plan.details, width), steps].join('\n');
   const lines = (texts: readonly string[]): string => texts.map((text) => `${printable(text)}\n`).join('');
-  return `${lines(head)}${renderRisks(plan.risks)}${lines(approval)}\n${balance}${steps}\n${renderJournal(plan, width)}`;
+  return `${lines(head)}${renderRisks(plan.risks)}${lines(approval)}\n${balance}${tables}\n${renderJournal(plan, width)}`;
 }
 
 function renderJournal({ id, journal, writtenAt }: PlanView, width: number | null): string {

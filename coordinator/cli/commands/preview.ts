@@ -7,6 +7,7 @@ import type { PreviewView } from '../../api/views/plan-view.ts';
 import { renderCandidates } from '../candidates.ts';
 import { followPlan } from '../follow-plan.ts';
 import type { MortarCommand } from '../mortar-command.ts';
+import { renderChoices, renderDetails } from '../render-guidance.ts';
 import { renderRisks } from '../render-risks.ts';
 import { printable } from '../table.ts';
 import { describeSharing, ordinal } from '../wording.ts';
@@ -20,8 +21,11 @@ interface PlanOptions {
 
 /** Adds a command that ends in `showPreview`. */
 export function planCommand(parent: MortarCommand, usage: string, summary: string): MortarCommand {
-  return parent
-    .apiCommand(usage, summary)
+  return withPlanOptions(parent.apiCommand(usage, summary));
+}
+
+export function withPlanOptions(command: MortarCommand): MortarCommand {
+  return command
     .option('--dry-run', 'Show the plan without creating it')
     .addOption(
       new Option(
@@ -60,7 +64,7 @@ function renderReasons(decision: Omit<Verdict, 'volume'>): string {
 }
 
 function renderPreview(preview: PreviewView, width: number | null, isWide: boolean): string {
-  const { decision, plan, proposed } = preview;
+  const { decision, plan, proposed, guidance } = preview;
   const effect = plan === null ? '' : renderEffect(preview, plan, width, isWide);
   const parts = [
     // Obstacles come before a plan that cannot run, and the reasons for a plan after it.
@@ -68,6 +72,8 @@ function renderPreview(preview: PreviewView, width: number | null, isWide: boole
       ? [`${printable(decision.sentence)}\n`, effect, `Reasons:\n${renderReasons(decision)}`]
       : [renderDecision(decision), effect]),
     renderCandidates(decision.candidates, isWide),
+    ...renderDetails(guidance?.details, width),
+    proposed === null ? renderChoices(guidance?.choices) : '',
     renderRisks(plan?.risks),
   ];
   if (proposed !== null) {

@@ -2,6 +2,7 @@
 // change is not possible now.
 import { Option } from 'commander';
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { placeIn } from '../../../shared/model/plan/typed-choices.ts';
 import type { ReplicaTarget } from '../../../shared/model/report/replication.ts';
 import { throttles } from '../../../shared/model/volume/throttles.ts';
 import { type MortarCommand, oneOf } from '../mortar-command.ts';
@@ -59,11 +60,6 @@ function brickIn(text: string): { host: string; path: string } {
   const [, host, path] = /^(.+?):(\/.+)$/.exec(text) ?? [];
   if (host !== undefined && path !== undefined) return { host: host.toLowerCase(), path };
   throw new MortarError('bad-input', `invalid brick "${text}": expected HOST:/PATH; see 'mortar bricks'`);
-}
-
-function placeIn(text: string): { server: string; slot?: string } {
-  const [server = '', ...rest] = text.split(':');
-  return rest.length === 0 ? { server } : { server, slot: rest.join(':') };
 }
 
 /** The command counts subvolumes from 1, the API from 0. */

@@ -63,6 +63,10 @@ export interface State {
   readonly volumeTurns?: LastTurns<GrowthConclusion>;
   /** The same for the pieces of the declaration: why each had to wait. */
   readonly declaredTurns?: LastTurns<string | null>;
+  /** The same for the repairs that need no request. */
+  readonly repairTurns?: LastTurns<null>;
+  /** The findings of the last activation, muted or not. */
+  readonly findings?: readonly Finding[];
   /** The recent orders without a plan. */
   readonly chores?: Chores;
   /** Since when bricks are missing on online servers. */
@@ -98,6 +102,8 @@ export type CarriedOver = Pick<
   | 'emergencySince'
   | 'volumeTurns'
   | 'declaredTurns'
+  | 'repairTurns'
+  | 'findings'
   | 'chores'
   | 'missingSince'
   | 'unfilledSince'

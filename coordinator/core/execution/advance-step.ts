@@ -67,19 +67,19 @@ function observeDeleted(step: Step, cluster: Cluster): StepObservation | null {
     : failed(sentence);
 }
 
-/** Steps that agents of the first release do not know. They drop the order without an answer, and report that. */
-const laterSteps: ReadonlySet<StepKind> = new Set([
-  'provide-disk',
-  'set-share',
-  'create-session',
-  'start-session',
+/** The steps that every agent knows. One that does not know a step drops the order without an answer, and reports that. */
+const firstSteps: ReadonlySet<string> = new Set([
+  ...['make-brick-directory', 'format-disk', 'grow-filesystem', 'add-brick', 'replace-brick', 'heal'],
+  ...['fix-layout', 'rebalance', 'rebalance-stop', 'set-throttle', 'set-option', 'start-volume'],
+  ...['remove-brick-start', 'check-emptied', 'remove-brick-commit', 'remove-brick-stop'],
+  ...['start-glusterd', 'detach-peer'],
 ]);
 
 /** Older agents also drop an order to probe an IPv6 address, or to create a volume on one. */
 function needsLaterAgent(step: Step): boolean {
   if (step.kind === 'probe-peer') return isIpv6Address(step.name);
   if (step.kind === 'create-volume') return step.bricks.some(({ host }) => isIpv6Address(host));
-  return laterSteps.has(step.kind);
+  return !firstSteps.has(step.kind);
 }
 
 /** A failure if the agent of the step's server has dropped its order. An agent forgets dropped messages when it is upgraded. */

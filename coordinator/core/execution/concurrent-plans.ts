@@ -46,14 +46,15 @@ export function ongoing(
 /** Whether the plan in progress changes the pool, or may do so at any moment. A paused one does so only while its last order may run. */
 export function isChangingPool(state: State, cluster: Cluster, record: PlanRecord): boolean {
   const { plan, status, steps } = record;
-  const isOfPool = volumeOf(plan.goal) === null && !isRetirement(record);
+  const isOfPool = volumeOf(plan.goal) === null && !isRetirement(record) && plan.goal.kind !== 'repair';
   if (isOfPool || isOrderOut(state, record, cluster.now)) return true;
   if (status === 'stopping') return isRetirement(record) || !isStopHeldUp(record, cluster.now);
   if (status === 'paused') return false;
   const at = steps.findIndex((progress) => progress.status !== 'done');
   const step = stepsOf(record)[at];
   const progress = steps[at];
-  if (step === undefined || progress === undefined) return true;
+  // After its last step, a repair only waits for the end of its finding.
+  if (step === undefined || progress === undefined) return plan.goal.kind !== 'repair';
   // The work on the directories can take hours.
   if (step.kind === 'add-brick' && ruleOf(step).observe(step, cluster, progress).kind === 'running')
     return false;
@@ -119,17 +120,25 @@ function hasWorkOn(record: PlanRecord, volumeId: string): boolean {
   );
 }
 
-/** The plans in progress in the order of their turns. Each may continue if none before it is changing the pool. */
+/**
+ * The plans in progress in the order of their turns. Each may continue if none before it is changing the pool. A plan may be stuck on the
+ * fault that a repair ends, so such repairs wait only for orders that are out, and the newest one is first.
+ */
 export function plansInTurn(state: State, cluster: Cluster): PlanRecord[] {
   const rankOf = (record: PlanRecord): number => {
     if (isOrderOut(state, record, cluster.now)) return 0;
-    if (!isChangingPool(state, cluster, record)) return 3;
-    return record.status === 'stopping' ? 1 : 2;
+    if (passesPlans(record)) return 1;
+    if (!isChangingPool(state, cluster, record)) return 4;
+    return record.status === 'stopping' ? 2 : 3;
   };
   return runningPlans(state)
-    .map((record) => ({ record, rank: rankOf(record) }))
-    .sort((a, b) => a.rank - b.rank)
+    .map((record, at) => ({ record, rank: rankOf(record), place: passesPlans(record) ? -at : at }))
+    .sort((a, b) => a.rank - b.rank || a.place - b.place)
     .map(({ record }) => record);
+}
+
+function passesPlans({ plan: { goal } }: PlanRecord): boolean {
+  return goal.kind === 'repair' && goal.passesPlans;
 }
 
 function isOrderOut(state: State, { steps }: PlanRecord, now: number): boolean {

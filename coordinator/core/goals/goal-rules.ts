@@ -20,6 +20,7 @@ import { geoReplicateGoal } from './geo-replicate-goal.ts';
 import { growGoal } from './grow-goal.ts';
 import { prepareDiskGoal } from './prepare-disk-goal.ts';
 import { rebalanceGoal } from './rebalance-goal.ts';
+import { repairGoal } from './repairs/repair-goal.ts';
 import { replaceBrickGoal } from './replace-brick-goal.ts';
 import { retireGoal } from './retire-goal.ts';
 import { setOptionsGoal } from './set-options-goal.ts';
@@ -40,6 +41,7 @@ const goalRules: { readonly [K in GoalKind]: GoalRule<K> } = {
   'set-options': setOptionsGoal,
   'set-shares': setSharesGoal,
   'geo-replicate': geoReplicateGoal,
+  repair: repairGoal,
 };
 
 /** The rule for a goal or a request. */

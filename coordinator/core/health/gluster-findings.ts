@@ -71,7 +71,7 @@ function findFailedRebalances(
   if (failed.size === 0) return [];
   return cluster.volumes.flatMap(({ volume }) => {
     const own = failed.get(volume.id);
-    if (own === undefined || isBeingChanged(state, volume)) return [];
+    if (own === undefined || isBeingChanged(state, volume, 'rebalance-failed')) return [];
     const where = listed(
       own.map(({ name, rebalance }) => `${name} (${counted(rebalance.failures, 'failure')})`),
     );

@@ -48,7 +48,7 @@ export function makeFinding(
   const kind: FindingKind = findingCatalogue[code];
   const advice = as === undefined ? kind : kind.cases?.[as];
   assert(advice !== undefined, `${code} has no case ${as}`);
-  const values: Readonly<Record<string, Value>> = { ...others, VOLUME };
+  const values: Readonly<Record<string, Value>> = { ...others, VOLUME, CODE: code, SUBJECT: subject };
   const fill = (text: string): string =>
     text.replace(/\b[A-Z]{4,}\b/g, (word) =>
       word === 'PEERS' ? (PEERS ?? word) : [values[word] ?? word].flat().map(shellWord).join(' '),

@@ -1,6 +1,6 @@
 // Findings about plans: the last plan of a volume failed recently, a plan is stuck, a freeze blocks all plans, or too many proposals wait.
 import { atTime, dayMs, minuteMs } from '../../../shared/lib/time.ts';
-import type { Finding } from '../../../shared/model/findings/finding.ts';
+import type { Finding, FindingCode } from '../../../shared/model/findings/finding.ts';
 import { includesBrick } from '../../../shared/model/plan/goal.ts';
 import { isUnderWay, type PlanRecord, type StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
@@ -142,17 +142,26 @@ function hasUnsearchedBricks({ plan, steps }: PlanRecord, volume: Volume): boole
   });
 }
 
-/** Whether a plan is changing the volume. That plan monitors what would otherwise be a finding. */
-export function isBeingChanged(state: State, volume: Volume): boolean {
-  return openPlansFor(state, volume).some(({ status }) => isUnderWay(status));
+/** Whether a plan is changing the volume. That plan monitors what would otherwise be the finding `code`. */
+export function isBeingChanged(state: State, volume: Volume, code: FindingCode): boolean {
+  return plansHiding(state, volume, code).length > 0;
+}
+
+/** A repair never hides its own finding, whose end it waits for, and none after its last step. */
+function plansHiding(state: State, volume: Volume, code: FindingCode): PlanRecord[] {
+  return openPlansFor(state, volume).filter(
+    ({ status, plan: { goal }, steps }) =>
+      isUnderWay(status) &&
+      (goal.kind !== 'repair' || (goal.code !== code && steps.at(-1)?.status !== 'done')),
+  );
 }
 
 /** The same, unless the plan is paused or waits longer than is normal. It may be waiting for the remedy of such a finding. */
-export function hasAdvancingPlan(state: State, cluster: Cluster, volume: Volume): boolean {
+export function hasAdvancingPlan(state: State, cluster: Cluster, volume: Volume, code: FindingCode): boolean {
   const { now } = cluster;
-  return openPlansFor(state, volume).some((record) => {
+  return plansHiding(state, volume, code).some((record) => {
     const { status, steps } = record;
-    if (!isUnderWay(status) || findStuck(state, cluster, record) !== null) return false;
+    if (findStuck(state, cluster, record) !== null) return false;
     if (status === 'stopping' || mayRunUntil(state, steps, now) !== null) return true;
     return whyPaused(state, record) === null && !steps.some((progress) => isHeldUp(progress, now));
   });

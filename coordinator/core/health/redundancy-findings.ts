@@ -83,7 +83,11 @@ function findHeals(state: State, cluster: Cluster, whole: ClusterVolume): Findin
   const waiting = whole.subvolumes
     .filter(({ bricks }) => bricks.every(({ isUp }) => isUp === true))
     .flatMap(({ bricks }) => healBacklog(volume.kind, bricks));
-  if (waiting.length === 0 || (hasAdvancingPlan(state, cluster, volume) && !isHealingOff(volume))) return [];
+  if (
+    waiting.length === 0 ||
+    (hasAdvancingPlan(state, cluster, volume, 'heals-waiting') && !isHealingOff(volume))
+  )
+    return [];
   const ofKind = volume.kind === 'disperse' ? 'dispersed' : undefined;
   const as = isHealingOff(volume) ? 'disabled' : ofKind;
   return [

@@ -60,7 +60,7 @@ function movesUnapproved({ plan, steps, status, approvedBy }: PlanRecord): boole
 /** Leaving bricks get no new files, and the volume cannot be changed. A plan that could not be stopped leaves it in this state. */
 function findRemoval(state: State, { volume }: ClusterVolume): Finding[] {
   const sentence = whyRemovalOpen(volume);
-  if (sentence === null || isBeingChanged(state, volume)) return [];
+  if (sentence === null || isBeingChanged(state, volume, 'removal-open')) return [];
   const leaving = volume.bricks.filter(({ isLeaving }) => isLeaving === true).map(brickSpec);
   return [makeFinding('removal-open', volume.name, sentence, { BRICK: leaving })];
 }
@@ -74,7 +74,7 @@ function findDivergence(state: State, cluster: Cluster, seen: ClusterVolume): re
   const { volume, isConsistent } = seen;
   if (isConsistent !== false || differInAllowListAlone(cluster, seen)) return [];
   // While a plan changes the volume, some servers report the change earlier than others; the plan monitors that.
-  if (hasAdvancingPlan(state, cluster, volume)) return [];
+  if (hasAdvancingPlan(state, cluster, volume, 'volume-diverged')) return [];
   return describeDivergence(
     volume,
     membersAmong(cluster.servers),

@@ -42,17 +42,18 @@ const stepsFor: { readonly [K in GoalKind]: readonly StepKind[] } = {
   'set-options': ['set-option', 'start-volume'],
   'set-shares': ['set-share', 'set-option'],
   'geo-replicate': replicating,
+  // Each repair names its own.
+  repair: [],
 };
 
 /** Violations by the steps of `plan` in form, hash, servers and volumes, and by directories without a brick. */
-export function checkSteps(plan: Plan, cluster: Cluster): Violation[] {
+export function checkSteps(plan: Plan, cluster: Cluster, allowed = stepsFor[plan.goal.kind]): Violation[] {
   const count = plan.steps.length;
   if (count > mostSteps) {
     const sentence = `it would have ${count} steps, and a plan has ${mostSteps} at most: do a part of it first, as a plan of its own`;
     return [broken('form', sentence)];
   }
   if (!hasPlanForm(plan)) return [broken('form', 'the plan has no steps, or invalid values')];
-  const allowed = stepsFor[plan.goal.kind];
   const strays = plan.steps.filter(({ kind }) => !allowed.includes(kind));
   const servers = [...new Set(plan.steps.map(({ server }) => server))];
   const offline = servers.filter((name) => serverNamed(cluster, name)?.isFresh !== true);

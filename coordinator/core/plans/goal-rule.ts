@@ -3,6 +3,7 @@
 
 import type { Goal, GoalKind, GoalOf } from '../../../shared/model/plan/goal.ts';
 import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Guidance } from '../../../shared/model/plan/repair.ts';
 import type { Verdict } from '../../../shared/model/policy/decision.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
@@ -21,6 +22,8 @@ export interface Preview {
   readonly plan: Plan | null;
   /** How long the space lasts by forecast, ms; null if it is not forecast to fill up or the plan does not change it. */
   readonly timeToFull: { readonly beforeMs: number | null; readonly afterMs: number | null };
+  /** Only for repairs. */
+  readonly guidance?: Guidance;
 }
 
 /** The volume, brick or server does not exist; one sentence. */

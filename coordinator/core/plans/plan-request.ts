@@ -1,7 +1,9 @@
 // The goals that operators can request, before it is checked whether they are possible.
 
+import type { FindingName } from '../../../shared/model/findings/finding.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../../shared/model/names.ts';
 import type { BrickName, GoalKind } from '../../../shared/model/plan/goal.ts';
+import type { RepairChoices } from '../../../shared/model/plan/repair.ts';
 import type { ReplicaTarget } from '../../../shared/model/report/replication.ts';
 import type { Throttle } from '../../../shared/model/volume/throttles.ts';
 
@@ -56,6 +58,7 @@ export type PlanRequest =
       readonly target: ReplicaTarget;
       /** The server that logs in to the other cluster. Null: the one that created the session, or the first online one. */
       readonly from: ServerName | null;
-    };
+    }
+  | ({ readonly kind: 'repair'; readonly choices: RepairChoices } & FindingName);
 
 export type PlanRequestOf<K extends GoalKind> = Extract<PlanRequest, { kind: K }>;

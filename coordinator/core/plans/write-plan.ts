@@ -56,6 +56,7 @@ const prefixes: { readonly [K in GoalKind]: string } = {
   'set-options': 'options',
   'set-shares': 'shares',
   'geo-replicate': 'replicate',
+  repair: 'repair',
 };
 
 /** The plan that reaches `goal` by `steps`, dated `cluster.now`. */

@@ -31,6 +31,7 @@ export function problemsIn(findings: readonly ListedFinding[], proposals: readon
   ];
 }
 
-function repairs({ volume, goal }: ListedPlan, { code, subject }: ListedFinding): boolean {
+function repairs({ volume, goal, finding }: ListedPlan, { code, subject }: ListedFinding): boolean {
+  if (finding !== undefined) return finding.code === code && finding.subject === subject;
   return volume === subject && ['grow', 'rebalance'].includes(goal) && aboutSpace.includes(code);
 }

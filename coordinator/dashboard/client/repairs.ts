@@ -7,7 +7,7 @@ import { linkTo } from './route.ts';
 
 /** The body of the request, with plain strings as names. */
 interface Body {
-  readonly goal: PlanRequestBody['goal'] | ServerPlanRequestBody['goal'];
+  readonly goal?: PlanRequestBody['goal'] | ServerPlanRequestBody['goal'];
   readonly [field: string]: unknown;
 }
 
@@ -39,6 +39,16 @@ export function planFor(volume: string, label: string, wanted: Body): PlanChoice
   return { label, path: `/v1/volumes/${encodeURIComponent(volume)}/plans`, wanted };
 }
 
+/** `chosen` has the choices that the button makes. The preview asks for the others. */
+export function repairPlanFor(
+  code: string,
+  subject: string,
+  label = 'Repair …',
+  chosen: Body = {},
+): PlanChoice {
+  return { label, path: `/v1/findings/${code}/plans`, wanted: { subject, ...chosen } };
+}
+
 export function retirePlanFor(server: string): PlanChoice {
   return serverPlanFor(server, 'Retire server …', { goal: 'retire' });
 }
@@ -65,6 +75,8 @@ export function isCommandOffered({ command, actions = [] }: Finding): boolean {
 /** Null for what only the command line can do. */
 function offerFor(action: FindingAction): PlanChoice | Link | null {
   switch (action.kind) {
+    case 'repair':
+      return repairPlanFor(action.code, action.subject);
     case 'grow':
       return planFor(action.volume, 'Expand volume …', { goal: 'grow' });
     case 'rebalance':

@@ -12,6 +12,7 @@ import { PlanBadge } from '../components/elements/state-badges.tsx';
 import { Reasons } from '../components/elements/text.tsx';
 import { BalanceTable } from '../components/plans/balance-table.tsx';
 import { Candidates } from '../components/plans/candidates.tsx';
+import { DetailTables } from '../components/plans/detail-tables.tsx';
 import { JournalLines } from '../components/plans/journal-lines.tsx';
 import { PlanActions } from '../components/plans/plan-actions.tsx';
 import { PlanEffect } from '../components/plans/plan-effect.tsx';
@@ -36,6 +37,7 @@ export function PlanScreen({ name }: { name: string }) {
           <PlanActions plan={plan} obstacle={plan.obstacle} />
           <Section title="Reasons">
             <Reasons of={plan.reasons} />
+            <DetailTables of={plan.details} />
           </Section>
           <Section title="Changes">
             {plan.balance === null ? <PlanEffect {...plan} /> : <BalanceTable balance={plan.balance} />}

@@ -3,6 +3,8 @@ import { Type } from 'typebox';
 import { OneOf } from '../schema.ts';
 
 const fields = {
+  code: Type.Optional(Type.String()),
+  subject: Type.Optional(Type.String()),
   volume: Type.Optional(Type.String()),
   server: Type.Optional(Type.String()),
   brick: Type.Optional(Type.String({ description: 'HOST:/PATH' })),
@@ -19,6 +21,7 @@ interface ActionRule {
 }
 
 export const actionRules = {
+  repair: { fields: ['code', 'subject'], command: 'mortar repair CODE SUBJECT' },
   grow: { fields: ['volume'], command: 'mortar grow VOLUME' },
   rebalance: { fields: ['volume'], command: 'mortar rebalance VOLUME' },
   'fix-layout': { fields: ['volume'], command: 'mortar rebalance VOLUME --layout-only' },

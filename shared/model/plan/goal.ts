@@ -3,6 +3,7 @@
 import { type Static, Type } from 'typebox';
 import { formatBytes } from '../../lib/bytes.ts';
 import { Compile } from '../compile.ts';
+import type { FindingCode, FindingName } from '../findings/finding.ts';
 import {
   AbsolutePath,
   HostName,
@@ -16,6 +17,7 @@ import { ReplicaTarget, targetSpec } from '../report/replication.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { throttles } from '../volume/throttles.ts';
 import { describeVolumeType, volumeCounts } from '../volume/volume-type.ts';
+import { RepairChoices } from './repair.ts';
 
 /** The name of a brick in Gluster. */
 export const BrickName = Type.Object({ host: HostName, path: AbsolutePath });
@@ -118,6 +120,17 @@ export const Goal = Type.Union([
   Type.Object({ kind: Type.Literal('set-shares'), ...OfVolume }),
   /** Copies all changes of a volume to a volume of another cluster. */
   Type.Object({ kind: Type.Literal('geo-replicate'), ...OfVolume, target: ReplicaTarget }),
+  /** Ends a finding. */
+  Type.Object({
+    kind: Type.Literal('repair'),
+    // Not the list of codes: agents load this file, and do not need the catalogue.
+    code: Type.Unsafe<FindingCode>(Type.String({ maxLength: 64 })),
+    subject: Type.String(),
+    choices: RepairChoices,
+    volumes: Type.Array(Type.Object(OfVolume), { maxItems: 1000 }),
+    /** Whether it goes before other plans, which may be waiting for it. */
+    passesPlans: Type.Boolean(),
+  }),
 ]);
 export type Goal = Static<typeof Goal>;
 export type GoalKind = Goal['kind'];
@@ -137,6 +150,7 @@ export const goalKinds = [
   'set-options',
   'set-shares',
   'geo-replicate',
+  'repair',
 ] as const satisfies readonly GoalKind[];
 
 /** Returns the existing volumes that a plan for `goal` changes. */
@@ -153,6 +167,7 @@ export function volumesOf(goal: Goal): { readonly volume: VolumeName; readonly v
     case 'add-disks':
       return goal.volumeId === null ? [] : [{ volume: goal.volume, volumeId: goal.volumeId }];
     case 'retire':
+    case 'repair':
       return goal.volumes;
     case 'form-pool':
     case 'prepare-disk':
@@ -198,10 +213,17 @@ export function describeGoal(goal: Goal): string {
       return `update the shares of ${goal.volume}`;
     case 'geo-replicate':
       return `geo-replicate ${goal.volume} to ${targetSpec(goal.target)}`;
+    case 'repair':
+      return `repair ${goal.code} of ${goal.subject}`;
   }
 }
 
-/** Returns the volume of `goal`. Null if the goal is about a server. */
+/** Returns the volume of `goal`. Null if the goal is about a server, or about several volumes. */
 export function volumeOf(goal: Goal): VolumeName | null {
+  if (goal.kind === 'repair' && goal.volumes.length === 1) return goal.volumes[0]?.volume ?? null;
   return 'volume' in goal ? goal.volume : null;
+}
+
+export function repairsFinding(goal: Goal, { code, subject }: FindingName): boolean {
+  return goal.kind === 'repair' && goal.code === code && goal.subject === subject;
 }

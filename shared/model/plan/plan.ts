@@ -6,6 +6,7 @@ import { Nullable, OneOf } from '../schema.ts';
 import { Goal } from './goal.ts';
 import { RefusalCode } from './order.ts';
 import { planStatuses } from './plan-statuses.ts';
+import { Details } from './repair.ts';
 import { Risk } from './risk.ts';
 import { Step } from './step.ts';
 
@@ -77,6 +78,8 @@ export const Plan = Type.Object({
   scatterWidth: Change,
   /** Only for plans that move files between subvolumes. */
   balance: Type.Optional(Balance),
+  /** Only for repairs: what was found when the plan was written. */
+  details: Type.Optional(Type.Array(Details)),
 });
 export type Plan = Static<typeof Plan>;
 

@@ -10,6 +10,8 @@ import { Reasons, Sentence, StepList } from '../elements/text.tsx';
 import { Action } from '../forms/action.tsx';
 import { BalanceTable } from './balance-table.tsx';
 import { Candidates } from './candidates.tsx';
+import { ChoiceForm } from './choice-form.tsx';
+import { DetailTables } from './detail-tables.tsx';
 import { PlanEffect } from './plan-effect.tsx';
 import { Risks } from './risks.tsx';
 
@@ -48,7 +50,7 @@ export function PlanPreview({ choices }: { choices: readonly PlanChoice[] }) {
         </p>
       )}
       {shown !== null && shown.answer !== null && !(shown.answer instanceof Refusal) && (
-        <PreviewCard choice={shown.choice} preview={shown.answer} onClose={() => setShown(null)} />
+        <PreviewCard choice={shown.choice} first={shown.answer} onClose={() => setShown(null)} />
       )}
     </div>
   );
@@ -56,17 +58,38 @@ export function PlanPreview({ choices }: { choices: readonly PlanChoice[] }) {
 
 interface CardProps {
   readonly choice: PlanChoice;
-  readonly preview: PreviewView;
+  /** The preview before any choice of a repair. */
+  readonly first: PreviewView;
   readonly onClose: () => void;
 }
 
-function PreviewCard({ choice: { path, wanted }, preview, onClose }: CardProps) {
-  const { decision, timeToFull, descriptions } = preview;
+function PreviewCard({ choice, first, onClose }: CardProps) {
+  const { path } = choice;
+  const [{ wanted, preview }, setLatest] = useState({ wanted: choice.wanted, preview: first });
+  const [refusal, setRefusal] = useState<Refusal | null>(null);
+  const [isOutdated, setOutdated] = useState(false);
+
+  async function choose(chosen: Record<string, unknown>): Promise<void> {
+    const body = { ...choice.wanted, ...chosen };
+    const answer = await change<PreviewView>('POST', path, body).catch(asRefusal);
+    setRefusal(answer instanceof Refusal ? answer : null);
+    setOutdated(answer instanceof Refusal);
+    if (!(answer instanceof Refusal)) setLatest({ wanted: body, preview: answer });
+  }
+
+  const { decision, timeToFull, descriptions, guidance } = preview;
   // A plan that cannot run now is only an example, and cannot be created.
-  const plan = decision.kind === 'proposed' ? preview.plan : null;
+  const plan = decision.kind === 'proposed' && !isOutdated ? preview.plan : null;
   return (
     <article class="preview-card">
       <Sentence text={decision.sentence} />
+      <DetailTables of={guidance?.details} />
+      <ChoiceForm
+        choices={guidance?.choices.filter(({ name }) => !(name in choice.wanted)) ?? []}
+        refusal={refusal}
+        onEdit={() => setOutdated(true)}
+        onChoose={(chosen) => void choose(chosen)}
+      />
       {plan === null ? (
         <Reasons of={furtherReasons(decision)} isLinked />
       ) : (
@@ -77,6 +100,7 @@ function PreviewCard({ choice: { path, wanted }, preview, onClose }: CardProps) 
             <BalanceTable balance={plan.balance} />
           )}
           <StepList of={descriptions} />
+          {guidance !== undefined && <Reasons of={plan.reasons.slice(1)} />}
         </>
       )}
       {/* If something else blocks the change, the slots do not matter. */}

@@ -29,3 +29,6 @@ export interface FindingKind extends Advice {
   /** Other causes and remedies for cases that the reports can distinguish. */
   readonly cases?: Readonly<Record<string, Advice>>;
 }
+
+/** The end of an advice that has a row in the coordinator's table of repairs. */
+export const byRepair = { command: 'mortar repair CODE SUBJECT', actions: ['repair'] } as const;

@@ -1,5 +1,5 @@
 // Findings about volume options that make clients fail.
-import type { FindingKind } from './finding-kind.ts';
+import { byRepair, type FindingKind } from './finding-kind.ts';
 
 const undeclare = 'Remove the option from cluster.toml if it is there.';
 
@@ -23,7 +23,7 @@ export const aboutOptions = {
     cause:
       'Each subvolume gets the same share of the files, whatever its size. The estimates in plans assume shares by size.',
     remedy: `${undeclare} Turn it on. Existing directories change with the next rebalance.`,
-    command: 'gluster volume set VOLUME cluster.weighted-rebalance on',
+    ...byRepair,
   },
   'shards-diverted': {
     severity: 'warning',

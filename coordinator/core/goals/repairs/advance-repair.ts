@@ -1,0 +1,110 @@
+// Advances a repair like any plan, between two checks: its cause must still be there at the first order, and gone after the last step.
+import { formatDuration } from '../../../../shared/lib/duration.ts';
+import { minuteMs } from '../../../../shared/lib/time.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { openPlans } from '../../cluster/plan-index.ts';
+import type { State } from '../../cluster/state.ts';
+import { listed } from '../../cluster/wording.ts';
+import { type Advance, advancePlan } from '../../execution/advance-plan.ts';
+import { endPlan } from '../../execution/cancel-plan.ts';
+import { onThisClock } from '../../execution/latest-possible-end.ts';
+import { whyPaused } from '../../execution/pause-plan.ts';
+import { withTimeout } from '../../execution/retry-and-timeout.ts';
+import { withStep } from '../../execution/step-progress.ts';
+import type { RecordFor } from '../../plans/goal-rule.ts';
+import { untouchedStep } from '../../plans/propose-plan.ts';
+import { findCause, unheardSince, whyNeedless } from './find-cause.ts';
+import { judgeCause } from './repair-goal.ts';
+import { repairTable } from './repair-table.ts';
+
+/** Ten reports of each server. */
+const usualLimitMs = 5 * minuteMs;
+
+export function isRepair(record: PlanRecord): record is RecordFor<'repair'> {
+  return record.plan.goal.kind === 'repair';
+}
+
+/** Whether a repair may begin or end now because of the findings. Those of the last activation are too old for that. */
+export function needsCurrentFindings(state: State): boolean {
+  return openPlans(state)
+    .filter(isRepair)
+    .some((record) => {
+      if (record.status !== 'proposed' && isUntouched(record)) return true;
+      const mayEnd = record.status === 'proposed' || areStepsDone(record);
+      return mayEnd && findCause(state, record.plan.goal) === undefined;
+    });
+}
+
+/** Advances `record`, which is in progress. */
+export function advanceRepair(state: State, cluster: Cluster, record: RecordFor<'repair'>): Advance {
+  if (areStepsDone(record) && record.stop == null) return awaitEnd(state, cluster, record);
+  const isBeginning = isUntouched(record) && whyPaused(state, record) === null;
+  const held = isBeginning ? holdBack(state, cluster, record) : null;
+  const advance = held ?? advancePlan(state, cluster, record, cluster.now);
+  if (advance.record.status !== 'done') return advance;
+  // Other plans are complete without their session with another cluster.
+  if (!areStepsDone(advance.record)) return resting({ ...advance.record, status: 'failed' });
+  return awaitEnd(state, cluster, { ...record, steps: advance.record.steps });
+}
+
+function isUntouched({ steps }: PlanRecord): boolean {
+  return steps.every(({ status, attempts }) => status === 'waiting' && attempts === 0);
+}
+
+function areStepsDone({ steps }: PlanRecord): boolean {
+  return steps.every(({ status }) => status === 'done');
+}
+
+/** Null if the first order may be given. */
+function holdBack(state: State, cluster: Cluster, record: RecordFor<'repair'>): Advance | null {
+  const { now } = cluster;
+  const needless = whyNeedless(state, cluster, record.plan);
+  if (needless !== null) return resting(endPlan(record, needless, now));
+  const objection = judgeCause(state, cluster, record);
+  if (objection === null) return null;
+  if (objection.isFinal) return resting(endPlan(record, objection.sentence, now));
+  const [progress = untouchedStep] = record.steps;
+  const message = `waiting: ${objection.sentence}`;
+  const { transition, stalled } = withTimeout(
+    { kind: 'wait', message, until: null },
+    { state, progress, now },
+  );
+  return transition.kind === 'fail'
+    ? resting({ ...record, status: 'failed', endedAt: now, message: transition.sentence })
+    : resting(withStep(record, 0, { message, stalled }));
+}
+
+function awaitEnd(state: State, cluster: Cluster, record: RecordFor<'repair'>): Advance {
+  const { now } = cluster;
+  const { code } = record.plan.goal;
+  const since = onThisClock(record.steps.at(-1)?.endedAt ?? now, state, now);
+  const why = whyNotEnded(state, cluster, record, since);
+  if (why === null) return resting({ ...record, status: 'done', endedAt: now, message: null });
+  const limitMs = repairTable[code]?.endsWithinMs ?? usualLimitMs;
+  if (now >= since + limitMs) {
+    const message = `${code} has not ended within ${formatDuration(limitMs)} after the last step: ${why}`;
+    return resting({ ...record, status: 'failed', endedAt: now, message });
+  }
+  // Without the reason, whose figures change with each report: every new message is saved.
+  const message = record.message ?? `waiting for reports that show the end of ${code}`;
+  return resting(message === record.message ? record : { ...record, message }, since + limitMs);
+}
+
+function whyNotEnded(
+  state: State,
+  cluster: Cluster,
+  { plan }: RecordFor<'repair'>,
+  since: number,
+): string | null {
+  const repair = repairTable[plan.goal.code];
+  const finding = repair?.isPartial?.(plan) ? undefined : findCause(state, plan.goal);
+  if (finding !== undefined) return finding.sentence;
+  const unheard = unheardSince(since, plan, cluster);
+  if (unheard.length > 0) return `no recent data from ${listed(unheard)}`;
+  return repair?.whyNotEnded(plan, cluster, state) ?? null;
+}
+
+function resting(record: PlanRecord, wakeAt: number | null = null): Advance {
+  return { record, orders: [], wakeAt };
+}

@@ -1,0 +1,13 @@
+// The repair of each code. A finding can be repaired if its case in the catalogue has the action `repair`.
+import type { Finding, FindingCode } from '../../../../shared/model/findings/finding.ts';
+import { weighLayout } from './option-repairs.ts';
+import type { Repair } from './repair.ts';
+
+export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
+  'layout-unweighted': weighLayout,
+};
+
+/** The repair of `finding`; undefined if an operator has to follow its remedy. */
+export function repairOf({ code, actions }: Finding): Repair | undefined {
+  return actions?.some(({ kind }) => kind === 'repair') ? repairTable[code] : undefined;
+}
