@@ -59,6 +59,7 @@ const rounds: { readonly [K in SectionName]: 1 | 2 | 3 } = {
   filesystems: 2,
   mounts: 2,
   nfsMounts: 2,
+  thinPools: 2,
   unmounted: 2,
   addresses: 2,
   inventory: 2,

@@ -4,6 +4,7 @@ import { hash } from 'node:crypto';
 import { isSilent } from '../../shared/model/report/filesystem.ts';
 import type { SectionName, SectionValue } from '../../shared/model/report/report.ts';
 import type { Section } from '../../shared/model/report/section.ts';
+import { percentFree } from '../../shared/model/report/thin-pool.ts';
 
 const steadyParts: { [K in SectionName]: (value: SectionValue<K>) => unknown } = {
   // Leaves out how long a filesystem has not responded.
@@ -57,6 +58,12 @@ const steadyParts: { [K in SectionName]: (value: SectionValue<K>) => unknown } =
   accounts: (value) => value,
   unmounted: (value) => value,
   nfsMounts: (value) => value,
+  // Beats do not have the fill of a pool, so each whole percent is worth a report.
+  thinPools: (value) =>
+    value.map(({ fill, ...steady }) => ({
+      ...steady,
+      fill: fill && [fill.data, fill.metadata].map((room) => [room.sizeBytes, Math.floor(percentFree(room))]),
+    })),
 };
 
 /** Returns a text that is equal for two sections with the same steady content. The time of the look is ignored. */

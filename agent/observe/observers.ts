@@ -16,6 +16,7 @@ import { createObservation, type Observation, type OnSection } from './observati
 import { type Look, type Observers, rootLimitMs, type Sources } from './observer.ts';
 import { withRootUsage } from './root-usage.ts';
 import { observeSlots } from './slots.ts';
+import { observeThinPools } from './thin-pools.ts';
 
 export interface ObserverEdges {
   config: AgentConfig;
@@ -50,6 +51,7 @@ export function observeServer(edges: ObserverEdges, look: Look, onSection: OnSec
     names: observeNames(poolNames, resolver, oneAtATime),
     addresses: observeAddresses(resolver),
     nfsMounts: observeNfsMounts(mounts),
+    thinPools: observeThinPools(files, clock, oneAtATime, look),
     accounts: observeAccounts(files, sections),
     configuration: {
       limitMs: rootLimitMs,

@@ -19,6 +19,7 @@ import { createStoreReader } from './gluster-store.ts';
 import type { Resolver } from './names.ts';
 import { type Observation, sectionNames } from './observation.ts';
 import type { Sources } from './observer.ts';
+import { thinPoolsPeriodMs } from './thin-pools.ts';
 
 export interface WatchEdges extends Sources {
   resolver: Pick<Resolver, 'localAddresses'>;
@@ -80,7 +81,10 @@ export function createWatch(edges: WatchEdges): (beat: Beat) => Promise<Set<Sect
     { read: async () => mountsOfInterest(edges), tells: ['filesystems', 'slots', 'bricks'] },
     { read: async () => clientMounts(edges), tells: ['mounts', 'unmounted', 'configuration'] },
     // Changes if a disk is added or grows, or a partition is created.
-    { read: async () => edges.files.readKernelText('/proc/partitions'), tells: ['inventory', 'slots'] },
+    {
+      read: async () => edges.files.readKernelText('/proc/partitions'),
+      tells: ['inventory', 'slots', 'thinPools'],
+    },
     {
       read: () => edges.oneAtATime.run("glusterd's store", storeLimitMs, readStore),
       tells: ['gluster', 'bricks', 'slots', 'ports'],
@@ -164,6 +168,7 @@ function shortPeriodOf(name: SectionName, sections: Sections): number | null {
     return section.code === 'privileged-unavailable' ? momentMs : failedPeriodMs;
   }
   if (name === 'gluster' && isTaskRunning(sections)) return runningTaskPeriodMs;
+  if (name === 'thinPools') return thinPoolsPeriodMs(seen(sections.thinPools) ?? []);
   if (name === 'mounts' && (seen(sections.mounts)?.length ?? 0) > 0) return mountPeriodMs;
   return hasTrouble(name, sections) ? troublePeriodMs : null;
 }

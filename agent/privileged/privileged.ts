@@ -41,6 +41,7 @@ import { lookAtDisks } from './root-observers/look-at-disks.ts';
 import { lookAtFirewall } from './root-observers/look-at-firewall.ts';
 import { lookAtGluster } from './root-observers/look-at-gluster.ts';
 import { createInventory } from './root-observers/look-at-inventory.ts';
+import { lookAtThinPools, lookAtVolumeGroups } from './root-observers/look-at-thin-pools.ts';
 import { createRootMeter } from './root-observers/root-usage.ts';
 import { shareLook } from './root-observers/share-look.ts';
 import { createBrickSync } from './root-observers/sync-new-bricks.ts';
@@ -186,6 +187,8 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       inventory: shareLook('inventory', createInventory(disks, host.oneAtATime), clock),
       disks: shareLook('disks', () => lookAtDisks(disks, host.oneAtATime), clock),
       rootUsage: rootMeter.look,
+      thinPools: shareLook('thin pools', () => lookAtThinPools(runCommand), clock),
+      volumeGroups: shareLook('volume groups', () => lookAtVolumeGroups(runCommand), clock),
       epoch: async () => epochs.highest(),
       mounts: shareLook('mounts', () => parts.mounts.watched(), clock),
       unmounted: shareLook('unmounted', () => findUnmountedLines(host), clock),

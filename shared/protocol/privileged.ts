@@ -15,6 +15,7 @@ import { GlusterMount, mostGlusterMounts, UnmountedLine } from '../model/report/
 import { ListeningPort } from '../model/report/network.ts';
 import { mostSlots, OfferedSlot } from '../model/report/offered-slot.ts';
 import { mostNames } from '../model/report/report.ts';
+import { GroupRoom, ThinPoolStatus } from '../model/report/thin-pool.ts';
 import { OneOf } from '../model/schema.ts';
 import { SignedBundle, SignedOrder } from './messages.ts';
 
@@ -31,6 +32,9 @@ export const lookValues = {
   /** All disks of the server. */
   inventory: Type.Array(SeenDisk),
   rootUsage: RootUsage,
+  /** By their names in the device mapper. */
+  thinPools: Type.Array(Type.Object({ name: Type.String(), status: ThinPoolStatus })),
+  volumeGroups: Type.Array(Type.Object({ name: Type.String(), room: GroupRoom })),
   /** The highest epoch accepted so far. 0 before the first order. */
   epoch: Epoch,
   /** The state of the pushed configuration, with the names and slots declared in it. */

@@ -30,6 +30,9 @@ const needs: Readonly<Record<string, readonly string[]>> = {
   sgdisk: [],
   partx: ['SYS_ADMIN'],
   'mkfs.xfs': [],
+  dmsetup: ['SYS_ADMIN'],
+  vgs: [],
+  fstrim: ['SYS_ADMIN'],
   xfs_spaceman: ['SYS_ADMIN'],
   xfs_growfs: ['SYS_ADMIN'],
   // ext4_resize_begin() asks for this one, and XFS for the other.

@@ -74,6 +74,7 @@ const sectionWords: { readonly [K in SectionName]: string } = {
   accounts: 'its user accounts',
   unmounted: 'its fstab',
   nfsMounts: 'its NFS mounts',
+  thinPools: 'its thin pools',
 };
 
 function findFailedSections({ server, sections }: Report, role: Role): Finding[] {

@@ -14,6 +14,7 @@ import type { ClusterServer, ServerState } from '../cluster/cluster.ts';
 import { roleOf } from '../cluster/role.ts';
 import type { SeenView } from '../cluster/seen-view.ts';
 import { ageOf } from '../cluster/server-clock.ts';
+import { withThinPool } from '../cluster/thin-pools.ts';
 
 /** Cached: a server without new messages is the same object in successive clusters. */
 export const viewServer = memoize(
@@ -38,7 +39,7 @@ export const viewServer = memoize(
       filesystems: filesystemsAfter(
         seen(filesystems) ?? [],
         beatAfter(filesystems, state)?.filesystems ?? [],
-      ),
+      ).map((filesystem) => withThinPool(filesystem, report)),
       bricks: bricksAfter(seen(bricks) ?? [], beatAfter(bricks, state)?.bricks ?? [], seen(ports) ?? []),
     };
   },

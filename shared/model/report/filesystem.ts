@@ -3,6 +3,7 @@
 import { type Static, Type } from 'typebox';
 import { AbsolutePath } from '../names.ts';
 import { Nullable } from '../schema.ts';
+import { ThinLimit } from './thin-space.ts';
 
 /** The maximum in a report. */
 export const mostFilesystems = 1000;
@@ -37,6 +38,8 @@ export const Filesystem = Type.Object({
   rootFreeBytes: Type.Optional(Type.Integer({ minimum: 0 })),
   inodes: Type.Integer({ minimum: 0 }),
   inodesFree: Type.Integer({ minimum: 0 }),
+  /** Only for a filesystem in a thin pool. Only the coordinator sets this. */
+  thinPool: Type.Optional(ThinLimit),
 });
 export type Filesystem = Static<typeof Filesystem>;
 

@@ -18,6 +18,7 @@ import { mostNfsMounts, NfsMount } from './nfs-mount.ts';
 import { mostSlots } from './offered-slot.ts';
 import { Section } from './section.ts';
 import { mostTags, Slot } from './slot.ts';
+import { mostThinPools, ThinPool } from './thin-pool.ts';
 
 /** The maximum number of resolved names in a report. */
 export const mostNames = 2_000;
@@ -41,6 +42,7 @@ export const sectionValues = {
   accounts: Type.Array(Account, { maxItems: mostAccounts }),
   nfsMounts: Type.Array(NfsMount, { maxItems: mostNfsMounts }),
   unmounted: Type.Array(UnmountedLine, { maxItems: mostGlusterMounts }),
+  thinPools: Type.Array(ThinPool, { maxItems: mostThinPools }),
 } as const;
 export type SectionName = keyof typeof sectionValues;
 export type SectionValue<K extends SectionName> = Static<(typeof sectionValues)[K]>;
@@ -64,6 +66,7 @@ export const ReportedSections = Type.Object({
   accounts: Type.Optional(Section(sectionValues.accounts)),
   nfsMounts: Type.Optional(Section(sectionValues.nfsMounts)),
   unmounted: Type.Optional(Section(sectionValues.unmounted)),
+  thinPools: Type.Optional(Section(sectionValues.thinPools)),
 });
 export type ReportedSections = Static<typeof ReportedSections>;
 

@@ -9,5 +9,7 @@ export const idleLooks: { [N in Exclude<LookName, 'gluster' | 'bricks' | 'epoch'
   mounts: [],
   unmounted: [],
   inventory: [],
+  thinPools: [],
+  volumeGroups: [],
   rootUsage: { logBytes: null, bricks: null },
 };

@@ -195,5 +195,6 @@ function sectionsOf(
     accounts: seen([]),
     unmounted: seen([]),
     nfsMounts: seen([]),
+    thinPools: seen([]),
   };
 }

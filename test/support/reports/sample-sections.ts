@@ -93,6 +93,7 @@ export function sampleSections(values: { [K in SectionName]?: SectionValue<K> })
     accounts: sections.names as FailedSection,
     unmounted: sections.names as FailedSection,
     nfsMounts: sections.names as FailedSection,
+    thinPools: sections.names as FailedSection,
     ...(Object.fromEntries(seen) as Record<string, Section<never>>),
   };
 }

@@ -17,6 +17,8 @@ const failing = (error: Error): Answers => {
     unmounted: fail,
     inventory: fail,
     rootUsage: fail,
+    thinPools: fail,
+    volumeGroups: fail,
   };
   return { looks, ticket: () => 'a ticket', obey: fail, configure: fail, confirm: fail };
 };
