@@ -62,6 +62,7 @@ const laws: Law[] = [
         'findings/end-of-finding',
         'configuration/part-kinds',
         'plan/plan-statuses',
+        'plan/typed-choices',
         'policy/policy-settings',
         'report/replica-words',
         'findings/remedy',
