@@ -66,6 +66,8 @@ export interface Scenario {
   readonly targets?: readonly StepKind[];
   /** The size of the logical volumes that Mortar may create. Without it there is no disk provider. */
   readonly logicalVolumeBytes?: number;
+  /** The size of a thin pool under the first disk of each server. */
+  readonly thinPoolBytes?: number;
 }
 
 /** The fixed parts of a scenario (focuses.ts). `usage` and `policy` apply to every volume. */

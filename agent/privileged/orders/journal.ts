@@ -50,7 +50,7 @@ export interface Journal {
   close(): Promise<void>;
 }
 
-/** Opens the journal in `directory`. Callers must not overlap `begin` and `end` calls. */
+/** Opens the journal in `directory`. */
 export async function openJournal(filesystem: Filesystem, directory: string): Promise<Journal> {
   const path = join(directory, 'journal.jsonl');
   const begun = new Map<string, Begin>();
@@ -62,7 +62,17 @@ export async function openJournal(filesystem: Filesystem, directory: string): Pr
   let file = await openToAppend(filesystem, path);
   let lineCount = begun.size + ended.size;
 
-  async function append(line: Line): Promise<void> {
+  /** Orders of different lanes run at the same time. */
+  let last: Promise<void> = Promise.resolve();
+
+  function append(line: Line): Promise<void> {
+    const turn = last.then(() => write(line));
+    // A failure does not affect later callers.
+    last = turn.catch(() => undefined);
+    return turn;
+  }
+
+  async function write(line: Line): Promise<void> {
     if (lineCount >= maxLines) {
       // The old file stays complete until the new one replaces it, so a crash loses nothing.
       await writeFileDurably(filesystem, path, textOf(begun, ended), { mode: 0o600 });

@@ -4,6 +4,7 @@ import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
+import { laneOf } from '../../../shared/model/plan/chore-steps.ts';
 import type { Order, Outcome, OutcomeKind } from '../../../shared/model/plan/order.ts';
 import type { SignedOrder } from '../../../shared/protocol/messages.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
@@ -14,7 +15,7 @@ import type { StepEdges } from '../verbs/verb.ts';
 import type { EpochStore } from './epoch-store.ts';
 import type { Journal } from './journal.ts';
 import type { Tickets } from './tickets.ts';
-import { createTurns } from './turns.ts';
+import { createTurns, type Turns } from './turns.ts';
 
 /** Maximum number of running and waiting orders. The coordinator sends each server one at a time. */
 const maxOrders = 8;
@@ -50,9 +51,9 @@ interface Taken {
   readonly payloadHash: string;
 }
 
-/** Carries out one order at a time; a repeated order runs only once. */
+/** Carries out one order of each lane at a time; a repeated order runs only once. */
 export function createObeyer(edges: ObeyEdges): Obeyer {
-  const turns = createTurns(maxOrders);
+  const lanes = new Map<string, Turns>();
   const inProgress = new Map<string, { taken: Taken; outcome: Promise<Outcome> }>();
 
   async function obey(signed: SignedOrder): Promise<Outcome> {
@@ -66,6 +67,8 @@ export function createObeyer(edges: ObeyEdges): Obeyer {
       if (order.isWithdrawn === true) running.taken.order = order;
       return running.outcome;
     }
+    const turns = lanes.get(laneOf(order.step)) ?? createTurns(maxOrders);
+    lanes.set(laneOf(order.step), turns);
     const turn = turns.take(() => carryOut(taken, edges));
     // This is an error, not an outcome. After an outcome the coordinator would treat the order as ended, although another copy could still
     // start.
@@ -76,7 +79,11 @@ export function createObeyer(edges: ObeyEdges): Obeyer {
     return outcome;
   }
 
-  return { obey, idle: () => turns.idle() };
+  async function idle(): Promise<void> {
+    await Promise.all(lanes.values().map((turns) => turns.idle()));
+  }
+
+  return { obey, idle };
 }
 
 /** Returns the text that identifies an order; a withdrawal does not change it. */

@@ -5,6 +5,7 @@
 // A retirement moves the bricks of many volumes one after the other, so it does not hold back the expansion of its own volumes either: it
 // waits for that before it changes the volume again. Only a volume whose cluster.min-free-disk it has lowered has to wait for it.
 import { minuteMs } from '../../../shared/lib/time.ts';
+import { hasOwnLane } from '../../../shared/model/plan/chore-steps.ts';
 import { concerns, volumeOf } from '../../../shared/model/plan/goal.ts';
 import { type PlanRecord, type StepProgress, stepsOf } from '../../../shared/model/plan/plan.ts';
 import type { Step, StepKind } from '../../../shared/model/plan/step.ts';
@@ -46,6 +47,7 @@ export function ongoing(
 /** Whether the plan in progress changes the pool, or may do so at any moment. A paused one does so only while its last order may run. */
 export function isChangingPool(state: State, cluster: Cluster, record: PlanRecord): boolean {
   const { plan, status, steps } = record;
+  if (runsBeside(record)) return false;
   const isOfPool = volumeOf(plan.goal) === null && !isRetirement(record) && plan.goal.kind !== 'repair';
   if (isOfPool || isOrderOut(state, record, cluster.now)) return true;
   if (status === 'stopping') return isRetirement(record) || !isStopHeldUp(record, cluster.now);
@@ -126,6 +128,7 @@ function hasWorkOn(record: PlanRecord, volumeId: string): boolean {
  */
 export function plansInTurn(state: State, cluster: Cluster): PlanRecord[] {
   const rankOf = (record: PlanRecord): number => {
+    if (runsBeside(record)) return -1;
     if (isOrderOut(state, record, cluster.now)) return 0;
     if (passesPlans(record)) return 1;
     if (!isChangingPool(state, cluster, record)) return 4;
@@ -135,6 +138,11 @@ export function plansInTurn(state: State, cluster: Cluster): PlanRecord[] {
     .map((record, at) => ({ record, rank: rankOf(record), place: passesPlans(record) ? -at : at }))
     .sort((a, b) => a.rank - b.rank || a.place - b.place)
     .map(({ record }) => record);
+}
+
+/** The extension of a thin pool does not even wait for an order. */
+function runsBeside(record: PlanRecord): boolean {
+  return passesPlans(record) && record.plan.steps.every(hasOwnLane);
 }
 
 function passesPlans({ plan: { goal } }: PlanRecord): boolean {

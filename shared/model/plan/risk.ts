@@ -15,6 +15,7 @@ export const riskCodes = [
   'thin-arbiter-unknown',
   'deleted-open-files',
   'mixed-filesystems',
+  'snapshots-ended',
   'mixed-versions',
   'locks-lost',
   'unhealed-data-lost',

@@ -4,6 +4,7 @@ import { type Static, Type } from 'typebox';
 import { mergePatch } from '../../lib/merge-patch.ts';
 import { ServerName } from '../names.ts';
 import { Tag } from '../report/slot.ts';
+import { mostThinPools, ThinPoolName } from '../report/thin-pool.ts';
 import { emptyIfNull, Nullable, OneOf, Strict } from '../schema.ts';
 import { throttles } from '../volume/throttles.ts';
 import { policyModes } from '../volume/volume-words.ts';
@@ -154,6 +155,21 @@ export const Policy = Strict({
       ),
     ),
   }),
+  thinPools: Strict({
+    allow: Type.Array(ThinPoolName, {
+      ...emptyIfNull,
+      maxItems: mostThinPools,
+      description:
+        'Thin pools, as GROUP/POOL, that Mortar may extend with `mode=auto`, and whose volumes an expansion may enlarge. Reason for the default: LVM cannot make a pool smaller again',
+    }),
+    maxSizeBytes: Nullable(
+      Type.Integer({
+        minimum: 1,
+        'x-kind': 'byte-count',
+        description: 'Size up to which each thin pool is extended',
+      }),
+    ),
+  }),
   shares: Strict({
     maxPercent: Type.Integer({
       minimum: 1,
@@ -184,6 +200,7 @@ export const defaultPolicy: Policy = {
   longWork: { outsideWindow: 'wait', throttle: null },
   placement: { allowTags: [], excludeTags: [], excludeServers: [] },
   balance: { mode: 'plan', minDifferencePercent: 10, intervalSeconds: 604_800, window: null },
+  thinPools: { allow: [], maxSizeBytes: null },
   shares: { maxPercent: 100 },
   rebalance: 'layout',
 };

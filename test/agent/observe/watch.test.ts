@@ -88,7 +88,7 @@ test.each<[string, (server: FakeServer) => void, string[]]>([
   [
     'a disk is plugged in',
     (server) => server.file('/proc/partitions', '   8       16 1000000 sdb\n'),
-    ['inventory', 'slots'],
+    ['inventory', 'slots', 'thinPools'],
   ],
   [
     'a service gets its credentials',

@@ -1,6 +1,7 @@
 // The goal of all repairs. It turns the draft of a row of repair-table.ts into a plan, and drafts again to tell whether a plan still holds.
 import { isSameJson } from '../../../../shared/lib/same-json.ts';
 import type { Finding } from '../../../../shared/model/findings/finding.ts';
+import { hasOwnLane } from '../../../../shared/model/plan/chore-steps.ts';
 import { type GoalOf, repairsFinding } from '../../../../shared/model/plan/goal.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../../cluster/cluster.ts';
 import { withRecords } from '../../cluster/plan-index.ts';
@@ -123,7 +124,9 @@ function obstaclesOf(repair: Repair, draft: Draft, { state, cluster, finding }: 
   const question = { cluster, members: [], names: [], intent, running: [...running] };
   return [
     ...closedPoolGates(question, ['not-frozen', 'no-plan-running']),
-    ...(intent.maintenance === undefined ? [] : [describeMaintenance(intent.maintenance)]),
+    ...(intent.maintenance === undefined || draft.steps.every(hasOwnLane)
+      ? []
+      : [describeMaintenance(intent.maintenance)]),
     ...(draft.obstacles ?? []),
   ];
 }

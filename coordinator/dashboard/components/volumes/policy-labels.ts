@@ -54,6 +54,13 @@ export const policyGroups: readonly Group[] = [
     },
   },
   {
+    title: 'Thin pools',
+    labels: {
+      'thinPools.allow': 'Pools that may be extended',
+      'thinPools.maxSizeBytes': 'Largest pool',
+    },
+  },
+  {
     title: 'Placement of new bricks',
     labels: {
       'placement.allowTags': 'Allowed slot tags',
