@@ -18,7 +18,7 @@ import { isAlive } from './machinery/host/process-identity.ts';
 import { missingForLab } from './machinery/host/requirements.ts';
 import { createLab, type Lab, type LabOptions } from './machinery/lab.ts';
 import { defaultLayout, type Layout, layoutChoices } from './machinery/layout.ts';
-import { enterCommand } from './machinery/servers/run-inside.ts';
+import { inCleanEnvironment } from './machinery/servers/run-inside.ts';
 import { openServer, type Server } from './machinery/servers/server.ts';
 import { waitFor } from './machinery/wait.ts';
 import { startMortarLab } from './mortar.ts';
@@ -34,6 +34,7 @@ const program = new Command('lab')
 type UpOptions = Layout & {
   distribution: (typeof distributions)[number];
   servers: number;
+  virtualMachines: number;
   disks: number;
   diskMb: number;
   rootMb: number;
@@ -46,6 +47,9 @@ program
   .description('boot servers; stays until Ctrl-C, which takes them down')
   .addOption(new Option('--distribution <name>').choices(distributions).default('bookworm'))
   .addOption(new Option('--servers <count>').default(3).argParser(count))
+  .addOption(
+    new Option('--virtual-machines <count>', 'servers with their own kernel').default(0).argParser(count),
+  )
   .addOption(new Option('--disks <count>', 'blank disks of each').default(2).argParser(count))
   .addOption(new Option('--disk-mb <megabytes>', 'size of a disk').default(1024).argParser(count))
   .addOption(layoutOption('bricks', 'root gives all servers a small root disk, mixed every other one'))
@@ -88,6 +92,7 @@ async function up(options: UpOptions): Promise<void> {
     name: name(),
     distribution,
     servers,
+    virtualMachines: options.virtualMachines,
     disks,
     diskSizeBytes: options.diskMb * 1024 ** 2,
     rootSizeBytes: options.rootMb * 1024 ** 2,
@@ -119,7 +124,7 @@ async function start({ pool, mortar, disks }: UpOptions, options: LabOptions): P
 }
 
 async function on(at: string, command: readonly string[]): Promise<void> {
-  const [program = '', ...args] = enterCommand(server(at).init(), command);
+  const [program = '', ...args] = server(at).enter(inCleanEnvironment(command));
   const [code] = await once(spawn(program, args, { stdio: 'inherit' }), 'exit');
   process.exitCode = code ?? 1;
 }

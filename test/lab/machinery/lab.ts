@@ -26,6 +26,7 @@ import { defaultLayout, type Layout } from './layout.ts';
 import { provideImage } from './servers/image.ts';
 import { labVariable } from './servers/running-servers.ts';
 import { openServer, type Server } from './servers/server.ts';
+import { provideGuestImage } from './virtual-machines/guest-image.ts';
 
 export type LabOptions = {
   /** Unique among the labs of the machine: a letter, then letters, digits or dashes, 32 characters at most. */
@@ -34,6 +35,8 @@ export type LabOptions = {
   /** The differences from `defaultLayout`. */
   layout?: Partial<Layout>;
   servers?: number;
+  /** The first so many servers are virtual machines, which have udev, LVM and an NFS client, but are about 20 times slower. */
+  virtualMachines?: number;
   /** Number of blank disks per server: /dev/vdb, /dev/vdc, … */
   disks?: number;
   /** The files are sparse, so only written data takes space. mkfs.xfs refuses less than 300 MB. */
@@ -112,7 +115,8 @@ export function createLab(options: LabOptions): Lab {
 
 /** Prepares the machine and writes the lab's record, which allows all of its parts to be found from here on. */
 async function claim(options: LabOptions): Promise<LabRecord> {
-  const { name, distribution = 'bookworm', servers = 3, disks = 2, say = () => undefined } = options;
+  const { name, distribution = 'bookworm', say = () => undefined } = options;
+  const { servers = 3, virtualMachines = 0, disks = 2 } = options;
   assert(/^[a-z][a-z0-9-]{0,31}$/.test(name), `${name} cannot be a lab's name`);
   // Addresses above 250 belong to this machine. Disks have a letter from b to z.
   assert(
@@ -123,13 +127,14 @@ async function claim(options: LabOptions): Promise<LabRecord> {
   if (missing !== null) throw new MortarError('unsupported', missing);
   await installTools(say);
   const image = await provideImage(distribution, say);
+  if (virtualMachines > 0) await provideGuestImage(distribution, say);
   return withFileLock(labsLock(), () => {
     clearLeftovers();
     const others = listLabs();
     if (others.includes(name)) throw new MortarError('conflict', `a lab called ${name} is running already`);
     const subnets = others.map((other) => readRecord(other)?.subnet ?? 0);
     const record: LabRecord = {
-      ...{ name, distribution, image, servers, disks },
+      ...{ name, distribution, image, servers, virtualMachines, disks },
       subnet: allocateSubnet([...subnets, ...bridgedSubnets()], machineAddresses()),
       diskSizeBytes: options.diskSizeBytes ?? 1024 ** 3,
       rootSizeBytes: options.rootSizeBytes ?? 1024 ** 3,

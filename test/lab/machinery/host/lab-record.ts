@@ -20,6 +20,8 @@ export type LabRecord = {
   subnet: number;
   layout: Layout;
   servers: number;
+  /** The first so many servers have a kernel of their own. */
+  virtualMachines: number;
   disks: number;
   diskSizeBytes: number;
   rootSizeBytes: number;
@@ -47,6 +49,10 @@ export function serverDirectory(lab: string, index: number): string {
 
 export function serverName(index: number): string {
   return `gluster${index}`;
+}
+
+export function isVirtualMachine(record: LabRecord, index: number): boolean {
+  return index <= record.virtualMachines;
 }
 
 /** Returns 1 to `count`. Servers and disks are counted from 1, as in their names. */

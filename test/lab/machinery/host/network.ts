@@ -64,11 +64,11 @@ export function createBridges(record: LabRecord): void {
   mustRunSync(['ip', 'address', 'add', address, 'dev', bridgeName(subnet), ...addressOptions(layout)]);
 }
 
-/** Connects a starting server to the storage network, because nspawn connects only one link to a bridge. */
-export async function plugStorageLink(subnet: number, index: number): Promise<void> {
-  const link = linkName(subnet, index, 'storage');
+/** Connects a starting server to a network. nspawn does that for the main network of a container. */
+export async function plugLink(subnet: number, index: number, network: Network): Promise<void> {
+  const link = linkName(subnet, index, network);
   await waitFor(`${link} to appear`, 30_000, () => hasInterface(link));
-  mustRunSync(['ip', 'link', 'set', link, 'master', bridgeName(subnet, 'storage'), 'up']);
+  mustRunSync(['ip', 'link', 'set', link, 'master', bridgeName(subnet, network), 'up']);
 }
 
 /** Whether another lab has the subnet of this record, for example a lab in a chroot that started after a reboot. */

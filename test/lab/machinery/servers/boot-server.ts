@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import { createCgroups, isRunBySystemd } from '../host/cgroups.ts';
 import { type LabRecord, serverDirectory, serverName } from '../host/lab-record.ts';
-import { bridgeName, linkName, machineName, plugStorageLink } from '../host/network.ts';
+import { bridgeName, linkName, machineName, plugLink } from '../host/network.ts';
 import type { ProcessIdentity } from '../host/process-identity.ts';
 import { toolPath } from '../host/run-command.ts';
 import { hasBricksOnRoot } from '../layout.ts';
@@ -14,7 +14,7 @@ import { waitFor } from '../wait.ts';
 import { attachDisks, attachRootDisk, diskPath } from './disks.ts';
 import { interfaces } from './prepare-network.ts';
 import { prepareRoot } from './prepare-root.ts';
-import { runInside } from './run-inside.ts';
+import { type Enter, enterNamespaces, runInside } from './run-inside.ts';
 import { findInit, findNspawns } from './running-servers.ts';
 
 /** A server boots in about a second, and takes longer on a machine with far more servers than cores. */
@@ -50,13 +50,18 @@ export async function bootServer(record: LabRecord, index: number): Promise<Proc
     mustStillRun(nspawn, directory);
     return findInit(directory);
   });
-  if (record.layout.networks === 'two') await plugStorageLink(record.subnet, index);
-  await waitFor(`${serverName(index)} to boot`, bootTimeoutMs, async () => {
+  if (record.layout.networks === 'two') await plugLink(record.subnet, index, 'storage');
+  await waitFor(`${serverName(index)} to boot`, bootTimeoutMs, () => {
     mustStillRun(nspawn, directory);
-    const { stdout } = await runInside(init, ['systemctl', 'is-system-running', '--wait']);
-    return /^(running|degraded)$/m.test(stdout);
+    return hasBooted((command) => enterNamespaces(init, command), 2 * bootTimeoutMs);
   });
   return init;
+}
+
+/** Waits for the end of the boot; false if systemd does not answer yet. */
+export async function hasBooted(enter: Enter, timeoutMs: number): Promise<boolean> {
+  const { stdout } = await runInside(enter, ['systemctl', 'is-system-running', '--wait'], { timeoutMs });
+  return /^(running|degraded)$/m.test(stdout);
 }
 
 function startNspawn(record: LabRecord, index: number, directory: string): ChildProcess {
@@ -109,8 +114,8 @@ function startNspawn(record: LabRecord, index: number, directory: string): Child
   return child;
 }
 
-function mustStillRun(nspawn: ChildProcess, directory: string): void {
-  if (nspawn.exitCode === null && nspawn.signalCode === null) return;
+export function mustStillRun(child: ChildProcess, directory: string): void {
+  if (child.exitCode === null && child.signalCode === null) return;
   const said = readFileSync(join(directory, 'console.log'), 'utf8').trim().split('\n').slice(-8).join('\n');
-  throw new MortarError('command-failed', `systemd-nspawn of ${directory} ended: ${said}`);
+  throw new MortarError('command-failed', `the server of ${directory} ended: ${said}`);
 }

@@ -25,22 +25,26 @@ export function diskPath(n: number): string {
   return `/dev/vd${String.fromCharCode('a'.charCodeAt(0) + n)}`;
 }
 
+/** Returns the file behind disk `n` of the server with this directory. */
+export function diskFile(directory: string, n: number): string {
+  return join(directory, 'disks', `disk${n}.img`);
+}
+
 /** Creates (the first time) and attaches the disks of the server with this directory. Returns their loop devices in order. */
 export function attachDisks(directory: string, disks: number, sizeBytes: number): string[] {
-  const files = Array.from({ length: disks }, (_, index) => `disk${index + 1}.img`);
+  const files = Array.from({ length: disks }, (_, index) => diskFile(directory, index + 1));
   return attachFiles(directory, files, sizeBytes);
 }
 
 /** The same for the disk of a small root filesystem. */
 export function attachRootDisk(directory: string, sizeBytes: number): string {
-  return present(attachFiles(directory, ['root.img'], sizeBytes)[0], 'the root disk');
+  return present(attachFiles(directory, [join(directory, 'disks/root.img')], sizeBytes)[0], 'the root disk');
 }
 
-function attachFiles(directory: string, names: readonly string[], sizeBytes: number): string[] {
+function attachFiles(directory: string, files: readonly string[], sizeBytes: number): string[] {
   mkdirSync(join(directory, 'disks'), { recursive: true });
   const attached = loopDevicesUnder(directory);
-  return names.map((name) => {
-    const file = join(directory, 'disks', name);
+  return files.map((file) => {
     if (!existsSync(file)) createSparseFile(file, sizeBytes);
     const device = attached.find((loop) => loop.file === file)?.device;
     return device ?? mustRunSync(['losetup', '--find', '--show', '--partscan', file]).trim();
@@ -49,7 +53,7 @@ function attachFiles(directory: string, names: readonly string[], sizeBytes: num
 
 /** Enlarges disk `n` (from 1) of the server with this directory, as a hypervisor does with a virtual disk in use. */
 export function growDisk(directory: string, n: number, sizeBytes: number): void {
-  const file = join(directory, 'disks', `disk${n}.img`);
+  const file = diskFile(directory, n);
   const loop = loopDevicesUnder(directory).find((candidate) => candidate.file === file);
   if (loop === undefined) throw new MortarError('not-found', `${file} is not attached`);
   truncateSync(file, sizeBytes);
@@ -66,7 +70,7 @@ export function detachDisksUnder(directory: string): void {
   }
 }
 
-function createSparseFile(file: string, sizeBytes: number): void {
+export function createSparseFile(file: string, sizeBytes: number): void {
   const descriptor = openSync(file, 'w', 0o600);
   ftruncateSync(descriptor, sizeBytes);
   closeSync(descriptor);

@@ -15,7 +15,7 @@ const installMs = 1_800_000;
 
 /** Runs in its own mount namespace with the image, the layer and the downloaded packages. No service starts in it. */
 const installScript = `
-mkdir "$2/work" "$2/root"
+mkdir "$2/layer" "$2/work" "$2/root"
 mount -t overlay lab-packages -o "lowerdir=$1,upperdir=$2/layer,workdir=$2/work" "$2/root"
 mount -t proc proc "$2/root/proc"
 mount -t tmpfs tmpfs "$2/root/mnt"
@@ -47,9 +47,7 @@ export async function provideOptional(distribution: Distribution, names: readonl
     if (existsSync(path)) return;
     const building = `${path}.building`;
     rmSync(building, { recursive: true, force: true });
-    for (const name of ['state', 'archives/partial', 'layer'])
-      mkdirSync(join(building, name), { recursive: true });
-    await download(image, building, names);
+    await downloadPackages(image, building, names);
     const install = ['unshare', '--mount', 'sh', '-euc', installScript, 'sh', image, building];
     await mustRun(install, { timeoutMs: installMs });
     renameSync(join(building, 'layer'), path);
@@ -58,8 +56,13 @@ export async function provideOptional(distribution: Distribution, names: readonl
   return { host: path, server: directory, readOnly: true };
 }
 
-/** Uses apt of this machine with the sources, keys and installed packages of the image. */
-async function download(image: string, building: string, names: readonly string[]): Promise<void> {
+/** Fills `building`/archives. Uses apt of this machine with the sources, keys and installed packages of the image. */
+export async function downloadPackages(
+  image: string,
+  building: string,
+  names: readonly string[],
+): Promise<void> {
+  for (const name of ['state', 'archives/partial']) mkdirSync(join(building, name), { recursive: true });
   // apt locks the directory of this file, and other layers of the image may be built at the same time.
   const status = join(building, 'state/status');
   copyFileSync(join(image, 'var/lib/dpkg/status'), status);

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, globSync, mkdirSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { present } from '../../../../shared/lib/assert.ts';
-import { type LabRecord, serverDirectory, serverName } from '../host/lab-record.ts';
+import { isVirtualMachine, type LabRecord, serverDirectory, serverName } from '../host/lab-record.ts';
 import { savesCpu } from '../shortcuts.ts';
 import { prepareNetwork } from './prepare-network.ts';
 
@@ -24,7 +24,7 @@ export function prepareRoot(record: LabRecord, index: number): void {
   maskGenerators(etc);
   maskLogins(etc);
   if (savesCpu()) addVolfileFilter(record.image, join(directory, 'upper'), serverName(index));
-  if (record.disks > 0) watchDisks(etc);
+  if (record.disks > 0 && !isVirtualMachine(record, index)) watchDisks(etc);
 }
 
 /** All generators of systemd except that for fstab. They find nothing to do in a container, but take most of the time of each reload. */

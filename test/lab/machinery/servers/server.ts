@@ -2,19 +2,26 @@
 // several processes can control the same server.
 import { join } from 'node:path';
 import { MortarError } from '../../../../shared/lib/errors.ts';
-import { cutPower } from '../faults/power-cut.ts';
 import { addressIn, glusterHost, glusterNetwork, type Network } from '../host/addresses.ts';
 import { clearMachine } from '../host/clear-lab.ts';
-import { type Distribution, type LabRecord, serverDirectory, serverName } from '../host/lab-record.ts';
+import {
+  type Distribution,
+  isVirtualMachine,
+  type LabRecord,
+  serverDirectory,
+  serverName,
+} from '../host/lab-record.ts';
 import { setLinks } from '../host/network.ts';
 import { isAlive, type ProcessIdentity } from '../host/process-identity.ts';
 import { type CommandResult, mustHaveSucceeded } from '../host/run-command.ts';
 import { hasBricksOnRoot } from '../layout.ts';
-import { bootServer } from './boot-server.ts';
-import { diskPath, growDisk } from './disks.ts';
+import { openVirtualMachine } from '../virtual-machines/virtual-machine.ts';
+import { waitFor } from '../wait.ts';
+import { openContainer } from './container.ts';
+import { diskPath } from './disks.ts';
 import { provideImage } from './image.ts';
-import { type RunOptions, runInside } from './run-inside.ts';
-import { findInit } from './running-servers.ts';
+import { type Enter, type RunOptions, runInside } from './run-inside.ts';
+import { findNspawns } from './running-servers.ts';
 
 /** Mortar may be running a step of its own. Like an operator, a script repeats a `gluster` command that did not get the lock. */
 const patientGluster = `gluster() (
@@ -37,17 +44,19 @@ export type Server = ReturnType<typeof openServer>;
 export function openServer(record: LabRecord, index: number) {
   const directory = serverDirectory(record.name, index);
   const name = serverName(index);
+  const machine = isVirtualMachine(record, index) ? openVirtualMachine(directory) : openContainer(directory);
   let { image } = record;
   let init: ProcessIdentity | null = null;
 
   const mustInit = (): ProcessIdentity => {
-    if (init === null || !isAlive(init)) init = findInit(directory);
+    if (init === null || !isAlive(init)) init = machine.find();
     if (init === null) throw new MortarError('conflict', `${name} of lab ${record.name} is not running`);
     return init;
   };
+  const enter: Enter = (command) => machine.enter(mustInit(), command);
   // Async, so that calls to a stopped server reject and do not throw.
   const run = async (command: readonly string[], options?: RunOptions): Promise<CommandResult> =>
-    runInside(mustInit(), command, options);
+    runInside(enter, command, { timeoutMs: machine.commandTimeoutMs, ...options });
   const sh = async (script: string, options?: RunOptions): Promise<string> => {
     // The function comes last, so that errors show the start of the script, and its own line numbers.
     const command = ['sh', '-euc', `eval "$1"; shift; ${script}`, 'sh', patientGluster];
@@ -65,6 +74,7 @@ export function openServer(record: LabRecord, index: number) {
     host: glusterHost(record, index),
     hasBricksOnRoot: hasBricksOnRoot(record.layout, index),
 
+    enter,
     /** Runs a command as root and returns its exit code and output, whatever the code. */
     run,
     /** Runs a shell script (`sh -eu`) and returns its stdout. Throws `command-failed` with its output unless the exit code is 0. */
@@ -78,17 +88,27 @@ export function openServer(record: LabRecord, index: number) {
       return mustHaveSucceeded([`${name}: read`, path], await run(['cat', '--', path]));
     },
 
-    /** Returns its init process with the PID on this machine; throws `conflict` if the server is off. */
+    /** Returns its init process with the PID on this machine, or its QEMU; throws `conflict` if the server is off. */
     init: mustInit,
-    isRunning: (): boolean => findInit(directory) !== null,
+    isRunning: (): boolean => machine.find() !== null,
     /** The log of the server's console on this machine. */
     consoleLog: join(directory, 'console.log'),
 
     /** Boots the server after a power cut and waits until it is up. */
     async boot(): Promise<void> {
-      init = await bootServer({ ...record, image }, index);
+      init = await machine.boot({ ...record, image }, index);
     },
-    /** Restarts the server on the image of `distribution`, with its own files and disks. Later boots by this object keep it. */
+    /** Shuts the server down in order, and boots it again. */
+    async reboot(): Promise<void> {
+      const main = mustInit();
+      // The shutdown may end this command before it answers.
+      await run(['systemctl', 'start', '--no-block', '--job-mode=replace-irreversibly', 'poweroff.target']);
+      const isOff = (): boolean => !isAlive(main) && findNspawns(directory).length === 0;
+      await waitFor(`${name} to shut down`, machine.commandTimeoutMs, isOff);
+      clearMachine(record.subnet, index);
+      await this.boot();
+    },
+    /** Restarts a container on the image of `distribution`, with its own files and disks. Later boots by this object keep it. */
     async upgrade(distribution: Distribution): Promise<void> {
       image = await provideImage(distribution, () => undefined);
       // The IDs of groups differ between the images, so the server needs its own copy of them.
@@ -98,9 +118,9 @@ export function openServer(record: LabRecord, index: number) {
       await this.powerCut();
       await this.boot();
     },
-    /** Kills the server at once. Its disks lose unsynced data; its root does not (see power-cut.ts). */
+    /** Kills the server at once. Its disks lose unsynced data; the root of a container does not (see power-cut.ts). */
     async powerCut(): Promise<void> {
-      await cutPower(directory, mustInit());
+      await machine.cutPower(mustInit());
       clearMachine(record.subnet, index);
     },
     /** Disconnects the server's network cables, or `only` one. They are connected again at boot. */
@@ -117,14 +137,16 @@ export function openServer(record: LabRecord, index: number) {
         unit=$(systemd-escape --path --suffix=mount "$2")
         # A reload is slow, and systemd finds a new unit without it.
         [ -e "/etc/systemd/system/$unit" ] && reload= || reload=--no-reload
-        printf '[Unit]\\nBefore=glusterd.service\\n[Mount]\\nWhat=UUID=%s\\nWhere=%s\\nType=xfs\\n[Install]\\nWantedBy=local-fs.target\\n' \\
-          "$uuid" "$2" >"/etc/systemd/system/$unit"
+        # With udev, a disk appears some time after the start of the boot.
+        [ -S /run/udev/control ] && device=$(systemd-escape --path --suffix=device "$1") || device=
+        printf '[Unit]\\nWants=%s\\nAfter=%s\\nBefore=glusterd.service\\n[Mount]\\nWhat=UUID=%s\\nWhere=%s\\nType=xfs\\n[Install]\\nWantedBy=local-fs.target\\n' \\
+          "$device" "$device" "$uuid" "$2" >"/etc/systemd/system/$unit"
         systemctl enable --quiet $reload --now "$unit"`;
       const command = ['sh', '-euc', script, 'sh', diskPath(n), mountPoint];
       mustHaveSucceeded([`${name}: format`, diskPath(n)], await run(command));
     },
     /** Enlarges disk `n` (from 1) while it is in use; its filesystem keeps its size. */
-    growDisk: (n: number, sizeBytes: number): void => growDisk(directory, n, sizeBytes),
+    growDisk: machine.growDisk,
     /**
      * Fills the filesystem until about `leaveBytes` are free, by allocating one file without writing data. Does nothing if less is free.
      */
