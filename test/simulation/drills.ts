@@ -99,8 +99,8 @@ const worlds = {
 export type DrillName = keyof typeof worlds;
 export const drillNames = Object.keys(worlds) as DrillName[];
 
-/** The drill that must order each kind of step, under a fault. */
-const drillOf: { readonly [K in StepKind]: DrillName } = {
+/** The drill that must order each kind of step, under a fault. Null if it needs real files, and so is tested in lab/remedies. */
+const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'format-disk': 'expansion',
   'make-brick-directory': 'expansion',
   'add-brick': 'expansion',
@@ -118,6 +118,7 @@ const drillOf: { readonly [K in StepKind]: DrillName } = {
   'remove-brick-stop': 'cancellation',
   'replace-brick': 'retirement',
   heal: 'retirement',
+  'repair-files': null,
   'detach-peer': 'retirement',
   'start-glusterd': 'declaration',
   'probe-peer': 'declaration',
@@ -129,7 +130,7 @@ const drillOf: { readonly [K in StepKind]: DrillName } = {
   'start-session': 'geo-replication',
 };
 
-export const stepKinds = Object.keys(drillOf) as StepKind[];
+export const stepKinds = (Object.keys(drillOf) as StepKind[]).filter((kind) => drillOf[kind] !== null);
 
 export const drills = Object.fromEntries(
   drillNames.map((name): [DrillName, Focus] => [

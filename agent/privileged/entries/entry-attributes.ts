@@ -28,7 +28,7 @@ export async function writeAttribute(
 
 /** The gfid as a UUID, or null if there is no valid one. */
 export function gfidIn(attributes: EntryAttributes): string | null {
-  const parts = /^(.{8})(.{4})(.{4})(.{4})(.{12})$/.exec(attributes['trusted.gfid'] ?? '');
+  const parts = /^(?=[0-9a-f]+$)(.{8})(.{4})(.{4})(.{4})(.{12})$/.exec(attributes['trusted.gfid'] ?? '');
   return parts?.slice(1).join('-') ?? null;
 }
 

@@ -3,8 +3,10 @@
 // coordinator never sees the failure without it.
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
+import { pathText } from '../../../shared/lib/path-text.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
 import { foundFiles, mostWatched } from '../../../shared/model/report/brick-walk.ts';
+import { firstDamaged } from '../../../shared/model/report/damaged-files.ts';
 import { type Gluster, type InterruptedMove, mostEntries } from '../../../shared/model/report/gluster.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
@@ -80,7 +82,15 @@ export async function startSearcher(
   function describe(search: Search): InterruptedMove {
     const { volumeId, path, files } = search;
     const halfMoved = foundFiles(files?.map((file) => file.path) ?? []);
-    return { volumeId, path, halfMoved, problem: failures.get(search)?.problem ?? null };
+    const damaged = firstDamaged(
+      (files ?? []).map((file) => ({
+        sign: 'half-moved',
+        gfid: file.gfid,
+        path: pathText(Buffer.from(file.path)),
+      })),
+    );
+    const problem = failures.get(search)?.problem ?? null;
+    return { volumeId, path, halfMoved, ...(damaged.length > 0 && { damaged }), problem };
   }
 
   return {

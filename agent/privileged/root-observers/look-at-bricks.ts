@@ -133,7 +133,7 @@ async function lookAtBrick(
     ...(disk?.value.isRootEmpty != null && { isRootEmpty: disk.value.isRootEmpty }),
     ...(disk?.value.isRootLocked === true && { isRootLocked: true }),
     ...(attributes.kind === 'read' && { rootAclCount: attributes.aclCount }),
-    ...(disk?.value.hasCorruptFiles === true && { hasCorruptFiles: true }),
+    ...(disk?.value.corruptFiles?.[0] && { hasCorruptFiles: true, corruptFiles: disk.value.corruptFiles }),
     ...(process?.value != null && healDaemon?.value === false && { isHealDaemonDown: true }),
     ...(disk?.value.deletedFiles?.count !== 0 && { deletedFiles: disk?.value.deletedFiles ?? null }),
     ...(sharers > 1 && { sharers }),

@@ -4,11 +4,12 @@ import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import type { MountTable } from '../../../shared/lib/mount-table.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import { type DeletedFiles, estimateFiles } from '../../../shared/model/report/brick.ts';
+import type { DamagedFile } from '../../../shared/model/report/damaged-files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { readDeletedFiles } from './read-deleted-files.ts';
 import { type HealIndex, readHealIndex } from './read-heal-index.ts';
-import { hasCorruptFiles } from './read-quarantine.ts';
+import { readCorruptFiles } from './read-quarantine.ts';
 
 /** A volume without files still has some directories of GlusterFS. */
 const leastFiles = 8;
@@ -26,7 +27,7 @@ interface BrickDisk {
   readonly isBlank: boolean;
   readonly isRootEmpty: boolean | null;
   readonly isRootLocked: boolean | null;
-  readonly hasCorruptFiles: boolean | null;
+  readonly corruptFiles: DamagedFile[] | null;
   readonly deletedFiles: DeletedFiles | null;
 }
 
@@ -46,7 +47,7 @@ export async function readBrickDisk(
     isBlank: await isBlank(path, filesystem),
     isRootEmpty: hasFiles ? await isRootEmpty(path, filesystem).catch(() => null) : null,
     isRootLocked: await isRootLocked(path, filesystem).catch(() => null),
-    hasCorruptFiles: await hasCorruptFiles(path, filesystem).catch(() => null),
+    corruptFiles: await readCorruptFiles(path, filesystem).catch(() => null),
     deletedFiles: await readDeletedFiles(path, filesystem).catch(() => null),
   };
 }

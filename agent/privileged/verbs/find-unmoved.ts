@@ -1,6 +1,7 @@
 // Tells files that have not moved from old copies of files that have. GlusterFS deletes the old copy last. If its process dies before that,
 // no later removal does it.
 import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { graphWriter } from '../file-repair/volume-graph.ts';
 import { runInUnit, type UnitResult, type UnitScript } from '../run-in-unit.ts';
 import type { StepEdges } from './verb.ts';
 
@@ -10,19 +11,8 @@ const maxOldCopies = 1_000;
 /** The output if there are only old copies. No output is not enough to allow a commit. */
 export const allMoved = 'all-moved';
 
-/**
- * Writes a volfile for each subvolume that stays, from the paragraphs of a client's volfile. A mount of the whole volume hides marks and
- * shards, and cannot tell where a dispersed file is. GlusterFS ignores its own option `--volume-name`.
- */
-const splitGraph = `
-  function listAfter(key) { return match($0, key "[^\\n]*") ? substr($0, RSTART + length(key), RLENGTH - length(key)) : "" }
-  function write(name, file,    names, n) {
-    split(children[name], names)
-    for (n = 1; n in names; n++) write(names[n], file)
-    print text[name] > file
-  }
-  BEGIN { RS = "" }
-  { text[$2] = $0; children[$2] = listAfter("\\n    subvolumes ") }
+/** Writes a volfile for each subvolume that stays. */
+const splitGraph = `${graphWriter}
   $2 == volume "-dht" {
     leaving = listAfter(" decommissioned-bricks ")
     if (leaving == "" && isRemoved != "true") exit

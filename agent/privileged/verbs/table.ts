@@ -14,6 +14,7 @@ import { provideDisk } from './provide-disk.ts';
 import { fixLayout, rebalance, rebalanceStop } from './rebalance.ts';
 import { reclaimSpace } from './reclaim-space.ts';
 import { removeBrickCommit, removeBrickStart, removeBrickStop } from './remove-brick.ts';
+import { repairFiles } from './repair-files.ts';
 import { replaceBrick } from './replace-brick.ts';
 import { createSession, startSession } from './session.ts';
 import { setOption, setThrottle } from './set-option.ts';
@@ -30,6 +31,7 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'grow-filesystem': growFilesystem,
   'replace-brick': replaceBrick,
   heal,
+  'repair-files': repairFiles,
   'remove-brick-start': removeBrickStart,
   'check-emptied': checkEmptied,
   'remove-brick-commit': removeBrickCommit,

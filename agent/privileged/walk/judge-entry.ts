@@ -1,6 +1,6 @@
 // Detects whether an entry of a brick was written directly, bypassing Gluster, or left by an interrupted move. PURE. A single sign is only a
 // suspicion, because entries that Gluster is creating, healing or moving look the same for a moment.
-import { tamperKinds } from '../../../shared/model/report/brick-walk.ts';
+import { tamperKinds } from '../../../shared/model/report/damaged-files.ts';
 
 export const signs = [...tamperKinds, 'half-moved'] as const;
 export type Sign = (typeof signs)[number];
@@ -11,7 +11,7 @@ export type Sign = (typeof signs)[number];
  */
 export type LinkState = 'same' | 'other' | 'absent' | 'unknown';
 
-export type Entry = {
+interface Inode {
   /** Relative to the brick's path. */
   readonly path: string;
   readonly type: 'file' | 'directory' | 'other';
@@ -26,11 +26,15 @@ export type Entry = {
   readonly shownBytes: number;
   /** ms since 1970. */
   readonly modifiedAt: number;
-} & (
+}
+
+type Place =
   | { readonly place: 'names'; readonly identity: Identity | null }
   /** An entry of `.glusterfs/xx/yy`. */
-  | { readonly place: 'links' }
-);
+  | { readonly place: 'links' };
+
+export type Entry = Inode & Place;
+type Judged = Pick<Inode, 'type' | 'hasMoveBits' | 'links' | 'modifiedAt'> & Place;
 
 export interface Identity {
   readonly gfid: string;
@@ -47,7 +51,7 @@ export interface Identity {
 export const mostClockErrorMs = 86_400_000;
 
 /** Returns the sign that `entry` shows, or null. `hasTimes`: whether the volume stores file times (features.ctime). */
-export function judgeEntry(entry: Entry, hasTimes: boolean): Sign | null {
+export function judgeEntry(entry: Judged, hasTimes: boolean): Sign | null {
   if (entry.place === 'links') return entry.type === 'file' && entry.links === 1 ? 'removed' : null;
   const { identity } = entry;
   if (identity === null) return 'foreign';
@@ -57,7 +61,7 @@ export function judgeEntry(entry: Entry, hasTimes: boolean): Sign | null {
   return hasTimes && wasChanged(entry, identity) ? 'changed' : null;
 }
 
-function wasChanged(entry: Entry, { notedAt, isPointer }: Identity): boolean {
+function wasChanged(entry: Judged, { notedAt, isPointer }: Identity): boolean {
   // A directory's time changes with its content, and a file that is being moved gets its time at the end.
   if (entry.type !== 'file' || isPointer || notedAt === null) return false;
   return Math.abs(entry.modifiedAt - notedAt) > mostClockErrorMs;

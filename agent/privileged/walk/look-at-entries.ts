@@ -1,6 +1,7 @@
 // Reads some entries of a brick: their inodes, Gluster's extended attributes, and their gfid links. No file is opened, so no timestamps
 // change.
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import { gfidLink } from '../entries/gfid-paths.ts';
 import type { Entry, LinkState } from './judge-entry.ts';
 import { attributePattern, parseAttributes, parseStat, type StatLine, statFormat } from './parse-entries.ts';
 import { runQuietly } from './run-quietly.ts';
@@ -90,5 +91,5 @@ function judgeLink(
 
 /** The path of the link of `gfid` in the brick at `root`. */
 export function linkPath(root: string, gfid: string): string {
-  return `${root}/.glusterfs/${gfid.slice(0, 2)}/${gfid.slice(2, 4)}/${gfid}`;
+  return `${root}/${gfidLink(gfid)}`;
 }

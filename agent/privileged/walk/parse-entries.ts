@@ -1,5 +1,6 @@
 // Parses the output of `stat` and `getfattr` for many paths, PURE. The output omits missing paths.
 import { unescapeOctal } from '../../../shared/lib/unescape-octal.ts';
+import { type EntryAttributes, gfidIn } from '../entries/entry-attributes.ts';
 import { type Entry, type Identity, mostClockErrorMs } from './judge-entry.ts';
 
 /** The inode data of one path. */
@@ -19,10 +20,8 @@ export function parseStat(text: string): Map<string, StatLine> {
     const [, mode, inode, links, size, blocks, seconds, path] =
       /^([0-9a-f]+) (\d+) (\d+) (\d+) (\d+) (-?\d+\.\d+) (.+)$/s.exec(record) ?? [];
     if (path === undefined) continue;
-    const bits = Number.parseInt(mode ?? '', 16);
     lines.set(path, {
-      type: typeOf(bits),
-      hasMoveBits: (bits & moveBits) === moveBits,
+      ...kindOfMode(Number.parseInt(mode ?? '', 16)),
       inode: Number(inode),
       links: Number(links),
       holeBytes: Math.max(0, Number(size) - Number(blocks) * blockBytes),
@@ -32,6 +31,10 @@ export function parseStat(text: string): Map<string, StatLine> {
     });
   }
   return lines;
+}
+
+export function kindOfMode(mode: number): Pick<StatLine, 'type' | 'hasMoveBits'> {
+  return { type: typeOf(mode), hasMoveBits: (mode & moveBits) === moveBits };
 }
 
 function typeOf(mode: number): StatLine['type'] {
@@ -50,17 +53,22 @@ export const attributePattern = '^trusted\\.(gfid|glusterfs\\.(mdata|dht\\.linkt
 export function parseAttributes(text: string): Map<string, Attributes> {
   const found = new Map<string, Attributes>();
   for (const [path, lines] of splitByPath(text)) {
-    const values = new Map(lines.split('\n').map((line) => line.split('=0x') as [string, string]));
-    const gfid = values.get('trusted.gfid');
-    if (gfid === undefined || !/^[0-9a-f]{32}$/.test(gfid)) continue;
-    found.set(path, {
-      gfid: gfid.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'),
-      notedAt: notedTime(values.get('trusted.glusterfs.mdata')),
-      isPointer: values.has('trusted.glusterfs.dht.linkto'),
-      ...shardsIn(values.get('trusted.glusterfs.shard.file-size')),
-    });
+    const identity = identityIn(Object.fromEntries(lines.split('\n').map((line) => line.split('=0x'))));
+    if (identity !== null) found.set(path, identity);
   }
   return found;
+}
+
+/** Null without a gfid. */
+export function identityIn(values: EntryAttributes): Attributes | null {
+  const gfid = gfidIn(values);
+  if (gfid === null) return null;
+  return {
+    gfid,
+    notedAt: notedTime(values['trusted.glusterfs.mdata']),
+    isPointer: 'trusted.glusterfs.dht.linkto' in values,
+    ...shardsIn(values['trusted.glusterfs.shard.file-size']),
+  };
 }
 
 /** Returns the lines of `getfattr -d` for each path. */

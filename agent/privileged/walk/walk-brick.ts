@@ -12,6 +12,7 @@ import {
   dueForLook,
   type Found,
   isOver,
+  listDamaged,
   lookedAgain,
   summarize,
 } from './watch-list.ts';
@@ -164,6 +165,7 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
     told() {
       const holeBytes = Math.max(state.passedHoleBytes ?? 0, state.holeBytes ?? 0);
       const halfMoved = confirmedFiles(state.watched, 'half-moved');
+      const damaged = listDamaged(state.watched);
       const { linkedPass = -1, beganAt, passed } = state;
       const hasHardLinks = linkedPass === beganAt || linkedPass === passed?.from;
       return {
@@ -171,6 +173,7 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
         entries: state.entries,
         tampered: summarize(state.watched),
         ...(halfMoved !== null && { halfMoved }),
+        ...(damaged.length > 0 && { damaged }),
         hasMore: state.hadMore || state.hasMore,
         ...(holeBytes > 0 && { holeBytes }),
         ...(hasHardLinks && { hasHardLinks }),

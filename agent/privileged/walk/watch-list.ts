@@ -1,13 +1,15 @@
 // Tracks entries that show a sign of tampering or of an interrupted move. PURE. An entry is confirmed if it shows the same sign at a second
 // look some time later. All are checked repeatedly and removed once they are fixed.
 import { type Static, Type } from 'typebox';
+import { pathText } from '../../../shared/lib/path-text.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
 import {
   type BrickWalk,
   type FoundFiles,
   foundFiles,
   mostWatched,
-  tamperKinds,
 } from '../../../shared/model/report/brick-walk.ts';
+import { type DamagedFile, firstDamaged, tamperKinds } from '../../../shared/model/report/damaged-files.ts';
 import { OneOf } from '../../../shared/model/schema.ts';
 import { type Entry, type Sign, signs } from './judge-entry.ts';
 
@@ -36,9 +38,11 @@ export function addSuspect(
   return { watched: [...watched, suspect(entry, kind, now)], wasFull: false };
 }
 
-/** Returns the entries whose next look is due, `againMs` after the last. */
+/** Returns the entries whose next look is due, `againMs` after the last. Confirmed ones are due each minute, which shows a repair. */
 export function dueForLook(watched: readonly Watched[], againMs: number, now: number): Watched[] {
-  return watched.filter(({ lookedAt }) => isOver(lookedAt, againMs, now));
+  return watched.filter(({ lookedAt, isBelieved }) =>
+    isOver(lookedAt, isBelieved ? Math.min(againMs, minuteMs) : againMs, now),
+  );
 }
 
 /** Updates `watched` with another look at the entries in `found`, by path. */
@@ -68,6 +72,12 @@ export function summarize(watched: readonly Watched[]): BrickWalk['tampered'] {
 /** Returns the number and the first paths of the confirmed entries with a sign, or null if there are none. */
 export function confirmedFiles(watched: readonly Watched[], kind: Sign): FoundFiles | null {
   return foundFiles(watched.filter((item) => item.isBelieved && item.kind === kind).map(({ path }) => path));
+}
+
+/** Returns the confirmed entries for a repair. */
+export function listDamaged(watched: readonly Watched[]): DamagedFile[] {
+  const confirmed = watched.filter(({ isBelieved }) => isBelieved);
+  return firstDamaged(confirmed.map(({ kind, path }) => ({ sign: kind, path: pathText(Buffer.from(path)) })));
 }
 
 /** Whether `ms` have passed since `at`; also true if the clock was set back. */

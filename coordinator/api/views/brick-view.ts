@@ -33,7 +33,7 @@ export const BrickView = Type.Object({
   /** The part of `pendingHeals` that is at least a minute old. It excludes files that are just being written. Null if unknown. */
   lingeringHeals: Nullable(Count),
   /** Files that were written to the brick outside GlusterFS. Null if unknown. */
-  walk: Nullable(Type.Omit(BrickWalk, ['usage'])),
+  walk: Nullable(Type.Omit(BrickWalk, ['usage', 'damaged'])),
   sizeBytes: Amount,
   freeBytes: Amount,
   inodesFree: Amount,

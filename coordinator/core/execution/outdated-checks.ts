@@ -1,6 +1,6 @@
 // Repeats the search for remaining files if the commit of a removal had to wait. A client that has missed the removal still creates
 // files on the leaving bricks, and the commit would drop them. Likewise, the directories of new bricks are checked again before a
-// command with `force`, which would accept an unmounted disk or the brick of another volume.
+// command with `force`, which would accept an unmounted disk or the brick of another volume, and good copies before bad ones are deleted.
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { State } from '../cluster/state.ts';
@@ -11,6 +11,9 @@ const checkLifeMs = 10_000;
 
 /** All directories of a large plan are made within this time. */
 const directoryLifeMs = 60_000;
+
+/** Enough to check the files on all bricks of a wide subvolume. */
+const copiesLifeMs = 300_000;
 
 const mostChecks = 20;
 
@@ -34,6 +37,10 @@ export function withChecksRedone(
       ? redone
       : null;
   }
+  if (step.kind === 'repair-files' && step.stage === 'discard')
+    return Math.abs(now - (steps[0]?.endedAt ?? now)) > copiesLifeMs
+      ? withRedone(record, index, () => true)
+      : null;
   if (step.kind !== 'remove-brick-commit' || steps[index]?.status !== 'waiting') return null;
   const first = plan.steps.slice(0, index).findLastIndex((step) => !isCheck(step)) + 1;
   const checks = steps.slice(first, index);

@@ -8,7 +8,7 @@ import { whyDiskNeeded } from '../gates/unused-disk.ts';
 import { failed, ownServer, type StepRule, unknown } from './step-rule.ts';
 
 /** A rule of this kind. `observe` is called only while the server is online; without it, only the outcome shows the effect. */
-function serverRule<K extends StepKind>(
+export function serverRule<K extends StepKind>(
   own: Pick<StepRule<K>, 'limitMs'> & Partial<StepRule<K>>,
 ): StepRule<K> {
   return {

@@ -12,6 +12,7 @@ import {
   removeBrickStartRule,
   removeBrickStopRule,
 } from './remove-brick-rules.ts';
+import { repairFilesRule } from './repair-files-rule.ts';
 import {
   checkEmptiedRule,
   formatDiskRule,
@@ -35,6 +36,7 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'grow-filesystem': growFilesystemRule,
   'replace-brick': replaceBrickRule,
   heal: healRule,
+  'repair-files': repairFilesRule,
   'remove-brick-start': removeBrickStartRule,
   'check-emptied': checkEmptiedRule,
   'remove-brick-commit': removeBrickCommitRule,

@@ -1,6 +1,7 @@
 // Files whose move to another subvolume was interrupted. Another move can overwrite such a file with its old copy.
 
 import { counted } from '../../../shared/lib/counted.ts';
+import { shellWord } from '../../../shared/lib/shell-word.ts';
 import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { FoundFiles } from '../../../shared/model/report/brick-walk.ts';
 import type { InterruptedMove } from '../../../shared/model/report/gluster.ts';
@@ -43,7 +44,7 @@ export function describeHalfMoved(volume: ClusterVolume): string | null {
   const [first] = halfMovedIn(volume);
   return first === undefined
     ? null
-    : `${first.sentence}, and another move can restore old content: ${advice}`;
+    : `${first.sentence}, and another move can restore old content. To repair them: mortar repair files-half-moved ${shellWord(first.spec)}`;
 }
 
 /** The search that is running, in one sentence; null if there is none, or if files are already known. */
@@ -112,14 +113,17 @@ function halfMovedOf(member: ClusterBrick, volume: Volume): FoundFiles | undefin
   return interruptedMoveOf(member, volume)?.halfMoved ?? member.seen?.walk?.halfMoved;
 }
 
-function interruptedMoveOf({ server, brick }: ClusterBrick, { id }: Volume): InterruptedMove | undefined {
+export function interruptedMoveOf(
+  { server, brick }: ClusterBrick,
+  { id }: Volume,
+): InterruptedMove | undefined {
   return server?.gluster?.interruptedMoves?.find(
     ({ volumeId, path }) => volumeId === id && path === brick.path,
   );
 }
 
 /** A file is moved by one of the servers that have it. */
-function isMoving(volume: Volume, { bricks }: Subvolume): boolean {
+export function isMoving(volume: Volume, { bricks }: Subvolume): boolean {
   const servers = bricks.flatMap(({ server }) => server ?? []);
   return freshReportsOf(servers, volume).some(
     ({ volume: { rebalance } }) => isTaskActive(rebalance.status) && !rebalance.isProcessGone,

@@ -111,6 +111,7 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'create-volume':
     case 'start-volume':
     case 'set-share':
+    case 'repair-files':
     case 'create-session':
     case 'start-session':
     case 'reclaim-space':

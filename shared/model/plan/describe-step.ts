@@ -2,6 +2,7 @@
 import { formatBytes } from '../../lib/bytes.ts';
 import { describeVolumeType } from '../volume/volume-type.ts';
 import type { BrickName } from './goal.ts';
+import { describeRepairFiles } from './repair-files.ts';
 import { describeSession } from './session-steps.ts';
 import { describeSetShare } from './set-share.ts';
 import type { Step } from './step.ts';
@@ -23,6 +24,8 @@ export function describeStep(step: Step): string {
       return `replace ${step.old.host}:${step.old.path} of ${step.volume} with ${step.new.host}:${step.new.path}`;
     case 'heal':
       return `heal ${step.brick.host}:${step.brick.path} of ${step.volume} from the other bricks of its subvolume, and start stopped self-heal and quota daemons in the pool`;
+    case 'repair-files':
+      return describeRepairFiles(step);
     case 'remove-brick-start':
       return `move the files of ${specsOf(step)} to the other bricks of ${step.volume}`;
     case 'check-emptied':

@@ -19,6 +19,7 @@ import { volumeCounts } from '../volume/volume-type.ts';
 import { MarkDirectories, ReclaimSpace } from './chore-steps.ts';
 import { BrickName, NewBrick } from './goal.ts';
 import { ProvideDisk } from './provided-disk.ts';
+import { RepairFiles } from './repair-files.ts';
 import { CreateSession, StartSession } from './session-steps.ts';
 import { SetShare } from './set-share.ts';
 
@@ -250,6 +251,7 @@ export const Step = Type.Union([
   GrowFilesystem,
   ReplaceBrick,
   Heal,
+  RepairFiles,
   RemoveBrickStart,
   CheckEmptied,
   RemoveBrickCommit,

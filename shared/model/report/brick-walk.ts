@@ -4,20 +4,7 @@ import { type Static, Type } from 'typebox';
 import { compareText } from '../../lib/compare-text.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { BrickUsage } from './brick-usage.ts';
-
-export const tamperKinds = [
-  /** Without trusted.gfid, so not created by Gluster. For example a new file, or one that an editor replaced on saving. */
-  'foreign',
-  /** With a GFID, but without a link in .glusterfs: copied here with its attributes. */
-  'unlinked',
-  /** The link of its GFID is another file: the original was replaced by a copy with all attributes. */
-  'replaced',
-  /** Its time on the disk differs from the one that Gluster stored with it: it was written in place. */
-  'changed',
-  /** A link in .glusterfs without its file. */
-  'removed',
-] as const;
-export type TamperKind = (typeof tamperKinds)[number];
+import { DamagedFiles, tamperKinds } from './damaged-files.ts';
 
 /** The number of example paths for each kind, enough to know where to look. */
 export const mostExamples = 3;
@@ -49,6 +36,7 @@ export const BrickWalk = Type.Object({
   }),
   /** Files with the marks of a move to another subvolume. Missing if there are none, and in reports of older agents. */
   halfMoved: Type.Optional(FoundFiles),
+  damaged: Type.Optional(DamagedFiles),
   /** Whether there were more files than the maximum. */
   hasMore: Type.Boolean(),
   /** The holes of sparse files, in the last complete pass or the current one. Missing if none were seen, and in reports of older agents. */

@@ -5,6 +5,7 @@ import { inPlace, Nullable } from '../schema.ts';
 import { mostShares } from '../share/share.ts';
 import { Leftover, mostUsageRows } from './brick-usage.ts';
 import { BrickWalk } from './brick-walk.ts';
+import { DamagedFiles } from './damaged-files.ts';
 import { BrickReplica, mostSessions } from './replication.ts';
 
 /** The maximum in a report. */
@@ -95,6 +96,7 @@ export const Brick = Type.Object({
   isDiskHanging: Type.Optional(Type.Boolean()),
   /** Whether the bit rot detection of GlusterFS has marked files on the brick as corrupt. Missing as above. */
   hasCorruptFiles: Type.Optional(Type.Boolean()),
+  corruptFiles: Type.Optional(DamagedFiles),
   /** Null if unknown. Missing if there are none, and in reports of older agents. */
   deletedFiles: Type.Optional(Nullable(DeletedFiles)),
   /** The number by which the brick divides its space in `df` (shared-brick-count). Missing if it is 1. */

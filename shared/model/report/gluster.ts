@@ -4,6 +4,7 @@ import { AbsolutePath, PeerUuid, VolumeId, VolumeName } from '../names.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { Volume } from '../volume/volume.ts';
 import { FoundFiles } from './brick-walk.ts';
+import { DamagedFiles } from './damaged-files.ts';
 import { DirectoryJob } from './directory-job.ts';
 
 /** The directory with glusterd's configuration. */
@@ -43,6 +44,7 @@ const InterruptedMove = Type.Object({
   path: AbsolutePath,
   /** Null until the search for them has ended. */
   halfMoved: Nullable(FoundFiles),
+  damaged: Type.Optional(DamagedFiles),
   /** Why the last read of the brick failed; null if it did not. */
   problem: Nullable(Type.String({ maxLength: 512 })),
 });

@@ -1,7 +1,6 @@
 // Direct writes to a brick must be found and named. Normal operation must not cause findings: files that clients create, rename and delete,
 // heals, and files and DHT links of a rebalance.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import type { Server } from '../machinery/servers/server.ts';
 import { type MortarLab, startMortarLab } from '../mortar.ts';
@@ -93,7 +92,7 @@ describeLab('direct writes to bricks', () => {
     });
   });
 
-  test('what was written, replaced, changed and removed on a brick is named, and gone once it is fixed', async () => {
+  test('what was written, replaced, changed and removed on a brick is named', async () => {
     const brick = '/bricks/b1/films';
     const data = await two.sh(
       `cd ${brick}/kept; find . -type f -size +0 -not -perm 1000 -printf '%f\\n' | sort | head -3`,
@@ -119,27 +118,6 @@ describeLab('direct writes to bricks', () => {
       `2 files not created by GlusterFS (${files(['direct.txt', replaced].sort())})`,
     );
     expect(finding?.sentence).toContain(`1 file changed outside GlusterFS (${files([changed])})`);
-
-    // As the guide describes: the good copy provides the gfid, which identifies the link to delete with the damaged file.
-    const spoilt = [replaced, changed, removed];
-    const gfids = await one.sh(`cd ${brick}/kept; for f in ${spoilt.join(' ')}; do
-      getfattr -n trusted.gfid -e hex $f | sed -n 's/.*=0x//p'; done`);
-    const links = gfids.trim().split('\n').map(linkOf);
-    await two.sh(`cd ${brick}; rm -f kept/direct.txt kept/${replaced} kept/${changed} ${links.join(' ')}`);
-    // The self-heal daemon may be starting again.
-    await one.sh(
-      `cd ${mount}/kept; stat ${spoilt.join(' ')} >/dev/null; until gluster volume heal films; do sleep 0.1; done`,
-    );
-    await mortar.until('the finding to go', async () => (await findings()).length === 0);
-    const sums = `cd ${brick}/kept; md5sum ${spoilt.join(' ')}`;
-    const areAlike = async () => (await one.sh(sums)) === (await two.sh(sums));
-    await expectIntact(() => expect.poll(areAlike, { timeout: 120_000, interval: 500 }).toBe(true));
     await one.sh('touch /tmp/stop');
   });
 });
-
-/** Returns the path of a gfid link relative to the brick; `gfid` has 32 hexadecimal digits. */
-function linkOf(gfid: string): string {
-  const uuid = gfid.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
-  return `.glusterfs/${uuid.slice(0, 2)}/${uuid.slice(2, 4)}/${uuid}`;
-}

@@ -1,5 +1,5 @@
 // Tells old copies from files that have not moved, on real bricks. The test creates each state that a killed move can leave.
-// half-moved.test.ts has a real kill.
+// remedies/half-moved.test.ts has a real kill.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findMarked, stillMarked } from '../../../agent/privileged/half-moved/marked-files.ts';
@@ -7,10 +7,8 @@ import { runInUnit } from '../../../agent/privileged/run-in-unit.ts';
 import { allMoved, findUnmoved } from '../../../agent/privileged/verbs/find-unmoved.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
-import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { createLab } from '../machinery/lab.ts';
-import { codeUnder } from '../machinery/operator/read-guide.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
 
 const volumes = [
@@ -116,15 +114,6 @@ for (const distribution of triedDistributions()) {
         const result = await search();
         await inLeaving(`mv ${file} .glusterfs`);
         expect(result).toMatchObject({ ok: true, stdout: `/${file}` });
-      });
-
-      test('are deleted by the commands of the guide', async () => {
-        const guide = (heading: string) => codeUnder('recovery.md', heading);
-        const output = await sh(`bricks=$(echo /bricks/${name}-*)
-          { ${guide('Check a file').replace('2026/harbour.mkv', 'copied')}${guide('Delete the old copy')} } >/dev/null
-          find /bricks/${name}-leaving* -name copied
-          mount=$(mktemp -d); mount -t glusterfs localhost:/${name} $mount; cat $mount/copied; umount $mount`);
-        await expectIntact(() => expect(output.trim()).toBe('text'));
       });
 
       test('are skipped after the commit, unless the volume has only a link', async () => {

@@ -18,6 +18,8 @@ const specs = secondSet.map(({ host, path: at }) => `${host}:${at}`).join(' ');
 const path = (text: string) => text as AbsolutePath;
 
 export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[] } = {
+  // Simulated bricks have no files. The tests of agent/privileged/entries interrupt the work on real ones.
+  'repair-files': [],
   'make-brick-directory': [
     {
       name: 'make a directory and the one above it',

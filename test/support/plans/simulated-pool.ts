@@ -226,6 +226,7 @@ export function apply(pool: SimulatedPool, { step }: Order): void {
       return;
     }
     case 'check-emptied':
+    case 'repair-files':
       return;
     case 'heal':
       // The heal completes at once, so the next report shows no pending heals.

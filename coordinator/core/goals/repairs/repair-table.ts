@@ -1,9 +1,13 @@
 // The repair of each code. A finding can be repaired if its case in the catalogue has the action `repair`.
 import type { Finding, FindingCode } from '../../../../shared/model/findings/finding.ts';
+import { healCorrupt, healTampered, settleHalfMoved } from './file-repairs.ts';
 import { weighLayout } from './option-repairs.ts';
 import type { Repair } from './repair.ts';
 
 export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
+  'brick-tampered': healTampered,
+  'files-corrupt': healCorrupt,
+  'files-half-moved': settleHalfMoved,
   'layout-unweighted': weighLayout,
 };
 

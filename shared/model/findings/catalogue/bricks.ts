@@ -2,7 +2,7 @@
 
 import { minuteMs } from '../../../lib/time.ts';
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
-import type { FindingKind } from './finding-kind.ts';
+import { byRepair, type FindingKind } from './finding-kind.ts';
 import { aboutSystemDisk } from './system-disk.ts';
 
 /** Disks in fstab also have such a unit. */
@@ -189,15 +189,16 @@ export const aboutBricks = {
     cause:
       'A user, a backup or another program wrote directly to the brick directory instead of through a mount. A write that failed on a full disk, or was interrupted by a crash of the brick, can leave the same signs.',
     remedy:
-      'Always write through a mount. To repair the files, follow "Tampered files" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host: compare the copies on all bricks of the subvolume, keep the correct one, delete the wrong one and its hard link in .glusterfs on the same brick, stat the file through a mount, and run: gluster volume heal VOLUME.',
+      'Always write through a mount. The repair saves these copies, deletes them, and heals the files from the other bricks.',
+    ...byRepair,
   },
   'files-corrupt': {
     severity: 'critical',
     cause:
       'The bit rot detection of GlusterFS has found files that no longer match their checksums: the disk is failing, or a program wrote directly to the brick. GlusterFS does not heal them. Clients use other copies, or get input/output errors.',
     remedy:
-      'Check the disk on SERVER (dmesg, smartctl -a). Do not disable the detection: clients would read the corrupt copies. To repair the files, follow "Corrupt files" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. First list them.',
-    command: 'gluster volume bitrot VOLUME scrub status',
+      'Check the disk on SERVER (dmesg, smartctl -a). Do not disable the detection: clients would read the corrupt copies. The repair saves them, and heals the files from the other bricks.',
+    ...byRepair,
   },
   ...aboutSystemDisk,
   'df-too-small': {

@@ -3,7 +3,7 @@
 import { minuteMs } from '../../../lib/time.ts';
 import { riskOfMoves, waysToMove } from '../../policy/unattended-moves.ts';
 import { restartGlusterd } from '../glusterd-commands.ts';
-import type { Advice, FindingKind } from './finding-kind.ts';
+import { type Advice, byRepair, type FindingKind } from './finding-kind.ts';
 
 function requireApproval({ options }: { readonly options: string }): Advice {
   return {
@@ -69,8 +69,8 @@ export const aboutMoves = {
     severity: 'warning',
     cause:
       'The process of a rebalance or removal has crashed, was killed or has lost a brick while it moved these files. They can now be on two subvolumes, and writes may reach only one copy.',
-    remedy:
-      'Repair the files before VOLUME grows again: follow "Half-moved files" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. Until then, Mortar moves no files of VOLUME.',
+    remedy: 'Repair the files before VOLUME grows again. Until then, Mortar moves no files of VOLUME.',
+    ...byRepair,
   },
   'brick-not-searched': {
     severity: 'warning',

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { hasCorruptFiles } from '../../../../agent/privileged/root-observers/read-quarantine.ts';
+import { readCorruptFiles } from '../../../../agent/privileged/root-observers/read-quarantine.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 
 const gfid = '802f0bfe-0a52-4e9b-af6b-5508454107e1';
@@ -25,5 +25,6 @@ test.each([
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, '');
   }
-  expect(await hasCorruptFiles(brick, systemFilesystem)).toBe(expected);
+  const file = { sign: 'corrupt', path: `.glusterfs/${link}`, gfid };
+  expect(await readCorruptFiles(brick, systemFilesystem)).toEqual(expected ? [file] : []);
 });

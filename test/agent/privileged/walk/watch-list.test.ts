@@ -8,7 +8,8 @@ import {
   summarize,
   type Watched,
 } from '../../../../agent/privileged/walk/watch-list.ts';
-import { mostExamples, mostWatched, type TamperKind } from '../../../../shared/model/report/brick-walk.ts';
+import { mostExamples, mostWatched } from '../../../../shared/model/report/brick-walk.ts';
+import type { TamperKind } from '../../../../shared/model/report/damaged-files.ts';
 
 const entryOf = (path: string, over: Partial<Entry> = {}) =>
   ({ path, type: 'file', inode: 7, links: 1, modifiedAt: 5, place: 'links', ...over }) as Entry;

@@ -1,13 +1,12 @@
-// A killed move leaves a file on two subvolumes. Mortar must name it and wait, and the commands of the guide must repair it.
+// A killed move leaves a file on two subvolumes. Mortar must name it and wait, and continue after `mortar repair`.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { runMortar } from '../../coordinator/cli/run-mortar.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { skipLinkCheck } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { killDuring, slowMoves } from '../machinery/faults/kill-move.ts';
-import { codeUnder } from '../machinery/operator/read-guide.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { type MortarLab, planLimitMs, startMortarLab, startPlan, untilReported } from '../mortar.ts';
+import { runRepair } from './run-repair.ts';
 
 /** The rebalance is first, because it moves no files to a fuller disk. */
 const cases = [
@@ -20,27 +19,11 @@ for (const distribution of triedDistributions()) {
     let mortar: MortarLab;
     const sh = (script: string) => mortar.lab.server(1).sh(script);
     const findings = async () => (await mortar.get('/v1/findings?code=files-half-moved')).items;
-    const run = async (word: string) =>
-      expect(await runMortar([word], { url: mortar.url })).toMatchObject({ code: 0 });
 
     beforeAll(async () => {
       mortar = await startMortarLab({ name: `half-${distribution}`, distribution, servers: 1 });
     });
     afterAll(() => mortar?.stop());
-
-    /** Follows the guide for each marked file, which must include those that a mount has listed `twice`. */
-    async function repair(volume: string, twice: readonly string[]): Promise<void> {
-      const guide = (heading: string) => codeUnder('recovery.md', heading).replaceAll('films', volume);
-      const search = guide('Find the files');
-      const marked = (await sh(search)).trim().split('\n');
-      expect(marked).toEqual(expect.arrayContaining(twice.map((name) => `d/${name}`)));
-      for (const path of marked) {
-        const check = search + guide('Check a file').replace('2026/harbour.mkv', path);
-        const [gfid = ''] = (await sh(check)).match(/0x\w{32}/) ?? [];
-        const others = await sh(search + guide('Find a new name').replace(/0x\w{32}/, gfid));
-        await sh(check + guide(others.includes('/bricks/') ? 'Delete the old copy' : 'Keep the only copy'));
-      }
-    }
 
     test.each(cases)(
       'a killed $request.goal continues after their repair',
@@ -86,12 +69,12 @@ for (const distribution of triedDistributions()) {
         });
         expect(JSON.stringify(shrink.body)).toContain('half-moved file');
 
-        await run('freeze');
-        await repair(volume, twice);
-        expect(await sh(`find ${from} -name '${twice[0]}' -o -type f -perm 1000 -links 1`)).toBe('');
-        await mortar.until('the finding to end', async () => (await findings()).length === 0);
-        await run('thaw');
+        const preview = await runRepair(mortar, ['files-half-moved', `gluster1:${from}`]);
+        for (const name of twice) expect(preview).toContain(`d/${name}`);
+        expect(await sh(`cat /var/backups/mortar/${volume}/*.tar | tar -ti`)).toContain(twice[0]);
+        expect(await sh(`find ${from} -ignore_readdir_race -name '${twice[0]}'`)).toBe('');
         await untilPlan(/^done.*an earlier attempt failed/);
+        expect(await sh(`find ${from} -type f -perm 1000 -links 1`)).toBe('');
         await expectIntact(async () =>
           expect(await inVolume(`diff -r /run/${volume} d >&2; find d -perm /3000; ls d | wc -l`)).toBe(
             '40\n',

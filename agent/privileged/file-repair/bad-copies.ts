@@ -1,0 +1,106 @@
+// Deletes tampered and corrupt copies from a brick, so that they can be healed. The other bricks first check theirs on their own disks: a
+// lookup through a mount would give a gfid to a tampered file, which then looks correct.
+import { unlink } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { counted } from '../../../shared/lib/counted.ts';
+import type { DamagedFile } from '../../../shared/model/report/damaged-files.ts';
+import { gfidIn, readAttributes } from '../entries/entry-attributes.ts';
+import { gfidLink, pathOfDirectory, pathsOfFile } from '../entries/gfid-paths.ts';
+import { forEachChild, isSameInode, type OpenEntry, placeOf, withEntry } from '../entries/open-entry.ts';
+import { removeCopy } from '../entries/remove-copy.ts';
+import { quarantine } from '../root-observers/read-quarantine.ts';
+import type { Applied } from '../verbs/verb.ts';
+import { judgeEntry, type LinkState } from '../walk/judge-entry.ts';
+import { identityIn, kindOfMode } from '../walk/parse-entries.ts';
+import { isLinkPath } from '../walk/walk-tree.ts';
+import {
+  type BrickCopy,
+  conclude,
+  type FileWork,
+  isPending,
+  leave,
+  namesOf,
+  tryEach,
+  withCopy,
+} from './file-work.ts';
+import { partsAt } from './volume-graph.ts';
+
+type Sign = DamagedFile['sign'];
+
+/** With these signs, a file may not belong to the volume at all. */
+const maybeStray: readonly Sign[] = ['foreign', 'replaced', 'removed'];
+
+export async function checkCopies(work: FileWork): Promise<Applied> {
+  const { results, problems } = await tryEach(work.step.files, async (file) => {
+    const found = await withCopy(file, work, async (copy) => {
+      const sign = await signOf(copy, work);
+      if (sign !== null) leave(`this copy is damaged too (${sign})`);
+      return (await namesOf(copy))[0] ?? leave('GlusterFS has not recorded its name');
+    });
+    return found ?? (maybeStray.includes(file.sign) ? null : leave('this brick has no copy'));
+  });
+  return conclude(`found good copies of ${counted(results.length, 'file')}`, problems);
+}
+
+export async function discardCopies(work: FileWork): Promise<Applied> {
+  const { step } = work;
+  const { results, problems } = await tryEach(step.files, async (file) => {
+    const saved = await withCopy(file, work, async (copy) => {
+      if ((await signOf(copy, work)) !== file.sign) return null;
+      const [name = copy.path] = await namesOf(copy);
+      await expectNoSource(copy, file.sign, work);
+      if (copy.stats.isDirectory()) await expectAllForeign(copy, work);
+      return `${name} as ${(await removeCopy(copy, step.volume, work)).archive}`;
+    });
+    // The brick only deletes the entry of a file that it has in memory.
+    if (file.sign === 'corrupt')
+      await withEntry(step.path, `${quarantine}/${file.gfid}`, (entry) => unlink(placeOf(entry)));
+    return saved;
+  });
+  const { kind, message } = conclude(`deleted ${counted(results.length, 'file')}`, problems);
+  return { kind, message: [message, ...results].join('; saved ') };
+}
+
+async function signOf(copy: BrickCopy, { hasTimes }: FileWork): Promise<Sign | null> {
+  const { stats, attributes } = copy;
+  if ('trusted.bit-rot.bad-file' in attributes) return 'corrupt';
+  const inode = {
+    ...kindOfMode(Number(stats.mode)),
+    links: Number(stats.nlink),
+    modifiedAt: Number(stats.mtimeMs),
+  };
+  const noted = identityIn(attributes);
+  const identity = noted && { ...noted, link: await linkOf(copy, noted.gfid) };
+  const asLink = isLinkPath(copy.path) ? judgeEntry({ ...inode, place: 'links' }, hasTimes) : null;
+  return asLink ?? judgeEntry({ ...inode, place: 'names', identity }, hasTimes);
+}
+
+async function linkOf(copy: BrickCopy, gfid: string): Promise<LinkState> {
+  const state = await withEntry<LinkState>(copy.root, gfidLink(gfid), async ({ stats }) => {
+    const isSame = copy.stats.isDirectory()
+      ? (await pathOfDirectory(copy.root, gfid)) === copy.path
+      : isSameInode(stats, copy.stats);
+    return isSame ? 'same' : 'other';
+  });
+  return state ?? 'absent';
+}
+
+/** The copy may have writes that the others lack. And a heal from its directory would delete the name on the other bricks too. */
+async function expectNoSource(copy: BrickCopy, sign: Sign, work: FileWork): Promise<void> {
+  const own = partsAt(work.graph, work.step.position);
+  const others = work.graph.bricks.filter((brick) => brick !== own && brick.subvolume === own.subvolume);
+  const marks = others.map(({ client }) => `trusted.afr.${client}`);
+  // This mark does not say which brick is outdated, and each write sets it if a fragment is corrupt.
+  if (sign !== 'corrupt') marks.push('trusted.ec.dirty');
+  const isSource = (entry: BrickCopy): boolean => marks.some((name) => isPending(entry, name));
+  if (isSource(copy)) leave('it has changes that another brick may lack');
+  for (const path of new Set([copy.path, ...(await pathsOfFile(copy.root, copy.attributes))].map(dirname)))
+    if (await withCopy({ path }, work, isSource)) leave('its directory has a pending heal');
+}
+
+/** The other bricks have the files of a moved directory under paths that the heal would not look up. */
+async function expectAllForeign(entry: OpenEntry, work: FileWork): Promise<void> {
+  if (gfidIn(await readAttributes(entry, work.runCommand)) !== null)
+    leave(`${entry.path} was moved or copied from another place of the brick; undo that`);
+  await forEachChild(entry, (child) => expectAllForeign(child, work));
+}

@@ -1,0 +1,22 @@
+// The rule of the stages of a repair of files. Deleted copies are healed even if the plan fails or is cancelled, because nothing else
+// records that they are missing.
+import { healAfter } from '../../../shared/model/plan/repair-files.ts';
+import { closedFileGates } from '../gates/file-repair-gates.ts';
+import { serverRule } from './server-rules.ts';
+import { type StepRule, volumeOfStep } from './step-rule.ts';
+
+export const repairFilesRule: StepRule<'repair-files'> = serverRule({
+  /** The agent stops after 10 min. */
+  limitMs: 660_000,
+
+  whyNotYet(step, cluster) {
+    const volume = volumeOfStep(step, cluster);
+    if (volume === undefined) return `no server knows ${step.volume}`;
+    return closedFileGates(cluster, volume, step.stage)[0] ?? null;
+  },
+
+  stop: (step, _, done) =>
+    step.stage !== 'discard' || done.some((each) => each.kind === step.kind && each.stage === 'heal')
+      ? null
+      : healAfter(step),
+});

@@ -1,0 +1,44 @@
+// The work of one brick in a repair of files. A bad copy takes `check` on the other bricks, `discard` on its own, and `heal` on another.
+// A half-moved file takes `settle` on one brick, after `save` on the others if they have different fragments.
+import { type Static, Type } from 'typebox';
+import { counted } from '../../lib/counted.ts';
+import { AbsolutePath, ServerName, VolumeId, VolumeName } from '../names.ts';
+import { DamagedFiles } from '../report/damaged-files.ts';
+import { OneOf } from '../schema.ts';
+import { describeSavedPlace } from './saved-copies.ts';
+
+/** `position` counts the bricks of the volume from 0. */
+const brick = { server: ServerName, path: AbsolutePath, position: Type.Integer({ minimum: 0 }) };
+
+export const RepairFiles = Type.Object({
+  kind: Type.Literal('repair-files'),
+  stage: OneOf(['check', 'discard', 'heal', 'save', 'settle'] as const),
+  volume: VolumeName,
+  volumeId: VolumeId,
+  ...brick,
+  /** For `discard` the brick that heals, and for `heal` the one that is healed. */
+  partner: Type.Optional(Type.Object(brick)),
+  files: DamagedFiles,
+  /** Whether the finding may have more files than these. */
+  isPartial: Type.Boolean(),
+});
+export type RepairFiles = Static<typeof RepairFiles>;
+
+/** The step that must follow a `discard`. */
+export function healAfter(step: RepairFiles): RepairFiles {
+  const { server, path, position, partner } = step;
+  return { ...step, ...partner, stage: 'heal', partner: { server, path, position } };
+}
+
+export function describeRepairFiles({ stage, server, path, volume, files }: RepairFiles): string {
+  const what = counted(files.length, 'file');
+  const brick = `${server}:${path}`;
+  const place = `${server}:${describeSavedPlace(volume)}`;
+  return {
+    check: `check the copies of ${what} on ${brick}`,
+    discard: `delete ${what} from ${brick}, after saving to ${place}`,
+    heal: `heal the deleted files that ${brick} has`,
+    save: `save the fragments of ${what} on ${brick} to ${place}`,
+    settle: `end the move of ${what} on ${brick}: keep an only copy, and delete an old one after saving it to ${place}`,
+  }[stage];
+}

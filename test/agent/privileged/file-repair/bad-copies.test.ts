@@ -1,0 +1,62 @@
+// What keeps a bad copy from being deleted, on a real directory. lab/remedies/bad-copies.test.ts has the whole repair.
+import { expect, onTestFinished, test } from 'vitest';
+import { checkCopies, discardCopies } from '../../../../agent/privileged/file-repair/bad-copies.ts';
+import type { FileWork } from '../../../../agent/privileged/file-repair/file-work.ts';
+import type { RepairFiles } from '../../../../shared/model/plan/repair-files.ts';
+import type { DamagedFile } from '../../../../shared/model/report/damaged-files.ts';
+import { describeWithAttributes, type ScratchBrick, scratchBrick } from '../entries/scratch-brick.ts';
+
+const gfid = '00000000-0000-0000-0000-000000000003';
+const corrupt: DamagedFile = { sign: 'corrupt', path: 'd/f', gfid };
+const good = 'mkdir d; adopt d 2; echo text >d/f; adopt d/f 3 2';
+const bad = `${good}; setfattr -n trusted.bit-rot.bad-file -v 1 d/f; install -D /dev/null .glusterfs/quarantine/${gfid}`;
+const blame = (client: string, path: string): string => `setfattr -n trusted.afr.${client} -v 0x01 ${path}`;
+
+function workOn({ brick, edges }: ScratchBrick, ...files: DamagedFile[]): FileWork {
+  const step = { volume: 'films', path: brick, position: 0, files } as RepairFiles;
+  const bricks = ['own', 'other'].map((client) => ({ client, subvolume: 'set' }));
+  return { ...edges, step, graph: { path: '', bricks }, hasTimes: true };
+}
+
+describeWithAttributes('bad copies', () => {
+  test.each<[string, string, DamagedFile, string]>([
+    ['a good copy', good, corrupt, 'begun'],
+    ['a corrupt copy', bad, corrupt, 'failed'],
+    ['a removed copy', `${good}; rm d/f`, corrupt, 'failed'],
+    ['no copy', '', corrupt, 'failed'],
+    ['no copy of a foreign file', '', { sign: 'foreign', path: 'f' }, 'begun'],
+    ['the same foreign file', 'touch f', { sign: 'foreign', path: 'f' }, 'failed'],
+  ])('are checked on another brick with %s', async (_, setup, file, kind) => {
+    expect(await checkCopies(workOn(scratchBrick(setup), file))).toMatchObject({ kind });
+  });
+
+  test('leave the quarantine, even if they have missed writes, and the step can be repeated', async () => {
+    const on = scratchBrick(`${bad}; ${blame('own', 'd/f')}`);
+    expect((await discardCopies(workOn(on, corrupt))).message).toMatch(/^deleted 1 file; saved d\/f as /);
+    expect(await discardCopies(workOn(on, corrupt))).toEqual({ kind: 'begun', message: 'deleted 0 files' });
+    expect(on.sh('find -type f; tar -xOf ../saved/films/*.tar')).toBe('text');
+  });
+
+  test.each<[string, string, DamagedFile]>([
+    ['deleted 1 file;', good, corrupt],
+    ['another brick may lack', `${bad}; ${blame('other', 'd/f')}`, corrupt],
+    ['directory has a pending heal', `${bad}; ${blame('other', 'd')}`, corrupt],
+    ['was moved or copied', `${good}; mv d moved`, { sign: 'replaced', path: 'moved' }],
+    ['new/f was moved', `${good}; mkdir new; mv d/f new`, { sign: 'foreign', path: 'new' }],
+  ])('stay while others are deleted: %s', async (why, setup, file) => {
+    const on = scratchBrick(`${setup}; mkdir stray; echo stray >stray/f`);
+    expect((await discardCopies(workOn(on, file, { sign: 'foreign', path: 'stray' }))).message).toContain(
+      why,
+    );
+    expect(on.sh('cat */f')).toBe('text');
+  });
+
+  test('stay while a brick has them open', async () => {
+    const on = scratchBrick(bad);
+    const pid = on.sh(`cp /bin/sleep ../glusterfsd; ../glusterfsd 60 <d/f >/dev/null 2>&1 &
+      until grep -q glusterfsd /proc/$!/comm; do :; done; echo $!`);
+    onTestFinished(() => void process.kill(Number(pid)));
+    expect((await discardCopies(workOn(on, corrupt))).message).toContain('open; stop the programs');
+    expect(on.sh('cat d/f')).toBe('text');
+  });
+});
