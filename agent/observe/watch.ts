@@ -50,6 +50,7 @@ const hostsPath = '/etc/hosts';
 /** The sections that an order may have changed. A needless look at Gluster would delay the order that follows a new directory. */
 export function sectionsChangedBy(step: StepKind, outcome: OutcomeKind): readonly SectionName[] {
   if (step === 'make-brick-directory' && outcome === 'done') return ['slots'];
+  if (step === 'trim-thin-pool' || step === 'extend-thin-pool') return ['thinPools'];
   // An expansion may follow, which depends on the deleted files of the bricks.
   if (step === 'reclaim-space') return ['filesystems', 'bricks'];
   return ['gluster', 'slots', 'bricks', 'filesystems', 'ports'];

@@ -3,7 +3,7 @@ import { type Static, Type } from 'typebox';
 import { formatBytes } from '../../shared/lib/bytes.ts';
 import { AbsolutePath } from '../../shared/model/names.ts';
 import { VolumeGroup } from '../../shared/model/plan/provided-disk.ts';
-import { Strict } from '../../shared/model/schema.ts';
+import { Described, Strict } from '../../shared/model/schema.ts';
 import type { ConfigProblem } from '../../shared/runtime/config-problems.ts';
 import { mostDisksPerServer } from '../core/cluster/disk-supply.ts';
 
@@ -23,6 +23,7 @@ export const DisksConfig = Strict({
   command: Type.Optional(AbsolutePath),
   /** The LVM volume group of every server. */
   volume_group: Type.Optional(VolumeGroup),
+  thin_pool: Type.Optional(Described(VolumeGroup, 'the name of a thin pool in volume_group, such as "pool"')),
   openstack: Type.Optional(OpenstackConfig),
   /** The size of a new disk. */
   size: Type.Integer({
@@ -49,6 +50,8 @@ const providers = ['command', 'volume_group', 'openstack'] as const;
 /** Returns what prevents `config` from naming exactly one provider, with limits that it can meet. */
 export function findDiskProblems(config: DisksConfig): ConfigProblem[] {
   const chosen = providers.filter((key) => config[key] !== undefined);
+  if (config.thin_pool !== undefined && config.volume_group === undefined)
+    return [{ pointer: '/disks/thin_pool', sentence: 'also set volume_group, the group of this pool' }];
   if (chosen.length === 1) return findWrongLimits(config);
   const sentence =
     chosen.length === 0 ? `set one of ${providers.join(', ')}` : `set only one of ${chosen.join(' and ')}`;

@@ -23,6 +23,7 @@ export function openDisks(config: DisksConfig): DiskSetup {
       disksPerServer: per_server,
       monthlyCost: monthly_cost,
       volumeGroup: volume_group,
+      ...(config.thin_pool !== undefined && { thinPool: `${volume_group}/${config.thin_pool}` }),
     },
     provider: providerIn(config),
   };

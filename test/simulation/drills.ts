@@ -36,6 +36,13 @@ const worlds = {
     volumes: volumeOn(1, 85),
     jobs: [request(grow)],
   },
+  'thin-pool': {
+    servers: serversWith(1, ['mounted']),
+    volumes: volumeOn(1, 43),
+    thinPoolBytes: sizeBytes / 2,
+    policy: { ...automatic, thinPools: { allow: ['data/pool'], maxSizeBytes: null } },
+    jobs: [],
+  },
   'logical-volume': {
     servers: serversWith(1, ['mounted']),
     volumes: volumeOn(1, 85),
@@ -106,6 +113,8 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'add-brick': 'expansion',
   'fix-layout': 'expansion',
   'reclaim-space': 'enlargement',
+  'trim-thin-pool': 'thin-pool',
+  'extend-thin-pool': 'thin-pool',
   'mark-directories': 'preparation',
   'grow-filesystem': 'enlargement',
   'provide-disk': 'logical-volume',

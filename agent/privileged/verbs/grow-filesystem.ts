@@ -5,6 +5,7 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { isReadOnly } from '../../../shared/lib/mount-table.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { CommandResult } from '../../../shared/runtime/run-command.ts';
+import { changeLogicalVolume, lvmSize, readLogicalVolume } from '../disks/lvm.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 
 type GrowFilesystem = StepOf<'grow-filesystem'>;
@@ -17,12 +18,15 @@ export const growFilesystem: Verb<'grow-filesystem'> = {
   async isDone(step, edges) {
     if ((await whyNotGrow(step, edges)) !== null) return false;
     const deviceBytes = await readDeviceBytes(step, edges);
+    if (step.thinPool !== undefined && deviceBytes < step.deviceBytes) return false;
     return (await readFilesystemBytes(step, edges)) + leastGainBytes > deviceBytes;
   },
 
   async apply(step, edges): Promise<Applied> {
     const why = await whyNotGrow(step, edges);
     if (why !== null) return refused(why);
+    const enlarged = await enlargeThinVolume(step, edges);
+    if (enlarged !== null && enlarged.kind !== 'applied') return enlarged;
     const [file, ...args] =
       step.type === 'xfs'
         ? ['/usr/sbin/xfs_growfs', '-d', step.mountPoint]
@@ -35,6 +39,15 @@ export const growFilesystem: Verb<'grow-filesystem'> = {
     return { kind: 'failed', message: `${file}: ${words.slice(0, 1000)}` };
   },
 };
+
+/** Null if the device needs no change. */
+async function enlargeThinVolume(step: GrowFilesystem, edges: StepEdges): Promise<Applied | null> {
+  const { thinPool, device, deviceBytes } = step;
+  if (thinPool === undefined || (await readDeviceBytes(step, edges)) >= deviceBytes) return null;
+  const names = await readLogicalVolume('vg_name,pool_lv', [device], edges.runCommand);
+  if (names.join('/') !== thinPool) return refused(`${device} is not a volume of the thin pool ${thinPool}`);
+  return changeLogicalVolume('lvextend', [`--size=${lvmSize(deviceBytes)}`, device], edges.runCommand);
+}
 
 async function whyNotGrow(
   { mountPoint, device, type }: GrowFilesystem,

@@ -21,6 +21,7 @@ import { setOption, setThrottle } from './set-option.ts';
 import { setShare } from './set-share.ts';
 import { startGlusterd } from './start-glusterd.ts';
 import { startVolume } from './start-volume.ts';
+import { extendThinPool, trimThinPool } from './thin-pool.ts';
 import type { Verb } from './verb.ts';
 
 export const verbs: { [K in StepKind]: Verb<K> } = {
@@ -50,5 +51,7 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'create-session': createSession,
   'start-session': startSession,
   'reclaim-space': reclaimSpace,
+  'trim-thin-pool': trimThinPool,
+  'extend-thin-pool': extendThinPool,
   'mark-directories': markDirectories,
 };

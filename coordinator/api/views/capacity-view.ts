@@ -6,6 +6,7 @@ import { VolumeName } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import { totalSpace, weighSubvolumes } from '../../core/cluster/counted-space.ts';
+import { spaceUnder } from '../../core/cluster/server-space.ts';
 import type { State } from '../../core/cluster/state.ts';
 import { type SubvolumeKey, subvolumeKey } from '../../core/cluster/subvolume-key.ts';
 import type { Sample } from '../../core/forecast/sample.ts';
@@ -97,13 +98,10 @@ function sumNow(subvolumes: readonly PresentUse[], pastOf: PastOf): Omit<Sample,
 }
 
 function emptySlotsOf({ slots }: Cluster): CapacityView['emptySlots'] {
-  const empty = slots.flatMap(({ server, slot, bricks, filesystem }) =>
-    slot.problem === null && bricks.length === 0 && filesystem !== null
-      ? [[`${server} ${filesystem.deviceNumber}`, filesystem.freeBytes] as const]
-      : [],
+  const empty = slots.filter(
+    ({ slot, bricks, filesystem }) => slot.problem === null && bricks.length === 0 && filesystem !== null,
   );
-  // Several slots can be on one filesystem.
-  return { total: empty.length, freeBytes: new Map(empty).values().reduce((a, b) => a + b, 0) };
+  return { total: empty.length, freeBytes: spaceUnder(empty)?.freeBytes ?? 0 };
 }
 
 function expansionsIn({ plans }: State, from: number): CapacityView['expansions'] {

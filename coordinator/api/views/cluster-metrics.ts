@@ -1,4 +1,4 @@
-// Prometheus metrics of the cluster, PURE. Labels are only servers, slots, bricks, subvolumes, volumes and open plans, never texts, times
+// Prometheus metrics of the cluster, PURE. Labels are only servers, thin pools, slots, bricks, subvolumes, volumes and open plans, never texts, times
 // or users. This limits the number of series.
 import type { Notified } from '../../../shared/model/findings/notification.ts';
 import { reaches } from '../../../shared/model/mesh/view.ts';
@@ -18,6 +18,7 @@ import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { viewForecast } from './forecast-view.ts';
 import { viewHealth } from './health-view.ts';
+import { type ThinPoolView, viewThinPools } from './thin-pool-view.ts';
 
 const seconds = (ms: number | null): number | null => (ms === null ? null : ms / 1000);
 const info = (help: string): Gauge<unknown> => [`${help}; always 1`, () => 1];
@@ -34,6 +35,18 @@ const slotGauges: Record<string, Gauge<ClusterSlot>> = {
   mortar_slot_usable: ['Whether bricks can be placed on the slot', ({ slot }) => slot.problem === null],
   mortar_slot_size_bytes: ['Size of its filesystem', ({ filesystem }) => filesystem?.sizeBytes ?? null],
   mortar_slot_free_bytes: ['Free space on its filesystem', ({ filesystem }) => filesystem?.freeBytes ?? null],
+};
+
+const thinPoolGauges: Record<string, Gauge<ThinPoolView>> = {
+  mortar_thin_pool_writable: [
+    'Whether the thin pool takes writes',
+    ({ mode }) => (mode === 'unknown' ? null : mode === 'writable'),
+  ],
+  mortar_thin_pool_size_bytes: ['Size of its data', (pool) => pool.sizeBytes],
+  mortar_thin_pool_free_bytes: ['Free space for data', (pool) => pool.freeBytes],
+  mortar_thin_pool_metadata_size_bytes: ['Size of its metadata', (pool) => pool.metadataSizeBytes],
+  mortar_thin_pool_metadata_free_bytes: ['Free space for metadata', (pool) => pool.metadataFreeBytes],
+  mortar_thin_pool_group_free_bytes: ['Free space in its volume group', (pool) => pool.groupFreeBytes],
 };
 
 /** A part of a volume together with the volume. */
@@ -152,6 +165,8 @@ export function* exposeCluster(snapshot: Snapshot): Generator<string> {
     }),
     { mortar_server_info: info('Zone and versions of the server') },
   );
+  const pools = cluster.servers.flatMap(viewThinPools);
+  yield exposeGauges(pools, ({ server, name }) => ({ server, pool: name }), thinPoolGauges);
   yield exposeGauges(cluster.slots, ({ server, slot }) => ({ server, path: slot.path }), slotGauges);
   yield exposeGauges(
     bricks,

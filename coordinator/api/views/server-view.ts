@@ -18,6 +18,7 @@ import type { Snapshot } from '../../loop/snapshot.ts';
 import { countStates } from './brick-view.ts';
 import { Amount, Count } from './page.ts';
 import { SlotView, viewSlots } from './slot-view.ts';
+import { ThinPoolView, viewThinPools } from './thin-pool-view.ts';
 
 const sectionNames = Object.keys(sectionValues) as SectionName[];
 
@@ -64,6 +65,8 @@ const summary = {
   slots: Nullable(Type.Object({ total: Count, usable: Count })),
   bricks: Nullable(BrickCounts),
   space: Nullable(SpaceView),
+  /** Missing if none is reported. */
+  thinPools: Type.Optional(Type.Array(ThinPoolView)),
   /** Findings about the server and its components, without muted ones. */
   findings: Type.Object({ critical: Count, warning: Count }),
   /** Parts of the report that could not be collected. */
@@ -98,6 +101,7 @@ export function summarizeServer(
   const reportAgeMs = Math.max(0, now - reportAt);
   const beatAgeMs = beatAt === null ? null : Math.max(0, now - beatAt);
   const slots = seen(report.sections.slots);
+  const thinPools = viewThinPools(server);
   return {
     name,
     role: server.role,
@@ -122,6 +126,7 @@ export function summarizeServer(
         ? null
         : countBricks(isFresh ? server.bricks : server.bricks.map((brick) => ({ ...brick, isUp: null }))),
     space: spaceOn(cluster, [name]),
+    ...(thinPools.length > 0 && { thinPools }),
     findings: trouble,
     failedSections: sectionNames.filter((section) => isFailed(report.sections[section])),
   };

@@ -4,6 +4,7 @@ import { type Static, Type } from 'typebox';
 import { AbsolutePath, ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { SlotDisk } from '../../../shared/model/report/disk.ts';
 import { isBlankDisk, Slot } from '../../../shared/model/report/slot.ts';
+import { ThinLimit } from '../../../shared/model/report/thin-space.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpace } from '../../core/cluster/brick-space.ts';
@@ -35,6 +36,8 @@ export const SlotView = Type.Object({
   /** Size of the filesystem. For a blank disk, its expected size. */
   sizeBytes: Amount,
   freeBytes: Amount,
+  /** Only for a slot in a thin pool, which limits both sizes. Other slots may use the same space. */
+  thinPool: Type.Optional(ThinLimit),
   /** The part of the free space that Gluster reserves. Null if unknown. */
   reservedBytes: Amount,
   inodesFree: Amount,
@@ -90,6 +93,7 @@ function viewSlot({ server, slot, tags, filesystem, isFresh, bricks }: ClusterSl
     filesystemType: isBlank ? null : (filesystem?.type ?? null),
     sizeBytes: filesystem?.sizeBytes ?? null,
     freeBytes: filesystem?.freeBytes ?? null,
+    ...(filesystem?.thinPool && { thinPool: filesystem.thinPool }),
     inodesFree: isBlank ? null : (filesystem?.inodesFree ?? null),
     bricks: bricks.map((brick) => ({ volume: brick.volume, path: brick.path as AbsolutePath })),
   };

@@ -1,5 +1,6 @@
-// `mortar df`: shows the capacity of the cluster, its volumes and its zones, and the slots that are free for new bricks.
+// `mortar df`: shows the capacity of the cluster, its volumes, zones and thin pools, and the slots that are free for new bricks.
 import { errorCodeOf } from '../../../shared/lib/errors.ts';
+import { sumWithinPools } from '../../../shared/model/report/thin-space.ts';
 import type { CapacityView } from '../../api/views/capacity-view.ts';
 import type { ServerSummary } from '../../api/views/server-view.ts';
 import type { SlotView } from '../../api/views/slot-view.ts';
@@ -10,7 +11,7 @@ import type { MortarCommand } from '../mortar-command.ts';
 /** Sizes are null if any part is unknown. */
 interface Capacity {
   readonly name: string;
-  readonly kind: 'volumes' | 'volume' | 'slots' | 'zone';
+  readonly kind: 'volumes' | 'volume' | 'slots' | 'zone' | 'thin-pool';
   readonly sizeBytes: number | null;
   readonly freeBytes: number | null;
   /** Slots without bricks that can be used. Null for volumes. */
@@ -53,6 +54,17 @@ function capacitiesOf(
     ...spaces,
     slotsOf('all slots', 'slots', slots),
     ...(byZone.length < 2 ? [] : byZone.map(([zone, some]) => slotsOf(zone, 'zone', some))),
+    ...servers
+      .flatMap(({ thinPools = [] }) => thinPools)
+      .map(
+        ({ server, name, sizeBytes, freeBytes }): Capacity => ({
+          name: `${server}:${name}`,
+          kind: 'thin-pool',
+          sizeBytes,
+          freeBytes,
+          freeSlots: null,
+        }),
+      ),
   ];
 }
 
@@ -60,8 +72,11 @@ function slotsOf(name: string, kind: Capacity['kind'], slots: readonly SlotView[
   const usable = slots.filter(({ problem }) => problem === null);
   // Several slots can be on one filesystem.
   const disks = new Map(usable.map((slot) => [`${slot.server} ${slot.device ?? slot.mountPoint}`, slot]));
+  const known = [...disks.values()].flatMap(({ sizeBytes, freeBytes, ...slot }) =>
+    sizeBytes === null || freeBytes === null ? [] : { ...slot, sizeBytes, freeBytes },
+  );
   return {
-    ...sumOf([...disks.values()]),
+    ...(known.length < disks.size ? { sizeBytes: null, freeBytes: null } : sumWithinPools(known)),
     name,
     kind,
     freeSlots: usable.filter(({ bricks }) => bricks.length === 0).length,
@@ -89,7 +104,7 @@ const capacityList: List<Capacity> = {
     { title: 'NAME', names: 'item', canShrink: true, value: ({ name }) => name },
     {
       title: 'KIND',
-      words: ['volumes', 'volume', 'slots', 'zone'],
+      words: ['volumes', 'volume', 'slots', 'zone', 'thin-pool'],
       canDrop: true,
       value: ({ kind }) => kind,
     },

@@ -1,6 +1,7 @@
 // `mortar servers [NAME]`: lists the servers with the age of their data and any collection errors.
 import { counted } from '../../../shared/lib/counted.ts';
 import type { ServerSummary, ServerView } from '../../api/views/server-view.ts';
+import type { ThinPoolView } from '../../api/views/thin-pool-view.ts';
 import type { Query } from '../client.ts';
 import { type Field, type List, renderList, shareField } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
@@ -86,6 +87,7 @@ function renderServer(server: ServerView, width: number | null): string {
     renderList({ fields: sectionFields, empty: '' }, sections, width),
     renderList({ fields: peerFields, empty: '' }, peers, width),
     renderList({ ...slotList, empty: '' }, server.slotList ?? [], width),
+    renderList({ fields: thinPoolFields, empty: '' }, server.thinPools ?? [], width),
   ];
   return [`${head.map(printable).join('\n')}\n`, ...tables.filter((table) => table !== '')].join('\n');
 }
@@ -97,6 +99,16 @@ const sectionFields: readonly Field<ServerView['sections'][number]>[] = [
     value: ({ seenAgeMs }) => (seenAgeMs === null ? 'never' : ago(seenAgeMs)),
   },
   { title: 'ERROR', isText: true, value: ({ problem }) => problem?.message ?? null },
+];
+
+const thinPoolFields: readonly Field<ThinPoolView>[] = [
+  { title: 'THIN POOL', canShrink: true, value: ({ name }) => name },
+  { title: 'STATE', value: ({ mode }) => mode },
+  { title: 'SIZE', kind: 'bytes', value: (pool) => pool.sizeBytes },
+  { title: 'FREE', kind: 'bytes', value: (pool) => pool.freeBytes },
+  { title: 'METADATA', kind: 'bytes', canDrop: true, value: (pool) => pool.metadataSizeBytes },
+  { title: 'METADATA FREE', kind: 'bytes', value: (pool) => pool.metadataFreeBytes },
+  { title: 'GROUP FREE', kind: 'bytes', value: (pool) => pool.groupFreeBytes },
 ];
 
 const peerFields: readonly Field<NonNullable<ServerView['peerList']>[number]>[] = [

@@ -1,6 +1,7 @@
-// Orders the chores that are due (cluster/chore.ts), one at a time on each server. A freeze stops them, and so does `mode=off` for its volume.
+// Orders the chores that are due (cluster/chore.ts), one at a time in each lane of a server. A freeze stops them, and so does `mode=off` for its volume.
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
+import { laneOf } from '../../../shared/model/plan/chore-steps.ts';
 import { type Order, ticketLifeMs } from '../../../shared/model/plan/order.ts';
 import {
   type Chore,
@@ -16,6 +17,7 @@ import type { State } from '../cluster/state.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { dueMarks } from './mark-directories.ts';
 import { dueReclaims, withFreeSpace } from './reclaim-space.ts';
+import { duePoolChores } from './relieve-thin-pools.ts';
 
 /** The chores of `state` that still matter, with those that are ordered now. */
 export function orderChores(state: State, cluster: Cluster): Chores {
@@ -28,18 +30,26 @@ export function orderChores(state: State, cluster: Cluster): Chores {
   }
   if (state.intent.isFrozen) return chores;
   const busy = new Set(
-    [...chores.values()].flatMap((chore) => (isPending(chore, now) ? chore.order.server : [])),
+    [...chores.values()].flatMap((chore) => (isPending(chore, now) ? laneOn(chore.order.step) : [])),
   );
-  for (const step of [...dueReclaims(state, cluster, chores), ...dueMarks(state, cluster, chores)]) {
+  for (const step of [
+    ...duePoolChores(state, cluster, chores),
+    ...dueReclaims(state, cluster, chores),
+    ...dueMarks(state, cluster, chores),
+  ]) {
     const ticket = serverNamed(cluster, step.server)?.state.report.ticket;
-    if (ticket === undefined || busy.has(step.server)) continue;
-    busy.add(step.server);
+    if (ticket === undefined || busy.has(laneOn(step))) continue;
+    busy.add(laneOn(step));
     const order = { ...orderOf(step, state.epoch, now), ticket };
     const last = chores.get(subjectOf(step));
     const streak = last !== undefined && now - last.order.issuedAt < usualRestMs ? last.streak + 1 : 0;
     chores.set(subjectOf(step), withFreeSpace({ order, outcome: null, streak }, cluster));
   }
   return chores;
+}
+
+function laneOn(step: ChoreStep): string {
+  return `${step.server} ${laneOf(step)}`;
 }
 
 function orderOf(step: ChoreStep, epoch: number, now: number): Chore['order'] {

@@ -1,7 +1,9 @@
 // The space that a brick reports to clients, computed as in Gluster (posix_statfs): storage.reserve is subtracted from the free space, and
-// the bricks of one volume on one filesystem share its space evenly. A mount shows the sum.
+// the bricks of one volume on one filesystem share its space evenly. A mount shows the sum, but does not know that a thin
+// pool may have less.
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import { withinPool } from '../../../shared/model/report/thin-space.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { BrickSpace, ClusterSlot } from './cluster.ts';
 
@@ -15,7 +17,7 @@ const mostOverheadShare = 0.02;
  * does not need it again.
  */
 export function unusedOverhead({ filesystem, bricks }: Pick<ClusterSlot, 'filesystem' | 'bricks'>): number {
-  if (filesystem === null || filesystem.isRoot || bricks.length > 0) return 0;
+  if (filesystem === null || filesystem.isRoot || filesystem.thinPool || bricks.length > 0) return 0;
   const { sizeBytes, freeBytes, rootFreeBytes = 0 } = filesystem;
   return Math.min(sizeBytes - freeBytes - rootFreeBytes, sizeBytes * mostOverheadShare);
 }
@@ -25,24 +27,29 @@ const defaultReserve = '1';
 
 /**
  * The space of a brick of `volume` on `filesystem`, which holds `bricks` bricks of the volume; null if storage.reserve has an invalid
- * value.
+ * value, or the fill of its thin pool is unknown.
  */
 export function brickSpace(
   { options }: Pick<Volume, 'options'>,
-  filesystem: Pick<Filesystem, 'sizeBytes' | 'freeBytes' | 'rootFreeBytes' | 'usage'>,
+  filesystem: Pick<Filesystem, 'sizeBytes' | 'freeBytes' | 'rootFreeBytes' | 'usage' | 'thinPool'>,
   bricks = 1,
 ): BrickSpace | null {
   const reserveOf = parseReserve(options);
-  if (reserveOf === null) return null;
+  const limit = withinPool(filesystem);
+  if (reserveOf === null || limit === null) return null;
   const { sizeBytes, freeBytes, rootFreeBytes = 0 } = filesystem;
   const unusedBytes = freeBytes + rootFreeBytes;
-  const reservedBytes = Math.min(unusedBytes, reserveOf(sizeBytes));
-  const systemBytes = systemBytesOf(sizeBytes - unusedBytes, filesystem.usage);
+  const heldBytes = sizeBytes - unusedBytes - systemBytesOf(sizeBytes - unusedBytes, filesystem.usage);
+  const unreservedBytes = Math.max(0, unusedBytes - reserveOf(sizeBytes));
+  // A pool that ends before the reserve begins keeps nothing for it.
+  const backedBytes = limit.freeBytes < freeBytes ? limit.freeBytes : unusedBytes;
+  const reservedBytes = Math.max(0, backedBytes - unreservedBytes);
+  const systemBytes = limit.sizeBytes - backedBytes - heldBytes;
   const share = (bytes: number): number => Math.floor(bytes / bricks);
   return {
-    sizeBytes: share(sizeBytes),
-    freeBytes: share(Math.min(freeBytes, unusedBytes - reservedBytes)),
-    heldBytes: share(sizeBytes - unusedBytes - systemBytes),
+    sizeBytes: share(limit.sizeBytes),
+    freeBytes: share(Math.min(limit.freeBytes, unreservedBytes)),
+    heldBytes: share(heldBytes),
     ...(systemBytes > 0 && { systemBytes: share(systemBytes) }),
     reservedBytes: share(reservedBytes),
   };

@@ -5,8 +5,10 @@ import { minuteMs } from '../../../shared/lib/time.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
 import { type Order, type Outcome, ticketLifeMs } from '../../../shared/model/plan/order.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { poolSubject } from './pools-in-use.ts';
 
-export type ChoreStep = StepOf<'reclaim-space' | 'mark-directories'>;
+type PoolChoreKind = 'trim-thin-pool' | 'extend-thin-pool';
+export type ChoreStep = StepOf<'reclaim-space' | 'mark-directories' | PoolChoreKind>;
 
 export interface Chore {
   readonly order: Order & { readonly step: ChoreStep };
@@ -26,7 +28,12 @@ export const usualRestMs = 5 * minuteMs;
 /** What the orders of chores have in place of a plan. */
 export const noPlan = 'no-plan' as PlanId;
 
+export function poolChoreSubject(kind: PoolChoreKind, pool: string): string {
+  return `${kind} ${pool}`;
+}
+
 export function subjectOf(step: ChoreStep): string {
+  if ('pool' in step) return poolChoreSubject(step.kind, poolSubject(step.server, step.pool));
   return step.kind === 'reclaim-space' ? `${step.server}:${step.mountPoint}` : step.volumeId;
 }
 

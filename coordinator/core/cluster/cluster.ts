@@ -46,6 +46,7 @@ export interface ClusterSlot {
   readonly tags: readonly string[];
   /**
    * The mounted filesystem with the free space of the newest beat; for a blank disk, the one that it will get. Null if missing or unknown.
+   * It has no more space than its thin pool.
    */
   readonly filesystem: Filesystem | null;
   readonly isFresh: boolean;
@@ -61,7 +62,7 @@ export interface BrickSpace {
   readonly freeBytes: number;
   /** The written bytes. Together with `systemBytes` and `reservedBytes` they are the used space in `df`. */
   readonly heldBytes: number;
-  /** What a root filesystem holds outside its bricks, which no heal or move copies. Missing on other filesystems, and until it is measured. */
+  /** What a root filesystem or a thin pool holds outside the bricks, which no heal or move copies. Missing elsewhere, and until it is measured. */
   readonly systemBytes?: number;
   /** The part of the rest that storage.reserve keeps free. */
   readonly reservedBytes: number;

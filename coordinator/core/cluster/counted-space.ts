@@ -1,6 +1,10 @@
 // Volumes with bricks on the same filesystems each show the whole size and usage of these. In sums, a filesystem counts for only one of them.
+// Likewise, the filesystems of a thin pool together count no more than the pool.
+
+import type { Room } from '../../../shared/model/report/thin-pool.ts';
 import { dataBricksPerSubvolume, subvolumeSize } from '../../../shared/model/volume/volume.ts';
-import { type ClusterVolume, dataFilesystemsOf, type Subvolume } from './cluster.ts';
+import { bricksOf, type ClusterVolume, dataFilesystemsOf, type Subvolume } from './cluster.ts';
+import { poolKeyOf, sharePools } from './share-pools.ts';
 import type { State } from './state.ts';
 import { subvolumeKey } from './subvolume-key.ts';
 import { mountedSpace } from './volume-space.ts';
@@ -11,8 +15,14 @@ type TotalSpace = Readonly<Record<'sizeBytes' | 'usedBytes' | 'freeBytes', numbe
 /**
  * The factor with which each subvolume counts. A filesystem counts as much as for the type that gets the most out of it. That amount goes to
  * the volume with the longest of `histories`, so that a new volume does not hide the past. Only then can a factor exceed 1.
+ * Thin pools are divided by `key`.
  */
-export function weighSubvolumes(volumes: readonly ClusterVolume[], histories?: State['histories']): Weights {
+export function weighSubvolumes(
+  volumes: readonly ClusterVolume[],
+  histories?: State['histories'],
+  key: keyof Room = 'sizeBytes',
+): Weights {
+  const partOf = sharePools(volumes.flatMap(bricksOf), key);
   const all = volumes.flatMap((volume) =>
     volume.subvolumes.map((subvolume) => {
       const history = histories?.get(subvolumeKey(volume.volume.id, subvolume));
@@ -39,7 +49,10 @@ export function weighSubvolumes(volumes: readonly ClusterVolume[], histories?: S
       (total, each) => total + (share === 0 ? 1 : (bestShares.get(each) ?? 0) / share),
       0,
     );
-    weights.set(subvolume, filesystems.length === 0 ? 1 : sum / filesystems.length);
+    weights.set(
+      subvolume,
+      filesystems.length === 0 ? 1 : (Math.min(...subvolume.bricks.map(partOf)) * sum) / filesystems.length,
+    );
   }
   return weights;
 }
@@ -63,24 +76,30 @@ export function totalSpace(volumes: readonly ClusterVolume[]): TotalSpace | null
 function spaceOfGroup(group: readonly ClusterVolume[]): TotalSpace {
   const [first] = group;
   if (group.length === 1 && first?.mounted) return first.mounted;
-  const weights = weighSubvolumes(group);
   const withoutQuota = group.flatMap(({ volume, subvolumes }) =>
     subvolumes.map((subvolume) => ({
       space: mountedSpace(volume, [subvolume], { kind: 'none' }),
-      weight: weights.get(subvolume) ?? 1,
+      subvolume,
     })),
   );
-  const total = (key: keyof TotalSpace): number =>
-    Math.min(
+  const total = (key: keyof Room): number => {
+    const weights = weighSubvolumes(group, undefined, key);
+    return Math.min(
       group.reduce((sum, { mounted }) => sum + (mounted?.[key] ?? 0), 0),
-      Math.round(withoutQuota.reduce((sum, { space, weight }) => sum + weight * (space?.[key] ?? 0), 0)),
+      Math.round(
+        withoutQuota.reduce(
+          (sum, { space, subvolume }) => sum + (weights.get(subvolume) ?? 1) * (space?.[key] ?? 0),
+          0,
+        ),
+      ),
     );
+  };
   const [sizeBytes, freeBytes] = [total('sizeBytes'), total('freeBytes')];
   // As for one volume, the part of a quota that the disks cannot provide counts as used.
   return { sizeBytes, usedBytes: sizeBytes - freeBytes, freeBytes };
 }
 
-/** Volumes are in one group if they share a filesystem, directly or through other volumes. */
+/** Volumes are in one group if they share a filesystem or a thin pool, directly or through other volumes. */
 function groupByFilesystems(volumes: readonly ClusterVolume[]): ClusterVolume[][] {
   const mergedInto = new Map<ClusterVolume, ClusterVolume>();
   const leaderOf = (volume: ClusterVolume): ClusterVolume => {
@@ -89,7 +108,11 @@ function groupByFilesystems(volumes: readonly ClusterVolume[]): ClusterVolume[][
   };
   const firstUsers = new Map<string, ClusterVolume>();
   for (const volume of volumes) {
-    for (const filesystem of volume.subvolumes.flatMap((subvolume) => dataFilesystemsOf(subvolume))) {
+    const bricks = bricksOf(volume);
+    for (const filesystem of [
+      ...dataFilesystemsOf({ bricks }),
+      ...bricks.flatMap((brick) => poolKeyOf(brick) ?? []),
+    ]) {
       const first = firstUsers.get(filesystem) ?? volume;
       firstUsers.set(filesystem, first);
       if (leaderOf(first) !== leaderOf(volume)) mergedInto.set(leaderOf(volume), leaderOf(first));

@@ -15,6 +15,8 @@ export interface DiskSupply {
   readonly monthlyCost: number | null;
   /** The LVM volume group of each server; null if the coordinator calls the provider. */
   readonly volumeGroup: string | null;
+  /** The thin pool in that group, as GROUP/POOL; missing if the logical volumes are not thin. */
+  readonly thinPool?: string;
   /** The newest list; null before the first one. */
   readonly listed: Listing | null;
   /** Why the newest call failed, in one sentence; null if it succeeded. */

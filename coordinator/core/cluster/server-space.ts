@@ -1,5 +1,7 @@
 // The space that servers offer for bricks: the filesystems of their usable slots, each counted once.
 import type { ServerName } from '../../../shared/model/names.ts';
+import { percentFree } from '../../../shared/model/report/thin-pool.ts';
+import { sumWithinPools, withinPool } from '../../../shared/model/report/thin-space.ts';
 import { type Cluster, type ClusterServer, type ClusterSlot, serverNamed } from './cluster.ts';
 import { slotsOfServer } from './cluster-index.ts';
 
@@ -12,7 +14,7 @@ export interface ServerSpace {
 
 /** The total space of the servers called `names`; null if no usable slot is known. */
 export function spaceOn(cluster: Cluster, names: readonly ServerName[]): ServerSpace | null {
-  const space = together(names.flatMap((name) => spaceUnder(slotsOfServer(cluster, name)) ?? []));
+  const space = spaceUnder(names.flatMap((name) => slotsOfServer(cluster, name)));
   const underBricks = names.flatMap((name) => serverNamed(cluster, name) ?? []).map(leastFreeUnderBricks);
   return space && { ...space, leastFreePercent: Math.min(space.leastFreePercent, ...underBricks) };
 }
@@ -24,25 +26,16 @@ function leastFreeUnderBricks({ bricks, filesystems }: ClusterServer): number {
   const used = filesystems.filter(
     ({ mountPoint, sizeBytes }) => mountPoints.has(mountPoint) && sizeBytes > 0,
   );
-  return Math.min(...used.map(({ freeBytes, sizeBytes }) => (100 * freeBytes) / sizeBytes));
+  return Math.min(...used.flatMap((each) => withinPool(each) ?? []).map(percentFree));
 }
 
-function spaceUnder(slots: readonly ClusterSlot[]): ServerSpace | null {
-  const filesystems = new Map<string, ServerSpace>();
-  for (const { slot, filesystem } of slots) {
-    if (slot.problem !== null || filesystem === null) continue;
-    const { deviceNumber, sizeBytes, freeBytes } = filesystem;
-    const leastFreePercent = sizeBytes === 0 ? 0 : (100 * freeBytes) / sizeBytes;
-    filesystems.set(deviceNumber, { sizeBytes, freeBytes, leastFreePercent });
-  }
-  return together([...filesystems.values()]);
-}
-
-function together(spaces: readonly ServerSpace[]): ServerSpace | null {
-  if (spaces.length === 0) return null;
-  return spaces.reduce((sum, each) => ({
-    sizeBytes: sum.sizeBytes + each.sizeBytes,
-    freeBytes: sum.freeBytes + each.freeBytes,
-    leastFreePercent: Math.min(sum.leastFreePercent, each.leastFreePercent),
-  }));
+/** The total space of the usable `slots`, with each filesystem and each thin pool once; null if there are none. */
+export function spaceUnder(slots: readonly ClusterSlot[]): ServerSpace | null {
+  const usable = slots.flatMap(({ server, slot, filesystem }) =>
+    slot.problem === null && filesystem !== null ? { ...filesystem, server } : [],
+  );
+  if (usable.length === 0) return null;
+  const filesystems = new Map(usable.map((each) => [`${each.server} ${each.deviceNumber}`, each]));
+  const leastFreePercent = usable.reduce((least, each) => Math.min(least, percentFree(each)), 100);
+  return { ...sumWithinPools(filesystems.values()), leastFreePercent };
 }

@@ -1,8 +1,11 @@
 // The space that shares may still take on the filesystems of a volume. Volumes with bricks on the same filesystem use the same free space, so
 // the shares of all of them count.
+
+import { isLimitedByPool } from '../../../shared/model/report/thin-space.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
-import { type ClusterVolume, dataFilesystemsOf, type Promises } from './cluster.ts';
+import { type ClusterVolume, dataFilesystemsOf, type Promises, type Subvolume } from './cluster.ts';
+import { poolKeyOf } from './share-pools.ts';
 import { sharesIn, shareUseOf } from './share-use.ts';
 
 export function promisesAmong(
@@ -17,7 +20,7 @@ export function promisesAmong(
   for (const [volume, bytes] of own) {
     // GlusterFS distributes files evenly.
     const perBrick = bytes / volume.subvolumes.length / dataBricksPerSubvolume(volume.volume);
-    for (const place of volume.subvolumes.flatMap(dataFilesystemsOf)) {
+    for (const place of volume.subvolumes.flatMap(sourcesOfSpace)) {
       const known = onFilesystems.get(place) ?? new Map<ClusterVolume, number>();
       onFilesystems.set(place, known.set(volume, (known.get(volume) ?? 0) + perBrick));
     }
@@ -32,7 +35,7 @@ export function promisesAmong(
       return others.reduce((sum, [, bytes]) => sum + bytes, 0);
     };
     const taken = volume.subvolumes.map((subvolume) =>
-      Math.max(0, ...dataFilesystemsOf(subvolume).map(takenBeside)),
+      Math.max(0, ...sourcesOfSpace(subvolume).map(takenBeside)),
     );
     const beside = taken.reduce((sum, bytes) => sum + bytes, 0) * dataBricksPerSubvolume(volume.volume);
     return {
@@ -40,6 +43,15 @@ export function promisesAmong(
       beside: [...neighbours].map((each) => each.volume.name).sort(),
     };
   };
+}
+
+/** The filesystems of a subvolume as keys, or their thin pools where these have less free space. */
+function sourcesOfSpace({ bricks }: Subvolume): string[] {
+  return bricks.flatMap((brick) =>
+    brick.filesystem && isLimitedByPool(brick.filesystem)
+      ? (poolKeyOf(brick) ?? [])
+      : dataFilesystemsOf({ bricks: [brick] }),
+  );
 }
 
 /** What the clients of all `shares` of the volume may still write. A share whose use is unknown counts as empty. */

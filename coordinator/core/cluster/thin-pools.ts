@@ -46,6 +46,12 @@ export function thinPoolUnder({
   return { kind: 'unknown', why };
 }
 
+/** Whether all bricks with a known filesystem are in thin pools. */
+export function areThin(bricks: readonly ClusterBrick[]): boolean {
+  const known = bricks.filter(({ filesystem }) => filesystem !== null);
+  return known.length > 0 && known.every(({ filesystem }) => filesystem?.thinPool !== undefined);
+}
+
 /** Why the pool is short of space or may be, in one sentence; null if it has room. */
 export function whyPoolShort(server: string, pool: ThinPool): string | null {
   if (hasRoom(pool)) return null;

@@ -126,7 +126,11 @@ export function mountedSpace(
     if (sizeBytes === null || freeBytes === null || heldBytes === null || reservedBytes === null) return null;
     sum.sizeBytes += sizeBytes;
     sum.freeBytes += freeBytes;
-    sum.usedBytes += heldBytes + (reporting.systemBytes ?? 0) + reservedBytes;
+    // A filesystem also counts blocks as used that were never written, and so take nothing from a thin pool.
+    const isThin = reporting.bricks.some(({ filesystem }) => filesystem?.thinPool !== undefined);
+    sum.usedBytes += isThin
+      ? sizeBytes - freeBytes
+      : heldBytes + (reporting.systemBytes ?? 0) + reservedBytes;
     sum.reservedBytes += reservedBytes;
   }
   if (quota.kind !== 'set' || !quota.isShown) return sum;

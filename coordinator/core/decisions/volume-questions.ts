@@ -5,6 +5,7 @@ import { describeGoal } from '../../../shared/model/plan/goal.ts';
 import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { waitForReclaim } from '../chores/reclaim-space.ts';
+import { waitForThinPools } from '../chores/relieve-thin-pools.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
@@ -87,7 +88,7 @@ export function answerAlone(question: VolumeQuestion): Answer | null {
     whetherWanted(question) ??
     // The hold time starts when all bricks report.
     (question.whyIncomplete === null
-      ? waiting(question, waitForHold(question) ?? waitForReclaim(question))
+      ? waiting(question, waitForHold(question) ?? waitForReclaim(question) ?? waitForThinPools(question))
       : null)
   );
 }

@@ -2,8 +2,9 @@
 // continue where they were interrupted, so the outcome of a command finishes the step.
 import { slotPathOf } from '../../../shared/model/plan/goal.ts';
 import type { StepKind } from '../../../shared/model/plan/step.ts';
-import { filesystemAt, serverNamed } from '../cluster/cluster.ts';
+import { type Cluster, filesystemAt, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
+import { thinPoolNamed } from '../cluster/thin-pools.ts';
 import { whyDiskNeeded } from '../gates/unused-disk.ts';
 import { failed, ownServer, type StepRule, unknown } from './step-rule.ts';
 
@@ -22,6 +23,16 @@ export function serverRule<K extends StepKind>(
       return own.observe?.(step, cluster, progress) ?? { kind: 'absent' };
     },
   };
+}
+
+/** An agent that reports no thin pools would ignore that part of the step. */
+function whyPoolMissing(
+  { server, thinPool }: { server: string; thinPool?: string },
+  cluster: Cluster,
+): string | null {
+  return thinPool === undefined || thinPoolNamed(serverNamed(cluster, server), thinPool) !== undefined
+    ? null
+    : `${server} does not report the thin pool ${thinPool}: activate it, or update the agent`;
 }
 
 /** glusterd runs and starts at boot. systemd allows the unit 90 s, the command 100 s. */
@@ -45,7 +56,8 @@ export const checkEmptiedRule = serverRule<'check-emptied'>({
 export const provideDiskRule = serverRule<'provide-disk'>({
   limitMs: 60_000,
   // The disk may have been put to use since the plan was written.
-  whyNotYet: (step, cluster) => (step.sizeBytes === null ? whyDiskNeeded(cluster, step) : null),
+  whyNotYet: (step, cluster) =>
+    step.sizeBytes === null ? whyDiskNeeded(cluster, step) : whyPoolMissing(step, cluster),
 });
 
 /**
@@ -110,10 +122,14 @@ export const growFilesystemRule = serverRule<'grow-filesystem'>({
   whyNotYet(step, cluster) {
     return filesystemAt(cluster, step.server, step.mountPoint)?.isReadOnly === true
       ? `the filesystem on ${step.server}:${step.mountPoint} is read-only`
-      : null;
+      : whyPoolMissing(step, cluster);
   },
 });
 
+/** LVM is killed after 100 s, for the metadata and for the data. */
+export const extendThinPoolRule = serverRule<'extend-thin-pool'>({ limitMs: 240_000 });
+
 /** No plan has these steps (cluster/chore.ts). */
 export const reclaimSpaceRule = serverRule<'reclaim-space'>({ limitMs: 30_000 });
+export const trimThinPoolRule = serverRule<'trim-thin-pool'>({ limitMs: 120_000 });
 export const markDirectoriesRule = serverRule<'mark-directories'>({ limitMs: 30_000 });

@@ -15,6 +15,7 @@ import {
 import { repairFilesRule } from './repair-files-rule.ts';
 import {
   checkEmptiedRule,
+  extendThinPoolRule,
   formatDiskRule,
   growFilesystemRule,
   makeBrickDirectoryRule,
@@ -22,6 +23,7 @@ import {
   provideDiskRule,
   reclaimSpaceRule,
   startGlusterdRule,
+  trimThinPoolRule,
 } from './server-rules.ts';
 import { createSessionRule, startSessionRule } from './session-rules.ts';
 import { setShareRule } from './set-share-rule.ts';
@@ -55,6 +57,8 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'create-session': createSessionRule,
   'start-session': startSessionRule,
   'reclaim-space': reclaimSpaceRule,
+  'trim-thin-pool': trimThinPoolRule,
+  'extend-thin-pool': extendThinPoolRule,
   'mark-directories': markDirectoriesRule,
 };
 

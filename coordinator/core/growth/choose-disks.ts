@@ -8,7 +8,8 @@ import type { Cluster, ClusterServer, ClusterSlot } from '../cluster/cluster.ts'
 import { slotAt, slotsOfServer } from '../cluster/cluster-index.ts';
 import { type DiskSupply, mostDisksPerServer, offeredDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
-import { listed } from '../cluster/wording.ts';
+import { thinPoolNamed } from '../cluster/thin-pools.ts';
+import { listed, listNames } from '../cluster/wording.ts';
 import { costOf } from './disk-cost.ts';
 import { bytesOf, disksFor, type NewDisk, withDisks } from './disks-to-be.ts';
 
@@ -67,6 +68,13 @@ export function chooseDisks(
       reasons: [`with ${describe(steps)}, it can be ${deed}`, ...cost.notes],
     };
   }
+  const { thinPool } = supply;
+  const without = thinPool === undefined ? [] : servers.filter((server) => !thinPoolNamed(server, thinPool));
+  if (without.length > 0)
+    return {
+      kind: 'refused',
+      sentence: `the thin pool ${thinPool} is not reported by ${listNames(without)}: create and activate it, or update the agent`,
+    };
   // Would a higher limit help? An expansion can begin with one more disk, but a new volume is placed as a whole.
   const disksPerServer = deed === 'created' ? mostDisksPerServer : supply.disksPerServer + 1;
   const more = disks.length === 0 ? null : disksFor(state, cluster, servers, { ...supply, disksPerServer });

@@ -4,11 +4,13 @@ import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import type { Slot } from '../../../shared/model/report/slot.ts';
+import { withinPool } from '../../../shared/model/report/thin-space.ts';
 import { filesystemToBe } from '../cluster/blank-disk.ts';
 import type { Cluster, ClusterServer, ClusterSlot } from '../cluster/cluster.ts';
 import { slotsOfServer } from '../cluster/cluster-index.ts';
 import { type DiskSupply, existingDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
+import { limitOf, thinPoolNamed } from '../cluster/thin-pools.ts';
 
 export type NewDisk = StepOf<'provide-disk'> & { readonly sizeBytes: number };
 
@@ -20,11 +22,12 @@ export function disksFor(
   state: State,
   cluster: Cluster,
   servers: readonly ClusterServer[],
-  { sizeBytes, disksPerServer, volumeGroup, listed }: DiskSupply,
+  { sizeBytes, disksPerServer, volumeGroup, thinPool, listed }: DiskSupply,
 ): NewDisk[] {
   return servers.flatMap((owner) => {
     const { name: server, gluster } = owner;
     if (gluster === null || (volumeGroup !== null && !knowsLogicalVolumes(owner))) return [];
+    if (thinPool !== undefined && thinPoolNamed(owner, thinPool) === undefined) return [];
     const own = existingDisks(state).filter((disk) => disk.server === server);
     const requested = own
       .filter((disk) => disk.state === 'requested')
@@ -47,7 +50,12 @@ export function disksFor(
       if (!taken.has(name) && !paths.has(mountPoint))
         fresh.push({ name, mountPoint, sizeBytes, volumeGroup });
     }
-    return [...requested, ...fresh].map((disk) => ({ kind: 'provide-disk', server, ...disk }));
+    return [...requested, ...fresh].map((disk) => ({
+      kind: 'provide-disk',
+      server,
+      ...disk,
+      ...(thinPool && { thinPool }),
+    }));
   });
 }
 
@@ -63,7 +71,7 @@ export function knowsLogicalVolumes(server: ClusterServer | undefined): boolean 
 
 /** `cluster` as it will be when `disks` have appeared, blank. */
 export function withDisks(cluster: Cluster, disks: readonly NewDisk[]): Cluster {
-  const slots = disks.flatMap(({ server, mountPoint, sizeBytes }, index): ClusterSlot[] => {
+  const slots = disks.flatMap(({ server, mountPoint, sizeBytes, thinPool }, index): ClusterSlot[] => {
     const owner = cluster.servers.find(({ name }) => name === server);
     const slot: Slot = {
       path: mountPoint,
@@ -82,7 +90,9 @@ export function withDisks(cluster: Cluster, disks: readonly NewDisk[]): Cluster 
         serial: null,
       },
     };
-    const filesystem = filesystemToBe(slot);
+    const whole = filesystemToBe(slot);
+    const pool = thinPoolNamed(owner, thinPool ?? '');
+    const filesystem = whole && pool ? withinPool({ ...whole, thinPool: limitOf(pool) }) : whole;
     return [{ server, slot, tags: owner?.tags ?? [], filesystem, isFresh: true, bricks: [] }];
   });
   return {

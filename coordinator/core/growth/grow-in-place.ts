@@ -1,5 +1,5 @@
 // Grows filesystems whose devices have grown (a larger virtual disk, an extended logical volume) before new bricks are added. This uses no
-// slot, moves no files and needs no new layout.
+// slot, moves no files and needs no new layout. A thin volume is enlarged by the same step.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import { growableTypes, type Step, type StepOf } from '../../../shared/model/plan/step.ts';
@@ -12,6 +12,7 @@ import type { State } from '../cluster/state.ts';
 import { fullestOf, spaceOf, viewSubvolume } from '../cluster/volume-space.ts';
 import type { PlanFor, RecordFor } from '../plans/goal-rule.ts';
 import { writePlan } from '../plans/write-plan.ts';
+import { largerThinVolume } from './enlarge-thin-volume.ts';
 import { plansOfKind } from './past-growths.ts';
 import { type Growth, judgeGrowthsPerDay } from './size-growth.ts';
 
@@ -32,9 +33,10 @@ export function growInPlace(growth: Growth): PlanFor<'grow'> | null {
   if (after.sizeBytes <= before.sizeBytes) return null;
   const { maxSizeBytes } = policy.limits;
   if (maxSizeBytes !== null && after.sizeBytes > maxSizeBytes) return null;
-  const reasons = wanted.map(
-    (step) =>
-      `the device of ${step.server}:${step.mountPoint} has ${formatBytes(step.deviceBytes)} and its filesystem only ${formatBytes(step.sizeBytesBefore)}`,
+  const reasons = wanted.map((step) =>
+    step.thinPool !== undefined
+      ? `the thin volume of ${step.server}:${step.mountPoint} is enlarged to ${formatBytes(step.deviceBytes)}, because its pool ${step.thinPool} has room`
+      : `the device of ${step.server}:${step.mountPoint} has ${formatBytes(step.deviceBytes)} and its filesystem only ${formatBytes(step.sizeBytesBefore)}`,
   );
   const { name, id } = volume.volume;
   return writePlan(state, cluster, { kind: 'grow', volume: name, volumeId: id }, wanted, {
@@ -68,16 +70,22 @@ export function canGrowInPlace(
 /** One untried step for each filesystem: a manually created volume may have two bricks on one. */
 function stepsFor(state: State, volume: ClusterVolume, bricks: readonly ClusterBrick[]): GrowFilesystem[] {
   const steps = bricks
-    .flatMap((member) => stepFor(volume, member) ?? [])
+    .flatMap((member) => stepFor(state, volume, member) ?? [])
     .filter((step) => !wasTried(state, volume, step));
   return [...new Map(steps.map((step) => [`${step.server} ${step.mountPoint}`, step])).values()];
 }
 
-function stepFor({ volume }: ClusterVolume, { server, filesystem }: ClusterBrick): GrowFilesystem | null {
+function stepFor(state: State, whole: ClusterVolume, member: ClusterBrick): GrowFilesystem | null {
+  const { volume } = whole;
+  const { server, filesystem } = member;
   if (server?.isFresh !== true || filesystem === null || filesystem.isReadOnly) return null;
   const type = growableTypes.find((growable) => growable === filesystem.type);
   const deviceBytes = filesystem.deviceBytes ?? null;
-  if (type === undefined || deviceBytes === null || !hasGrown(filesystem, type, deviceBytes)) return null;
+  if (type === undefined || deviceBytes === null) return null;
+  const larger = hasGrown(filesystem, type, deviceBytes)
+    ? { deviceBytes }
+    : largerThinVolume(state, whole, member);
+  if (larger === null) return null;
   return {
     kind: 'grow-filesystem',
     server: server.name,
@@ -87,7 +95,7 @@ function stepFor({ volume }: ClusterVolume, { server, filesystem }: ClusterBrick
     device: filesystem.device as AbsolutePath,
     type,
     sizeBytesBefore: filesystem.sizeBytes,
-    deviceBytes,
+    ...larger,
   };
 }
 

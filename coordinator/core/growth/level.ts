@@ -160,6 +160,7 @@ function whySizeUnknown(subvolume: Subvolume, { options }: Volume): string | nul
       return `the directory at ${spec} has no volume ID`;
     }
     if (member.filesystem === null) return `the filesystem of ${spec} is not reported as mounted`;
+    if (member.filesystem.thinPool?.freeBytes === null) return `the thin pool under ${spec} cannot be read`;
     if (member.sizeBytes === null) {
       return `storage.reserve is "${options['storage.reserve']}", which is neither a percentage nor a size`;
     }

@@ -27,6 +27,7 @@ import { replicationFindings } from './replication-findings.ts';
 import { reportFindings } from './report-findings.ts';
 import { serverFindings } from './server-findings.ts';
 import { systemDiskFindings } from './system-disk-findings.ts';
+import { thinPoolFindings } from './thin-pool-findings.ts';
 import { traceCauses } from './trace-causes.ts';
 import { unreadFindings } from './unread-findings.ts';
 import { volumeFindings } from './volume-findings.ts';
@@ -49,6 +50,7 @@ export function collectFindings(
     ...unreadFindings(cluster),
     ...diskFindings(state, cluster),
     ...systemDiskFindings(cluster),
+    ...thinPoolFindings(state, cluster),
     ...diskSupplyFindings(state, cluster),
     ...cluster.volumes.flatMap(subvolumeFindings),
     ...cluster.volumes.flatMap(optionFindings),

@@ -10,6 +10,7 @@ import {
   type ClusterSlot,
   type ClusterVolume,
 } from '../cluster/cluster.ts';
+import { areThin } from '../cluster/thin-pools.ts';
 import { livingMembers, type PoolMember, poolOf } from '../pool/pool.ts';
 import { type Shape, shapeOf } from './brick-set.ts';
 
@@ -77,7 +78,9 @@ export interface PlacementRequest {
   readonly mustHoldInodes: number;
   /** The size of the volume's smallest data brick; null if there is none to match. */
   readonly likeBytes: number | null;
-  /** Whether a data brick may be much smaller than that: a small copy is better than a missing one. */
+  /** Whether the volume's bricks are in thin pools. */
+  readonly isThin: boolean;
+  /** Whether a data brick may be much smaller than the others, or not thin: such a copy is better than a missing one. */
   readonly isAnySize: boolean;
   /** The types of the filesystems whose files the new bricks get; empty if there are none to match. */
   readonly likeTypes: ReadonlySet<string>;
@@ -104,6 +107,7 @@ function newSubvolumeOf(
     ...firstSubvolumeOf({ name, options, shape: shapeOf(volume.volume), pool }),
     bricks: bricksOf(volume),
     firstNumber: volume.subvolumes.length + 1,
+    isThin: areThin(bricksOf(volume)),
     likeBytes: sizes.length === 0 ? null : Math.min(...sizes),
     likeTypes: new Set(
       like.flatMap(({ brick, filesystem }) => (brick.isArbiter ? [] : (filesystem?.type ?? []))),
@@ -131,6 +135,7 @@ function firstSubvolumeOf({
     mustHoldBytes: 0,
     mustHoldInodes: 0,
     likeBytes: null,
+    isThin: false,
     isAnySize: false,
     likeTypes: new Set(),
   };

@@ -20,6 +20,7 @@ import {
   requestGrowth,
 } from './placement-request.ts';
 import type { BrickRole, SlotVerdict } from './slot-verdict.ts';
+import { limitToPools, whyNotThin } from './thin-slots.ts';
 import { whyUnusable } from './unusable-slot.ts';
 import {
   placeOf,
@@ -138,7 +139,7 @@ function judgeServer(slots: readonly TreeSlot[], rules: Rules): SlotVerdict[] {
         refused(place, `it is on the same filesystem as the slot ${first.path}, which is used first`),
       );
   }
-  return verdicts;
+  return limitToPools(verdicts, rules.request, rules.ground.minFreePercent);
 }
 
 function judgeSlot(place: TreeSlot, rules: Rules): SlotVerdict {
@@ -150,6 +151,7 @@ function judgeSlot(place: TreeSlot, rules: Rules): SlotVerdict {
     rules.ground.whyUnwanted?.(slot) ??
     whyNotAllowed(slot, rules.ground) ??
     whyTaken(place, rules) ??
+    whyNotThin(slot, rules.request) ??
     whyShortOfInodes(slot, rules) ??
     whyFull(place, rules, 0);
   return reason === null ? judgeSize(place, rules) : refused(place, reason);
@@ -222,7 +224,9 @@ function whyFull({ slot, leaf }: TreeSlot, { request, ground }: Rules, holdsByte
   if (freePercent >= leastPercent) return null;
   const kept = filesystem.isRoot
     ? ` (keep_free_percent keeps ${slot.slot.keepFreePercent}% for the system)`
-    : '';
+    : filesystem.thinPool
+      ? ` (it is in the thin pool ${filesystem.thinPool.name})`
+      : '';
   if (leastPercent === 0) {
     return `it has ${formatBytes(Math.max(0, freeBytes))} free, but ${formatBytes(holdsBytes)} are needed${kept}`;
   }

@@ -6,6 +6,7 @@ import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { bricksOf, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
+import { areThin } from '../cluster/thin-pools.ts';
 import { listed } from '../cluster/wording.ts';
 
 type BrickStep = StepOf<'add-brick' | 'replace-brick' | 'remove-brick-start'>;
@@ -13,7 +14,11 @@ type BrickStep = StepOf<'add-brick' | 'replace-brick' | 'remove-brick-start'>;
 export function brickRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
   return steps.flatMap((step) => {
     if (step.kind === 'detach-peer') return detachRisks(step, cluster);
-    return isBrickStep(step) ? riskOf('mixed-filesystems', warnOfMixedTypes(step, cluster)) : [];
+    if (!isBrickStep(step)) return [];
+    return [
+      ...riskOf('mixed-filesystems', warnOfMixedTypes(step, cluster)),
+      ...riskOf('snapshots-ended', warnOfThickBrick(step, cluster)),
+    ];
   });
 }
 
@@ -30,6 +35,16 @@ function detachRisks({ name }: StepOf<'detach-peer'>, cluster: Cluster): Risk[] 
     ...riskOf('clients-stranded', ofClients),
     ...riskOf('mounts-unwatched', mounts.length === 0 ? null : ofMounts),
   ];
+}
+
+/** Only a replacement may leave the thin pools. */
+function warnOfThickBrick(step: BrickStep, cluster: Cluster): string | null {
+  const volume = volumeById(cluster, step.volumeId);
+  if (step.kind !== 'replace-brick' || volume === undefined || !areThin(bricksOf(volume))) return null;
+  const { host, path } = placeOf(step.new);
+  return slotAt(cluster, host, slotPathOf(path))?.filesystem?.thinPool === undefined
+    ? `${host}:${path} is not in a thin pool, so no more snapshots of ${step.volume} can be taken: to avoid that, first offer a slot on a thin volume`
+    : null;
 }
 
 /** A heal never ends if a file does not fit, and a removal drops attributes of directories that do not fit. Arbiters store attributes too. */

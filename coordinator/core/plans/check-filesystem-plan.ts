@@ -30,6 +30,8 @@ export function checkFilesystemPlan(
     } else if (seen.isReadOnly || !isDescribed(step, seen)) {
       violations.push(broken(6, `the filesystem on ${where} is not the one that the plan was written for`));
     }
+    if (step.thinPool !== undefined && !policy.thinPools.allow.includes(step.thinPool))
+      violations.push(broken('limits', `thinPools.allow does not name ${step.thinPool}`));
     const holdsBrick = bricksOf(volume).some(
       ({ server, filesystem }) => server?.name === step.server && filesystem?.mountPoint === step.mountPoint,
     );
@@ -47,7 +49,9 @@ function isDescribed(step: StepOf<'grow-filesystem'>, seen: Filesystem): boolean
     seen.device === step.device &&
     seen.type === step.type &&
     seen.sizeBytes === step.sizeBytesBefore &&
-    seen.deviceBytes === step.deviceBytes
+    (step.thinPool === undefined
+      ? seen.deviceBytes === step.deviceBytes
+      : seen.thinPool?.name === step.thinPool)
   );
 }
 
@@ -83,7 +87,10 @@ function sizeWithGrown(plan: Plan, volume: ClusterVolume, sizeOn: (deviceBytes: 
       (each) => each.server === server?.name && each.mountPoint === filesystem?.mountPoint,
     );
     const now = sizeBytes ?? 0;
+    const poolBytes = filesystem?.thinPool?.sizeBytes ?? Number.POSITIVE_INFINITY;
     // Rounded for each brick, as bytes are whole.
-    return Math.floor(step === undefined ? now : Math.max(now, sizeOn(step.deviceBytes) / sharedBy));
+    return Math.floor(
+      step === undefined ? now : Math.max(now, Math.min(poolBytes, sizeOn(step.deviceBytes)) / sharedBy),
+    );
   });
 }

@@ -10,6 +10,7 @@ import { unusedOverhead } from '../cluster/brick-space.ts';
 import { brickSpec, bricksOf, type ClusterSlot, type ClusterVolume } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { freeFor, leastUsablePercent } from '../cluster/root-reserve.ts';
+import { areThin } from '../cluster/thin-pools.ts';
 import { findDisconnected } from '../pool/disconnected.ts';
 import type { PoolMember } from '../pool/pool.ts';
 import type { VolumeInCluster } from './policy-of.ts';
@@ -63,6 +64,8 @@ export function checkSlot(
     violations.push(broken(6, `the filesystem of ${spec} is the root filesystem or read-only`));
   }
   if (slot.isHanging) violations.push(broken(6, `writes to the filesystem of ${spec} hang`));
+  if (asked.old === undefined && slot.filesystem.thinPool === undefined && areThin(bricksOf(volume)))
+    violations.push(broken('placement', `${spec} would not be in a thin pool, unlike the other bricks`));
   if (slot.bricks.some((other) => other.path === brick.path)) {
     violations.push(broken(3, `${spec} is a brick already`));
   }

@@ -5,10 +5,12 @@ import type { VolumeName } from '../../../shared/model/names.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import type { Slot } from '../../../shared/model/report/slot.ts';
+import { withinPool } from '../../../shared/model/report/thin-space.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import { filesystemToBe } from '../cluster/blank-disk.ts';
 import type { ClusterServer, ClusterSlot, ClusterVolume } from '../cluster/cluster.ts';
 import { bricksOf } from '../cluster/cluster.ts';
+import { withThinPool } from '../cluster/thin-pools.ts';
 import { filesystemOf, type Inventory, inventoryOf } from './brick-places.ts';
 
 /** The bricks on one peer, as glusterd lists them. */
@@ -37,7 +39,9 @@ function slotsOn(
   const byDevice = Map.groupBy(known, (brick) => brick.deviceNumber);
   const hanging = inventory.listed.filter(({ isDiskHanging }) => isDiskHanging);
   return sortedByText(slots, ({ path }) => path).map((slot) => {
-    const filesystem = inventory.filesystems.get(slot.mountPoint) ?? filesystemToBe(slot);
+    const toBe = filesystemToBe(slot);
+    const whole = inventory.filesystems.get(slot.mountPoint) ?? (toBe && withThinPool(toBe, state.report));
+    const filesystem = whole && withinPool(whole);
     return {
       server,
       slot,

@@ -4,7 +4,6 @@
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { PeerUuid } from '../../../shared/model/names.ts';
-import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import {
   dataBricksPerSubvolume,
   subvolumeSize,
@@ -14,6 +13,7 @@ import {
 import { brickSpace, unknownSpace } from '../cluster/brick-space.ts';
 import { brickKey, isBrickUp, type PoolCondition } from '../cluster/brick-up.ts';
 import type { ClusterBrick, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
+import { withPartOfPool } from '../cluster/share-pools.ts';
 import { quotaOf } from '../cluster/volume-quota.ts';
 import { type MergedVolume, mergeVolumes } from '../cluster/volume-reports.ts';
 import { fullestOf, mountedSpace, spaceOf, viewSubvolume } from '../cluster/volume-space.ts';
@@ -79,29 +79,20 @@ function viewBrick(
   condition: PoolCondition,
 ): ClusterBrick {
   const place = placeOf(volume, brick, owner);
-  const { filesystem } = place;
-  const sharedBy = countSharers(volume, brick, owner, filesystem);
+  const others = bricksByPeer(volume).get(brick.peer) ?? [];
+  const neighbours = others.length === 1 ? null : others.map((other) => placeOf(volume, other, owner));
+  const filesystem = neighbours === null ? place.filesystem : withPartOfPool(place, neighbours);
+  // In a manually created volume several bricks may be on one filesystem and share its space.
+  const sharedBy =
+    neighbours?.filter((other) => other.filesystem?.deviceNumber === filesystem?.deviceNumber).length ?? 1;
   return {
     ...place,
+    filesystem,
     ...((filesystem && brickSpace(volume, filesystem, sharedBy)) ?? unknownSpace),
     inodesFree: filesystem?.inodesFree ?? null,
     sharedBy,
     isUp: isBrickUp(volume.id, place, owner?.isDead === true, condition),
   };
-}
-
-/** In a manually created volume several bricks may be on one filesystem and share its space. */
-function countSharers(
-  volume: Volume,
-  brick: VolumeBrick,
-  owner: Owner | null,
-  filesystem: Filesystem | null,
-): number {
-  const neighbours = bricksByPeer(volume).get(brick.peer) ?? [];
-  if (neighbours.length === 1) return 1;
-  return neighbours.filter(
-    (other) => placeOf(volume, other, owner).filesystem?.deviceNumber === filesystem?.deviceNumber,
-  ).length;
 }
 
 const bricksByPeer = memoize(

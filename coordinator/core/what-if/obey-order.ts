@@ -115,6 +115,8 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'create-session':
     case 'start-session':
     case 'reclaim-space':
+    case 'trim-thin-pool':
+    case 'extend-thin-pool':
     case 'mark-directories':
       // Never ordered: the simulation only expands volumes, which does not use these steps.
       return;

@@ -18,6 +18,7 @@ import { Path } from '../components/elements/text.tsx';
 import { FindingCard } from '../components/findings/finding-card.tsx';
 import { ServerChanges } from '../components/servers/server-changes.tsx';
 import { SlotTable } from '../components/servers/slot-table.tsx';
+import { ThinPoolTable } from '../components/servers/thin-pool-table.tsx';
 import { FreePercent } from '../components/space/space-bar.tsx';
 import { IfVolumesKnown } from '../components/volumes/volume-table.tsx';
 
@@ -93,6 +94,11 @@ function Holdings({ server }: { server: ServerView }) {
       <Section title="Slots">
         {slotList === null ? <Nothing>No slot data from the agent.</Nothing> : <SlotTable slots={slotList} />}
       </Section>
+      {server.thinPools && (
+        <Section title="Thin pools">
+          <ThinPoolTable pools={server.thinPools} />
+        </Section>
+      )}
       <Section title="Bricks">
         <Listing
           question={questions.bricks}

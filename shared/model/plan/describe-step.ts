@@ -19,6 +19,8 @@ export function describeStep(step: Step): string {
     case 'rebalance':
       return `rebalance ${step.volume}: fix its layout and move files to emptier subvolumes`;
     case 'grow-filesystem':
+      if (step.thinPool !== undefined)
+        return `enlarge the thin volume and the filesystem of ${step.server}:${step.mountPoint} to ${formatBytes(step.deviceBytes)}`;
       return `expand the ${step.type} filesystem on ${step.server}:${step.mountPoint} to its device ${step.device}`;
     case 'replace-brick':
       return `replace ${step.old.host}:${step.old.path} of ${step.volume} with ${step.new.host}:${step.new.path}`;
@@ -56,6 +58,10 @@ export function describeStep(step: Step): string {
       return `start ${step.volume}`;
     case 'set-option':
       return `set ${step.option} of ${step.volume} to ${step.value}`;
+    case 'trim-thin-pool':
+      return `trim the filesystems in the thin pool ${step.pool} on ${step.server}`;
+    case 'extend-thin-pool':
+      return `extend the thin pool ${step.pool} on ${step.server} to ${formatBytes(step.dataBytes)}, with ${formatBytes(step.metadataBytes)} of metadata`;
     case 'reclaim-space':
       return `reclaim the space that XFS has preallocated on ${step.server}:${step.mountPoint}`;
     case 'mark-directories':

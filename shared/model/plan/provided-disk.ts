@@ -4,6 +4,7 @@ import { type Static, Type } from 'typebox';
 import { AbsolutePath, ServerName } from '../names.ts';
 import { PlainPath } from '../report/disk.ts';
 import type { OfferedSlot } from '../report/offered-slot.ts';
+import { ThinPoolName } from '../report/thin-pool.ts';
 import { Nullable, OneOf } from '../schema.ts';
 
 /** A name that is valid for clouds, storage systems and LVM. */
@@ -48,6 +49,8 @@ export const ProvideDisk = Type.Object({
   sizeBytes: Nullable(Type.Integer({ minimum: 1 })),
   /** For a logical volume: its volume group on the server, which runs the step. Null if the coordinator calls the provider. */
   volumeGroup: Nullable(VolumeGroup),
+  /** Set to create a thin volume. It is only ordered from agents that report this pool, because older ones would ignore it. */
+  thinPool: Type.Optional(ThinPoolName),
   /** Set for an enlargement, which must not create the disk: an empty one of the same name would hide that the data is gone. */
   mustExist: Type.Optional(Type.Literal(true)),
 });

@@ -12,11 +12,12 @@ import {
   VolumeName,
 } from '../names.ts';
 import { KeepFreePercent } from '../report/slot.ts';
+import { ThinPoolName } from '../report/thin-pool.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { throttles } from '../volume/throttles.ts';
 import { longestOptionValue, optionValue } from '../volume/volume-options.ts';
 import { volumeCounts } from '../volume/volume-type.ts';
-import { MarkDirectories, ReclaimSpace } from './chore-steps.ts';
+import { ExtendThinPool, MarkDirectories, ReclaimSpace, TrimThinPool } from './chore-steps.ts';
 import { BrickName, NewBrick } from './goal.ts';
 import { ProvideDisk } from './provided-disk.ts';
 import { RepairFiles } from './repair-files.ts';
@@ -91,6 +92,8 @@ export const GrowFilesystem = Type.Object({
   /** The old size of the filesystem and the new size of the device. They prevent the same growth from being planned twice. */
   sizeBytesBefore: Type.Integer({ minimum: 1 }),
   deviceBytes: Type.Integer({ minimum: 1 }),
+  /** Set if the device is a volume of this pool, and is first enlarged to `deviceBytes`. */
+  thinPool: Type.Optional(ThinPoolName),
 });
 
 /**
@@ -270,6 +273,8 @@ export const Step = Type.Union([
   CreateSession,
   StartSession,
   ReclaimSpace,
+  TrimThinPool,
+  ExtendThinPool,
   MarkDirectories,
 ]);
 export type Step = Static<typeof Step>;

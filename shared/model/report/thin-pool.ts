@@ -70,6 +70,22 @@ export function hasRoom({ mode, fill }: ThinPoolStatus): boolean {
   );
 }
 
+/** Whether writes are lost, or will be soon. */
+export function isNearlyFull({ mode, fill }: ThinPoolStatus): boolean {
+  return (
+    mode !== 'writable' ||
+    fill === null ||
+    [fill.data, fill.metadata].some((room) => percentFree(room) < thinThresholds.critical)
+  );
+}
+
+export function isExtended(
+  fill: ThinPoolStatus['fill'],
+  to: { dataBytes: number; metadataBytes: number },
+): boolean {
+  return fill !== null && fill.data.sizeBytes >= to.dataBytes && fill.metadata.sizeBytes >= to.metadataBytes;
+}
+
 export function groupOf(pool: string): string {
   return pool.slice(0, pool.indexOf('/'));
 }

@@ -60,6 +60,7 @@ test.each([
   ['size = "500GiB"\nopenstack = {}', 'disks.openstack.cloud'],
   ['command = "/a"', 'disks.size'],
   ['command = "/a"\nsize = "1MiB"', 'disks.size'],
+  ['command = "/a"\nthin_pool = "p"\nsize = "500GiB"', 'also set volume_group'],
   ['volume_group = "../b"\nsize = "500GiB"', 'disks.volume_group'],
 ])('%s is refused with its place', async (lines, message) => {
   await expect(open(`[disks]\n${lines}\n`)).rejects.toThrow(message);

@@ -4,7 +4,11 @@ import { self, volumeIn } from './crash-world.ts';
 import type { VerbExample } from './verb-example.ts';
 
 export const choreExamples: {
-  readonly [K in 'reclaim-space' | 'mark-directories']: readonly VerbExample<K>[];
+  readonly [K in
+    | 'reclaim-space'
+    | 'mark-directories'
+    | 'trim-thin-pool'
+    | 'extend-thin-pool']: readonly VerbExample<K>[];
 } = {
   'reclaim-space': [
     {
@@ -15,6 +19,28 @@ export const choreExamples: {
         ...volumeIn(pool),
         mountPoint: '/bricks/b1' as AbsolutePath,
       }),
+    },
+  ],
+  'trim-thin-pool': [
+    {
+      name: 'trim a thin pool',
+      prepare: ({ pool }) => ({
+        kind: 'trim-thin-pool',
+        server: self,
+        ...volumeIn(pool),
+        pool: 'data/pool',
+        mountPoints: ['/bricks/b1' as AbsolutePath],
+      }),
+    },
+  ],
+  'extend-thin-pool': [
+    {
+      name: 'extend the metadata and the data of a thin pool',
+      prepare({ pool }) {
+        pool.server(self).machine.thinPool = { dataBytes: 1024 ** 3, metadataBytes: 4 * 1024 ** 2 };
+        const sizes = { dataBytes: 2 * 1024 ** 3, metadataBytes: 8 * 1024 ** 2 };
+        return { kind: 'extend-thin-pool', server: self, ...volumeIn(pool), pool: 'data/pool', ...sizes };
+      },
     },
   ],
   'mark-directories': [

@@ -1,15 +1,16 @@
 // The files of /proc and /sys that Mortar reads, in the kernel's format, for a simulated machine.
 import { deviceNumberOf, readDeviceText } from './block-devices.ts';
 import type { Machine, Process } from './machine.ts';
+import { readThinText, thinPartitionsOf } from './thin-pool.ts';
 
 /** Returns the content of a kernel file; null if it does not exist. */
 export function readKernelText(machine: Machine, path: string): string | null {
   if (/^\/proc\/(1|self)\/mountinfo$/.test(path)) return mountinfoOf(machine);
-  if (path === '/proc/partitions') return partitionsOf(machine);
+  if (path === '/proc/partitions') return partitionsOf(machine) + thinPartitionsOf(machine);
   const [, pid, name] = /^\/proc\/([0-9]+)\/(cmdline|stat|comm)$/.exec(path) ?? [];
   const process = pid === undefined ? undefined : machine.processes.get(Number(pid));
   if (process) return processText(process, name as 'cmdline' | 'stat' | 'comm');
-  return readDeviceText(machine, path);
+  return readDeviceText(machine, path) ?? readThinText(machine, path);
 }
 
 function partitionsOf({ disks }: Machine): string {

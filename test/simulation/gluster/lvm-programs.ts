@@ -5,9 +5,13 @@ import { diskAt } from './block-devices.ts';
 import { createDisk, type Disk } from './disk.ts';
 import type { Program } from './disk-programs.ts';
 import type { Machine } from './machine.ts';
+import { thinPoolPrograms } from './thin-pool.ts';
 
 export const lvmPrograms: Readonly<Record<string, Program>> = {
+  ...thinPoolPrograms,
   lvs(machine, args) {
+    const pool = poolIn(machine, args);
+    if (pool) return plainText(`  thin-pool ${pool.dataBytes} ${pool.metadataBytes}\n`);
     const name = optionIn(args, 'select').replace('lv_name=', '');
     const disk = diskAt(machine, deviceOf(`${args.at(-1)}/${name}`));
     return plainText(disk === null ? '' : `  ${disk.deviceBytes}\n`);
@@ -19,7 +23,10 @@ export const lvmPrograms: Readonly<Record<string, Program>> = {
     return plainText('');
   },
   lvextend(machine, args) {
-    volumeIn(machine, args).deviceBytes = sizeIn(args);
+    const pool = poolIn(machine, args);
+    if (pool === undefined) volumeIn(machine, args).deviceBytes = sizeIn(args);
+    else if (args[0]?.startsWith('--size=')) pool.dataBytes = sizeIn(args);
+    else pool.metadataBytes = sizeIn(args, 'poolmetadatasize');
     return plainText('');
   },
   lvremove(machine, args) {
@@ -38,8 +45,12 @@ function volumeIn(machine: Machine, args: readonly string[]): Disk {
   return present(diskAt(machine, deviceOf(target)), `the logical volume ${target}`);
 }
 
-function sizeIn(args: readonly string[]): number {
-  return Number.parseInt(optionIn(args, 'size'), 10) * 1024 ** 2;
+function poolIn({ thinPool }: Machine, args: readonly string[]): Machine['thinPool'] {
+  return args.at(-1) === 'data/pool' ? thinPool : undefined;
+}
+
+function sizeIn(args: readonly string[], option = 'size'): number {
+  return Number.parseInt(optionIn(args, option), 10) * 1024 ** 2;
 }
 
 function optionIn(args: readonly string[], name: string): string {

@@ -5,6 +5,7 @@ import { readKernelText } from './kernel-text.ts';
 import { locate, type Machine, mountOf } from './machine.ts';
 import { isAnswering, namesIn } from './machine-filesystem.ts';
 import { systemError } from './system-error.ts';
+import { thinHolders } from './thin-pool.ts';
 
 /** XFS creates inodes on demand; this is more than any simulation uses. */
 const inodes = 1_000_000;
@@ -47,6 +48,6 @@ export function createMachineFiles(machine: Machine): Files {
           throw error;
         }
       }),
-    list: (path, limit) => act(path, () => namesIn(machine, path).slice(0, limit)),
+    list: (path, limit) => act(path, () => thinHolders[path] ?? namesIn(machine, path).slice(0, limit)),
   };
 }

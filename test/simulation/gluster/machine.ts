@@ -43,6 +43,8 @@ export interface Machine {
   readonly name: string;
   readonly clock: Clock;
   readonly disks: Disk[];
+  /** See thin-pool.ts. */
+  thinPool?: { dataBytes: number; metadataBytes: number };
   mounts: MachineMount[];
   /** Filesystems that are mounted at each boot. */
   readonly mountedAtBoot: MachineMount[];

@@ -74,6 +74,8 @@ const localKinds: ReadonlySet<StepKind> = new Set([
   'provide-disk',
   'grow-filesystem',
   'reclaim-space',
+  'trim-thin-pool',
+  'extend-thin-pool',
   'mark-directories',
   'heal',
   'check-emptied',

@@ -3,12 +3,18 @@ import type { Finding, FindingCode } from '../../../../shared/model/findings/fin
 import { healCorrupt, healTampered, settleHalfMoved } from './file-repairs.ts';
 import { weighLayout } from './option-repairs.ts';
 import type { Repair } from './repair.ts';
+import { extendPool } from './thin-pool-repair.ts';
 
 export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
   'brick-tampered': healTampered,
   'files-corrupt': healCorrupt,
   'files-half-moved': settleHalfMoved,
   'layout-unweighted': weighLayout,
+  'thin-pool-low': extendPool,
+  'thin-pool-full': extendPool,
+  'thin-metadata-low': extendPool,
+  'thin-metadata-full': extendPool,
+  'thin-pool-stopped': extendPool,
 };
 
 /** The repair of `finding`; undefined if an operator has to follow its remedy. */

@@ -43,10 +43,11 @@ export function SlotTable({ slots }: { slots: readonly SlotView[] }) {
   );
 }
 
-function SlotName({ slot: { path, tags, problem, disk } }: { slot: SlotView }) {
+function SlotName({ slot: { path, tags, problem, disk, thinPool } }: { slot: SlotView }) {
   return (
     <>
       <code>{path}</code> {disk?.state === 'blank' && problem === null && <Badge tone="quiet">blank</Badge>}
+      {thinPool && <Badge tone="quiet">in {thinPool.name}</Badge>}
       {tags.map((tag) => (
         <Badge key={tag} tone="quiet">
           {tag}

@@ -1,7 +1,9 @@
-// Findings about the disk provider and the disks that it has created.
+// Findings about thin pools, the disk provider and the disks that it has created.
 import type { FindingKind } from './finding-kind.ts';
+import { aboutThinPools } from './thin-pools.ts';
 
 export const aboutDisks = {
+  ...aboutThinPools,
   'disk-provider-failed': {
     severity: 'warning',
     cause: 'The program or the service behind it does not work, or its access has expired.',

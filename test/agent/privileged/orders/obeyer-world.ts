@@ -7,6 +7,7 @@ import { openEpochStore } from '../../../../agent/privileged/orders/epoch-store.
 import { openJournal } from '../../../../agent/privileged/orders/journal.ts';
 import { createObeyer, type Obeyer } from '../../../../agent/privileged/orders/obey-order.ts';
 import { createTickets, type Tickets } from '../../../../agent/privileged/orders/tickets.ts';
+import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
 import { createMountTable } from '../../../../shared/lib/mount-table.ts';
 import type { Order } from '../../../../shared/model/plan/order.ts';
 import { generateSigningKeys, signOrder } from '../../../../shared/protocol/signing.ts';
@@ -49,7 +50,7 @@ export interface ObeyerWorld {
   readonly directory: string;
   readonly gluster: GlusterStandIn;
   /** Starts the obeyer over what is in the directory. */
-  open(now?: () => number, elapsed?: () => number): Promise<Opened>;
+  open(now?: () => number, elapsed?: () => number, step?: Partial<StepEdges>): Promise<Opened>;
   remove(): Promise<void>;
 }
 
@@ -64,7 +65,7 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
   return {
     directory,
     gluster,
-    async open(now = () => Date.now(), elapsed = systemClock.elapsed) {
+    async open(now = () => Date.now(), elapsed = systemClock.elapsed, edges = {}) {
       const clock = { ...systemClock, now, elapsed };
       const tickets = createTickets(clock, systemFilesystem.randomName);
       const journal = await openJournal(systemFilesystem, directory);
@@ -93,6 +94,7 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           directories: noDirectories,
           slots: () => [],
           clock: systemClock,
+          ...edges,
         },
       });
       return { obeyer, tickets, records, close: () => journal.close() };
