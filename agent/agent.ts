@@ -144,6 +144,7 @@ export function createAgent(edges: AgentEdges): Agent {
       agentVersion: version,
       avoidsFullHeal: true,
       doesChores: true,
+      inspectsHeals: true,
       zone: config.zone,
       tags: config.tags,
       epoch: contested === null ? epoch : Math.max(contested, epoch ?? 0),
@@ -201,6 +202,11 @@ export function createAgent(edges: AgentEdges): Agent {
           ...link,
           configure: privileged.configure,
           onTaken: () => lookAndReport(['configuration']),
+        }),
+        subscribeTo(link, 'inquiry', subjects.inquiry(config.name), (inquiry) => {
+          // After an error, the look reports what is wrong with the privileged process.
+          const report = (): void => lookAndReport(['bricks']);
+          void privileged.inspect(inquiry).then(report, report);
         }),
         subscribeTo(link, 'ask', subjects.ask(), ({ place }) => {
           // The request of a coordinator that is moving includes its new address.

@@ -6,6 +6,7 @@ import type { TSchema } from 'typebox';
 import { type ErrorCode, errorCodes, MortarError } from '../shared/lib/errors.ts';
 import { Compile } from '../shared/model/compile.ts';
 import type { Outcome } from '../shared/model/plan/order.ts';
+import type { HealInquiry } from '../shared/model/report/heal-entries.ts';
 import type { SignedBundle, SignedOrder } from '../shared/protocol/messages.ts';
 import {
   type LookName,
@@ -33,6 +34,8 @@ export interface PrivilegedClient {
   configure(bundle: SignedBundle): Promise<void>;
   /** Keeps the firewall rules of `generation`, which are on trial. Throws as `look` does. */
   confirm(generation: number): Promise<void>;
+  /** Resolves when the next look at the bricks has the answer. Throws as `look` does. */
+  inspect(inquiry: HealInquiry): Promise<void>;
   close(): void;
 }
 
@@ -154,6 +157,10 @@ export function createPrivilegedClient(
     async confirm(generation) {
       const answer = await ask({ kind: 'confirm', generation }, lookLimitMs);
       if (answer.kind !== 'taken') throw unexpected(answer);
+    },
+    async inspect(inquiry) {
+      const answer = await ask({ kind: 'inspect', inquiry }, lookLimitMs);
+      if (answer.kind !== 'taken') throw unexpected(answer, 'an inquiry');
     },
     close: () => connected?.destroy(),
   };

@@ -23,6 +23,7 @@ import { createDisks, type DiskSetup } from './disks/create-disks.ts';
 import { createReportAsker } from './link/ask-for-reports.ts';
 import { createBundlePusher } from './link/push-bundles.ts';
 import { receiveFromServers } from './link/receive.ts';
+import { createInquirySender } from './link/send-inquiries.ts';
 import { createOrderSender } from './link/send-orders.ts';
 import { createRosterSender } from './link/send-roster.ts';
 import { createActivation } from './loop/activate.ts';
@@ -189,7 +190,19 @@ export function createCoordinator(edges: CoordinatorEdges) {
     settleDisk: disks.settle,
   });
 
-  const jobs = createPeriodicJobs({ live, store, clock, log, look, reportSaver, findings, history, mesh });
+  const inquire = createInquirySender(bus);
+  const jobs = createPeriodicJobs({
+    live,
+    store,
+    clock,
+    log,
+    look,
+    reportSaver,
+    findings,
+    history,
+    mesh,
+    inquire,
+  });
 
   /** A message that cannot be saved now is treated as not received: agents send it again. */
   function orEnd<T>(handle: (message: T) => void): (message: T) => void {

@@ -23,6 +23,7 @@ const steadyParts: { [K in SectionName]: (value: SectionValue<K>) => unknown } =
         pendingHeals,
         lingeringHeals,
         busyHash,
+        heals,
         held,
         walk,
         isRootDirty,

@@ -1,6 +1,7 @@
 // The agent's end of the bus, and subscriptions that only deliver valid messages.
 import type { ServerName } from '../../shared/model/names.ts';
 import { decodeMessage, type Message, type MessageKind } from '../../shared/protocol/messages.ts';
+import { subjects } from '../../shared/protocol/subjects.ts';
 import type { Bus } from '../../shared/runtime/bus.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { DroppedMessages } from '../../shared/runtime/dropped-messages.ts';
@@ -16,12 +17,14 @@ export interface LinkEdges {
 
 /** Calls `handle` for each message that matches `pattern` until the returned function is called. Invalid ones are counted as dropped. */
 export function subscribeTo<K extends MessageKind>(
-  { bus, dropped }: Pick<LinkEdges, 'bus' | 'dropped'>,
+  { server, bus, dropped }: Pick<LinkEdges, 'server' | 'bus' | 'dropped'>,
   kind: K,
   pattern: string,
   handle: (body: Message<K>, subject: string) => void,
 ): () => void {
   return bus.subscribe(pattern, ({ subject, data }) => {
+    // The pattern of probes matches it too.
+    if (kind === 'probe' && subject === subjects.inquiry(server)) return;
     const decoded = decodeMessage(kind, data);
     if (decoded.ok) handle(decoded.body, subject);
     else dropped.drop(subject, decoded.problem);

@@ -16,6 +16,7 @@ import { createLateBrickStarter } from './disks/late-bricks.ts';
 import { watchLateDisks } from './disks/late-disks.ts';
 import { createGlusterCli } from './gluster-cli.ts';
 import { startSearcher } from './half-moved/start-searcher.ts';
+import { createHealInspector } from './heals/heal-inspector.ts';
 import type { HostEdges } from './host-edges.ts';
 import { createKeyring } from './keyring.ts';
 import { markMissingDisks } from './missing-disks.ts';
@@ -153,6 +154,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       healMarks: createHealMarks(),
       countHeld: createHeldCounter(edges, edges.countInodes),
     };
+    const inspector = createHealInspector(brickEdges);
     const syncNewBricks = createBrickSync(host);
     const markHanging = watchHangingDisks(host);
     const markProcesses = watchTaskProcesses(host);
@@ -178,6 +180,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
           lookAtBricks(brickEdges)
             .then((bricks) => markMissingDisks(bricks, step))
             .then(markHanging)
+            .then(inspector.withHeals)
             .then(syncNewBricks)
             .then(leftovers.withLeftovers)
             .then(rootMeter.noteBricks),
@@ -205,6 +208,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       obey: obeyer.obey,
       configure: reconciler.take,
       confirm: parts.firewall.confirm,
+      inspect: inspector.inspect,
     };
     stack.defer('the entrance', await edges.entrance.serve(answers));
   }

@@ -30,6 +30,7 @@ import { addDocumentRoutes } from './routes/document.ts';
 import { addEventRoutes } from './routes/events.ts';
 import { addFindingRoutes } from './routes/findings.ts';
 import { addForecastRoutes } from './routes/forecasts.ts';
+import { addHealRoutes } from './routes/heals.ts';
 import { addHealthRoutes } from './routes/health.ts';
 import { addJoiningRoutes } from './routes/joining.ts';
 import { addJournalRoutes } from './routes/journal.ts';
@@ -78,6 +79,7 @@ const routes = [
   addBrickRoutes,
   addMountRoutes,
   addRiskRoutes,
+  addHealRoutes,
   addUsageRoutes,
   addVolumeRoutes,
   addShareRoutes,

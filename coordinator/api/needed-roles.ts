@@ -32,6 +32,7 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   listMounts: 'viewer',
   getUsage: 'viewer',
   listRisks: 'viewer',
+  listHeals: 'viewer',
   listVolumes: 'viewer',
   listShares: 'viewer',
   getShare: 'viewer',

@@ -14,6 +14,7 @@ import { addDoctorCommand } from './commands/doctor.ts';
 import { addFindingCommands } from './commands/findings.ts';
 import { addForecastCommand } from './commands/forecast.ts';
 import { addFreezeCommands } from './commands/freeze.ts';
+import { addHealsCommand } from './commands/heals.ts';
 import { addHealthCommand } from './commands/health.ts';
 import { addJoinTokenCommands } from './commands/join-token.ts';
 import { addEventsCommand, addJournalCommand } from './commands/journal.ts';
@@ -91,6 +92,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
     addUsageCommand,
     addTopCommand,
     addForecastCommand,
+    addHealsCommand,
     addRisksCommand,
     addSlotsCommand,
     addBricksCommand,
@@ -126,7 +128,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
 };
 
 /** Commands that show something in detail and not in a list with `--sort`. */
-const otherNouns = ['events', 'forecast', 'risks', 'config'];
+const otherNouns = ['events', 'forecast', 'heals', 'risks', 'config'];
 
 /** Lets users type `volume` for `volumes` and `tokens` for `token`, unless that is another command. */
 function addOtherNumber(command: Command, program: Command): void {

@@ -2,12 +2,14 @@
 import { describeError } from '../../shared/lib/errors.ts';
 import type { Roster } from '../../shared/model/mesh/roster.ts';
 import type { ServerName } from '../../shared/model/names.ts';
+import type { HealInquiry } from '../../shared/model/report/heal-entries.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { createPeriodic, type Periodic } from '../../shared/runtime/periodic.ts';
 import type { State } from '../core/cluster/state.ts';
 import { makeRoster } from '../core/pool/mesh/make-roster.ts';
 import { missedServers } from '../core/pool/mesh/missed-servers.ts';
+import { writeInquiries } from '../core/redundancy/heals/write-inquiries.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
 import type { Store } from '../store/open-store.ts';
 import { createFindingJournal } from './finding-journal.ts';
@@ -25,6 +27,8 @@ const recordFindingsEveryMs = 10_000;
 const rosterEveryMs = 2_000;
 /** How often the coordinator checks for missing beats. */
 const missEveryMs = 1_000;
+/** A split-brain takes one report and three inquiries: the sample, the other copies, and the proof that they stay. */
+const inquireEveryMs = 15_000;
 
 interface JobEdges {
   live: Pick<LiveState, 'view'>;
@@ -37,11 +41,12 @@ interface JobEdges {
   findings: Pick<FindingTracker, 'save'>;
   history: { sample(state: State): void };
   mesh: { sendRoster(roster: Roster): void; miss(servers: readonly ServerName[]): void };
+  inquire(inquiries: ReadonlyMap<ServerName, HealInquiry>): void;
 }
 
 /** Returns the jobs, which are not started yet. */
 export function createPeriodicJobs(edges: JobEdges): Periodic[] {
-  const { live, store, clock, log, look, reportSaver, findings, history, mesh } = edges;
+  const { live, store, clock, log, look, reportSaver, findings, history, mesh, inquire } = edges;
   const jobs = [
     {
       periodMs: saveCacheEveryMs,
@@ -74,6 +79,11 @@ export function createPeriodicJobs(edges: JobEdges): Periodic[] {
       periodMs: missEveryMs,
       task: () => mesh.miss(missedServers(live.view(), clock.now(), missEveryMs)),
       failure: 'the mesh was not told',
+    },
+    {
+      periodMs: inquireEveryMs,
+      task: () => inquire(writeInquiries(viewCluster(live.view(), clock.now()))),
+      failure: 'the servers were not asked about pending heals',
     },
   ];
   return jobs.map(({ periodMs, task, failure }) =>

@@ -8,6 +8,7 @@ import { ProbeAnswer, ProbeAsk, Rumour } from '../model/mesh/probe.ts';
 import { Roster } from '../model/mesh/roster.ts';
 import { View } from '../model/mesh/view.ts';
 import { Epoch, Outcome } from '../model/plan/order.ts';
+import { HealInquiry } from '../model/report/heal-entries.ts';
 import { keepFittingReport } from '../model/report/keep-report.ts';
 import { Beat, Report } from '../model/report/report.ts';
 import { CoordinatorAddress } from './joining.ts';
@@ -78,6 +79,7 @@ export const messageSchemas = {
   rumour: Rumour,
   hail: Hail,
   hailed: Hailed,
+  inquiry: HealInquiry,
 } as const;
 export type MessageKind = keyof typeof messageSchemas;
 export type Message<K extends MessageKind> = Static<(typeof messageSchemas)[K]>;

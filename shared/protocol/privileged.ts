@@ -12,6 +12,7 @@ import { RootUsage } from '../model/report/filesystem.ts';
 import { GatewayNeed } from '../model/report/firewall.ts';
 import { Gluster } from '../model/report/gluster.ts';
 import { GlusterMount, mostGlusterMounts, UnmountedLine } from '../model/report/gluster-mount.ts';
+import { HealInquiry } from '../model/report/heal-entries.ts';
 import { ListeningPort } from '../model/report/network.ts';
 import { mostSlots, OfferedSlot } from '../model/report/offered-slot.ts';
 import { mostNames } from '../model/report/report.ts';
@@ -72,6 +73,8 @@ export const PrivilegedRequest = Type.Union([
   Type.Object({ id: Id, kind: Type.Literal('bundle'), bundle: SignedBundle }),
   /** Confirms firewall rules on trial, because the agent has seen that other servers reach this one. */
   Type.Object({ id: Id, kind: Type.Literal('confirm'), generation: Generation }),
+  /** Only reads. The next look at the bricks has the result. */
+  Type.Object({ id: Id, kind: Type.Literal('inspect'), inquiry: HealInquiry }),
 ]);
 export type PrivilegedRequest = Static<typeof PrivilegedRequest>;
 

@@ -52,6 +52,7 @@ function run(options: { isBusAway?: boolean } = {}) {
     ticket: () => 'a ticket of this test',
     order: () => Promise.reject(new MortarError('command-timed-out', 'no response')),
     confirm: async () => {},
+    inspect: async () => {},
     configure: async (bundle) => void configured.push(bundle),
     close() {},
   };

@@ -21,6 +21,8 @@ type CountMarks = (
 export interface HealMarks extends CountMarks {
   /** The part of `marks` that was lingering at the last look at the brick. */
   lingering(path: string, marks: readonly string[]): string[];
+  /** Returns the time of the first look at each mark of the brick; undefined if it is not remembered. */
+  firstSeen(path: string): (gfid: string) => number | undefined;
 }
 
 interface Watched {
@@ -62,7 +64,12 @@ export function createHealMarks(): HealMarks {
     );
     return marks.filter((gfid) => old.has(idOf(gfid)));
   };
-  return Object.assign(countMarks, { lingering });
+  const firstSeen: HealMarks['firstSeen'] = (path) => {
+    const last = bricks.get(path);
+    const times = new Map(Array.from(last?.ids ?? [], (id, at) => [id, last?.firstSeen[at]]));
+    return (gfid) => times.get(idOf(gfid));
+  };
+  return Object.assign(countMarks, { lingering, firstSeen });
 }
 
 /** The last 48 bits of a gfid are random, which is enough to tell the entries of an index apart. */

@@ -4,6 +4,7 @@ import { unreachable } from '../../../shared/lib/assert.ts';
 import { errorCodeOf } from '../../../shared/lib/errors.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import type { Outcome } from '../../../shared/model/plan/order.ts';
+import type { HealInquiry } from '../../../shared/model/report/heal-entries.ts';
 import type { SignedBundle, SignedOrder } from '../../../shared/protocol/messages.ts';
 import {
   type LookName,
@@ -25,6 +26,7 @@ export interface Answers {
   obey(signed: SignedOrder): Promise<Outcome>;
   configure(signed: SignedBundle): Promise<void>;
   confirm(generation: number): Promise<void>;
+  inspect(inquiry: HealInquiry): Promise<void>;
 }
 
 /** Parses the request in `line`; null if it is invalid. */
@@ -49,6 +51,9 @@ export async function answerRequest(
         return { id, kind: 'taken' };
       case 'confirm':
         await answers.confirm(request.generation);
+        return { id, kind: 'taken' };
+      case 'inspect':
+        await answers.inspect(request.inquiry);
         return { id, kind: 'taken' };
       default:
         return unreachable(request);

@@ -18,7 +18,7 @@ const maxConnections = 4;
  * Orders: twice the number that may wait, so the excess gets a specific error. Bundles: the number that may wait. Confirmations: one at a
  * time. More requests mean that a caller does not wait for responses.
  */
-const maxInFlight = { look: 12, order: 16, bundle: 4, confirm: 2 };
+const maxInFlight = { look: 12, order: 16, bundle: 4, confirm: 2, inspect: 2 };
 /** Limit for unread responses to a slow client: a few of the largest. */
 const maxUnreadBytes = 16 * 1024 * 1024;
 
@@ -33,7 +33,7 @@ export interface SocketEdges {
 /** Listens on the socket until the returned function is called. Throws MortarError('conflict') if the path is in use. */
 export async function serveSocket(edges: SocketEdges): Promise<() => Promise<void>> {
   const connections = new Set<Socket>();
-  const inFlight = { look: 0, order: 0, bundle: 0, confirm: 0 };
+  const inFlight = { look: 0, order: 0, bundle: 0, confirm: 0, inspect: 0 };
 
   function accept(socket: Socket): void {
     if (connections.size >= maxConnections) {

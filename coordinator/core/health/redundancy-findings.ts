@@ -17,6 +17,7 @@ import {
 } from '../redundancy/heal-daemons.ts';
 import { neededBricks } from '../redundancy/needed-bricks.ts';
 import { hasAllFiles, unevenSets, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
+import { healFindings } from './heal-findings.ts';
 import { makeFinding } from './make-finding.ts';
 import { hasAdvancingPlan, newlyHealing } from './plan-findings.ts';
 import { quorumOfSet } from './volume-condition.ts';
@@ -26,6 +27,7 @@ export function redundancyFindings(state: State, cluster: Cluster): Finding[] {
     .filter(({ volume }) => volume.status === 'started')
     .flatMap((volume) => [
       ...findHeals(state, cluster, volume),
+      ...healFindings(volume),
       ...findDaemonsDown(volume),
       ...findUnfilled(state, volume, cluster.now),
       ...findPairs(volume),

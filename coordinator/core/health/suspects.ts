@@ -79,11 +79,13 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
     const first = firstBeside(subject);
     return firstBeside(first) === first ? [named('heal-daemon-down', first)] : [];
   },
-  'heals-waiting': (subject) => [named('heal-daemon-down', subject)],
+  'heals-waiting': (subject) => [
+    (['heal-daemon-down', 'split-brain', 'heals-stuck'] as const).flatMap((code) => named(code, subject)),
+  ],
   'plan-stuck': (subject) => [
-    (['bricks-half-added', 'heal-daemon-down', 'heals-waiting'] as const).flatMap((code) =>
-      named(code, subject),
-    ),
+    (
+      ['bricks-half-added', 'heal-daemon-down', 'split-brain', 'heals-stuck', 'heals-waiting'] as const
+    ).flatMap((code) => named(code, subject)),
   ],
   'rebalance-idle': (subject, cluster) =>
     volumesNamed(cluster, subject).flatMap(bricksOf).filter(isHanging).map(troublesOfBrick),

@@ -15,6 +15,7 @@ import type {
 import type { DeclaredView } from '../../api/views/declaration-view.ts';
 import type { ForecastView, HistoryView } from '../../api/views/forecast-view.ts';
 import type { HazardView } from '../../api/views/hazard-view.ts';
+import type { HealView } from '../../api/views/heal-view.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
 import type { JoinTokenView } from '../../api/views/join-token-view.ts';
 import type { JournalView } from '../../api/views/journal-view.ts';
@@ -83,6 +84,10 @@ export const questions = {
     question<VolumeView>(`/v1/volumes/${encode(name)}`, {}, ['volumes', 'plans', 'findings']),
   usage: (name: string) => ({
     ...question<UsageView>(`/v1/volumes/${encode(name)}/usage`, {}, ['volumes']),
+    restMs: 10_000,
+  }),
+  heals: (volume: string) => ({
+    ...question<{ items: readonly HealView[] }>('/v1/heals', { volume }, ['volumes']),
     restMs: 10_000,
   }),
   risks: (volume: string) => ({

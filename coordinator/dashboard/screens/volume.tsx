@@ -16,6 +16,7 @@ import { Usage } from '../components/space/usage.tsx';
 import { UseChart } from '../components/space/use-chart.tsx';
 import { VolumeSpace } from '../components/space/volume-space.tsx';
 import { Hazards } from '../components/volumes/hazards.tsx';
+import { Heals } from '../components/volumes/heals.tsx';
 import { Replicas } from '../components/volumes/replicas.tsx';
 import { SubvolumeTable } from '../components/volumes/subvolume-table.tsx';
 import { VolumeChanges } from '../components/volumes/volume-changes.tsx';
@@ -39,6 +40,7 @@ export function VolumeScreen({ name }: { name: string }) {
             </p>
           </Title>
           <VolumeSpace volume={volume} />
+          <Heals volume={name} />
           <Section title="Usage and forecast">
             <UseChart volume={volume} />
           </Section>

@@ -6,6 +6,7 @@ import { mostShares } from '../share/share.ts';
 import { Leftover, mostUsageRows } from './brick-usage.ts';
 import { BrickWalk } from './brick-walk.ts';
 import { DamagedFiles } from './damaged-files.ts';
+import { HealInspection } from './heal-entries.ts';
 import { BrickReplica, mostSessions } from './replication.ts';
 
 /** The maximum in a report. */
@@ -69,6 +70,8 @@ export const Brick = Type.Object({
    * The part of them that is at least a minute old (`lingeringMs`), which excludes files that are written briefly. Null if unknown.
    */
   lingeringHeals: Type.Optional(Nullable(Type.Integer({ minimum: 0 }))),
+  /** Only while the coordinator inquires about the pending heals of its set. */
+  heals: Type.Optional(HealInspection),
   /**
    * Whether all lingering entries belong to files that are in use or were deleted, and show no missed write. Only reported for a
    * dispersed volume. Null if unknown. Missing without lingering entries, and in reports of older agents.

@@ -31,6 +31,7 @@ const routes = [
   'get /v1/configurations',
   'get /v1/events',
   'get /v1/findings',
+  'get /v1/heals',
   'get /v1/health',
   'get /v1/join-tokens',
   'get /v1/journal',

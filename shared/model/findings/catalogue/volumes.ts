@@ -4,6 +4,7 @@ import { minuteMs } from '../../../lib/time.ts';
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
 import { aboutExpansions } from './expansions.ts';
 import type { FindingKind } from './finding-kind.ts';
+import { aboutHeals } from './heals.ts';
 import { followUpgradeGuide, inMixedPool } from './mixed-versions.ts';
 import { aboutMoves } from './moves.ts';
 import { aboutOptions } from './options.ts';
@@ -108,6 +109,7 @@ export const aboutVolumes = {
       'Mortar shows the volume, but never changes it. If it has a thin arbiter, do not add, remove or replace bricks: GlusterFS does not support that, and add-brick crashes glusterd. For more space, create another volume and copy the files.',
   },
   ...aboutOptions,
+  ...aboutHeals,
   ...aboutMoves,
   ...aboutRoots,
   ...aboutExpansions,

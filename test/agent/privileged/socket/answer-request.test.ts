@@ -20,7 +20,7 @@ const failing = (error: Error): Answers => {
     thinPools: fail,
     volumeGroups: fail,
   };
-  return { looks, ticket: () => 'a ticket', obey: fail, configure: fail, confirm: fail };
+  return { looks, ticket: () => 'a ticket', obey: fail, configure: fail, confirm: fail, inspect: fail };
 };
 const requests = [
   { id: 1, kind: 'look' as const, look: 'bricks' as const },

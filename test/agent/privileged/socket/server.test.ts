@@ -51,7 +51,14 @@ const workingLooks: Answers['looks'] = {
 async function serve(answers: Partial<Answers> = {}): Promise<void> {
   const obey = async () => makeOutcome('a');
   const nothing = async () => {};
-  const working = { looks: workingLooks, ticket: () => ticket, obey, configure: nothing, confirm: nothing };
+  const working = {
+    looks: workingLooks,
+    ticket: () => ticket,
+    obey,
+    configure: nothing,
+    confirm: nothing,
+    inspect: nothing,
+  };
   const answersInAll = { ...working, ...answers };
   stops.push(await serveSocket({ path, groupId: process.getgid?.() ?? 0, log, answers: answersInAll }));
 }

@@ -112,6 +112,7 @@ await ask('getServerMap', 'GET /v1/server-map');
 await ask('getMesh', 'GET /v1/mesh?server=gluster1');
 await ask('listSlots', 'GET /v1/slots?server=gluster1');
 await ask('listBricks', 'GET /v1/bricks?volume=films&limit=1');
+await ask('listHeals', 'GET /v1/heals?volume=films');
 await ask('listMounts', 'GET /v1/mounts');
 // One hazard is enough for an example.
 await ask('getUsage', 'GET /v1/volumes/films/usage');

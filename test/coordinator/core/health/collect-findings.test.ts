@@ -27,6 +27,7 @@ import { clusterWith, findingCases, found, named, off, seen, withChange } from '
 import { firewallCases } from './firewall-cases.ts';
 import { gatewayCases } from './gateway-cases.ts';
 import { glusterCases } from './gluster-cases.ts';
+import { healCases } from './heal-cases.ts';
 import { ipv6Cases } from './ipv6-cases.ts';
 import { limitCases } from './limit-cases.ts';
 import { meshCases, noTrouble } from './mesh-cases.ts';
@@ -60,6 +61,7 @@ const allCases = [
   ...stuckCases,
   ...declaredCases,
   ...tamperCases,
+  ...healCases,
   ...mountCases,
   ...gatewayCases,
   ...ipv6Cases,

@@ -1,0 +1,144 @@
+// Answers the coordinator's inquiries about pending heals. Without an inquiry it reads and keeps nothing, and it never delays a look at the
+// bricks, which only gets its last results.
+import { join } from 'node:path';
+import { minuteMs } from '../../../shared/lib/time.ts';
+import { Compile } from '../../../shared/model/compile.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
+import {
+  type BrickInquiry,
+  entryKey,
+  HealEntry,
+  type HealInquiry,
+  type HealInspection,
+} from '../../../shared/model/report/heal-entries.ts';
+import { describeFailure } from '../../../shared/runtime/failures.ts';
+import { isThere } from '../../../shared/runtime/files.ts';
+import type { HostEdges } from '../host-edges.ts';
+import type { HealMarks } from '../root-observers/heal-marks.ts';
+import { readBlameKeys } from './blames.ts';
+import { createBrickReader } from './brick-reader.ts';
+import { type InspectedEntry, inspectEntries } from './inspect-entries.ts';
+import { healIndex, sampleEntries } from './sample-entries.ts';
+
+export interface HealInspector {
+  /** Paths that are not bricks of this server are ignored. */
+  inspect(inquiry: HealInquiry): Promise<void>;
+  withHeals(bricks: Brick[]): Brick[];
+}
+
+interface InspectorEdges
+  extends Pick<HostEdges, 'clock' | 'log' | 'filesystem' | 'runCommand' | 'oneAtATime' | 'storeDirectory'> {
+  readonly healMarks: Pick<HealMarks, 'firstSeen'>;
+}
+
+type KnownBrick = Pick<Brick, 'volume' | 'pid'> & { readonly count: number };
+
+interface Result {
+  readonly pid: number | null;
+  readonly round: number;
+  readonly counts: readonly HealInspection['earlier'][];
+  readonly heals: HealInspection;
+}
+
+/** Some hundred inodes on a hard disk that is busy with a heal. */
+const brickLimitMs = 25_000;
+/** Outlasts a few lost inquiries. */
+const keptMs = 90_000;
+const trendMs = 5 * minuteMs;
+
+export function createHealInspector(edges: InspectorEdges): HealInspector {
+  const { clock, log, oneAtATime } = edges;
+  const readable = new Map<string, KnownBrick>();
+  const results = new Map<string, Result>();
+  let running: Promise<void> | null = null;
+
+  async function inspectAll({ bricks }: HealInquiry): Promise<void> {
+    for (const inquiry of bricks) {
+      const { path } = inquiry;
+      const brick = readable.get(path);
+      if (brick === undefined) continue;
+      try {
+        const read = (): Promise<Result> => inspectBrick(brick, inquiry, results.get(path), edges);
+        results.set(path, await oneAtATime.run(`the pending heals of ${path}`, brickLimitMs, read));
+      } catch (error) {
+        log.warn({ brick: path, error: describeFailure(error) }, 'cannot inspect the pending heals');
+      }
+    }
+  }
+
+  return {
+    inspect(inquiry) {
+      running ??= inspectAll(inquiry).finally(() => {
+        running = null;
+      });
+      return running;
+    },
+    withHeals(bricks) {
+      readable.clear();
+      for (const { path, volume, pid, pendingHeals, hasVolumeId } of bricks)
+        if (hasVolumeId && pendingHeals !== null) readable.set(path, { volume, pid, count: pendingHeals });
+      for (const [path, { pid, heals }] of results)
+        if (readable.get(path)?.pid !== pid || Math.abs(clock.now() - heals.startedAt) > keptMs)
+          results.delete(path);
+      return bricks.map((brick) => {
+        const heals = results.get(brick.path)?.heals;
+        return heals === undefined ? brick : { ...brick, heals };
+      });
+    },
+  };
+}
+
+async function inspectBrick(
+  { volume, pid, count }: KnownBrick,
+  { path, sampleSize, asked }: BrickInquiry,
+  last: Result | undefined,
+  edges: InspectorEdges,
+): Promise<Result> {
+  const startedAt = edges.clock.now();
+  const round = last === undefined ? 0 : last.round + 1;
+  const before = new Map(last?.heals.entries.map((entry) => [entryKey(entry), entry]));
+  const ages = new Map(last?.heals.entries.map(({ gfid, markedSince }) => [gfid, markedSince]));
+  const firstSeen = edges.healMarks.firstSeen(path);
+  const markedSince = (gfid: string): number => ages.get(gfid) ?? firstSeen(gfid) ?? startedAt;
+
+  const keys = await readBlameKeys(volume, edges);
+  const reader = createBrickReader(path, edges.runCommand);
+  const sample = await sampleEntries(reader, { size: sampleSize, round, keys, markedSince });
+  const sampled = new Set(sample.map(entryKey));
+  const found = await inspectEntries(
+    reader,
+    [...sample, ...asked.filter((name) => !sampled.has(entryKey(name)))],
+    keys,
+  );
+
+  const entries: HealEntry[] = [];
+  for (const entry of found) {
+    const isMarked = await isThere(edges.filesystem, join(path, healIndex, entry.gfid));
+    entries.push({
+      ...entry,
+      isSampled: sampled.has(entryKey(entry)),
+      markedSince: isMarked ? markedSince(entry.gfid) : null,
+      sameSince: sameSince(entry, before.get(entryKey(entry)), edges.clock.now()),
+    });
+  }
+  const current = { at: startedAt, count };
+  const counts = [...(last?.counts ?? []).filter(({ at }) => startedAt - at <= trendMs), current];
+  // A path that is too long must not invalidate the section of all bricks.
+  const valid = entries.filter((entry) => Compile(HealEntry).Check(entry));
+  return { pid, round, counts, heals: { startedAt, earlier: counts[0] ?? current, entries: valid } };
+}
+
+function sameSince(
+  entry: InspectedEntry,
+  before: HealEntry | undefined,
+  now: number,
+): HealEntry['sameSince'] {
+  const since = (part: keyof HealEntry['sameSince'], stateOf: (of: InspectedEntry) => unknown): number =>
+    before && JSON.stringify(stateOf(before)) === JSON.stringify(stateOf(entry))
+      ? before.sameSince[part]
+      : now;
+  return {
+    copy: since('copy', ({ copy }) => copy && [copy.isNameless, copy.blames.data, copy.blames.metadata]),
+    path: since('path', ({ atPath, parent }) => [atPath?.gfid, parent]),
+  };
+}

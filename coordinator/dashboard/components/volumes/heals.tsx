@@ -1,0 +1,58 @@
+// The pending heals of a volume, with the repairs for those that waiting does not end. A volume without any has no such section.
+import { describeTrend } from '../../../../shared/model/report/heal-reasons.ts';
+import type { HealView } from '../../../api/views/heal-view.ts';
+import { questions } from '../../client/questions.ts';
+import { repairPlanFor } from '../../client/repairs.ts';
+import { useAnswer } from '../../client/use-answer.ts';
+import { Badge } from '../elements/badge.tsx';
+import { Section } from '../elements/headings.tsx';
+import { Ago } from '../elements/quantities.tsx';
+import { Table } from '../elements/table.tsx';
+import { Path } from '../elements/text.tsx';
+import { PlanPreview } from '../plans/plan-preview.tsx';
+
+const shownAtOnce = 10;
+
+export function Heals({ volume }: { volume: string }) {
+  const heals = useAnswer(questions.heals(volume)).value?.items[0];
+  if (heals === undefined) return null;
+  const { bricks, entries, isComplete, splitBrainCount, stuckCount } = heals;
+  return (
+    <Section title="Pending heals" aside={splitBrainCount > 0 && <Badge tone="critical">split-brain</Badge>}>
+      <Table<HealView['bricks'][number]>
+        caption="Pending heals by brick"
+        items={bricks}
+        atOnce={shownAtOnce}
+        keyOf={({ brick }) => brick}
+        columns={[
+          { title: 'Brick', cell: ({ brick }) => <Path of={brick} /> },
+          { title: 'Pending', isNumber: true, cell: ({ pending }) => pending ?? 'unknown' },
+          { title: 'Trend', cell: ({ changePerMinute }) => describeTrend(changePerMinute) },
+        ]}
+      />
+      <Table<HealView['entries'][number]>
+        caption="Oldest entries"
+        items={entries}
+        atOnce={shownAtOnce}
+        nothing={
+          bricks.some(({ needsUpgrade }) => needsUpgrade)
+            ? 'To see paths, upgrade the agents.'
+            : 'No paths yet.'
+        }
+        keyOf={({ subvolume, gfid, path }) => `${subvolume} ${gfid} ${path}`}
+        columns={[
+          { title: 'Path', cell: ({ path }) => <Path of={path} /> },
+          { title: 'First seen', cell: ({ since }) => <Ago at={since} /> },
+          { title: 'Reason', cell: ({ sentence }) => sentence },
+        ]}
+      />
+      {!isComplete && entries.length > 0 && <p class="fine">Not all entries are listed.</p>}
+      <PlanPreview
+        choices={[
+          ...(splitBrainCount > 0 ? [repairPlanFor('split-brain', volume, 'Compare copies …')] : []),
+          ...(stuckCount > 0 ? [repairPlanFor('heals-stuck', volume, 'Clear entries …')] : []),
+        ]}
+      />
+    </Section>
+  );
+}

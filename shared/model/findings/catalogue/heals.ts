@@ -1,0 +1,20 @@
+// Findings about pending heals that waiting does not end.
+import { byRepair, type FindingKind } from './finding-kind.ts';
+
+export const aboutHeals = {
+  'split-brain': {
+    severity: 'critical',
+    cause: 'Clients changed the same entries on different bricks while these could not reach each other.',
+    remedy:
+      'Clients get I/O errors for these entries. Compare their copies and choose which to keep. Mortar saves the other copies first.',
+    ...byRepair,
+  },
+  'heals-stuck': {
+    severity: 'warning',
+    cause:
+      'A brick failed while these files were created or deleted, or they were deleted directly on a brick.',
+    remedy:
+      'These entries block maintenance and most changes. Mortar creates the missing copies, and saves and deletes the remains of files without a name.',
+    ...byRepair,
+  },
+} as const satisfies Record<string, FindingKind>;
