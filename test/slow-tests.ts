@@ -24,6 +24,7 @@ export const slowTests = {
     ['agent/privileged/gluster-cli', 3, 'main'],
     ['agent/privileged/gluster/damaged-output', 15, 'main+shard'],
     ['agent/privileged/gluster/one-damaged-entry', 15, 'main+shard'],
+    ['agent/privileged/heals/', 8, 'main'],
     ['agent/privileged/mounts/', 10, 'main'],
     ['agent/privileged/nfs/nfs-part', 8, 'main'],
     ['agent/privileged/orders/journal', 15, 'main+shard'],
@@ -160,6 +161,7 @@ export const slowTests = {
   browser: [
     ['browser/act', 50, 'shard'],
     ['browser/fleet', 60, 'shard'],
+    ['browser/heals', 15, 'shard'],
     ['browser/risks', 20, 'shard'],
     ['browser/screens', 180, 'main+shard'],
     ['browser/settings', 40, 'shard'],
@@ -250,7 +252,9 @@ export const slowTests = {
   // These mostly wait for timers, so they run in addition to the other labs.
   'lab-waiting': [
     ['lab/clients/slow-mount', 220, 'shard'],
+    ['lab/remedies/pending-heals', 300, 'shard'],
     ['lab/remedies/remedies', 560, 'shard'],
+    ['lab/remedies/split-brain', 360, 'shard'],
     ['lab/repairs/busy-dispersed', 220, 'shard'],
     ['lab/repairs/maintenance', 350, 'shard'],
   ],

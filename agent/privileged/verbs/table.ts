@@ -7,6 +7,8 @@ import { createVolume } from './create-volume.ts';
 import { formatDisk } from './format-disk.ts';
 import { growFilesystem } from './grow-filesystem.ts';
 import { heal } from './heal.ts';
+import { healEntries } from './heal-entries.ts';
+import { discardCopies, saveCopies } from './losing-copies.ts';
 import { makeBrickDirectory } from './make-brick-directory.ts';
 import { markDirectories } from './mark-directories.ts';
 import { detachPeer, probePeer } from './peers.ts';
@@ -50,6 +52,9 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'set-share': setShare,
   'create-session': createSession,
   'start-session': startSession,
+  'save-copies': saveCopies,
+  'discard-copies': discardCopies,
+  'heal-entries': healEntries,
   'reclaim-space': reclaimSpace,
   'trim-thin-pool': trimThinPool,
   'extend-thin-pool': extendThinPool,

@@ -2,6 +2,7 @@
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import { lowersLimit } from '../plans/free-disk-limit.ts';
 import { addBrickRule, createVolumeRule, replaceBrickRule } from './brick-rules.ts';
+import { discardCopiesRule, healEntriesRule, saveCopiesRule } from './copy-rules.ts';
 import { detachPeerRule } from './detach-peer-rule.ts';
 import { healRule } from './heal-rule.ts';
 import { probePeerRule } from './probe-peer-rule.ts';
@@ -56,6 +57,9 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'set-share': setShareRule,
   'create-session': createSessionRule,
   'start-session': startSessionRule,
+  'save-copies': saveCopiesRule,
+  'discard-copies': discardCopiesRule,
+  'heal-entries': healEntriesRule,
   'reclaim-space': reclaimSpaceRule,
   'trim-thin-pool': trimThinPoolRule,
   'extend-thin-pool': extendThinPoolRule,

@@ -9,6 +9,7 @@ import { hazardTable } from '../hazards/hazard-table.ts';
 import { accessRisks } from './access-risks.ts';
 import { brickRisks } from './brick-risks.ts';
 import { movesFiles } from './check-move.ts';
+import { copyRisks } from './copy-risks.ts';
 import { diskRisks } from './disk-risks.ts';
 import { replacementRisks } from './replacement-risks.ts';
 import { assessSteps } from './step-hazards.ts';
@@ -22,6 +23,7 @@ const finders: readonly RiskFinder[] = [
   accessRisks,
   brickRisks,
   diskRisks,
+  copyRisks,
 ];
 
 /** The risks of running `steps` now, each once. */

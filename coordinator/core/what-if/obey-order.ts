@@ -110,6 +110,9 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'probe-peer':
     case 'create-volume':
     case 'start-volume':
+    case 'save-copies':
+    case 'discard-copies':
+    case 'heal-entries':
     case 'set-share':
     case 'repair-files':
     case 'create-session':

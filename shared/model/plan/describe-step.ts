@@ -1,6 +1,7 @@
 // The steps of a plan in words, for previews, the journal and logs.
 import { formatBytes } from '../../lib/bytes.ts';
 import { describeVolumeType } from '../volume/volume-type.ts';
+import { describeCopyStep } from './copy-steps.ts';
 import type { BrickName } from './goal.ts';
 import { describeRepairFiles } from './repair-files.ts';
 import { describeSession } from './session-steps.ts';
@@ -66,6 +67,10 @@ export function describeStep(step: Step): string {
       return `reclaim the space that XFS has preallocated on ${step.server}:${step.mountPoint}`;
     case 'mark-directories':
       return `mark the directories of ${step.volume} for its first expansion`;
+    case 'save-copies':
+    case 'discard-copies':
+    case 'heal-entries':
+      return describeCopyStep(step);
     case 'set-share':
       return describeSetShare(step);
     case 'create-session':

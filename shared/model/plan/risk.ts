@@ -23,6 +23,7 @@ export const riskCodes = [
   'heal-overwrites',
   'heal-fills-disk',
   'copies-not-compared',
+  'copies-discarded',
   'clients-stranded',
   'clients-cut-off',
   'clients-unknown',

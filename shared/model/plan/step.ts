@@ -18,6 +18,7 @@ import { throttles } from '../volume/throttles.ts';
 import { longestOptionValue, optionValue } from '../volume/volume-options.ts';
 import { volumeCounts } from '../volume/volume-type.ts';
 import { ExtendThinPool, MarkDirectories, ReclaimSpace, TrimThinPool } from './chore-steps.ts';
+import { DiscardCopies, HealEntries, SaveCopies } from './copy-steps.ts';
 import { BrickName, NewBrick } from './goal.ts';
 import { ProvideDisk } from './provided-disk.ts';
 import { RepairFiles } from './repair-files.ts';
@@ -272,6 +273,9 @@ export const Step = Type.Union([
   SetShare,
   CreateSession,
   StartSession,
+  SaveCopies,
+  DiscardCopies,
+  HealEntries,
   ReclaimSpace,
   TrimThinPool,
   ExtendThinPool,

@@ -20,6 +20,9 @@ const path = (text: string) => text as AbsolutePath;
 export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[] } = {
   // Simulated bricks have no files. The tests of agent/privileged/entries interrupt the work on real ones.
   'repair-files': [],
+  'save-copies': [],
+  'discard-copies': [],
+  'heal-entries': [],
   'make-brick-directory': [
     {
       name: 'make a directory and the one above it',

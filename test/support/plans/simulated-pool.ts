@@ -227,6 +227,9 @@ export function apply(pool: SimulatedPool, { step }: Order): void {
     }
     case 'check-emptied':
     case 'repair-files':
+    case 'save-copies':
+    case 'discard-copies':
+    case 'heal-entries':
       return;
     case 'heal':
       // The heal completes at once, so the next report shows no pending heals.

@@ -3,12 +3,16 @@ import type { Finding, FindingCode } from '../../../../shared/model/findings/fin
 import { healCorrupt, healTampered, settleHalfMoved } from './file-repairs.ts';
 import { weighLayout } from './option-repairs.ts';
 import type { Repair } from './repair.ts';
+import { resolveSplitBrain } from './split-brain-repair.ts';
+import { clearStuckHeals } from './stuck-heal-repair.ts';
 import { extendPool } from './thin-pool-repair.ts';
 
 export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
   'brick-tampered': healTampered,
   'files-corrupt': healCorrupt,
   'files-half-moved': settleHalfMoved,
+  'split-brain': resolveSplitBrain,
+  'heals-stuck': clearStuckHeals,
   'layout-unweighted': weighLayout,
   'thin-pool-low': extendPool,
   'thin-pool-full': extendPool,

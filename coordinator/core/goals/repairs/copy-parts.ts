@@ -1,0 +1,155 @@
+// What the repairs of split-brain and stuck heals share: which entries a plan covers, its steps, and the proof of its success.
+import { formatBytes } from '../../../../shared/lib/bytes.ts';
+import { compareText } from '../../../../shared/lib/compare-text.ts';
+import { pathBytes, pathText } from '../../../../shared/lib/path-text.ts';
+import { isSameJson } from '../../../../shared/lib/same-json.ts';
+import { atTime } from '../../../../shared/lib/time.ts';
+import { type LosingCopy, mostEntriesPerPlan } from '../../../../shared/model/plan/copy-steps.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
+import {
+  type Copy,
+  describeEntry,
+  type EntryName,
+  entryKey,
+  firstEntries,
+} from '../../../../shared/model/report/heal-entries.ts';
+import { type HealReason, healReasons } from '../../../../shared/model/report/heal-reasons.ts';
+import { bricksOf, type ClusterBrick, type ClusterVolume } from '../../cluster/cluster.ts';
+import { listBricks } from '../../cluster/wording.ts';
+import type { PlanFor } from '../../plans/goal-rule.ts';
+import { inspectionOf } from '../../redundancy/heals/compared-entries.ts';
+import { setAt, whyCopiesNeeded } from '../../redundancy/heals/copies-needed.ts';
+import { waitingEntries } from '../../redundancy/heals/waiting-entries.ts';
+import type { Draft, NoDraft, Repair, RepairContext } from './repair.ts';
+import { draftForVolume, proofInVolume, type VolumeRepairContext } from './volume-parts.ts';
+
+/** What a plan does about one entry. */
+export interface Settlement extends EntryName {
+  readonly losers: readonly { readonly member: ClusterBrick; readonly copy: LosingCopy }[];
+  readonly needsLookup: boolean;
+}
+
+export function copyRepair(
+  own: Pick<Repair, 'summary' | 'choices'>,
+  write: (context: VolumeRepairContext) => Draft | NoDraft,
+): Repair {
+  const draft = draftForVolume(write);
+  return {
+    ...own,
+    steps: ['save-copies', 'discard-copies', 'heal-entries'],
+    passesPlans: true,
+    draft,
+    holds: (plan, context) => holds(plan, context, draft),
+    // More entries can be found at any time.
+    isPartial: () => true,
+    whyNotEnded: proofInVolume(whyNotSettled),
+  };
+}
+
+/** The entries at or below the `paths` that an operator has typed, or all. A text is the refusal of a path without any. */
+export function selectEntries<T extends EntryName>(
+  entries: readonly T[],
+  paths: readonly string[] | undefined,
+): readonly T[] | string {
+  if (paths === undefined) return entries;
+  const selected = new Set<T>();
+  for (const typed of paths) {
+    const wanted = pathText(pathBytes(typed)).replace(/^\/?(?!<gfid:)/, '/');
+    const isDirectory = wanted.endsWith('/') && wanted !== '/';
+    const found = entries.filter((entry) =>
+      isDirectory ? describeEntry(entry).startsWith(wanted) : describeEntry(entry) === wanted,
+    );
+    if (found.length === 0)
+      return `the finding has no entry ${wanted}; use a path as "mortar heals" shows it, or a directory with a final "/"`;
+    for (const entry of found) selected.add(entry);
+  }
+  return [...selected];
+}
+
+/** Those that fit into one plan, by path. */
+export function batchOf<T extends EntryName>(entries: readonly T[]): T[] {
+  return firstEntries(entries, mostEntriesPerPlan).sort((a, b) => compareText(entryKey(a), entryKey(b)));
+}
+
+/** `total` counts the entries of the finding. */
+export function draftSettlements(
+  { volume, on }: VolumeRepairContext,
+  settlements: readonly Settlement[],
+  total: number,
+): Draft {
+  const losers = Map.groupBy(
+    settlements.flatMap((each) => each.losers),
+    ({ member }) => member,
+  );
+  const places = bricksOf(volume).flatMap((member) => {
+    const copies = losers.get(member)?.map(({ copy }) => copy);
+    return copies && member.server
+      ? [{ ...on, server: member.server.name, path: member.brick.path, copies }]
+      : [];
+  });
+  const paths = settlements.flatMap(({ path, needsLookup }) => (needsLookup && path !== null ? [path] : []));
+  const server = bricksOf(volume).find(inspectionOf)?.server?.name ?? on.server;
+  const steps: Step[] = [
+    ...places.map((place) => ({ kind: 'save-copies' as const, ...place })),
+    ...places.map((place) => ({ kind: 'discard-copies' as const, ...place })),
+    { kind: 'heal-entries', ...on, server: places[0]?.server ?? server, paths },
+  ];
+  const part = `this plan repairs ${settlements.length} of ${total} entries; repeat the repair for the others`;
+  return {
+    steps,
+    reasons: settlements.length < total ? [part] : [],
+    obstacles: places.flatMap((place) => whyCopiesNeeded(volume, place) ?? []),
+  };
+}
+
+export function losingCopy(
+  { gfid, path }: EntryName,
+  copy: Copy | null,
+  loses: LosingCopy['loses'],
+): LosingCopy {
+  const shown =
+    copy === null || copy.type === 'directory'
+      ? null
+      : { sizeBytes: copy.sizeBytes, modifiedAt: copy.modifiedAt };
+  return { gfid: copy?.gfid ?? gfid, path, shown, loses };
+}
+
+export const copyColumns: readonly string[] = ['Type', 'Size', 'Modified', 'Owner', 'Mode'];
+
+export function copyCells(copy: Copy | null): string[] {
+  if (copy === null) return copyColumns.map(() => '-');
+  const { type, sizeBytes, modifiedAt, uid, gid, mode } = copy;
+  const size = type === 'directory' ? '-' : formatBytes(sizeBytes);
+  return [type, size, atTime(modifiedAt), `${uid}:${gid}`, mode.toString(8).padStart(4, '0')];
+}
+
+/** Entries that were found later do not spoil a plan. */
+function holds(plan: PlanFor<'repair'>, context: RepairContext, draft: Repair['draft']): boolean {
+  const again = draft({ ...context, choices: { ...context.choices, paths: pathsIn(plan) } });
+  return 'steps' in again && isSameJson(again.steps, plan.steps);
+}
+
+function pathsIn({ steps }: PlanFor<'repair'>): string[] {
+  const paths = steps.flatMap((step) => {
+    if (step.kind === 'discard-copies') return step.copies.map(describeEntry);
+    return step.kind === 'heal-entries' ? step.paths.map((path) => `/${path}`) : [];
+  });
+  return [...new Set(paths)];
+}
+
+/** The heal itself can take hours, like any other. */
+const ordinaryReasons: readonly HealReason[] = ['queued', 'directory-first', 'holds-split', 'deleted'];
+
+function whyNotSettled(volume: ClusterVolume, plan: PlanFor<'repair'>): string | null {
+  const changed = plan.steps.flatMap((step) => (step.kind === 'discard-copies' ? setAt(volume, step) : []));
+  const unseen = [...new Set(changed.length > 0 ? changed : bricksOf(volume))].filter(
+    (member) =>
+      member.isUp !== true || (member.seen?.pendingHeals !== 0 && inspectionOf(member) === undefined),
+  );
+  if (unseen.length > 0) return `the pending heals of ${listBricks(unseen)} are unknown`;
+  const paths = new Set(pathsIn(plan));
+  const left = waitingEntries(volume).find(
+    (entry) => paths.has(describeEntry(entry)) && !ordinaryReasons.includes(entry.reason),
+  );
+  return left === undefined ? null : `${describeEntry(left)}: ${healReasons[left.reason]}`;
+}
