@@ -253,6 +253,8 @@ export const slowTests = {
   'lab-waiting': [
     ['lab/clients/slow-mount', 220, 'shard'],
     ['lab/remedies/pending-heals', 300, 'shard'],
+    ['lab/remedies/glusterd', 240, 'shard'],
+    ['lab/remedies/third-bricks', 150, 'shard'],
     ['lab/remedies/remedies', 560, 'shard'],
     ['lab/remedies/split-brain', 360, 'shard'],
     ['lab/repairs/busy-dispersed', 220, 'shard'],

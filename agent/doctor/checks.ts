@@ -3,6 +3,7 @@
 import { ailing, type Diagnosis, fine } from '../../shared/lib/diagnosis.ts';
 import { shellWord } from '../../shared/lib/shell-word.ts';
 import { findingCatalogue } from '../../shared/model/findings/finding.ts';
+import { startGlusterd } from '../../shared/model/findings/glusterd-commands.ts';
 import { writeRemedy } from '../../shared/model/findings/remedy.ts';
 import { whyIpv6Missing } from '../../shared/model/report/missing-ipv6.ts';
 import type { SectionName } from '../../shared/model/report/report.ts';
@@ -67,7 +68,7 @@ function checkGlusterd({ config, units, sections }: Facts): Diagnosis {
     return ailing(
       'wrong',
       `glusterd is ${unit.value.active}`,
-      writeRemedy({ ...findingCatalogue['glusterd-down'], on: 'this host' }).remedy,
+      `Start it. If that fails, mortar repair on the coordinator host can restore its peer files. On this host: ${startGlusterd}`,
     );
   const noIpv6 = whyIpv6Missing(config.name, sections);
   if (noIpv6 !== null)

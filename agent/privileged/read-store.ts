@@ -21,7 +21,7 @@ import {
 import type { HostEdges } from './host-edges.ts';
 
 /** The info of a volume with 1,000 bricks is about 60 KiB, and its volfile 600 KiB. */
-const maxFileBytes = 4 * 1024 * 1024;
+export const maxFileBytes = 4 * 1024 * 1024;
 /** The global options are a few lines. */
 const maxOptionsBytes = 64 * 1024;
 

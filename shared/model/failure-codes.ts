@@ -16,11 +16,15 @@ export function withRefusalCode(outcome: Outcome): Outcome {
   return code === undefined ? outcome : { ...outcome, code };
 }
 
+/** Agents send this without a code of its own, because earlier coordinators would then not report that glusterd is down. */
+export const hasBadPeerFiles = 'peer files are lost or damaged';
+
 export function withSectionCodes(report: Report): Report {
   const { sections } = report;
   const bricks = recoded(sections.bricks, new RegExp(glusterdNeverRan), 'never-started');
   // Agents of the first release have no other way to read the state of a glusterd that is up.
-  const gluster = recoded(sections.gluster, /^get-state: Failed to get daemon state/, 'get-state-failed');
+  const down = recoded(sections.gluster, /^get-state: Failed to get daemon state/, 'get-state-failed');
+  const gluster = recoded(down, new RegExp(hasBadPeerFiles), 'bad-peer-files');
   return { ...report, sections: { ...sections, bricks, gluster } };
 }
 

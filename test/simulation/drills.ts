@@ -73,6 +73,11 @@ const worlds = {
     volumes: volumeOn(3, 5),
     jobs: [request({ kind: 'retire', server: 'g3' as ServerName })],
   },
+  'third-copy': {
+    servers: serversWith(3, ['mounted']),
+    volumes: volumeOn(2, 5),
+    jobs: [request({ kind: 'repair', code: 'two-copies', subject: volume, choices: { add: 'copy' } })],
+  },
   declaration: {
     isBare: true,
     servers: serversWith(2, ['mounted']),
@@ -133,6 +138,9 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'heal-entries': null,
   'detach-peer': 'retirement',
   'start-glusterd': 'declaration',
+  'restore-peers': null,
+  'restart-glusterd': null,
+  'add-copies': 'third-copy',
   'probe-peer': 'declaration',
   'create-volume': 'declaration',
   'set-option': 'declaration',

@@ -2,7 +2,7 @@
 // lock-free command returns: the server of each brick, and the generation and checksum of each volume.
 import type { TProperties, TSchema } from 'typebox';
 import type { Validator } from 'typebox/compile';
-import { MortarError } from '../../../shared/lib/errors.ts';
+import { errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import { Gluster, mostEntries, Peer } from '../../../shared/model/report/gluster.ts';
@@ -12,6 +12,7 @@ import type { StateBrick, StatePeer, StateVolume } from '../gluster/parse-get-st
 import { type EntryNames, keepAtMost, readEach } from '../gluster/read-each.ts';
 import { nullUuid } from '../gluster/strict-text.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
+import { blamePeerFiles } from '../glusterd/peer-files.ts';
 import type { GlusterdState } from '../read-state.ts';
 import {
   expectGlusterd,
@@ -47,7 +48,9 @@ export async function lookAtGluster(edges: GlusterEdges): Promise<Gluster> {
   await expectGlusterd(filesystem, storeDirectory);
   const version = await gluster.knownVersion();
   for (let look = 1; ; look += 1) {
-    const state = await gluster.readState();
+    const state = await gluster.readState().catch(async (error: unknown) => {
+      throw (errorCodeOf(error) === 'command-failed' && (await blamePeerFiles(edges))) || error;
+    });
     const store = await readStore(edges, storeDirectory);
     if (look === mostLooks || !isChanging(state, store)) {
       // Only get-state lists the services. A pid file that cannot be read must not hide the volumes.

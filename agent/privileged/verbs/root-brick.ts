@@ -17,7 +17,7 @@ export async function isOfferedOnRoot(path: string, edges: PlaceEdges): Promise<
   );
 }
 
-export function forceWords({ isForced }: StepOf<'add-brick' | 'create-volume'>): string[] {
+export function forceWords({ isForced }: StepOf<'add-brick' | 'add-copies' | 'create-volume'>): string[] {
   return isForced ? ['force'] : [];
 }
 
@@ -26,7 +26,7 @@ export function forceWords({ isForced }: StepOf<'add-brick' | 'create-volume'>):
  * two leaves no root filesystem unprotected.
  */
 export async function problemOfReserve(
-  { reservePercent }: StepOf<'add-brick' | 'replace-brick'>,
+  { reservePercent }: StepOf<'add-brick' | 'add-copies' | 'replace-brick'>,
   { name, options }: VolumeInfo,
   edges: StepEdges,
 ): Promise<Applied | null> {

@@ -2,6 +2,7 @@
 // here.
 import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { addBrick } from './add-brick.ts';
+import { addCopies } from './add-copies.ts';
 import { checkEmptied } from './check-emptied.ts';
 import { createVolume } from './create-volume.ts';
 import { formatDisk } from './format-disk.ts';
@@ -18,6 +19,8 @@ import { reclaimSpace } from './reclaim-space.ts';
 import { removeBrickCommit, removeBrickStart, removeBrickStop } from './remove-brick.ts';
 import { repairFiles } from './repair-files.ts';
 import { replaceBrick } from './replace-brick.ts';
+import { restartGlusterd } from './restart-glusterd.ts';
+import { restorePeers } from './restore-peers.ts';
 import { createSession, startSession } from './session.ts';
 import { setOption, setThrottle } from './set-option.ts';
 import { setShare } from './set-share.ts';
@@ -29,6 +32,7 @@ import type { Verb } from './verb.ts';
 export const verbs: { [K in StepKind]: Verb<K> } = {
   'make-brick-directory': makeBrickDirectory,
   'add-brick': addBrick,
+  'add-copies': addCopies,
   'fix-layout': fixLayout,
   rebalance,
   'grow-filesystem': growFilesystem,
@@ -45,6 +49,8 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'provide-disk': provideDisk,
   'detach-peer': detachPeer,
   'start-glusterd': startGlusterd,
+  'restore-peers': restorePeers,
+  'restart-glusterd': restartGlusterd,
   'probe-peer': probePeer,
   'create-volume': createVolume,
   'start-volume': startVolume,

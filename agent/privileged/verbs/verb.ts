@@ -10,7 +10,10 @@ import type { HostEdges } from '../host-edges.ts';
 
 /** The verbs' access to the machine; main.ts creates the real edges. */
 export interface StepEdges
-  extends Pick<HostEdges, 'readMounts' | 'filesystem' | 'storeDirectory' | 'runCommand' | 'clock'> {
+  extends Pick<
+    HostEdges,
+    'readMounts' | 'filesystem' | 'storeDirectory' | 'runDirectory' | 'procDirectory' | 'runCommand' | 'clock'
+  > {
   gluster: GlusterCli;
   /** The disks that may be formatted, and access to the machine's disks. */
   disks: DiskEdges;

@@ -120,6 +120,6 @@ function isAsWanted(volume: Volume, step: StepOf<'create-volume'>): boolean {
 }
 
 /** Whether these are exactly the wanted bricks, in this order. */
-function areBricks(bricks: readonly BrickName[], wanted: readonly BrickName[]): boolean {
+export function areBricks(bricks: readonly BrickName[], wanted: readonly BrickName[]): boolean {
   return bricks.map(brickSpec).join('\n') === wanted.map(brickSpec).join('\n');
 }

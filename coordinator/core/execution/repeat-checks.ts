@@ -6,6 +6,7 @@ import type { Plan } from '../../../shared/model/plan/plan.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
+import { checkCopies } from '../plans/check-copies.ts';
 import { checkLimit, movesFiles } from '../plans/check-move.ts';
 import { checkPlace, sharesFilesystem } from '../plans/check-place.ts';
 import { checkRoot } from '../plans/check-root.ts';
@@ -29,6 +30,7 @@ export function whyCheckFails(step: Step, plan: Plan, cluster: Cluster, state: S
 
 function checkStep(step: Step, plan: Plan, context: SlotContext): Violation[] {
   if (step.kind === 'add-brick') return checkAdded(step, context);
+  if (step.kind === 'add-copies') return checkCopies(step, context);
   if (step.kind === 'replace-brick') return checkReplacing(step, plan, context);
   // Other plans set the limit because it is declared.
   return plan.steps.some(movesFiles) ? checkLimit([step], context.volume.volume) : [];

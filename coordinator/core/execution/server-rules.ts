@@ -5,6 +5,7 @@ import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { type Cluster, filesystemAt, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { thinPoolNamed } from '../cluster/thin-pools.ts';
+import { closedRestartGates } from '../gates/restart-gates.ts';
 import { whyDiskNeeded } from '../gates/unused-disk.ts';
 import { failed, ownServer, type StepRule, unknown } from './step-rule.ts';
 
@@ -37,6 +38,20 @@ function whyPoolMissing(
 
 /** glusterd runs and starts at boot. systemd allows the unit 90 s, the command 100 s. */
 export const startGlusterdRule = serverRule<'start-glusterd'>({ limitMs: 130_000 });
+
+export const restorePeersRule = serverRule<'restore-peers'>({ limitMs: 60_000 });
+
+export const restartGlusterdRule = serverRule<'restart-glusterd'>({
+  /** The stop and the start may take 100 s each, and the work between them a minute. */
+  limitMs: 300_000,
+  isWholeAtAnyTime: false,
+  whyNotYet(step, cluster) {
+    const section = serverNamed(cluster, step.server)?.state.report.sections.gluster;
+    // An interrupted order can leave glusterd stopped, and only the next one starts it.
+    const isStopped = section?.kind === 'failed' && section.code === 'command-failed';
+    return isStopped ? null : (closedRestartGates(step, cluster)[0] ?? null);
+  },
+});
 
 /** A brick that leaves its volume has no files left. */
 export const checkEmptiedRule = serverRule<'check-emptied'>({

@@ -1,6 +1,7 @@
 // The rule of each kind of step, and the only source of their progress. The compiler checks that the table is complete.
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import { lowersLimit } from '../plans/free-disk-limit.ts';
+import { addCopiesRule } from './add-copies-rule.ts';
 import { addBrickRule, createVolumeRule, replaceBrickRule } from './brick-rules.ts';
 import { discardCopiesRule, healEntriesRule, saveCopiesRule } from './copy-rules.ts';
 import { detachPeerRule } from './detach-peer-rule.ts';
@@ -23,6 +24,8 @@ import {
   markDirectoriesRule,
   provideDiskRule,
   reclaimSpaceRule,
+  restartGlusterdRule,
+  restorePeersRule,
   startGlusterdRule,
   trimThinPoolRule,
 } from './server-rules.ts';
@@ -34,6 +37,7 @@ import type { StepRule } from './step-rule.ts';
 export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'make-brick-directory': makeBrickDirectoryRule,
   'add-brick': addBrickRule,
+  'add-copies': addCopiesRule,
   'fix-layout': fixLayoutRule,
   rebalance: rebalanceRule,
   'grow-filesystem': growFilesystemRule,
@@ -50,6 +54,8 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'provide-disk': provideDiskRule,
   'detach-peer': detachPeerRule,
   'start-glusterd': startGlusterdRule,
+  'restore-peers': restorePeersRule,
+  'restart-glusterd': restartGlusterdRule,
   'probe-peer': probePeerRule,
   'create-volume': createVolumeRule,
   'start-volume': startVolumeRule,

@@ -4,10 +4,10 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import { isSameBrick, placeOf } from '../../../shared/model/plan/goal.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
-import { brickSpec, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
-import { checkAllowed, checkHostNames, checkZones, offeringServers } from '../plans/check-allowed.ts';
+import { brickSpec, type ClusterVolume } from '../cluster/cluster.ts';
+import { checkAllowed, checkHostNames } from '../plans/check-allowed.ts';
 import { checkDisks } from '../plans/check-disks.ts';
-import { checkPlace, holesToFit, mostHeld } from '../plans/check-place.ts';
+import { checkPlace, checkSet, holesToFit, mostHeld } from '../plans/check-place.ts';
 import { comingBytes } from '../plans/check-slot.ts';
 import { checkReplacedSpace } from '../plans/check-space.ts';
 import { checkBrickCount, checkSteps } from '../plans/check-steps.ts';
@@ -15,8 +15,7 @@ import type { Exchange } from '../plans/exchanges.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import type { VolumeInCluster } from '../plans/policy-of.ts';
 import { broken, brokenIf, type Violation } from '../plans/violation.ts';
-import { livingMembers, poolOf } from '../pool/pool.ts';
-import { type BrickInSet, findBrick } from '../redundancy/brick-in-set.ts';
+import { findBrick } from '../redundancy/brick-in-set.ts';
 
 type ReplaceBrick = StepOf<'replace-brick'>;
 
@@ -66,24 +65,8 @@ export function checkReplaceStep(step: ReplaceBrick, context: MoveContext): Viol
     ...checkPlace(step, found, context, context.besides?.[0]),
     ...checkAllowed([place], context),
     ...checkHostNames([step.new], context),
-    ...checkSet(step, found, context),
+    ...checkSet(step.new, found.others, context),
   ];
-}
-
-function checkSet(step: ReplaceBrick, { others }: BrickInSet, context: MoveContext): Violation[] {
-  const { cluster, volume, leaving } = context;
-  const uuid = serverNamed(cluster, step.server)?.gluster?.uuid;
-  const violations = others.flatMap(({ brick }) => {
-    const sentence = `${brickSpec(step.new)} would be on the server of ${brickSpec(brick)}, of the same subvolume`;
-    return brokenIf(brick.peer === uuid, 3, sentence);
-  });
-  // A dead server offers no other zone.
-  const offering = offeringServers(livingMembers(poolOf(cluster, volume)), context, leaving);
-  const size = others.length + 1;
-  // The remaining bricks may have shared a zone before. Only a conflict with the new brick is a violation.
-  const places = others.map(({ brick, server }) => ({ host: server?.name ?? brick.host, path: brick.path }));
-  if (checkZones([places], size, cluster, offering).length > 0) return violations;
-  return [...violations, ...checkZones([[...places, placeOf(step.new)]], size, cluster, offering)];
 }
 
 /** The bytes that the replacement adds to the filesystem of its new brick, by what the rest of its set holds now. */

@@ -41,8 +41,11 @@ export function compareVolume(
   const [type, size] = [typeOf(declared), sizeOf(declared)];
   const [is, wanted] = [describeVolumeType(volume), describeVolumeType(type)];
   const told: string[] = [];
-  if (is !== wanted)
-    told.push(`${name} is ${is}, and declared as ${wanted}: Gluster changes no volume’s type`);
+  if (is !== wanted) {
+    const lacksCopy = volume.replicaCount === 2 && type.replicaCount === 3;
+    const way = lacksCopy ? `mortar repair two-copies ${name}` : 'Gluster changes no volume’s type';
+    told.push(`${name} is ${is}, and declared as ${wanted}: ${way}`);
+  }
   if (size !== null && space !== null && space.sizeBytes < size) {
     told.push(
       `${name} has ${formatBytes(space.sizeBytes)}, and is declared with ${formatBytes(size)}: mortar grow ${name}`,

@@ -118,7 +118,7 @@ function describeHoles(bytes: number): string {
 }
 
 /** Where a brick or its whole subvolume may move. The policy's thresholds do not apply: a set that is fuller still needs all its copies. */
-export function groundOf(input: ReplacementInput): PlacementInput {
+export function groundOf(input: Omit<ReplacementInput, 'found'>): PlacementInput {
   const { state, cluster, volume, onto = null, leaving, taken = [] } = input;
   const { placement } = input.policy;
   return {

@@ -5,7 +5,8 @@ import { sharesIn } from '../cluster/share-use.ts';
 import { type Hazard, warn } from './hazard.ts';
 
 const risk = warn('directories-missing', ({ state, cluster, volume: { volume }, steps }) => {
-  const lacksLayout = steps?.every(({ kind }) => kind !== 'fix-layout' && kind !== 'rebalance');
+  // The third bricks of existing subvolumes get the directories from their heal.
+  const lacksLayout = steps?.every(({ kind }) => !['fix-layout', 'rebalance', 'add-copies'].includes(kind));
   return lacksLayout &&
     (hasDirectoryMounts(cluster, volume) || sharesIn(state.shares, volume.name).length > 0)
     ? `the new bricks will lack the existing directories, so clients may be unable to mount these until you run: mortar rebalance ${volume.name} --layout-only`

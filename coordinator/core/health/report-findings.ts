@@ -84,9 +84,14 @@ function findFailedSections({ server, sections }: Report, role: Role): Finding[]
     if (content.kind !== 'failed') return [];
     const { code, lastSeenAt, message } = content;
     // The gluster command ran there and could not connect to glusterd.
-    if (section === 'gluster' && code === 'command-failed') {
+    if (section === 'gluster' && (code === 'command-failed' || code === 'bad-peer-files')) {
       const sentence = `glusterd on ${server} does not respond: ${message}`;
-      return [makeFinding('glusterd-down', server, sentence, { SERVER: server })];
+      return [
+        makeFinding('glusterd-down', server, sentence, {
+          ...(code === 'bad-peer-files' && { as: code }),
+          SERVER: server,
+        }),
+      ];
     }
     const last = lastSeenAt === null ? 'never read' : `last read at ${atTime(lastSeenAt)}`;
     const sentence = `${server} cannot read ${sectionWords[section as SectionName]} (${last}): ${message}${code === 'get-state-failed' ? `; ${wayOut}` : ''}`;

@@ -1,7 +1,6 @@
 // Findings about volumes: different configurations on the servers, open removals, and files that move without approval.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
@@ -19,6 +18,7 @@ import { listed } from '../cluster/wording.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { whyRemovalOpen } from '../gates/volume-gates.ts';
 import { policyOf } from '../plans/policy-of.ts';
+import { oddOneOf } from '../pool/divergence.ts';
 import { inMixedPools } from '../pool/mixed-versions.ts';
 import { reportingMembersOf } from '../pool/pool.ts';
 import { makeFinding } from './make-finding.ts';
@@ -99,13 +99,15 @@ function describeDivergence(
   const sentence = `the servers have different configurations of ${volume.name}: ${listed(all, 8)}`;
   if (reports.some(({ server }) => mixed.has(server.name)))
     return [makeFinding('volume-diverged', volume.name, sentence, { as: 'mixed-pool' })];
-  const differing = oddOneOf([
-    ...reports.map((report) => [report.server.name, generationOf(report.volume)] as const),
-    ...without.map((name) => [name, ''] as const),
-  ]);
-  if (differing === null) return [makeFinding('volume-diverged', volume.name, sentence)];
-  const as = without.some((name) => name === differing) ? 'one-lacks-it' : 'one-differs';
-  return [makeFinding('volume-diverged', volume.name, sentence, { as, SERVER: differing })];
+  const configurations = [
+    ...reports.map((report) => ({ server: report.server.name, volume: report.volume })),
+    ...without.map((server) => ({ server, volume: undefined })),
+  ];
+  if (configurations.length === 2)
+    return [makeFinding('volume-diverged', volume.name, sentence, { as: 'two-servers' })];
+  const differing = oddOneOf(configurations);
+  const details = differing === null ? {} : { as: 'one-differs', SERVER: differing };
+  return [makeFinding('volume-diverged', volume.name, sentence, details)];
 }
 
 /** The online members of the volume's pool whose glusterd does not have the volume. */
@@ -122,18 +124,3 @@ const onlineExcept = memoize(
     return members.filter(({ name, isFresh }) => isFresh && !excluded.has(name)).map(({ name }) => name);
   },
 );
-
-/** Cached, because servers share equal volumes. */
-const generationOf = memoize(
-  ({ version, checksum, bricks }: Volume): string => `${version} ${checksum} ${hashOfBricks(bricks)}`,
-);
-const hashOfBricks = memoize((bricks: Volume['bricks']): string =>
-  sha256Hex(bricks.map(brickSpec).join(' ')),
-);
-
-/** The only server that differs from all others, if these are at least two; null if it is unclear which is right. */
-function oddOneOf(all: readonly (readonly [server: string, generation: string])[]): string | null {
-  const groups = [...Map.groupBy(all, ([, each]) => each).values()].sort((a, b) => a.length - b.length);
-  const [odd, others] = groups;
-  return groups.length === 2 && odd?.length === 1 && (others?.length ?? 0) > 1 ? (odd[0]?.[0] ?? null) : null;
-}

@@ -3,6 +3,7 @@
 
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { concerns, type NewBrick, placeOf, volumeOf, volumesOf } from '../../../shared/model/plan/goal.ts';
+import { isAdding } from '../../../shared/model/plan/new-bricks.ts';
 import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
@@ -63,13 +64,14 @@ function subjectOf({ goal }: Plan): string {
   return volumeOf(goal) ?? volumesOf(goal)[0]?.volume ?? '';
 }
 
-/** The last step of a retirement for each brick or subvolume. The disks then show what the new bricks hold. */
+/** The last step of a retirement for each brick or subvolume. The disks then show what the new bricks hold. Of adjacent heals, the last counts. */
 const filling: ReadonlySet<StepKind> = new Set(['heal', 'remove-brick-commit']);
 
 /** The places of the bricks that the plan has yet to create or to fill, with their expected content. */
 function placesOf({ plan, steps }: PlanRecord, isProposal: boolean, cluster: Cluster): Reservation[] {
   const filled = plan.steps.findLastIndex(
-    ({ kind }, at) => filling.has(kind) && steps[at]?.status === 'done',
+    ({ kind }, at) =>
+      filling.has(kind) && plan.steps[at + 1]?.kind !== 'heal' && steps[at]?.status === 'done',
   );
   const other = { volume: subjectOf(plan), bytes: bytesOfAdded(plan) };
   const bricks = new Map(plan.steps.flatMap((step) => bricksMadeBy(step, plan, cluster)));
@@ -86,7 +88,7 @@ type MadeBrick = [place: string, content: Pick<Reservation, 'volume' | 'bytes' |
 
 /** The bricks that a step of `plan` creates. Bricks of an unknown volume count as full copies. */
 function bricksMadeBy(step: Step, plan: Plan, cluster: Cluster): MadeBrick[] {
-  if (step.kind !== 'create-volume' && step.kind !== 'replace-brick' && step.kind !== 'add-brick') return [];
+  if (!isAdding(step)) return [];
   const made = (brick: NewBrick, bytes: number, isArbiter: boolean, source?: string): MadeBrick => [
     brickSpec(placeOf(brick)),
     { volume: step.volume, bytes: contentOf(bytes, isArbiter), source: isArbiter ? undefined : source },
@@ -103,6 +105,10 @@ function bricksMadeBy(step: Step, plan: Plan, cluster: Cluster): MadeBrick[] {
     return [made(step.new, step.expectedBytes, found?.member.brick.isArbiter === true, source)];
   }
   if (volume === undefined) return step.bricks.map((brick) => made(brick, bytesOfAdded(plan), false));
+  if (step.kind === 'add-copies')
+    return step.bricks.map((brick, index) =>
+      made(brick, volume.subvolumes[index]?.heldBytes ?? 0, step.isArbiter),
+    );
   const { members, data, dataBricks } = shapeOf(volume.volume);
   const old = predecessorOf(step, plan, volume);
   const bytes = ((old && volume.subvolumes[old.index]?.heldBytes) ?? bytesOfAdded(plan)) / dataBricks;

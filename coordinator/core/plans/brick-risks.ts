@@ -1,6 +1,7 @@
-// The risks of detaching a server, and of bricks on different types of filesystems.
+// The risks of detaching a server or restarting its glusterd, and of bricks on different types of filesystems.
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { includesBrick, placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import { isAdding, newBricksOf } from '../../../shared/model/plan/new-bricks.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { seen } from '../../../shared/model/report/section.ts';
@@ -9,11 +10,12 @@ import { slotAt } from '../cluster/cluster-index.ts';
 import { areThin } from '../cluster/thin-pools.ts';
 import { listed } from '../cluster/wording.ts';
 
-type BrickStep = StepOf<'add-brick' | 'replace-brick' | 'remove-brick-start'>;
+type BrickStep = StepOf<'add-brick' | 'add-copies' | 'replace-brick' | 'remove-brick-start'>;
 
 export function brickRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
   return steps.flatMap((step) => {
     if (step.kind === 'detach-peer') return detachRisks(step, cluster);
+    if (step.kind === 'restart-glusterd') return riskOf('clients-stranded', warnOfRestart(step));
     if (!isBrickStep(step)) return [];
     return [
       ...riskOf('mixed-filesystems', warnOfMixedTypes(step, cluster)),
@@ -23,7 +25,11 @@ export function brickRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
 }
 
 function isBrickStep(step: Step): step is BrickStep {
-  return step.kind === 'add-brick' || step.kind === 'replace-brick' || step.kind === 'remove-brick-start';
+  return (isAdding(step) && step.kind !== 'create-volume') || step.kind === 'remove-brick-start';
+}
+
+function warnOfRestart({ server }: StepOf<'restart-glusterd'>): string {
+  return `clients that use the glusterd of ${server} may not return to it: after this plan, remount those that mortar health reports as stranded`;
 }
 
 function detachRisks({ name }: StepOf<'detach-peer'>, cluster: Cluster): Risk[] {
@@ -52,10 +58,11 @@ function warnOfMixedTypes(step: BrickStep, cluster: Cluster): string | null {
   const volume = volumeById(cluster, step.volumeId);
   if (volume === undefined) return null;
   const replaced = step.kind === 'replace-brick' ? [step.old] : [];
-  const added = step.kind === 'replace-brick' ? [step.new] : step.kind === 'add-brick' ? step.bricks : [];
   const places = [
     ...bricksOf(volume).filter(({ brick }) => !includesBrick(replaced, brick)),
-    ...added.map(placeOf).map(({ host, path }) => slotAt(cluster, host, slotPathOf(path))),
+    ...newBricksOf(step)
+      .map(placeOf)
+      .map(({ host, path }) => slotAt(cluster, host, slotPathOf(path))),
   ];
   const types = [...new Set(places.flatMap((place) => place?.filesystem?.type ?? []))].sort(compareText);
   return types.length < 2

@@ -1,6 +1,7 @@
 // Checks the new bricks of a step that are on root filesystems: `force` is used only for them, and the system keeps its space.
 import { placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
-import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import { type AddingStep, isAdding, newBricksOf } from '../../../shared/model/plan/new-bricks.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import { isRootSlot } from '../../../shared/model/report/slot.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
@@ -8,12 +9,10 @@ import { missingReserve, postponesReserve, whyNoReserve } from '../cluster/root-
 import { findBrick } from '../redundancy/brick-in-set.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
 
-type AddingStep = StepOf<'add-brick' | 'create-volume' | 'replace-brick'>;
-
 /** A volume that is being created has the options of its plan. */
 export function checkRoot(step: Step, volume: ClusterVolume, cluster: Cluster): Violation[] {
-  if (step.kind !== 'add-brick' && step.kind !== 'create-volume' && step.kind !== 'replace-brick') return [];
-  const places = (step.kind === 'replace-brick' ? [step.new] : step.bricks).map(placeOf);
+  if (!isAdding(step)) return [];
+  const places = newBricksOf(step).map(placeOf);
   const onRoot = places.flatMap((place, at) => {
     const slot = slotAt(cluster, place.host, slotPathOf(place.path));
     return slot && isRootSlot(slot.slot) ? { spec: brickSpec(place), slot, at } : [];
@@ -42,6 +41,7 @@ export function checkRoot(step: Step, volume: ClusterVolume, cluster: Cluster): 
 
 function isArbiterAt(at: number, step: AddingStep, volume: ClusterVolume): boolean {
   if (step.kind === 'replace-brick') return findBrick(volume, step.old)?.member.brick.isArbiter === true;
+  if (step.kind === 'add-copies') return step.isArbiter;
   const { replicaCount, arbiterCount } = volume.volume;
   return arbiterCount > 0 && at % replicaCount >= replicaCount - arbiterCount;
 }

@@ -2,13 +2,8 @@
 // refused, even if it looks harmless.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import {
-  type GoalKind,
-  type NewBrick,
-  placeOf,
-  slotPathOf,
-  volumesOf,
-} from '../../../shared/model/plan/goal.ts';
+import { type GoalKind, placeOf, slotPathOf, volumesOf } from '../../../shared/model/plan/goal.ts';
+import { newBricksOf } from '../../../shared/model/plan/new-bricks.ts';
 import { mostSteps, type Plan } from '../../../shared/model/plan/plan.ts';
 import { hasPlanForm } from '../../../shared/model/plan/plan-form.ts';
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
@@ -92,10 +87,7 @@ function checkVolumes({ goal, steps }: Plan, cluster: Cluster): Violation[] {
 
 /** The directories must be exactly those of the new bricks, each below the mount point of its slot. */
 function checkDirectories({ steps }: Plan, cluster: Cluster): Violation[] {
-  const bricks = steps.flatMap((step): NewBrick[] => {
-    if (step.kind === 'add-brick' || step.kind === 'create-volume') return step.bricks;
-    return step.kind === 'replace-brick' ? [step.new] : [];
-  });
+  const bricks = steps.flatMap(newBricksOf);
   const wanted = new Set(bricks.map(placeOf).map(brickSpec));
   const made = new Set<string>();
   const violations = brokenIf(wanted.size < bricks.length, 3, 'two bricks have the same directory');

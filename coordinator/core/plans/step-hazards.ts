@@ -11,7 +11,11 @@ import { hazardTable } from '../hazards/hazard-table.ts';
 
 type World = Pick<Situation, 'state' | 'cluster' | 'isOrdering'>;
 
-const operations: Partial<Record<StepKind, Operation>> = operationOfStep;
+const operations: Partial<Record<StepKind, Operation | Operation[]>> = {
+  ...operationOfStep,
+  // The command is add-brick, and the new bricks are then restarted and healed like replaced ones.
+  'add-copies': ['add', 'replace'],
+};
 
 function operationsIn(steps: readonly Step[]): Operation[] {
   return steps.flatMap(({ kind }) => operations[kind] ?? []);

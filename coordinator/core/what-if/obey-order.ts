@@ -107,6 +107,9 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'rebalance-stop':
     case 'detach-peer':
     case 'start-glusterd':
+    case 'restore-peers':
+    case 'restart-glusterd':
+    case 'add-copies':
     case 'probe-peer':
     case 'create-volume':
     case 'start-volume':

@@ -6,3 +6,4 @@ const forgetStarts = 'systemctl reset-failed glusterd;';
 
 export const stopGlusterd = `${forgetStarts} systemctl stop glusterd`;
 export const restartGlusterd = `${forgetStarts} systemctl restart glusterd`;
+export const startGlusterd = `${forgetStarts} systemctl enable --now glusterd`;

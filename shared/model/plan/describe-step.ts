@@ -1,7 +1,9 @@
 // The steps of a plan in words, for previews, the journal and logs.
 import { formatBytes } from '../../lib/bytes.ts';
 import { describeVolumeType } from '../volume/volume-type.ts';
+import { typeWithCopies } from './add-copies.ts';
 import { describeCopyStep } from './copy-steps.ts';
+import { describeGlusterdStep } from './glusterd-steps.ts';
 import type { BrickName } from './goal.ts';
 import { describeRepairFiles } from './repair-files.ts';
 import { describeSession } from './session-steps.ts';
@@ -15,6 +17,8 @@ export function describeStep(step: Step): string {
       return `create the brick directory ${step.path} on ${step.server}`;
     case 'add-brick':
       return `add ${specsOf(step)} to ${step.volume}`;
+    case 'add-copies':
+      return `change ${step.volume} to ${typeWithCopies(step)} by adding ${specsOf(step)}`;
     case 'fix-layout':
       return `fix the layout of ${step.volume}, so that existing directories use the new bricks`;
     case 'rebalance':
@@ -51,6 +55,9 @@ export function describeStep(step: Step): string {
       return `detach ${step.name} from the pool`;
     case 'start-glusterd':
       return `start glusterd on ${step.server}, now and at each boot`;
+    case 'restore-peers':
+    case 'restart-glusterd':
+      return describeGlusterdStep(step);
     case 'probe-peer':
       return `add ${step.name} to the pool of ${step.server} (peer probe)`;
     case 'create-volume':

@@ -17,8 +17,10 @@ import { Nullable, OneOf } from '../schema.ts';
 import { throttles } from '../volume/throttles.ts';
 import { longestOptionValue, optionValue } from '../volume/volume-options.ts';
 import { volumeCounts } from '../volume/volume-type.ts';
+import { AddCopies } from './add-copies.ts';
 import { ExtendThinPool, MarkDirectories, ReclaimSpace, TrimThinPool } from './chore-steps.ts';
 import { DiscardCopies, HealEntries, SaveCopies } from './copy-steps.ts';
+import { RestartGlusterd, RestorePeers } from './glusterd-steps.ts';
 import { BrickName, NewBrick } from './goal.ts';
 import { ProvideDisk } from './provided-disk.ts';
 import { RepairFiles } from './repair-files.ts';
@@ -250,6 +252,7 @@ export const SetOption = Type.Object({
 export const Step = Type.Union([
   MakeBrickDirectory,
   AddBrick,
+  AddCopies,
   FixLayout,
   Rebalance,
   GrowFilesystem,
@@ -266,6 +269,8 @@ export const Step = Type.Union([
   ProvideDisk,
   DetachPeer,
   StartGlusterd,
+  RestorePeers,
+  RestartGlusterd,
   ProbePeer,
   CreateVolume,
   StartVolume,

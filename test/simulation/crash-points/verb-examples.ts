@@ -4,7 +4,9 @@ import { present } from '../../../shared/lib/assert.ts';
 import type { AbsolutePath, PeerUuid, VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { choreExamples } from './chore-examples.ts';
+import { copyExamples } from './copy-examples.ts';
 import { blankDisk, type CrashWorld, names, self, stranger, volumeIn } from './crash-world.ts';
+import { glusterdExamples } from './glusterd-examples.ts';
 import { logicalVolumeExamples } from './lvm-examples.ts';
 import { sessionExamples } from './session-examples.ts';
 import { shareExamples } from './share-examples.ts';
@@ -238,6 +240,8 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
       },
     },
   ],
+  ...glusterdExamples,
+  'add-copies': copyExamples,
   'probe-peer': [
     {
       name: 'take a server into the pool',

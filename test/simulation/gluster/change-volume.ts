@@ -3,6 +3,7 @@ import { type Answer, type Failure, leaf, operationReply, reply, xml } from './a
 import { judgeSets, prepareBricks, resolveBricks } from './brick-paths.ts';
 import { startBricks, stopBrick } from './bricks.ts';
 import type { Daemon } from './daemon.ts';
+import { markNew } from './heal.ts';
 import { judgeQuorum } from './quorum.ts';
 import { copyShares } from './share-attributes.ts';
 import { forgetVolume, storeVolume } from './store-files.ts';
@@ -13,6 +14,7 @@ import {
   brickName,
   nextGeneration,
   setSizeOf,
+  subvolumesOf,
   type VolumeConfig,
 } from './volume-config.ts';
 import type { World } from './world.ts';
@@ -187,19 +189,23 @@ export async function setOption(world: World, origin: Daemon, words: readonly st
 
 export async function addBrick(world: World, origin: Daemon, words: readonly string[]): Promise<Answer> {
   const isForced = words.at(-1) === 'force';
-  const [name = '', ...names] = isForced ? words.slice(0, -1) : words;
+  const [name = '', ...rest] = words;
+  const { bricks: names, replicaCount, arbiterCount } = shapeIn(rest);
   const answer = (failure: Failure | null) => operationReply(failure, 'volAddBrick', 'Add Brick successful');
   const refuse = (text: string, errno = 30_800) => answer({ text, errno });
   const config = origin.volumes.get(name);
   if (!config) return refuse(`Unable to get volinfo for volume name ${name}`, 0);
-  const size = setSizeOf(config);
+  const addsCopies = replicaCount > config.replicaCount;
+  const size = addsCopies ? subvolumesOf(config).length : setSizeOf(config);
   if (names.length % size !== 0)
     return refuse(`Incorrect number of bricks supplied ${names.length} with count ${size}`, 0);
   const noQuorum = judgeQuorum(world, origin, config);
   if (noQuorum) return refuse(noQuorum);
   const resolved = resolveBricks(world, origin, names);
   if (!resolved.ok) return refuse(resolved.text);
-  const added = withArbiters(resolved.bricks, config);
+  const added = addsCopies
+    ? resolved.bricks.map((brick) => ({ ...brick, isArbiter: arbiterCount > 0 }))
+    : withArbiters(resolved.bricks, config);
   const operation: Operation = {
     volume: name,
     style: 'Pre Validation failed on',
@@ -212,9 +218,20 @@ export async function addBrick(world: World, origin: Daemon, words: readonly str
       }),
     commit: (daemon) =>
       withVolume(daemon, name, (own) => {
-        const grown = nextGeneration(own, { bricks: [...own.bricks, ...added] });
+        const grown = nextGeneration(
+          own,
+          addsCopies
+            ? {
+                replicaCount,
+                arbiterCount,
+                bricks: subvolumesOf(own).flatMap((set, at) => [...set, ...added.slice(at, at + 1)]),
+              }
+            : { bricks: [...own.bricks, ...added] },
+        );
         storeVolume(daemon, grown);
         copyShares(world, daemon, own, added);
+        if (addsCopies && daemon === origin)
+          for (const brick of added) markNew(world, grown, brick, 'with the others');
         const failed = own.status === 'started' ? startBricks(daemon, grown, added) : null;
         return failed ? `brick ${brickName(failed)} did not start` : null;
       }),

@@ -46,15 +46,8 @@ export function createFaults(world: World): Faults {
       `${device} of ${server}`,
     );
 
-  function killGlusterd(daemon: Daemon): void {
-    if (!daemon.isRunning) return;
-    endGlusterd(daemon);
-    refreshLinks(world);
-    wake(world);
-  }
-
   return {
-    killGlusterd: (server) => killGlusterd(find(server)),
+    killGlusterd: (server) => killGlusterd(world, find(server)),
     startGlusterd: (server) => startGlusterd(world, find(server)),
     freezeGlusterd(server) {
       find(server).isFrozen = true;
@@ -135,6 +128,14 @@ export function startGlusterd(world: World, daemon: Daemon): void {
   makeDirectories(daemon.machine, `${runDirectory}/vols`);
   for (const config of daemon.volumes.values()) if (config.status === 'started') startBricks(daemon, config);
   restartTasks(daemon);
+  refreshLinks(world);
+  wake(world);
+}
+
+/** Its bricks keep running. */
+export function killGlusterd(world: World, daemon: Daemon): void {
+  if (!daemon.isRunning) return;
+  endGlusterd(daemon);
   refreshLinks(world);
   wake(world);
 }

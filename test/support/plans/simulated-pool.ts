@@ -137,6 +137,16 @@ export function apply(pool: SimulatedPool, { step }: Order): void {
       volume.bricks.push(...step.bricks.map((brick) => newSpec(volume, brick)));
       return;
     }
+    case 'add-copies': {
+      const volume = pool.cluster.volumes[step.volume];
+      if (volume?.members !== 2) throw new Error(`no replica 2 volume ${step.volume}`);
+      const bricks = step.bricks.flatMap((brick, at) => [
+        ...volume.bricks.slice(2 * at, 2 * at + 2),
+        newSpec(volume, brick),
+      ]);
+      Object.assign(volume, { kind: step.isArbiter ? 'arbiter' : 'replicate', members: 3, bricks });
+      return;
+    }
     case 'grow-filesystem': {
       const disk = step.mountPoint.slice('/bricks/'.length);
       const disks = pool.cluster.servers[step.server];

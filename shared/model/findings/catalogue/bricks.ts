@@ -1,7 +1,7 @@
 // Findings about slots, the disks behind them, and bricks.
 
 import { minuteMs } from '../../../lib/time.ts';
-import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
+import { restartGlusterd } from '../glusterd-commands.ts';
 import { byRepair, type FindingKind } from './finding-kind.ts';
 import { aboutSystemDisk } from './system-disk.ts';
 
@@ -207,10 +207,8 @@ export const aboutBricks = {
     graceMs: 40_000,
     cause:
       'glusterd has copied the volume from a peer, for example after its server was reinstalled. It then assumes that all its bricks of the volume share one filesystem. Clients can still write to all the space.',
-    remedy:
-      'Let glusterd count the bricks again. This restarts all bricks of the server, so check first that it can go offline: mortar maintenance SERVER --check.',
-    on: 'SERVER',
-    command: `${stopGlusterd} && glusterd --xlator-option '*.upgrade=on' -N || true; systemctl start glusterd`,
+    remedy: 'Let glusterd count the bricks again. This restarts glusterd on SERVER.',
+    ...byRepair,
   },
   'disk-read-only': {
     severity: 'critical',

@@ -1,6 +1,6 @@
 // Findings about connectivity and host names.
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
-import type { FindingKind } from './finding-kind.ts';
+import { byRepair, type FindingKind } from './finding-kind.ts';
 import { inMixedPool } from './mixed-versions.ts';
 import { inUnreadPool } from './unread-pool.ts';
 
@@ -90,9 +90,16 @@ export const aboutNetwork = {
     cause:
       'glusterd was stopped, is not enabled at boot (as Debian installs it), or exits because its configuration conflicts with that of its peers.',
     remedy:
-      'Start glusterd. If systemd refuses because it was started too often, run systemctl reset-failed glusterd first. If it stops again, check the end of /var/log/glusterfs/glusterd.log. No volume can be changed until it runs.',
-    on: 'SERVER',
-    command: 'systemctl enable --now glusterd',
+      'Start glusterd. If it stops again, check the end of /var/log/glusterfs/glusterd.log on SERVER. No volume can be changed until it runs.',
+    ...byRepair,
+    cases: {
+      'bad-peer-files': {
+        cause:
+          'A full system disk or a power failure has damaged the files in which glusterd keeps its peers.',
+        remedy: 'Restore the files from what the other servers know, and start glusterd.',
+        ...byRepair,
+      },
+    },
   },
   'gluster-versions-differ': {
     severity: 'warning',
@@ -119,9 +126,8 @@ export const aboutNetwork = {
         cause:
           'The two servers can reach each other, but glusterd rejects the peer: the configuration of a volume or of its quota differs, or their versions of GlusterFS do not accept each other.',
         remedy:
-          'If their versions of GlusterFS differ, update the older one. If not, make sure that all other servers and their bricks are online, then remove the volume configuration on SERVER. glusterd copies the configuration from the other servers again, and the bricks on SERVER stop for a moment.',
-        on: 'SERVER',
-        command: `${stopGlusterd} && mv /var/lib/glusterd/vols "$(mktemp -d -p /var/backups)" && ${acceptPeers}`,
+          'If their versions of GlusterFS differ, update the older one. If not, let the server that differs copy the configuration from its peers.',
+        ...byRepair,
       },
       'mixed-pool': inMixedPool,
       joining: {

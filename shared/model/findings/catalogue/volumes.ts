@@ -3,7 +3,7 @@
 import { minuteMs } from '../../../lib/time.ts';
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
 import { aboutExpansions } from './expansions.ts';
-import type { FindingKind } from './finding-kind.ts';
+import { byRepair, type FindingKind } from './finding-kind.ts';
 import { aboutHeals } from './heals.ts';
 import { followUpgradeGuide, inMixedPool } from './mixed-versions.ts';
 import { aboutMoves } from './moves.ts';
@@ -12,6 +12,9 @@ import { aboutPlans } from './plans.ts';
 import { aboutRoots } from './roots.ts';
 import { aboutSpace } from './space.ts';
 import { inUnreadPool } from './unread-pool.ts';
+
+const divergenceCause =
+  'A change failed half-way or was made while a server was offline; GlusterFS does not roll back changes.';
 
 const takeFromOthers = {
   remedy:
@@ -100,7 +103,8 @@ export const aboutVolumes = {
     severity: 'info',
     cause: 'The volume was created with replica 2 and without an arbiter.',
     remedy:
-      'Without an arbiter, a network failure between the two bricks can cause a split-brain. Choose one new brick for each subvolume, in their order, each on a server without a brick of that subvolume. With several subvolumes, GlusterFS may accept them only with force at the end, which also accepts used directories and the root filesystem. To add them: gluster volume add-brick VOLUME replica 3 arbiter 1 BRICK….',
+      'Without an arbiter, a network failure between the two bricks can cause a split-brain. Add an arbiter, or a third copy with --add copy. Each subvolume needs a free slot on a third server.',
+    ...byRepair,
   },
   'volume-unsupported': {
     severity: 'info',
@@ -117,25 +121,23 @@ export const aboutVolumes = {
     severity: 'critical',
     // After a manual change, the last server reports it within this time.
     graceMs: 35_000,
-    cause:
-      'A change failed half-way or was made while a server was offline; GlusterFS does not roll back changes.',
+    cause: divergenceCause,
     remedy:
-      'Do not change the volume until the servers agree. Compare the output of gluster volume info on each server, and decide which configuration is right. On each server with a different configuration, stop glusterd, move /var/lib/glusterd/vols/VOLUME away (it has only the configuration, no files), and start glusterd. It copies the configuration from its peers.',
+      'Do not change the volume until the servers agree. Decide which configuration is right, and follow "Servers that disagree" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host.',
     cases: {
       'mixed-pool': inMixedPool,
       'unread-pool': inUnreadPool,
       'one-differs': {
-        cause:
-          'A change failed half-way or was made while a server was offline; GlusterFS does not roll back changes.',
-        ...takeFromOthers,
-        remedy: `Do not change the volume until the servers agree. ${takeFromOthers.remedy}`,
-      },
-      'one-lacks-it': {
-        cause: 'The volume was lost from /var/lib/glusterd on that server, or a change failed half-way.',
+        cause: divergenceCause,
         remedy:
-          'Do not change the volume until the servers agree. Make sure that all other servers and their bricks are online, then restart glusterd on SERVER: it copies the missing configuration. Its bricks stop for a moment. Do not change the volume during the next minute.',
-        on: 'SERVER',
-        command: `${stopGlusterd} && sed -i s/^state=.*/state=3/ /var/lib/glusterd/peers/* && systemctl start glusterd`,
+          'Do not change the volume until the servers agree. Let SERVER copy the configuration from its peers.',
+        ...byRepair,
+      },
+      'two-servers': {
+        cause: divergenceCause,
+        remedy:
+          'Do not change the volume until the servers agree. Compare their configurations, and name the server with the right one in --keep.',
+        ...byRepair,
       },
     },
   },

@@ -43,6 +43,8 @@ const obeyer = createObeyer({
     storeDirectory: directory,
     disks: noDisks,
     directories: noDirectories,
+    runDirectory: '/nonexistent',
+    procDirectory: '/nonexistent',
     slots: () => [],
     clock: systemClock,
   },

@@ -92,6 +92,8 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           storeDirectory: directory,
           disks: noDisks,
           directories: noDirectories,
+          runDirectory: '/nonexistent',
+          procDirectory: '/nonexistent',
           slots: () => [],
           clock: systemClock,
           ...edges,

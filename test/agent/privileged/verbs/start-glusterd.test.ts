@@ -18,6 +18,7 @@ function systemctl({ isEnabled = false, isActive = false, fails = '' }) {
     if (args[0] === 'is-enabled') return result(unit.isEnabled ? 0 : 1);
     if (args[0] === 'is-active') return result(unit.isActive ? 0 : 3);
     calls.push(args.join(' '));
+    if (args[0] === 'reset-failed') return result(1, 'Unit glusterd.service not loaded.');
     if (fails !== '') return result(1, fails);
     Object.assign(unit, { isEnabled: true, isActive: true });
     return result(0);
@@ -42,13 +43,14 @@ test.each([
   const { calls, edges } = systemctl(unit);
   expect(await runStep(step, edges)).toMatchObject({ kind: 'done' });
   expect(await runStep(step, edges)).toEqual({ kind: 'done', message: 'already done' });
-  expect(calls).toEqual(['enable --now --quiet glusterd.service']);
+  expect(calls).toEqual(['reset-failed --quiet glusterd.service', 'enable --now --quiet glusterd.service']);
 });
 
 test('one that cannot be started says why', async () => {
   const { edges } = systemctl({ fails: 'Unit file glusterd.service does not exist.\n' });
   expect(await runStep(step, edges)).toEqual({
     kind: 'failed',
-    message: 'glusterd.service cannot be started: Unit file glusterd.service does not exist.',
+    message:
+      'glusterd.service cannot be started (see /var/log/glusterfs/glusterd.log): Unit file glusterd.service does not exist.',
   });
 });

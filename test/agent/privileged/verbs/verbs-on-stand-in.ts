@@ -40,6 +40,8 @@ export async function openVerbs(
       storeDirectory: workDirectory,
       disks: noDisks,
       directories: noDirectories,
+      runDirectory: '/nonexistent',
+      procDirectory: '/nonexistent',
       slots: () => [],
       clock: systemClock,
       ...others,
