@@ -84,7 +84,7 @@ describe.skipIf(missingForBrowser() !== null)('who uses the page', () => {
     await session.getByText('to root@backup1::copy', { exact: true }).waitFor();
     await session.getByText('changes not copied for 20m').waitFor();
     await session.getByText('no differences in 16 compared files').waitFor();
-    await session.getByText(/^gluster volume geo-replication films root@backup1::copy stop && /).waitFor();
+    await session.getByText(/^mortar repair replication-behind /).waitFor();
   });
 
   test('mutes a finding, and takes that back', async () => {

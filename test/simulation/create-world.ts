@@ -151,6 +151,7 @@ export function createWorld(
         }
         for (let file = 0; file < (volume.files ?? 0); file += 1) write(volume.name, 0.01);
       }
+      for (const line of scenario.byHand ?? []) await gluster(['volume', ...line.split(' ')]);
     },
   };
 }

@@ -1,6 +1,7 @@
 // A drill is a small, fixed world whose jobs need certain kinds of steps, whatever the seed. The seed only chooses the timing, and the fault
 // that hits each of these steps. Only types are imported from Mortar, because bugs are planted after this file is loaded.
 import type { PlanRequest } from '../../coordinator/core/plans/plan-request.ts';
+import type { FindingCode } from '../../shared/model/findings/finding.ts';
 import type { HostName, ServerName, VolumeName } from '../../shared/model/names.ts';
 import type { StepKind } from '../../shared/model/plan/step.ts';
 import type { ShareName } from '../../shared/model/share/share.ts';
@@ -106,6 +107,33 @@ const worlds = {
     volumes: volumeOn(1, 5),
     jobs: [request({ kind: 'geo-replicate', volume, target, from: null })],
   },
+  'brick-and-heal': {
+    servers: serversWith(3, ['mounted']),
+    volumes: volumeOn(3, 5),
+    byHand: [
+      'set vol1 cluster.self-heal-daemon off',
+      'reset-brick vol1 g2:/bricks/d1/vol1 start',
+      'reset-brick vol1 g2:/bricks/d1/vol1 g2:/bricks/d1/vol1 commit force',
+      'reset-brick vol1 g2:/bricks/d1/vol1 start',
+    ],
+    jobs: [repair('brick-down', 'g2:/bricks/d1/vol1'), repair('heals-waiting', volume)],
+  },
+  'root-quota': {
+    servers: serversWith(1, ['mounted', 'mounted']),
+    volumes: volumeOn(1, 5),
+    byHand: [
+      'quota vol1 enable',
+      `quota vol1 limit-usage / ${sizeBytes}`,
+      'add-brick vol1 g1:/bricks/d2/vol1',
+    ],
+    jobs: [repair('root-quota-missing', volume)],
+  },
+  'paused-session': {
+    servers: serversWith(1, ['mounted']),
+    volumes: volumeOn(1, 5),
+    byHand: ['create', 'start', 'pause'].map((verb) => `geo-replication vol1 geo@backup1::vol1 ${verb}`),
+    jobs: [repair('replication-broken', 'vol1/geo@backup1::vol1')],
+  },
 } satisfies Record<string, Focus>;
 
 export type DrillName = keyof typeof worlds;
@@ -148,6 +176,10 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'set-share': 'declaration',
   'create-session': 'geo-replication',
   'start-session': 'geo-replication',
+  'force-start': 'brick-and-heal',
+  'request-heal': 'brick-and-heal',
+  'set-quota': 'root-quota',
+  'change-session': 'paused-session',
 };
 
 export const stepKinds = (Object.keys(drillOf) as StepKind[]).filter((kind) => drillOf[kind] !== null);
@@ -165,6 +197,10 @@ export const drills = Object.fromEntries(
 
 function request(choice: PlanRequest): Job {
   return { kind: 'request', choices: [choice] };
+}
+
+function repair(code: FindingCode, subject: string): Job {
+  return request({ kind: 'repair', code, subject, choices: {} });
 }
 
 function serversWith(count: number, states: readonly ('mounted' | 'blank')[]): ScenarioServer[] {

@@ -58,6 +58,8 @@ export interface Scenario {
   readonly operatorEveryMs: number;
   /** Whether several operators act at the same time and interfere with each other. */
   readonly isCrowded?: boolean;
+  /** What an operator has run after `gluster volume` before Mortar starts. */
+  readonly byHand?: readonly string[];
   /** The work that the world starts with. */
   readonly jobs?: readonly Job[];
   /** Whether the storm begins with the start of the programs, instead of with the first order. */

@@ -10,7 +10,7 @@ import { type OfVolume, volumeOfStep } from './volume-of-step.ts';
 /** No start begins later, so the order ends within the time that the coordinator allows. */
 const limitMs = 30_000;
 /** Until a new process has connected, glusterd refuses heals and starts another process for each further volume. */
-const connectMs = 4_000;
+export const connectMs = 4_000;
 
 /** Continues after a volume that cannot be started. The result is `unknown` if a command may still be running, and null if none was due. */
 export async function startDaemons(

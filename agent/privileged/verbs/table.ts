@@ -27,6 +27,7 @@ import { setShare } from './set-share.ts';
 import { startGlusterd } from './start-glusterd.ts';
 import { startVolume } from './start-volume.ts';
 import { extendThinPool, trimThinPool } from './thin-pool.ts';
+import { upkeepVerbs } from './upkeep.ts';
 import type { Verb } from './verb.ts';
 
 export const verbs: { [K in StepKind]: Verb<K> } = {
@@ -65,4 +66,5 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'trim-thin-pool': trimThinPool,
   'extend-thin-pool': extendThinPool,
   'mark-directories': markDirectories,
+  ...upkeepVerbs,
 };

@@ -5,7 +5,7 @@ import { Consequence, type FindingCode } from '../../../shared/model/findings/fi
 import { PlanId } from '../../../shared/model/names.ts';
 import { repairsFinding } from '../../../shared/model/plan/goal.ts';
 import { RepairChoices } from '../../../shared/model/plan/repair.ts';
-import { choiceNames } from '../../../shared/model/plan/typed-choices.ts';
+import { choiceNames, typedChoices } from '../../../shared/model/plan/typed-choices.ts';
 import { Nullable, OneOf, Strict } from '../../../shared/model/schema.ts';
 import { openPlans } from '../../core/cluster/plan-index.ts';
 import { listed } from '../../core/cluster/wording.ts';
@@ -64,7 +64,10 @@ export function repairRequestIn(
   const accepted = repairTable[code]?.choices ?? [];
   const stray = choiceNames.find((name) => name in choices && !accepted.includes(name));
   if (stray !== undefined)
-    throw new MortarError('bad-input', `${stray} is not a choice for the repair of ${code}`);
+    throw new MortarError(
+      'bad-input',
+      `${stray} (--${typedChoices[stray].option}) is not a choice for the repair of ${code}`,
+    );
   return { kind: 'repair', code, subject: subject ?? onlySubject(code, snapshot), choices };
 }
 

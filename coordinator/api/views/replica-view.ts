@@ -4,8 +4,7 @@ import { ListedFinding } from '../../../shared/model/findings/finding.ts';
 import { ReplicaCheck } from '../../../shared/model/report/replication.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import type { ClusterVolume } from '../../core/cluster/cluster.ts';
-import { replicaStates, replicasOf } from '../../core/cluster/volume-replicas.ts';
-import { replicaSubject } from '../../core/health/replication-findings.ts';
+import { replicaStates, replicaSubject, replicasOf } from '../../core/cluster/volume-replicas.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 
 export const ReplicaView = Type.Object({

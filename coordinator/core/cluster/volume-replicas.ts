@@ -41,6 +41,11 @@ export interface VolumeReplica {
   readonly check: ReplicaCheck | null;
 }
 
+/** The subject of the findings about a session. */
+export function replicaSubject(volume: string, target: string): string {
+  return `${volume}/${target}`;
+}
+
 /** The part of a session that copies one subvolume. */
 type Part = VolumeReplica;
 

@@ -9,7 +9,7 @@ import { waitForThinPools } from '../chores/relieve-thin-pools.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
-import { isRetirement } from '../execution/concurrent-plans.ts';
+import { isRetirement, onlyAwaitsEnd } from '../execution/concurrent-plans.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { canGrowInPlace } from '../growth/grow-in-place.ts';
 import { waitForHold } from '../growth/hold-and-cooldown.ts';
@@ -95,7 +95,9 @@ export function answerAlone(question: VolumeQuestion): Answer | null {
 
 /** A retirement does not prevent an expansion, so it is an answer only while none is needed. */
 function whileRunning({ state, level, volume: { volume } }: VolumeQuestion): Answer | null {
-  const running = openPlansFor(state, volume).filter(({ status }) => isUnderWay(status));
+  const running = openPlansFor(state, volume).filter(
+    (each) => isUnderWay(each.status) && !onlyAwaitsEnd(each),
+  );
   const record = running.find((each) => level.kind !== 'below' || !isRetirement(each));
   return record === undefined ? null : describeRunning(record);
 }

@@ -35,6 +35,7 @@ export function ongoing(
   isForSpace = false,
 ): Required<Pick<PoolQuestion, 'running' | 'intent'>> {
   const isInTheWay = (record: PlanRecord): boolean => {
+    if (onlyAwaitsEnd(record)) return false;
     if (volume === undefined || isChangingPool(state, cluster, record)) return true;
     if (volume === null) return isRetirement(record);
     const { id } = volume.volume;
@@ -55,8 +56,7 @@ export function isChangingPool(state: State, cluster: Cluster, record: PlanRecor
   const at = steps.findIndex((progress) => progress.status !== 'done');
   const step = stepsOf(record)[at];
   const progress = steps[at];
-  // After its last step, a repair only waits for the end of its finding.
-  if (step === undefined || progress === undefined) return plan.goal.kind !== 'repair';
+  if (step === undefined || progress === undefined) return !onlyAwaitsEnd(record);
   // The work on the directories can take hours.
   if (step.kind === 'add-brick' && ruleOf(step).observe(step, cluster, progress).kind === 'running')
     return false;
@@ -81,6 +81,11 @@ export function isHeldUp({ status, stalled, refusals = 0 }: StepProgress, now: n
   return (
     now - (stalled?.since ?? now) >= keepsTurnMs || (status === 'waiting' && refusals >= refusalsPerTurn)
   );
+}
+
+/** Whether the plan is a repair that has done its steps. Its finding can take an hour to end, so it holds back no other plan. */
+export function onlyAwaitsEnd({ plan, steps }: PlanRecord): boolean {
+  return plan.goal.kind === 'repair' && steps.every(({ status }) => status === 'done');
 }
 
 export function isRetirement({ plan }: PlanRecord): boolean {

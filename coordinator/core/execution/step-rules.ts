@@ -33,6 +33,7 @@ import { createSessionRule, startSessionRule } from './session-rules.ts';
 import { setShareRule } from './set-share-rule.ts';
 import { setOptionRule, setThrottleRule, startVolumeRule } from './setting-rules.ts';
 import type { StepRule } from './step-rule.ts';
+import { upkeepRules } from './upkeep-rules.ts';
 
 export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'make-brick-directory': makeBrickDirectoryRule,
@@ -70,6 +71,7 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'trim-thin-pool': trimThinPoolRule,
   'extend-thin-pool': extendThinPoolRule,
   'mark-directories': markDirectoriesRule,
+  ...upkeepRules,
 };
 
 export function ruleOf<K extends StepKind>({ kind }: StepOf<K> & Step): StepRule<K> {

@@ -52,7 +52,7 @@ export function whyDaemonStaysDown(step: Heal, cluster: Cluster): string | null 
   if (whole === undefined) return null;
   const [without, notUp] = [bricksWithoutDaemon(whole), bricksNotUp(whole)];
   if (without.length === 0 || notUp.length === 0) return null;
-  return `${describeDaemonsDown(whole.volume, without)}, and starting it can also start ${listBricks(notUp)}. If that is safe: gluster volume start ${step.volume} force`;
+  return `${describeDaemonsDown(whole.volume, without)}, and starting it can also start ${listBricks(notUp)}. If that is safe: mortar repair heal-daemon-down ${step.volume}`;
 }
 
 /** The command also starts bricks. An operator may have stopped one because it is outdated, or its disk may be missing. */

@@ -37,8 +37,7 @@ function findMissingAcl(whole: ClusterVolume): Symptom[] {
 function findMissingQuota(whole: ClusterVolume): Symptom[] {
   const missing = missingQuota(whole);
   if (missing === null) return [];
-  const details = { NUMBER: missing.source.seen?.quota?.limitBytes?.toString() };
-  return [{ code: 'root-quota-missing', subject: whole.volume.name, sentence: missing.sentence, details }];
+  return [{ code: 'root-quota-missing', subject: whole.volume.name, sentence: missing.sentence }];
 }
 
 interface MissingAttribute {

@@ -116,8 +116,7 @@ function findDaemonsDown(whole: ClusterVolume): Finding[] {
   const bricks = bricksWithoutDaemon(whole);
   if (bricks.length === 0 || !needsHealDaemon(volume)) return [];
   const [first, ...others] = volumesWithoutDaemon(bricks);
-  const details =
-    first === volume.name && others.length > 0 ? { as: 'several', VOLUME: [first, ...others] } : {};
+  const details = first === volume.name && others.length > 0 ? { as: 'several' } : {};
   return [makeFinding('heal-daemon-down', volume.name, describeDaemonsDown(volume, bricks), details)];
 }
 

@@ -7,6 +7,7 @@ import { mountOptions } from '../clients/mount-options.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import {
   type ReplicaState,
+  replicaSubject,
   replicasOf,
   shortDelayMs,
   type VolumeReplica,
@@ -21,10 +22,6 @@ const brokenStates: Readonly<Partial<Record<ReplicaState, { as?: string; is: str
   paused: { as: 'paused', is: 'is paused' },
   missing: { as: 'missing', is: 'is not set up' },
 };
-
-export function replicaSubject(volume: string, target: string): string {
-  return `${volume}/${target}`;
-}
 
 export function replicationFindings({ volumes, now }: Cluster): Finding[] {
   return volumes.flatMap((volume) => {

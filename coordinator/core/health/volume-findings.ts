@@ -6,6 +6,7 @@ import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { unattendedMoves } from '../../../shared/model/policy/unattended-moves.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
+import { isSharded } from '../../../shared/model/volume/volume.ts';
 import { differInAllowListAlone } from '../clients/allow-list.ts';
 import { brickSpec, type Cluster, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
@@ -62,7 +63,12 @@ function findRemoval(state: State, { volume }: ClusterVolume): Finding[] {
   const sentence = whyRemovalOpen(volume);
   if (sentence === null || isBeingChanged(state, volume, 'removal-open')) return [];
   const leaving = volume.bricks.filter(({ isLeaving }) => isLeaving === true).map(brickSpec);
-  return [makeFinding('removal-open', volume.name, sentence, { BRICK: leaving })];
+  return [
+    makeFinding('removal-open', volume.name, sentence, {
+      as: isSharded(volume) ? 'sharded' : undefined,
+      BRICK: leaving,
+    }),
+  ];
 }
 
 function findUnsupported({ volume }: ClusterVolume): Finding[] {

@@ -12,6 +12,7 @@ import { movesFiles } from './check-move.ts';
 import { copyRisks } from './copy-risks.ts';
 import { diskRisks } from './disk-risks.ts';
 import { replacementRisks } from './replacement-risks.ts';
+import { startRisks } from './start-risks.ts';
 import { assessSteps } from './step-hazards.ts';
 
 type RiskFinder = (steps: readonly Step[], cluster: Cluster, state: State) => Risk[];
@@ -23,6 +24,7 @@ const finders: readonly RiskFinder[] = [
   accessRisks,
   brickRisks,
   diskRisks,
+  startRisks,
   copyRisks,
 ];
 

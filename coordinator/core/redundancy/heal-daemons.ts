@@ -7,9 +7,13 @@ import type { ClusterBrick, ClusterServer, ClusterVolume } from '../cluster/clus
 import { bricksOf } from '../cluster/cluster.ts';
 import { listNames } from '../cluster/wording.ts';
 
-export function isHealingOff({ kind, options }: Volume): boolean {
-  const option = `cluster.${kind === 'disperse' ? 'disperse-' : ''}self-heal-daemon`;
-  return isSameValue(option, options[option] ?? 'on', 'off');
+export function healOption({ kind }: Volume): string {
+  return `cluster.${kind === 'disperse' ? 'disperse-' : ''}self-heal-daemon`;
+}
+
+export function isHealingOff(volume: Volume): boolean {
+  const option = healOption(volume);
+  return isSameValue(option, volume.options[option] ?? 'on', 'off');
 }
 
 export function needsHealDaemon(volume: Volume): boolean {
@@ -30,8 +34,8 @@ export function describeDaemonsDown({ name }: Volume, bricks: readonly ClusterBr
   return `the self-heal daemon of ${name} is down on ${listNames([...servers])}`;
 }
 
-/** More names would make a command unreadable. The rest follows when these are repaired. */
-const mostPerCommand = 50;
+/** More steps would make a plan unreadable. The rest follows when these are repaired. */
+const mostPerRepair = 50;
 
 /**
  * The volumes, by name, whose daemon is down on the servers of `bricks`. One process heals all volumes of a server, but after its crash it
@@ -39,7 +43,7 @@ const mostPerCommand = 50;
  */
 export function volumesWithoutDaemon(bricks: readonly ClusterBrick[]): string[] {
   const names = bricks.flatMap(({ server }) => (server === null ? [] : withoutDaemonOn(server)));
-  return [...new Set(names)].sort().slice(0, mostPerCommand);
+  return [...new Set(names)].sort().slice(0, mostPerRepair);
 }
 
 const withoutDaemonOn = memoize(({ bricks, gluster }: ClusterServer): readonly string[] => {
@@ -49,15 +53,8 @@ const withoutDaemonOn = memoize(({ bricks, gluster }: ClusterServer): readonly s
   return volumes
     .map(({ name }) => name)
     .sort()
-    .slice(0, mostPerCommand);
+    .slice(0, mostPerRepair);
 });
-
-/** The command that starts the daemon for `volume`, and for the other volumes on the servers of its `bricks`. */
-function commandToStartDaemons({ name }: Volume, bricks: readonly ClusterBrick[]): string {
-  const names = [...new Set([name, ...volumesWithoutDaemon(bricks)])];
-  if (names.length === 1) return `gluster volume start ${name} force`;
-  return `for v in ${names.join(' ')}; do gluster volume start $v force; done`;
-}
 
 export function whyHealingOff(volume: Volume): string | null {
   const { name } = volume;
@@ -72,5 +69,5 @@ export function whyNotHealed(volume: Volume, sources: readonly ClusterBrick[]): 
   if (off !== null) return off;
   const without = sources.filter(lacksHealDaemon);
   if (without.length === 0) return null;
-  return `${describeDaemonsDown(volume, without)}, so the new brick could stay empty. To start it: ${commandToStartDaemons(volume, without)}`;
+  return `${describeDaemonsDown(volume, without)}, so the new brick could stay empty. To start it: mortar repair heal-daemon-down ${volume.name}`;
 }

@@ -116,6 +116,10 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'save-copies':
     case 'discard-copies':
     case 'heal-entries':
+    case 'force-start':
+    case 'request-heal':
+    case 'set-quota':
+    case 'change-session':
     case 'set-share':
     case 'repair-files':
     case 'create-session':

@@ -9,6 +9,7 @@ import { describeRepairFiles } from './repair-files.ts';
 import { describeSession } from './session-steps.ts';
 import { describeSetShare } from './set-share.ts';
 import type { Step } from './step.ts';
+import { describeUpkeep } from './upkeep-steps.ts';
 
 /** Describes the step and its location in one line. */
 export function describeStep(step: Step): string {
@@ -78,6 +79,11 @@ export function describeStep(step: Step): string {
     case 'discard-copies':
     case 'heal-entries':
       return describeCopyStep(step);
+    case 'force-start':
+    case 'request-heal':
+    case 'set-quota':
+    case 'change-session':
+      return describeUpkeep(step);
     case 'set-share':
       return describeSetShare(step);
     case 'create-session':

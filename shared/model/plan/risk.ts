@@ -22,6 +22,7 @@ export const riskCodes = [
   'heal-incomplete',
   'heal-overwrites',
   'heal-fills-disk',
+  'outdated-copies',
   'copies-not-compared',
   'copies-discarded',
   'clients-stranded',

@@ -26,6 +26,7 @@ import { ProvideDisk } from './provided-disk.ts';
 import { RepairFiles } from './repair-files.ts';
 import { CreateSession, StartSession } from './session-steps.ts';
 import { SetShare } from './set-share.ts';
+import { upkeepSteps } from './upkeep-steps.ts';
 
 /** One order of a heal starts the self-heal daemons of at most this many volumes. */
 export const mostDaemonsToStart = 100;
@@ -285,6 +286,7 @@ export const Step = Type.Union([
   TrimThinPool,
   ExtendThinPool,
   MarkDirectories,
+  ...upkeepSteps,
 ]);
 export type Step = Static<typeof Step>;
 export type StepKind = Step['kind'];

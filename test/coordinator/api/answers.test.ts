@@ -91,6 +91,7 @@ describe('the answer fits its schema', () => {
     ['/v1/mounts', 'get /v1/mounts 200'],
     ['/v1/volumes/vol1/usage', 'get /v1/volumes/{name}/usage 200'],
     ['/v1/heals', 'get /v1/heals 200'],
+    ['/v1/repairs', 'get /v1/repairs 200'],
     ['/v1/risks', 'get /v1/risks 200'],
     ['/v1/shares', 'get /v1/shares 200'],
     ['/v1/volumes', 'get /v1/volumes 200'],

@@ -32,6 +32,7 @@ const answers: Record<string, [answer: RegExp, isOutage: boolean]> = {
   'mortar servers': [/^gluster17 +offline /m, true],
   'mortar servers gluster17': [/^gluster17: server, offline, last seen 1h ago/m, true],
   'mortar mesh': [/^All probed servers respond /m, false],
+  'mortar repair': [/^Nothing to repair\. /m, false],
   'mortar plans': [/^grow-films-\S+ .* pending approval /m, false],
   'mortar plan show ID': [/^grow-films-\S+: expand films, pending approval$/m, false],
   'mortar grow films --dry-run': [/^The plan: .* bricks$/m, false],

@@ -5,6 +5,7 @@ import { test } from '../machinery/cluster/shared-pool.ts';
 import { makeVolume, type Shape, spaceOf } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import type { MortarLab } from '../mortar.ts';
+import { runRepair } from '../remedies/run-repair.ts';
 
 const mebibyte = 1024 ** 2;
 const slot = '/bricks/b1';
@@ -77,24 +78,11 @@ describeLab('what Mortar says of a volume, and what a mount shows', () => {
       return answer.decision.sentence.includes('quota') && answer;
     });
     expect(volume.decision).toMatchObject({ kind: 'blocked', plan: null });
-    // The file has 24 MB, and the threshold of the policy is 20%.
-    await typeWith('quota-full', '28MB');
-    await typeWith('quota-low', '150MB');
+    await runRepair(mortar, ['quota-full', 'copies', '--size', '150MiB']);
     await mortar.until(
       'all to be well',
       async () => (await mortar.get('/v1/health')).status === 'ok',
       waitMs,
     );
   });
-
-  /** Runs the command of that finding, which must exist, with a larger size. */
-  async function typeWith(code: string, size: string): Promise<void> {
-    const command = await mortar.until(
-      code,
-      async () => (await mortar.get(`/v1/findings?code=${code}`)).items[0]?.command?.text ?? null,
-      waitMs,
-    );
-    expect(command).toBe('gluster volume quota copies limit-usage / SIZE');
-    await mortar.lab.server(1).sh(command.replace('SIZE', size));
-  }
 });

@@ -11,6 +11,7 @@ import { installOptional, provideOptional } from '../machinery/servers/optional-
 import type { Server } from '../machinery/servers/server.ts';
 import { wantsAllCases } from '../machinery/shortcuts.ts';
 import { type MortarLab, planLimitMs, startMortarLab } from '../mortar.ts';
+import { runRepair } from '../remedies/run-repair.ts';
 
 /** The lab's image has no gsyncd, which belongs to glusterfs-common. */
 const packages = ['openssh-server', 'openssh-client', 'rsync', 'glusterfs-common'];
@@ -105,6 +106,14 @@ describeLab(`geo-replication on ${distribution}`, () => {
     expect(await replica()).toMatchObject({ target });
   });
 
+  test.each(['pause', 'stop'])('mortar repair continues a session after %s', async (verb) => {
+    await one.sh(`gluster volume geo-replication films ${target} ${verb}`);
+    await write(verb);
+    await runRepair(mortar, ['replication-broken', session]);
+    // Only a new worker is certain to notice the changes.
+    if (verb === 'stop') await untilEqual();
+  });
+
   test('a session that falls behind while the other cluster has no power is found, and the remedies make it catch up', {
     timeout: 4 * planLimitMs,
   }, async () => {
@@ -122,7 +131,10 @@ describeLab(`geo-replication on ${distribution}`, () => {
       );
     }
     await mount(other, 'copy');
-    await followRemedy(mortar, session, behind);
+    await followRemedy(mortar, session, behind).catch(async (error: unknown) => {
+      // A session that has caught up meanwhile has nothing to repair.
+      if (await printed('replication-behind')) throw error;
+    });
     if (areCopiesLost) await followRemedy(mortar, session, await explain('replica-differs'));
     await untilEqual();
     // Agents look at their bricks every 30 seconds. If a comparison had no file, as after a stalled worker, the next is five minutes later.

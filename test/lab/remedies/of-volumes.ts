@@ -35,33 +35,6 @@ async function carryOutPlan(mortar: MortarLab, command: string): Promise<void> {
 }
 
 export const ofVolumes: readonly Trouble[] = [
-  // Before the cases that restart a glusterd, which may start the daemon again some time later.
-  {
-    what: 'files wait to be healed, and no self-heal daemon runs',
-    async provoke([one, two, three]) {
-      // glusterd may be about to restart it because of the previous actions.
-      for (const server of [one, two, three]) {
-        await server.sh('until kill -9 $(cat /run/gluster/shd/*/*.pid) 2>/dev/null; do sleep 0.1; done');
-      }
-      const port = await three.sh(
-        'xargs -0 -n 1 -a /proc/$(cat /run/gluster/vols/films/*.pid)/cmdline | sed -n "/^--brick-port$/{n;p}"',
-      );
-      // Writes while the mount has lost one brick, as soon as it is connected to the two others.
-      await one.sh(`nft add table inet trouble
-        nft add chain inet trouble output '{ type filter hook output priority 0; }'
-        nft add rule inet trouble output ip daddr ${three.address} tcp dport ${port.trim()} reject with tcp reset
-        for n in $(seq 20); do until echo $n 2>/dev/null >/mnt/films/unhealed-$n; do sleep 0.1; done; done
-        nft delete table inet trouble`);
-    },
-    finding: 'heal-daemon-down films',
-    says: /the self-heal daemon of films is down on gluster1/,
-    consequences: [/films has pending heals on gluster1:/],
-    afterwards: ([one]) =>
-      one.sh(`until [ $(gluster volume heal films info | grep -c 'entries: 0$') = 3 ]; do sleep 1; done`, {
-        timeoutMs: 120_000,
-      }),
-    isMild: true,
-  },
   {
     what: 'the heal of a brick that was replaced by hand is forgotten',
     async provoke([one, two, three, four]) {
@@ -157,17 +130,6 @@ export const ofVolumes: readonly Trouble[] = [
     isMild: true,
   },
   {
-    what: 'the quota daemon of a server is down',
-    async provoke([one, two]) {
-      await one.sh('gluster --mode=script volume quota films enable');
-      await two.sh('until kill -9 $(cat /run/gluster/quotad/quotad.pid) 2>/dev/null; do sleep 0.1; done');
-    },
-    finding: 'quota-daemon-down gluster2',
-    says: /the quota daemon on gluster2 is down: the quotas and shares of films are not enforced there/,
-    afterwards: ([one]) => one.sh('gluster --mode=script volume quota films disable'),
-    isMild: true,
-  },
-  {
     what: 'a subvolume is full beside an empty one',
     async provoke([one, two], mortar) {
       const brick = (server: Server) => `${server.name}:/bricks/b2/vault`;
@@ -202,18 +164,6 @@ export const ofVolumes: readonly Trouble[] = [
       await onEach([one, two], 'chattr -i /bricks/b2/vault/new*');
       await carryOutPlan(mortar, 'mortar rebalance vault --layout-only');
     },
-  },
-  {
-    what: 'files were moved by hand while clients rely on the layout',
-    provoke: ([one, two]) =>
-      one.sh(`${haveVault(one, two)}
-        gluster --mode=script volume reset vault cluster.lookup-optimize
-        mkdir -p /mnt/vault; mountpoint -q /mnt/vault || mount -t glusterfs ${one.name}:/vault /mnt/vault
-        for n in $(seq 20); do echo $n >/mnt/vault/here$n; mv /mnt/vault/here$n /mnt/vault/there$n; done
-        gluster --mode=script volume rebalance vault start force
-        ${restOfVault}`),
-    finding: 'files-hidden vault',
-    says: /files of vault were moved, and cluster\.lookup-optimize is on/,
   },
   {
     what: 'a rebalance dies at its start',
@@ -261,14 +211,6 @@ export const ofVolumes: readonly Trouble[] = [
     byHand: ([one, , three]) =>
       one.sh(`gluster --mode=script volume add-brick pair replica 3 arbiter 1 ${onDisk(three, 'pair')}`),
     isMild: true,
-  },
-  {
-    what: 'a removal of bricks was begun and left',
-    provoke: ([one, two]) =>
-      one.sh(`${haveVault(one, two)}
-        gluster --mode=script volume remove-brick vault ${two.name}:/bricks/b2/vault start`),
-    finding: 'removal-open vault',
-    says: /the removal of gluster2:\/bricks\/b2\/vault was started/,
   },
   {
     what: 'a brick lies on the root filesystem',

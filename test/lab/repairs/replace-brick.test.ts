@@ -8,6 +8,7 @@ import { describeLab } from '../machinery/describe-lab.ts';
 import { distributions } from '../machinery/host/lab-record.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { carryOut, type MortarLab, startMortarLab, startPlan, writerProgram } from '../mortar.ts';
+import { runRepair } from '../remedies/run-repair.ts';
 
 const mebibyte = 1024 ** 2;
 
@@ -86,15 +87,7 @@ for (const distribution of distributions) {
         await first.sh(`cd /bricks/b1/grown-1/${deep}; head *`),
       );
 
-      const failing = async () =>
-        (await mortar.get('/v1/findings')).items.filter(
-          ({ code }: { code: string }) => code === 'get-state-fails',
-        );
-      const [{ subject, remedy }] = await failing();
-      expect(subject).toBe('grown');
-      const [command] = /gluster volume rebalance grown fix-layout start/.exec(remedy) ?? [];
-      await first.sh(`${command}`);
-      await mortar.until('get-state to work again', async () => (await failing()).length === 0);
+      await runRepair(mortar, ['get-state-fails', 'grown']);
       await expectVerified(first.sh(`${writerProgram} verify ${mountPoint} ${list}`));
       await first.sh(`umount -l ${mountPoint}`);
       await gluster('stop grown force');

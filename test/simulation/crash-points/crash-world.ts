@@ -94,10 +94,11 @@ export async function createCrashWorld(): Promise<CrashWorld> {
   const accepted: string[] = [];
   const runCommand: RunCommand = async (command) => {
     const result = await server.runCommand(command);
-    // Reads, commands that restart a heal, and those of a geo-replication session may be repeated.
-    const isHarmless = / (info|status|uuid)( |$)| (reset-brick|geo-replication|gsec_create)( |$)/.test(
-      command.args.join(' '),
-    );
+    // Reads, commands that restart a heal or a brick, the quota of a root, and those of a geo-replication session may be repeated.
+    const isHarmless =
+      / (info|status|uuid)( |$)| (reset-brick|geo-replication|gsec_create|start \S+ force|limit-usage \/)( |$)/.test(
+        command.args.join(' '),
+      );
     const isAccepted = result.stdout.includes('<opRet>0</opRet>') && !isHarmless;
     if (isAccepted) accepted.push(command.args.filter((word) => !word.startsWith('--')).join(' '));
     return result;

@@ -10,6 +10,7 @@ import { glusterdExamples } from './glusterd-examples.ts';
 import { logicalVolumeExamples } from './lvm-examples.ts';
 import { sessionExamples } from './session-examples.ts';
 import { shareExamples } from './share-examples.ts';
+import { upkeepExamples } from './upkeep-examples.ts';
 import type { VerbExample } from './verb-example.ts';
 
 const GiB = 1024 ** 3;
@@ -279,18 +280,10 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
       },
     },
   ],
-  'set-option': [
-    {
-      name: 'set an option',
-      prepare: ({ pool }) => ({
-        ...{ kind: 'set-option', server: self, ...volumeIn(pool) },
-        ...{ option: 'performance.cache-size', value: '512MB' },
-      }),
-    },
-  ],
   'set-share': shareExamples,
   ...sessionExamples,
   ...choreExamples,
+  ...upkeepExamples,
 };
 
 async function emptySecondSet(world: CrashWorld): Promise<void> {

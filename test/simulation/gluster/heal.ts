@@ -41,6 +41,7 @@ export function workOnHeals(world: World, ms: number): boolean {
   for (const name of names) {
     const config = newestConfig(world, name);
     if (config?.status !== 'started' || setSizeOf(config) === 1) continue;
+    if (config.options.get('cluster.self-heal-daemon') === 'off') continue;
     for (const set of subvolumesOf(config)) {
       if (healSet(world, config, set, (healedBytesPerSecond * ms) / 1_000)) isHealing = true;
     }

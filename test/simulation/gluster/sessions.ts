@@ -9,6 +9,12 @@ import { nextGeneration } from './volume-config.ts';
 import type { World } from './world.ts';
 
 const line = 'secondary1';
+const statusAfter: Readonly<Record<string, string>> = {
+  start: 'Started',
+  resume: 'Started',
+  pause: 'Paused',
+  stop: 'Stopped',
+};
 
 export async function replicateVolume(
   world: World,
@@ -17,7 +23,8 @@ export async function replicateVolume(
 ): Promise<Answer> {
   const refuse = (text: string): Answer => reply({ text, errno: 30_800 });
   const isThere = origin.volumes.get(name)?.options.has(line) === true;
-  if (verb === 'start' && isThere) return startSession(world, origin, name, target);
+  const status = statusAfter[verb ?? ''];
+  if (status !== undefined && isThere) return changeSession(world, origin, { volume: name, target, status });
   if (verb !== 'create')
     return isThere ? reply(null) : refuse(`No session between ${name} and ${target} exists.`);
   if (isThere)
@@ -40,8 +47,12 @@ export async function replicateVolume(
   return reply(failure);
 }
 
-/** Starts the monitor on each server. Its workers stay in the state of starting. */
-async function startSession(world: World, origin: Daemon, volume: string, target: string): Promise<Answer> {
+/** Gives each server a monitor with that status. Its workers stay in the state of starting. */
+async function changeSession(
+  world: World,
+  origin: Daemon,
+  { volume, target, status }: Record<'volume' | 'target' | 'status', string>,
+): Promise<Answer> {
   const failure = await runTransaction(world, origin, {
     volume,
     style: 'Staging failed on',
@@ -53,7 +64,7 @@ async function startSession(world: World, origin: Daemon, volume: string, target
         `${runDirectory}/gsyncd-${namesOf(volume, target).join('-')}.pid`,
         `${pid}\n`,
       );
-      writeStatus(daemon, volume, target, 'Started');
+      writeStatus(daemon, volume, target, status);
       return null;
     },
   });

@@ -78,6 +78,8 @@ const localKinds: ReadonlySet<StepKind> = new Set([
   'extend-thin-pool',
   'mark-directories',
   'heal',
+  'force-start',
+  'request-heal',
   'check-emptied',
   'remove-brick-stop',
   'rebalance-stop',

@@ -8,6 +8,7 @@ import type { State } from '../../cluster/state.ts';
 import { listed } from '../../cluster/wording.ts';
 import { type Advance, advancePlan } from '../../execution/advance-plan.ts';
 import { endPlan } from '../../execution/cancel-plan.ts';
+import { onlyAwaitsEnd } from '../../execution/concurrent-plans.ts';
 import { onThisClock } from '../../execution/latest-possible-end.ts';
 import { whyPaused } from '../../execution/pause-plan.ts';
 import { withTimeout } from '../../execution/retry-and-timeout.ts';
@@ -31,29 +32,25 @@ export function needsCurrentFindings(state: State): boolean {
     .filter(isRepair)
     .some((record) => {
       if (record.status !== 'proposed' && isUntouched(record)) return true;
-      const mayEnd = record.status === 'proposed' || areStepsDone(record);
+      const mayEnd = record.status === 'proposed' || onlyAwaitsEnd(record);
       return mayEnd && findCause(state, record.plan.goal) === undefined;
     });
 }
 
 /** Advances `record`, which is in progress. */
 export function advanceRepair(state: State, cluster: Cluster, record: RecordFor<'repair'>): Advance {
-  if (areStepsDone(record) && record.stop == null) return awaitEnd(state, cluster, record);
+  if (onlyAwaitsEnd(record) && record.stop == null) return awaitEnd(state, cluster, record);
   const isBeginning = isUntouched(record) && whyPaused(state, record) === null;
   const held = isBeginning ? holdBack(state, cluster, record) : null;
   const advance = held ?? advancePlan(state, cluster, record, cluster.now);
   if (advance.record.status !== 'done') return advance;
   // Other plans are complete without their session with another cluster.
-  if (!areStepsDone(advance.record)) return resting({ ...advance.record, status: 'failed' });
+  if (!onlyAwaitsEnd(advance.record)) return resting({ ...advance.record, status: 'failed' });
   return awaitEnd(state, cluster, { ...record, steps: advance.record.steps });
 }
 
 function isUntouched({ steps }: PlanRecord): boolean {
   return steps.every(({ status, attempts }) => status === 'waiting' && attempts === 0);
-}
-
-function areStepsDone({ steps }: PlanRecord): boolean {
-  return steps.every(({ status }) => status === 'done');
 }
 
 /** Null if the first order may be given. */

@@ -8,6 +8,7 @@ import { withRecords } from '../../cluster/plan-index.ts';
 import type { State } from '../../cluster/state.ts';
 import { listed } from '../../cluster/wording.ts';
 import { ongoing } from '../../execution/concurrent-plans.ts';
+import { ruleOf } from '../../execution/step-rules.ts';
 import { closedPoolGates, describeMaintenance } from '../../gates/pool-gates.ts';
 import { answerWithoutPlan, answerWithPlan } from '../../plans/answer-preview.ts';
 import { checkSteps } from '../../plans/check-steps.ts';
@@ -112,7 +113,7 @@ function holds(plan: PlanFor<'repair'>, repair: Repair, draft: Draft, context: R
   return isSameJson(plan.steps, draft.steps) || repair.holds?.(plan, context) === true;
 }
 
-/** The usual gates are not among them, because the fault itself closes some. */
+/** Of the usual gates, only those of the first step are asked, because the fault itself closes some. */
 function obstaclesOf(repair: Repair, draft: Draft, { state, cluster, finding }: RepairContext): string[] {
   const { intent } = state;
   const volumes = repair.passesPlans ? [] : volumesIn(draft, cluster);
@@ -128,6 +129,7 @@ function obstaclesOf(repair: Repair, draft: Draft, { state, cluster, finding }: 
       ? []
       : [describeMaintenance(intent.maintenance)]),
     ...(draft.obstacles ?? []),
+    ...draft.steps.slice(0, 1).flatMap((step) => ruleOf(step).whyNotYet(step, cluster) ?? []),
   ];
 }
 

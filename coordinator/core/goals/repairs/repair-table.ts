@@ -3,11 +3,22 @@ import type { Finding, FindingCode } from '../../../../shared/model/findings/fin
 import { addThirdBricks } from './add-third-bricks.ts';
 import { healCorrupt, healTampered, settleHalfMoved } from './file-repairs.ts';
 import { recountBricks, startGlusterd } from './glusterd-repairs.ts';
-import { weighLayout } from './option-repairs.ts';
+import {
+  reserveForSystem,
+  restoreReserve,
+  showHiddenFiles,
+  stopForcingMode,
+  weighLayout,
+} from './option-repairs.ts';
+import { copyQuota, raiseQuota } from './quota-repairs.ts';
 import { rejoinPool } from './rejoin-pool.ts';
 import type { Repair } from './repair.ts';
+import { requestHeal } from './request-heal.ts';
+import { restartSession } from './session-repairs.ts';
 import { resolveSplitBrain } from './split-brain-repair.ts';
+import { startBrick, startHealDaemon, startQuotaDaemon } from './start-repairs.ts';
 import { clearStuckHeals } from './stuck-heal-repair.ts';
+import { renewTask, stopRemoval } from './task-repairs.ts';
 import { extendPool } from './thin-pool-repair.ts';
 
 export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
@@ -16,7 +27,22 @@ export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
   'files-half-moved': settleHalfMoved,
   'split-brain': resolveSplitBrain,
   'heals-stuck': clearStuckHeals,
+  'brick-down': startBrick,
+  'heal-daemon-down': startHealDaemon,
+  'quota-daemon-down': startQuotaDaemon,
+  'heals-waiting': requestHeal,
   'layout-unweighted': weighLayout,
+  'files-hidden': showHiddenFiles,
+  'mode-forced': stopForcingMode,
+  'reserve-off': restoreReserve,
+  'brick-on-root': reserveForSystem,
+  'quota-full': raiseQuota,
+  'quota-low': raiseQuota,
+  'root-quota-missing': copyQuota,
+  'removal-open': stopRemoval,
+  'get-state-fails': renewTask,
+  'replication-broken': restartSession,
+  'replication-behind': restartSession,
   'thin-pool-low': extendPool,
   'thin-pool-full': extendPool,
   'thin-metadata-low': extendPool,

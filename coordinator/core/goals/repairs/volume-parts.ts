@@ -1,29 +1,39 @@
 // The parts that the repairs of volumes share: finding the volume of a finding or a plan.
 import type { ServerName, VolumeId, VolumeName } from '../../../../shared/model/names.ts';
 import { brickBySpec } from '../../cluster/brick-by-spec.ts';
-import { type Cluster, type ClusterVolume, volumeById, volumesNamed } from '../../cluster/cluster.ts';
+import {
+  type Cluster,
+  type ClusterBrick,
+  type ClusterVolume,
+  volumeById,
+  volumesNamed,
+} from '../../cluster/cluster.ts';
+import { listBricks } from '../../cluster/wording.ts';
 import type { PlanFor } from '../../plans/goal-rule.ts';
 import { contextOf, type VolumeContext } from '../../plans/policy-of.ts';
 import { serverFor } from '../../plans/write-plan.ts';
 import type { Draft, NoDraft, Repair, RepairContext } from './repair.ts';
 
 export interface VolumeRepairContext extends RepairContext, VolumeContext {
+  /** The brick of the finding; undefined if it has another subject. */
+  readonly member: ClusterBrick | undefined;
   /** The fields of a step that changes the volume. For a brick, it runs on the server of that brick. */
   readonly on: { readonly server: ServerName; readonly volume: VolumeName; readonly volumeId: VolumeId };
 }
 
-/** Makes the `draft` for a finding whose subject is a volume or a brick. */
+/** Makes the `draft` for a finding whose subject is a brick, a volume, or a part of one (`films/2`). */
 export function draftForVolume(draft: (context: VolumeRepairContext) => Draft | NoDraft): Repair['draft'] {
   return (context) => {
     const { state, cluster, finding } = context;
     const brick = brickBySpec(cluster, finding.subject);
-    const [volume, namesake] = brick === undefined ? volumesNamed(cluster, finding.subject) : [brick.volume];
-    if (namesake !== undefined) return { refusal: `there are several volumes called ${finding.subject}` };
+    const [name = ''] = finding.subject.split('/');
+    const [volume, namesake] = brick === undefined ? volumesNamed(cluster, name) : [brick.volume];
+    if (namesake !== undefined) return { refusal: `there are several volumes called ${name}` };
     const server = brick === undefined ? volume && serverFor(volume) : brick.member.server?.name;
     if (volume === undefined || server === undefined)
       return { refusal: `no agent reports ${finding.subject}` };
     const on = { server, volume: volume.volume.name, volumeId: volume.volume.id };
-    return draft({ ...context, ...contextOf(state, cluster, volume), on });
+    return draft({ ...context, ...contextOf(state, cluster, volume), member: brick?.member, on });
   };
 }
 
@@ -38,4 +48,10 @@ export function proofInVolume(
     });
     return reasons[0] ?? null;
   };
+}
+
+/** Why the reports say nothing about the work of some of `members`; null if all are up on online servers. */
+export function whyBricksUnseen(members: readonly ClusterBrick[]): string | null {
+  const unseen = members.filter(({ server, isUp }) => server?.isFresh !== true || isUp !== true);
+  return unseen.length === 0 ? null : `no recent report shows ${listBricks(unseen)} up`;
 }

@@ -76,8 +76,8 @@ export const aboutBricks = {
     cause: 'The brick process crashed, was killed, or stopped because its disk did not respond.',
     remedy:
       'Start the brick again. If it does not stay up, check its disk, its log under /var/log/glusterfs/bricks, and whether glusterd.log reports exhausted ports. If the disk is lost and other bricks have its files: mortar replace-brick VOLUME BRICK.',
-    command: 'gluster volume start VOLUME force',
-    actions: ['replace-brick'],
+    ...byRepair,
+    actions: ['repair', 'replace-brick'],
     cases: {
       offline: {
         cause: 'Its server is offline, or cut off from the network.',

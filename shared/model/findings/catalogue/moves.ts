@@ -88,14 +88,14 @@ export const aboutMoves = {
       'A rebalance or a removal of bricks was started with a gluster command. The option cluster.lookup-optimize was on, which is the default. With this option, clients do not find some of the moved files. Mortar turns it off before moving files; the gluster command leaves it on.',
     remedy:
       'GlusterFS 11 may also have deleted files during the move: compare the volume with a backup. To make the hidden files visible again, turn the option off.',
-    command: 'gluster volume set VOLUME cluster.lookup-optimize off',
+    ...byRepair,
     cases: {
       'in-directory': {
         cause:
           'A fix-layout ran while cluster.lookup-optimize was on. Clients that mount a directory then look for each file only at its new place.',
         remedy:
           'A client that wrote to such a file has created a second one with the same name: compare the directory with a backup. If cluster.toml declares the option, change it there.',
-        command: 'gluster volume set VOLUME cluster.lookup-optimize off',
+        ...byRepair,
       },
     },
   },
@@ -103,7 +103,15 @@ export const aboutMoves = {
     severity: 'warning',
     cause: 'A removal of bricks was started by hand, and neither committed nor stopped.',
     remedy:
-      'To remove the bricks, wait until every file has moved (gluster volume remove-brick VOLUME BRICK status), then commit the removal (gluster volume remove-brick VOLUME BRICK commit). Otherwise, stop the removal: the bricks then stay. If GlusterFS answers "remove-brick not started", start the removal again first (gluster volume remove-brick VOLUME BRICK start). If you stop a removal on a sharded volume, never rebalance that volume again: this can corrupt files.',
-    command: 'gluster volume remove-brick VOLUME BRICK stop',
+      'To remove the bricks, wait until every file has moved (gluster volume remove-brick VOLUME BRICK status), then commit the removal (gluster volume remove-brick VOLUME BRICK commit). Otherwise, stop the removal: the bricks then stay. If that fails, start the removal again first (gluster volume remove-brick VOLUME BRICK start).',
+    ...byRepair,
+    cases: {
+      sharded: {
+        cause: 'A removal of bricks from a sharded volume was started by hand, and not committed.',
+        remedy:
+          'If you stop the removal, never rebalance the volume again: this can corrupt files. When every file has moved, commit it instead (gluster volume remove-brick VOLUME BRICK commit). First check its progress.',
+        command: 'gluster volume remove-brick VOLUME BRICK status',
+      },
+    },
   },
 } as const satisfies Record<string, FindingKind>;

@@ -8,15 +8,15 @@ export const aboutOptions = {
     severity: 'warning',
     cause:
       'GlusterFS also applies storage.force-create-mode to its pointers between subvolumes, which then look like empty files.',
-    remedy: `${undeclare} Reset it. After the reset, if VOLUME has several subvolumes, follow "Files that read as empty" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host.`,
-    command: 'gluster volume reset VOLUME storage.force-create-mode',
+    remedy: `${undeclare} Restore its default. Afterwards, if VOLUME has several subvolumes, follow "Files that read as empty" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host.`,
+    ...byRepair,
   },
   'reserve-off': {
     severity: 'warning',
     cause:
       'Without a reserve, a brick stops checking its free space, and does not notice that files were deleted.',
     remedy: `${undeclare} Restore the default of 1%.`,
-    command: 'gluster volume reset VOLUME storage.reserve',
+    ...byRepair,
   },
   'layout-unweighted': {
     severity: 'warning',

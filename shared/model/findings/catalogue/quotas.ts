@@ -1,20 +1,22 @@
 // Findings about the quotas of volumes and shares.
 import { minuteMs } from '../../../lib/time.ts';
-import type { FindingKind } from './finding-kind.ts';
+import { byRepair, type FindingKind } from './finding-kind.ts';
 
 export const aboutQuotas = {
   'quota-full': {
     severity: 'critical',
     cause: 'Clients have written as much as the quota on the root of the volume allows.',
     remedy: 'Delete files or raise the quota; more bricks do not help.',
-    command: 'gluster volume quota VOLUME limit-usage / SIZE',
+    ...byRepair,
+    command: `${byRepair.command} --size SIZE`,
   },
   'quota-low': {
     severity: 'warning',
     cause:
       'The space left in the root quota of the volume is below the policy threshold. The bricks still have space.',
     remedy: 'Raise the quota before it is used up; more bricks do not help.',
-    command: 'gluster volume quota VOLUME limit-usage / SIZE',
+    ...byRepair,
+    command: `${byRepair.command} --size SIZE`,
   },
   'quota-daemon-down': {
     severity: 'warning',
@@ -24,7 +26,7 @@ export const aboutQuotas = {
       'The quota daemon (quotad) has crashed or was killed. Without it, clients can write more than their quota or share allows, and df can hang or show wrong sizes.',
     remedy:
       'Start it again. This does not interrupt the volume, but also starts its stopped bricks. If the daemon stops again, check /var/log/glusterfs/quotad.log on SERVER.',
-    command: 'gluster volume start VOLUME force',
+    ...byRepair,
   },
   'share-full': {
     severity: 'warning',

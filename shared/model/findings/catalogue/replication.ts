@@ -1,6 +1,6 @@
 // Findings about geo-replication.
 import { minuteMs } from '../../../lib/time.ts';
-import type { FindingKind } from './finding-kind.ts';
+import { byRepair, type FindingKind } from './finding-kind.ts';
 
 const commands = 'gluster volume geo-replication VOLUME TARGET';
 /** A worker that starts copies all changes before. In some versions of GlusterFS, a running one may not notice them. */
@@ -21,12 +21,12 @@ export const aboutReplication = {
       stopped: {
         cause: 'An operator has stopped the session, or has not started it yet.',
         remedy: 'Start the session. GlusterFS then copies what has changed meanwhile.',
-        command: `${commands} start force`,
+        ...byRepair,
       },
       paused: {
         cause: 'An operator has paused the session.',
         remedy: 'Resume the session. GlusterFS then copies what has changed meanwhile.',
-        command: `${commands} resume`,
+        ...byRepair,
       },
       missing: {
         cause: 'Bricks were added on a server that the session does not know.',
@@ -45,7 +45,7 @@ export const aboutReplication = {
       'The other volume is full, the connection between the clusters is too slow, or a worker has stopped copying although GlusterFS shows it as active.',
     remedy:
       'Check the other cluster, then restart the session, which copies everything that is missing. If it falls behind again, the bricks must be restarted too: see "Sessions that stop copying" in /usr/share/doc/mortar-cli/guide/geo-replication.md on the coordinator host.',
-    command: restart,
+    ...byRepair,
   },
   'replica-differs': {
     severity: 'critical',

@@ -1,6 +1,6 @@
 // Findings about the root directory of a volume.
 import { minuteMs } from '../../../lib/time.ts';
-import type { FindingKind } from './finding-kind.ts';
+import { byRepair, type FindingKind } from './finding-kind.ts';
 
 /** The servers report a change of the root at different times. */
 const graceMs = minuteMs;
@@ -30,6 +30,6 @@ export const aboutRoots = {
     graceMs,
     cause: `${notCopied} Clients can write beyond the quota on these subvolumes.`,
     remedy: 'Set the limit again, and also limit-objects if the root has one.',
-    command: 'gluster volume quota VOLUME limit-usage / NUMBER',
+    ...byRepair,
   },
 } as const satisfies Record<string, FindingKind>;

@@ -1,5 +1,5 @@
 // Findings about the root filesystem of a server.
-import type { FindingKind } from './finding-kind.ts';
+import { byRepair, type FindingKind } from './finding-kind.ts';
 
 const unreserved =
   'The brick was created by hand, or storage.reserve was lowered. A full volume then also fills the root filesystem, which stops glusterd.';
@@ -10,8 +10,8 @@ export const aboutSystemDisk = {
     severity: 'warning',
     cause: unreserved,
     remedy:
-      'Reserve space for the system. Clients lose that share of every brick of the volume. If cluster.toml declares the option, change it there.',
-    command: 'gluster volume set VOLUME storage.reserve NUMBER',
+      'Reserve NUMBER% for the system with storage.reserve. Clients lose that share of every brick of the volume. If cluster.toml declares the option, change it there.',
+    ...byRepair,
     cases: {
       'beside-disks': {
         cause: unreserved,

@@ -24,12 +24,12 @@ const takeFromOthers = {
 } as const;
 
 const startHealDaemon =
-  'Start it again. This does not interrupt clients, but it also starts bricks that you have stopped. If the finding stays or returns, end the old process on that server first (pkill -KILL -f "process-name glustershd"), then start it for each of its volumes. If it stops again, check /var/log/glusterfs/glustershd.log.';
+  'Start it again. This does not interrupt clients, but it also starts bricks that you have stopped. If the finding stays or returns, end the old process on that server first (pkill -KILL -f "process-name glustershd"), then repeat the repair. If it stops again, check /var/log/glusterfs/glustershd.log.';
 
 const requestHeal = {
   remedy:
-    'If a server has crashed or lost power, follow "Missing copies" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. Otherwise, request a heal. If that fails because the self-heal daemon is not running, start it (gluster volume start VOLUME force, which also starts stopped bricks) and try again.',
-  command: 'gluster volume heal VOLUME',
+    'If a server has crashed or lost power, follow "Missing copies" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. Otherwise, request a heal.',
+  ...byRepair,
 } as const;
 
 export const aboutVolumes = {
@@ -57,7 +57,7 @@ export const aboutVolumes = {
       disabled: {
         cause: 'The self-heal daemon is turned off for this volume.',
         remedy: 'Self-heal is turned off. Turn it on.',
-        command: 'gluster volume heal VOLUME enable',
+        ...byRepair,
       },
     },
   },
@@ -68,13 +68,13 @@ export const aboutVolumes = {
     cause:
       'The self-heal daemon has crashed, hangs or was killed, and GlusterFS does not restart it. Bricks that miss changes can stay incomplete.',
     remedy: startHealDaemon,
-    command: 'gluster volume start VOLUME force',
+    ...byRepair,
     cases: {
       several: {
         cause:
           'One self-heal daemon serves all volumes of a server. It has crashed or was killed, and GlusterFS does not restart it. Bricks that miss changes can stay incomplete.',
         remedy: startHealDaemon,
-        command: 'for v in VOLUME; do gluster volume start "$v" force; done',
+        ...byRepair,
       },
     },
   },
@@ -208,8 +208,8 @@ export const aboutVolumes = {
     cause:
       'GlusterFS 10 and 11 cannot print the state of a volume that was rebalanced before one of its bricks was replaced or reset.',
     remedy:
-      'Run a fix-layout. The volume must be started and have at least two subvolumes. Until the fix-layout has run, Mortar cannot show the progress of a rebalance, and other programs that use gluster get-state fail. If clients mount directories of the volume, turn cluster.lookup-optimize off first.',
-    command: 'gluster volume rebalance VOLUME fix-layout start',
+      'Run a fix-layout. The volume must be started and have at least two subvolumes. Until the fix-layout has run, Mortar cannot show the progress of a rebalance, and other programs that use gluster get-state fail.',
+    ...byRepair,
     cases: {
       'no-reset': {
         cause:

@@ -33,7 +33,7 @@ const state = buildState(
     volumes: {
       films: {
         ...{ kind: 'replicate', members: 3, bricks: [1, 2, 3].map((n) => `gluster${n}:b1/films`) },
-        reserve: null,
+        reserve: '0',
       },
     },
   },
@@ -82,7 +82,7 @@ await ask('getMetrics', 'GET /metrics');
 await ask('getCaller', 'GET /v1/caller');
 await ask('getHealth', 'GET /v1/health');
 const { items: found } = await ask('listFindings', 'GET /v1/findings?severity=warning');
-const { code, subject } = found[0];
+const { code, subject } = found.at(-1);
 await ask('muteFinding', `POST /v1/findings/${code}/mute`, {
   ...{ subject, forMs: 2 * dayMs, reason: 'new disks come on Monday' },
 });
@@ -133,6 +133,8 @@ const { id, hash } = plans[0];
 await ask('getPlan', `GET /v1/plans/${id}`);
 await ask('planVolume', 'POST /v1/volumes/films/plans', { goal: 'grow' });
 await ask('planServer', 'POST /v1/servers/gluster3/plans', { goal: 'retire' });
+await ask('listRepairs', 'GET /v1/repairs');
+await ask('planRepair', 'POST /v1/findings/reserve-off/plans', { subject: 'films' });
 await ask('approvePlan', `POST /v1/plans/${id}/approve`, { hash });
 await ask('pausePlan', `POST /v1/plans/${id}/pause`, {});
 await ask('resumePlan', `POST /v1/plans/${id}/resume`, {});

@@ -182,7 +182,7 @@ test('findings come gravest first, then by code and subject, with the remedy of 
 test.each([
   ['volume-full', 'films', undefined, 'Run: mortar grow films'],
   ['copies-together', 'films/2', 'films', 'mortar replace-brick films BRICK'],
-  ['brick-on-root', 'gluster1', undefined, 'gluster volume set VOLUME storage.reserve'],
+  ['disk-replaced', 'gluster1', undefined, 'mortar replace-brick VOLUME BRICK'],
 ] as const)('the remedy of %s of %s (volume: %s) says: %s', (code, subject, volume, command) => {
   expect(makeFinding(code, subject, 'x', { VOLUME: volume }).remedy).toContain(command);
 });

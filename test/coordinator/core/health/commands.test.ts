@@ -58,7 +58,7 @@ test.each<[string, string, State, string | null]>([
     'the self-heal daemon is turned off',
     'heals-waiting',
     healingWith({ 'cluster.self-heal-daemon': 'disable' }),
-    'Run: gluster volume heal vol1 enable',
+    'Run: mortar repair heals-waiting vol1',
   ],
   [
     'a read-only disk with XFS',
@@ -162,7 +162,7 @@ test.each([
     const change = bricks('gluster1', { pendingHeals: 7, lingeringHeals: 7 });
     const state = buildState({ servers, volumes: { vol1: { ...volumes.vol1!, ...shape } } }, { change });
     const remedy = reconcile(state, morning).findings.find(({ code }) => code === 'heals-waiting')?.remedy;
-    expect(remedy).toMatch(/Run: gluster volume heal vol1$/);
+    expect(remedy).toMatch(/Run: mortar repair heals-waiting vol1$/);
     expect(remedy?.includes('split-brain')).toBe(isNamed);
   },
 );

@@ -71,6 +71,9 @@ export async function followCommand(mortar: MortarLab, subject: string, command:
   );
   const next = /^ {2}(mortar plan approve .+)$/m.exec(stdout)?.[1];
   if (next !== undefined) await followCommand(mortar, subject, next);
+  // Like a pasted command, a repair has had its effect when this returns.
+  const repair = /^mortar plan approve (repair-\S+)/.exec(command)?.[1];
+  if (repair !== undefined) await runMortar(['wait', repair], { url: mortar.url });
   const line = /^mortar-agent .+$/m.exec(stdout)?.[0];
   if (line !== undefined) await mortar.lab.servers.find(({ name }) => name === subject)?.sh(line);
 }

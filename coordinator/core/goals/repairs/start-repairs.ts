@@ -1,0 +1,94 @@
+// Repairs that start a process of GlusterFS again: a brick, the self-heal daemon or the quota daemon. One command starts all of them.
+import type { ServerName } from '../../../../shared/model/names.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
+import { servedQuotasOn, unsafeQuotasOn } from '../../../../shared/model/volume/quota-daemon.ts';
+import { brickBySpec } from '../../cluster/brick-by-spec.ts';
+import {
+  bricksOf,
+  type Cluster,
+  type ClusterBrick,
+  type ClusterVolume,
+  serverNamed,
+  volumesNamed,
+} from '../../cluster/cluster.ts';
+import { stoppedBricks, whyNoForcedStart, whyNotStartable } from '../../gates/forced-start.ts';
+import {
+  bricksWithoutDaemon,
+  describeDaemonsDown,
+  volumesWithoutDaemon,
+} from '../../redundancy/heal-daemons.ts';
+import type { Repair } from './repair.ts';
+import { draftForVolume, proofInVolume, whyBricksUnseen } from './volume-parts.ts';
+
+const starting = { steps: ['force-start'], passesPlans: true } as const;
+
+export const startBrick: Repair = {
+  ...starting,
+  summary: 'Start the brick',
+  draft: draftForVolume(({ volume, member, on }) => {
+    const refusal = member && whyNotStartable(volume, member);
+    return refusal ? { refusal } : { steps: [startStep(volume, on.server)] };
+  }),
+  whyNotEnded: ({ goal: { subject } }, cluster) =>
+    brickBySpec(cluster, subject)?.member.isUp === true ? null : `${subject} is not known to be up`,
+};
+
+/** One process heals all volumes of a server, but must be started for each. */
+export const startHealDaemon: Repair = {
+  ...starting,
+  summary: 'Start the self-heal daemon',
+  draft: draftForVolume(({ cluster, volume, on }) => {
+    const bricks = bricksWithoutDaemon(volume);
+    const server = bricks[0]?.server?.name ?? on.server;
+    const others = volumesOn(cluster, server, volumesWithoutDaemon(bricks)).filter(
+      (each) => each !== volume && startsOnlyDaemons(cluster, each),
+    );
+    return { steps: [volume, ...others].map((each) => startStep(each, server)) };
+  }),
+  whyNotEnded: proofInVolume((volume, { steps }) => {
+    const without = bricksWithoutDaemon(volume);
+    if (without.length > 0) return describeDaemonsDown(volume.volume, without);
+    return whyBricksUnseen(bricksOf(volume).filter(({ server }) => server?.name === steps[0]?.server));
+  }),
+};
+
+/** Any volume with a quota starts it for all. */
+export const startQuotaDaemon: Repair = {
+  ...starting,
+  summary: 'Start the quota daemon',
+  draft({ cluster, finding: { subject } }) {
+    const server = serverNamed(cluster, subject);
+    if (server?.gluster == null) return { refusal: `no recent data from ${subject}` };
+    if (unsafeQuotasOn(server.gluster).length > 0)
+      return { refusal: 'it would crash again: first follow the finding quotas-unsafe' };
+    const volumes = volumesOn(cluster, server.name, servedQuotasOn(server.gluster));
+    const volume = volumes.find((each) => startsOnlyDaemons(cluster, each)) ?? volumes[0];
+    return volume ? { steps: [startStep(volume, server.name)] } : { refusal: 'no volume has a quota' };
+  },
+  whyNotEnded: ({ goal: { subject } }, cluster) =>
+    serverNamed(cluster, subject)?.gluster?.isQuotaServed === true
+      ? null
+      : `the state of the quota daemon on ${subject} is unknown`,
+};
+
+/** Names all bricks that will start. `returning` are those whose disks an earlier step mounts. */
+export function startStep(
+  whole: ClusterVolume,
+  server: ServerName,
+  returning: readonly ClusterBrick[] = [],
+): StepOf<'force-start'> {
+  const { name, id } = whole.volume;
+  const members = new Set([...returning, ...stoppedBricks(whole)]);
+  const bricks = [...members].map(({ brick: { host, path } }) => ({ host, path }));
+  return { kind: 'force-start', server, volume: name, volumeId: id, bricks };
+}
+
+function startsOnlyDaemons(cluster: Cluster, volume: ClusterVolume): boolean {
+  return stoppedBricks(volume).length === 0 && whyNoForcedStart(cluster, volume) === null;
+}
+
+function volumesOn(cluster: Cluster, server: ServerName, names: readonly string[]): ClusterVolume[] {
+  return names
+    .flatMap((name) => volumesNamed(cluster, name))
+    .filter(({ knownBy }) => knownBy.includes(server));
+}
