@@ -15,6 +15,7 @@ export const shardCount = 10;
 export const slowTests = {
   // Files that take about a second or more. A name that ends in / stands for the other files of that folder, which are slow together.
   unit: [
+    ['agent/census/', 6, 'main'],
     ['agent/doctor/doctor', 3, 'main'],
     ['agent/main', 3, 'main'],
     ['agent/mesh/neighbours', 3, 'main'],
@@ -227,6 +228,7 @@ export const slowTests = {
     ['lab/moves/rebalance', 380, 'shard'],
     ['lab/moves/shrink', 252, 'gate'],
     ['lab/moves/unsafe-options', 66, 'shard'],
+    ['lab/moves/verified', 240, 'shard'],
     ['lab/network/configuration', 220, 'shard'],
     ['lab/network/firewall', 130, 'shard'],
     ['lab/network/geo-replication', 258, 'shard'],

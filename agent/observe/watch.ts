@@ -51,6 +51,7 @@ const hostsPath = '/etc/hosts';
 export function sectionsChangedBy(step: StepKind, outcome: OutcomeKind): readonly SectionName[] {
   if (step === 'make-brick-directory' && outcome === 'done') return ['slots'];
   if (step === 'trim-thin-pool' || step === 'extend-thin-pool') return ['thinPools'];
+  if (step === 'take-census') return ['gluster'];
   // An expansion may follow, which depends on the deleted files of the bricks.
   if (step === 'reclaim-space') return ['filesystems', 'bricks'];
   return ['gluster', 'slots', 'bricks', 'filesystems', 'ports'];
@@ -193,6 +194,7 @@ function hasTrouble(name: SectionName, sections: Sections): boolean {
   const gluster = name === 'gluster' ? seen(sections.gluster) : null;
   if (gluster === null) return false;
   if (gluster.unread !== undefined || gluster.interruptedMoves !== undefined) return true;
+  if (gluster.censuses?.some(({ running }) => running !== null)) return true;
   if (gluster.directoryJobs?.some(({ status }) => status === 'running')) return true;
   return gluster.peers.some((peer) => !peer.isConnected || !peer.isMember);
 }

@@ -6,6 +6,7 @@ import type { ListeningPort } from '../../shared/model/report/network.ts';
 import { withDeclared } from '../../shared/model/report/offered-slot.ts';
 import { createOneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
+import { openCensusTaker } from './census/census-taker.ts';
 import type { PrivilegedConfig } from './config.ts';
 import { createFirewallPart } from './configuration/firewall/firewall-part.ts';
 import { createHostsFile } from './configuration/hosts-file.ts';
@@ -14,6 +15,7 @@ import { createDirectoryGuard } from './directories/directory-guard.ts';
 import { type DiskEdges, disksOf } from './disks/disk-edges.ts';
 import { createLateBrickStarter } from './disks/late-bricks.ts';
 import { watchLateDisks } from './disks/late-disks.ts';
+import { followWsync } from './disks/mount-unit.ts';
 import { createGlusterCli } from './gluster-cli.ts';
 import { startSearcher } from './half-moved/start-searcher.ts';
 import { createHealInspector } from './heals/heal-inspector.ts';
@@ -122,7 +124,9 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const directories = createDirectoryGuard(host, gluster);
     await directories.resume();
     stack.defer('the work on directories', () => directories.stop());
-    const step = { ...host, gluster, disks, slots, directories };
+    const censuses = await openCensusTaker(host);
+    stack.defer('the verification of moves', () => censuses.stop());
+    const step = { ...host, gluster, disks, slots, directories, censuses };
     const obeyer = createObeyer({ server, readPublicKey, epochs, journal, tickets, clock, log, step });
     stack.defer('the order under way', () => obeyer.idle(), lastOrderLimitMs);
 
@@ -138,6 +142,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const reconciler = await startConfigurationReconciler({ ...host, server, readPublicKey, epochs, parts });
     stack.defer('the configuration', () => reconciler.stop());
 
+    await followWsync(disks);
     const lateDisks = watchLateDisks(disks, createLateBrickStarter(step));
     lateDisks.start();
     stack.defer('the late disks', () => lateDisks.stop());
@@ -171,6 +176,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
             .then(markProcesses)
             .then(checkTls)
             .then(searcher.withMoves)
+            .then(censuses.withCensuses)
             .then(directories.withJobs),
         clock,
       ),
@@ -206,7 +212,8 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       looks,
       ticket: tickets.current,
       obey: obeyer.obey,
-      configure: reconciler.take,
+      configure: (...signed: Parameters<typeof reconciler.take>) =>
+        reconciler.take(...signed).finally(() => followWsync(disks)),
       confirm: parts.firewall.confirm,
       inspect: inspector.inspect,
     };

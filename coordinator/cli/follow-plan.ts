@@ -35,5 +35,6 @@ export function describeProgress(plan: PlanView): Omit<Progress, 'isOver'> {
   if (current === undefined || stoppingSince !== null) return { step: `${id} is ${status}`, detail: '' };
   const place = `step ${ordinal(current.index)} of ${steps.length}`;
   const step = status === 'running' ? place : `${status}, ${place}`;
+  if (status === 'paused' && job === null && plan.message !== null) return { step, detail: plan.message };
   return { step, detail: job === null ? current.description : progressOf(job) };
 }

@@ -35,6 +35,7 @@ export const DiskConfig = Type.Object(
     size_bytes: Type.Optional(Type.Integer({ minimum: 1, 'x-kind': 'disk-size' })),
     /** Whether the disk first gets a GPT with one partition. */
     partition: Type.Optional(Type.Boolean()),
+    wsync: Type.Optional(Type.Boolean()),
   },
   { additionalProperties: false },
 );
@@ -176,6 +177,7 @@ function declarationOf(disk: Static<typeof DiskConfig>): DiskDeclaration {
     serial: disk.serial ?? null,
     sizeBytes: disk.size_bytes ?? null,
     hasPartition: disk.partition ?? false,
+    ...(disk.wsync !== undefined && { wsync: disk.wsync }),
   };
 }
 

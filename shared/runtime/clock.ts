@@ -18,6 +18,14 @@ export function wait(clock: Clock, delayMs: number): Promise<void> {
   return new Promise((resolve) => void clock.after(delayMs, resolve));
 }
 
+/** Resolves with `event`, or after `limitMs`. */
+export function waitAtMost(clock: Clock, limitMs: number, event: Promise<void>): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const timer = clock.after(limitMs, resolve);
+    event.finally(() => timer.cancel()).then(resolve, reject);
+  });
+}
+
 /** Returns the result of `work`, or throws the error of `tooLate` after `limitMs`. The work continues then. */
 export function withinLimit<T>(
   clock: Clock,

@@ -1,7 +1,8 @@
 // Runs Mortar on a lab: the coordinator as a process of this machine, and both agent processes as systemd units on each server, from the
 // same bundles and units as the packages. Tests, benchmarks and the demo use it.
+
 import type { ChildProcess } from 'node:child_process';
-import { readFile, realpath } from 'node:fs/promises';
+import { readdir, readFile, realpath } from 'node:fs/promises';
 import { isIPv6 } from 'node:net';
 import { join } from 'node:path';
 import { MortarError } from '../../shared/lib/errors.ts';
@@ -193,6 +194,11 @@ async function installAgent(
   for (const file of ['agent.mjs', 'privileged.mjs']) {
     await server.writeFile(`/usr/lib/mortar/${file}`, await readFile(join(bundles, file)));
   }
+  for (const file of await readdir(join(root, 'agent/census')))
+    await server.writeFile(
+      `/usr/lib/mortar/census/${file}`,
+      await readFile(join(root, 'agent/census', file)),
+    );
   for (const file of ['s3.py', 's3.conf'])
     await server.writeFile(`/usr/lib/mortar/${file}`, await readFile(join(root, 'agent/s3', file)));
   for (const unit of ['mortar-privileged.service', 'mortar-agent.service', 'mortar-s3.service']) {

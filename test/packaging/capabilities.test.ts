@@ -17,6 +17,7 @@ const needs: Readonly<Record<string, readonly string[]>> = {
   setfattr: ['SYS_ADMIN'],
   tar: ['DAC_READ_SEARCH', 'SYS_ADMIN'],
   prlimit: [],
+  python3: ['DAC_OVERRIDE', 'SYS_ADMIN'],
   chrt: [],
   find: ['DAC_READ_SEARCH'],
   stat: [],

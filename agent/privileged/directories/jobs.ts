@@ -5,7 +5,7 @@ import { describeError } from '../../../shared/lib/errors.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
 import type { DirectoryJob } from '../../../shared/model/report/directory-job.ts';
-import type { Clock } from '../../../shared/runtime/clock.ts';
+import { type Clock, waitAtMost } from '../../../shared/runtime/clock.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { allGfids, type Slice } from './list-directories.ts';
@@ -52,13 +52,6 @@ export function createJobs({
   const runUntilStop: RunCommand = (command) => runCommand({ ...command, signal });
   const stopped = Promise.withResolvers<void>();
 
-  function waitAtMost(limitMs: number, event: Promise<void>): Promise<void> {
-    return new Promise((resolve, reject) => {
-      const timer = clock.after(limitMs, resolve);
-      event.finally(() => timer.cancel()).then(resolve, reject);
-    });
-  }
-
   async function run(entry: Entry, work: (edges: JobEdges) => Promise<string | null>): Promise<void> {
     const update = (change: Partial<DirectoryJob>): void => {
       entry.job = { ...entry.job, ...change };
@@ -67,7 +60,7 @@ export function createJobs({
       const message = await work({
         clock,
         runCommand: runUntilStop,
-        pause: (delayMs) => waitAtMost(delayMs, stopped.promise).then(() => signal.throwIfAborted()),
+        pause: (delayMs) => waitAtMost(clock, delayMs, stopped.promise).then(() => signal.throwIfAborted()),
         advance: ({ to }) => update({ percent: Math.floor((100 * to) / allGfids.to) }),
       });
       update({ status: 'done', message });
@@ -96,7 +89,7 @@ export function createJobs({
     },
     async waitFor(volumeId, limitMs = patienceMs) {
       const entry = entries.get(volumeId);
-      if (entry !== undefined) await waitAtMost(limitMs, entry.ended);
+      if (entry !== undefined) await waitAtMost(clock, limitMs, entry.ended);
       return entry?.job;
     },
     reported() {

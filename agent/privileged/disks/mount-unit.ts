@@ -38,10 +38,10 @@ export async function readMountUnit(mountPoint: string, edges: UnitEdges): Promi
 
 /** Writes the unit that mounts the XFS with `uuid` on `mountPoint`. Resolves when the file is stored durably. */
 export async function writeMountUnit(
-  unit: { mountPoint: string; device: string; uuid: string },
+  unit: { mountPoint: string; device: string; uuid: string; wsync?: boolean },
   { filesystem, unitDirectory }: UnitEdges,
 ): Promise<void> {
-  const { mountPoint, device, uuid } = unit;
+  const { mountPoint, device, uuid, wsync } = unit;
   const text = `${mark}
 # Where the disk is declared: the slot ${mountPoint} in /etc/mortar/agent.toml, or the disk in cluster.toml.
 [Unit]
@@ -53,7 +53,7 @@ Before=glusterd.service
 What=UUID=${uuid}
 Where=${mountPoint}
 Type=xfs
-Options=noatime
+Options=noatime${wsync ? ',wsync' : ''}
 
 [Install]
 WantedBy=local-fs.target
@@ -104,6 +104,29 @@ export async function correctMountUnits(
   // A crash before the reload does no harm: the lines are only needed at the next boot.
   if (isChanged) await systemctl.run('daemon-reload');
   return enabled;
+}
+
+/** Adds or removes `wsync` in the units of formatted disks, as declared. XFS ignores it in a remount, so it applies from the next mount on. */
+export async function followWsync(
+  edges: UnitEdges & Pick<DiskEdges, 'declared'> & Pick<HostEdges, 'systemctl' | 'log'>,
+): Promise<void> {
+  const { filesystem, systemctl, log } = edges;
+
+  async function follow(mountPoint: string, wsync: boolean): Promise<void> {
+    const unit = await readMountUnit(mountPoint, edges);
+    if (unit.kind !== 'own' || !unit.isEnabled) return;
+    const text = await readTextFile(filesystem, unit.path, { maxBytes: maxUnitBytes });
+    const wanted = text.replace(/(?<=^Options=).*/m, (options) =>
+      [...options.split(',').filter((option) => option !== 'wsync'), ...(wsync ? ['wsync'] : [])].join(),
+    );
+    if (wanted === text) return;
+    await writeFileDurably(filesystem, unit.path, wanted, { mode: 0o644 });
+    await systemctl.run('daemon-reload');
+  }
+
+  for (const { mountPoint, wsync } of edges.declared())
+    if (wsync !== undefined)
+      await follow(mountPoint, wsync).catch(warnOfFailure(log, `cannot set wsync for ${mountPoint}`));
 }
 
 function isEnabled(mountPoint: string, { filesystem, unitDirectory }: UnitEdges): Promise<boolean> {

@@ -1,8 +1,10 @@
 // The table of verbs: all changes that the privileged process makes for a coordinator. The compiler reports a kind of step that is missing
 // here.
+
 import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { addBrick } from './add-brick.ts';
 import { addCopies } from './add-copies.ts';
+import { recordFiles, takeCensus, verifyFiles } from './census.ts';
 import { checkEmptied } from './check-emptied.ts';
 import { createVolume } from './create-volume.ts';
 import { formatDisk } from './format-disk.ts';
@@ -41,6 +43,9 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   heal,
   'repair-files': repairFiles,
   'remove-brick-start': removeBrickStart,
+  'record-files': recordFiles,
+  'verify-files': verifyFiles,
+  'take-census': takeCensus,
   'check-emptied': checkEmptied,
   'remove-brick-commit': removeBrickCommit,
   'remove-brick-stop': removeBrickStop,

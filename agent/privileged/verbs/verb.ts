@@ -3,6 +3,7 @@
 
 import type { StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import type { OfferedSlot } from '../../../shared/model/report/offered-slot.ts';
+import type { CensusTaker } from '../census/census-taker.ts';
 import type { DirectoryGuard } from '../directories/directory-guard.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
@@ -20,6 +21,7 @@ export interface StepEdges
   /** The slots of agent.toml and of the newest bundle. */
   slots(): readonly OfferedSlot[];
   directories: DirectoryGuard;
+  censuses: CensusTaker;
 }
 
 /**

@@ -1,4 +1,5 @@
 // Orders the chores that are due (cluster/chore.ts), one at a time in each lane of a server. A freeze stops them, and so does `mode=off` for its volume.
+
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import { laneOf } from '../../../shared/model/plan/chore-steps.ts';
@@ -18,6 +19,7 @@ import { policyOf } from '../plans/policy-of.ts';
 import { dueMarks } from './mark-directories.ts';
 import { dueReclaims, withFreeSpace } from './reclaim-space.ts';
 import { duePoolChores } from './relieve-thin-pools.ts';
+import { dueCensusTasks } from './take-census.ts';
 
 /** The chores of `state` that still matter, with those that are ordered now. */
 export function orderChores(state: State, cluster: Cluster): Chores {
@@ -35,6 +37,7 @@ export function orderChores(state: State, cluster: Cluster): Chores {
   for (const step of [
     ...duePoolChores(state, cluster, chores),
     ...dueReclaims(state, cluster, chores),
+    ...dueCensusTasks(state, cluster, chores),
     ...dueMarks(state, cluster, chores),
   ]) {
     const ticket = serverNamed(cluster, step.server)?.state.report.ticket;
@@ -63,7 +66,9 @@ export function choresToSend(state: State, now: number): Order[] {
   return [...(state.chores?.values() ?? [])]
     .filter((chore) => isPending(chore, now))
     .map(({ order }) => {
-      const isAllowed = !state.intent.isFrozen && policyOf(state, order.step.volume).mode !== 'off';
+      const isAllowed =
+        !state.intent.isFrozen &&
+        (order.step.kind === 'take-census' || policyOf(state, order.step.volume).mode !== 'off');
       return isAllowed ? order : { ...order, isWithdrawn: true };
     });
 }

@@ -8,7 +8,7 @@ import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { poolSubject } from './pools-in-use.ts';
 
 type PoolChoreKind = 'trim-thin-pool' | 'extend-thin-pool';
-export type ChoreStep = StepOf<'reclaim-space' | 'mark-directories' | PoolChoreKind>;
+export type ChoreStep = StepOf<'reclaim-space' | 'mark-directories' | 'take-census' | PoolChoreKind>;
 
 export interface Chore {
   readonly order: Order & { readonly step: ChoreStep };
@@ -33,6 +33,7 @@ export function poolChoreSubject(kind: PoolChoreKind, pool: string): string {
 }
 
 export function subjectOf(step: ChoreStep): string {
+  if (step.kind === 'take-census') return `census ${step.server}:${step.path}`;
   if ('pool' in step) return poolChoreSubject(step.kind, poolSubject(step.server, step.pool));
   return step.kind === 'reclaim-space' ? `${step.server}:${step.mountPoint}` : step.volumeId;
 }

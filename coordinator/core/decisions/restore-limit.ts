@@ -1,38 +1,74 @@
-// Restores cluster.min-free-disk after a plan that has failed to do so, for example because a server was offline for too long. This is a
-// plan of its own, which needs no approval: the approved plan contained the step.
+// Restores cluster.min-free-disk and the changelog after a plan that has failed to do so, for example because a server was offline for too
+// long. This is a plan of its own, which needs no approval: the approved plan contained the step.
+
 import { dayMs } from '../../../shared/lib/time.ts';
-import { type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
+import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
+import { changelogOption } from '../../../shared/model/volume/changelog.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import { asDeclared } from '../cluster/declared-options.ts';
 import { plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
+import { mustStopChangelog } from '../execution/census-work.ts';
 import { gatesOfOptions } from '../goals/set-options-goal.ts';
-import { isLimitLow, lastLimitChange, restoresLimit, stepToRestoreLimit } from '../plans/free-disk-limit.ts';
+import { setsOption } from '../hazards/hazard.ts';
+import { loweredLimit } from '../hazards/moves-limited.ts';
+import { isLimitLow, lastLimitChange, restoresLimit } from '../plans/free-disk-limit.ts';
 import { contextOf, policiesOf, type VolumeContext } from '../plans/policy-of.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
+import { optionStep } from '../plans/step-hazards.ts';
+import { openCensusOf } from '../plans/verified-moves.ts';
 import { serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
 import { checkPlan, startPlan } from './approve-plan.ts';
 
-/** The plan that starts now to restore the limit of a volume in `cluster`; null if none is needed or possible. */
+interface Leftover {
+  readonly option: string;
+  readonly value: string;
+  /** Unknown after a restore of the coordinator. */
+  readonly culprit: PlanRecord | undefined;
+}
+
+/** The plan that starts now to restore an option of a volume in `cluster`; null if none is needed or possible. */
 export function restoreLimit(state: State, cluster: Cluster): PlanRecord | null {
   for (const volume of cluster.volumes) {
-    const culprit = isLimitLow(volume.volume) ? findCulprit(state, volume.volume, cluster.now) : null;
-    const record = culprit && planRestoring(contextOf(state, cluster, volume), culprit);
+    const left = leftLimit(state, volume.volume, cluster.now) ?? leftChangelog(state, volume, cluster.now);
+    const record = left && planRestoring(contextOf(state, cluster, volume), left);
     if (record !== null) return record;
   }
   return null;
 }
 
-/** The plan that has left the limit low; null if an operator has set it, or if restoring it has failed within the last day. */
-function findCulprit(state: State, volume: Volume, now: number): PlanRecord | null {
+function leftChangelog(state: State, whole: ClusterVolume, now: number): Leftover | null {
+  const { volume } = whole;
+  if (
+    !mustStopChangelog(whole) ||
+    changelogOption in asDeclared(state.declaration?.cluster ?? null, volume.name).options
+  )
+    return null;
+  const off = { option: changelogOption, value: 'off' };
+  const records = plansFor(state, volume);
+  const hasFailed = ({ status, plan }: PlanRecord): boolean =>
+    status !== 'done' && plan.steps.some((step) => setsOption(step, off));
+  if (records.some((record) => isUnderWay(record.status) || (hasFailed(record) && isResting(record, now))))
+    return null;
+  return { ...off, culprit: records.findLast((record) => openCensusOf(record, volume.id) !== null) };
+}
+
+function isResting({ plan, endedAt }: PlanRecord, now: number): boolean {
+  const agoMs = now - (endedAt ?? 0);
+  return plan.goal.kind === 'set-options' && agoMs >= 0 && agoMs < dayMs;
+}
+
+/** Null if an operator has set the limit, or if restoring it has failed within the last day. */
+function leftLimit(state: State, volume: Volume, now: number): Leftover | null {
+  if (!isLimitLow(volume)) return null;
   const last = plansFor(state, volume)
     .filter((record) => lastChangeIn(record, volume) !== null)
     .sort((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0))
     .at(-1);
   if (last?.status !== 'failed' || lastChangeIn(last, volume) === 'restored') return null;
-  const agoMs = now - (last.endedAt ?? 0);
-  const isResting = last.plan.goal.kind === 'set-options' && agoMs >= 0 && agoMs < dayMs;
-  return isResting ? null : last;
+  const { option, restoredTo } = loweredLimit;
+  return isResting(last, now) ? null : { option, value: restoredTo, culprit: last };
 }
 
 /** What the plan last did, or tried, with the limit of the volume; null if nothing, or if it was not to be restored. */
@@ -42,16 +78,16 @@ function lastChangeIn(record: PlanRecord, { id }: Volume): 'restored' | 'lowered
   return isTemporary ? lastLimitChange(steps, record.steps, id) : null;
 }
 
-function planRestoring(context: VolumeContext, culprit: PlanRecord): PlanRecord | null {
+function planRestoring(context: VolumeContext, { option, value, culprit }: Leftover): PlanRecord | null {
   const { state, cluster, volume } = context;
   const { name, id } = volume.volume;
   const server = serverFor(volume);
   if (server === undefined || gatesOfOptions(context).length > 0) return null;
   const goal = { kind: 'set-options', volume: name, volumeId: id } as const;
-  const plan = writePlan(state, cluster, goal, [stepToRestoreLimit(volume.volume, server)], {
-    reasons: [`${culprit.plan.id} could not restore cluster.min-free-disk of ${name}`],
+  const plan = writePlan(state, cluster, goal, [optionStep(volume.volume, server, option, value)], {
+    reasons: [`${culprit?.plan.id ?? 'an earlier plan'} could not restore ${option} of ${name}`],
     before: spaceNow(volume),
   });
   if (checkPlan(plan, cluster, policiesOf(state)).length > 0) return null;
-  return startPlan(proposePlan(plan), culprit.approvedBy ?? 'policy', cluster.now);
+  return startPlan(proposePlan(plan), culprit?.approvedBy ?? 'policy', cluster.now);
 }

@@ -252,12 +252,14 @@ export function differencesOfSlots(before: WithSlots, after: WithSlots): string[
   const byMount = ({ disks = [] }: WithSlots) => new Map(disks.map((disk) => [disk.mount, disk]));
   const formatted = (disk: DeclaredDisk): string => {
     const table = disk.partition === true ? 'gets a partition, ' : '';
-    return `${describeDisk(disk)} ${table}is formatted and mounted on ${disk.mount} if it is blank`;
+    return `${describeDisk(disk)} ${table}is formatted and mounted on ${disk.mount}${disk.wsync ? ' with wsync' : ''} if it is blank`;
   };
   const parts = compareByKey(byMount(before), byMount(after), {
     added: formatted,
-    kept: (old, now) =>
-      isSameJson(old, now) ? [] : [`${formatted(now)} (declared before: ${describeDisk(old)})`],
+    kept: ({ wsync: had, ...old }, { wsync, ...now }) => [
+      ...(isSameJson(old, now) ? [] : [`${formatted(now)} (declared before: ${describeDisk(old)})`]),
+      ...(had === wsync ? [] : [`${now.mount} ${describeWsync(wsync)}`]),
+    ],
     removed: (disk) => `${describeDisk(disk)} stays as it is, and ${disk.mount} is no longer offered`,
   });
   const directories = ({ slots = [], root_slot: root }: WithSlots): string[] => [
@@ -268,6 +270,12 @@ export function differencesOfSlots(before: WithSlots, after: WithSlots): string[
   if (come.length > 0) parts.push(`${listed(come)} ${come.length === 1 ? 'is' : 'are'} offered for bricks`);
   if (gone.length > 0) parts.push(`${listed(gone)} ${gone.length === 1 ? 'is' : 'are'} no longer offered`);
   return parts;
+}
+
+function describeWsync(wsync: boolean | undefined): string {
+  return wsync === undefined
+    ? 'keeps its mount options'
+    : `${wsync ? 'gets' : 'loses'} wsync at its next mount`;
 }
 
 /** The slots of `before` that `after` no longer offers, as `server:/mount`, sorted. Slots of removed servers are not included. */

@@ -1,5 +1,6 @@
 // Exports the existing volumes as declarations. Declared volumes stay as declared. Others are exported with their type, their number of
 // subvolumes and the options that were set manually.
+
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import {
   type DeclaredVolume,
@@ -7,6 +8,7 @@ import {
   mostSubvolumes,
 } from '../../../shared/model/declared/declared-volumes.ts';
 import { longestNewName } from '../../../shared/model/names.ts';
+import { changelogOption, hasOwnChangelog } from '../../../shared/model/volume/changelog.ts';
 import { whyNeverSet } from '../../../shared/model/volume/unsettable-options.ts';
 import { isVolumeOption, whyNoValue } from '../../../shared/model/volume/volume-options.ts';
 import { describeVolumeType, parseVolumeType } from '../../../shared/model/volume/volume-type.ts';
@@ -58,6 +60,7 @@ function declarationOf({ volume, subvolumes }: ClusterVolume): DeclaredVolume {
     .filter(
       ([option, value]) =>
         !ownOptions.has(option) &&
+        !(option === changelogOption && hasOwnChangelog(volume)) &&
         isVolumeOption(option) &&
         value.length <= longestValue &&
         (whyNoValue(value) ?? whyNeverSet(volume.name, option, value)) === null,

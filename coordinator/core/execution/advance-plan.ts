@@ -11,6 +11,7 @@ import { movesFiles } from '../plans/check-move.ts';
 import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { isOfSession } from '../plans/session-steps.ts';
 import { nextTransition, whilePaused } from './advance-step.ts';
+import { noteVerification, whyRemovalPauses } from './census-rules.ts';
 import { whyAfterOthers } from './concurrent-plans.ts';
 import { failInEmergency } from './fail-in-emergency.ts';
 import { countedMoves } from './files-moved.ts';
@@ -68,8 +69,13 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
         : { transition: whilePaused(next, hold), stalled: null };
     if (stalled !== (progress.stalled ?? null)) current = withStep(current, index, { stalled });
     current = withStep(current, index, noteHealProgress(step, cluster, progress, state.steadySince));
+    current = withStep(current, index, noteVerification(step, cluster, progress));
     switch (transition.kind) {
-      case 'done':
+      case 'done': {
+        const pause = whyRemovalPauses(current, index, cluster);
+        // The end of an earlier pause is no consent.
+        if (pause !== null && record.status === 'paused')
+          return { record: current, orders: [], wakeAt: null };
         current = withStep(current, index, {
           status: 'done',
           endedAt: now,
@@ -77,7 +83,9 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
           message: transition.message,
           ...movedBy(step, cluster),
         });
-        continue;
+        if (pause === null) continue;
+        return { record: { ...current, status: 'paused', message: pause }, orders: [], wakeAt: null };
+      }
       case 'fail': {
         const { sentence } = transition;
         const failed = withFailure(current, index, sentence, now);

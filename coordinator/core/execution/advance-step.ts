@@ -147,7 +147,8 @@ function waitForWindow<K extends StepKind>(seen: ObservedStep<K>): Transition | 
   if (isLimitLowered || !waitsForWindow(step) || !('volume' in step)) return null;
   const { volume } = step;
   const policy = policyOf(state, volume);
-  const isOfRebalance = step.kind === 'rebalance' || (step.kind === 'set-option' && !isRemoval);
+  const isOfRebalance =
+    step.kind === 'rebalance' || (['set-option', 'record-files'].includes(step.kind) && !isRemoval);
   const window = isOfRebalance ? balanceWindowOf(policy) : policy.window;
   const isUrgent = policy.longWork.outsideWindow === 'start' || state.emergencySince.has(volume);
   const until = window === null || isUrgent ? null : nextOpening(window, now);

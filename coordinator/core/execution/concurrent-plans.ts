@@ -3,7 +3,9 @@
 // obstacle to end, holds back no plans of other volumes.
 //
 // A retirement moves the bricks of many volumes one after the other, so it does not hold back the expansion of its own volumes either: it
-// waits for that before it changes the volume again. Only a volume whose cluster.min-free-disk it has lowered has to wait for it.
+// waits for that before it changes the volume again. Only a volume whose cluster.min-free-disk it has lowered, or whose files it
+// has listed, has to wait for it.
+
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { hasOwnLane } from '../../../shared/model/plan/chore-steps.ts';
 import { concerns, volumeOf } from '../../../shared/model/plan/goal.ts';
@@ -15,6 +17,7 @@ import { whyHalfAdded } from '../cluster/unread.ts';
 import type { PoolQuestion } from '../gates/pool-gates.ts';
 import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
+import { openCensusOf } from '../plans/verified-moves.ts';
 import { mayRunUntil } from './latest-possible-end.ts';
 import { ruleOf, waitsForWindow } from './step-rules.ts';
 
@@ -40,7 +43,9 @@ export function ongoing(
     if (volume === null) return isRetirement(record);
     const { id } = volume.volume;
     if (!isRetirement(record)) return concerns(record.plan.goal, id);
-    return isForSpace ? hasLoweredLimit(record, id) : hasWorkOn(record, id);
+    return isForSpace
+      ? hasLoweredLimit(record, id) || openCensusOf(record, id) !== null
+      : hasWorkOn(record, id);
   };
   return { running: runningPlans(state).filter(isInTheWay), intent: state.intent };
 }
@@ -57,9 +62,10 @@ export function isChangingPool(state: State, cluster: Cluster, record: PlanRecor
   const step = stepsOf(record)[at];
   const progress = steps[at];
   if (step === undefined || progress === undefined) return !onlyAwaitsEnd(record);
-  // The work on the directories can take hours.
+  // The work on the directories, and a census, can take hours.
   if (step.kind === 'add-brick' && ruleOf(step).observe(step, cluster, progress).kind === 'running')
     return false;
+  if (step.kind === 'verify-files' && progress.verification === undefined) return false;
   // Half-added bricks stay until an operator has repaired them.
   const isHalfAdded = step.kind === 'add-brick' && whyHalfAdded(cluster.servers, step.volumeId) !== null;
   if (progress.status === 'ordered' && !isHalfAdded) return ruleOf(step).outcomeDone !== 'starts';
@@ -114,9 +120,11 @@ export function whyAfterOthers(state: State, record: PlanRecord, index: number):
   return other === undefined ? null : `waiting for the end of ${other.plan.id}`;
 }
 
-/** The step at `index`, or the task for which it sets an option or the throttle: they begin together. */
+/** The step at `index`, or the task that it prepares: they begin together. */
 function changeAt(steps: readonly Step[], index: number): Step | undefined {
-  const next = steps.slice(index).find(({ kind }) => kind !== 'set-option' && kind !== 'set-throttle');
+  const next = steps
+    .slice(index)
+    .find(({ kind }) => !['set-option', 'set-throttle', 'record-files'].includes(kind));
   return next?.kind === 'remove-brick-start' || next?.kind === 'fix-layout' ? next : steps[index];
 }
 

@@ -1,10 +1,13 @@
 // Completes a step with what was unknown when its plan was written.
+
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
 import { probedServer, type Step, type StepOf } from '../../../shared/model/plan/step.ts';
 import { allowOption } from '../clients/allow-list.ts';
 import { withPresentAccess } from '../clients/share-access.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
+import { isOfCensus } from '../plans/check-move.ts';
+import { censusIdOf } from '../plans/verified-moves.ts';
 import { withAddedBricks } from './added-bricks.ts';
 import { restartsHeal } from './heal-rule.ts';
 import { sparingOpenFiles } from './protect-clients.ts';
@@ -19,6 +22,7 @@ export function stepAsOrdered(
   state: State,
   cluster: Cluster,
 ): Step {
+  if (isOfCensus(planned)) return { ...planned, census: censusIdOf(record.plan, planned) };
   if (planned.kind === 'rebalance-stop') return sparingForeignTask(planned, record, cluster);
   const step = withAddedBricks(withReported(planned, progress, cluster), record, state, cluster);
   if (step.kind === 'add-brick') return sparingOpenFiles(step, record, state, cluster);

@@ -1,8 +1,10 @@
 // The rule of each kind of step, and the only source of their progress. The compiler checks that the table is complete.
+
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import { lowersLimit } from '../plans/free-disk-limit.ts';
 import { addCopiesRule } from './add-copies-rule.ts';
 import { addBrickRule, createVolumeRule, replaceBrickRule } from './brick-rules.ts';
+import { recordFilesRule, takeCensusRule, verifyFilesRule } from './census-rules.ts';
 import { discardCopiesRule, healEntriesRule, saveCopiesRule } from './copy-rules.ts';
 import { detachPeerRule } from './detach-peer-rule.ts';
 import { healRule } from './heal-rule.ts';
@@ -46,6 +48,9 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   heal: healRule,
   'repair-files': repairFilesRule,
   'remove-brick-start': removeBrickStartRule,
+  'record-files': recordFilesRule,
+  'verify-files': verifyFilesRule,
+  'take-census': takeCensusRule,
   'check-emptied': checkEmptiedRule,
   'remove-brick-commit': removeBrickCommitRule,
   'remove-brick-stop': removeBrickStopRule,

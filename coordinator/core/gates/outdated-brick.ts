@@ -1,6 +1,8 @@
 // The server that adds bricks reads the directories and the root attributes of the volume from one of its own bricks. If that brick has missed
 // changes, newer directories can be reset to mode 000, and an old ACL comes back.
+
 import type { ServerName } from '../../../shared/model/names.ts';
+import type { VolumeKind } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
 import { unfilledBricks } from '../redundancy/unfilled-bricks.ts';
 import { serversOf } from '../view/view-volumes.ts';
@@ -11,11 +13,17 @@ export function whyBrickOutdated(volume: ClusterVolume, server: ServerName): str
   const own = brickReadOn(volume, server);
   if (own === undefined) return null;
   const set = volume.subvolumes.find(({ bricks }) => bricks.includes(own))?.bricks ?? [];
+  return isOutdated(own, set, volume.volume.kind)
+    ? `${server} cannot add bricks until ${brickSpec(own.brick)} is healed`
+    : null;
+}
+
+/** Whether `own` is known to lack changes that the other bricks of its `set` have. */
+export function isOutdated(own: ClusterBrick, set: readonly ClusterBrick[], kind: VolumeKind): boolean {
   // After an outage, all other bricks have marks. Fewer do at the end of a heal, because servers report at different times.
-  const sources = healSources(volume.volume.kind, set);
+  const sources = healSources(kind, set);
   const isBehind = set.length > 1 && set.every((member) => sources.includes(member) === (member !== own));
-  const isOutdated = isBehind || unfilledBricks(set).includes(own);
-  return isOutdated ? `${server} cannot add bricks until ${brickSpec(own.brick)} is healed` : null;
+  return isBehind || unfilledBricks(set).includes(own);
 }
 
 /** The first online server of the volume that may add bricks. */

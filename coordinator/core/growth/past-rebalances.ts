@@ -48,7 +48,8 @@ export function growthWithoutLayout(state: State, volume: Volume): PlanRecord | 
   const { attempts, failedTasks = 0 } = last.steps[failedAt] ?? {};
   // Otherwise an operator may have stopped the task.
   const isUnintended = attempts === 0 || failedTasks > 0;
-  return isUnintended && last.plan.steps[failedAt]?.kind === 'rebalance' ? last : undefined;
+  const kind = last.plan.steps[failedAt]?.kind;
+  return kind === 'record-files' || (isUnintended && kind === 'rebalance') ? last : undefined;
 }
 
 /** Whether subvolumes were added since the last rebalance, which has succeeded. They certainly take files. */

@@ -8,6 +8,7 @@ import type { State } from '../cluster/state.ts';
 import type { AppliedDeclaration } from '../declared/apply-declaration.ts';
 import { accountFindings } from './account-findings.ts';
 import { subvolumeFindings } from './brick-findings.ts';
+import { censusFindings } from './census-findings.ts';
 import { configurationFindings } from './configuration-findings.ts';
 import { diskFindings } from './disk-findings.ts';
 import { diskSupplyFindings } from './disk-supply-findings.ts';
@@ -63,6 +64,7 @@ export function collectFindings(
     ...nameFindings(cluster),
     ...configurationFindings(state, cluster),
     ...firewallFindings(state, cluster),
+    ...censusFindings(state, cluster),
     ...planFindings(state, cluster, conclusions),
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),
   ];

@@ -4,7 +4,7 @@
 import type { VolumeName } from '../../../shared/model/names.ts';
 import { type BrickName, isSameBrick } from '../../../shared/model/plan/goal.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
-import type { Step } from '../../../shared/model/plan/step.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { losesDataInRebalance } from '../../../shared/model/report/gluster-version.ts';
 import type { Throttle } from '../../../shared/model/volume/throttles.ts';
 import { isOptionOn, type Volume } from '../../../shared/model/volume/volume.ts';
@@ -133,7 +133,29 @@ export function checkThrottle({ steps }: Plan, wanted: (volume: VolumeName) => T
   });
 }
 
-/** The steps of `plan` without those that set a throttle. */
+/** The steps of `plan` without those that set a throttle or verify a move, which have checks of their own. */
 export function withoutThrottle({ steps }: Plan): Step[] {
-  return steps.filter(({ kind }) => kind !== 'set-throttle');
+  return steps.filter((step) => step.kind !== 'set-throttle' && !isOfCensus(step));
+}
+
+export function isOfCensus(step: Step): step is StepOf<'record-files' | 'verify-files'> {
+  return step.kind === 'record-files' || step.kind === 'verify-files';
+}
+
+/** Violations unless each record of files is followed by one move of its volume, and that by the verification. A move may have neither. */
+export function checkCensus(plan: Plan): Violation[] {
+  const steps = plan.steps.filter(({ kind }) => kind !== 'set-option' && kind !== 'set-throttle');
+  const isWhole = steps.every((step, index) => {
+    if (!isOfCensus(step)) return true;
+    const [record, move, verify] = steps.slice(step.kind === 'record-files' ? index : index - 2);
+    return (
+      record?.kind === 'record-files' &&
+      verify?.kind === 'verify-files' &&
+      !verify.isSkipped &&
+      move !== undefined &&
+      movesFiles(move) &&
+      move.volumeId === step.volumeId
+    );
+  });
+  return brokenIf(!isWhole, 'form', 'files are listed right before a move, and verified right after it');
 }

@@ -11,6 +11,7 @@ import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { poolOf } from '../pool/pool.ts';
+import { checkCensus } from './check-move.ts';
 import { checkRoot } from './check-root.ts';
 import { hashPlan } from './hash-plan.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
@@ -19,14 +20,24 @@ const placing = ['format-disk', 'make-brick-directory'] as const;
 const replacing = ['replace-brick', 'heal'] as const;
 const setting = ['set-option', 'set-throttle'] as const;
 const replicating = ['create-session', 'start-session'] as const;
-const removing = ['remove-brick-start', 'check-emptied', 'remove-brick-commit'] as const;
+const verifying = ['record-files', 'verify-files'] as const;
+const rebalancing = [...verifying, 'rebalance'] as const;
+const removing = [...verifying, 'remove-brick-start', 'check-emptied', 'remove-brick-commit'] as const;
 
 /** The steps that each goal may use. The goal's own check covers their order and number. */
 const stepsFor: { readonly [K in GoalKind]: readonly StepKind[] } = {
-  grow: ['grow-filesystem', ...placing, 'add-brick', 'fix-layout', ...setting, 'rebalance', ...replicating],
+  grow: [
+    'grow-filesystem',
+    ...placing,
+    'add-brick',
+    'fix-layout',
+    ...setting,
+    ...rebalancing,
+    ...replicating,
+  ],
   'replace-brick': [...placing, ...replacing],
   shrink: [...setting, ...removing],
-  rebalance: [...setting, 'fix-layout', 'rebalance'],
+  rebalance: [...setting, 'fix-layout', ...rebalancing],
   // A brick is replaced, or its whole subvolume moves to new bricks.
   retire: [...placing, ...replacing, 'add-brick', 'fix-layout', ...setting, ...removing, 'detach-peer'],
   'form-pool': ['start-glusterd', 'probe-peer'],
@@ -56,6 +67,7 @@ export function checkSteps(plan: Plan, cluster: Cluster, allowed = stepsFor[plan
     ...brokenIf(plan.hash !== hashPlan(plan), 5, 'the hash is not that of the goal and the steps'),
     ...offline.map((name) => broken(6, `no recent data from ${name}`)),
     ...strays.map(({ kind }) => broken('form', `${kind} is not a step towards the goal ${plan.goal.kind}`)),
+    ...checkCensus(plan),
     ...checkVolumes(plan, cluster),
     ...checkDirectories(plan, cluster),
   ];

@@ -1,11 +1,10 @@
 // Follows whether a plan has lowered cluster.min-free-disk (hazards/moves-limited.ts), which must be restored even if the plan fails.
-import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
+import type { VolumeId } from '../../../shared/model/names.ts';
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { setsOption } from '../hazards/hazard.ts';
 import { loweredLimit } from '../hazards/moves-limited.ts';
-import { optionStep } from './step-hazards.ts';
 
 const { option, restoredTo } = loweredLimit;
 
@@ -43,8 +42,4 @@ export function lastLimitChange(
 /** Whether the limit of `volume` is the lowered one. An operator may have set it, too. */
 export function isLimitLow({ options }: Volume): boolean {
   return options[option] === loweredLimit.value;
-}
-
-export function stepToRestoreLimit(volume: Volume, server: ServerName): Step {
-  return optionStep(volume, server, option, restoredTo);
 }

@@ -1,5 +1,6 @@
 // The steps that move files between the subvolumes of a volume, or off a subvolume that leaves, with the settings that Gluster needs before.
 // Without a throttle, the speed stays as it is.
+
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import type { Throttle } from '../../../shared/model/volume/throttles.ts';
@@ -9,6 +10,7 @@ import { type Room, spreadOver } from '../gates/shrink-gates.ts';
 import type { Situation } from '../hazards/hazard.ts';
 import type { VolumeContext } from './policy-of.ts';
 import { withSettings } from './step-hazards.ts';
+import { censusSteps } from './verified-moves.ts';
 
 /** A full rebalance of the volume. */
 export function moveSteps(situation: Situation, throttle: Throttle | null, server: ServerName): Step[] {
@@ -20,7 +22,12 @@ export function moveSteps(situation: Situation, throttle: Throttle | null, serve
     volumeId: volume.id,
     taskIdBefore: null,
   };
-  return withSettings([...throttleSteps(volume, throttle, server), move], situation, server);
+  const { record, verify } = censusSteps(situation.cluster, situation.volume, server);
+  return [
+    ...record,
+    ...withSettings([...throttleSteps(volume, throttle, server), move], situation, server),
+    ...verify,
+  ];
 }
 
 function throttleSteps({ name, id }: Volume, throttle: Throttle | null, server: ServerName): Step[] {
@@ -49,12 +56,15 @@ export function removalSteps(
   if (looks.length < leaving.bricks.length) return null;
   const bricks = leaving.bricks.map(({ brick: { host, path } }) => ({ host, path }));
   const removal = { brickCountBefore, bricks };
+  const { record, verify } = censusSteps(cluster, whole, server);
   const steps: Step[] = [
     ...throttleSteps(volume, policy.longWork.throttle, server),
     { kind: 'remove-brick-start', ...of, ...removal, taskIdBefore: null },
+    ...verify,
     ...looks,
     { kind: 'remove-brick-commit', ...of, ...removal },
     ...looks.map((look): Step => ({ ...look, isRemoved: true })),
   ];
-  return withSettings(steps, { state, cluster, volume: whole, spread: spreadOver([leaving], rest) }, server);
+  const situation = { state, cluster, volume: whole, spread: spreadOver([leaving], rest) };
+  return [...record, ...withSettings(steps, situation, server)];
 }

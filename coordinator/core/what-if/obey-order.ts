@@ -101,6 +101,9 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'replace-brick':
     case 'heal':
     case 'remove-brick-start':
+    case 'record-files':
+    case 'verify-files':
+    case 'take-census':
     case 'check-emptied':
     case 'remove-brick-commit':
     case 'remove-brick-stop':

@@ -46,6 +46,12 @@ export const DeclaredDisk = Strict({
         'true for a GPT with one partition first; otherwise (the default) the filesystem takes the whole disk',
     }),
   ),
+  wsync: Type.Optional(
+    Type.Boolean({
+      description:
+        'true to mount it with the XFS option wsync from its next mount on, which protects moved files in a crash and slows writes',
+    }),
+  ),
   mount: PlainPath(
     'where it is mounted, such as "/bricks/b1", of letters, digits and . _ + @ -; offered for bricks',
   ),
@@ -79,9 +85,10 @@ export interface WithSlots {
 
 /** Returns the declared slots of a server: its directories, and its disks by their mount points. */
 export function slotsOf({ slots = [], disks = [], root_slot: root }: WithSlots): OfferedSlot[] {
-  const whole = disks.map(({ mount, device, serial, size, partition }) => {
+  const whole = disks.map(({ mount, device, serial, size, partition, wsync }) => {
     const marks = { device: device ?? null, serial: serial ?? null, sizeBytes: size ?? null };
-    return { path: mount, mountPoint: mount, disk: { ...marks, hasPartition: partition ?? false } };
+    const disk = { ...marks, hasPartition: partition ?? false, ...(wsync !== undefined && { wsync }) };
+    return { path: mount, mountPoint: mount, disk };
   });
   return [...slots.map((path) => ({ path, mountPoint: path })), ...whole, ...rootSlotsOf(root)];
 }

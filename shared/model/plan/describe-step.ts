@@ -1,7 +1,9 @@
 // The steps of a plan in words, for previews, the journal and logs.
+
 import { formatBytes } from '../../lib/bytes.ts';
 import { describeVolumeType } from '../volume/volume-type.ts';
 import { typeWithCopies } from './add-copies.ts';
+import { describeCensusStep } from './census-steps.ts';
 import { describeCopyStep } from './copy-steps.ts';
 import { describeGlusterdStep } from './glusterd-steps.ts';
 import type { BrickName } from './goal.ts';
@@ -36,6 +38,10 @@ export function describeStep(step: Step): string {
       return describeRepairFiles(step);
     case 'remove-brick-start':
       return `move the files of ${specsOf(step)} to the other bricks of ${step.volume}`;
+    case 'record-files':
+    case 'verify-files':
+    case 'take-census':
+      return describeCensusStep(step);
     case 'check-emptied':
       return `check that no file is left on ${step.isRemoved ? 'the removed brick ' : ''}${step.server}:${step.path}`;
     case 'remove-brick-commit':

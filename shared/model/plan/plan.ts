@@ -1,5 +1,6 @@
 // A plan: an immutable list of steps for one goal, with its reasons and its preview. Its progress is in a separate PlanRecord, so the hash
 // of a plan always identifies what was previewed and approved.
+
 import { type Static, Type } from 'typebox';
 import { AbsolutePath, PlanId, ServerName } from '../names.ts';
 import { Nullable, OneOf } from '../schema.ts';
@@ -9,6 +10,7 @@ import { planStatuses } from './plan-statuses.ts';
 import { Details } from './repair.ts';
 import { Risk } from './risk.ts';
 import { Step } from './step.ts';
+import { Verification } from './verification.ts';
 
 const Milliseconds = Type.Integer({ minimum: 0 });
 
@@ -145,6 +147,8 @@ export const StepProgress = Type.Object({
   heldBefore: Type.Optional(Type.Array(Nullable(Type.Number()))),
   /** For completed file moves: the bytes moved by all servers. Missing if one of them did not report them. */
   movedBytes: Type.Optional(Type.Integer({ minimum: 0 })),
+  /** For the step that verifies a move: its result. */
+  verification: Type.Optional(Verification),
   /** The earliest time for the next attempt. */
   retryAt: Nullable(Milliseconds),
   /**

@@ -7,6 +7,8 @@ export const riskCodes = [
   'appends-repeated',
   'files-lost-in-crash',
   'files-duplicated-in-crash',
+  'wsync-missing',
+  'move-unverified',
   'acls-inherited',
   'hard-links-lost',
   'older-files-hidden',

@@ -18,6 +18,7 @@ import { throttles } from '../volume/throttles.ts';
 import { longestOptionValue, optionValue } from '../volume/volume-options.ts';
 import { volumeCounts } from '../volume/volume-type.ts';
 import { AddCopies } from './add-copies.ts';
+import { RecordFiles, TakeCensus, VerifyFiles } from './census-steps.ts';
 import { ExtendThinPool, MarkDirectories, ReclaimSpace, TrimThinPool } from './chore-steps.ts';
 import { DiscardCopies, HealEntries, SaveCopies } from './copy-steps.ts';
 import { RestartGlusterd, RestorePeers } from './glusterd-steps.ts';
@@ -262,6 +263,9 @@ export const Step = Type.Union([
   RepairFiles,
   RemoveBrickStart,
   CheckEmptied,
+  RecordFiles,
+  VerifyFiles,
+  TakeCensus,
   RemoveBrickCommit,
   RemoveBrickStop,
   RebalanceStop,

@@ -25,6 +25,8 @@ export const DiskDeclaration = Type.Object({
   sizeBytes: Nullable(Type.Integer({ minimum: 1 })),
   /** Whether the disk first gets a GPT with one partition. */
   hasPartition: Type.Boolean(),
+  /** Whether its mount unit has this option. If missing, the unit stays as it is. Older agents ignore it. */
+  wsync: Type.Optional(Type.Boolean()),
 });
 export type DiskDeclaration = Static<typeof DiskDeclaration>;
 

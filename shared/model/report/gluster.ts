@@ -1,9 +1,11 @@
 // The view of one server's glusterd of itself, its peers and the volumes. It is read without a cluster-wide lock.
+
 import { type Static, Type } from 'typebox';
 import { AbsolutePath, PeerUuid, VolumeId, VolumeName } from '../names.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { Volume } from '../volume/volume.ts';
 import { FoundFiles } from './brick-walk.ts';
+import { BrickCensus } from './census.ts';
 import { DamagedFiles } from './damaged-files.ts';
 import { DirectoryJob } from './directory-job.ts';
 
@@ -75,6 +77,8 @@ export const Gluster = Type.Object({
   interruptedMoves: Type.Optional(Type.Array(InterruptedMove, { minItems: 1, maxItems: mostEntries })),
   /** Missing as above. */
   directoryJobs: Type.Optional(Type.Array(DirectoryJob, { minItems: 1, maxItems: mostEntries })),
+  /** Missing as above. */
+  censuses: Type.Optional(Type.Array(BrickCensus, { minItems: 1, maxItems: mostEntries })),
   /** Missing as above. */
   tlsProblems: Type.Optional(Type.Array(TlsProblem, { minItems: 1, maxItems: mostEntries + 1 })),
   /**

@@ -72,7 +72,7 @@ for (const distribution of distributions) {
       const during = volume.write(16 * mebibyte, 2 * mebibyte);
       const plan = await carryOut(mortar, path, { goal: 'rebalance', throttle: 'aggressive' });
       expect(plan).toMatchObject({ status: 'done', goal: 'rebalance' });
-      expect(plan.steps.at(-1).progress.movedBytes).toBeGreaterThan(0);
+      expect(plan.steps.at(-2).progress.movedBytes).toBeGreaterThan(0);
       expect(await during).toMatchObject({ error: null });
       await volume.verify();
     });

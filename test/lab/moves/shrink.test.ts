@@ -125,7 +125,10 @@ for (const distribution of distributions) {
         expect(await mortar.send('POST', `${path}/approve`, { hash: body.proposed.hash })).toMatchObject({
           status: 200,
         });
-        await mortar.until('files to move', async () => (await mortar.get(path)).progress.ordered === 1);
+        await mortar.until(
+          'files to move',
+          async () => (await mortar.get(path)).job?.kind === 'remove-brick-start',
+        );
         expect(await mortar.send('POST', `${path}/cancel`, {})).toMatchObject({ status: 200 });
         const ended = await mortar.until('the plan to end', async () => {
           const plan = await mortar.get(path);
@@ -139,6 +142,9 @@ for (const distribution of distributions) {
             `gluster --mode=script volume remove-brick back ${bricksOn('/bricks/b2', 'back')[2]} status 2>&1 || true`,
           );
         expect(status).toMatch(/not started/);
+        expect(await mortar.lab.server(1).sh('gluster volume info back')).toContain(
+          'changelog.changelog: off',
+        );
         await volume.verify();
       });
   });

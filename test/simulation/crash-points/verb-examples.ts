@@ -1,8 +1,10 @@
 // One or more examples for each kind of step, with the volume and servers of crash-world.ts. The compiler reports a kind of step without an
 // example, so every verb is tested with crashes.
+
 import { present } from '../../../shared/lib/assert.ts';
 import type { AbsolutePath, PeerUuid, VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import type { StepKind } from '../../../shared/model/plan/step.ts';
+import { censusExamples } from './census-examples.ts';
 import { choreExamples } from './chore-examples.ts';
 import { copyExamples } from './copy-examples.ts';
 import { blankDisk, type CrashWorld, names, self, stranger, volumeIn } from './crash-world.ts';
@@ -282,6 +284,7 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   ],
   'set-share': shareExamples,
   ...sessionExamples,
+  ...censusExamples,
   ...choreExamples,
   ...upkeepExamples,
 };

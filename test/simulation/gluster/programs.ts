@@ -1,11 +1,14 @@
 // The `RunCommand` edge on a simulated machine: gluster, and the few other programs that Mortar runs as root.
+
 import { basename } from 'node:path';
+import { censusProgram } from '../../../agent/privileged/census/run-task.ts';
 import { searched } from '../../../agent/privileged/half-moved/marked-files.ts';
 import { endOfSearch } from '../../../agent/privileged/verbs/check-emptied.ts';
 import { allMoved } from '../../../agent/privileged/verbs/find-unmoved.ts';
 import { assert } from '../../../shared/lib/assert.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import type { Command, CommandResult, RunCommand } from '../../../shared/runtime/run-command.ts';
+import { cleanComparison } from '../../support/reports/comparisons.ts';
 import { type Answer, plainText } from './answer.ts';
 import { dirtyAttribute, volumeIdAttribute } from './bricks.ts';
 import type { Daemon } from './daemon.ts';
@@ -58,6 +61,8 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
     const { code, ...said } = await nftOf(machine).runCommand(command);
     return { ...said, code: code ?? 1 };
   }
+  // Simulated moves lose no files.
+  if (args.includes(censusProgram)) return machine.isOn ? plainText(JSON.stringify(cleanComparison)) : never;
   if (program === 'systemd-run') return machine.isOn ? runUnit(world, machine, args) : never;
   const run = programs[program];
   assert(run !== undefined, `the simulated machine has no program ${file}`);

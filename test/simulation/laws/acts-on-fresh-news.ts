@@ -81,6 +81,7 @@ const localKinds: ReadonlySet<StepKind> = new Set([
   'force-start',
   'request-heal',
   'check-emptied',
+  'take-census',
   'remove-brick-stop',
   'rebalance-stop',
 ]);

@@ -93,6 +93,7 @@ function deedOf(step: Step, planned: Step, { plan: { goal } }: PlanRecord): stri
     'beginsAnew',
     'daemonsToStart',
     'isHealed',
+    'census',
     'sparesOpenFiles',
     ...counts,
     ...unknown,

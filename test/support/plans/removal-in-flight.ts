@@ -26,14 +26,14 @@ export const wide: ClusterSpec = {
 };
 
 /** Returns a pool with a removal that was just approved and has no orders yet. */
-export function removalApproved(): SimulatedPool {
+export function removalApproved(spec: StateSpec = quiet): SimulatedPool {
   const pool = createPool(wide);
   const request = { kind: 'shrink', volume: 'vol1' as VolumeName, subvolume: null } as const;
-  const found = previewRequest(stateOf(pool, quiet), request, pool.now);
+  const found = previewRequest(stateOf(pool, spec), request, pool.now);
   if ('notFound' in found || found.plan === null) throw new Error('nothing was planned');
   put(pool, proposePlan(found.plan));
   const { id, hash } = found.plan;
-  const change = approvePlan(stateOf(pool, quiet), { id, hash, who: 'ann' }, pool.now);
+  const change = approvePlan(stateOf(pool, spec), { id, hash, who: 'ann' }, pool.now);
   if (!change.ok) throw new Error(change.sentence);
   put(pool, change.record);
   return pool;

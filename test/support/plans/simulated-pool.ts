@@ -8,6 +8,7 @@ import { type BrickName, type NewBrick, placeOf } from '../../../shared/model/pl
 import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { probedServer } from '../../../shared/model/plan/step.ts';
+import { changelogOption, ownChangelogValue } from '../../../shared/model/volume/changelog.ts';
 import {
   buildState,
   type ClusterSpec,
@@ -224,6 +225,16 @@ export function apply(pool: SimulatedPool, { step }: Order): void {
       if (volume === undefined || step.volumeId === null) throw new Error(`no volume ${step.volume}`);
       if (step.kind === 'start-volume') volume.status = 'started';
       else volume.options = { ...volume.options, [step.option]: step.value };
+      return;
+    }
+    case 'record-files':
+    case 'verify-files': {
+      const volume = pool.cluster.volumes[step.volume];
+      if (volume === undefined || volume.options?.[changelogOption] === 'on') return;
+      volume.options = {
+        ...volume.options,
+        [changelogOption]: step.kind === 'record-files' ? ownChangelogValue : 'off',
+      };
       return;
     }
     case 'set-share': {

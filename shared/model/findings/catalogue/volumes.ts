@@ -2,6 +2,7 @@
 
 import { minuteMs } from '../../../lib/time.ts';
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
+import { aboutCensus } from './census.ts';
 import { aboutExpansions } from './expansions.ts';
 import { byRepair, type FindingKind } from './finding-kind.ts';
 import { aboutHeals } from './heals.ts';
@@ -115,6 +116,7 @@ export const aboutVolumes = {
   ...aboutOptions,
   ...aboutHeals,
   ...aboutMoves,
+  ...aboutCensus,
   ...aboutRoots,
   ...aboutExpansions,
   'volume-diverged': {

@@ -1,10 +1,13 @@
 // The .mount unit: what tells Mortar's from those of other programs.
+
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { DeclaredDisk } from '../../../../agent/privileged/disks/disk-edges.ts';
 import {
   correctMountUnits,
+  followWsync,
   readMountUnit,
   writeMountUnit,
 } from '../../../../agent/privileged/disks/mount-unit.ts';
@@ -26,6 +29,26 @@ test('a unit that was written is known for Mortar’s own, with the UUID of the 
   mkdirSync(join(units, 'local-fs.target.wants'));
   symlinkSync(path, join(units, 'local-fs.target.wants/bricks-b1.mount'));
   expect(await readMountUnit('/bricks/b1', edges())).toMatchObject({ kind: 'own', isEnabled: true });
+});
+
+test('wsync follows the declaration, and stays if that does not name it', async () => {
+  const mountPoint = '/bricks/b1';
+  await writeMountUnit({ mountPoint, device: '/dev/sdb', uuid, wsync: true }, edges());
+  const path = join(units, 'bricks-b1.mount');
+  mkdirSync(join(units, 'local-fs.target.wants'));
+  symlinkSync(path, join(units, 'local-fs.target.wants/bricks-b1.mount'));
+  const systemctl = { run: vi.fn(async () => null), show: async () => null };
+  const log = { debug() {}, info() {}, warn() {}, error() {} };
+  for (const wsync of [undefined, false, true, true]) {
+    await followWsync({
+      ...edges(),
+      systemctl,
+      log,
+      declared: () => [{ mountPoint, wsync } as DeclaredDisk],
+    });
+    expect(readFileSync(path, 'utf8')).toContain(`Options=noatime${wsync === false ? '' : ',wsync'}\n`);
+  }
+  expect(systemctl.run).toHaveBeenCalledTimes(2);
 });
 
 test('what another program wrote is not Mortar’s, whatever it mounts', async () => {

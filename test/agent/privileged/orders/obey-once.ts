@@ -13,6 +13,7 @@ import type { SignedOrder } from '../../../../shared/protocol/messages.ts';
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
+import { noCensuses } from '../census/no-censuses.ts';
 import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import { self } from './make-order.ts';
@@ -43,6 +44,7 @@ const obeyer = createObeyer({
     storeDirectory: directory,
     disks: noDisks,
     directories: noDirectories,
+    censuses: noCensuses,
     runDirectory: '/nonexistent',
     procDirectory: '/nonexistent',
     slots: () => [],

@@ -1,4 +1,5 @@
 // An obeyer with its files in a directory of its own, and a Gluster stand-in to which an order can add a brick.
+
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,6 +16,7 @@ import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { type LogRecord, recordLog } from '../../../support/runtime/log-recorder.ts';
+import { noCensuses } from '../census/no-censuses.ts';
 import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import {
@@ -92,6 +94,7 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           storeDirectory: directory,
           disks: noDisks,
           directories: noDirectories,
+          censuses: noCensuses,
           runDirectory: '/nonexistent',
           procDirectory: '/nonexistent',
           slots: () => [],

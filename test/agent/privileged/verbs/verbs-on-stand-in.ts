@@ -1,4 +1,5 @@
 // What verbs run on in their tests: Gluster's stand-in and a real CLI over it, with whatever else a test puts in their place.
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,6 +9,7 @@ import { createMountTable } from '../../../../shared/lib/mount-table.ts';
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
+import { noCensuses } from '../census/no-censuses.ts';
 import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import { createGlusterStandIn, type GlusterStandIn } from '../gluster-stand-in.ts';
@@ -40,6 +42,7 @@ export async function openVerbs(
       storeDirectory: workDirectory,
       disks: noDisks,
       directories: noDirectories,
+      censuses: noCensuses,
       runDirectory: '/nonexistent',
       procDirectory: '/nonexistent',
       slots: () => [],

@@ -1,4 +1,5 @@
 // Each code of the catalogue, found for its own cause and said in one sentence; nothing is found in a healthy cluster.
+
 import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { healthOf } from '../../../../coordinator/core/health/health-of.ts';
@@ -18,6 +19,7 @@ import {
 } from '../../../support/clusters/cluster-builder.ts';
 import { activate, createPool, stateOf } from '../../../support/plans/simulated-pool.ts';
 import { emptied } from './cause-states.ts';
+import { censusCases } from './census-cases.ts';
 import { configurationCases } from './configuration-cases.ts';
 import { declaredCases } from './declared-cases.ts';
 import { diskCases } from './disk-cases.ts';
@@ -75,6 +77,7 @@ const allCases = [
   ...quotaCases,
   ...rootCases,
   ...expansionCases,
+  ...censusCases,
   ...optionCases,
   ...ownCases,
   ...replicationCases,

@@ -1,0 +1,60 @@
+// Which moves are verified by a census, and how its two steps surround the move in a plan.
+import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
+import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
+import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
+import { listNames } from '../cluster/wording.ts';
+import { poolOf } from '../pool/pool.ts';
+import { isOfCensus, movesFiles } from './check-move.ts';
+
+/** The steps before and after a move; both lists are empty if it cannot be verified. */
+export function censusSteps(
+  cluster: Cluster,
+  volume: ClusterVolume,
+  server: ServerName,
+): { record: Step[]; verify: Step[] } {
+  if (whyUnverifiable(cluster, volume) !== null) return { record: [], verify: [] };
+  const of = { server, volume: volume.volume.name, volumeId: volume.volume.id };
+  return { record: [{ kind: 'record-files', ...of }], verify: [{ kind: 'verify-files', ...of }] };
+}
+
+/** The whole pool counts, because the plan may add bricks first. */
+function whyUnverifiable(cluster: Cluster, volume: ClusterVolume): string | null {
+  const old = poolOf(cluster, volume).flatMap(({ server }) =>
+    server && server.state.report.verifiesMoves !== true ? server : [],
+  );
+  if (old.length > 0) return `upgrade mortar-agent on ${listNames(old)}`;
+  const { options } = volume.volume;
+  if (options['changelog.encoding'] === 'binary') return 'reset changelog.encoding';
+  return options['changelog.changelog-dir'] === undefined ? null : 'reset changelog.changelog-dir';
+}
+
+export function unverifiedRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
+  return steps.filter(movesFiles).flatMap(({ volume: name, volumeId }) => {
+    if (steps.some((step) => isOfCensus(step) && step.volumeId === volumeId)) return [];
+    const volume = volumeById(cluster, volumeId);
+    const remedy = volume && whyUnverifiable(cluster, volume);
+    const advice = `${remedy ? `${remedy}, then ` : ''}request a new plan`;
+    return riskOf('move-unverified', `nothing is verified, so lost files of ${name} go unnoticed: ${advice}`);
+  });
+}
+
+/** The ID of the census to which `step`, one of those of `plan`, belongs. A retirement can have several. */
+export function censusIdOf({ id, steps }: Plan, step: StepOf<'record-files' | 'verify-files'>): string {
+  const begun = steps.slice(0, steps.indexOf(step) + 1).filter(({ kind }) => kind === 'record-files');
+  return begun.length > 1 ? `${id}.${begun.length}` : id;
+}
+
+/** The first step of the plan's census that has begun and not ended: that of the volume `volumeId`, or of any. */
+export function openCensusOf(
+  { plan, steps }: PlanRecord,
+  volumeId?: VolumeId,
+): StepOf<'record-files'> | null {
+  const last = plan.steps.findLast(
+    ({ kind }, at) =>
+      (kind === 'record-files' && (steps[at]?.attempts ?? 0) > 0) ||
+      (kind === 'verify-files' && steps[at]?.status === 'done'),
+  );
+  return last?.kind === 'record-files' && last.volumeId === (volumeId ?? last.volumeId) ? last : null;
+}
