@@ -274,6 +274,7 @@ export const slowTests = {
   // These run without other labs. They kill labs and look at the remains, print times, or wait for mounts that time out on busy disks.
   'lab-alone': [
     ['lab/disks/format-disk', 150, 'gate'],
+    ['lab/disks/thin-pools', 600, 'shard'],
     ['lab/resilience/storm', 90, 'shard'],
     ['lab/self-tests/lab', 100, 'shard'],
     ['lab/self-tests/leftovers', 40, 'shard'],

@@ -55,8 +55,7 @@ export function createWorld(
   for (const server of pool.servers) {
     for (const [path, text] of Object.entries(files)) server.putFile(path, text);
     server.daemon.version = scenario.glusterVersion;
-    if (scenario.thinPoolBytes !== undefined)
-      server.machine.thinPool = { dataBytes: scenario.thinPoolBytes, metadataBytes: 4 * 1024 ** 2 };
+    if (scenario.thinPoolBytes !== undefined) server.makeThinPool(scenario.thinPoolBytes);
     server.makeDirectory('/etc/systemd/system');
     const { runCommand, filesystem, lookAtPorts, devices } = server;
     const resolver = resolverOf(server.name);

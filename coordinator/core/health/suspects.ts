@@ -36,6 +36,7 @@ import {
   troublesOfGlusterd,
   troublesOfMachine,
 } from './server-suspects.ts';
+import { limitingPools, troublesOfPool } from './thin-pool-suspects.ts';
 import { serversWithout } from './volume-findings.ts';
 
 /** By the code of the possible consequence. The entries must not form a cycle. */
@@ -141,6 +142,9 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
   ],
 
   'quota-daemon-down': (subject, cluster) => [unsafeQuotasOf(serverNamed(cluster, subject))],
+  'volume-low-on-space': limitingPools,
+  'volume-full': limitingPools,
+  'no-room-to-grow': limitingPools,
   'root-low-on-space': (subject) => [named('store-full', subject)],
   'glusterd-down': (subject) => [named('store-full', subject)],
   'address-not-own': (subject) => [named('address-changed', subject)],
@@ -206,7 +210,10 @@ function blocksAround({ server }: ClusterBrick, cluster: Cluster): FindingName[]
 function troublesOfDisk(spec: string, cluster: Cluster): FindingName[] {
   const { member } = brickBySpec(cluster, spec) ?? {};
   const place = `${member?.server?.name}:${member?.brick.path}`;
-  return onTheWayTo(place, ['disk-not-answering', 'slot-unmounted', 'disk-read-only']);
+  return [
+    ...troublesOfPool(member),
+    ...onTheWayTo(place, ['disk-not-answering', 'slot-unmounted', 'disk-read-only']),
+  ];
 }
 
 /** Findings of these codes about `place`, such as `gluster1:/bricks/b1/films`, or about one of its parent directories. */

@@ -37,7 +37,7 @@ export const choreExamples: {
     {
       name: 'extend the metadata and the data of a thin pool',
       prepare({ pool }) {
-        pool.server(self).machine.thinPool = { dataBytes: 1024 ** 3, metadataBytes: 4 * 1024 ** 2 };
+        pool.server(self).makeThinPool(1024 ** 3);
         const sizes = { dataBytes: 2 * 1024 ** 3, metadataBytes: 8 * 1024 ** 2 };
         return { kind: 'extend-thin-pool', server: self, ...volumeIn(pool), pool: 'data/pool', ...sizes };
       },

@@ -33,6 +33,8 @@ export interface SimulatedServer {
   putFile(path: string, text: string): void;
   /** Creates a directory with its parents, as an operator does when setting up a server. */
   makeDirectory(path: string): void;
+  /** Puts its first disk into the thin pool data/pool. */
+  makeThinPool(dataBytes: number): void;
 }
 
 export interface SimulatedPool {
@@ -120,6 +122,9 @@ function openServer(world: World, daemon: Daemon): SimulatedServer {
     devices: createDevices(machine),
     putFile: (path, text) => writeWhole(machine, path, text),
     makeDirectory: (path) => void makeDirectories(machine, path),
+    makeThinPool(dataBytes) {
+      machine.thinPool = { dataBytes, metadataBytes: 4 * 1024 ** 2 };
+    },
   };
 }
 

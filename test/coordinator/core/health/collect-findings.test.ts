@@ -46,6 +46,7 @@ import { replicationCases } from './replication-cases.ts';
 import { rootCases } from './root-cases.ts';
 import { stuckCases } from './stuck-cases.ts';
 import { tamperCases } from './tamper-cases.ts';
+import { thinPoolCases } from './thin-pool-cases.ts';
 import { unreadCases } from './unread-cases.ts';
 
 test('a healthy cluster has no findings', () => {
@@ -70,6 +71,7 @@ const allCases = [
   ...limitCases,
   ...policyCases,
   ...diskCases,
+  ...thinPoolCases,
   ...diskSupplyCases,
   ...glusterCases,
   ...redundancyCases,
