@@ -28,6 +28,7 @@ import { setOption, setThrottle } from './set-option.ts';
 import { setShare } from './set-share.ts';
 import { startGlusterd } from './start-glusterd.ts';
 import { startVolume } from './start-volume.ts';
+import { steerFiles } from './steer-files.ts';
 import { extendThinPool, trimThinPool } from './thin-pool.ts';
 import { upkeepVerbs } from './upkeep.ts';
 import type { Verb } from './verb.ts';
@@ -37,6 +38,7 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'add-brick': addBrick,
   'add-copies': addCopies,
   'fix-layout': fixLayout,
+  'steer-files': steerFiles,
   rebalance,
   'grow-filesystem': growFilesystem,
   'replace-brick': replaceBrick,

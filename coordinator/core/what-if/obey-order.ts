@@ -100,6 +100,7 @@ function apply(pool: SyntheticPool, step: Step): void {
       return;
     case 'replace-brick':
     case 'heal':
+    case 'steer-files':
     case 'remove-brick-start':
     case 'record-files':
     case 'verify-files':

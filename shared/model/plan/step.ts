@@ -27,6 +27,7 @@ import { ProvideDisk } from './provided-disk.ts';
 import { RepairFiles } from './repair-files.ts';
 import { CreateSession, StartSession } from './session-steps.ts';
 import { SetShare } from './set-share.ts';
+import { SteerFiles } from './steer-files.ts';
 import { upkeepSteps } from './upkeep-steps.ts';
 
 /** One order of a heal starts the self-heal daemons of at most this many volumes. */
@@ -256,6 +257,7 @@ export const Step = Type.Union([
   AddBrick,
   AddCopies,
   FixLayout,
+  SteerFiles,
   Rebalance,
   GrowFilesystem,
   ReplaceBrick,

@@ -19,7 +19,8 @@ describeLab('the usage of volumes', () => {
   const sh = (script: string) => mortar.lab.server(1).sh(script);
 
   async function create(name: string, type: string, options = ''): Promise<void> {
-    await sh(`gluster --mode=script volume create ${name} ${type} gluster{1,2,3}:/bricks/b1/${name}`);
+    const bricks = mortar.lab.servers.map(({ host }) => `${host}:/bricks/b1/${name}`);
+    await sh(`gluster --mode=script volume create ${name} ${type} ${bricks.join(' ')}`);
     if (options !== '') await sh(`gluster --mode=script volume set ${name} ${options}`);
     await sh(`gluster volume start ${name}`);
     await sh(`mkdir /mnt/${name}; mount -t glusterfs gluster1:/${name} /mnt/${name}`);
@@ -44,9 +45,7 @@ describeLab('the usage of volumes', () => {
     await create('arbiter', 'replica 3 arbiter 1');
     await create('dispersed', 'disperse 3');
     await create('sharded', '', 'features.shard on features.shard-block-size 4MB');
-    await sh(
-      `for mount in /mnt/{arbiter,dispersed,sharded}; do cd $mount; ${files}; done; sync -f /bricks/b1`,
-    );
+    await sh(`for mount in /mnt/*; do cd $mount; ${files}; done; sync -f /bricks/b1`);
   });
   afterAll(() => mortar?.stop());
 

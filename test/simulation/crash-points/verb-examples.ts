@@ -12,6 +12,7 @@ import { glusterdExamples } from './glusterd-examples.ts';
 import { logicalVolumeExamples } from './lvm-examples.ts';
 import { sessionExamples } from './session-examples.ts';
 import { shareExamples } from './share-examples.ts';
+import { steerExample } from './steer-example.ts';
 import { upkeepExamples } from './upkeep-examples.ts';
 import type { VerbExample } from './verb-example.ts';
 
@@ -61,6 +62,7 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
       },
     },
   ],
+  'steer-files': [steerExample],
   'fix-layout': [
     {
       name: 'start a fix-layout',

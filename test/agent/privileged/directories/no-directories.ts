@@ -6,6 +6,8 @@ export const noDirectories: DirectoryGuard = {
   mark: async () => null,
   record: async () => null,
   during: (_, add) => add(),
+  steer: async () => true,
+  stopSteering: () => {},
   withJobs: (gluster) => gluster,
   stop: async () => {},
 };
