@@ -14,7 +14,14 @@ import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { canGrowInPlace } from '../growth/grow-in-place.ts';
 import { waitForHold } from '../growth/hold-and-cooldown.ts';
 import { judgeBalance } from '../growth/judge-balance.ts';
-import { describeFullest, isEmergency, judgeLevel, reportingPartOf, trackCrossing } from '../growth/level.ts';
+import {
+  describeFullest,
+  fullPercent,
+  isEmergency,
+  judgeLevel,
+  reportingPartOf,
+  trackCrossing,
+} from '../growth/level.ts';
 import { freePercentOf } from '../growth/size-growth.ts';
 import {
   isAtRest,
@@ -147,7 +154,8 @@ function whetherWithinQuota(volume: ClusterVolume, policy: Policy): Answer | nul
   }
   const low = describeLowQuota(volume, policy.level.freePercent);
   if (low === null || whyBricksAddNothing(volume, policy) === null) return null;
-  const raise = `gluster volume quota ${name} limit-usage / SIZE`;
+  const code = describeLowQuota(volume, fullPercent) === null ? 'quota-low' : 'quota-full';
+  const raise = `mortar repair ${code} ${name} --size SIZE`;
   return {
     kind: 'blocked',
     sentence: `${name} has ${low}, below ${policy.level.freePercent}%: more bricks do not help, a higher quota does: ${raise}`,

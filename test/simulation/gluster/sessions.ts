@@ -47,7 +47,7 @@ export async function replicateVolume(
   return reply(failure);
 }
 
-/** Gives each server a monitor with that status. Its workers stay in the state of starting. */
+/** Gives each server a monitor with that status. Its workers are active at once. */
 async function changeSession(
   world: World,
   origin: Daemon,
@@ -71,9 +71,16 @@ async function changeSession(
   return reply(failure);
 }
 
-function writeStatus({ machine }: Daemon, volume: string, target: string, status: string): void {
+function writeStatus({ machine, volumes }: Daemon, volume: string, target: string, status: string): void {
   const session = namesOf(volume, target).join('_');
-  writeWhole(machine, `${storeDirectory}/geo-replication/${session}/monitor.status`, status);
+  const directory = `${storeDirectory}/geo-replication/${session}`;
+  writeWhole(machine, `${directory}/monitor.status`, status);
+  for (const { path } of volumes.get(volume)?.bricks ?? [])
+    writeWhole(
+      machine,
+      `${directory}/brick_${encodeURIComponent(path)}.status`,
+      '{"worker_status": "Active"}',
+    );
 }
 
 /** Returns the volume, the other host and the other volume, which name the files of a session. */

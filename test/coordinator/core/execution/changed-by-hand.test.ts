@@ -85,7 +85,7 @@ describe('a replacement', () => {
     pool.cluster.volumes.vol1!.options = { 'cluster.self-heal-daemon': 'off' };
     const pending = bricksOn('gluster1', { pendingHeals: 5 });
     expect(run(pool, 2, pending).steps[2]?.message).toContain('gluster volume heal vol1 enable');
-    expect(remedyOf(pool, 'heals-waiting', pending)).toContain('gluster volume heal vol1 enable');
+    expect(remedyOf(pool, 'heals-waiting', pending)).toContain('mortar repair heals-waiting vol1');
   });
 
   test('says that the volume was stopped', () => {

@@ -124,7 +124,7 @@ test('the plan waits for the operator if the start would also start a brick of a
   run(pool, 3, half);
   const record = run(pool, 400, { change: all(crashedHalfWay.change!, stopped.change!) });
   expect(record).toMatchObject({ status: 'running', message: null });
-  expect(record.steps.at(-1)?.message).toMatch(/can also start gluster4:.*start vol1 force$/);
+  expect(record.steps.at(-1)?.message).toMatch(/can also start gluster4:.*repair heal-daemon-down vol1$/);
   run(pool, 2, crashedHalfWay);
   expect(startsIn(pool).at(-1)).toBe('vol1');
 });

@@ -134,7 +134,12 @@ const daemonDown = bricksOn('gluster1', { isHealDaemonDown: true });
 const healOff = { vol1: { ...healthy.volumes.vol1, options: { 'cluster.self-heal-daemon': 'disable' } } };
 
 test.each<[string, ClusterSpec, StateSpec, RegExp]>([
-  ['a self-heal daemon is down', healthy, daemonDown, /is down on gluster1, .* start vol1 force$/],
+  [
+    'a self-heal daemon is down',
+    healthy,
+    daemonDown,
+    /is down on gluster1, .* repair heal-daemon-down vol1$/,
+  ],
   [
     'another one has corrupt files',
     healthy,

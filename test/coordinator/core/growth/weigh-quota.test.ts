@@ -24,7 +24,7 @@ test.each<[string, ClusterSpec, string, string | RegExp]>([
     'that is full by its quota, on disks with room',
     withQuota(60, 40, 38),
     'blocked',
-    `vol1 has 5.0% free of its quota of 40 GiB, below 20%: ${raise}: gluster volume quota vol1 limit-usage / SIZE`,
+    `vol1 has 5.0% free of its quota of 40 GiB, below 20%: ${raise}: mortar repair quota-low vol1 --size SIZE`,
   ],
   [
     'that is full by its quota and nearly by its disks',

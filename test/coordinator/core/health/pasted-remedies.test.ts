@@ -78,9 +78,9 @@ test.each(awkwardValues)('a narrow terminal breaks no command and no value with 
 });
 
 test('each value of a list is one argument', () => {
-  const finding = makeFinding('removal-open', 'films', '', { BRICK: ['a:/b 1', 'a:/b2'] });
+  const finding = makeFinding('removal-open', 'films', '', { as: 'sharded', BRICK: ['a:/b 1', 'a:/b2'] });
   expect(callsOf(commandsIn(finding))).toContain(
-    '<gluster><volume><remove-brick><films><a:/b 1><a:/b2><stop>',
+    '<gluster><volume><remove-brick><films><a:/b 1><a:/b2><status>',
   );
 });
 

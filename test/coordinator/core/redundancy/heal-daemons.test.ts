@@ -36,15 +36,17 @@ test('its crash is one cause, with one command for the volumes that need it', ()
   expect(reconcile(state, morning).findings.filter(({ code }) => code === 'heal-daemon-down')).toMatchObject([
     {
       subject: 'films',
-      remedy: expect.stringContaining('Run: for v in films music; do gluster volume start "$v" force; done'),
+      remedy: expect.stringContaining('Run: mortar repair heal-daemon-down films'),
     },
     { subject: 'music', causedBy: [{ code: 'heal-daemon-down', subject: 'films' }] },
   ]);
 });
 
-test('a replacement that waits for it names the other volumes too', () => {
+test('a replacement that waits for it names the repair', () => {
   const music = viewCluster(state, morning).volumes[1]!;
-  expect(whyNotHealed(music.volume, bricksOf(music))).toContain('To start it: for v in music films; do');
+  expect(whyNotHealed(music.volume, bricksOf(music))).toContain(
+    'To start it: mortar repair heal-daemon-down music',
+  );
 });
 
 test.each([

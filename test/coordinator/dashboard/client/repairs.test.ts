@@ -21,7 +21,7 @@ test.each<[FindingCode, string | undefined, string[], boolean]>([
   ['volume-full', 'proposed', ['View plan'], true],
   ['rebalance-failed', undefined, ['Rebalance …', 'Fix layout …'], false],
   ['server-dead', undefined, ['Retire server …'], false],
-  ['brick-down', undefined, ['Replace brick …'], false],
+  ['brick-down', undefined, ['Repair …', 'Replace brick …'], true],
   ['moves-unattended', undefined, ['Edit policy'], false],
   ['replication-broken', 'missing', [], false],
   ['disk-not-answering', undefined, [], false],
