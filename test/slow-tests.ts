@@ -168,6 +168,7 @@ export const slowTests = {
     ['browser/screens', 180, 'main+shard'],
     ['browser/settings', 40, 'shard'],
     ['browser/take-pictures', 60, 'shard'],
+    ['browser/usage', 15, 'shard'],
     ['browser/use', 50, 'shard'],
   ],
   // Downloads Prometheus (20 MB).

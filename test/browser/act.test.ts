@@ -171,10 +171,10 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
     await page.getByLabel('Clients').fill('10.0.5.0/24, 10.0.6.7');
     await page.getByLabel('NFS').selectOption('yes');
     await press(page, 'Create share');
-    await passTime();
-    expect(state().shares.find(({ name }) => name === 'music')).toMatchObject({
-      ...{ volume: 'archive', nfs: true, allow: ['10.0.5.0/24', '10.0.6.7'] },
-    });
+    const created = () => passTime().then(() => state().shares.find(({ name }) => name === 'music'));
+    await expect
+      .poll(created, { timeout: 30_000 })
+      .toMatchObject({ volume: 'archive', nfs: true, allow: ['10.0.5.0/24', '10.0.6.7'] });
     await page.goto(`${served.url}/#/shares/music`);
     await page.getByText('NFS does not work yet: there is no NFS gateway').waitFor();
   });

@@ -1,4 +1,4 @@
-// Gives every directory a layout in which the full subvolumes have no range of names. Each layout is complete by itself, so the work may end
+// Gives every directory a layout in which the full subvolumes have no range of names. Each layout is complete, so the work may end
 // at any time: the other directories keep that of the fix-layout.
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';

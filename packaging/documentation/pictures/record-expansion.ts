@@ -7,8 +7,6 @@ const volume = 'films';
 /** Written to the volume, which is half full: so many files, each this share (0 to 1) of a disk. */
 const files = 10;
 const fileShare = 0.025;
-/** A new subvolume has 99% free, because 1% is reserved. */
-const mostEmptyPercent = 95;
 const codes = { red: 31, yellow: 33, green: 32 };
 
 /** Returns the scenes, recorded on a terminal with `columns` columns. */
@@ -24,14 +22,11 @@ export async function recordExpansion(columns: number): Promise<Scene[]> {
     });
     const proposed = await run('mortar status');
     const approved = await run(`mortar plan approve ${plan}`);
-    await fleet.until('files to move', async () => {
+    await fleet.until('the new bricks', async () => {
       const { subvolumes } = await fleet.get<{ subvolumes: { freePercent: number | null }[] }>(
         `/v1/volumes/${volume}`,
       );
-      return (
-        subvolumes.length > 1 &&
-        subvolumes.every(({ freePercent }) => (freePercent ?? 100) < mostEmptyPercent)
-      );
+      return subvolumes.length > 1 && subvolumes.every(({ freePercent }) => freePercent !== null);
     });
     const running = await run('mortar volumes');
     await fleet.until('the end of the plan', async () => {
