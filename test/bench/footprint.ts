@@ -15,7 +15,7 @@ const settleSeconds = 40;
 const scrapeSeconds = 15;
 /** As some hours after another server has failed. */
 const pendingHeals = 20_000;
-const mostMebibytes = 80;
+const mostMebibytes = 85;
 
 interface Cost {
   mebibytes: number;

@@ -66,6 +66,7 @@ const laws: Law[] = [
         'policy/policy-settings',
         'report/replica-words',
         'findings/remedy',
+        'volume/usage-words',
         'volume/volume-words',
       ].map((name) => `shared/model/${name}.ts`),
     ],
