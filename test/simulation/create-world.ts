@@ -99,7 +99,12 @@ export function createWorld(
       },
       roomOf,
       takenDisks: taken.takenDisks,
-      spaceOf: (volume) => pool.clients.space(volume),
+      spaceOf(volume) {
+        const space = pool.clients.space(volume);
+        // A world with thin pools has all its bricks in them.
+        const inPools = pool.servers.map((server) => server.thinFreeBytes());
+        return space && { ...space, freeBytes: Math.min(space.freeBytes, ...inPools) };
+      },
       filesOf: (volume) => pool.clients.judge(volume),
     },
     troubles: {

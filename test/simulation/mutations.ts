@@ -200,7 +200,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'what Gluster keeps back counts as free',
     file: 'coordinator/core/cluster/brick-space.ts',
-    find: 'freeBytes: share(Math.min(freeBytes, unusedBytes - reservedBytes)),',
+    find: 'freeBytes: share(Math.min(limit.freeBytes, unreservedBytes)),',
     replace: 'freeBytes: share(freeBytes),',
     laws: ['13'],
     foundBy: { seed: 3 },

@@ -1,7 +1,7 @@
 // Decides when a thin pool is trimmed, and then extended. A full pool loses data, so neither waits for a plan, a gate, a cooldown or a
 // maintenance window.
 import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
-import { aimPercentOf } from '../../../shared/model/policy/policy.ts';
+import { aimPercentOf, type Policy } from '../../../shared/model/policy/policy.ts';
 import {
   hasRoom,
   isExtended,
@@ -18,7 +18,7 @@ import {
   poolChoreSubject,
   usualRestMs,
 } from '../cluster/chore.ts';
-import { bricksOf, type Cluster, type ClusterBrick } from '../cluster/cluster.ts';
+import { bricksOf, type Cluster, type ClusterBrick, volumeById } from '../cluster/cluster.ts';
 import { type PoolInUse, poolOfBrick, poolsInUse } from '../cluster/pools-in-use.ts';
 import type { State } from '../cluster/state.ts';
 import { judgeTrigger } from '../growth/fill-rate.ts';
@@ -41,7 +41,7 @@ const retryMs = 5_000;
 export function duePoolChores(state: State, cluster: Cluster, chores: Chores): ChoreStep[] {
   const { now } = cluster;
   return [...poolsInUse(cluster).values()].flatMap((use) => {
-    const wishes = wishesFor(state, use, now);
+    const wishes = wishesFor(state, cluster, use);
     if (hasRoom(use.pool) && !wishes.some(({ isForVolume }) => isForVolume)) return [];
     const lastTrim = chores.get(poolChoreSubject('trim-thin-pool', use.subject));
     const trim = dueTrim(use, wishes, lastTrim, now);
@@ -65,12 +65,12 @@ export function waitForThinPools(
 ): Wait | null {
   const { state, volume, policy, level, now } = facts;
   for (const brick of bricksOf(volume)) {
-    const use = needsRoomInPool(facts, level, brick) ? poolOfBrick(brick) : null;
+    const use = needsRoomInPool(brick, level, policy) ? poolOfBrick(brick) : null;
     if (use === null || state.intent.isFrozen) continue;
     const where = `the thin pool ${use.pool.name} on ${use.server}`;
     const endsAt = endOfTrimWait(state.chores?.get(poolChoreSubject('trim-thin-pool', use.subject)));
     if (now < endsAt) return { words: `first trimming the filesystems in ${where}`, endsAt };
-    const wish = { volume, brick, policy, isForVolume: true };
+    const wish = { volume: volume.volume, filesystem: use.filesystem, policy, isForVolume: true };
     const isPossible =
       typeof planExtension(use, wish) !== 'string' && extensionFailure(state, use.subject, now) === null;
     if (isPossible && isAutomatic(wish, use))
@@ -86,22 +86,22 @@ export function isAutomatic(
   return policy.mode === 'auto' && allowsPool(policy, pool.name);
 }
 
-function wishesFor(state: State, use: PoolInUse, now: number): ExtensionWish[] {
-  return wishesOf(state, use).flatMap(({ volume, brick, policy }) => {
+function wishesFor(state: State, cluster: Cluster, use: PoolInUse): ExtensionWish[] {
+  return wishesOf(state, use).flatMap((wish) => {
+    const { policy } = wish;
     if (policy.mode === 'off') return [];
-    const facts = { state, volume, policy };
-    const isCrossed = state.crossedSince.has(volume.volume.name);
-    return {
-      volume,
-      brick,
-      policy,
-      isForVolume: isCrossed && needsRoomInPool(facts, judgeTrigger(facts, now), brick),
-    };
+    const volume = volumeById(cluster, wish.volume.id);
+    if (volume === undefined || !state.crossedSince.has(wish.volume.name)) return wish;
+    const level = judgeTrigger({ state, volume, policy }, cluster.now);
+    const isForVolume = bricksOf(volume).some(
+      (brick) => needsRoomInPool(brick, level, policy) && poolOfBrick(brick)?.subject === use.subject,
+    );
+    return { ...wish, isForVolume };
   });
 }
 
 /** Whether the volume needs space on `member`, and the pool has too little for it or for a larger thin volume. */
-function needsRoomInPool({ policy }: VolumeFacts, level: Level, member: ClusterBrick): boolean {
+function needsRoomInPool(member: ClusterBrick, level: Level, policy: Policy): boolean {
   const { brick, filesystem } = member;
   if (filesystem?.thinPool === undefined || brick.isArbiter) return false;
   if (level.kind !== 'below' || level.by === 'inodes' || !level.fullest.bricks.includes(member)) return false;
@@ -112,7 +112,7 @@ function needsRoomInPool({ policy }: VolumeFacts, level: Level, member: ClusterB
   const pool = poolOfBrick(member)?.pool.fill?.data;
   return (
     (isFullest && isLimitedByPool(filesystem)) ||
-    (pool !== undefined && percentFree(pool) < aimPercentOf(policy))
+    (pool !== undefined && percentFree(pool) < aimPercentOf(policy) && pool.freeBytes < filesystem.sizeBytes)
   );
 }
 
@@ -129,10 +129,10 @@ function dueTrim(
     percentFree(pool.fill.data) < thinThresholds.data || wishes.some(({ isForVolume }) => isForVolume);
   const restMs = isNearlyFull(pool) ? usualRestMs : hourMs;
   if (!isDataLow || (last !== undefined && now - last.order.issuedAt < restMs)) return [];
-  const mountPoints = wishes.flatMap(({ brick: { filesystem } }) =>
-    filesystem?.isReadOnly === false ? filesystem.mountPoint : [],
+  const mountPoints = wishes.flatMap(({ filesystem }) =>
+    filesystem.isReadOnly ? [] : filesystem.mountPoint,
   );
-  const volume = wishes[0]?.volume.volume;
+  const volume = wishes[0]?.volume;
   if (volume === undefined || mountPoints.length === 0) return [];
   const forVolume = { server, volume: volume.name, volumeId: volume.id };
   return [{ kind: 'trim-thin-pool', ...forVolume, pool: pool.name, mountPoints: [...new Set(mountPoints)] }];

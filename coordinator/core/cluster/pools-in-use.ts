@@ -1,46 +1,68 @@
 // The thin pools that hold bricks. Those of offline servers are left out, because their fill is not current.
 import { memoize } from '../../../shared/lib/memoize.ts';
+import { isWithin } from '../../../shared/lib/mount-table.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import type { ThinPool } from '../../../shared/model/report/thin-pool.ts';
-import { bricksOf, type Cluster, type ClusterBrick, type ClusterVolume } from './cluster.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
+import { bricksOf, type Cluster, type ClusterBrick, type ClusterServer } from './cluster.ts';
 import { thinPoolsOn, thinPoolUnder } from './thin-pools.ts';
+
+/** A brick in a pool. */
+export interface ThinBrick {
+  readonly volume: Pick<Volume, 'name' | 'id'>;
+  readonly filesystem: Filesystem;
+}
 
 export interface PoolInUse {
   /** `gluster1:vg/pool`. */
   readonly subject: string;
   readonly server: ServerName;
   readonly pool: ThinPool;
-  /** In the order of their volumes. */
-  readonly members: { readonly volume: ClusterVolume; readonly brick: ClusterBrick }[];
+  readonly members: ThinBrick[];
 }
 
 export function poolSubject(server: string, pool: string): string {
   return `${server}:${pool}`;
 }
 
-/** By subject. */
+/** By subject. A full pool can block glusterd as well as the look at the bricks, so either is enough to know a brick. */
 export const poolsInUse = memoize(({ servers, volumes }: Cluster): ReadonlyMap<string, PoolInUse> => {
   const pools = new Map<string, PoolInUse>();
-  if (servers.every((server) => thinPoolsOn(server).length === 0)) return pools;
-  for (const volume of volumes) {
-    for (const brick of bricksOf(volume)) {
-      const found = poolOfBrick(brick);
-      if (found === null) continue;
-      const use = pools.get(found.subject) ?? { ...found, members: [] };
-      use.members.push({ volume, brick });
-      pools.set(use.subject, use);
-    }
+  const withPools = servers.filter((server) => thinPoolsOn(server).length > 0);
+  if (withPools.length === 0) return pools;
+  const add = (volume: ThinBrick['volume'], found: Place | null): void => {
+    if (found === null) return;
+    const { filesystem, ...pool } = found;
+    const use: PoolInUse = pools.get(pool.subject) ?? { ...pool, members: [] };
+    use.members.push({ volume, filesystem });
+    pools.set(use.subject, use);
+  };
+  for (const server of withPools) {
+    for (const { volume: name, volumeId: id, path, mountPoint } of server.bricks)
+      add({ name, id }, poolAt(server, mountPoint ?? path));
+  }
+  for (const whole of volumes) {
+    for (const brick of bricksOf(whole)) if (brick.seen === null) add(whole.volume, poolOfBrick(brick));
   }
   return pools;
 });
 
-/** Also for a brick that cannot be read because its filesystem has shut down: that is what a full pool does. */
-export function poolOfBrick({ server, brick, filesystem }: ClusterBrick): Omit<PoolInUse, 'members'> | null {
-  if (server === null) return null;
-  const mounted =
-    filesystem ??
-    server.filesystems.findLast(({ mountPoint }) => `${brick.path}/`.startsWith(`${mountPoint}/`));
-  const under = thinPoolUnder({ server, filesystem: mounted ?? null });
-  if (under.kind !== 'thin') return null;
-  return { subject: poolSubject(server.name, under.pool.name), server: server.name, pool: under.pool };
+type Place = Omit<PoolInUse, 'members'> & Pick<ThinBrick, 'filesystem'>;
+
+/** Also for a brick that cannot be read because its filesystem has shut down. */
+export function poolOfBrick({ server, brick, seen }: ClusterBrick): Place | null {
+  return server && poolAt(server, seen?.mountPoint ?? brick.path);
+}
+
+function poolAt(server: ClusterServer, path: string): Place | null {
+  const filesystem = server.filesystems.findLast(({ mountPoint }) => isWithin(path, mountPoint)) ?? null;
+  const under = thinPoolUnder({ server, filesystem });
+  if (under.kind !== 'thin' || filesystem === null) return null;
+  return {
+    subject: poolSubject(server.name, under.pool.name),
+    server: server.name,
+    pool: under.pool,
+    filesystem,
+  };
 }

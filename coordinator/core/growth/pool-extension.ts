@@ -3,8 +3,7 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { aimPercentOf, type Policy } from '../../../shared/model/policy/policy.ts';
 import { groupOf, percentFree, type Room, thinThresholds } from '../../../shared/model/report/thin-pool.ts';
-import type { ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
-import type { PoolInUse } from '../cluster/pools-in-use.ts';
+import type { PoolInUse, ThinBrick } from '../cluster/pools-in-use.ts';
 import type { State } from '../cluster/state.ts';
 import { policyOf } from '../plans/policy-of.ts';
 
@@ -15,9 +14,7 @@ const stepShare = 0.25;
 /** If the group cannot be read, the extension is tried anyway: LVM refuses what does not fit. */
 const unknownGroup = { freeBytes: Number.POSITIVE_INFINITY, extentBytes: 4 * 1024 ** 2 };
 
-export interface ExtensionWish {
-  readonly volume: ClusterVolume;
-  readonly brick: ClusterBrick;
+export interface ExtensionWish extends ThinBrick {
   readonly policy: Policy;
   /** Whether the data is extended although the pool is above its own threshold. */
   readonly isForVolume?: boolean;
@@ -29,7 +26,7 @@ export function allowsPool({ thinPools }: Policy, name: string): boolean {
 
 /** One for each brick in the pool. */
 export function wishesOf(state: State, { members }: PoolInUse): ExtensionWish[] {
-  return members.map((member) => ({ ...member, policy: policyOf(state, member.volume.volume.name) }));
+  return members.map((member) => ({ ...member, policy: policyOf(state, member.volume.name) }));
 }
 
 /** The step for the first of `wishes` that can be met, or why none can. */
@@ -44,7 +41,7 @@ export function firstExtension(
 /** The step that extends what is short in the pool, as far as there is room; or why nothing can be extended. */
 export function planExtension(
   { server, pool }: Pick<PoolInUse, 'server' | 'pool'>,
-  { volume: { volume }, policy, isForVolume = false }: ExtensionWish,
+  { volume, policy, isForVolume = false }: ExtensionWish,
 ): StepOf<'extend-thin-pool'> | string {
   const { name, mode, fill } = pool;
   if (fill === null || mode === 'damaged' || mode === 'unknown')

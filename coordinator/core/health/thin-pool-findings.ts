@@ -25,7 +25,7 @@ export function thinPoolFindings(state: State, cluster: Cluster): Finding[] {
     const { subject, server, pool, members } = use;
     const why = whyPoolShort(server, pool);
     if (why === null) return [];
-    const sentence = `${why}; it holds bricks of ${listed([...new Set(members.map(({ volume }) => volume.volume.name))])}`;
+    const sentence = `${why}; it holds bricks of ${listed([...new Set(members.map(({ volume }) => volume.name))])}`;
     const details = { SERVER: server, NAME: pool.name, SOURCE: groupOf(pool.name) };
     if (pool.mode === 'damaged' || pool.mode === 'unknown')
       return makeFinding(

@@ -18,6 +18,7 @@ import { createMachineFiles } from './machine-files.ts';
 import { createMachineFilesystem } from './machine-filesystem.ts';
 import { createRunCommand } from './programs.ts';
 import { storePeers } from './store-files.ts';
+import { thinFreeBytes } from './thin-pool.ts';
 import type { World } from './world.ts';
 
 export interface SimulatedServer {
@@ -35,6 +36,7 @@ export interface SimulatedServer {
   makeDirectory(path: string): void;
   /** Puts its first disk into the thin pool data/pool. */
   makeThinPool(dataBytes: number): void;
+  thinFreeBytes(): number;
 }
 
 export interface SimulatedPool {
@@ -122,6 +124,7 @@ function openServer(world: World, daemon: Daemon): SimulatedServer {
     devices: createDevices(machine),
     putFile: (path, text) => writeWhole(machine, path, text),
     makeDirectory: (path) => void makeDirectories(machine, path),
+    thinFreeBytes: () => thinFreeBytes(machine),
     makeThinPool(dataBytes) {
       machine.thinPool = { dataBytes, metadataBytes: 4 * 1024 ** 2 };
     },

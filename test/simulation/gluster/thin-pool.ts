@@ -41,6 +41,11 @@ export function readThinText(machine: Machine, path: string): string | null {
   return mappedNames[Number(/^\/sys\/block\/dm-(\d)\/dm\/name$/.exec(path)?.[1])] ?? null;
 }
 
+/** Infinite without a pool. */
+export function thinFreeBytes(machine: Machine): number {
+  return (machine.thinPool?.dataBytes ?? Number.POSITIVE_INFINITY) - usedChunks(machine) * MiB;
+}
+
 function usedChunks({ disks: [, disk] }: Machine): number {
   return Math.ceil(((disk?.dataBytes ?? 0) + (disk?.otherBytes ?? 0)) / MiB);
 }

@@ -1,6 +1,9 @@
 // The remedies for a volume in a thin pool, in their order: trim, extend the pool, enlarge the thin volume, add bricks.
 import { describe, expect, test } from 'vitest';
 import type { Reconciliation, State } from '../../../../coordinator/core/cluster/state.ts';
+import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
+import type { Preview } from '../../../../coordinator/core/plans/goal-rule.ts';
+import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { OutcomeKind } from '../../../../shared/model/plan/order.ts';
@@ -136,6 +139,19 @@ describe('a pool', () => {
     expect(activate({ freeGiB: 1 }, endedAs(first, 'failed', 5_000)).extension).toEqual(first.extension);
   });
 
+  test.each(['gluster', 'bricks'])(
+    'is found and extended while the section %s hangs on all servers',
+    (name) => {
+      const failed = { kind: 'failed', failedAt: morning, code: 'timed-out', message: '', lastSeenAt: null };
+      const { extension, findings } = activate(
+        { freeGiB: 1 },
+        { change: (report) => ({ ...report, sections: { ...report.sections, [name]: failed } }) },
+      );
+      expect(extension).toBeDefined();
+      expect(findings.map(({ code }) => code)).toContain('thin-pool-full');
+    },
+  );
+
   test('follows a higher threshold of its volume', () => {
     const policy = { ...allowed, level: { freeBytes: 30 * GiB } };
     const first = activate(
@@ -187,6 +203,27 @@ describe('a volume in a pool', () => {
       'it is not in a thin pool, unlike the bricks of vol1, which could then have no snapshots',
       'gets a brick of subvolume 2',
     ]);
+  });
+
+  test.each([
+    [['b1', 'b3'], '/bricks/b3', false],
+    [['b1'], '/bricks/b2', true],
+  ])('with the thin disks %j has a brick replaced onto %s', (disks, slot, isRisky) => {
+    const of = cluster(60, { b2: {}, b3: { freePercent: 70 } });
+    const request = {
+      kind: 'replace-brick',
+      volume: 'vol1',
+      brick: { host: 'gluster1', path: '/bricks/b1/vol1-1' },
+      onto: null,
+    };
+    of.servers.gluster1 = { ...of.servers.gluster1, b1: { freePercent: 60, isDown: true, isReadOnly: true } };
+    const { plan } = previewRequest(
+      stateWith({ ...roomy, disks }, { of }),
+      request as PlanRequest,
+      morning,
+    ) as Preview;
+    expect(plan?.candidates.find(({ verdict }) => verdict === 'chosen')?.slot).toBe(slot);
+    expect(plan?.risks?.some(({ code }) => code === 'snapshots-ended')).toBe(isRisky);
   });
 
   test('gains from slots in its own pool only what that has left', () => {
