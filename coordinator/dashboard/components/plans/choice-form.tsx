@@ -33,7 +33,7 @@ export function ChoiceForm({ choices, refusal, onEdit, onChoose }: Props) {
   }
 
   return (
-    <form onSubmit={submit}>
+    <form class="guidance" onSubmit={submit}>
       {choices.map(({ name, offers }) => {
         const field = { label: typedChoices[name].label, value: texts[name] ?? '' };
         const edit = (text: string): void => {

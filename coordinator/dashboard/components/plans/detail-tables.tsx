@@ -6,7 +6,7 @@ export function DetailTables({ of = [] }: { of: readonly Details[] | undefined }
   return (
     <>
       {of.map(({ title, columns, rows }) => (
-        <div key={title}>
+        <div key={title} class="guidance">
           <p>
             <strong>{title}</strong>
           </p>

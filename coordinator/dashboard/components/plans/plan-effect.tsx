@@ -33,7 +33,7 @@ export function PlanEffect({ before, after, copysets, timeToFull }: Props) {
       note: was(<Duration ms={beforeMs} />),
     });
   }
-  if (figures.length === 0) return <p class="fine">Sizes and the number of bricks stay the same.</p>;
+  if (figures.length === 0) return <p class="fine">The number and the sizes of the bricks stay the same.</p>;
   return <Figures of={figures} />;
 }
 
