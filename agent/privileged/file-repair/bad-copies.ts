@@ -44,10 +44,12 @@ export async function checkCopies(work: FileWork): Promise<Applied> {
 
 export async function discardCopies(work: FileWork): Promise<Applied> {
   const { step } = work;
-  const { results, problems } = await tryEach(step.files, async (file) => {
+  // A duplicate goes before its original, whose link in .glusterfs it could otherwise take over.
+  const files = step.files.toSorted((a, b) => Number(b.sign === 'replaced') - Number(a.sign === 'replaced'));
+  const { results, problems } = await tryEach(files, async (file) => {
     const saved = await withCopy(file, work, async (copy) => {
       if ((await signOf(copy, work)) !== file.sign) return null;
-      const [name = copy.path] = await namesOf(copy);
+      const [name = copy.path] = isLinkPath(copy.path) ? await pathsOfFile(copy.root, copy.attributes) : [];
       await expectNoSource(copy, file.sign, work);
       if (copy.stats.isDirectory()) await expectAllForeign(copy, work);
       return `${name} as ${(await removeCopy(copy, step.volume, work)).archive}`;

@@ -3,6 +3,7 @@
 import { present } from '../../../shared/lib/assert.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
+import { rootGfid } from '../../../shared/model/entry-names.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import { type Applied, problemOfChange, type StepEdges } from '../verbs/verb.ts';
 import { type FileWork, isPending, nameInParent, namesOf, withCopy } from './file-work.ts';
@@ -12,7 +13,7 @@ import { partsAt, runOnPart } from './volume-graph.ts';
 const patienceMs = minuteMs;
 const pauseMs = 2_000;
 
-/** A dispersed subvolume heals an entry when it is asked for this attribute. */
+/** A dispersed subvolume heals a file, or the names in a directory, when it is asked for this attribute. */
 const lookUp = `stat -- "$0" >/dev/null 2>&1; getfattr -h -n trusted.ec.heal -- "$0" >/dev/null 2>&1; echo`;
 const printSize = `stat -c %s -- "$0" 2>/dev/null || echo missing`;
 
@@ -26,7 +27,8 @@ export async function healCopies(work: FileWork & StepEdges): Promise<Applied> {
   const endsAt = clock.elapsed() + patienceMs;
   while (paths.length > 0) {
     // The directories may have been deleted with the files.
-    await runOnPart(subvolume, lookUp, await entriesAt([...new Set(paths.flatMap(withParents))], work), work);
+    const entries = await entriesAt([...new Set(paths.flatMap(withParents))], work);
+    await runOnPart(subvolume, lookUp, [[rootGfid], ...entries], work);
     const problem = await problemOfChange(['volume', 'heal', step.volume], work);
     await wait(clock, pauseMs);
     paths = await findUnhealed(paths, client, work);
