@@ -97,6 +97,7 @@ function offerFor(action: FindingAction): PlanChoice | Link | null {
     case 'edit-policy':
       return { label: 'Edit policy', href: linkTo('policy', action.volume) };
     case 'show-volume':
+    case 'show-heals':
       return { label: 'View volume', href: linkTo('volumes', action.volume) };
     case 'show-server':
       return { label: 'View server', href: linkTo('servers', action.server) };

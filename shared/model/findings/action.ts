@@ -35,6 +35,7 @@ export const actionRules = {
   'cancel-plan': { fields: ['plan'], command: 'mortar plan cancel PLAN' },
   'edit-policy': { fields: ['volume'], command: 'mortar policy VOLUME' },
   'show-volume': { fields: ['volume'], command: 'mortar volumes VOLUME' },
+  'show-heals': { fields: ['volume'], command: 'mortar heals VOLUME' },
   'show-server': { fields: ['server'], command: 'mortar servers SERVER' },
   'show-configuration': { fields: ['server'], command: 'mortar config SERVER' },
   'show-differences': { fields: [], command: 'mortar diff' },

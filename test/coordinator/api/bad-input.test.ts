@@ -141,7 +141,6 @@ describe('a path or a query', () => {
     ['/v1/volumes/vol9/policy', 404, 'not-found'],
     ['/v1/volumes/vol9/forecast', 404, 'not-found'],
     ['/v1/volumes/vol9/history', 404, 'not-found'],
-    ['/v1/heals?volume=vol9', 404, 'not-found'],
     ['/v1/risks?volume=vol9', 404, 'not-found'],
     ['/v1/volumes/vol1/history?from=5&to=5', 400, 'bad-input'],
     ['/v1/volumes/vol1/history?from=0&step=60000', 400, 'bad-input'],

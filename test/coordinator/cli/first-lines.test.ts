@@ -47,6 +47,7 @@ const answers: Record<string, [answer: RegExp, isOutage: boolean]> = {
     /^photos: 1 GiB on films, pending/m,
     false,
   ],
+  'mortar heals': [/^No pending heals\.$/m, false],
   'mortar risks films': [/^writes-lost-after-chmod\n +Trigger: /m, false],
   'mortar contexts': [/^No contexts in /m, false],
   'mortar freeze --reason why': [/^The cluster is frozen: why\./m, false],

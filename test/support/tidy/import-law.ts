@@ -64,6 +64,7 @@ const laws: Law[] = [
         'plan/plan-statuses',
         'plan/typed-choices',
         'policy/policy-settings',
+        'report/heal-reasons',
         'report/replica-words',
         'findings/remedy',
         'volume/usage-words',

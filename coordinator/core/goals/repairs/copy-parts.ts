@@ -1,5 +1,4 @@
 // What the repairs of split-brain and stuck heals share: which entries a plan covers, its steps, and the proof of its success.
-import { formatBytes } from '../../../../shared/lib/bytes.ts';
 import { compareText } from '../../../../shared/lib/compare-text.ts';
 import { pathBytes, pathText } from '../../../../shared/lib/path-text.ts';
 import { isSameJson } from '../../../../shared/lib/same-json.ts';
@@ -54,7 +53,7 @@ export function selectEntries<T extends EntryName>(
   if (paths === undefined) return entries;
   const selected = new Set<T>();
   for (const typed of paths) {
-    const wanted = pathText(pathBytes(typed)).replace(/^\/?(?!<gfid:)/, '/');
+    const wanted = pathText(pathBytes(typed)).replace(/^(?!\/|<gfid:)/, '/');
     const isDirectory = wanted.endsWith('/') && wanted !== '/';
     const found = entries.filter((entry) =>
       isDirectory ? describeEntry(entry).startsWith(wanted) : describeEntry(entry) === wanted,
@@ -119,7 +118,8 @@ export const copyColumns: readonly string[] = ['Type', 'Size', 'Modified', 'Owne
 export function copyCells(copy: Copy | null): string[] {
   if (copy === null) return copyColumns.map(() => '-');
   const { type, sizeBytes, modifiedAt, uid, gid, mode } = copy;
-  const size = type === 'directory' ? '-' : formatBytes(sizeBytes);
+  // Rounded sizes would hide most differences.
+  const size = type === 'directory' ? '-' : `${sizeBytes} B`;
   return [type, size, atTime(modifiedAt), `${uid}:${gid}`, mode.toString(8).padStart(4, '0')];
 }
 

@@ -4,7 +4,7 @@ import type { Copy } from '../../../../shared/model/report/heal-entries.ts';
 import { isNameSplit } from '../../../../shared/model/report/heal-reasons.ts';
 import { isSameValue } from '../../../../shared/model/volume/volume-options.ts';
 import { brickSpec, type ClusterBrick, type ClusterVolume } from '../../cluster/cluster.ts';
-import { answersAbout } from './compared-entries.ts';
+import { type Answer, answersAbout } from './compared-entries.ts';
 import { type FaultyEntry, spansVolume } from './faulty-entries.ts';
 import { sourcesOfName } from './find-fault.ts';
 
@@ -32,8 +32,7 @@ export function rivalsOf(volume: ClusterVolume, entry: FaultyEntry): Rival[] {
     if (!isOfName) return null;
     if (sets.some(({ bricks }, at) => answers[at]?.length !== bricks.length))
       return 'not all subvolumes are compared yet';
-    const holders = answers.map((ofSet) => sourcesOfName(ofSet).flatMap(({ atPath }) => atPath?.gfid ?? []));
-    const lacking = sets[holders.findIndex((gfids) => gfids.length > 0 && !gfids.includes(gfid))];
+    const lacking = sets[answers.findIndex((ofSet) => wouldLose(gfid, ofSet))];
     return lacking === undefined ? null : `subvolume ${lacking.index + 1} has no current copy of it`;
   }
 
@@ -41,6 +40,15 @@ export function rivalsOf(volume: ClusterVolume, entry: FaultyEntry): Rival[] {
     const copy = isOfName ? answer.atPath : answer.copy;
     return copy === null ? [] : [{ ...copy, member, objection: whyNotKept(copy, member) }];
   });
+}
+
+/** Once the other copies are gone, a heal deletes a name that only outdated bricks have. */
+function wouldLose(gfid: string, answers: readonly Answer[]): boolean {
+  const holders = sourcesOfName(answers).filter(({ atPath }) => atPath !== null);
+  return (
+    holders.length > 0 &&
+    !holders.some(({ atPath, member }) => atPath?.gfid === gfid && !member.brick.isArbiter)
+  );
 }
 
 export function isCalled({ brick, server }: ClusterBrick, name: string): boolean {

@@ -17,7 +17,7 @@ export function whyCopiesNeeded(whole: ClusterVolume, place: BrickPlace): string
   const away = set.filter((member) => member.isUp !== true || isUnavailable(member));
   if (away.length > 0) return `${listBricks(away)} must be up and reachable`;
   if (isHealingOff(volume))
-    return `self-heal is turned off. To turn it on: gluster volume heal ${volume.name} enable`;
+    return `self-heal is turned off. To turn it on: mortar repair heals-waiting ${volume.name}`;
   const idle = set.filter(lacksHealDaemon);
   return idle.length > 0 ? describeDaemonsDown(volume, idle) : null;
 }

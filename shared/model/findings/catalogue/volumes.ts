@@ -29,8 +29,9 @@ const startHealDaemon =
 
 const requestHeal = {
   remedy:
-    'If a server has crashed or lost power, follow "Missing copies" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. Otherwise, request a heal.',
+    'See which files wait and why with mortar heals VOLUME. If a server has crashed or lost power, follow "Missing copies" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. Otherwise, request a heal.',
   ...byRepair,
+  actions: ['repair', 'show-heals'],
 } as const;
 
 export const aboutVolumes = {
@@ -47,7 +48,6 @@ export const aboutVolumes = {
     graceMs: 15 * minuteMs,
     cause: 'A brick was down for a long time, its server lost power, or the self-heal daemon does not work.',
     ...requestHeal,
-    remedy: `First, list the files in split-brain: gluster volume heal VOLUME info split-brain. Back up all their copies from the bricks, because the next command deletes the others, and for a directory also the files in them. Then choose the copy to keep, such as the newest: gluster volume heal VOLUME split-brain latest-mtime FILE. ${requestHeal.remedy}`,
     cases: {
       dispersed: {
         cause:

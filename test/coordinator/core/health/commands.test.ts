@@ -152,18 +152,15 @@ test.each<[string, string, State, string | null]>([
   expect(said && `${said.where} ${said.text}`).toBe(command);
 });
 
-test.each([
-  [{ kind: 'replicate' }, true],
-  [{ kind: 'disperse', redundancy: 1 }, false],
-] as const)(
-  'pending heals are requested, and only replicas have commands for a split-brain: %j',
-  (shape, isNamed) => {
+test.each([{ kind: 'replicate' }, { kind: 'disperse', redundancy: 1 }] as const)(
+  'pending heals are listed and requested: %j',
+  (shape) => {
     const { servers, volumes } = clusterWith();
     const change = bricks('gluster1', { pendingHeals: 7, lingeringHeals: 7 });
     const state = buildState({ servers, volumes: { vol1: { ...volumes.vol1!, ...shape } } }, { change });
     const remedy = reconcile(state, morning).findings.find(({ code }) => code === 'heals-waiting')?.remedy;
     expect(remedy).toMatch(/Run: mortar repair heals-waiting vol1$/);
-    expect(remedy?.includes('split-brain')).toBe(isNamed);
+    expect(remedy).toContain('mortar heals vol1');
   },
 );
 

@@ -87,12 +87,17 @@ test.each<[string, State, RepairChoices]>([
     inspectedState([directory(2, 3), directory(3, 3), directory(4)]),
     { keep: 'gluster3' },
   ],
+  [
+    'subvolume 1 has no current copy',
+    inspectedState([directory(2), directory(3, 1), directory(2)], { kind: 'arbiter' }),
+    { keep: 'gluster1' },
+  ],
   ['must be up', inspectedState(disputed, {}, { isUp: false }), { keep: 'gluster2' }],
 ])('refuses: %s', (sentence, state, choices) => {
   expect(() => approveRepair(state, preview(state, choices))).toThrow(sentence);
 });
 
-test('never starts by itself', () => {
+test('never starts automatically', () => {
   expect(reconcile(withFindings(pair), morning)).toMatchObject({ plans: [], orders: [] });
 });
 
