@@ -46,10 +46,12 @@ function detachRisks({ name }: StepOf<'detach-peer'>, cluster: Cluster): Risk[] 
 /** Only a replacement may leave the thin pools. */
 function warnOfThickBrick(step: BrickStep, cluster: Cluster): string | null {
   const volume = volumeById(cluster, step.volumeId);
-  if (step.kind !== 'replace-brick' || volume === undefined || !areThin(bricksOf(volume))) return null;
-  const { host, path } = placeOf(step.new);
-  return slotAt(cluster, host, slotPathOf(path))?.filesystem?.thinPool === undefined
-    ? `${host}:${path} is not in a thin pool, so no more snapshots of ${step.volume} can be taken: to avoid that, first offer a slot on a thin volume`
+  if (step.kind === 'add-brick' || volume === undefined || !areThin(bricksOf(volume))) return null;
+  const thick = newBricksOf(step)
+    .map(placeOf)
+    .find(({ host, path }) => slotAt(cluster, host, slotPathOf(path))?.filesystem?.thinPool === undefined);
+  return thick
+    ? `${thick.host}:${thick.path} is not in a thin pool, so no more snapshots of ${step.volume} can be taken: to avoid that, first offer a slot on a thin volume`
     : null;
 }
 

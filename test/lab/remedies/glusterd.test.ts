@@ -62,8 +62,13 @@ for (const distribution of triedDistributions()) {
     test('names and restores a lost and a damaged peer file', async () => {
       const files = (await patient().sh(`ls ${store}/peers/*`)).trim().split('\n');
       await damage(`rm ${files[0]}; printf uuid=12 >${files[1]}`);
-      await mortar.until('the names of the files', async () =>
-        (await readHealth(mortar)).findings.get('glusterd-down gluster3')?.join().includes(files.join(', ')),
+      await mortar.until(
+        'the names of the files',
+        async () =>
+          (await readHealth(mortar)).findings
+            .get('glusterd-down gluster3')
+            ?.join()
+            .includes(files.join(', ')) === true,
       );
       await repair('glusterd-down', 'gluster3');
       expect(await patient().sh(`tar -xOf ${saved}/*.tar`)).toBe('uuid=12');

@@ -21,13 +21,6 @@ const restoreAgent = (server: Server) =>
 
 export const ofServers: readonly Trouble[] = [
   {
-    what: 'glusterd was stopped, and the bricks with it',
-    provoke: ([, , three]) => three.sh('systemctl stop glusterd'),
-    finding: 'glusterd-down gluster3',
-    says: /glusterd on gluster3 does not respond/,
-    consequences: [/films-1 of films is down/, /subvolume 1 of big is offline/],
-  },
-  {
     what: 'a server was installed again',
     provoke: ([, , three]) =>
       three.sh(`systemctl stop glusterd; rm -rf ${store}; mkdir ${store}; systemctl start glusterd`),

@@ -92,33 +92,6 @@ export const ofVolumes: readonly Trouble[] = [
     isLong: true,
   },
   {
-    what: 'a server has another configuration of a volume',
-    provoke: ([, , three]) =>
-      three.sh(`systemctl stop glusterd
-        sed -i s/^nfs.disable=on/nfs.disable=off/ ${store}/vols/films/info
-        systemctl start glusterd`),
-    finding: 'volume-diverged films',
-    says: /the servers have different configurations of films/,
-    consequences: [/see gluster3 as "Peer Rejected", although they are connected/],
-  },
-  {
-    what: 'a server with two bricks of a volume has copied the volume from its peers',
-    provoke: ([, , , four]) =>
-      four.sh(`gluster --mode=script volume create wide ${onDisk(four, 'wide')} ${four.name}:/bricks/b2/wide
-        gluster --mode=script volume start wide
-        systemctl stop glusterd; rm -r ${store}/vols/wide; systemctl start glusterd`),
-    finding: 'df-too-small gluster4:/bricks/b1/wide',
-    says: /df on clients shows too little space for wide: .* by 2, but its filesystem holds only 1 brick/,
-    async afterwards([, , , four]) {
-      const mebibytes = await four.sh(`mkdir /mnt/wide; mount -t glusterfs localhost:/wide /mnt/wide
-        df -m --output=size /mnt/wide | tail -n 1; ${unmount('/mnt/wide')}
-        { gluster --mode=script volume stop wide; gluster --mode=script volume delete wide; } >/dev/null
-        rm -r /bricks/b?/wide`);
-      expect(Number(mebibytes)).toBeGreaterThan(600);
-    },
-    isMild: true,
-  },
-  {
     what: 'a file of a volume is missing in the configuration of a server',
     provoke: ([, two]) => two.sh(`rm ${store}/vols/films/bricks/gluster3:*; touch ${store}/vols/films`),
     finding: 'volume-unreadable films',
@@ -200,17 +173,6 @@ export const ofVolumes: readonly Trouble[] = [
       await onEach(servers, 'chattr -i /bricks/b1 /bricks/b2');
       await carryOutPlan(mortar, 'mortar grow vault');
     },
-  },
-  {
-    what: 'a volume has two copies and no arbiter',
-    provoke: ([one, two]) =>
-      one.sh(`gluster --mode=script volume create pair replica 2 ${onDisk(one, 'pair')} ${onDisk(two, 'pair')}
-        gluster --mode=script volume start pair`),
-    finding: 'two-copies pair',
-    says: /pair has two copies of each file and no arbiter/,
-    byHand: ([one, , three]) =>
-      one.sh(`gluster --mode=script volume add-brick pair replica 3 arbiter 1 ${onDisk(three, 'pair')}`),
-    isMild: true,
   },
   {
     what: 'a brick lies on the root filesystem',

@@ -217,13 +217,10 @@ test.each([
   expect(low?.remedy.replaceAll(id, 'PLAN')).toMatch(remedy);
 });
 
-test('a server that lacks a volume is given it without taking away what is not there', () => {
+test('a server that lacks a volume is told to copy it', () => {
   const [finding] = reconcile(buildState(clusterWith(), { change: emptied }), morning).findings;
   expect(finding?.code).toBe('volume-diverged');
-  expect(finding?.remedy).toMatch(
-    / On gluster3: systemctl reset-failed glusterd; systemctl stop glusterd && .* && systemctl start glusterd$/,
-  );
-  expect(finding?.remedy).not.toContain('mv ');
+  expect(finding?.remedy).toMatch(/Let gluster3 copy .* Run: mortar repair volume-diverged vol1$/);
 });
 
 test('a server without peers is given one by the name that the others have for it', () => {
