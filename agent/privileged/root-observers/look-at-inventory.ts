@@ -25,10 +25,13 @@ type Content = Pick<SeenDisk, 'isBlank' | 'sentence'>;
 export function createInventory(edges: DiskEdges, oneAtATime: OneAtATime): () => Promise<SeenDisk[]> {
   const known = new Map<string, { sign: string; content: Content }>();
 
-  async function contentOf(device: BlockDevice, uses: Uses): Promise<Content> {
+  async function contentOf(device: BlockDevice, uses: Uses, hasLink: boolean): Promise<Content> {
     const { number, path } = device;
     const why = whySeenInUse(device, null, uses);
     if (why !== null) return { isBlank: false, sentence: why };
+    // udev gives no links to the internal devices of LVM. While one is open, LVM fails to create or activate its thin pool.
+    if (device.name.startsWith('dm-') && !hasLink)
+      return { isBlank: null, sentence: `${path} is not read: it has no name in ${edges.byIdDirectory}` };
     const writes = await writesOf(device, edges);
     const sign = JSON.stringify([device, writes]);
     const before = known.get(number);
@@ -55,7 +58,7 @@ export function createInventory(edges: DiskEdges, oneAtATime: OneAtATime): () =>
     const uses = await readUses(edges);
     return mapAtMost(maxAtOnce, disks, async (device): Promise<SeenDisk> => {
       const own = new Set([device.number, ...device.partitions.map(({ number }) => number)]);
-      const { isBlank, sentence } = await contentOf(device, uses);
+      const { isBlank, sentence } = await contentOf(device, uses, links.has(device.number));
       return {
         device: device.path as AbsolutePath,
         links: (links.get(device.number) ?? []).slice(0, mostNames),
