@@ -14,10 +14,10 @@ describeLab('mortar repair starts what has stopped', () => {
   const server = (number: number) => mortar.lab.server(number);
   const brickOn = (number: number) => `gluster${number}:/bricks/b1/films-1`;
   const write = (name: string) =>
-    server(1).sh(`cd /mnt/films; ${withRetries(`seq 9000 >${name}`)}; md5sum ${name} >>/root/sums`);
+    server(1).sh(`cd /mnt/films; ${withRetries(`seq 9000 >${name}`)}; md5sum ${name} >>~/sums`);
   const expectFiles = (directory: string, number = 1) =>
     expectIntact(async () =>
-      server(number).sh(`cd ${directory}; md5sum -c`, { input: await server(1).sh('cat /root/sums') }),
+      server(number).sh(`cd ${directory}; md5sum -c`, { input: await server(1).sh('cat ~/sums') }),
     );
   const kill = (pidFiles: string) => `until kill -9 $(cat ${pidFiles}) 2>/dev/null; do sleep 0.1; done`;
 

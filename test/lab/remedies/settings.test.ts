@@ -19,7 +19,7 @@ describeLab('mortar repair corrects what was set by hand', () => {
   const expectFiles = (name: string) =>
     expectIntact(() =>
       sh(
-        `m=$(mktemp -d); mount -t glusterfs gluster1:/${name} $m; (cd $m; md5sum -c /root/${name}); umount -l $m`,
+        `m=$(mktemp -d); mount -t glusterfs gluster1:/${name} $m; (cd $m; md5sum -c ~/${name}); umount -l $m`,
       ),
     );
 
@@ -27,7 +27,7 @@ describeLab('mortar repair corrects what was set by hand', () => {
   async function create(name: string, bricks: string): Promise<void> {
     await gluster(`create ${name} ${bricks} force`, `start ${name}`);
     await sh(`mkdir /mnt/${name}; mount -t glusterfs gluster1:/${name} /mnt/${name}; cd /mnt/${name}
-      for n in $(seq 20); do seq $n 99 >old$n; mv old$n new$n; done; md5sum new* >/root/${name}`);
+      for n in $(seq 20); do seq $n 99 >old$n; mv old$n new$n; done; md5sum new* >~/${name}`);
   }
 
   beforeAll(async () => {
