@@ -4,6 +4,7 @@
 import { describeError, MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
 import { isReadOnly, isWithin, type MountTable } from '../../shared/lib/mount-table.ts';
 import { whyNoBrickPath } from '../../shared/model/declared/mount-rules.ts';
+import { vacancyPath } from '../../shared/model/report/lost-disk.ts';
 import { isRootSlot, missingDiskOf, type Slot, type SlotProblem } from '../../shared/model/report/slot.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import type { LookValue } from '../../shared/protocol/privileged.ts';
@@ -59,6 +60,10 @@ export function observeSlots(
             return { ...description, problem: problem('disk-refused', sentence), entries: null };
           }
           const mountProblem = judgeMount(slot, table);
+          if (table.mountAt(mountPoint) === null && (await isVacant(slot, found?.disk, files))) {
+            const sentence = `its dead disk was released, and no new one is ready${found?.disk ? `: ${found.disk.sentence}` : ''}`;
+            return { ...description, problem: problem('unmounted', sentence), entries: null, isVacant: true };
+          }
           if (mountProblem?.code === 'unmounted' && found !== null) {
             return { ...description, ...judgeUnmounted(found, mountProblem) };
           }
@@ -75,6 +80,11 @@ export function observeSlots(
       );
     },
   };
+}
+
+async function isVacant({ mountPoint }: SlotConfig, disk: Slot['disk'], files: Files): Promise<boolean> {
+  if (disk != null && disk.state !== 'refused') return false;
+  return (await files.stat(vacancyPath(mountPoint)).catch(() => null)) !== null;
 }
 
 /** Returns the problem that the mount table alone shows for `slot`, or null. */

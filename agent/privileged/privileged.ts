@@ -45,6 +45,7 @@ import { lookAtFirewall } from './root-observers/look-at-firewall.ts';
 import { lookAtGluster } from './root-observers/look-at-gluster.ts';
 import { createInventory } from './root-observers/look-at-inventory.ts';
 import { lookAtThinPools, lookAtVolumeGroups } from './root-observers/look-at-thin-pools.ts';
+import { watchLostDisks } from './root-observers/lost-disks.ts';
 import { createRootMeter } from './root-observers/root-usage.ts';
 import { shareLook } from './root-observers/share-look.ts';
 import { createBrickSync } from './root-observers/sync-new-bricks.ts';
@@ -161,6 +162,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     };
     const inspector = createHealInspector(brickEdges);
     const syncNewBricks = createBrickSync(host);
+    const markLost = watchLostDisks(disks);
     const markHanging = watchHangingDisks(host);
     const markProcesses = watchTaskProcesses(host);
     const checkTls = watchTls(host);
@@ -186,6 +188,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
           lookAtBricks(brickEdges)
             .then((bricks) => markMissingDisks(bricks, step))
             .then(markHanging)
+            .then(markLost)
             .then(inspector.withHeals)
             .then(syncNewBricks)
             .then(leftovers.withLeftovers)

@@ -118,6 +118,14 @@ const worlds = {
     ],
     jobs: [repair('brick-down', 'g2:/bricks/d1/vol1'), repair('heals-waiting', volume)],
   },
+  'lost-disks': {
+    servers: serversWith(3, ['mounted', 'mounted']),
+    volumes: volumeOn(3, 5),
+    jobs: [
+      { ...repair('slot-unmounted', 'g2:/bricks/d1'), loss: { server: 'g2', disk: 'd1', isDead: false } },
+      { ...repair('disk-failed', 'g3:/bricks/d1'), loss: { server: 'g3', disk: 'd1', isDead: true } },
+    ],
+  },
   'root-quota': {
     servers: serversWith(1, ['mounted', 'mounted']),
     volumes: volumeOn(1, 5),
@@ -142,6 +150,8 @@ export const drillNames = Object.keys(worlds) as DrillName[];
 /** The drill that must order each kind of step, under a fault. Null if it needs real files, and so is tested in lab/remedies. */
 const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'format-disk': 'expansion',
+  'release-disk': 'lost-disks',
+  'mount-disk': 'lost-disks',
   'make-brick-directory': 'expansion',
   'add-brick': 'expansion',
   'fix-layout': 'expansion',
@@ -199,11 +209,11 @@ export const drills = Object.fromEntries(
   ]),
 ) as Record<DrillName, Focus>;
 
-function request(choice: PlanRequest): Job {
+function request(choice: PlanRequest): Extract<Job, { kind: 'request' }> {
   return { kind: 'request', choices: [choice] };
 }
 
-function repair(code: FindingCode, subject: string): Job {
+function repair(code: FindingCode, subject: string): Extract<Job, { kind: 'request' }> {
   return request({ kind: 'repair', code, subject, choices: {} });
 }
 

@@ -15,6 +15,7 @@ export interface Jobs {
 }
 
 const turnMs = 2_000;
+const lossAfterMs = 10 * turnMs;
 /** After this many refusals, the operator enlarges the devices below the bricks. That allows an expansion without free slots. */
 const mostRefusals = 8;
 
@@ -43,6 +44,11 @@ export function createJobs(
     } else if (job.kind === 'declare') {
       const answer = attempt(() => coordination.declare({ cluster: job.cluster, remove: [] }, 'an operator'));
       reasons = answer?.refusals.map(({ sentence }) => sentence) ?? [];
+    } else if (job.loss !== undefined && waitedMs <= lossAfterMs) {
+      const { server, disk, isDead } = job.loss;
+      if (waitedMs < lossAfterMs) return;
+      if (isDead) world.troubles.setDisk(server, disk, 'failed');
+      else world.troubles.unmount(server, disk);
     } else if (waitedMs > (job.waitMs ?? 0)) request(coordination, job.choices);
   }
 

@@ -92,5 +92,7 @@ export type Job =
       readonly waitMs?: number;
       /** The plan is cancelled once a step of this kind has started its task. */
       readonly cancelledAt?: StepKind;
+      /** A disk that fails or is unmounted once its server has seen it. */
+      readonly loss?: { readonly server: string; readonly disk: string; readonly isDead: boolean };
     }
   | { readonly kind: 'declare'; readonly cluster: DeclaredCluster };

@@ -1,10 +1,16 @@
 // Creates a filesystem on a blank disk and mounts it, now and at each boot. It only changes disks that agent.toml or the signed bundle
-// declares, and only while judge-disk.ts finds them blank or partly formatted by Mortar.
+// declares, or that an operator has named for the place of a dead one, and only while judge-disk.ts finds them blank or partly
+// formatted by Mortar.
+
+import { Value } from 'typebox/value';
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { formatSizes } from '../../../shared/lib/bytes.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
 import { mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { PlainPath } from '../../../shared/model/report/disk.ts';
+import { vacancyPath } from '../../../shared/model/report/lost-disk.ts';
+import { isThere } from '../../../shared/runtime/files.ts';
 import { type DeclaredDisk, type DiskEdges, findDeclared } from '../disks/disk-edges.ts';
 import { type DiskJudgement, judgeDisk, partitionPath } from '../disks/judge-disk.ts';
 import { writeMountUnit } from '../disks/mount-unit.ts';
@@ -22,12 +28,12 @@ const nameLimitMs = 10_000;
 
 export const formatDisk: Verb<'format-disk'> = {
   async isDone(step, { disks }) {
-    const declared = findDeclared(step, disks);
+    const declared = await findPermitted(step, disks);
     return declared !== null && isMounted(await judgeDisk(declared, disks));
   },
 
   async apply(step, edges): Promise<Applied> {
-    const declared = findDeclared(step, edges.disks);
+    const declared = await findPermitted(step, edges.disks);
     if (declared === null) {
       const message = `the disk ${step.device} is not declared for ${step.mountPoint} on this server`;
       return { kind: 'refused', message };
@@ -43,6 +49,16 @@ export const formatDisk: Verb<'format-disk'> = {
     }
   },
 };
+
+async function findPermitted(step: FormatDisk, disks: DiskEdges): Promise<DeclaredDisk | null> {
+  const { mountPoint, isUndeclared } = step;
+  if (!isUndeclared || disks.declared().some((disk) => disk.mountPoint === mountPoint))
+    return findDeclared(step, disks);
+  const isPlain = [mountPoint, step.device].every((path) => Value.Check(PlainPath, path));
+  return isPlain && (await isThere(disks.filesystem, vacancyPath(mountPoint, disks.unitDirectory)))
+    ? step
+    : null;
+}
 
 function isMounted(found: DiskJudgement): found is Extract<DiskJudgement, { kind: 'mounted' }> {
   return found.kind === 'mounted' && found.unit.kind === 'own' && found.unit.isEnabled;

@@ -14,10 +14,12 @@ import { healEntries } from './heal-entries.ts';
 import { discardCopies, saveCopies } from './losing-copies.ts';
 import { makeBrickDirectory } from './make-brick-directory.ts';
 import { markDirectories } from './mark-directories.ts';
+import { mountDisk } from './mount-disk.ts';
 import { detachPeer, probePeer } from './peers.ts';
 import { provideDisk } from './provide-disk.ts';
 import { fixLayout, rebalance, rebalanceStop } from './rebalance.ts';
 import { reclaimSpace } from './reclaim-space.ts';
+import { releaseDisk } from './release-disk.ts';
 import { removeBrickCommit, removeBrickStart, removeBrickStop } from './remove-brick.ts';
 import { repairFiles } from './repair-files.ts';
 import { replaceBrick } from './replace-brick.ts';
@@ -54,6 +56,8 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'rebalance-stop': rebalanceStop,
   'set-throttle': setThrottle,
   'format-disk': formatDisk,
+  'release-disk': releaseDisk,
+  'mount-disk': mountDisk,
   'provide-disk': provideDisk,
   'detach-peer': detachPeer,
   'start-glusterd': startGlusterd,

@@ -13,7 +13,14 @@ import type { HostEdges } from '../host-edges.ts';
 export interface StepEdges
   extends Pick<
     HostEdges,
-    'readMounts' | 'filesystem' | 'storeDirectory' | 'runDirectory' | 'procDirectory' | 'runCommand' | 'clock'
+    | 'readMounts'
+    | 'filesystem'
+    | 'stateDirectory'
+    | 'storeDirectory'
+    | 'runDirectory'
+    | 'procDirectory'
+    | 'runCommand'
+    | 'clock'
   > {
   gluster: GlusterCli;
   /** The disks that may be formatted, and access to the machine's disks. */

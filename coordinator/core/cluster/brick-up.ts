@@ -28,6 +28,8 @@ export function isBrickUp(
   if (server === null) return null;
   if (isDead) return false;
   if (!server.isFresh) return null;
+  // Its process lives until its next health check, but serves nothing.
+  if (seen?.lostDisk !== undefined) return false;
   if (!isMissing) return seen?.isUp ?? null;
   return now - (missingSince[brickKey(id, brick)] ?? now) >= missingLimitMs ? false : null;
 }

@@ -12,6 +12,7 @@ import { brickSpec, type Cluster, type ClusterBrick, serverNamed, volumeById } f
 import { ageOf, changesSeenAt } from '../cluster/server-clock.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { startsFullHeal, unhealed } from '../gates/heal-backlog.ts';
+import { withoutDeadEnds } from '../gates/marks-of-dead.ts';
 import { type BrickInSet, findBrick } from '../redundancy/brick-in-set.ts';
 import { whyHealingOff } from '../redundancy/heal-daemons.ts';
 import { holdsUnderHalf, lastCounted } from '../redundancy/unfilled-bricks.ts';
@@ -163,10 +164,11 @@ function lookAtSet(
   { volume, member, others, bricks }: HealedSet,
   since: number,
 ): StepObservation {
-  if (unhealed(volume.kind, bricks).length > 0) return running(`${spec} is being healed`);
+  const counted = bricks.map(withoutDeadEnds);
+  if (unhealed(volume.kind, counted).length > 0) return running(`${spec} is being healed`);
   // Pending heals and files in flight look the same until `lingeringMs` have passed, so until then no marks may be left at all.
   const isEarly = bricks.some((each) => bricksSeenAt(each) <= since + lingeringMs);
-  if (isEarly && bricks.some(({ seen }) => seen?.pendingHeals !== 0))
+  if (isEarly && counted.some(({ seen }) => seen?.pendingHeals !== 0))
     return running(`waiting until the heal indices of the subvolume of ${spec} are empty`);
   if (member.seen?.isRootDirty === true) return running(`the root directory of ${spec} is not healed yet`);
   const fuller = others.filter((other) => holdsLess(member, other));

@@ -49,9 +49,10 @@ function checkAdded({ bricks }: StepOf<'add-brick'>, context: SlotContext): Viol
   return bricks.flatMap((brick) => checkSlot({ ...wanted, brick: placeOf(brick) }, context));
 }
 
-/** The usage of a shared filesystem includes bricks that a retirement has copied already, which would count twice. */
+/** The usage of a shared filesystem includes bricks that the same plan has copied already, which would count twice. */
 function checkReplacing(step: StepOf<'replace-brick'>, { goal }: Plan, context: SlotContext): Violation[] {
   const found = findBrick(context.volume, step.old);
-  if (found === undefined || (goal.kind === 'retire' && found.others.some(sharesFilesystem))) return [];
+  if (found === undefined || (goal.kind !== 'replace-brick' && found.others.some(sharesFilesystem)))
+    return [];
   return checkPlace(step, found, context);
 }

@@ -110,6 +110,8 @@ export const formatDiskRule = serverRule<'format-disk'>({
     const slot = slotAt(cluster, step.server, step.mountPoint);
     const where = `${step.server}:${step.mountPoint}`;
     if (slot === undefined) return unknown(`${where} is no longer a slot`);
+    // Reports have only declared disks, so the outcome decides.
+    if (step.isUndeclared) return { kind: 'absent' };
     const disk = slot.slot.disk ?? null;
     if (disk === null || disk.device !== step.device || disk.state === 'refused') {
       const sentence = disk?.sentence ?? slot.slot.problem?.sentence ?? `no disk is declared for ${where}`;
@@ -118,6 +120,10 @@ export const formatDiskRule = serverRule<'format-disk'>({
     return disk.state === 'mounted' ? { kind: 'shown', note: null } : { kind: 'absent' };
   },
 });
+
+/** Each mount or unmount is given up after 100 s. */
+export const releaseDiskRule = serverRule<'release-disk'>({ limitMs: 150_000 });
+export const mountDiskRule = serverRule<'mount-disk'>({ limitMs: 240_000 });
 
 /** Done when the server reports more space than before, or by the outcome: a filesystem that already fills its device does not change. */
 export const growFilesystemRule = serverRule<'grow-filesystem'>({

@@ -2,6 +2,7 @@
 
 import type { ServerName } from '../../../shared/model/names.ts';
 import { mostPendingHeals } from '../../../shared/model/report/brick.ts';
+import { isDead } from '../../../shared/model/report/lost-disk.ts';
 import type { VolumeKind } from '../../../shared/model/volume/volume.ts';
 import type { ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
@@ -122,8 +123,8 @@ export function whyNotCompared(bricks: readonly ClusterBrick[]): string | null {
 }
 
 /** Whether the process of the brick, which is down, may run again: its server is online, and its disk can be written. */
-export function mayStart({ server, filesystem }: ClusterBrick): boolean {
-  return server?.isFresh === true && filesystem?.isReadOnly !== true;
+export function mayStart({ server, filesystem, seen }: ClusterBrick): boolean {
+  return server?.isFresh === true && filesystem?.isReadOnly !== true && !isDead(seen?.lostDisk);
 }
 
 function exceeds(member: ClusterBrick, bricks: readonly ClusterBrick[], apart = 0): boolean {

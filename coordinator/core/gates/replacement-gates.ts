@@ -17,10 +17,10 @@ import {
   describeUnknownBacklog,
   hasOnlyCopies,
   healBacklog,
-  marksApart,
   mayStart,
   unknownBacklog,
 } from './heal-backlog.ts';
+import { backlogBesideDead } from './marks-of-dead.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
 import {
   closedGates,
@@ -89,7 +89,7 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     const set = isDead ? others : [member, ...others];
     const unknown = unknownBacklog(kind, set, isDead);
     if (unknown.length > 0) return describeUnknownBacklog(unknown);
-    const waiting = healBacklog(kind, set, isDead, isDead ? marksApart : 0);
+    const waiting = isDead ? backlogBesideDead(kind, found) : healBacklog(kind, set);
     if (waiting.length === 0) return whyOthersUnfilled(volume, found, isDead);
     return `${listBricks(waiting)} ${waiting.length === 1 ? 'has' : 'have'} pending heals: the other bricks of the subvolume do not have this data yet`;
   },

@@ -21,7 +21,7 @@ import {
   isNeededWhileAlive,
   sourceOf,
 } from '../redundancy/brick-in-set.ts';
-import { type Move, planReplacement } from './plan-replacement.ts';
+import { type Move, planReplacement, type Replacement } from './plan-replacement.ts';
 import { planSuccession, resumeSuccession } from './plan-succession.ts';
 import { spaceWith } from './space-with.ts';
 
@@ -42,41 +42,48 @@ export function placeMoves(
   // These come last, at most one per volume, because they change the number of its bricks.
   const resumed = new Map<ClusterVolume, Move>();
   const placed = bricks.flatMap(({ volume, found }) => {
-    const { name } = volume.volume;
     const set = volume.subvolumes[found.index];
     if (moved.has(set)) return [];
     const isWhole = isNeededWhileAlive(cluster, volume, found);
     if (isWhole) moved.add(set);
-    const source = sourceOf(volume, found, isWhole);
-    // This brick asks for room for its whole source, which includes the earlier bricks from there.
-    const besides = taken.map((each) =>
-      source !== undefined && each.source === source ? { ...each, bytes: 0 } : each,
-    );
-    const input = { ...contextOf(state, cluster, volume), found, leaving, taken: sharingSources(besides) };
+    const besides = takenBeside(taken, sourceOf(volume, found, isWhole));
+    const input = { ...contextOf(state, cluster, volume), found, leaving, taken: besides };
     const replacement = isWhole ? planSuccession(input) : planReplacement(input);
     const remainder = isWhole && !resumed.has(volume) ? resumeSuccession(input, replacement) : null;
     if (remainder !== null) {
       resumed.set(volume, remainder);
       return [];
     }
-    const held = Math.max(0, ...(set?.bricks ?? []).map(({ heldBytes }) => heldBytes ?? 0));
-    const chosen =
-      replacement.steps === null ? [] : replacement.placement.sets.flatMap((each) => each.bricks);
-    for (const { server, slot, isArbiter } of chosen) {
-      const bytes = contentOf(held, isArbiter) + (isWhole ? 0 : filledHoleBytes(volume, found.others));
-      const { mountPoint } = slot.slot;
-      taken.push({
-        server,
-        mountPoint,
-        volume: name,
-        bytes,
-        isProposal: false,
-        ...(!isArbiter && { source }),
-      });
-    }
+    taken.push(...takenBy(replacement, { volume, found }, isWhole));
     return replacement;
   });
   return [...placed, ...resumed.values()];
+}
+
+/** What earlier moves take from a brick that asks for room for its whole `source`, which includes the earlier bricks from there. */
+export function takenBeside(taken: readonly Reservation[], source: string | undefined): Reservation[] {
+  return sharingSources(
+    taken.map((each) => (source !== undefined && each.source === source ? { ...each, bytes: 0 } : each)),
+  );
+}
+
+/** What the move of a brick, or of its whole subvolume, takes on each new slot. */
+export function takenBy(
+  { steps, placement }: Replacement,
+  { volume, found }: RetiringBrick,
+  isWhole: boolean,
+): Reservation[] {
+  const source = sourceOf(volume, found, isWhole);
+  const held = Math.max(...[found.member, ...found.others].map(({ heldBytes }) => heldBytes ?? 0));
+  const chosen = steps === null ? [] : placement.sets.flatMap((each) => each.bricks);
+  return chosen.map(({ server, slot, isArbiter }) => ({
+    server,
+    mountPoint: slot.slot.mountPoint,
+    volume: volume.volume.name,
+    bytes: contentOf(held, isArbiter) + (isWhole ? 0 : filledHoleBytes(volume, found.others)),
+    isProposal: false,
+    ...(!isArbiter && { source }),
+  }));
 }
 
 /** The plan with these moves, after which `server` detaches the retired one from the pool; dated `cluster.now`. */

@@ -8,6 +8,7 @@ import { slotPathOf } from '../../../shared/model/plan/goal.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import type { BrickWalk } from '../../../shared/model/report/brick-walk.ts';
 import type { TamperKind } from '../../../shared/model/report/damaged-files.ts';
+import { describeDevice, type LostDisk } from '../../../shared/model/report/lost-disk.ts';
 import { seen as seenIn } from '../../../shared/model/report/section.ts';
 import { isRootSlot, type Slot } from '../../../shared/model/report/slot.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
@@ -18,6 +19,7 @@ import {
   type ClusterVolume,
   type Subvolume,
 } from '../cluster/cluster.ts';
+import { lostDiskOf } from '../cluster/lost-disks.ts';
 import { lostQuorumFor } from '../pool/server-quorum.ts';
 import { makeFinding } from './make-finding.ts';
 import { setFindings } from './redundancy-findings.ts';
@@ -35,7 +37,8 @@ export function subvolumeFindings({ volume, subvolumes }: ClusterVolume): Findin
   ]);
 }
 
-function findDown(volume: Volume, { brick, server, seen, isUp, isMissing }: ClusterBrick): Finding[] {
+function findDown(volume: Volume, member: ClusterBrick): Finding[] {
+  const { brick, server, seen, isUp, isMissing } = member;
   // The bricks of a volume that was stopped or never started are down on purpose.
   if (volume.status !== 'started' || isUp === true || server === null) return [];
   const spec = brickSpec(brick);
@@ -51,19 +54,22 @@ function findDown(volume: Volume, { brick, server, seen, isUp, isMissing }: Clus
     makeFinding('brick-down', spec, `${sentence}: ${why}`, { as, VOLUME: volume.name, SERVER: server.name }),
   ];
   if (isMissing) return find(`glusterd on ${server.name} does not know it`, 'missing');
+  if (lostDiskOf(member)?.isDead) return find('its disk is dead', 'dead-disk');
   const quorum = lostQuorumFor(volume, server);
   if (quorum !== null) {
     const { connected, poolSize, needed } = quorum;
     const why = `${server.name} sees ${connected} of ${poolSize} servers, and the server quorum needs ${needed}`;
     return find(why, 'no-quorum');
   }
-  if (server.isFresh && seen?.isUp === false)
+  if (server.isFresh && (seen?.isUp === false || seen?.lostDisk !== undefined))
     return [makeFinding('brick-down', spec, sentence, { VOLUME: volume.name, BRICK: spec })];
   return find(`${server.name} is offline`, 'offline');
 }
 
-function findDisk(volume: Volume, { brick, seen, server, filesystem }: ClusterBrick): Finding[] {
-  if (seen === null || server?.isFresh !== true) return [];
+function findDisk(volume: Volume, member: ClusterBrick): Finding[] {
+  const { brick, seen, server, filesystem } = member;
+  if (seen === null || server?.isFresh !== true || lostDiskOf(member)?.isDead) return [];
+  if (seen.lostDisk !== undefined) return [describeUnmounted(volume, brickSpec(brick), seen.lostDisk)];
   // This spares the search for the slots of nearly all bricks.
   const isServing = seen.isUp === true && filesystem !== null && seen.hasVolumeId === true;
   if (isServing) return [];
@@ -98,6 +104,13 @@ function findDisk(volume: Volume, { brick, seen, server, filesystem }: ClusterBr
     findings.push(makeFinding('brick-unmounted', spec, sentence, { ...details, as }));
   }
   return findings;
+}
+
+function describeUnmounted({ name }: Volume, spec: string, disk: LostDisk): Finding {
+  const as = disk.state === 'shut-down' ? disk.state : undefined;
+  const state = as === undefined ? 'is not mounted' : 'has shut down';
+  const sentence = `the disk of the brick ${spec} of ${name} ${state}: it was ${describeDevice(disk)} on ${disk.mountPoint}`;
+  return makeFinding('brick-unmounted', spec, sentence, { as, VOLUME: name, BRICK: spec });
 }
 
 function whyNotThere({ mountPoint, hasVolumeId }: Brick, isStrayOnRoot: boolean): string | null {

@@ -10,6 +10,7 @@ import { accountFindings } from './account-findings.ts';
 import { subvolumeFindings } from './brick-findings.ts';
 import { censusFindings } from './census-findings.ts';
 import { configurationFindings } from './configuration-findings.ts';
+import { deadDiskFindings } from './dead-disk-findings.ts';
 import { diskFindings } from './disk-findings.ts';
 import { diskSupplyFindings } from './disk-supply-findings.ts';
 import { markExpected } from './expected-findings.ts';
@@ -50,6 +51,7 @@ export function collectFindings(
     ...glusterFindings(state, cluster),
     ...unreadFindings(cluster),
     ...diskFindings(state, cluster),
+    ...deadDiskFindings(cluster),
     ...systemDiskFindings(cluster),
     ...thinPoolFindings(state, cluster),
     ...diskSupplyFindings(state, cluster),

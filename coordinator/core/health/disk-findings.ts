@@ -11,6 +11,7 @@ import type { Slot } from '../../../shared/model/report/slot.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterBrick, onlineServers } from '../cluster/cluster.ts';
 import { offeredDisks } from '../cluster/disk-supply.ts';
+import { lostDiskOf } from '../cluster/lost-disks.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
 import { describeFullStores, isStoreFull } from '../gates/glusterd-store.ts';
@@ -31,7 +32,7 @@ export function diskFindings(state: State, cluster: Cluster): Finding[] {
     ...findReadOnly(cluster.volumes.flatMap(readOnlyIn)),
     ...online.flatMap(({ name, state: { report } }) =>
       refusedSlots(report)
-        .filter((slot) => !isAwaited(name, slot))
+        .filter((slot) => !isAwaited(name, slot) && !slot.isVacant)
         .map((slot) => describeRefused(cluster, name, slot)),
     ),
   ];
@@ -117,7 +118,7 @@ function describeRefused(cluster: Cluster, server: ServerName, slot: RefusedSlot
     const found = bricksOf(volume).find(isOnSlot);
     if (found === undefined) continue;
     const details = {
-      as: 'with-bricks',
+      as: lostDiskOf(found)?.isDead ? 'dead-disk' : 'with-bricks',
       VOLUME: volume.volume.name,
       BRICK: brickSpec(found.brick),
       SERVER: server,

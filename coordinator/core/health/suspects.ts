@@ -103,8 +103,11 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
   'brick-unmounted': (subject, cluster) => [
     [...named('disk-replaced', subject), ...troublesOfDisk(subject, cluster)],
   ],
-  'slot-unmounted': (subject) => [onTheWayTo(subject, ['disk-not-answering'])],
-  'slot-refused': (subject) => [onTheWayTo(subject, ['disk-not-answering', 'disk-read-only'])],
+  'slot-unmounted': (subject) => [onTheWayTo(subject, ['disk-failed', 'disk-not-answering'])],
+  'slot-refused': (subject) => [onTheWayTo(subject, ['disk-failed', 'disk-not-answering', 'disk-read-only'])],
+  'disk-read-only': ofDeadDisk,
+  'disk-not-answering': ofDeadDisk,
+  'not-as-declared': ofDeadDisk,
 
   'peer-disconnected': suspectsOfDisconnect,
 
@@ -207,12 +210,16 @@ function blocksAround({ server }: ClusterBrick, cluster: Cluster): FindingName[]
   return concludeMesh(cluster).filter(({ servers }) => server !== null && servers.includes(server.name));
 }
 
+function ofDeadDisk(subject: string): Suspects {
+  return [named('disk-failed', subject)];
+}
+
 function troublesOfDisk(spec: string, cluster: Cluster): FindingName[] {
   const { member } = brickBySpec(cluster, spec) ?? {};
   const place = `${member?.server?.name}:${member?.brick.path}`;
   return [
     ...troublesOfPool(member),
-    ...onTheWayTo(place, ['disk-not-answering', 'slot-unmounted', 'disk-read-only']),
+    ...onTheWayTo(place, ['disk-failed', 'disk-not-answering', 'slot-unmounted', 'disk-read-only']),
   ];
 }
 

@@ -171,6 +171,7 @@ function whyTaken({ slot, leaf }: TreeSlot, rules: Rules): string | null {
   const member = whereMember(slot, rules);
   if (member !== null) return member;
   for (const member of bricks.get(slot.server) ?? []) {
+    if (member.seen?.lostDisk !== undefined) continue;
     if (member.filesystem === null) {
       return `the filesystem of the brick ${slot.server}:${member.brick.path} is unknown`;
     }

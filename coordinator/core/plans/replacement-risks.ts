@@ -4,6 +4,7 @@ import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { hasOnlyCopies, mayStart, startsFullHeal, whyNotCompared } from '../gates/heal-backlog.ts';
+import { aheadOfPartners, hasLostFiles } from '../gates/marks-of-dead.ts';
 import { type BrickInSet, findBrick } from '../redundancy/brick-in-set.ts';
 import { hasAllFiles, holdsUnderHalf } from '../redundancy/unfilled-bricks.ts';
 
@@ -18,6 +19,7 @@ export function replacementRisks(steps: readonly Step[], cluster: Cluster): Risk
     return [
       ...riskOf('unhealed-data-lost', warnOfLoss(volume, found)),
       ...riskOf('heal-incomplete', warnOfUnfilled(volume, found)),
+      ...riskOf('heal-incomplete', warnOfBacklog(volume, found)),
       ...riskOf('heal-overwrites', warnOfFullHeal(step, cluster, volume)),
       // The marks for a dead brick stay until it is replaced.
       ...riskOf('copies-not-compared', whyNotCompared(found.others)),
@@ -39,6 +41,13 @@ function warnOfUnfilled({ volume }: ClusterVolume, { member, others }: BrickInSe
   );
   if (member.isUp === true || doubtful.length === 0 || hasAllFiles(volume, others, doubtful)) return null;
   return `the heal of ${listBricks(doubtful)} may be incomplete: check the files there, and keep the disk of ${brickSpec(member.brick)}`;
+}
+
+/** Beside a brick that may come back, such heals close a gate instead. */
+function warnOfBacklog({ volume }: ClusterVolume, { member, others }: BrickInSet): string | null {
+  const ahead = hasLostFiles(member) ? aheadOfPartners(volume.kind, others) : [];
+  if (ahead.length === 0) return null;
+  return `another remaining brick may lack data of ${listBricks(ahead)}, and files with too few copies cannot be healed: see mortar heals ${volume.name}, and keep the disk of ${brickSpec(member.brick)}`;
 }
 
 /** Only a warning, because replacements must keep working during an upgrade. */

@@ -58,6 +58,10 @@ export function describeStep(step: Step): string {
       return `set cluster.rebal-throttle of ${step.volume} to ${step.throttle}`;
     case 'format-disk':
       return `format the blank disk ${step.device} of ${step.server} and mount it on ${step.mountPoint}`;
+    case 'release-disk':
+      return `unmount the dead disk of ${step.server}:${step.mountPoint}, and disable its mount unit or line in fstab`;
+    case 'mount-disk':
+      return `mount the disk of ${step.server}:${step.mountPoint} again`;
     case 'provide-disk':
       return step.sizeBytes === null
         ? `remove the disk ${step.name} of ${step.server}`

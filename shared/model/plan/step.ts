@@ -21,6 +21,7 @@ import { AddCopies } from './add-copies.ts';
 import { RecordFiles, TakeCensus, VerifyFiles } from './census-steps.ts';
 import { ExtendThinPool, MarkDirectories, ReclaimSpace, TrimThinPool } from './chore-steps.ts';
 import { DiscardCopies, HealEntries, SaveCopies } from './copy-steps.ts';
+import { FormatDisk, MountDisk, ReleaseDisk } from './disk-steps.ts';
 import { RestartGlusterd, RestorePeers } from './glusterd-steps.ts';
 import { BrickName, NewBrick } from './goal.ts';
 import { ProvideDisk } from './provided-disk.ts';
@@ -183,19 +184,6 @@ export const RebalanceStop = Type.Object({
   sparedTaskId: Type.Optional(Nullable(Type.String({ maxLength: 64 }))),
 });
 
-/** Creates an XFS filesystem on a declared blank disk, and mounts it now and at each boot. */
-export const FormatDisk = Type.Object({
-  kind: Type.Literal('format-disk'),
-  server: ServerName,
-  mountPoint: AbsolutePath,
-  /** As declared in the server's configuration. */
-  device: AbsolutePath,
-  hasPartition: Type.Boolean(),
-  /** The properties of the disk when the plan was created. A different disk is not formatted. */
-  sizeBytes: Type.Integer({ minimum: 1 }),
-  serial: Nullable(Type.String({ maxLength: 256 })),
-});
-
 /** Detaches a server without bricks from the pool. */
 export const DetachPeer = Type.Object({
   kind: Type.Literal('detach-peer'),
@@ -273,6 +261,8 @@ export const Step = Type.Union([
   RebalanceStop,
   SetThrottle,
   FormatDisk,
+  ReleaseDisk,
+  MountDisk,
   ProvideDisk,
   DetachPeer,
   StartGlusterd,

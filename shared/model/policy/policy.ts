@@ -155,6 +155,16 @@ export const Policy = Strict({
       ),
     ),
   }),
+  replace: Strict({
+    auto: OneOf(['off', 'on'] as const, {
+      description:
+        '`on` replaces the bricks of a dead disk with spare slots without approval, if the remaining copies are complete. All volumes on the disk need this setting, and a mode other than `off`. Reason for the default: a heal loads the other disks for hours, and the fault may only be a cable',
+    }),
+    holdSeconds: seconds(
+      604_800,
+      'How long such a replacement stays proposed before it starts. Reason for the default: a disk that is late after a reboot needs no replacement',
+    ),
+  }),
   thinPools: Strict({
     allow: Type.Array(ThinPoolName, {
       ...emptyIfNull,
@@ -200,6 +210,7 @@ export const defaultPolicy: Policy = {
   longWork: { outsideWindow: 'wait', throttle: null },
   placement: { allowTags: [], excludeTags: [], excludeServers: [] },
   balance: { mode: 'plan', minDifferencePercent: 10, intervalSeconds: 604_800, window: null },
+  replace: { auto: 'off', holdSeconds: 300 },
   thinPools: { allow: [], maxSizeBytes: null },
   shares: { maxPercent: 100 },
   rebalance: 'layout',

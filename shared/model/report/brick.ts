@@ -7,6 +7,7 @@ import { Leftover, mostUsageRows } from './brick-usage.ts';
 import { BrickWalk } from './brick-walk.ts';
 import { DamagedFiles } from './damaged-files.ts';
 import { HealInspection } from './heal-entries.ts';
+import { LostDisk } from './lost-disk.ts';
 import { BrickReplica, mostSessions } from './replication.ts';
 
 /** The maximum in a report. */
@@ -62,6 +63,8 @@ export const Brick = Type.Object({
   mountPoint: Nullable(AbsolutePath),
   /** The mount point of an unmounted disk, if `path` is below it on the root filesystem. Missing in reports of older agents. */
   missingDisk: Type.Optional(AbsolutePath),
+  /** Missing if its disk works, if that is unknown, and in reports of older agents. */
+  lostDisk: Type.Optional(LostDisk),
   /** Whether trusted.glusterfs.volume-id on `path` matches the volume. Null if the attribute is unreadable. */
   hasVolumeId: Nullable(Type.Boolean()),
   /** Entries in .glusterfs/indices/xattrop: the pending heals from this brick. Null if unknown. */

@@ -44,6 +44,8 @@ export const Slot = Type.Object({
   entries: Nullable(Type.Array(Type.String({ maxLength: 255 }), { maxItems: 1000 })),
   /** The declared disk of the slot. Null or missing if there is none, or if the privileged process did not respond. */
   disk: Type.Optional(Nullable(SlotDisk)),
+  /** Set after Mortar has released its dead disk, until it has a new one. Its problem is then expected. */
+  isVacant: Type.Optional(Type.Boolean()),
   /** Only for a slot that is offered on the root filesystem. */
   keepFreePercent: Type.Optional(KeepFreePercent),
 });

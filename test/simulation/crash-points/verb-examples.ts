@@ -8,6 +8,7 @@ import { censusExamples } from './census-examples.ts';
 import { choreExamples } from './chore-examples.ts';
 import { copyExamples } from './copy-examples.ts';
 import { blankDisk, type CrashWorld, names, self, stranger, volumeIn } from './crash-world.ts';
+import { diskExamples } from './disk-examples.ts';
 import { glusterdExamples } from './glusterd-examples.ts';
 import { logicalVolumeExamples } from './lvm-examples.ts';
 import { sessionExamples } from './session-examples.ts';
@@ -156,6 +157,7 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
       },
     },
   ],
+  ...diskExamples,
   'provide-disk': logicalVolumeExamples,
   'remove-brick-start': [
     {

@@ -3,7 +3,7 @@ import { assert, present } from '../../../shared/lib/assert.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import { type Answer, plainText } from './answer.ts';
 import { diskAt } from './block-devices.ts';
-import { formatDisk } from './disk.ts';
+import { type Disk, formatDisk } from './disk.ts';
 import { locate, type Machine, makeDirectories, mountOf, writeWhole } from './machine.ts';
 
 /** mkfs.xfs writes its logs and tables before it marks the filesystem as complete. */
@@ -59,9 +59,19 @@ export const diskPrograms: Readonly<Record<string, Program>> = {
     if (machine.isOn && machine.bootedAt === bootedAt) disk.isHalfMade = false;
     return plainText('');
   },
+  mount: (machine, args) =>
+    mountOn(machine, args.at(-1) ?? '', diskAt(machine, args[args.indexOf('--source') + 1] ?? '')),
+  /** Only dead disks are unmounted, and for good. */
+  umount(machine, args) {
+    for (const mounts of [machine.mounts, machine.mountedAtBoot]) {
+      const at = mounts.findIndex(({ mountPoint }) => mountPoint === args.at(-1));
+      if (at >= 0) mounts.splice(at, 1);
+    }
+    return plainText('');
+  },
   systemctl(machine, args) {
     const [verb, unit = ''] = args.filter((word) => !word.startsWith('--'));
-    if (verb === 'daemon-reload') return plainText('');
+    if (verb === 'daemon-reload' || verb === 'disable') return plainText('');
     if (verb === 'show' || isVolumeUnit(machine, unit)) return volumeUnit(verb, unit);
     const { disk, mountPoint } = unitIn(machine, unit);
     if (verb === 'enable') {
@@ -72,19 +82,19 @@ export const diskPrograms: Readonly<Record<string, Program>> = {
       return plainText('');
     }
     assert(verb === 'start', `the simulated systemctl does not know ${verb}`);
-    if (disk?.state === 'hanging') return never;
-    if (!disk || disk.isHalfMade || disk.state === 'failed') {
-      return failure(
-        `Job for ${unit} failed. See "systemctl status ${unit}" and "journalctl -xeu ${unit}" for details.`,
-      );
-    }
-    makeDirectories(machine, mountPoint);
-    if (!machine.mounts.some((mount) => mount.mountPoint === mountPoint)) {
-      machine.mounts.push({ mountPoint, disk, isReadOnly: false });
-    }
-    return plainText('');
+    return mountOn(machine, mountPoint, disk);
   },
 };
+
+function mountOn(machine: Machine, mountPoint: string, disk: Disk | null): Answer | Promise<Answer> {
+  if (disk?.state === 'hanging') return never;
+  if (!disk || disk.isHalfMade || disk.state === 'failed')
+    return failure(`mount: ${mountPoint}: can't read superblock`);
+  makeDirectories(machine, mountPoint);
+  if (!machine.mounts.some((mount) => mount.mountPoint === mountPoint))
+    machine.mounts.push({ mountPoint, disk, isReadOnly: false });
+  return plainText('');
+}
 
 /** Whether the unit mounts a volume. */
 function isVolumeUnit(machine: Machine, unit: string): boolean {

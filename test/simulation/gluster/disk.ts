@@ -60,7 +60,7 @@ export function createDisk(options: {
 }): Disk {
   return {
     ...options,
-    uuid: null,
+    uuid: options.type === null ? null : `00000000-0000-4000-8000-${`${options.deviceId}`.padStart(12, '0')}`,
     isHalfMade: false,
     deviceBytes: options.sizeBytes,
     otherBytes: 0,

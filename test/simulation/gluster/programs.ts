@@ -55,6 +55,9 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
   // The owners, modes, ACLs and flags of directories are not simulated.
   if (program === 'systemd-run' && args.some((word) => /\/run\/mortar-(volume|mount-point)/.test(word)))
     return plainText('');
+  const [wrapped = '', ...words] = args.slice(args.indexOf('--') + 1);
+  if (program === 'systemd-run' && wrapped in diskPrograms)
+    return answerTo(world, daemon, { ...command, file: wrapped, args: words });
   await wait(world.clock, 2);
   if (program === 'nft') {
     if (!machine.isOn) return never;

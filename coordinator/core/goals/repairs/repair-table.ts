@@ -12,7 +12,9 @@ import {
 } from './option-repairs.ts';
 import { copyQuota, raiseQuota } from './quota-repairs.ts';
 import { rejoinPool } from './rejoin-pool.ts';
+import { remountDisk } from './remount-disk.ts';
 import type { Repair } from './repair.ts';
+import { replaceDisk } from './replace-disk.ts';
 import { requestHeal } from './request-heal.ts';
 import { restartSession } from './session-repairs.ts';
 import { resolveSplitBrain } from './split-brain-repair.ts';
@@ -27,6 +29,9 @@ export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
   'files-half-moved': settleHalfMoved,
   'split-brain': resolveSplitBrain,
   'heals-stuck': clearStuckHeals,
+  'disk-failed': replaceDisk,
+  'brick-unmounted': remountDisk,
+  'slot-unmounted': remountDisk,
   'brick-down': startBrick,
   'heal-daemon-down': startHealDaemon,
   'quota-daemon-down': startQuotaDaemon,

@@ -61,6 +61,10 @@ export const policyGroups: readonly Group[] = [
     },
   },
   {
+    title: 'Dead disks',
+    labels: { 'replace.auto': 'Automatic replacement', 'replace.holdSeconds': 'Delay of the replacement' },
+  },
+  {
     title: 'Placement of new bricks',
     labels: {
       'placement.allowTags': 'Allowed slot tags',

@@ -2,6 +2,7 @@
 
 import { minuteMs } from '../../../lib/time.ts';
 import { restartGlusterd } from '../glusterd-commands.ts';
+import { aboutDeadDisks, onDeadDisk } from './dead-disks.ts';
 import { byRepair, type FindingKind } from './finding-kind.ts';
 import { aboutSystemDisk } from './system-disk.ts';
 
@@ -29,6 +30,7 @@ export const aboutBricks = {
     remedy:
       'Mount the disk (systemctl status of its mount unit shows the error), or remove the slot from /etc/mortar/agent.toml or cluster.toml. The slot is not used until then.',
     cases: {
+      ...onDeadDisk,
       'bricks-unknown': {
         cause: 'The disk was missing at boot, or its filesystem needs a repair.',
         remedy:
@@ -38,9 +40,8 @@ export const aboutBricks = {
         cause: 'The disk was missing at boot, or its filesystem needs a repair.',
         remedy:
           'If the disk is lost: mortar replace-brick VOLUME BRICK. Otherwise, mount it and start its bricks.',
-        on: 'SERVER',
-        command: mountAndStart,
-        actions: ['replace-brick'],
+        ...byRepair,
+        actions: ['repair', 'replace-brick'],
       },
     },
   },
@@ -51,6 +52,7 @@ export const aboutBricks = {
     remedy:
       'Correct the slot in /etc/mortar/agent.toml or cluster.toml. Mortar formats only blank disks. The slot is not used until then.',
     cases: {
+      ...onDeadDisk,
       unreadable: {
         cause: 'The disk is failing or does not respond, or the agent cannot check it.',
         remedy:
@@ -79,6 +81,7 @@ export const aboutBricks = {
     ...byRepair,
     actions: ['repair', 'replace-brick'],
     cases: {
+      ...onDeadDisk,
       offline: {
         cause: 'Its server is offline, or cut off from the network.',
         remedy: 'Bring SERVER back online. The brick starts with it.',
@@ -157,9 +160,16 @@ export const aboutBricks = {
     cause:
       'The disk of the brick is not mounted, so the brick directory is missing or on another filesystem, usually the root filesystem.',
     remedy: 'Mount the disk and start the brick. Do not create its directory by hand on the root filesystem.',
-    on: 'SERVER',
-    command: mountAndStart,
+    ...byRepair,
     cases: {
+      'shut-down': {
+        cause:
+          'Writes to a thin volume have failed although its disks can be read, usually because its pool was full.',
+        remedy:
+          'If dmesg shows errors of a disk: mortar replace-brick VOLUME BRICK. Otherwise give the pool room, then mount the filesystem again and start its bricks.',
+        ...byRepair,
+        actions: ['repair', 'replace-brick'],
+      },
       running: {
         cause: 'The brick runs on the root filesystem, but a slot or /etc/fstab expects a disk on MOUNT.',
         remedy:
@@ -200,6 +210,7 @@ export const aboutBricks = {
       'Check the disk on SERVER (dmesg, smartctl -a). Do not disable the detection: clients would read the corrupt copies. The repair saves them, and heals the files from the other bricks.',
     ...byRepair,
   },
+  ...aboutDeadDisks,
   ...aboutSystemDisk,
   'df-too-small': {
     severity: 'warning',

@@ -44,6 +44,7 @@ const obeyer = createObeyer({
     storeDirectory: directory,
     disks: noDisks,
     directories: noDirectories,
+    stateDirectory: '/nonexistent',
     censuses: noCensuses,
     runDirectory: '/nonexistent',
     procDirectory: '/nonexistent',

@@ -94,6 +94,7 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           storeDirectory: directory,
           disks: noDisks,
           directories: noDirectories,
+          stateDirectory: '/nonexistent',
           censuses: noCensuses,
           runDirectory: '/nonexistent',
           procDirectory: '/nonexistent',

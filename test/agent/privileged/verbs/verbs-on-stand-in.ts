@@ -42,6 +42,7 @@ export async function openVerbs(
       storeDirectory: workDirectory,
       disks: noDisks,
       directories: noDirectories,
+      stateDirectory: '/nonexistent',
       censuses: noCensuses,
       runDirectory: '/nonexistent',
       procDirectory: '/nonexistent',

@@ -2,6 +2,7 @@
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { buildState, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
+import { reportingLost, withLostDisk } from '../../../support/clusters/lost-disks.ts';
 import { clusterWith, type findingCases, found, seen, withChange } from './finding-cases.ts';
 
 /** What is found where the first disk of gluster2 is like this. */
@@ -44,6 +45,20 @@ export const diskCases: typeof findingCases = [
         'brick-unknown',
         'gluster2:/bricks/b1/vol1-1',
         'the state of the brick gluster2:/bricks/b1/vol1-1 of vol1 is unknown: its process does not respond',
+      ],
+    ],
+  ],
+  [
+    'a dead disk with two bricks',
+    () =>
+      found(buildState(withLostDisk(), { change: reportingLost('failed') })).filter(
+        ([code]) => code === 'disk-failed',
+      ),
+    [
+      [
+        'disk-failed',
+        'gluster3:/bricks/b1',
+        'the disk /dev/sdb (serial WD-1) of gluster3:/bricks/b1 has failed. Affected volumes: vol1 and vol2',
       ],
     ],
   ],

@@ -1,0 +1,100 @@
+// Finds the blank disk that takes the place of a dead one, and shows the cluster as it will be once a disk is formatted.
+import type { AbsolutePath } from '../../../../shared/model/names.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
+import type { SeenDisk } from '../../../../shared/model/report/disk.ts';
+import { seen } from '../../../../shared/model/report/section.ts';
+import { isBlankDisk } from '../../../../shared/model/report/slot.ts';
+import { filesystemToBe } from '../../cluster/blank-disk.ts';
+import type { Cluster, ClusterServer, ClusterSlot } from '../../cluster/cluster.ts';
+import { slotAt, slotsOfServer } from '../../cluster/cluster-index.ts';
+import type { DiskWithBricks } from '../../cluster/lost-disks.ts';
+import { listed } from '../../cluster/wording.ts';
+import { formatStep } from '../../plans/write-plan.ts';
+
+export type FormatDisk = StepOf<'format-disk'>;
+
+/** The step for a blank disk that is declared for the mount point of `disk`; null if there is none. */
+export function declaredSuccessor(
+  { server, mountPoint }: DiskWithBricks,
+  cluster: Cluster,
+): FormatDisk | null {
+  const slot = slotAt(cluster, server.name, mountPoint)?.slot;
+  if (slot?.disk == null || slot.disk.state === 'mounted') return null;
+  // While the dead disk holds the mount point, only the inventory tells whether the declared one is blank.
+  return isBlankDisk(slot) || findDisk(server, slot.disk)?.isBlank ? formatStep(server.name, slot) : null;
+}
+
+/** The step for the disk that an operator has named, or why it cannot be used. */
+export function namedSuccessor(
+  disk: DiskWithBricks,
+  device: AbsolutePath,
+  cluster: Cluster,
+): FormatDisk | { refusal: string } {
+  const { server, mountPoint, subject } = disk;
+  const slot = slotAt(cluster, server.name, mountPoint)?.slot;
+  if (slot === undefined)
+    return { refusal: `${subject} is not a slot: first add ${mountPoint} to the slots of ${server.name}` };
+  const found = findDisk(server, { device, serial: null });
+  const free = freeDisks(server, cluster);
+  if (found === undefined) {
+    const blank = listed(free.map((each) => each.device)) || 'none';
+    return { refusal: `${server.name} has no disk ${device}; blank there: ${blank}` };
+  }
+  if (found.isBlank !== true) return { refusal: `Mortar formats only blank disks, and ${found.sentence}` };
+  if (slot.disk !== undefined) {
+    const declared = declaredSuccessor(disk, cluster);
+    if (declared !== null && findDisk(server, declared) === found) return declared;
+    return {
+      refusal: `another disk is declared for ${subject}: declare ${device} instead, in cluster.toml or agent.toml, and repeat the repair`,
+    };
+  }
+  if (!free.includes(found))
+    return { refusal: `${device} is declared for another slot: choose that slot with --onto` };
+  const marks = { device, sizeBytes: found.sizeBytes, serial: found.serials[0] ?? null };
+  return {
+    kind: 'format-disk',
+    server: server.name,
+    mountPoint,
+    ...marks,
+    hasPartition: false,
+    isUndeclared: true,
+  };
+}
+
+/** The blank disks of `server` that are declared for no slot. */
+export function freeDisks(server: ClusterServer, cluster: Cluster): SeenDisk[] {
+  const declared = slotsOfServer(cluster, server.name).map(
+    ({ slot }) => slot.disk && findDisk(server, slot.disk),
+  );
+  return disksOf(server).filter((disk) => disk.isBlank === true && !declared.includes(disk));
+}
+
+/** The inventory has only the paths in /dev and /dev/disk/by-id, so the serial number stands in for others. */
+export function findDisk(
+  server: ClusterServer,
+  { device, serial }: { readonly device: string | null; readonly serial: string | null },
+): SeenDisk | undefined {
+  const fitting = disksOf(server).filter(({ serials }) => serial === null || serials.includes(serial));
+  const named = fitting.find((disk) => [disk.device, ...disk.links].some((path) => path === device));
+  return named ?? (serial !== null && fitting.length === 1 ? fitting[0] : undefined);
+}
+
+function disksOf({ state }: ClusterServer): readonly SeenDisk[] {
+  return seen(state.report.sections.inventory) ?? [];
+}
+
+/** `cluster` with an empty filesystem in the slot of `step`. Unlike a blank disk, that can take several bricks. */
+export function afterFormat(cluster: Cluster, step: FormatDisk): Cluster {
+  const old = slotAt(cluster, step.server, step.mountPoint);
+  if (old === undefined) return cluster;
+  const { isHanging: _, ...rest } = old;
+  // No real device has the number 0:0.
+  const deviceNumber = old.slot.disk?.deviceNumber ?? '0:0';
+  const slot = { ...old.slot, problem: null, entries: [], disk: null };
+  const filesystem = filesystemToBe({
+    ...slot,
+    disk: { ...step, state: 'blank', sentence: '', deviceNumber },
+  });
+  const formatted: ClusterSlot = { ...rest, slot, filesystem };
+  return { ...cluster, slots: cluster.slots.map((each) => (each === old ? formatted : each)) };
+}

@@ -1,0 +1,32 @@
+// One finding for each dead disk with bricks. What its slot and its bricks report are consequences (suspects.ts).
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import { describeDevice } from '../../../shared/model/report/lost-disk.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { type DiskWithBricks, lostDisks } from '../cluster/lost-disks.ts';
+import { listed } from '../cluster/wording.ts';
+import { makeFinding } from './make-finding.ts';
+
+export function deadDiskFindings(cluster: Cluster): Finding[] {
+  return [...lostDisks(cluster).values()].filter(({ isDead }) => isDead).map(describeDead);
+}
+
+const superseded = 'is not mounted, and a blank disk is declared in its place';
+const stateWords = {
+  failed: 'has failed',
+  missing: 'is missing',
+  'shut-down': superseded,
+  unmounted: superseded,
+} as const;
+
+function describeDead({ subject, server, lost, bricks }: DiskWithBricks): Finding {
+  const volumes = [...new Set(bricks.map(({ volume }) => volume.volume))];
+  const single = volumes.filter(({ kind }) => kind === 'distribute').map(({ name }) => name);
+  const disk = lost === undefined ? 'the disk' : `the disk ${describeDevice(lost)}`;
+  const sentence = [
+    `${disk} of ${subject} ${stateWords[lost?.state ?? 'unmounted']}`,
+    `Affected volumes: ${listed(volumes.map(({ name }) => name))}`,
+    ...(single.length === 0 ? [] : [`It has the only copy of files of ${listed(single)}`]),
+  ].join('. ');
+  const as = single.length === volumes.length ? 'without-copies' : undefined;
+  return makeFinding('disk-failed', subject, sentence, { as, SERVER: server.name });
+}

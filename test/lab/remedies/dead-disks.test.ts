@@ -1,0 +1,172 @@
+// Disks die under a replicated and a dispersed volume while a client writes to both. The first subvolume of each loses one disk after the
+// other, so in the end its files are read only from healed bricks.
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact, expectVerified } from '../machinery/clients/expect-intact.ts';
+import { makeVolume, mountCommand } from '../machinery/cluster/volume.ts';
+import { describeLab } from '../machinery/describe-lab.ts';
+import { applyToml, hostTables, typeMortar, untilFindings } from '../machinery/operator/terminal.ts';
+import { stopMountUnit, unmount } from '../machinery/servers/unmount.ts';
+import { type MortarLab, planLimitMs, startMortarLab, untilReported, writerProgram } from '../mortar.ts';
+import { runRepair } from './run-repair.ts';
+import { killBrick, mebibyte } from './trouble.ts';
+
+const volumes = { copies: 'replica 3', parts: 'disperse 2+1' } as const;
+const names = Object.keys(volumes);
+const diskSizeBytes = 1024 * mebibyte;
+const twoHeals = { timeout: 3 * planLimitMs };
+
+describeLab('a dead disk', () => {
+  let mortar: MortarLab;
+  const on = (server: number, script: string): Promise<string> => mortar.lab.server(server).sh(script);
+  const write = (name: string, bytes: number, bytesPerSecond: number): Promise<string> =>
+    on(1, `${writerProgram} write /mnt/${name} /root/${name} ${bytes} ${bytesPerSecond}`);
+  const declareDisk = (device: string): Promise<void> =>
+    applyToml(
+      mortar,
+      `${hostTables('servers', mortar.lab.servers)}[[servers.disks]]\ndevice = "${device}"\nsize = ${diskSizeBytes}\nmount = "/bricks/b4"\n`,
+    );
+
+  beforeAll(async () => {
+    mortar = await startMortarLab({
+      name: 'dead-disks',
+      servers: 3,
+      disks: 5,
+      diskSizeBytes,
+      blankSlots: ['/bricks/b3'],
+    });
+    const { servers } = mortar.lab;
+    await on(
+      2,
+      `${stopMountUnit('bricks-b1.mount')}; systemctl disable -q bricks-b1.mount; rm /etc/systemd/system/bricks-b1.mount
+      mkfs.ext4 -q -F /dev/vdb; echo '/dev/vdb /bricks/b1 ext4 defaults 0 2' >>/etc/fstab; systemctl daemon-reload; mount /bricks/b1`,
+    );
+    for (const [name, shape] of Object.entries(volumes)) {
+      await makeVolume(servers, { name, shape, slot: '/bricks/b1' });
+      await write(name, 10 * mebibyte, 1e9);
+      await on(
+        1,
+        `gluster volume add-brick ${name} ${servers.map(({ host }) => `${host}:/bricks/b2/${name}-2`).join(' ')}`,
+      );
+      await untilReported(mortar, name, 6);
+    }
+    // After this, a replacement breaks get-state.
+    await on(1, 'gluster volume rebalance copies fix-layout start');
+    await declareDisk('/dev/vde');
+    await mortar.until('the declared disk', () => on(3, 'findmnt /bricks/b4'));
+  });
+  afterAll(() => mortar?.stop());
+
+  /** Runs `repair` under the writers. Afterwards, all files must be right, and no finding about disks and bricks may be left. */
+  async function whileWriting(repair: () => Promise<void>): Promise<void> {
+    for (const name of names) {
+      await on(
+        1,
+        `rm -f /root/${name}.stop /root/${name}.end
+        systemd-run -q -p StandardOutput=file:/root/${name}.end ${writerProgram} write /mnt/${name} /root/${name} 1e12 ${mebibyte / 4}`,
+      );
+    }
+    await repair().finally(() => on(1, `touch ${names.map((name) => `/root/${name}.stop`).join(' ')}`));
+    for (const name of names) {
+      const end = await mortar.until('the end of the writer', () => on(1, `grep written /root/${name}.end`));
+      expect(JSON.parse(end)).toMatchObject({ error: null });
+      await on(1, `${unmount(`/mnt/${name}`)}; ${mountCommand(mortar.lab.server(1), name, `/mnt/${name}`)}`);
+      await expectVerified(on(1, `${writerProgram} verify /mnt/${name} /root/${name}`));
+    }
+    await expect
+      .poll(() => typeMortar(mortar, 'findings'), { timeout: 120_000, interval: 2_000 })
+      .not.toMatch(/^\S+ +(disk-|slot-|brick-|plan-|get-state|not-as-declared)/m);
+  }
+
+  async function expectOneFinding(subject: string, device: string): Promise<void> {
+    await untilFindings(mortar, 'disk-failed', [subject]);
+    const health = await typeMortar(mortar, 'health');
+    expect(health.match(/^critical \S+ \S+/gm)).toEqual([`critical disk-failed ${subject}`]);
+    expect(health).toContain(`the disk ${device} of ${subject} has failed`);
+    expect(health).toContain(`mortar repair disk-failed ${subject}`);
+  }
+
+  test('with ext4 from fstab, whose device has vanished, is replaced in its place', twoHeals, () =>
+    whileWriting(async () => {
+      mortar.lab.server(2).growDisk(1, 0);
+      await expectOneFinding('gluster2:/bricks/b1', '/dev/vdb');
+      const preview = await runRepair(mortar, ['disk-failed', 'gluster2:/bricks/b1', '--device', '/dev/vde']);
+      expect(preview).toContain('/dev/vde is formatted');
+      expect(await on(2, 'findmnt -no SOURCE /bricks/b1; ls /bricks/b1')).toBe(
+        '/dev/vde\ncopies-2\nparts-2\n',
+      );
+      expect(await on(2, 'grep /bricks/b1 /etc/fstab')).toMatch(/^# /);
+    }),
+  );
+
+  test('with XFS is replaced by a spare slot', twoHeals, () =>
+    whileWriting(async () => {
+      await on(3, 'xfs_io -x -c shutdown /bricks/b1');
+      await expectOneFinding('gluster3:/bricks/b1', '/dev/vdb');
+      await runRepair(mortar, ['disk-failed', 'gluster3:/bricks/b1', '--onto', 'gluster3:/bricks/b4']);
+      await expectIntact(async () =>
+        expect(await on(3, 'mount -m /dev/vdb /mnt/old; ls /mnt/old')).toBe('copies-1\nparts-1\n'),
+      );
+    }),
+  );
+
+  test('that is declared is replaced by the disk that is declared instead', twoHeals, () =>
+    whileWriting(async () => {
+      await on(3, 'xfs_io -x -c shutdown /bricks/b4');
+      await expectOneFinding('gluster3:/bricks/b4', '/dev/vde');
+      await declareDisk('/dev/vdf');
+      await mortar.until('its report', async () =>
+        JSON.stringify(await mortar.get('/v1/slots')).includes('/dev/vdf'),
+      );
+      expect(await runRepair(mortar, ['disk-failed', 'gluster3:/bricks/b4'])).toContain(
+        '/dev/vdf is formatted',
+      );
+      expect(await on(3, 'findmnt -no SOURCE /bricks/b4')).toBe('/dev/vdf\n');
+    }),
+  );
+
+  test('is replaced automatically by a blank spare, despite a mark for it that never heals', twoHeals, () =>
+    whileWriting(async () => {
+      for (const name of names)
+        await typeMortar(mortar, `policy ${name} --set replace.auto=on --set replace.holdSeconds=5`);
+      await on(
+        2,
+        `cd /bricks/b1/copies-*/.glusterfs; id=ab12cd34-0000-4000-8000-000000000001
+        mkdir -p ab/12; echo x >ab/12/$id; touch indices/xattrop/$id
+        setfattr -n trusted.afr.copies-client-0 -v 0x000000010000000000000000 ab/12/$id`,
+      );
+      await on(1, 'xfs_io -x -c shutdown /bricks/b1');
+      await expect
+        .poll(async () => (await mortar.get('/v1/plans')).items, {
+          timeout: 2 * planLimitMs,
+          interval: 2_000,
+        })
+        .toContainEqual(
+          expect.objectContaining({
+            id: expect.stringMatching(/^repair-\d/),
+            status: 'done',
+            approvedBy: 'policy',
+          }),
+        );
+      expect(await on(1, 'ls /bricks/b3')).toBe('copies-1\nparts-1\n');
+    }),
+  );
+
+  test('is told from one that is only unmounted, which is mounted again without a unit', async () => {
+    await on(1, 'mkfs.xfs -q /dev/vdf; mount -m -o noatime /dev/vdf /srv/own; mkdir /srv/own/deep');
+    await makeVolume(mortar.lab.servers, { name: 'single', shape: 'distribute', slot: '/srv/own/deep' });
+    await write('single', mebibyte, 1e9);
+    await untilReported(mortar, 'single', 1);
+    await killBrick(mortar.lab.server(1), 'single');
+    await on(
+      1,
+      `systemctl stop mortar-privileged; ${unmount('/srv/own')}; systemctl start mortar-privileged mortar-agent`,
+    );
+
+    expect(await runRepair(mortar, ['brick-unmounted', 'gluster1:/srv/own/deep/single-1'])).toContain(
+      '/dev/vdf',
+    );
+    expect(await on(1, 'findmnt -no OPTIONS /srv/own')).toContain('noatime');
+    await mortar.until('the client to reconnect', () => on(1, 'ls /mnt/single'));
+    await expectVerified(on(1, `${writerProgram} verify /mnt/single /root/single`));
+  });
+});
