@@ -131,6 +131,7 @@ const worlds = {
     volumes: volumeOn(1, 5),
     byHand: [
       'quota vol1 enable',
+      'set vol1 features.quota-deem-statfs off',
       `quota vol1 limit-usage / ${sizeBytes}`,
       'add-brick vol1 g1:/bricks/d2/vol1',
     ],
