@@ -273,9 +273,11 @@ export const slowTests = {
     ['lab/health/space', 80, 'shard'],
     ['lab/resilience/recovery', 100, 'shard'],
   ],
-  // These run without other labs. They kill labs and look at the remains, print times, or wait for mounts that time out on busy disks.
+  // These run without other labs. They kill labs and look at the remains, print times, emulate a processor, or wait for mounts that time out on busy disks.
   'lab-alone': [
     ['lab/disks/format-disk', 150, 'gate'],
+    ['lab/disks/own-kernel', 360, 'shard'],
+    ['lab/disks/snapshots', 330, 'shard'],
     ['lab/disks/thin-pools', 600, 'shard'],
     ['lab/resilience/storm', 90, 'shard'],
     ['lab/self-tests/lab', 100, 'shard'],

@@ -12,6 +12,7 @@ import {
   type SilentFilesystem,
 } from '../../shared/model/report/filesystem.ts';
 import { glusterdStore } from '../../shared/model/report/gluster.ts';
+import { isSnapshotPath } from '../../shared/model/volume/volume-snapshot.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import { describeFailure } from '../../shared/runtime/failures.ts';
 import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';
@@ -70,6 +71,7 @@ export function chooseMounts(table: MountTable, holders: ReadonlySet<string>): M
   const chosen: Mount[] = [];
   const store = table.mountOf(glusterdStore);
   for (const mount of sortedByText(table.visible, (mount) => mount.mountPoint)) {
+    if (isSnapshotPath(mount.mountPoint) && !holders.has(mount.mountPoint)) continue;
     // Except on btrfs, a mounted subdirectory is a bind mount, usually for a container.
     const isWhole = mount.root === '/' || mount.type === 'btrfs';
     const isFirst = isWhole && brickFilesystemTypes.has(mount.type) && !devices.has(mount.deviceNumber);

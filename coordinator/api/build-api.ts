@@ -49,6 +49,7 @@ import { addServerRoutes } from './routes/servers.ts';
 import { addShareRoutes } from './routes/shares.ts';
 import { addSigningKeyRoutes } from './routes/signing-key.ts';
 import { addSlotRoutes } from './routes/slots.ts';
+import { addSnapshotRoutes } from './routes/snapshots.ts';
 import { addUsageRoutes } from './routes/usage.ts';
 import { addVolumeRoutes } from './routes/volumes.ts';
 import { addZoneRoutes } from './routes/zones.ts';
@@ -79,6 +80,7 @@ const routes = [
   addBrickRoutes,
   addMountRoutes,
   addRiskRoutes,
+  addSnapshotRoutes,
   addHealRoutes,
   addUsageRoutes,
   addVolumeRoutes,

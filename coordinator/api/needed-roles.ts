@@ -32,6 +32,8 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   listMounts: 'viewer',
   getUsage: 'viewer',
   listRisks: 'viewer',
+  listSnapshots: 'viewer',
+  getSnapshots: 'viewer',
   listHeals: 'viewer',
   listVolumes: 'viewer',
   listShares: 'viewer',

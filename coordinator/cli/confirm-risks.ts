@@ -1,6 +1,6 @@
-// Asks before a change cuts off clients. A script cannot answer, so its command is the consent, and the risks are printed with the result.
+// Asks before a change cuts off clients or deletes a snapshot. A script cannot answer, so its command is the consent.
 import { MortarError } from '../../shared/lib/errors.ts';
-import type { Risk } from '../../shared/model/plan/risk.ts';
+import type { Risk, RiskCode } from '../../shared/model/plan/risk.ts';
 import { renderRisks } from './render-risks.ts';
 import type { Run } from './run.ts';
 
@@ -9,6 +9,8 @@ interface Preview {
   readonly risks?: readonly Risk[];
   readonly hash: string;
 }
+
+const askedRisks: readonly RiskCode[] = ['clients-cut-off', 'clients-unknown', 'snapshot-deleted'];
 
 export const yesHelp = 'Do not ask before connected clients are cut off';
 
@@ -23,8 +25,7 @@ export async function confirmRisks(
   const { yes, shown } = command.opts<{ yes?: true; shown?: string }>();
   if (yes === true || shown !== undefined || terminal.ask === undefined) return shown;
   const preview = await look();
-  if (!preview?.risks?.some(({ code }) => code === 'clients-cut-off' || code === 'clients-unknown'))
-    return undefined;
+  if (!preview?.risks?.some(({ code }) => askedRisks.includes(code))) return undefined;
   terminal.complain(renderRisks(preview.risks));
   if (/^y(es)?$/i.test((await terminal.ask('Continue? [y/N] ')).trim())) return preview.hash;
   throw new MortarError('conflict', 'not confirmed: nothing was changed');

@@ -36,6 +36,8 @@ import { addServersCommand } from './commands/servers.ts';
 import { addShareCommand } from './commands/share.ts';
 import { addShareList } from './commands/shares.ts';
 import { addSlotsCommand } from './commands/slots.ts';
+import { addSnapshotCommand } from './commands/snapshot.ts';
+import { addSnapshotList } from './commands/snapshots.ts';
 import { addStatusCommand } from './commands/status.ts';
 import { addTokenCommands } from './commands/token.ts';
 import { addTopCommand } from './commands/top.ts';
@@ -98,6 +100,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
     addBricksCommand,
     addMountsCommand,
     addShareList,
+    addSnapshotList,
     addMeshCommand,
     addJournalCommand,
     addEventsCommand,
@@ -111,6 +114,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
     addVolumeChangeCommands,
     addServerChangeCommands,
     addShareCommand,
+    addSnapshotCommand,
     addMaintenanceCommand,
     addFreezeCommands,
   ],

@@ -145,7 +145,8 @@ export async function openRun(
       const empty = answer.items.length === 0 ? none : `No matching rows${place}.\n`;
       const advice = sheet.width === null || !headers ? '' : adviseWide(fields, items);
       const table = renderList({ fields, empty }, items, sheet.width, headers);
-      terminal.write(fold(table + advice, sheet.width));
+      const footer = list.footer === undefined || !headers ? '' : `\n${list.footer}`;
+      terminal.write(fold(table + advice + footer, sheet.width));
     },
     async showAll<Item>(path: string, list: List<Item>, query?: Query) {
       await run.showList({ items: await client.list<Item>(path, query) }, list);

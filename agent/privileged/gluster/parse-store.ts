@@ -2,6 +2,7 @@
 // id, version, cksum) have diverged. `info` also contains the volume's password, which is never returned.
 import { mostSessions } from '../../../shared/model/report/replication.ts';
 import { isTaskActive, type UnsupportedPart } from '../../../shared/model/volume/volume.ts';
+import type { VolumeSnapshot } from '../../../shared/model/volume/volume-snapshot.ts';
 import type { StateRebalance } from './parse-get-state.ts';
 import { badOutput, nullUuid, parseCount, parseUuid, requireSize } from './strict-text.ts';
 import { rebalanceTexts } from './volume-words.ts';
@@ -78,6 +79,31 @@ export function parseNodeState(text: string): StateRebalance {
     bytes: isCounted ? need('size', parseCount) : null,
     isReset,
   };
+}
+
+/** The description by which the schedule knows its own snapshots, even after the coordinator has lost its state. */
+export const scheduledDescription = 'Scheduled by Mortar';
+
+export interface StoredSnapshot {
+  readonly volume: string;
+  readonly snapshot: VolumeSnapshot;
+}
+
+/** The `status` of a snapshot that is complete, and of a volume that is started. */
+const [snapshotInUse, volumeStarted] = [2, 1];
+
+/** Parses the `info` of a snapshot and that of its own volume; null while it is being created. Throws `bad-output`. */
+export function parseSnapshot(name: string, info: string, volumeInfo: string): StoredSnapshot | null {
+  const file = `snaps/${name}/info`;
+  if (needLine(info, 'status', file, parseCount) < snapshotInUse) return null;
+  const snapshot = {
+    name,
+    id: needLine(info, 'snap-id', file, parseUuid),
+    createdAt: needLine(info, 'time-stamp', file, parseCount) * 1000,
+    isScheduled: info.includes(`\ndesc=${scheduledDescription}\n`),
+    isActive: needLine(volumeInfo, 'status', file, parseCount) === volumeStarted,
+  };
+  return { volume: needLine(volumeInfo, 'parent_volname', file, String), snapshot };
 }
 
 /** The other volume of a session, as an operator typed it. */

@@ -10,12 +10,16 @@ export const glusterType = 'fuse.glusterfs';
  */
 const momentary = /^\/tmp\/(mnt|S13create-subdir-mounts\.sh\.)[A-Za-z0-9]{6}$|^(\/var)?\/run\/gluster\//;
 
-export function isGlusterMount({ type, mountPoint }: Mount): boolean {
-  return type === glusterType && !momentary.test(mountPoint);
+/** GlusterFS reads this as a snapshot, and never as a directory of a volume called "snaps". */
+const ofSnapshot = /:\/?snaps\/[^/]+\/[^/]+$/;
+
+export function isGlusterMount({ type, mountPoint, source }: Mount): boolean {
+  return type === glusterType && !momentary.test(mountPoint) && !ofSnapshot.test(source);
 }
 
 /** Returns `films` for `alpha:/films` and `alpha:films/sub`; null if `source` is not a Gluster volume. */
 export function volumeOfSource(source: string): string | null {
+  if (ofSnapshot.test(source)) return null;
   return /:\/?([A-Za-z0-9_-]+)(\/.*)?$/.exec(source)?.[1] ?? null;
 }
 

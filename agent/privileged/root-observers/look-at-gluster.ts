@@ -13,6 +13,7 @@ import { type EntryNames, keepAtMost, readEach } from '../gluster/read-each.ts';
 import { nullUuid } from '../gluster/strict-text.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
 import { blamePeerFiles } from '../glusterd/peer-files.ts';
+import { readSnapshots } from '../read-snapshots.ts';
 import type { GlusterdState } from '../read-state.ts';
 import {
   expectGlusterd,
@@ -56,10 +57,22 @@ export async function lookAtGluster(edges: GlusterEdges): Promise<Gluster> {
       // Only get-state lists the services. A pid file that cannot be read must not hide the volumes.
       const isQuotaServed = state.isQuotaServed ?? (await isQuotaDaemonUp(edges).catch(() => null));
       const quorum = quorumIn(await readPoolOptions(edges));
-      return fitting(validGluster, { ...glusterIn(version, { ...state, isQuotaServed }, store), ...quorum });
+      const found = { ...glusterIn(version, { ...state, isQuotaServed }, store), ...quorum };
+      return withSnapshots(fitting(validGluster, found), edges);
     }
     await wait(clock, changingDelayMs);
   }
+}
+
+/** Snapshots that cannot be read or reported stay unknown, and do not hide their volumes. */
+async function withSnapshots(gluster: Gluster, edges: GlusterEdges): Promise<Gluster> {
+  const all = await readSnapshots(edges).catch(() => null);
+  if (all === null) return gluster;
+  const volumes = gluster.volumes.map((volume) => {
+    const whole = { ...volume, snapshots: all.get(volume.name) ?? [] };
+    return whole.snapshots.length === 0 || validVolume.Check(whole) ? whole : volume;
+  });
+  return { ...gluster, volumes };
 }
 
 /** Whether glusterd has a volume or brick that is not in its store yet. */

@@ -28,6 +28,7 @@ import { restorePeers } from './restore-peers.ts';
 import { createSession, startSession } from './session.ts';
 import { setOption, setThrottle } from './set-option.ts';
 import { setShare } from './set-share.ts';
+import { createSnapshot, deleteSnapshot } from './snapshots.ts';
 import { startGlusterd } from './start-glusterd.ts';
 import { startVolume } from './start-volume.ts';
 import { steerFiles } from './steer-files.ts';
@@ -70,6 +71,8 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'set-share': setShare,
   'create-session': createSession,
   'start-session': startSession,
+  'create-snapshot': createSnapshot,
+  'delete-snapshot': deleteSnapshot,
   'save-copies': saveCopies,
   'discard-copies': discardCopies,
   'heal-entries': healEntries,

@@ -7,13 +7,25 @@ import { BrickName } from '../../../shared/model/plan/goal.ts';
 import { ReplicaTarget } from '../../../shared/model/report/replication.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import { throttles } from '../../../shared/model/volume/throttles.ts';
+import { whyNoSnapshotName } from '../../../shared/model/volume/volume-snapshot.ts';
 import type { PlanRequest } from '../../core/plans/plan-request.ts';
 
 export const PlanRequestBody = Strict({
-  goal: OneOf(['grow', 'replace-brick', 'shrink', 'rebalance', 'geo-replicate'] as const, {
-    description:
-      '`replace-brick` requires `brick` and accepts `onto`, the place for the new brick; `shrink` accepts `subvolume`; `rebalance` accepts `layoutOnly` or `throttle`; `geo-replicate` requires `target` and accepts `from`',
-  }),
+  goal: OneOf(
+    [
+      'grow',
+      'replace-brick',
+      'shrink',
+      'rebalance',
+      'geo-replicate',
+      'create-snapshot',
+      'delete-snapshot',
+    ] as const,
+    {
+      description:
+        '`replace-brick` requires `brick` and accepts `onto`, the place for the new brick; `shrink` accepts `subvolume`; `rebalance` accepts `layoutOnly` or `throttle`; `geo-replicate` requires `target` and accepts `from`; `create-snapshot` accepts `snapshot`, and `delete-snapshot` requires it',
+    },
+  ),
   brick: Type.Optional(BrickName),
   onto: Type.Optional(Strict({ server: ServerName, slot: Type.Optional(AbsolutePath) })),
   subvolume: Type.Optional(Type.Integer({ minimum: 0, description: 'Index of a subvolume, from 0' })),
@@ -25,6 +37,7 @@ export const PlanRequestBody = Strict({
   ),
   target: Type.Optional(Strict(ReplicaTarget.properties)),
   from: Type.Optional(ServerName),
+  snapshot: Type.Optional(Type.String({ maxLength: 255, description: 'Name of the snapshot' })),
   propose: Type.Optional(Type.Boolean({ description: 'Create the plan, pending approval' })),
 });
 export type PlanRequestBody = Static<typeof PlanRequestBody>;
@@ -34,7 +47,7 @@ export function planRequestIn(
   volume: VolumeName,
   { goal, propose: _, ...fields }: PlanRequestBody,
 ): PlanRequest {
-  const { brick, onto, subvolume, layoutOnly, throttle, target, from } = fields;
+  const { brick, onto, subvolume, layoutOnly, throttle, target, from, snapshot } = fields;
   switch (goal) {
     case 'grow':
       refuse(goal, fields);
@@ -51,6 +64,17 @@ export function planRequestIn(
       refuse(goal, { ...fields, target: undefined, from: undefined });
       if (target === undefined) throw new MortarError('bad-input', 'the goal geo-replicate requires target');
       return { kind: goal, volume, target, from: from ?? null };
+    case 'create-snapshot': {
+      refuse(goal, { ...fields, snapshot: undefined });
+      const why = snapshot === undefined ? null : whyNoSnapshotName(snapshot);
+      if (why !== null) throw new MortarError('bad-input', `invalid snapshot name "${snapshot}": ${why}`);
+      return { kind: goal, volume, snapshot: snapshot ?? null };
+    }
+    case 'delete-snapshot':
+      refuse(goal, { ...fields, snapshot: undefined });
+      if (snapshot === undefined)
+        throw new MortarError('bad-input', 'the goal delete-snapshot requires snapshot');
+      return { kind: goal, volume, snapshot };
     case 'replace-brick':
       refuse(goal, { ...fields, brick: undefined, onto: undefined });
       if (brick === undefined) throw new MortarError('bad-input', 'the goal replace-brick requires brick');

@@ -63,7 +63,7 @@ function renderReasons(decision: Omit<Verdict, 'volume'>): string {
     .join('');
 }
 
-function renderPreview(preview: PreviewView, width: number | null, isWide: boolean): string {
+export function renderPreview(preview: PreviewView, width: number | null, isWide: boolean): string {
   const { decision, plan, proposed, guidance } = preview;
   const effect = plan === null ? '' : renderEffect(preview, plan, width, isWide);
   const parts = [

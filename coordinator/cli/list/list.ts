@@ -39,6 +39,8 @@ export interface List<Item> {
   readonly isLog?: true;
   /** The text for a list without items. */
   readonly empty: string;
+  /** Text for people below the table. */
+  readonly footer?: string;
   /** Whether the list is also empty while the volumes cannot be read. */
   readonly needsVolumes?: true;
 }

@@ -19,6 +19,7 @@ import { policyOf } from '../plans/policy-of.ts';
 import { dueMarks } from './mark-directories.ts';
 import { dueReclaims, withFreeSpace } from './reclaim-space.ts';
 import { duePoolChores } from './relieve-thin-pools.ts';
+import { dueSnapshots } from './schedule-snapshots.ts';
 import { dueCensusTasks } from './take-census.ts';
 
 /** The chores of `state` that still matter, with those that are ordered now. */
@@ -39,6 +40,7 @@ export function orderChores(state: State, cluster: Cluster): Chores {
     ...dueReclaims(state, cluster, chores),
     ...dueCensusTasks(state, cluster, chores),
     ...dueMarks(state, cluster, chores),
+    ...dueSnapshots(state, cluster, chores),
   ]) {
     const ticket = serverNamed(cluster, step.server)?.state.report.ticket;
     if (ticket === undefined || busy.has(laneOn(step))) continue;
@@ -46,7 +48,8 @@ export function orderChores(state: State, cluster: Cluster): Chores {
     const order = { ...orderOf(step, state.epoch, now), ticket };
     const last = chores.get(subjectOf(step));
     const streak = last !== undefined && now - last.order.issuedAt < usualRestMs ? last.streak + 1 : 0;
-    chores.set(subjectOf(step), withFreeSpace({ order, outcome: null, streak }, cluster));
+    const isRetry = last !== undefined && last.outcome?.kind !== 'done';
+    chores.set(subjectOf(step), withFreeSpace({ order, outcome: null, streak, isRetry }, cluster));
   }
   return chores;
 }

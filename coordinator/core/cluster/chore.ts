@@ -8,13 +8,17 @@ import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { poolSubject } from './pools-in-use.ts';
 
 type PoolChoreKind = 'trim-thin-pool' | 'extend-thin-pool';
-export type ChoreStep = StepOf<'reclaim-space' | 'mark-directories' | 'take-census' | PoolChoreKind>;
+export type ChoreStep = StepOf<
+  'reclaim-space' | 'mark-directories' | 'create-snapshot' | 'delete-snapshot' | 'take-census' | PoolChoreKind
+>;
 
 export interface Chore {
   readonly order: Order & { readonly step: ChoreStep };
   readonly outcome: Outcome | null;
   /** How many chores of its subject came right before it, less than `usualRestMs` apart. */
   readonly streak: number;
+  /** Set if the one before it did not succeed. */
+  readonly isRetry?: boolean;
   /** For reclaimed space: the most that its filesystem has had free since the order. */
   readonly mostFreeBytes?: number;
 }
@@ -33,6 +37,7 @@ export function poolChoreSubject(kind: PoolChoreKind, pool: string): string {
 }
 
 export function subjectOf(step: ChoreStep): string {
+  if ('snapshot' in step) return `${step.kind} ${step.volumeId}`;
   if (step.kind === 'take-census') return `census ${step.server}:${step.path}`;
   if ('pool' in step) return poolChoreSubject(step.kind, poolSubject(step.server, step.pool));
   return step.kind === 'reclaim-space' ? `${step.server}:${step.mountPoint}` : step.volumeId;

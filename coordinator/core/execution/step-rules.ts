@@ -36,6 +36,7 @@ import {
 import { createSessionRule, startSessionRule } from './session-rules.ts';
 import { setShareRule } from './set-share-rule.ts';
 import { setOptionRule, setThrottleRule, startVolumeRule } from './setting-rules.ts';
+import { createSnapshotRule, deleteSnapshotRule } from './snapshot-rules.ts';
 import { steerRule } from './steer-rule.ts';
 import type { StepRule } from './step-rule.ts';
 import { upkeepRules } from './upkeep-rules.ts';
@@ -75,6 +76,8 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'set-share': setShareRule,
   'create-session': createSessionRule,
   'start-session': startSessionRule,
+  'create-snapshot': createSnapshotRule,
+  'delete-snapshot': deleteSnapshotRule,
   'save-copies': saveCopiesRule,
   'discard-copies': discardCopiesRule,
   'heal-entries': healEntriesRule,

@@ -8,6 +8,7 @@ import type { Slot } from '../../../shared/model/report/slot.ts';
 import { bricksOf, type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
+import { whyOriginalDiskNeeded } from '../hazards/original-disk-needed.ts';
 
 interface DiskOnServer {
   readonly server: ServerName;
@@ -36,7 +37,7 @@ export function whyMayHoldData(cluster: Cluster, place: DiskOnServer): string | 
   const slot = slotAt(cluster, name, mountPoint)?.slot;
   if (slot?.problem?.code === 'unreadable')
     return `the state of the disk is unknown: ${slot.problem.sentence}`;
-  return isMounted(cluster, place) ? null : whyUsedElsewhere(slot);
+  return whyOriginalDiskNeeded(cluster, name) ?? (isMounted(cluster, place) ? null : whyUsedElsewhere(slot));
 }
 
 /** Why the use of the disks of the server called `name` is unknown; null if all of it was read. A full list may lack entries. */

@@ -26,6 +26,7 @@ import { retireGoal } from './retire-goal.ts';
 import { setOptionsGoal } from './set-options-goal.ts';
 import { setSharesGoal } from './set-shares-goal.ts';
 import { shrinkGoal } from './shrink-goal.ts';
+import { createSnapshotGoal, deleteSnapshotGoal } from './snapshot-goals.ts';
 
 const goalRules: { readonly [K in GoalKind]: GoalRule<K> } = {
   grow: growGoal,
@@ -41,6 +42,8 @@ const goalRules: { readonly [K in GoalKind]: GoalRule<K> } = {
   'set-options': setOptionsGoal,
   'set-shares': setSharesGoal,
   'geo-replicate': geoReplicateGoal,
+  'create-snapshot': createSnapshotGoal,
+  'delete-snapshot': deleteSnapshotGoal,
   repair: repairGoal,
 };
 

@@ -23,11 +23,14 @@ import { mixedVersions } from './mixed-versions.ts';
 import { modeForced } from './mode-forced.ts';
 import { movesLimited } from './moves-limited.ts';
 import { newFilesUnreadable } from './new-files-unreadable.ts';
+import { originalDiskNeeded } from './original-disk-needed.ts';
 import { quotasUnsafe } from './quotas-unsafe.ts';
 import { rebalanceDeletesFiles } from './rebalance-deletes-files.ts';
+import { restoreRevertsBricks } from './restore-reverts-bricks.ts';
 import { rootAttributesLost } from './root-attributes-lost.ts';
 import { shardsCorrupted } from './shards-corrupted.ts';
 import { shardsDiverted } from './shards-diverted.ts';
+import { snapshotsFillPool } from './snapshots-fill-pool.ts';
 import { thinArbiter } from './thin-arbiter.ts';
 import { unsafeOptions } from './unsafe-options.ts';
 import { writesLostAfterChmod } from './writes-lost-after-chmod.ts';
@@ -63,4 +66,7 @@ export const hazardTable: readonly Hazard[] = [
   directoriesUnlisted,
   newFilesUnreadable,
   lookupsHang,
+  snapshotsFillPool,
+  restoreRevertsBricks,
+  originalDiskNeeded,
 ];

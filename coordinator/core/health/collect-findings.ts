@@ -28,6 +28,7 @@ import { redundancyFindings } from './redundancy-findings.ts';
 import { replicationFindings } from './replication-findings.ts';
 import { reportFindings } from './report-findings.ts';
 import { serverFindings } from './server-findings.ts';
+import { snapshotFindings } from './snapshot-findings.ts';
 import { systemDiskFindings } from './system-disk-findings.ts';
 import { thinPoolFindings } from './thin-pool-findings.ts';
 import { traceCauses } from './trace-causes.ts';
@@ -62,6 +63,7 @@ export function collectFindings(
     ...volumeFindings(state, cluster, conclusions),
     ...clientFindings(state, cluster),
     ...replicationFindings(cluster),
+    ...snapshotFindings(state, cluster),
     ...accountFindings(state, cluster),
     ...nameFindings(cluster),
     ...configurationFindings(state, cluster),

@@ -49,6 +49,8 @@ const stepsFor: { readonly [K in GoalKind]: readonly StepKind[] } = {
   'set-options': ['set-option', 'start-volume'],
   'set-shares': ['set-share', 'set-option'],
   'geo-replicate': replicating,
+  'create-snapshot': ['create-snapshot'],
+  'delete-snapshot': ['delete-snapshot'],
   // Each repair names its own.
   repair: [],
 };

@@ -1,4 +1,4 @@
-// The risks of steps that format or delete a disk. Each disk is named.
+// The risks of steps that format a disk, or delete a disk or a snapshot. Each one is named.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
@@ -8,6 +8,11 @@ import { slotAt } from '../cluster/cluster-index.ts';
 export function diskRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
   return steps.flatMap((step) => {
     if (step.kind === 'format-disk') return riskOf('disk-formatted', warnOfFormat(step, cluster));
+    if (step.kind === 'delete-snapshot')
+      return riskOf(
+        'snapshot-deleted',
+        `${step.snapshot} will be deleted: files that exist only in it are lost, and its mounts stop working`,
+      );
     if (step.kind !== 'provide-disk' || step.sizeBytes !== null) return [];
     return riskOf(
       'disk-deleted',

@@ -52,6 +52,9 @@ export type PlanRequest =
   | { readonly kind: 'set-options'; readonly volume: VolumeName }
   /** Give the shares of a volume their sizes and clients. */
   | { readonly kind: 'set-shares'; readonly volume: VolumeName }
+  /** Null names it after the volume and the time. */
+  | { readonly kind: 'create-snapshot'; readonly volume: VolumeName; readonly snapshot: string | null }
+  | { readonly kind: 'delete-snapshot'; readonly volume: VolumeName; readonly snapshot: string }
   | {
       readonly kind: 'geo-replicate';
       readonly volume: VolumeName;

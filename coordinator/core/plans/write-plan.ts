@@ -56,6 +56,8 @@ const prefixes: { readonly [K in GoalKind]: string } = {
   'set-options': 'options',
   'set-shares': 'shares',
   'geo-replicate': 'replicate',
+  'create-snapshot': 'snapshot',
+  'delete-snapshot': 'snapshot',
   repair: 'repair',
 };
 

@@ -128,6 +128,8 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'repair-files':
     case 'create-session':
     case 'start-session':
+    case 'create-snapshot':
+    case 'delete-snapshot':
     case 'reclaim-space':
     case 'trim-thin-pool':
     case 'extend-thin-pool':

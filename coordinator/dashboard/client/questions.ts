@@ -29,6 +29,7 @@ import type { NamesView, SearchView } from '../../api/views/search-view.ts';
 import type { ServerMapView } from '../../api/views/server-map-view.ts';
 import type { ServerSummary, ServerView } from '../../api/views/server-view.ts';
 import type { ShareView } from '../../api/views/share-view.ts';
+import type { SnapshotsView } from '../../api/views/snapshots-view.ts';
 import type { TokenView } from '../../api/views/token-view.ts';
 import type { UsageView } from '../../api/views/usage-view.ts';
 import type { PolicyView, VolumeSummary, VolumeView } from '../../api/views/volume-view.ts';
@@ -93,6 +94,10 @@ export const questions = {
   risks: (volume: string) => ({
     ...question<{ items: readonly HazardView[] }>('/v1/risks', { volume }, ['volumes']),
     restMs: 10_000,
+  }),
+  snapshots: (volume: string) => ({
+    ...question<SnapshotsView>(`/v1/volumes/${encode(volume)}/snapshots`, {}, ['volumes']),
+    restMs: 5_000,
   }),
   shares: (filters: Filters) => question<Listed<ShareView>>('/v1/shares', filters, ['volumes', 'journal']),
   share: (name: string) => question<ShareView>(`/v1/shares/${encode(name)}`, {}, ['volumes', 'journal']),

@@ -18,6 +18,7 @@ import { VolumeSpace } from '../components/space/volume-space.tsx';
 import { Hazards } from '../components/volumes/hazards.tsx';
 import { Heals } from '../components/volumes/heals.tsx';
 import { Replicas } from '../components/volumes/replicas.tsx';
+import { Snapshots } from '../components/volumes/snapshots.tsx';
 import { SubvolumeTable } from '../components/volumes/subvolume-table.tsx';
 import { VolumeChanges } from '../components/volumes/volume-changes.tsx';
 
@@ -50,6 +51,7 @@ export function VolumeScreen({ name }: { name: string }) {
             <SubvolumeTable subvolumes={volume.subvolumes} />
           </Section>
           <Usage volume={name} />
+          <Snapshots volume={name} />
           <Hazards volume={name} />
         </>
       )}

@@ -98,6 +98,10 @@ export function describeStep(step: Step): string {
     case 'set-quota':
     case 'change-session':
       return describeUpkeep(step);
+    case 'create-snapshot':
+      return `create the snapshot ${step.snapshot} of ${step.volume}`;
+    case 'delete-snapshot':
+      return `delete the snapshot ${step.snapshot} of ${step.volume}`;
     case 'set-share':
       return describeSetShare(step);
     case 'create-session':

@@ -16,6 +16,7 @@ import {
 import { ReplicaTarget, targetSpec } from '../report/replication.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { throttles } from '../volume/throttles.ts';
+import { SnapshotName } from '../volume/volume-snapshot.ts';
 import { describeVolumeType, volumeCounts } from '../volume/volume-type.ts';
 import { RepairChoices } from './repair.ts';
 
@@ -120,6 +121,8 @@ export const Goal = Type.Union([
   Type.Object({ kind: Type.Literal('set-shares'), ...OfVolume }),
   /** Copies all changes of a volume to a volume of another cluster. */
   Type.Object({ kind: Type.Literal('geo-replicate'), ...OfVolume, target: ReplicaTarget }),
+  Type.Object({ kind: Type.Literal('create-snapshot'), ...OfVolume, snapshot: SnapshotName }),
+  Type.Object({ kind: Type.Literal('delete-snapshot'), ...OfVolume, snapshot: SnapshotName }),
   /** Ends a finding. */
   Type.Object({
     kind: Type.Literal('repair'),
@@ -150,6 +153,8 @@ export const goalKinds = [
   'set-options',
   'set-shares',
   'geo-replicate',
+  'create-snapshot',
+  'delete-snapshot',
   'repair',
 ] as const satisfies readonly GoalKind[];
 
@@ -162,6 +167,8 @@ export function volumesOf(goal: Goal): { readonly volume: VolumeName; readonly v
     case 'rebalance':
     case 'set-options':
     case 'set-shares':
+    case 'create-snapshot':
+    case 'delete-snapshot':
     case 'geo-replicate':
       return [{ volume: goal.volume, volumeId: goal.volumeId }];
     case 'add-disks':
@@ -211,6 +218,10 @@ export function describeGoal(goal: Goal): string {
       return `set options of ${goal.volume}`;
     case 'set-shares':
       return `update the shares of ${goal.volume}`;
+    case 'create-snapshot':
+      return `create the snapshot ${goal.snapshot} of ${goal.volume}`;
+    case 'delete-snapshot':
+      return `delete the snapshot ${goal.snapshot} of ${goal.volume}`;
     case 'geo-replicate':
       return `geo-replicate ${goal.volume} to ${targetSpec(goal.target)}`;
     case 'repair':

@@ -34,6 +34,9 @@ export const riskCodes = [
   'disk-formatted',
   'disk-deleted',
   'files-deleted',
+  'snapshot-deleted',
+  'snapshots-fill-pool',
+  'restore-reverts-bricks',
   'moves-unattended',
 ] as const;
 export type RiskCode = (typeof riskCodes)[number];

@@ -28,6 +28,7 @@ import { ProvideDisk } from './provided-disk.ts';
 import { RepairFiles } from './repair-files.ts';
 import { CreateSession, StartSession } from './session-steps.ts';
 import { SetShare } from './set-share.ts';
+import { CreateSnapshot, DeleteSnapshot } from './snapshot-steps.ts';
 import { SteerFiles } from './steer-files.ts';
 import { upkeepSteps } from './upkeep-steps.ts';
 
@@ -275,6 +276,8 @@ export const Step = Type.Union([
   SetShare,
   CreateSession,
   StartSession,
+  CreateSnapshot,
+  DeleteSnapshot,
   SaveCopies,
   DiscardCopies,
   HealEntries,

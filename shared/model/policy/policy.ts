@@ -7,6 +7,7 @@ import { Tag } from '../report/slot.ts';
 import { mostThinPools, ThinPoolName } from '../report/thin-pool.ts';
 import { emptyIfNull, Nullable, OneOf, Strict } from '../schema.ts';
 import { throttles } from '../volume/throttles.ts';
+import { mostSnapshots } from '../volume/volume-snapshot.ts';
 import { policyModes } from '../volume/volume-words.ts';
 import { MaintenanceWindow, windowOf } from './window.ts';
 
@@ -165,6 +166,22 @@ export const Policy = Strict({
       'How long such a replacement stays proposed before it starts. Reason for the default: a disk that is late after a reboot needs no replacement',
     ),
   }),
+  snapshots: Strict({
+    intervalSeconds: Nullable(
+      Type.Integer({
+        minimum: 60,
+        maximum: 31_536_000,
+        'x-kind': 'seconds',
+        description: 'Take one snapshot in each such interval. With `1d`, that is at midnight UTC',
+      }),
+    ),
+    keep: Type.Integer({
+      minimum: 1,
+      // The new one is created before the oldest is deleted.
+      maximum: mostSnapshots - 1,
+      description: 'Number of scheduled snapshots to keep. Reason for the default: a week of daily ones',
+    }),
+  }),
   thinPools: Strict({
     allow: Type.Array(ThinPoolName, {
       ...emptyIfNull,
@@ -211,6 +228,7 @@ export const defaultPolicy: Policy = {
   placement: { allowTags: [], excludeTags: [], excludeServers: [] },
   balance: { mode: 'plan', minDifferencePercent: 10, intervalSeconds: 604_800, window: null },
   replace: { auto: 'off', holdSeconds: 300 },
+  snapshots: { intervalSeconds: null, keep: 7 },
   thinPools: { allow: [], maxSizeBytes: null },
   shares: { maxPercent: 100 },
   rebalance: 'layout',

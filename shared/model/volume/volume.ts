@@ -3,6 +3,7 @@
 import { type Static, Type } from 'typebox';
 import { AbsolutePath, HostName, PeerUuid, VolumeId, VolumeName } from '../names.ts';
 import { inPlace, Nullable, OneOf } from '../schema.ts';
+import { mostSnapshots, VolumeSnapshot } from './volume-snapshot.ts';
 import { volumeKinds } from './volume-words.ts';
 
 export type VolumeKind = (typeof volumeKinds)[number];
@@ -60,6 +61,8 @@ export const Volume = Type.Object({
   /** Mortar makes no changes to a volume with such features. Missing in reports of older agents, which did not check for them. */
   unsupported: Type.Optional(Type.Array(UnsupportedPart, { maxItems: 16 })),
   options: Type.Record(Type.String(), Type.String()),
+  /** Oldest first. Missing if they cannot be read, and in reports of older agents. */
+  snapshots: Type.Optional(Type.Array(VolumeSnapshot, { maxItems: mostSnapshots })),
   /** The rebalance or fix-layout task on this server. Other servers have their own. */
   rebalance: Type.Object({
     taskId: Nullable(Type.String({ maxLength: 64 })),

@@ -92,6 +92,8 @@ describe('the answer fits its schema', () => {
     ['/v1/volumes/vol1/usage', 'get /v1/volumes/{name}/usage 200'],
     ['/v1/heals', 'get /v1/heals 200'],
     ['/v1/repairs', 'get /v1/repairs 200'],
+    ['/v1/snapshots', 'get /v1/snapshots 200'],
+    ['/v1/volumes/vol1/snapshots', 'get /v1/volumes/{name}/snapshots 200'],
     ['/v1/risks', 'get /v1/risks 200'],
     ['/v1/shares', 'get /v1/shares 200'],
     ['/v1/volumes', 'get /v1/volumes 200'],

@@ -48,6 +48,8 @@ const routes = [
   'get /v1/policy-settings',
   'get /v1/repairs',
   'get /v1/risks',
+  'get /v1/snapshots',
+  'get /v1/volumes/{name}/snapshots',
   'get /v1/search',
   'get /v1/server-map',
   'get /v1/servers',

@@ -72,6 +72,7 @@ const unusual: Policy = {
     ...{ mode: 'off', minDifferencePercent: 15, intervalSeconds: 86_400 },
     window: { days: ['sun'], from: '22:00', to: '04:00' },
   },
+  snapshots: { intervalSeconds: 3600, keep: 24 },
   thinPools: { allow: ['vg/pool'], maxSizeBytes: 1024 ** 4 },
   shares: { maxPercent: 150 },
   replace: { auto: 'on', holdSeconds: 60 },

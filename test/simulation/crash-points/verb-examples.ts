@@ -13,6 +13,7 @@ import { glusterdExamples } from './glusterd-examples.ts';
 import { logicalVolumeExamples } from './lvm-examples.ts';
 import { sessionExamples } from './session-examples.ts';
 import { shareExamples } from './share-examples.ts';
+import { snapshotExamples } from './snapshot-examples.ts';
 import { steerExample } from './steer-example.ts';
 import { upkeepExamples } from './upkeep-examples.ts';
 import type { VerbExample } from './verb-example.ts';
@@ -288,6 +289,7 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   ],
   'set-share': shareExamples,
   ...sessionExamples,
+  ...snapshotExamples,
   ...censusExamples,
   ...choreExamples,
   ...upkeepExamples,

@@ -16,6 +16,7 @@ import { removeBrick } from './remove-brick.ts';
 import { replaceBrick } from './replace-brick.ts';
 import { resetBrick } from './reset-brick.ts';
 import { replicateVolume } from './sessions.ts';
+import { createSnapshot, deleteSnapshot } from './snapshots.ts';
 import type { World } from './world.ts';
 
 /** The CLI gives up after this time, while the transaction continues. */
@@ -99,6 +100,10 @@ function obey(world: World, daemon: Daemon, words: readonly string[]): Promise<A
       return rest[1] === 'info' ? healSummary(world, daemon, rest[0] ?? '') : launchHeal(rest);
     case 'volume geo-replication':
       return replicateVolume(world, daemon, rest);
+    case 'snapshot create':
+      return createSnapshot(world, daemon, rest);
+    case 'snapshot delete':
+      return deleteSnapshot(world, daemon, rest);
     case 'system:: uuid':
     case 'system:: execute':
       return reply(null);

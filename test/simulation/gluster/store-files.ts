@@ -39,6 +39,7 @@ export function storePeers(daemon: Daemon): void {
   const directory = `${storeDirectory}/peers`;
   makeDirectories(daemon.machine, directory);
   makeDirectories(daemon.machine, `${storeDirectory}/vols`);
+  makeDirectories(daemon.machine, `${storeDirectory}/snaps`);
   const peers = new Set(daemon.peers.map(({ uuid }) => uuid));
   for (const uuid of namesAlready(daemon, directory)) {
     if (!peers.has(uuid)) removeWhole(daemon.machine, `${directory}/${uuid}`);

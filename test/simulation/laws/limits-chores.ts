@@ -8,6 +8,8 @@ import type { LawMaker } from './law.ts';
 const modesOf: { readonly [K in StepKind]?: readonly Policy['mode'][] } = {
   'reclaim-space': ['plan', 'auto'],
   'mark-directories': ['auto'],
+  'create-snapshot': ['plan', 'auto'],
+  'delete-snapshot': ['plan', 'auto'],
   'take-census': ['off', 'plan', 'auto'],
   'trim-thin-pool': ['plan', 'auto'],
   'extend-thin-pool': ['auto'],

@@ -54,6 +54,10 @@ export const policyGroups: readonly Group[] = [
     },
   },
   {
+    title: 'Snapshots',
+    labels: { 'snapshots.intervalSeconds': 'Time between snapshots', 'snapshots.keep': 'Snapshots to keep' },
+  },
+  {
     title: 'Thin pools',
     labels: {
       'thinPools.allow': 'Pools that may be extended',

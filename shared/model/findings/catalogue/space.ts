@@ -3,6 +3,7 @@
 import { riskOfMoves } from '../../policy/unattended-moves.ts';
 import type { Advice, FindingKind } from './finding-kind.ts';
 import { aboutQuotas } from './quotas.ts';
+import { aboutSnapshots } from './snapshots.ts';
 
 const unbalanced: Advice = {
   cause: 'Most files are still on the old bricks: subvolumes that were added later only receive new files.',
@@ -178,6 +179,7 @@ export const aboutSpace = {
     actions: ['show-volume'],
   },
   ...aboutQuotas,
+  ...aboutSnapshots,
   'no-room-to-grow': {
     severity: 'critical',
     ...withoutSlots,

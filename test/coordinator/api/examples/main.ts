@@ -116,6 +116,8 @@ await ask('listHeals', 'GET /v1/heals?volume=films');
 await ask('listMounts', 'GET /v1/mounts');
 // One hazard is enough for an example.
 await ask('getUsage', 'GET /v1/volumes/films/usage');
+await ask('listSnapshots', 'GET /v1/snapshots?limit=1');
+await ask('getSnapshots', 'GET /v1/volumes/films/snapshots');
 (await ask('listRisks', 'GET /v1/risks?volume=films')).items.splice(1);
 await ask('listVolumes', 'GET /v1/volumes?order=fullest');
 await ask('getVolume', 'GET /v1/volumes/films');

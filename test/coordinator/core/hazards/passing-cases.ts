@@ -1,4 +1,6 @@
 // The hazards that hold back no plan: how each appears, and which plans must warn of it.
+
+import { onVolumes, snapshotFrom } from '../../../support/clusters/volume-snapshots.ts';
 import { bricks, gluster } from '../../../support/reports/section-changes.ts';
 import { all } from '../health/cause-states.ts';
 import {
@@ -12,6 +14,8 @@ import {
   runs,
   set,
 } from './case-parts.ts';
+
+const withSnapshot = { change: onVolumes(() => ({ snapshots: [snapshotFrom(1)] })) };
 
 export const passingCases: Record<string, HazardCase> = {
   ...Object.fromEntries(
@@ -47,6 +51,20 @@ export const passingCases: Record<string, HazardCase> = {
     of: 'deleted-open-files',
     appears: { change: everywhere(bricks({ deletedFiles: { count: 1, bytes: 1 } })) },
     warns: ['deleted-open-files', { ...placements, ...removals }],
+  },
+  'a snapshot and moves': {
+    of: 'snapshots-fill-pool',
+    appears: withSnapshot,
+    warns: ['snapshots-fill-pool', moves],
+  },
+  'a snapshot and other bricks': {
+    of: 'restore-reverts-bricks',
+    appears: withSnapshot,
+    warns: ['restore-reverts-bricks', { ...placements, ...removals }],
+  },
+  'a snapshot on GlusterFS 11': {
+    of: 'original-disk-needed',
+    appears: { change: (report) => withSnapshot.change(everywhere(runs('11.1'))(report)) },
   },
   locks: { of: 'locks-lost', appears: {}, warns: ['locks-lost', replacements] },
   'GlusterFS 11.1': {

@@ -44,6 +44,7 @@ import { redundancyCases } from './redundancy-cases.ts';
 import { removalCases } from './removal-cases.ts';
 import { replicationCases } from './replication-cases.ts';
 import { rootCases } from './root-cases.ts';
+import { snapshotCases } from './snapshot-cases.ts';
 import { stuckCases } from './stuck-cases.ts';
 import { tamperCases } from './tamper-cases.ts';
 import { thinPoolCases } from './thin-pool-cases.ts';
@@ -77,6 +78,7 @@ const allCases = [
   ...redundancyCases,
   ...unreadCases,
   ...quotaCases,
+  ...snapshotCases,
   ...rootCases,
   ...expansionCases,
   ...censusCases,

@@ -1,0 +1,101 @@
+// Takes the snapshots that policies ask for, and deletes the oldest of these. Time is divided into intervals since 1970, and a snapshot is
+// named after its interval. So the schedule needs no memory: an order that is repeated after a crash finds its snapshot.
+import { sortedByText } from '../../../shared/lib/compare-text.ts';
+import { isSameJson } from '../../../shared/lib/same-json.ts';
+import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
+import type { VolumeSnapshot } from '../../../shared/model/volume/volume-snapshot.ts';
+import {
+  type Chore,
+  type ChoreStep,
+  type Chores,
+  isPending,
+  subjectOf,
+  usualRestMs,
+} from '../cluster/chore.ts';
+import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import type { State } from '../cluster/state.ts';
+import { describeUnknownSnapshots, snapshotNameAt, snapshotsOf } from '../cluster/volume-snapshots.ts';
+import { ongoing } from '../execution/concurrent-plans.ts';
+import { whyNoSnapshot, whySnapshotsUnchangeable } from '../gates/snapshot-gates.ts';
+import { policyOf } from '../plans/policy-of.ts';
+
+/** An active snapshot may be mounted, so it is kept this much longer. Not for ever, because GlusterFS can activate all of them. */
+const readingMs = dayMs;
+
+/** At most one step, because each one locks LVM on all servers of its volume. */
+export function dueSnapshots(state: State, cluster: Cluster, chores: Chores): ChoreStep[] {
+  if (chores.values().some((chore) => 'snapshot' in chore.order.step && isPending(chore, cluster.now)))
+    return [];
+  for (const volume of cluster.volumes) {
+    const step = stepsOfSchedule(state, volume, cluster.now)?.find(
+      (each) =>
+        !isResting(lastTry(chores, each), cluster.now) && whyHeld(state, cluster, volume, each) === null,
+    );
+    if (step !== undefined) return [step];
+  }
+  return [];
+}
+
+/** Why the volume has other snapshots than its schedule asks for, in one sentence; null if it has none, or nothing is in its way. */
+export function whyScheduleBehind(state: State, cluster: Cluster, volume: ClusterVolume): string | null {
+  const steps = stepsOfSchedule(state, volume, cluster.now);
+  if (steps === null) return describeUnknownSnapshots(volume);
+  for (const step of steps) {
+    const why = whyHeld(state, cluster, volume, step) ?? whyUnfinished(state.chores?.get(subjectOf(step)));
+    if (why !== null) return why;
+  }
+  return null;
+}
+
+/** What is missing now; null if that is unknown. An old snapshot only expires when enough newer ones exist. */
+function stepsOfSchedule(state: State, volume: ClusterVolume, now: number): ChoreStep[] | null {
+  const { name, id } = volume.volume;
+  const { intervalSeconds, keep } = policyOf(state, name).snapshots;
+  if (intervalSeconds === null) return [];
+  const known = snapshotsOf(volume);
+  if (known === null) return null;
+  const intervalMs = intervalSeconds * 1000;
+  const start = now - (now % intervalMs);
+  const snapshot = snapshotNameAt(`scheduled-${name}`, start);
+  const own = known.snapshots.filter(({ isScheduled }) => isScheduled);
+  const isInUse = ({ isActive, createdAt }: VolumeSnapshot): boolean =>
+    isActive && now - createdAt < keep * intervalMs + readingMs;
+  // Names sort by the coordinator's clock. If that was set back, the current one is not the last.
+  const expired = sortedByText(own, (each) => each.name)
+    .slice(0, -keep)
+    .find((each) => each.name !== snapshot && !isInUse(each));
+  const of = { server: known.server, volume: name, volumeId: id };
+  const steps: ChoreStep[] = [];
+  if (!own.some((each) => each.name === snapshot))
+    steps.push({ kind: 'create-snapshot', ...of, snapshot, isScheduled: true });
+  if (expired !== undefined)
+    steps.unshift({ kind: 'delete-snapshot', ...of, snapshot: expired.name, snapshotId: expired.id });
+  return steps;
+}
+
+function whyHeld(state: State, cluster: Cluster, volume: ClusterVolume, { kind }: ChoreStep): string | null {
+  if (policyOf(state, volume.volume.name).mode === 'off') return 'its policy has mode=off';
+  if (state.intent.isFrozen) return 'the cluster is frozen';
+  if (state.intent.maintenance !== undefined) return 'a server is in maintenance';
+  if (kind === 'delete-snapshot') return whySnapshotsUnchangeable(volume);
+  const why = whyNoSnapshot(volume);
+  const [record] = why === null ? ongoing(state, cluster, volume).running : [];
+  return record === undefined ? why : `the plan ${record.plan.id} is in progress`;
+}
+
+/** A repeated order counts too, or each attempt would end the finding about the failures. */
+function whyUnfinished(chore: Chore | undefined): string | null {
+  if (chore === undefined || chore.outcome?.kind === 'done') return null;
+  return chore.outcome?.message ?? (chore.isRetry ? `${chore.order.server} is trying again` : null);
+}
+
+function lastTry(chores: Chores, step: ChoreStep): Chore | undefined {
+  const last = chores.get(subjectOf(step));
+  return isSameJson(last?.order.step, step) ? last : undefined;
+}
+
+/** After a success, only the report is missing. */
+function isResting(last: Chore | undefined, now: number): boolean {
+  if (last === undefined) return false;
+  return now - last.order.issuedAt < (last.outcome?.kind === 'busy' ? minuteMs : usualRestMs);
+}
