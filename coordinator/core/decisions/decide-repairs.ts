@@ -1,5 +1,5 @@
 // Proposes or starts the repairs that need no request. Mortar does not insist: after an operator has cancelled such a plan, or after it has
-// run, the finding is left to operators for a day.
+// failed, the finding is left to operators for a day.
 import { dayMs } from '../../../shared/lib/time.ts';
 import { repairsFinding } from '../../../shared/model/plan/goal.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan/plan.ts';
@@ -49,6 +49,6 @@ function decideRepair(context: RepairContext, wish: 'propose' | 'start'): PlanRe
 /** Whether the plan leaves nothing for Mortar to decide. */
 function settles({ status, askedBy, cancelledBy, endedAt }: PlanRecord, now: number): boolean {
   if (status === 'proposed') return askedBy != null;
-  if (status === 'cancelled' && cancelledBy == null) return false;
+  if (status === 'done' || (status === 'cancelled' && cancelledBy == null)) return false;
   return isUnderWay(status) || Math.abs(now - (endedAt ?? 0)) < dayMs;
 }

@@ -1,12 +1,16 @@
 // Repairs of what a rebalance or a removal of bricks has left behind.
+
+import { dayMs } from '../../../../shared/lib/time.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
-import { serverNamed } from '../../cluster/cluster.ts';
+import { serverNamed, volumesNamed } from '../../cluster/cluster.ts';
+import { plansFor } from '../../cluster/plan-index.ts';
 import { listed } from '../../cluster/wording.ts';
 import { closedGates, gatesWithoutOptions, whyRemovalOpen } from '../../gates/volume-gates.ts';
 import { areFilesHidden, lookupOption } from '../../hazards/files-hidden.ts';
+import { findRisks } from '../../plans/find-risks.ts';
 import { rebalanceGoal } from '../rebalance-goal.ts';
 import { draftOption } from './option-repairs.ts';
-import type { Repair } from './repair.ts';
+import type { Repair, RepairContext } from './repair.ts';
 import { draftForVolume, proofInVolume } from './volume-parts.ts';
 
 /** Never commits it: Mortar has not checked what the removal has moved. The stop erases the counts that `files-hidden` depends on. */
@@ -55,4 +59,23 @@ export const renewTask: Repair = {
     const offline = knownBy.filter((name) => serverNamed(cluster, name)?.isFresh !== true);
     return offline.length === 0 ? null : `no recent data from ${listed(offline)}`;
   }),
+  // The plan of a dead disk announces it. As a step there, its obstacles would hold back the replacement.
+  unattended(context) {
+    const { state, cluster } = context;
+    if (!followsDeadDisk(context)) return null;
+    const draft = renewTask.draft(context);
+    return 'steps' in draft && findRisks(draft.steps, cluster, state).length === 0 ? 'start' : 'propose';
+  },
 };
+
+function followsDeadDisk({ state, cluster, finding }: RepairContext): boolean {
+  return volumesNamed(cluster, finding.subject)
+    .flatMap(({ volume }) => plansFor(state, volume))
+    .some(
+      ({ plan: { goal }, status, endedAt }) =>
+        goal.kind === 'repair' &&
+        goal.code === 'disk-failed' &&
+        status === 'done' &&
+        cluster.now - (endedAt ?? 0) < dayMs,
+    );
+}

@@ -1,4 +1,4 @@
-// Real filesystems on loop devices that fail, vanish or are unmounted. Only udev's data and the thin pool are made up.
+// Real filesystems on loop devices that fail, vanish or are unmounted. Only udev's data and the thin pool are made up. The lab tests XFS.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,9 +18,7 @@ import { canMakeLoopDisks, type LoopDisk, makeLoopDisk, run } from '../disks/loo
 import { noDisks } from '../disks/no-disks.ts';
 import { self } from '../orders/make-order.ts';
 
-const canRun = canMakeLoopDisks() && spawnSync('/usr/sbin/xfs_io', ['-V']).status === 0;
-
-describe.skipIf(!canRun).each(['xfs', 'ext4'])('a disk with %s', (type) => {
+describe.skipIf(!canMakeLoopDisks())('a disk with ext4', () => {
   let root: string;
   let mountPoint: AbsolutePath;
   let disk: LoopDisk;
@@ -34,17 +32,14 @@ describe.skipIf(!canRun).each(['xfs', 'ext4'])('a disk with %s', (type) => {
     }) as Brick;
   /** Each look is that of a restarted process. */
   const look = async (isUp = false) => (await watchLostDisks(edges)([brick(isUp)]))[0]?.lostDisk;
-  const fail = (): void => {
-    if (type === 'xfs') run('xfs_io', '-x', '-c', 'shutdown', mountPoint);
-    else writeFileSync(`/sys/fs/ext4/${basename(disk.device)}/trigger_fs_error`, 'test');
-  };
+  const fail = (): void => writeFileSync(`/sys/fs/ext4/${basename(disk.device)}/trigger_fs_error`, 'test');
 
   beforeEach(async () => {
     root = mkdtempSync(join(tmpdir(), 'mortar-lost-'));
     mountPoint = join(root, 'slot') as AbsolutePath;
-    disk = makeLoopDisk(320 * 1024 ** 2);
+    disk = makeLoopDisk(16 * 1024 ** 2);
     mkdirSync(mountPoint);
-    run(`mkfs.${type}`, '-q', ...(type === 'ext4' ? ['-e', 'remount-ro'] : []), disk.device);
+    run('mkfs.ext4', '-q', '-e', 'remount-ro', disk.device);
     run('mount', disk.device, mountPoint);
     writeFileSync(join(root, `b${await noDisks.devices.numberAt(disk.device)}`), 'E:ID_SERIAL_SHORT=WD-1\n');
     edges = {
