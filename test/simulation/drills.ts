@@ -102,6 +102,15 @@ const worlds = {
       },
     ],
   },
+  snapshots: {
+    servers: serversWith(1, ['mounted']),
+    volumes: volumeOn(1, 5),
+    thinPoolBytes: sizeBytes,
+    jobs: [
+      request({ kind: 'create-snapshot', volume, snapshot: 'manual' }),
+      request({ kind: 'delete-snapshot', volume, snapshot: 'manual' }),
+    ],
+  },
   'geo-replication': {
     servers: serversWith(1, ['mounted']),
     volumes: volumeOn(1, 5),
@@ -191,6 +200,8 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'set-share': 'declaration',
   'create-session': 'geo-replication',
   'start-session': 'geo-replication',
+  'create-snapshot': 'snapshots',
+  'delete-snapshot': 'snapshots',
   'force-start': 'brick-and-heal',
   'request-heal': 'brick-and-heal',
   'set-quota': 'root-quota',

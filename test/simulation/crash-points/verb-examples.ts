@@ -2,7 +2,7 @@
 // example, so every verb is tested with crashes.
 
 import { present } from '../../../shared/lib/assert.ts';
-import type { AbsolutePath, PeerUuid, VolumeId, VolumeName } from '../../../shared/model/names.ts';
+import type { AbsolutePath, PeerUuid, VolumeName } from '../../../shared/model/names.ts';
 import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { censusExamples } from './census-examples.ts';
 import { choreExamples } from './chore-examples.ts';
@@ -279,11 +279,7 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
       async prepare({ pool, gluster }) {
         for (const name of names) pool.server(name).makeDirectory(`${b3}/vol2`);
         await gluster(`volume create vol2 replica 3 ${names.map((name) => `${name}:${b3}/vol2`).join(' ')}`);
-        const { id } = present(pool.server(self).daemon.volumes.get('vol2'), 'vol2');
-        return {
-          ...{ kind: 'start-volume', server: self },
-          ...{ volume: 'vol2' as VolumeName, volumeId: id as VolumeId },
-        };
+        return { kind: 'start-volume', server: self, ...volumeIn(pool, 'vol2') };
       },
     },
   ],
