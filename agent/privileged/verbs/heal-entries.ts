@@ -34,8 +34,10 @@ export const healEntries: Verb<'heal-entries'> = {
       const input = paths.splice(0, pathsPerMount).join(' ');
       ({ problem } = await runVolumeScript(found.volume, { script, input, timeoutMs }, edges.runCommand));
     }
-    // The heal alone is often enough, which the reports show.
-    const message = `started an index heal of ${step.volume}${problem === null ? '' : `, but could not look up the entries: ${problem}`}`;
-    return (await problemOfChange(['volume', 'heal', step.volume], edges)) ?? { kind: 'begun', message };
+    const unstarted = await problemOfChange(['volume', 'heal', step.volume], edges);
+    if (unstarted?.kind === 'busy') return unstarted;
+    // The request also fails if a brick of another subvolume is down. Only the reports show whether the entries can heal.
+    const problems = [problem ?? [], unstarted?.message ?? []].flat();
+    return { kind: 'begun', message: [`requested the heal of ${step.volume}`, ...problems].join('; ') };
   },
 };

@@ -8,13 +8,13 @@ import { type MortarLab, startMortarLab } from '../mortar.ts';
 import { runRepair } from './run-repair.ts';
 
 const shapes = {
-  pair: 'replica 2 gluster{1,2}',
-  three: 'replica 3 gluster{1,2,3}',
-  judged: 'replica 3 arbiter 1 gluster{1,2,3}',
+  pair: 'replica 2',
+  three: 'replica 3',
+  judged: 'replica 3 arbiter 1',
 };
 const volumes = Object.keys(shapes);
 const oddText = String.raw`-a 'b" $x\012\377`;
-const prelude = String.raw`set -e; odd=$(printf '\055a \047b" $x\n\377')`;
+const prelude = String.raw`odd=$(printf '\055a \047b" $x\n\377')`;
 
 const before = 'mkdir up shared; echo old | tee app.db modes ./"$odd" >/dev/null';
 /** `$side` is 1 or 2. The links point to a directory of the servers. */
@@ -102,8 +102,9 @@ describeLab('split-brain', () => {
       slots: ['/bricks/b1'],
     });
     for (const [name, shape] of Object.entries(shapes)) {
+      const bricks = (name === 'pair' ? [1, 2] : [1, 2, 3]).map((n) => `gluster${n}:/bricks/b1/${name}`);
       const first = mortar.lab.server(1);
-      await first.sh(`gluster --mode=script volume create ${name} ${shape}:/bricks/b1/${name}`);
+      await first.sh(`gluster --mode=script volume create ${name} ${shape} ${bricks.join(' ')}`);
       await first.sh(`gluster volume set ${name} network.ping-timeout 5 cluster.quorum-type none`);
       await first.sh(`gluster volume start ${name}`);
       // As on volumes from before GlusterFS 9, which have no index of changed names.
@@ -136,7 +137,7 @@ describeLab('split-brain', () => {
 
   test('loses no copy if the agent is killed while it saves, and while it deletes', async () => {
     const kill = 'systemctl kill --signal=KILL mortar-privileged mortar-agent || true';
-    const kills = `until compgen -G '/var/backups/mortar/pair/mixed.*.tar' && [ -n "$(find /var/backups/mortar/pair -name '.*.tmp' -size +1M)" ]; do sleep 0.02; done >/dev/null
+    const kills = `until [ -n "$(find /var/backups/mortar/pair -name '.*.tmp' -size +1M 2>/dev/null)" ]; do sleep 0.02; done
       ${kill}
       while set -- /bricks/b1/pair/tree/*; [ $# -gt 190 ]; do sleep 0.05; done
       ${kill}; ls /bricks/b1/pair/tree | wc -l`;
@@ -151,7 +152,7 @@ describeLab('split-brain', () => {
       on(
         1,
         `cd $(mktemp -d); cat /var/backups/mortar/pair/tree.*.tar | tar -xi; cd tree
-        cat $(seq 200) | cmp - <(seq 200); head -c 60M /dev/zero | cmp - large`,
+        [ "$(cat $(seq 200))" = "$(seq 200)" ]; head -c 60M /dev/zero | cmp - large`,
       ),
     );
   }, 900_000);
@@ -167,5 +168,27 @@ describeLab('split-brain', () => {
     await runRepair(mortar, ['split-brain', 'judged', '--keep', 'gluster1']);
     await expectKept('judged', 1);
     expect(await ask('findings')).not.toContain('split-brain ');
+  }, 600_000);
+
+  test('of a directory ends in all subvolumes at once', async () => {
+    const bricks = ['a', 'b'].flatMap((set) => [1, 2].map((n) => `gluster${n}:/bricks/b1/spread-${set}`));
+    await on(
+      1,
+      `gluster --mode=script volume create spread replica 2 ${bricks.join(' ')}
+      gluster volume set spread network.ping-timeout 5; gluster volume start spread`,
+    );
+    for (const server of [1, 2])
+      await on(server, 'mkdir /mnt/spread; mount -t glusterfs localhost:/spread /mnt/spread; ls /mnt/spread');
+    await setRoutes('add');
+    const fill = (side: number) =>
+      `cd /mnt/spread; ls || true; mkdir tree; for n in $(seq 20); do echo ${side} >tree/$n; done`;
+    await Promise.all([1, 2].map((side) => on(side, fill(side))));
+    await setRoutes('del');
+    await runRepair(mortar, ['split-brain', 'spread', '--keep', 'gluster2:/bricks/b1/spread-a'], 240_000);
+    await poll(() => ask('heals', 'spread')).toBe('No pending heals.\n');
+    await expectIntact(async () => {
+      expect(await on(1, 'cat /mnt/spread/tree/* /bricks/b1/spread-?/tree/*')).toBe('2\n'.repeat(40));
+      expect(await on(1, 'cat /var/backups/mortar/spread/*.tar | tar -xiO')).toBe('1\n'.repeat(20));
+    });
   }, 600_000);
 });

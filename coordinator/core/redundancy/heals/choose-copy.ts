@@ -15,7 +15,8 @@ export interface Rival extends Copy {
 }
 
 const measures: ReadonlyMap<string, (copy: Copy) => number> = new Map([
-  ['newest', ({ modifiedAt }: Copy) => modifiedAt],
+  // The clocks of different servers are no more exact than the seconds that are shown.
+  ['newest', ({ modifiedAt }: Copy) => Math.floor(modifiedAt / 1_000)],
   ['largest', ({ sizeBytes }: Copy) => sizeBytes],
 ]);
 export const keepRules: readonly string[] = [...measures.keys()];
