@@ -14,6 +14,8 @@ export const glusterdExamples: {
       prepare({ pool }) {
         const { daemon } = pool.server(self);
         pool.faults.killGlusterd(self);
+        // The real one would not start after a power cut without these files.
+        daemon.isEnabled = false;
         const peers = daemon.peers.map(({ uuid, names }) => ({
           uuid: uuid as PeerUuid,
           hostNames: names as HostName[],
