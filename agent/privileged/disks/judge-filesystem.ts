@@ -1,9 +1,10 @@
 // Tells whether the kernel has given up a mounted filesystem. XFS then answers every call with EIO, while ext4 and Btrfs turn read-only and
-// answer from their caches. Nothing is written. The reads can hang, so the caller must limit the time.
+// answer from their caches. Nothing is written.
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import { isReadOnly } from '../../../shared/lib/mount-table.ts';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import { readFirstNames } from '../../../shared/runtime/files.ts';
+import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { readDeviceStack } from './device-stack.ts';
 import type { DiskEdges } from './disk-edges.ts';
 import type { BlockDevice } from './find-block-device.ts';
@@ -26,7 +27,9 @@ export function isForcedReadOnly(mount: Mount): boolean {
   return /^(ext[34]|btrfs)$/.test(mount.type) && isReadOnly(mount) && !mount.options.includes('ro');
 }
 
-function returnsErrors({ mountPoint }: Mount, { filesystem }: DiskEdges): Promise<boolean> {
+async function returnsErrors({ mountPoint }: Mount, { filesystem, runCommand }: DiskEdges): Promise<boolean> {
+  // A program goes first, because a hanging disk would block a thread of this process forever.
+  if ((await readBrickAttributes(mountPoint, runCommand)).kind !== 'unknown') return false;
   return readFirstNames(filesystem, mountPoint, 1).then(
     () => false,
     (error) => systemCodeOf(error) === 'EIO',

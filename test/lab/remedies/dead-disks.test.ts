@@ -19,7 +19,7 @@ describeLab('a dead disk', () => {
   let mortar: MortarLab;
   const on = (server: number, script: string): Promise<string> => mortar.lab.server(server).sh(script);
   const write = (name: string, bytes: number, bytesPerSecond: number): Promise<string> =>
-    on(1, `${writerProgram} write /mnt/${name} /root/${name} ${bytes} ${bytesPerSecond}`);
+    on(1, `${writerProgram} write /mnt/${name} /opt/${name} ${bytes} ${bytesPerSecond}`);
   const declareDisk = (device: string): Promise<void> =>
     applyToml(
       mortar,
@@ -61,16 +61,16 @@ describeLab('a dead disk', () => {
     for (const name of names) {
       await on(
         1,
-        `rm -f /root/${name}.stop /root/${name}.end
-        systemd-run -q -p StandardOutput=file:/root/${name}.end ${writerProgram} write /mnt/${name} /root/${name} 1e12 ${mebibyte / 4}`,
+        `rm -f /opt/${name}.stop /opt/${name}.end
+        systemd-run -q -p StandardOutput=file:/opt/${name}.end ${writerProgram} write /mnt/${name} /opt/${name} 1e12 ${mebibyte / 4}`,
       );
     }
-    await repair().finally(() => on(1, `touch ${names.map((name) => `/root/${name}.stop`).join(' ')}`));
+    await repair().finally(() => on(1, `touch ${names.map((name) => `/opt/${name}.stop`).join(' ')}`));
     for (const name of names) {
-      const end = await mortar.until('the end of the writer', () => on(1, `grep written /root/${name}.end`));
+      const end = await mortar.until('the end of the writer', () => on(1, `grep written /opt/${name}.end`));
       expect(JSON.parse(end)).toMatchObject({ error: null });
       await on(1, `${unmount(`/mnt/${name}`)}; ${mountCommand(mortar.lab.server(1), name, `/mnt/${name}`)}`);
-      await expectVerified(on(1, `${writerProgram} verify /mnt/${name} /root/${name}`));
+      await expectVerified(on(1, `${writerProgram} verify /mnt/${name} /opt/${name}`));
     }
     await expect
       .poll(() => typeMortar(mortar, 'findings'), { timeout: 120_000, interval: 2_000 })
@@ -167,6 +167,6 @@ describeLab('a dead disk', () => {
     );
     expect(await on(1, 'findmnt -no OPTIONS /srv/own')).toContain('noatime');
     await mortar.until('the client to reconnect', () => on(1, 'ls /mnt/single'));
-    await expectVerified(on(1, `${writerProgram} verify /mnt/single /root/single`));
+    await expectVerified(on(1, `${writerProgram} verify /mnt/single /opt/single`));
   });
 });

@@ -71,6 +71,8 @@ function isLocal({ step }: Order): boolean {
 const localKinds: ReadonlySet<StepKind> = new Set([
   'make-brick-directory',
   'format-disk',
+  'release-disk',
+  'mount-disk',
   'provide-disk',
   'grow-filesystem',
   'reclaim-space',
