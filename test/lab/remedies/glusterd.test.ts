@@ -104,12 +104,10 @@ for (const distribution of triedDistributions()) {
       await expectServed();
     });
 
-    test('brings back a peer that is rejected for its quotas', async () => {
+    test('brings back a rejected peer, with its quotas', async () => {
       await client().sh('gluster volume quota films enable');
       await client().sh('gluster volume quota films limit-usage / 300MB');
-      await damage(
-        'truncate -s -17 vols/films/quota.conf; sed -i s/^cksum=.*/cksum=1/ vols/films/quota.cksum',
-      );
+      await damage('echo performance.read-ahead=on >>vols/films/info');
       await repair('peer-disconnected', 'gluster3');
       expect(await patient().sh('gluster volume quota films list')).toContain('300.0MB');
       await expectServed();

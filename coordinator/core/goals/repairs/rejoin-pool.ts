@@ -3,7 +3,7 @@
 import { compareText } from '../../../../shared/lib/compare-text.ts';
 import type { RestartGlusterd } from '../../../../shared/model/plan/glusterd-steps.ts';
 import type { Details } from '../../../../shared/model/plan/repair.ts';
-import { hasQuota, type Volume } from '../../../../shared/model/volume/volume.ts';
+import type { Volume } from '../../../../shared/model/volume/volume.ts';
 import {
   brickSpec,
   type Cluster,
@@ -114,11 +114,8 @@ function draftRejoin(
   diverged: readonly ClusterVolume[],
 ): Draft | NoDraft {
   if (server === null) return { refusal: `no agent reports from ${name}` };
-  // Peers also compare their lists of directories with a quota, which no report has.
-  const volumes =
-    diverged.length > 0 ? diverged : volumesIn(cluster, pool).filter(({ volume }) => hasQuota(volume));
   const copied: RestartGlusterd['copied'] = [];
-  for (const { volume } of volumes) {
+  for (const { volume } of diverged) {
     const source = configurationFor(name, configurationsIn(pool, volume.name), volume.name);
     if (typeof source === 'string') return { refusal: `${source}. ${byHand}` };
     copied.push({ volume: source.name, version: source.version ?? 0, checksum: source.checksum ?? 0 });
@@ -128,7 +125,7 @@ function draftRejoin(
   const recounted = copied.map(({ volume }) => volume);
   return {
     steps: recounted.length === 0 ? [step] : [step, { ...plainRestart(server, uuid), recounted }],
-    volumes,
+    volumes: diverged,
     reasons: [noteOnBricks(step, cluster, server)],
     obstacles: closedRestartGates(step, cluster),
   };
