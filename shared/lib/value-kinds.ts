@@ -119,6 +119,10 @@ export const valueKinds = {
     read: (text) => text.trim().normalize('NFC'),
     characters: /[^\s,]/,
   },
+  'thin-pool': {
+    allowed: 'a thin pool as GROUP/POOL, such as bricks/pool',
+    read: (text) => text.trim().replace(/^\/dev\//, ''),
+  },
   zone: {
     allowed: 'a zone, outermost name first, such as dc1/rack2',
     read: (text) => text.trim().replace(/\/+$/, ''),

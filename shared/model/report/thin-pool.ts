@@ -12,7 +12,7 @@ const lvmName = '[A-Za-z0-9_+.][A-Za-z0-9_+.-]{0,126}';
 
 export const ThinPoolName = Type.String({
   pattern: `^${lvmName}/${lvmName}$`,
-  description: 'a thin pool as GROUP/POOL, such as "bricks/pool"',
+  'x-kind': 'thin-pool',
 });
 
 const Room = Type.Object({ sizeBytes: Bytes, freeBytes: Bytes });

@@ -18,6 +18,7 @@ describe('a setting', () => {
     ['placement.allowTags=ssd;nvme', { placement: { allowTags: ['ssd', 'nvme'] } }],
     ['placement.excludeTags=none', { placement: { excludeTags: [] } }],
     ['placement.excludeServers=gluster1', { placement: { excludeServers: ['gluster1'] } }],
+    ['thinPools.allow=vg/a,/dev/vg/b', { thinPools: { allow: ['vg/a', 'vg/b'] } }],
     ['rebalance=none', { rebalance: 'none' }],
     ['forecast=none', { forecast: null }],
     ['longWork.throttle=none', { longWork: { throttle: null } }],
