@@ -1,5 +1,6 @@
 // npm run bench [-- NAME …] [--json]: runs the named benches, or all but those that take very long. With --json standard output is
 // one JSON object alone, and with --check the list of figures that are worse than the baseline; what is going on is told on standard error.
+
 import { readFile, writeFile } from 'node:fs/promises';
 import { availableParallelism, cpus, loadavg } from 'node:os';
 import { describeError } from '../../shared/lib/errors.ts';
@@ -8,6 +9,7 @@ import { api } from './api.ts';
 import { balance } from './balance.ts';
 import { baselinePath, formatBaseline, parseBaseline, recordFigures, worseFigures } from './baseline.ts';
 import type { Bench } from './bench.ts';
+import { census } from './census.ts';
 import { chaos } from './chaos.ts';
 import { writeFiguresPage } from './figures-page.ts';
 import { footprint } from './footprint.ts';
@@ -29,6 +31,7 @@ import { year } from './year.ts';
 const benches: Bench[] = [
   growth,
   balance,
+  census,
   year,
   whatIf,
   health,

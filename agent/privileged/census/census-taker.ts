@@ -20,8 +20,8 @@ type Task = StepOf<'take-census'>;
 
 /** The order waits this long, so that the report which follows it shows the end of a short task. */
 const patienceMs = 10_000;
-/** Before each further attempt. Together they outlast the reboot of a server whose lists are needed. */
-const pausesMs = [2_000, 10_000, 60_000, 300_000];
+/** Before each attempt. A full brick must not delay its rebalance, but a comparison outlasts the reboot of another server. */
+const pausesMs = { local: [0, 2_000, 20_000], compare: [0, 10_000, 60_000, 300_000] };
 const validator = Compile(Type.Array(BrickCensus));
 
 export interface CensusTaker {
@@ -64,7 +64,7 @@ export async function openCensusTaker(
     const runCommand: RunCommand = (command) => edges.runCommand({ ...command, signal });
     const aborted = new Promise<void>((resolve) => signal.addEventListener('abort', () => resolve()));
     let problem = '';
-    for (const pauseMs of [0, ...pausesMs]) {
+    for (const pauseMs of pausesMs[step.task === 'compare' ? 'compare' : 'local']) {
       if (pauseMs > 0) await waitAtMost(clock, pauseMs, aborted);
       if (signal.aborted) break;
       try {

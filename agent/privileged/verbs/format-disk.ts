@@ -118,11 +118,11 @@ async function doNext(
       return { kind: 'failed', message: found.sentence };
     case 'blank': {
       const uuid = disks.newUuid();
-      const { mountPoint, hasPartition } = declared;
+      const { hasPartition } = declared;
       const { path } = found.device;
       const writer = await disks.devices.writerOf(path);
       if (writer !== null) return { kind: 'refused', message: `${path} is open for writing by ${writer}` };
-      await writeMountUnit({ mountPoint, device: declared.device ?? path, uuid }, disks);
+      await writeMountUnit({ ...declared, device: declared.device ?? path, uuid }, disks);
       return hasPartition ? makeTable(path, uuid, disks) : makeFilesystem(path, uuid, [], disks);
     }
     case 'begun': {

@@ -143,7 +143,7 @@ function choreFor(
 
 function sourceOf(member: Member): CensusSource[] {
   const { census, subvolume, brick } = member;
-  const { host, path, isLeaving } = brick;
+  const { host, path, isLeaving = false } = brick;
   const lists = censusLists.filter((list) => hasDone(member, list));
   return census === undefined ? [] : [{ host, path, isLeaving, subvolume, key: census.key, lists }];
 }

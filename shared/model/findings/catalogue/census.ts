@@ -19,7 +19,7 @@ export const aboutCensus = {
     severity: 'warning',
     cause:
       'A crash has brought back the old copies of moved files, or hard links were separated. Clients can read and write different copies.',
-    remedy: `Keep one copy of each: follow "Verified moves" in /usr/share/doc/mortar-cli/guide/risks.md on the coordinator host. ${ends} List all paths.`,
+    remedy: `Keep one copy of each: follow "Compare the copies" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. ${ends} List all paths.`,
     ...listPaths,
   },
   'files-changed': {
