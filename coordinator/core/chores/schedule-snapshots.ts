@@ -1,6 +1,5 @@
 // Takes the snapshots that policies ask for, and deletes the oldest of these. Time is divided into intervals since 1970, and a snapshot is
 // named after its interval. So the schedule needs no memory: an order that is repeated after a crash finds its snapshot.
-import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { isSameJson } from '../../../shared/lib/same-json.ts';
 import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { VolumeSnapshot } from '../../../shared/model/volume/volume-snapshot.ts';
@@ -60,10 +59,8 @@ function stepsOfSchedule(state: State, volume: ClusterVolume, now: number): Chor
   const own = known.snapshots.filter(({ isScheduled }) => isScheduled);
   const isInUse = ({ isActive, createdAt }: VolumeSnapshot): boolean =>
     isActive && now - createdAt < keep * intervalMs + readingMs;
-  // Names sort by the coordinator's clock. If that was set back, the current one is not the last.
-  const expired = sortedByText(own, (each) => each.name)
-    .slice(0, -keep)
-    .find((each) => each.name !== snapshot && !isInUse(each));
+  // If a clock was set back, the current one is not the last.
+  const expired = own.slice(0, -keep).find((each) => each.name !== snapshot && !isInUse(each));
   const of = { server: known.server, volume: name, volumeId: id };
   const steps: ChoreStep[] = [];
   if (!own.some((each) => each.name === snapshot))

@@ -228,7 +228,8 @@ describe('a plan', () => {
     expect(problem.errors).toEqual([
       {
         pointer: '/goal',
-        detail: 'must be "grow", "replace-brick", "shrink", "rebalance" or "geo-replicate" (found "melt")',
+        detail:
+          'must be "grow", "replace-brick", "shrink", "rebalance", "geo-replicate", "create-snapshot" or "delete-snapshot" (found "melt")',
       },
     ]);
   });

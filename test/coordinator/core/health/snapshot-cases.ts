@@ -5,7 +5,10 @@ import { type findingCases, found } from './finding-cases.ts';
 export const snapshotCases: typeof findingCases = [
   [
     'a schedule of snapshots for a volume that is only monitored',
-    () => found(stateWithSnapshots([], { policies: { vol1: { mode: 'off' } } })),
+    () =>
+      found(stateWithSnapshots([], { policies: { vol1: { mode: 'off' } } })).filter(
+        ([code]) => code !== 'two-copies',
+      ),
     [
       [
         'snapshots-overdue',

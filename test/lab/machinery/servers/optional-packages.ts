@@ -7,7 +7,6 @@ import { withFileLock } from '../host/file-lock.ts';
 import { type Bind, type Distribution, labRoot } from '../host/lab-record.ts';
 import { mustRun } from '../host/run-command.ts';
 import { provideImage } from './image.ts';
-import type { Server } from './server.ts';
 
 /** Where the layer appears on a server. */
 const directory = '/var/cache/lab-packages';
@@ -85,7 +84,10 @@ export async function downloadPackages(
 }
 
 /** Installs the packages of the bind on `server`, and starts `units` as their installation would. */
-export async function installOptional(server: Server, units: readonly string[] = []): Promise<void> {
+export async function installOptional(
+  server: { sh(script: string): Promise<string> },
+  units: readonly string[] = [],
+): Promise<void> {
   await server.sh(`cp --archive --no-target-directory ${directory} / && systemctl daemon-reload`);
   if (units.length > 0) await server.sh(`systemctl reload dbus && systemctl start ${units.join(' ')}`);
 }
