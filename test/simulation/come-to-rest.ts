@@ -78,12 +78,14 @@ export function comeToRest(edges: RestEdges): Promise<End> {
     };
   }
 
-  /** Returns the keys of histories of subvolumes that no server has, and of shares that are not stored. */
+  /** Returns the keys of histories of subvolumes and quotas that no server has, and of shares that are not stored. */
   function keptInVain(): string[] {
     const volumes = scenario.servers.flatMap(({ name }) => world.truth.volumesOf(name));
     const there = new Set(
       volumes.flatMap(({ id, bricks }) => bricks.map((brick) => `${id} ${brickSpec(brick)}`)),
     );
+    for (const { id, options } of volumes)
+      if (options.get('features.quota') === 'on') there.add(`${id} quota`);
     for (const share of cluster.database.store().load().sharing.shares)
       there.add(`${volumes.find(({ name }) => name === share.volume)?.id} /shares/${share.name}`);
     const histories = cluster.database.store().loadHistory(0, scheduler.now());
