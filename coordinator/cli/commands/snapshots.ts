@@ -2,7 +2,7 @@
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { atTime } from '../../../shared/lib/time.ts';
-import { describeSchedule } from '../../../shared/model/policy/describe-schedule.ts';
+import { describeSchedule } from '../../../shared/model/volume/volume-words.ts';
 import type { SnapshotsView, SnapshotView } from '../../api/views/snapshots-view.ts';
 import { unbroken } from '../fold.ts';
 import type { List } from '../list/list.ts';

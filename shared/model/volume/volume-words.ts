@@ -1,4 +1,5 @@
 // The words for volumes, their policies and decisions. They are in a file without schemas, so the command can load them quickly.
+import { formatDuration } from '../../lib/duration.ts';
 
 export const volumeKinds = ['distribute', 'replicate', 'arbiter', 'disperse'] as const;
 
@@ -43,4 +44,17 @@ export function furtherReasons({ sentence, reasons }: Decided): string[] {
 export function describeDecision({ kind, sentence }: Omit<Decided, 'reasons'>): string {
   const isAboutPlan = kind === 'proposed' || kind === 'growing' || kind === 'changing';
   return isAboutPlan ? sentence : `${decisionWords[kind]}: ${sentence}`;
+}
+
+/** The schedule of snapshots. */
+export function describeSchedule({
+  intervalSeconds,
+  keep,
+}: {
+  intervalSeconds: number | null;
+  keep: number;
+}): string {
+  return intervalSeconds === null
+    ? 'none'
+    : `every ${formatDuration(intervalSeconds * 1000)}, keeping ${keep}`;
 }

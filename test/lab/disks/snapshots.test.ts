@@ -34,8 +34,6 @@ for (const distribution of triedDistributions()) {
         mkfs.xfs -q /dev/vg/b1; mount --mkdir /dev/vg/b1 /bricks/b1`);
       await makeVolume([server], { name: 'films', shape: 'distribute', slot: '/bricks/b1' });
       await untilReported(mortar, 'films', 1);
-      await untilPrinted('snapshots films', 'To create one');
-      usual = await findings();
     }, 1_800_000);
     afterAll(() => mortar?.stop());
 
@@ -60,6 +58,8 @@ for (const distribution of triedDistributions()) {
       (await findings()).filter((each) => !usual.includes(each));
 
     test('one is created by hand', async () => {
+      await untilPrinted('snapshots films', 'To create one');
+      usual = await findings();
       await command('snapshot create films manual');
       expect(await listed()).toMatchObject([{ name: 'manual', isScheduled: false }]);
       expect(await inGluster()).toEqual(['manual']);

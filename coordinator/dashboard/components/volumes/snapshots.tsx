@@ -1,6 +1,6 @@
 // The snapshots of a volume. Each opens to show how its files are read.
 import { counted } from '../../../../shared/lib/counted.ts';
-import { describeSchedule } from '../../../../shared/model/policy/describe-schedule.ts';
+import { describeSchedule } from '../../../../shared/model/volume/volume-words.ts';
 import type { SnapshotView } from '../../../api/views/snapshots-view.ts';
 import { questions } from '../../client/questions.ts';
 import { planFor } from '../../client/repairs.ts';
