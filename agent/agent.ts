@@ -144,6 +144,7 @@ export function createAgent(edges: AgentEdges): Agent {
       agentVersion: version,
       avoidsFullHeal: true,
       doesChores: true,
+      verifiesMoves: true,
       inspectsHeals: true,
       zone: config.zone,
       tags: config.tags,

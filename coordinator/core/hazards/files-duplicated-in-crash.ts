@@ -10,7 +10,8 @@ export const filesDuplicatedInCrash: Hazard = {
   id: 'files-duplicated-in-crash',
   trigger: 'A server crashes just after files have left it.',
   harm: 'Their old copies can return.',
-  response: 'Warns, but does not detect them.',
-  advice: 'Check for names that are listed twice.',
+  response: 'Warns, and reports them.',
+  advice: 'Keep one copy.',
+  guide: { page: 'recovery.md', heading: 'Compare the copies' },
   effects: { add: [], layout: [], move: [risk], remove: [risk], commit: [], replace: [] },
 };

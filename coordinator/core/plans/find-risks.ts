@@ -1,4 +1,5 @@
 // Collects the risks of a plan. They follow from its steps and the cluster, so a proposal that has waited for days shows those of today.
+
 import type { Plan } from '../../../shared/model/plan/plan.ts';
 import type { Risk } from '../../../shared/model/plan/risk.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
@@ -14,6 +15,7 @@ import { diskRisks } from './disk-risks.ts';
 import { replacementRisks } from './replacement-risks.ts';
 import { startRisks } from './start-risks.ts';
 import { assessSteps } from './step-hazards.ts';
+import { unverifiedRisks } from './verified-moves.ts';
 
 type RiskFinder = (steps: readonly Step[], cluster: Cluster, state: State) => Risk[];
 
@@ -21,6 +23,7 @@ type RiskFinder = (steps: readonly Step[], cluster: Cluster, state: State) => Ri
 const finders: readonly RiskFinder[] = [
   replacementRisks,
   (steps, cluster, state) => assessSteps(steps, { state, cluster }).risks(),
+  unverifiedRisks,
   accessRisks,
   brickRisks,
   diskRisks,

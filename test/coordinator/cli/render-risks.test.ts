@@ -18,6 +18,7 @@ const ofMoves = [
   'writes-lost-after-chmod',
   'appends-repeated',
   'files-lost-in-crash',
+  'wsync-missing',
   'files-duplicated-in-crash',
 ];
 const codesOf = ({ risks }: Pick<Plan, 'risks'>) => risks?.map(({ code }) => code);
@@ -41,7 +42,7 @@ async function serve(state: State) {
 test('a preview has them apart from its reasons', async () => {
   const { mortar, json } = await serve(buildState(uneven, quiet));
   const shown = (await json('rebalance', 'vol1', '--dry-run')).plan;
-  expect(codesOf(shown)).toEqual(ofMoves);
+  expect(codesOf(shown)).toEqual([...ofMoves, 'move-unverified']);
   expect(shown.reasons.join()).not.toContain('GlusterFS can');
   expect((await mortar('rebalance', 'vol1')).stdout).toMatch(above('Created plan .* To approve it'));
   expect((await mortar('rebalance', 'vol1', '--layout-only')).stdout).not.toContain('Risks');
@@ -62,7 +63,7 @@ test('a proposal of an older version gets them, and keeps its texts and its hash
 test('a risk that appears while a proposal waits is shown, and recorded by the approval', async () => {
   const change = onServer('gluster1', bricks({ rootAclCount: 2 }));
   const { served, json } = await serve(buildState(uneven, { ...holding(plan), change }));
-  const codes = [...ofMoves, 'acls-inherited'];
+  const codes = [...ofMoves, 'acls-inherited', 'move-unverified'];
   expect(codesOf(await json('plan', 'show', plan.id))).toEqual(codes);
   await json('plan', 'approve', plan.id);
   expect(codesOf(served.store.load().plans.get(plan.id)!.plan)).toEqual(codes);
@@ -79,7 +80,7 @@ test('a volume names each disk that its proposal formats', async () => {
 });
 
 test.each<[string, Plan, RegExp]>([
-  ['has them', plan, /\nRisk: .*chmod.*\n(Risk: .*\n){3}Remedy: See it/],
+  ['has them', plan, /\nRisk: .*chmod.*\n(Risk: .*\n){5}Remedy: See it/],
   ['has those of an older plan', older, /\n(Risk: .*\n){4}Remedy: See it/],
   [
     'says if there are more',

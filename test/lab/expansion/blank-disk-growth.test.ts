@@ -44,6 +44,8 @@ describeLab('growth onto blank disks', () => {
   test('the volume grows onto the disks while it is written to, and nothing is lost', async () => {
     const writer = mortar.lab.server(1);
     await writer.sh(codeUnder('risks.md', 'Protect moves against power failures'));
+    await mortar.lab.server(2).sh(`sed -i 's/^disk = {/& wsync = true,/' /etc/mortar/agent.toml
+      systemctl restart mortar-privileged`);
     const { mountPoint } = await makeVolume(mortar.lab.servers, {
       name: 'vol1',
       shape: 'replica 2',
@@ -70,7 +72,8 @@ describeLab('growth onto blank disks', () => {
       'format-disk',
       'format-disk',
     ]);
-    expect(await writer.sh('findmnt --output OPTIONS /bricks/b2')).toContain('wsync');
+    for (const server of mortar.lab.servers)
+      expect(await server.sh('findmnt --output OPTIONS /bricks/b2')).toContain('wsync');
     expect(await write(30 * mebibyte, 1e9)).toMatchObject({ error: null });
     expect(await writer.sh('find /bricks/b2/vol1-2/d* -type f -size +0')).not.toBe('');
     expect((await spaceOf(writer, mountPoint)).sizeBytes).toBeGreaterThan(1.5 * before.sizeBytes);

@@ -1,9 +1,11 @@
 // On GlusterFS 11, a volume with hard links is only shrunk after the commands of the guide, and these keep every name.
+
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { Answer } from '../../support/runtime/coordinator-process.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { scriptsUnder } from '../machinery/operator/read-guide.ts';
-import { carryOut, type MortarLab, startMortarLab } from '../mortar.ts';
+import { type MortarLab, startMortarLab, startPlan } from '../mortar.ts';
 
 const plans = '/v1/volumes/films/plans';
 const shrink = { goal: 'shrink', subvolume: 0 };
@@ -45,8 +47,21 @@ describeLab('hard links', () => {
     await followGuide('Before the removal');
     // The bug is a race, so one name is deleted for certain.
     await sh('rm "/mnt/films/1 b"; umount /mnt/films');
-    await carryOut(mortar, plans, shrink);
+    const path = `/v1/plans/${await startPlan(mortar, plans, shrink)}`;
+    const { steps } = await mortar.until(
+      'the removal',
+      async () => {
+        const plan = await mortar.get(path);
+        if (plan.status === 'paused') await mortar.send('POST', `${path}/resume`, {});
+        return plan.status === 'done' && plan;
+      },
+      300_000,
+    );
     await sh(mount);
+    const { lost } = steps.find(({ step }: Answer) => step.kind === 'verify-files').progress.verification;
+    expect(await sh('cd /mnt/films; md5sum -c ~/sums 2>&1 | grep -c OK || true')).toBe(
+      `${59 - lost.count}\n`,
+    );
     await followGuide('After the removal');
     await expectIntact(async () =>
       expect(await sh('cd /mnt/films; md5sum -c ~/sums | grep -c OK')).toBe('60\n'),
