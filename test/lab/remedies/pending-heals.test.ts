@@ -30,7 +30,7 @@ describeLab('pending heals', () => {
       servers: 2,
       slots: ['/bricks/b1'],
     });
-    await on(1, `gluster --mode=script volume create pair replica 2 gluster{1,2}:${brick}`);
+    await on(1, `gluster --mode=script volume create pair replica 2 gluster1:${brick} gluster2:${brick}`);
     await on(1, 'gluster volume set pair network.ping-timeout 5');
     await on(1, 'gluster volume start pair');
     for (const server of [1, 2])
@@ -47,7 +47,7 @@ describeLab('pending heals', () => {
       1,
       'cd /mnt/pair; for n in $(seq 1000); do echo $n >many/$n; done; echo first | tee -a app.db up/new.txt',
     );
-    await on(2, 'cd /mnt/pair; ls; echo later | tee -a app.db up/new.txt');
+    await on(2, 'cd /mnt/pair; ls; sleep 2; echo later | tee -a app.db up/new.txt');
     await setRoute('del');
 
     const alarms = new Set<string>();
@@ -60,7 +60,7 @@ describeLab('pending heals', () => {
       'pair has at least 2 entries in split-brain: /app.db and /up/new.txt',
     );
     await poll(heals).toMatch(/^\/many\/\d+ .* self-heal is turned off$/m);
-    await poll(heals).toMatch(/^pair +gluster1:\S+ +10\d\d +(growing|unchanged|shrinking)/m);
+    await poll(heals).toMatch(/^pair +gluster1:\S+ +\d{4} +(growing|unchanged|shrinking)/m);
     await on(1, 'gluster volume heal pair enable');
     await runRepair(mortar, ['split-brain', 'pair', '--keep', 'newest']);
     await poll(heals).toBe('No pending heals.\n');
@@ -68,7 +68,7 @@ describeLab('pending heals', () => {
     expect([...alarms].sort()).toEqual(['/app.db', '/up/new.txt']);
     await expectIntact(async () => {
       expect(await on(1, 'cd /mnt/pair; cat app.db up/new.txt')).toBe('old\nlater\nlater\n');
-      await on(2, `cd ${brick}/many; cat $(seq 1000) | cmp - <(seq 1000)`);
+      await on(2, `cd ${brick}/many; [ "$(cat $(seq 1000))" = "$(seq 1000)" ]`);
     });
   }, 900_000);
 

@@ -41,7 +41,7 @@ export function spansVolume({ subvolumes }: ClusterVolume, entry: FaultyEntry): 
   );
 }
 
-/** Split-brain first, and then those that are known for the longest time. */
+/** Split-brain first and stale marks last, each by how long they are known. */
 export function faultsOfSet({ volume }: ClusterVolume, set: Subvolume): readonly FaultyEntry[] {
   const first = set.bricks[0] && inspectionOf(set.bricks[0]);
   if (first === undefined || volume.status !== 'started') return [];
@@ -68,6 +68,7 @@ function judgeSet(
   found.sort(
     (a, b) =>
       Number(isSplitBrain(b.fault)) - Number(isSplitBrain(a.fault)) ||
+      Number(a.fault === 'stale-mark') - Number(b.fault === 'stale-mark') ||
       b.lastedMs - a.lastedMs ||
       compareText(entryKey(a), entryKey(b)),
   );

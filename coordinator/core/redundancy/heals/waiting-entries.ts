@@ -15,13 +15,14 @@ export interface WaitingEntry extends EntryName {
   readonly since: number;
 }
 
-/** Split-brain first, then the oldest. */
+/** Split-brain first, then the oldest. The marks that temporary files leave behind come last. */
 export function waitingEntries(volume: ClusterVolume): WaitingEntry[] {
   return volume.subvolumes
     .flatMap((set) => entriesOfSet(volume, set))
     .sort(
       (a, b) =>
         Number(isSplitBrain(b.reason)) - Number(isSplitBrain(a.reason)) ||
+        Number(a.reason === 'deleted') - Number(b.reason === 'deleted') ||
         a.since - b.since ||
         compareText(entryKey(a), entryKey(b)),
     );
@@ -43,9 +44,7 @@ function entriesOfSet(volume: ClusterVolume, set: Subvolume): WaitingEntry[] {
   };
   const ofSet = reasonOfSet(volume, set);
   return [
-    ...faults.map((entry) =>
-      describe(entry, () => (entry.isProven ? entry.fault : (ofSet ?? reasonOfSuspect(entry)))),
-    ),
+    ...faults.map((entry) => describe(entry, () => reasonOfFault(entry) ?? ofSet ?? 'not-compared')),
     ...[...new Map(marked.map((entry) => [entry.gfid, entry])).values()].map((entry) =>
       describe(entry, (answers) => ofSet ?? reasonOfEntry(entry, answers, set, faults)),
     ),
@@ -58,8 +57,9 @@ function reasonOfSet({ volume }: ClusterVolume, { bricks }: Subvolume): HealReas
   return bricks.some((member) => lacksHealDaemon(member) && member.seen?.pendingHeals) ? 'daemon-down' : null;
 }
 
-function reasonOfSuspect({ fault }: FaultyEntry): HealReason {
-  return fault === 'stale-mark' ? 'deleted' : 'not-compared';
+function reasonOfFault({ fault, isProven }: FaultyEntry): HealReason | null {
+  if (isProven) return fault;
+  return fault === 'stale-mark' ? 'deleted' : null;
 }
 
 function reasonOfEntry(

@@ -107,6 +107,13 @@ test.each(cases)('%s: %s', (_, reason, ...spec) => {
   expect(entries.map((each) => each.reason)).toEqual([reason]);
 });
 
+test('old marks of deleted files do not hide the files that wait', () => {
+  const gone = entry({}, null, { ...other, path: null, markedSince: 0 });
+  const state = inspectedState(ordinary.map((each) => [gone, each]));
+  const entries = viewCluster(state, morning).volumes.flatMap(waitingEntries);
+  expect(entries.map(({ reason }) => reason)).toEqual(['queued', 'deleted']);
+});
+
 describe('inquiries', () => {
   const inquiriesIn = (state: State): HealInquiry[] => [
     ...writeInquiries(viewCluster(state, morning)).values(),
