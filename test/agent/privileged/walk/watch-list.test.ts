@@ -4,6 +4,7 @@ import type { Entry } from '../../../../agent/privileged/walk/judge-entry.ts';
 import {
   addSuspect,
   dueForLook,
+  listDamaged,
   lookedAgain,
   summarize,
   type Watched,
@@ -55,4 +56,18 @@ test('as many are kept as there is room for, and that there were more is told', 
   const [told] = summarize(all);
   expect(told?.count).toBe(mostWatched);
   expect(told?.examples).toEqual([...paths].sort().slice(0, mostExamples));
+});
+
+test('confirmed entries are listed for a repair, and checked each minute', () => {
+  const suspect = {
+    path: 'a',
+    kind: 'foreign',
+    inode: 1,
+    modifiedAt: 0,
+    lookedAt: 0,
+    isBelieved: false,
+  } as const;
+  const confirmed = { ...suspect, path: 'b\n', isBelieved: true };
+  expect(listDamaged([suspect, confirmed])).toEqual([{ sign: 'foreign', path: 'b\\012' }]);
+  expect(dueForLook([suspect, confirmed], 600_000, 60_000)).toEqual([confirmed]);
 });
