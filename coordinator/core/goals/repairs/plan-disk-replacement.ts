@@ -87,7 +87,7 @@ function draftWith(
         .filter(({ volume, subvolumes }) => volume.rebalance.taskId !== null && subvolumes.length > 1)
         .map(
           ({ volume }) =>
-            `a fix-layout of ${volume.name} follows as a plan of its own, because gluster get-state fails without it`,
+            `a fix-layout of ${volume.name} follows as a plan of its own, because gluster get-state fails without it; it may turn cluster.lookup-optimize off`,
         ),
     ],
     risks: placed.flatMap(({ risks = [] }) => risks),
