@@ -234,7 +234,7 @@ export const slowTests = {
     ['lab/moves/verified', 240, 'shard'],
     ['lab/network/configuration', 220, 'shard'],
     ['lab/network/firewall', 130, 'shard'],
-    ['lab/network/geo-replication', 258, 'shard'],
+    ['lab/network/geo-replication', 420, 'shard'],
     ['lab/network/ipv6', 340, 'shard'],
     ['lab/network/gluster-tls', 134, 'shard'],
     ['lab/network/mesh', 200, 'shard'],
