@@ -100,6 +100,8 @@ function apply(pool: SyntheticPool, step: Step): void {
       return;
     case 'replace-brick':
     case 'heal':
+    case 'release-disk':
+    case 'mount-disk':
     case 'steer-files':
     case 'remove-brick-start':
     case 'record-files':

@@ -49,8 +49,12 @@ export async function expandThrice(
   await mark(volume, await directories(), runCommand);
 
   async function changeLayout(old: readonly number[]): Promise<void> {
-    await gluster(`rebalance ${name} fix-layout start`);
-    await sh(`until gluster volume rebalance ${name} status | grep -q completed; do sleep 2; done`);
+    // Like a plan, this starts a task again that has failed.
+    await sh(`for attempt in 1 2 3; do
+      gluster volume rebalance ${name} fix-layout start
+      while gluster volume rebalance ${name} status | grep -q progress; do sleep 2; done
+      if gluster volume rebalance ${name} status | grep -q completed; then exit; fi
+    done; exit 1`);
     if (name === 'steered')
       await steerDirectories(volume, old, () => true, { runCommand, advance: () => {} });
     await sh(`rm /tmp/${name}.changing`);
