@@ -10,7 +10,7 @@ export type Tier = 'main' | 'main+gate' | 'main+shard' | 'gate' | 'shard' | 'man
 type Row = readonly [name: string, seconds: number, tier: Tier];
 
 /** Raise it if slow-tests.test.ts finds that the gate takes too long. */
-export const shardCount = 10;
+export const shardCount = 11;
 
 export const slowTests = {
   // Files that take about a second or more. A name that ends in / stands for the other files of that folder, which are slow together.
@@ -255,9 +255,12 @@ export const slowTests = {
     ['lab/self-tests/requirements', 1, 'shard'],
     ['lab/self-tests/write-history', 1, 'shard'],
   ],
-  // These mostly wait for timers, so they run in addition to the other labs.
+  // These mostly wait for timers, so they run in addition to the other labs. Virtual machines are here so that only one runs at a time.
   'lab-waiting': [
     ['lab/clients/slow-mount', 220, 'shard'],
+    ['lab/disks/own-kernel', 360, 'shard'],
+    ['lab/disks/snapshots', 330, 'shard'],
+    ['lab/disks/thin-pools', 600, 'shard'],
     ['lab/remedies/pending-heals', 300, 'shard'],
     ['lab/remedies/dead-disks', 700, 'shard'],
     ['lab/remedies/glusterd', 240, 'shard'],
@@ -275,12 +278,9 @@ export const slowTests = {
     ['lab/health/space', 80, 'shard'],
     ['lab/resilience/recovery', 100, 'shard'],
   ],
-  // These run without other labs. They kill labs and look at the remains, print times, emulate a processor, or wait for mounts that time out on busy disks.
+  // These run without other labs. They kill labs and look at the remains, print times, or wait for mounts that time out on busy disks.
   'lab-alone': [
     ['lab/disks/format-disk', 150, 'gate'],
-    ['lab/disks/own-kernel', 360, 'shard'],
-    ['lab/disks/snapshots', 330, 'shard'],
-    ['lab/disks/thin-pools', 600, 'shard'],
     ['lab/resilience/storm', 90, 'shard'],
     ['lab/self-tests/lab', 100, 'shard'],
     ['lab/self-tests/leftovers', 40, 'shard'],

@@ -31,7 +31,7 @@ describeLab('a server with its own kernel', () => {
     mortar = await startMortarLab({
       ...{ name: 'own-kernel', servers: 2, virtualMachines: 1, disks: 2, slots: [] },
       binds: [await provideOptional('bookworm', ['nfs-ganesha', 'nfs-ganesha-gluster'])],
-      coordinatorLines: ['[disks]', 'volume_group = "bricks"', 'size = "400MiB"', 'max_size = "2GiB"'],
+      coordinatorLines: ['[disks]', 'volume_group = "bricks"', 'size = "512MiB"', 'max_size = "2GiB"'],
     });
     [guest, gateway] = [mortar.lab.server(1), mortar.lab.server(2)];
     await installOptional(gateway, ['nfs-ganesha']);
@@ -49,8 +49,9 @@ describeLab('a server with its own kernel', () => {
     const server = ({ name, address }: Server): string =>
       `[[servers]]\nname = "${name}"\naddress = "${address}"`;
     const lines = [
-      ...[server(guest), 'tags = ["lvm"]', ...disks, server(gateway)],
-      ...['[[volumes]]', 'name = "films"', 'type = "distribute"', 'subvolumes = 1', 'tags = ["lvm"]'],
+      ...[server(guest), ...disks, server(gateway)],
+      ...['[[volumes]]', 'name = "films"', 'type = "distribute"', 'subvolumes = 1'],
+      `policy = { "placement.excludeServers" = ["${gateway.name}"] }`,
       ...['[nfs]', `gateways = ["${gateway.name}"]`],
     ];
     const path = join(mortar.directory, 'cluster.toml');
