@@ -15,7 +15,7 @@ export async function removeCopy(entry: OpenEntry, folder: string, edges: SaveEd
   if (entry.stats.isDirectory()) return removeName(entry, folder, edges);
   const others = await otherNames(entry, edges);
   const saved = await saveCopy(entry, folder, edges);
-  await expectClosed(entry);
+  await expectClosed(entry, saved);
   // Until the last name is gone, a lookup can create the others again.
   for (const path of [...others, entry.path, ...others]) await unlinkIfSame(path, entry, saved);
   if ((await stat(entry.pinned)).nlink > 0) throw changedMeanwhile(entry);
@@ -27,6 +27,7 @@ export async function removeName(entry: OpenEntry, folder: string, edges: SaveEd
   if (entry.stats.isDirectory() && /^\.(glusterfs(\/.*)?)?$/.test(entry.path))
     throw new MortarError('order-refused', `the brick ${entry.root} needs its directory "${entry.path}"`);
   const saved = await saveCopy(entry, folder, edges);
+  await expectClosed(entry, saved);
   await removeTree(entry, saved, edges);
   return saved;
 }
@@ -48,15 +49,15 @@ async function otherNames(file: OpenEntry, { runCommand }: SaveEdges): Promise<s
 }
 
 /** The brick would confirm writes to the deleted copy, and its healed successor would silently miss them. */
-async function expectClosed(file: OpenEntry): Promise<void> {
-  const root = await realpath(file.root);
+async function expectClosed(entry: OpenEntry, { versions }: SavedCopy): Promise<void> {
+  const root = await realpath(entry.root);
   for (const pid of listProcessesNamed('/proc', 'glusterfsd')) {
     for (const link of listFileLinks('/proc', pid)) {
       // The disk of another brick may hang.
       if (!readFileLink(link)?.startsWith(`${root}/`)) continue;
       const stats = await unlessMissing(stat(link, { bigint: true }));
-      if (stats !== null && isSameInode(stats, file.stats))
-        throw new MortarError('conflict', `a client has ${file.path} open; stop the programs that use it`);
+      if (stats?.isFile() && (isSameInode(stats, entry.stats) || versions.has(contentVersion(stats))))
+        throw new MortarError('conflict', `a client has ${entry.path} open; stop the programs that use it`);
     }
   }
 }

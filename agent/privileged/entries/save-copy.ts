@@ -141,6 +141,8 @@ async function writeArchive(
       args: [
         ...[`--fsize=${roomBytes}`, '--core=0', 'tar', '--create', `--file=${temporary}`, '--sparse'],
         ...['--numeric-owner', '--xattrs', '--xattrs-include=*', `--directory=${entry.parent}`],
+        // It leaves out sockets, which have no content.
+        '--warning=no-file-ignored',
         ...['--unquote', inOctal(pathBytes(basename(entry.path)))],
       ],
       timeoutMs,

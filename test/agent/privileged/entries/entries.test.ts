@@ -85,6 +85,24 @@ describeWithAttributes('an entry of a brick', () => {
     expect(on.sh(`tar -xOf ${first?.archive}; tar -xOf ${second?.archive}`)).toBe('text\nhealed');
   });
 
+  test.each([file, 'd'])('keeps its name while a brick has a file of it open (%#)', async (path) => {
+    const on = scratchBrick(tree);
+    const pid = on.sh(`cp /bin/sleep ../glusterfsd; ../glusterfsd 60 <"d/$odd" >/dev/null 2>&1 &
+      until grep -q glusterfsd /proc/$!/comm; do :; done; echo $!`);
+    onTestFinished(() => void process.kill(Number(pid)));
+    const before = on.sh('find');
+    await expect(act(removeName, on, path)).rejects.toThrow('open; stop the programs');
+    expect(on.sh('find')).toBe(before);
+  });
+
+  test.each(['d', 'd/socket'])('is deleted although tar cannot save a socket: %s', async (path) => {
+    const on = scratchBrick(
+      `${tree}; perl -MIO::Socket::UNIX -e 'IO::Socket::UNIX->new(Local => "d/socket") or die'`,
+    );
+    await act(removeName, on, path);
+    expect(on.sh('find -type s')).toBe('');
+  });
+
   test('can be saved without its content', async () => {
     const on = scratchBrick(`${tree}; chown 7:8 d; chmod 2750 d`);
     await act(saveAttributes, on, 'd');
