@@ -7,6 +7,7 @@ import type { Repair } from './repair.ts';
 import { draftForVolume, proofInVolume } from './volume-parts.ts';
 
 const limiting = {
+  choices: ['sizeBytes'],
   steps: ['set-quota'],
   passesPlans: true,
   whyNotEnded: proofInVolume((volume, { steps: [step] }) => {
@@ -21,7 +22,6 @@ const limiting = {
 export const raiseQuota: Repair = {
   ...limiting,
   summary: 'Raise the quota',
-  choices: ['sizeBytes'],
   draft: draftForVolume(({ volume: { quota, space }, policy, finding, choices: { sizeBytes }, on }) => {
     if (quota.kind !== 'set') return { refusal: `the quota of ${on.volume} is unknown` };
     const { limitBytes, usedBytes } = quota;
@@ -45,15 +45,13 @@ export const raiseQuota: Repair = {
 export const copyQuota: Repair = {
   ...limiting,
   summary: 'Set the quota on all subvolumes',
-  draft: draftForVolume(({ volume, on }) => {
+  draft: draftForVolume(({ volume, choices: { sizeBytes }, on }) => {
     const limits = [...new Set(bricksOf(volume).flatMap(({ seen }) => seen?.quota?.limitBytes ?? []))];
-    const [limitBytes, other] = limits;
+    const [limitBytes, other] = sizeBytes === undefined ? limits : [sizeBytes];
     if (limitBytes === undefined) return { refusal: `the quota of ${on.volume} is unknown` };
     if (other !== undefined) {
       const sizes = listed(limits.map((bytes) => formatBytes(bytes)));
-      return {
-        refusal: `the bricks have the limits ${sizes}. To choose one: gluster volume quota ${on.volume} limit-usage / SIZE`,
-      };
+      return { refusal: `the bricks have the limits ${sizes}, so choose one` };
     }
     const reasons = ['a limit on the number of files (limit-objects) is not copied'];
     return { steps: [{ kind: 'set-quota', ...on, limitBytes }], reasons };

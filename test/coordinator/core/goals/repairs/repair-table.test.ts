@@ -14,6 +14,7 @@ import { target, withWorkers } from '../../../../support/reports/geo-replicated.
 import { listsBricks } from '../../../../support/reports/section-changes.ts';
 import { all, bricks, type Change } from '../../health/cause-states.ts';
 import { clusterWith } from '../../health/finding-cases.ts';
+import { limited, unlimited, withRoots } from '../../health/root-cases.ts';
 
 test('a code has a row if, and only if, one of its remedies names the repair', () => {
   const named = Object.entries<FindingKind>(findingCatalogue).flatMap(([code, kind]) =>
@@ -166,4 +167,12 @@ test.each([
   const quota = { limitBytes: 50 * GiB, usedBytes: 45 * GiB };
   const state = stateWith({ options: { 'features.quota': 'on' }, quota });
   expect(previewRepair(state, 'quota-low', 'vol1', { sizeBytes: size * GiB }).decision.kind).toBe(kind);
+});
+
+test('the operator chooses between different limits of the root', () => {
+  const state = withRoots(unlimited, limited, { last: { quota: { limitBytes: 2 * GiB, usedBytes: 0 } } });
+  expect(previewRepair(state, 'root-quota-missing', 'vol1').decision.sentence).toContain('so choose one');
+  expect(
+    previewRepair(state, 'root-quota-missing', 'vol1', { sizeBytes: 2 * GiB }).plan?.steps,
+  ).toMatchObject([{ kind: 'set-quota', limitBytes: 2 * GiB }]);
 });
