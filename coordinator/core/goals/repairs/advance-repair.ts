@@ -1,4 +1,4 @@
-// Advances a repair like any plan, between two checks: its cause must still be there at the first order, and gone after the last step.
+// Advances a repair like any plan, but its cause must still be there at the first order and the first discard, and gone after the last step.
 import { formatDuration } from '../../../../shared/lib/duration.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
@@ -43,7 +43,7 @@ export function advanceRepair(state: State, cluster: Cluster, record: RecordFor<
   const isBeginning = isUntouched(record) && whyPaused(state, record) === null;
   const held = isBeginning ? holdBack(state, cluster, record) : null;
   const advance = held ?? advancePlan(state, cluster, record, cluster.now);
-  if (advance.record.status !== 'done') return advance;
+  if (advance.record.status !== 'done') return holdDiscard(state, cluster, record, advance) ?? advance;
   // Other plans are complete without their session with another cluster.
   if (!onlyAwaitsEnd(advance.record)) return resting({ ...advance.record, status: 'failed' });
   return awaitEnd(state, cluster, { ...record, steps: advance.record.steps });
@@ -61,15 +61,42 @@ function holdBack(state: State, cluster: Cluster, record: RecordFor<'repair'>): 
   const objection = judgeCause(state, cluster, record);
   if (objection === null) return null;
   if (objection.isFinal) return resting(endPlan(record, objection.sentence, now));
-  const [progress = untouchedStep] = record.steps;
-  const message = `waiting: ${objection.sentence}`;
+  return waitAt(record, 0, objection.sentence, state, now);
+}
+
+/**
+ * Takes back the first discard of `advance` unless the fault is still the same. Saving can take long, and meanwhile the chosen copy can be
+ * lost, or another one be chosen by hand. The plan only waits, because a restarted agent finds the entries one by one.
+ */
+function holdDiscard(
+  state: State,
+  cluster: Cluster,
+  record: RecordFor<'repair'>,
+  advance: Advance,
+): Advance | null {
+  const index = record.plan.steps.findIndex(({ kind }) => kind === 'discard-copies');
+  const progress = record.steps[index];
+  if (progress?.attempts !== 0 || advance.orders[0]?.stepIndex !== index) return null;
+  const objection = judgeCause(state, cluster, record);
+  if (objection === null) return null;
+  const why = objection.isFinal
+    ? 'the copies have changed since the preview; if that lasts, cancel the plan and repeat the repair'
+    : objection.sentence;
+  const steps = advance.record.steps.with(index, progress);
+  const isSame = steps.every((step, at) => step === record.steps[at]);
+  return waitAt(isSame ? record : { ...record, steps }, index, why, state, cluster.now);
+}
+
+function waitAt(record: PlanRecord, index: number, why: string, state: State, now: number): Advance {
+  const progress = record.steps[index] ?? untouchedStep;
+  const message = `waiting: ${why}`;
   const { transition, stalled } = withTimeout(
     { kind: 'wait', message, until: null },
     { state, progress, now },
   );
   return transition.kind === 'fail'
     ? resting({ ...record, status: 'failed', endedAt: now, message: transition.sentence })
-    : resting(withStep(record, 0, { message, stalled }));
+    : resting(withStep(record, index, { message, stalled }));
 }
 
 function awaitEnd(state: State, cluster: Cluster, record: RecordFor<'repair'>): Advance {

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { State } from '../../../../../coordinator/core/cluster/state.ts';
 import { discardCopiesRule } from '../../../../../coordinator/core/execution/copy-rules.ts';
+import { withStep } from '../../../../../coordinator/core/execution/step-progress.ts';
 import { resolveSplitBrain } from '../../../../../coordinator/core/goals/repairs/split-brain-repair.ts';
 import type { PlanFor, Preview } from '../../../../../coordinator/core/plans/goal-rule.ts';
 import { reconcile } from '../../../../../coordinator/core/reconcile.ts';
@@ -126,6 +127,22 @@ test('a plan outlasts new conflicts, but not a change of its copies', () => {
   const shown = preview(withPaths(['a']), { keep: 'gluster1' });
   expect(approveRepair(withPaths(['a', 'b']), shown).status).toBe('running');
   expect(() => approveRepair(pair, shown)).toThrow('has changed');
+});
+
+test.each<[string, State]>([
+  ['the winner is lost', inspectedState([disputed[0], entry({}, null)])],
+  ['the other copy was chosen by hand', inspectedState([disputed[0], entry()])],
+  ['only other files are in conflict', withPaths(['b'])],
+])('saved copies are not discarded while %s', (_, changed) => {
+  const approved = approveRepair(pair, preview(pair, { keep: 'gluster2' }));
+  const saved = withStep(approved, 0, { status: 'done', attempts: 1, endedAt: morning });
+  const activate = (state: State, record = saved) =>
+    reconcile({ ...withFindings(state), plans: new Map([[record.plan.id, record]]) }, morning);
+  const { orders, plans } = activate(changed);
+  expect(orders).toEqual([]);
+  expect(plans[0]?.steps[1]).toMatchObject({ attempts: 0, message: expect.stringMatching(/^waiting: /) });
+  expect(activate(changed, plans[0]).plans).toEqual([]);
+  expect(activate(pair, plans[0]).orders).toMatchObject([{ step: { kind: 'discard-copies' } }]);
 });
 
 test('nothing is discarded while the winner is down', () => {
