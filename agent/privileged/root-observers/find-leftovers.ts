@@ -1,5 +1,6 @@
 // Finds former bricks on the disks of the present ones. GlusterFS keeps the files of a deleted volume, and of a removed or replaced brick.
 import { dirname } from 'node:path';
+import { isWithin } from '../../../shared/lib/mount-table.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import { type Leftover, maxUsagePathChars, mostUsageRows } from '../../../shared/model/report/brick-usage.ts';
@@ -35,9 +36,8 @@ export function createLeftoverFinder(
     for (const [mountPoint, own] of Map.groupBy(bricks, (brick) => brick.mountPoint)) {
       // A search would keep a failed disk from being unmounted.
       const running = own.find(({ isUp, hasVolumeId }) => isUp && hasVolumeId);
-      const paths = own.map(({ path }) => path);
       if (mountPoint !== null && running)
-        found.set(running.path, await findLeftovers(mountPoint, paths, run));
+        found.set(running.path, await findLeftovers(mountPoint, bricks, run));
     }
     return found;
   }
@@ -57,15 +57,19 @@ export function createLeftoverFinder(
   };
 }
 
-/** Null if the search has failed. `bricks` are recognised by their inode, since their paths can lead through symbolic links. */
+/**
+ * Null if the search has failed. `bricks` are all of the server. They are recognised by their inode, since their paths can lead through
+ * symbolic links and bind mounts. One that cannot be read elsewhere would fail the search, so only its path is compared.
+ */
 export async function findLeftovers(
   mountPoint: string,
-  bricks: readonly string[],
+  bricks: readonly Pick<Brick, 'path' | 'mountPoint' | 'hasVolumeId'>[],
   run: RunCommand,
 ): Promise<Leftover[] | null> {
+  const readable = bricks.filter((brick) => brick.mountPoint === mountPoint || brick.hasVolumeId);
   const skipped = [
     ...systemDirectories.flatMap((path) => ['-path', path, '-prune', '-o']),
-    ...bricks.flatMap((path) => ['-samefile', `${path}/.`, '-prune', '-o']),
+    ...readable.flatMap(({ path }) => ['-samefile', `${path}/.`, '-prune', '-o']),
   ];
   const where = [mountPoint, '-xdev', '-ignore_readdir_race', '-maxdepth', `${mostDepth + 1}`, '-type', 'd'];
   const { code, stdout } = await run({
@@ -78,6 +82,7 @@ export async function findLeftovers(
   if (code !== 0) return null;
   const leftovers: Leftover[] = [];
   for (const path of stdout.split('\0').slice(0, -1).slice(0, mostUsageRows).map(dirname)) {
+    if (bricks.some((brick) => isWithin(path, brick.path))) continue;
     const attributes = await readBrickAttributes(path, run);
     leftovers.push({
       path: path.slice(0, maxUsagePathChars),
