@@ -1,10 +1,15 @@
-// Gives each subvolume of a replica 2 volume an arbiter or a third copy. With several subvolumes this needs `force`, because GlusterFS
-// takes all new bricks for one subvolume. Besides the checks in root-brick.ts, it then skips whether all bricks are up.
-import { type AddCopies, thirdBricks, typeWithCopies } from '../../../shared/model/plan/add-copies.ts';
+// Gives each subvolume of a replica 2 volume an arbiter or a third copy. With `force`, GlusterFS skips the checks in root-brick.ts, and
+// whether all bricks are up.
+import {
+  type AddCopies,
+  needsForce,
+  thirdBricks,
+  typeWithCopies,
+} from '../../../shared/model/plan/add-copies.ts';
 import { describeVolumeType } from '../../../shared/model/volume/volume-type.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { nameOf, positionOf, specOf } from './brick-sets.ts';
-import { forceWords, problemOfReserve } from './root-brick.ts';
+import { problemOfReserve } from './root-brick.ts';
 import { type Applied, applyChange, refused, type Verb } from './verb.ts';
 import { volumeToReconnect } from './volume-of-step.ts';
 
@@ -27,7 +32,7 @@ export const addCopies: Verb<'add-copies'> = {
     const noReserve = await problemOfReserve(step, volume, edges);
     if (noReserve !== null) return noReserve;
     const type = typeWithCopies(step);
-    const force = step.bricks.length > 1 ? ['force'] : forceWords(step);
+    const force = needsForce(step) ? ['force'] : [];
     const words = [
       'volume',
       'add-brick',

@@ -17,7 +17,7 @@ export async function isOfferedOnRoot(path: string, edges: PlaceEdges): Promise<
   );
 }
 
-export function forceWords({ isForced }: StepOf<'add-brick' | 'add-copies' | 'create-volume'>): string[] {
+export function forceWords({ isForced }: StepOf<'add-brick' | 'create-volume'>): string[] {
   return isForced ? ['force'] : [];
 }
 

@@ -1,6 +1,7 @@
 // Repeats the search for remaining files if the commit of a removal had to wait. A client that has missed the removal still creates
 // files on the leaving bricks, and the commit would drop them. Likewise, the directories of new bricks are checked again before a
 // command with `force`, which would accept an unmounted disk or the brick of another volume, and good copies before bad ones are deleted.
+import { needsForce } from '../../../shared/model/plan/add-copies.ts';
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { State } from '../cluster/state.ts';
@@ -30,7 +31,7 @@ export function withChecksRedone(
   const { plan, steps } = record;
   const step = plan.steps[index];
   if (step === undefined) return null;
-  if ('isForced' in step) {
+  if (step.kind === 'add-copies' ? needsForce(step) : 'isForced' in step) {
     const redone = withRedone(record, index);
     const directories = steps.filter(({ status }, at) => status !== redone.steps[at]?.status);
     return directories.some(({ endedAt }) => Math.abs(now - (endedAt ?? 0)) > directoryLifeMs)

@@ -28,3 +28,8 @@ export function typeWithCopies({ isArbiter }: Pick<AddCopies, 'isArbiter'>): str
 export function thirdBricks<Brick>(bricks: readonly Brick[]): Brick[] {
   return bricks.filter((_, index) => index % 3 === 2);
 }
+
+/** With several subvolumes, GlusterFS takes all new bricks for one subvolume, and objects to two on one server. */
+export function needsForce({ bricks, isForced }: AddCopies): boolean {
+  return isForced === true || bricks.length > 1;
+}

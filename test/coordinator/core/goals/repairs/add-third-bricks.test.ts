@@ -115,3 +115,14 @@ test.each<[string, StateSpec, ClusterSpec]>([
   activate(pool, { ...quiet, ...spec });
   expect(pool.orders.map(({ step }) => step.kind)).toEqual(['make-brick-directory']);
 });
+
+test('checks the directories again if the forced command for several subvolumes had to wait', () => {
+  const pool = start(chain);
+  activate(pool, quiet);
+  for (const ms of [1000, 1000, 61_000]) {
+    pool.now += ms;
+    activate(pool, { ...quiet, ...healing });
+  }
+  expect(runToEnd(pool, quiet).status).toBe('done');
+  expect(pool.orders.filter(({ step }) => step.kind === 'make-brick-directory')).toHaveLength(4);
+});
