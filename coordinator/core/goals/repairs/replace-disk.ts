@@ -4,7 +4,7 @@ import { repairsFinding } from '../../../../shared/model/plan/goal.ts';
 import type { RiskCode } from '../../../../shared/model/plan/risk.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
 import { brickBySpec } from '../../cluster/brick-by-spec.ts';
-import { brickSpec } from '../../cluster/cluster.ts';
+import { brickSpec, type ClusterVolume, volumeById } from '../../cluster/cluster.ts';
 import { lostDisks } from '../../cluster/lost-disks.ts';
 import { openPlans } from '../../cluster/plan-index.ts';
 import { checkSteps } from '../../plans/check-steps.ts';
@@ -76,7 +76,13 @@ function mayStart(plan: PlanFor<'repair'>, context: RepairContext): boolean {
   return (
     isDue &&
     plan.steps[0]?.kind !== 'release-disk' &&
+    plan.goal.volumes.every(({ volumeId }) => hasWitness(volumeById(cluster, volumeId))) &&
     currentRisks(plan, cluster, state).every(({ code }) => unattendedRisks.includes(code)) &&
     holds(plan, context)
   );
+}
+
+/** What a brick lacks is marked only on its partners. With two copies, those marks were lost with the disk. */
+function hasWitness(volume: ClusterVolume | undefined): boolean {
+  return volume?.subvolumes.every(({ bricks }) => bricks.length > 2) === true;
 }

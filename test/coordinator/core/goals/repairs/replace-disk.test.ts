@@ -92,6 +92,9 @@ test.each([{ isBlank: false }, { serials: ['WD-3'] }, { sizeBytes: 2 ** 40 }])(
 describe('without a request', () => {
   const on = { replace: { auto: 'on', holdSeconds: 20 } } as const;
   const policies = { vol1: on, vol2: on };
+  const pair: ClusterSpec['volumes'] = {
+    vol1: { kind: 'replicate', members: 2, bricks: ['gluster1:b1/vol1-1', 'gluster3:b1/vol1-1'] },
+  };
   const marked: StateSpec['change'] = (report) =>
     change(bricksOn('gluster1', { pendingHeals: 9, lingeringHeals: 9 }).change!(report));
 
@@ -113,6 +116,7 @@ describe('without a request', () => {
     ['by default', withLostDisk(), {}],
     ['if one volume does not allow more', withLostDisk(), { policies: { vol1: on } }],
     ['for a new disk in its place', declaredAnew, { policies }],
+    ['if no brick can tell whether the last copy is complete', withLostDisk({ b2: {} }, pair), { policies }],
     ['if a remaining copy is incomplete', withLostDisk(), { policies, change: marked }],
   ])('it is only proposed %s', (_, cluster, spec) => {
     expect(statusAfter(20_000, cluster, spec)).toEqual(['proposed']);
