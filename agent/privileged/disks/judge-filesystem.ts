@@ -1,7 +1,7 @@
 // Tells whether the kernel has given up a mounted filesystem. XFS then answers every call with EIO, while ext4 and Btrfs turn read-only and
 // answer from their caches. Nothing is written.
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
-import { isReadOnly } from '../../../shared/lib/mount-table.ts';
+import { isReadOnly, type MountTable } from '../../../shared/lib/mount-table.ts';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import { readFirstNames } from '../../../shared/runtime/files.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
@@ -15,16 +15,21 @@ export async function judgeFilesystem(
   mount: Mount,
   edges: DiskEdges,
 ): Promise<'working' | 'failed' | 'shut-down'> {
-  if (!isForcedReadOnly(mount) && !(await returnsErrors(mount, edges))) return 'working';
+  if (!isForcedReadOnly(mount, await edges.readMounts()) && !(await returnsErrors(mount, edges)))
+    return 'working';
   const { disks, isThin } = await readDeviceStack(mount.source, edges);
   if (!isThin) return 'failed';
   for (const disk of disks) if (!(await isReadable(disk, edges))) return 'failed';
   return 'shut-down';
 }
 
-/** An operator's `ro` also shows in the options of the mount, the kernel's only in those of the filesystem. */
-export function isForcedReadOnly(mount: Mount): boolean {
-  return /^(ext[34]|btrfs)$/.test(mount.type) && isReadOnly(mount) && !mount.options.includes('ro');
+/** An operator's `ro` also shows in the options of one mount of the filesystem, the kernel's only in those of the filesystem itself. */
+export function isForcedReadOnly(mount: Mount, { visible }: MountTable): boolean {
+  if (!/^(ext[34]|btrfs)$/.test(mount.type) || !isReadOnly(mount)) return false;
+  const suspects = mount.superOptions.includes('ro')
+    ? visible.filter(({ source }) => source === mount.source)
+    : [mount];
+  return !suspects.some(({ options }) => options.includes('ro'));
 }
 
 async function returnsErrors({ mountPoint }: Mount, { filesystem, runCommand }: DiskEdges): Promise<boolean> {

@@ -125,7 +125,7 @@ function workingMountOf(
   // `volume start force` also marks an empty directory below an unmounted disk.
   const isRead = hasVolumeId === true && (isUp === true || pendingHeals !== null);
   const mount = isRead && mountPoint !== null ? mounts.mountAt(mountPoint) : null;
-  return mount === null || isForcedReadOnly(mount) ? null : mount;
+  return mount === null || isForcedReadOnly(mount, mounts) ? null : mount;
 }
 
 /** The mount that has the path of the brick, or the disk that is expected further down. */

@@ -3,7 +3,7 @@
 import { isReadOnly, isWithin } from '../../../shared/lib/mount-table.ts';
 import { mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
 import { isThere } from '../../../shared/runtime/files.ts';
-import { changeMounts } from '../disks/change-mounts.ts';
+import { changeMounts, describeMountBelow } from '../disks/change-mounts.ts';
 import { judgeFilesystem } from '../disks/judge-filesystem.ts';
 import { findSource, readKnownDisks, readListedDisks } from '../disks/known-disks.ts';
 import { readMountUnit } from '../disks/mount-unit.ts';
@@ -16,9 +16,12 @@ export const mountDisk: Verb<'mount-disk'> = {
   isDone: async ({ mountPoint }, edges) => (await whyNotBack(mountPoint, edges)) === null,
 
   async apply({ mountPoint }, edges): Promise<Applied> {
+    const mounts = await edges.readMounts();
+    const inner = describeMountBelow(mountPoint, mounts);
+    if (inner !== null) return refused(inner);
     const bricks = await bricksBelow(mountPoint, edges);
     if (bricks.length === 0) return refused(`no brick of this server is below ${mountPoint}`);
-    const mounted = (await edges.readMounts()).mountAt(mountPoint);
+    const mounted = mounts.mountAt(mountPoint);
     if (mounted !== null) {
       if ((await judgeFilesystem(mounted, edges.disks)) !== 'shut-down')
         return refused((await whyNotBack(mountPoint, edges)) ?? `${mountPoint} is mounted already`);

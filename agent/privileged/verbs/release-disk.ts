@@ -6,7 +6,7 @@ import { vacancyPath } from '../../../shared/model/report/lost-disk.ts';
 import { describeFailure } from '../../../shared/runtime/failures.ts';
 import { isThere, readFileBytes, unlessMissing, writeFileDurably } from '../../../shared/runtime/files.ts';
 import { parseFstab } from '../../../shared/runtime/parse-fstab.ts';
-import { changeMounts } from '../disks/change-mounts.ts';
+import { changeMounts, describeMountBelow } from '../disks/change-mounts.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
 import { judgeFilesystem } from '../disks/judge-filesystem.ts';
 import { readMountUnit } from '../disks/mount-unit.ts';
@@ -28,9 +28,8 @@ export const releaseDisk: Verb<'release-disk'> = {
       return refused(`${mount.source} is mounted on ${mountPoint}, and has not failed`);
     const noPlace = whyNoPlaceForBricks(mountPoint);
     if (noPlace !== null) return refused(`${mountPoint} is not released: ${noPlace}`);
-    const inner = mounts.visible.find((each) => each.mountPoint.startsWith(`${mountPoint}/`));
-    if (inner !== undefined)
-      return refused(`${inner.mountPoint} is mounted below ${mountPoint}: unmount it first`);
+    const inner = describeMountBelow(mountPoint, mounts);
+    if (inner !== null) return refused(inner);
     const problem = await release(mountPoint, mount !== null, disks).catch(describeFailure);
     if (problem !== null) return { kind: 'failed', message: problem };
     return { kind: 'applied', message: `released the disk of ${mountPoint}` };

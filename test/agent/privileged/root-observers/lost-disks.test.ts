@@ -9,6 +9,7 @@ import {
   type LostDiskEdges,
   watchLostDisks,
 } from '../../../../agent/privileged/root-observers/lost-disks.ts';
+import { mountDisk } from '../../../../agent/privileged/verbs/mount-disk.ts';
 import { releaseDisk } from '../../../../agent/privileged/verbs/release-disk.ts';
 import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
@@ -85,6 +86,22 @@ describe.skipIf(!canMakeLoopDisks())('a disk with ext4', () => {
       disks: edges as StepEdges['disks'],
     } as StepEdges);
     expect(result).toEqual({ kind: 'refused', message: expect.stringContaining('has not failed') });
+  });
+
+  test('is not dead if an operator has made another of its mounts read-only', async () => {
+    const other = join(root, 'other');
+    mkdirSync(other);
+    run('mount', '--bind', mountPoint, other);
+    run('mount', '-o', 'remount,ro', other);
+    expect(await look().finally(() => run('umount', other))).toBeUndefined();
+  });
+
+  test('is not hidden by mounting a disk above it', async () => {
+    const step = { kind: 'mount-disk', server: self, mountPoint: root as AbsolutePath } as const;
+    expect(await mountDisk.apply(step, { readMounts: edges.readMounts } as StepEdges)).toEqual({
+      kind: 'refused',
+      message: `${mountPoint} is mounted below ${root}: unmount it first`,
+    });
   });
 
   test.each([
