@@ -6,10 +6,10 @@ import { skipLinkCheck } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { carryOut, type MortarLab, startMortarLab, startPlan, untilReported } from '../mortar.ts';
 
-const fill = `mkdir quiet busy busy/{a,b} busy/a/wandering
+const fill = `mkdir quiet busy busy/a busy/b busy/a/wandering
   for n in $(seq 12); do echo text >quiet/$n; done
   for n in $(seq 30); do for name in gone from onto; do echo text >busy/a/$name$n; done; done
-  touch busy/a/wandering/{1,2,3} busy/mode; ln -s /etc quiet/link; mkfifo quiet/fifo; setfattr -n user.tag -v a quiet/1`;
+  touch busy/a/wandering/file busy/mode; ln -s /etc quiet/link; mkfifo quiet/fifo; setfattr -n user.tag -v a quiet/1`;
 
 const client = `set +e; for n in $(seq 1000); do
     [ ! -e /run/stop ] || break
@@ -56,7 +56,7 @@ for (const [distribution, words] of [
       expect(verdictOf(plan)).toMatch(
         /^verified \d{2,} names, but no content: none is lost, doubled or changed$/,
       );
-      expect(await sh('find /bricks/b2/films*/{quiet,busy/a} -type f -size +0')).not.toBe('');
+      expect(await sh('find /bricks/b2/films*/busy -type f -size +0')).not.toBe('');
       expect(await sh('gluster volume info films')).toContain('changelog.changelog: off');
       await mortar.until(
         'the bricks to be cleared',
