@@ -60,14 +60,25 @@ function stepsOfSchedule(state: State, volume: ClusterVolume, now: number): Chor
   const isInUse = ({ isActive, createdAt }: VolumeSnapshot): boolean =>
     isActive && now - createdAt < keep * intervalMs + readingMs;
   // If a clock was set back, the current one is not the last.
-  const expired = own.slice(0, -keep).find((each) => each.name !== snapshot && !isInUse(each));
+  const expired = own.slice(0, -keep).filter((each) => each.name !== snapshot && !isInUse(each));
   const of = { server: known.server, volume: name, volumeId: id };
-  const steps: ChoreStep[] = [];
+  const deletions = expired.map(
+    (each): ChoreStep => ({ kind: 'delete-snapshot', ...of, snapshot: each.name, snapshotId: each.id }),
+  );
+  const steps = nextDeletion(deletions, state.chores, now);
   if (!own.some((each) => each.name === snapshot))
     steps.push({ kind: 'create-snapshot', ...of, snapshot, isScheduled: true });
-  if (expired !== undefined)
-    steps.unshift({ kind: 'delete-snapshot', ...of, snapshot: expired.name, snapshotId: expired.id });
   return steps;
+}
+
+/** The oldest, or the one after a failed one: a snapshot that cannot be deleted must not let the others fill the pool. */
+function nextDeletion(deletions: readonly ChoreStep[], chores: Chores | undefined, now: number): ChoreStep[] {
+  const [oldest] = deletions;
+  if (oldest === undefined) return [];
+  const last = chores?.get(subjectOf(oldest));
+  if (last?.outcome?.kind !== 'failed') return [oldest];
+  const at = deletions.findIndex((step) => isSameJson(last.order.step, step));
+  return [deletions[isResting(last, now) ? at : at + 1] ?? oldest];
 }
 
 function whyHeld(state: State, cluster: Cluster, volume: ClusterVolume, { kind }: ChoreStep): string | null {

@@ -97,3 +97,13 @@ test('a snapshot that cannot be deleted does not end the schedule', () => {
   const snapshots = [from(3), from(2), from(1)];
   expect(activate(snapshots, after(activate(snapshots), 'failed', 1000)).sent).toEqual([creation]);
 });
+
+test('a snapshot that cannot be deleted does not keep the other expired ones', () => {
+  const snapshots = [from(3), from(2), ...kept];
+  const first = activate(snapshots);
+  expect(activate(snapshots, after(first, 'failed', minuteMs)).sent).toEqual([]);
+  const second = activate(snapshots, after(first, 'failed', 5 * minuteMs));
+  expect(second.sent).toEqual([deletion(2)]);
+  expect(activate(snapshots, after(second, 'failed', 6 * minuteMs)).sent).toEqual([]);
+  expect(activate(snapshots, after(second, 'failed', 10 * minuteMs)).sent).toEqual([deletion(3)]);
+});
