@@ -2,6 +2,7 @@
 // maintenance window.
 import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import { aimPercentOf, type Policy } from '../../../shared/model/policy/policy.ts';
+import { isSilent } from '../../../shared/model/report/filesystem.ts';
 import {
   hasRoom,
   isExtended,
@@ -130,7 +131,7 @@ function dueTrim(
   const restMs = isNearlyFull(pool) ? usualRestMs : hourMs;
   if (!isDataLow || (last !== undefined && now - last.order.issuedAt < restMs)) return [];
   const mountPoints = wishes.flatMap(({ filesystem }) =>
-    filesystem.isReadOnly ? [] : filesystem.mountPoint,
+    isSilent(filesystem) || filesystem.isReadOnly ? [] : filesystem.mountPoint,
   );
   const volume = wishes[0]?.volume;
   if (volume === undefined || mountPoints.length === 0) return [];

@@ -2,16 +2,17 @@
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import type { Filesystem, SilentFilesystem } from '../../../shared/model/report/filesystem.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import type { ThinPool } from '../../../shared/model/report/thin-pool.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { bricksOf, type Cluster, type ClusterBrick, type ClusterServer } from './cluster.ts';
-import { thinPoolsOn, thinPoolUnder } from './thin-pools.ts';
+import { findInPools, thinPoolsOn } from './thin-pools.ts';
 
 /** A brick in a pool. */
 export interface ThinBrick {
   readonly volume: Pick<Volume, 'name' | 'id'>;
-  readonly filesystem: Filesystem;
+  readonly filesystem: Filesystem | SilentFilesystem;
 }
 
 export interface PoolInUse {
@@ -50,19 +51,18 @@ export const poolsInUse = memoize(({ servers, volumes }: Cluster): ReadonlyMap<s
 
 type Place = Omit<PoolInUse, 'members'> & Pick<ThinBrick, 'filesystem'>;
 
-/** Also for a brick that cannot be read because its filesystem has shut down. */
-export function poolOfBrick({ server, brick, seen }: ClusterBrick): Place | null {
-  return server && poolAt(server, seen?.mountPoint ?? brick.path);
+/** Also for a brick whose filesystem hangs or has shut down, which is what a full pool does to it. */
+export function poolOfBrick(member: ClusterBrick): Place | null {
+  return member.server && poolAt(member.server, member.seen?.mountPoint ?? member.brick.path);
 }
 
 function poolAt(server: ClusterServer, path: string): Place | null {
-  const filesystem = server.filesystems.findLast(({ mountPoint }) => isWithin(path, mountPoint)) ?? null;
-  const under = thinPoolUnder({ server, filesystem });
-  if (under.kind !== 'thin' || filesystem === null) return null;
-  return {
-    subject: poolSubject(server.name, under.pool.name),
-    server: server.name,
-    pool: under.pool,
-    filesystem,
-  };
+  const pools = thinPoolsOn(server);
+  if (!server.isFresh || pools.length === 0) return null;
+  const [filesystem] = (seen(server.state.report.sections.filesystems) ?? [])
+    .filter(({ mountPoint }) => isWithin(path, mountPoint))
+    .sort((a, b) => b.mountPoint.length - a.mountPoint.length);
+  const pool = filesystem && findInPools(pools, filesystem)?.pool;
+  if (filesystem === undefined || pool === undefined) return null;
+  return { subject: poolSubject(server.name, pool.name), server: server.name, pool, filesystem };
 }

@@ -37,7 +37,7 @@ export function thinPoolUnder({
   if (server?.isFresh !== true) return { kind: 'unknown', why: `${server?.name ?? 'its server'} is offline` };
   if (filesystem === null) return { kind: 'unknown', why: 'its filesystem is unknown' };
   const section = server.state.report.sections.thinPools;
-  if (section?.kind === 'seen') return findIn(section.value, filesystem) ?? { kind: 'thick' };
+  if (section?.kind === 'seen') return findInPools(section.value, filesystem) ?? { kind: 'thick' };
   if (!isMapped(filesystem)) return { kind: 'thick' };
   const why =
     section === undefined
@@ -75,7 +75,7 @@ function describeRoom(room: Room): string {
 export function withThinPool(filesystem: Filesystem, { sections: { thinPools } }: Report): Filesystem {
   if (thinPools?.kind === 'failed' && isMapped(filesystem))
     return { ...filesystem, thinPool: { name: null, sizeBytes: null, freeBytes: null } };
-  const found = thinPools?.kind === 'seen' ? findIn(thinPools.value, filesystem) : undefined;
+  const found = thinPools?.kind === 'seen' ? findInPools(thinPools.value, filesystem) : undefined;
   return found === undefined ? filesystem : { ...filesystem, thinPool: limitOf(found.pool) };
 }
 
@@ -84,8 +84,11 @@ export function limitOf({ name, mode, fill }: ThinPool): ThinLimit {
   return { name, sizeBytes: fill.data.sizeBytes, freeBytes: mode === 'writable' ? fill.data.freeBytes : 0 };
 }
 
-/** Btrfs has a device number of its own, so only its path shows the volume. */
-function findIn(pools: readonly ThinPool[], { deviceNumber, device }: Filesystem): OnThinPool | undefined {
+/** Btrfs has a device number of its own and a silent filesystem has none, so only their path shows the volume. */
+export function findInPools(
+  pools: readonly ThinPool[],
+  { deviceNumber = '', device }: { readonly deviceNumber?: string; readonly device: string },
+): OnThinPool | undefined {
   if (pools.length === 0) return undefined;
   const devices = byDevice(pools);
   return devices.get(deviceNumber) ?? devices.get(device);

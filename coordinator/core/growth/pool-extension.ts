@@ -53,14 +53,15 @@ export function planExtension(
     extentBytes;
 
   const needsMetadata = percentFree(metadata) < thinThresholds.metadata;
-  const metadataLeft = mostMetadataBytes - metadata.sizeBytes;
+  const metadataLeft = Math.max(0, mostMetadataBytes - metadata.sizeBytes);
   // LVM extends its spare copy of the metadata too.
   const metadataGain = needsMetadata ? gain(metadata.sizeBytes, Math.min(freeBytes / 2, metadataLeft)) : 0;
   const needsData = isForVolume || percentFree(data) < thinThresholds.data;
   const dataLeft = (policy.thinPools.maxSizeBytes ?? Number.POSITIVE_INFINITY) - data.sizeBytes;
-  // The data always leaves room to double the metadata.
+  // The data always leaves room for an extension of the metadata.
+  const reservedBytes = 2 * Math.min(metadata.sizeBytes, metadataLeft);
   const dataGain = needsData
-    ? gain(missingBytes(data, policy), Math.min(freeBytes - 2 * metadata.sizeBytes, dataLeft))
+    ? gain(missingBytes(data, policy), Math.min(freeBytes - reservedBytes, dataLeft))
     : 0;
 
   if (dataGain + metadataGain > 0) {

@@ -5,7 +5,7 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import type { Preview } from '../../../../coordinator/core/plans/goal-rule.ts';
 import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
-import type { VolumeName } from '../../../../shared/model/names.ts';
+import type { AbsolutePath, VolumeName } from '../../../../shared/model/names.ts';
 import type { OutcomeKind } from '../../../../shared/model/plan/order.ts';
 import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
 import {
@@ -151,6 +151,27 @@ describe('a pool', () => {
       expect(findings.map(({ code }) => code)).toContain('thin-pool-full');
     },
   );
+
+  test('is found and extended, but not trimmed, while its filesystem hangs', () => {
+    const devices = [{ number: '253:9', name: 'vg-b1', isVolume: true }];
+    const mountPoint = '/bricks/b1' as AbsolutePath;
+    const value = [{ mountPoint, device: '/dev/mapper/vg-b1', type: 'xfs', error: 'no response' }];
+    const filesystems = { kind: 'seen', seenAt: morning, value } as const;
+    const { sent, findings } = activate(
+      { freeGiB: 1, devices },
+      { change: (report) => ({ ...report, sections: { ...report.sections, filesystems } }) },
+    );
+    expect(sent).toMatchObject([{ kind: 'extend-thin-pool' }]);
+    expect(findings.map(({ code }) => code)).toContain('thin-pool-full');
+  });
+
+  test('keeps no room in its group for metadata that cannot grow', () => {
+    const fill = {
+      data: { sizeBytes: 50 * GiB, freeBytes: GiB },
+      metadata: { sizeBytes: 16_192 * MiB, freeBytes: 15 * GiB },
+    };
+    expect(activate({ freeGiB: 1, fill, groupFreeGiB: 30 }).extension?.dataBytes).toBe(80 * GiB);
+  });
 
   test('follows a higher threshold of its volume', () => {
     const policy = { ...allowed, level: { freeBytes: 30 * GiB } };
