@@ -36,14 +36,17 @@ type KnownBrick = Pick<Brick, 'volume' | 'pid'> & { readonly count: number };
 interface Result {
   readonly pid: number | null;
   readonly round: number;
+  readonly tookMs: number;
   readonly counts: readonly HealInspection['earlier'][];
   readonly heals: HealInspection;
 }
 
-/** Some hundred inodes on a hard disk that is busy with a heal. */
+/** Then the next brick has its turn. A late result still counts, or an overloaded server would never answer. */
 const brickLimitMs = 25_000;
-/** Outlasts a few lost inquiries. */
+/** Outlasts a few lost inquiries. The time for slow inspections is added. */
 const keptMs = 90_000;
+/** After a longer inspection, the next sample is smaller. */
+const slowMs = 10_000;
 const trendMs = 5 * minuteMs;
 
 export function createHealInspector(edges: InspectorEdges): HealInspector {
@@ -58,8 +61,9 @@ export function createHealInspector(edges: InspectorEdges): HealInspector {
       const brick = readable.get(path);
       if (brick === undefined) continue;
       try {
-        const read = (): Promise<Result> => inspectBrick(brick, inquiry, results.get(path), edges);
-        results.set(path, await oneAtATime.run(`the pending heals of ${path}`, brickLimitMs, read));
+        await oneAtATime.run(`the pending heals of ${path}`, brickLimitMs, async () => {
+          results.set(path, await inspectBrick(brick, inquiry, results.get(path), edges));
+        });
       } catch (error) {
         log.warn({ brick: path, error: describeFailure(error) }, 'cannot inspect the pending heals');
       }
@@ -77,8 +81,8 @@ export function createHealInspector(edges: InspectorEdges): HealInspector {
       readable.clear();
       for (const { path, volume, pid, pendingHeals, hasVolumeId } of bricks)
         if (hasVolumeId && pendingHeals !== null) readable.set(path, { volume, pid, count: pendingHeals });
-      for (const [path, { pid, heals }] of results)
-        if (readable.get(path)?.pid !== pid || Math.abs(clock.now() - heals.startedAt) > keptMs)
+      for (const [path, { pid, heals, tookMs }] of results)
+        if (readable.get(path)?.pid !== pid || Math.abs(clock.now() - heals.startedAt) > keptMs + 3 * tookMs)
           results.delete(path);
       return bricks.map((brick) => {
         const heals = results.get(brick.path)?.heals;
@@ -103,7 +107,8 @@ async function inspectBrick(
 
   const keys = await readBlameKeys(volume, edges);
   const reader = createBrickReader(path, edges.runCommand);
-  const sample = await sampleEntries(reader, { size: sampleSize, round, keys, markedSince });
+  const size = (last?.tookMs ?? 0) > slowMs ? Math.ceil(sampleSize / 4) : sampleSize;
+  const sample = await sampleEntries(reader, { size, round, keys, markedSince });
   const sampled = new Set(sample.map(entryKey));
   const found = await inspectEntries(
     reader,
@@ -125,7 +130,8 @@ async function inspectBrick(
   const counts = [...(last?.counts ?? []).filter(({ at }) => startedAt - at <= trendMs), current];
   // A path that is too long must not invalidate the section of all bricks.
   const valid = entries.filter((entry) => Compile(HealEntry).Check(entry));
-  return { pid, round, counts, heals: { startedAt, earlier: counts[0] ?? current, entries: valid } };
+  const tookMs = edges.clock.now() - startedAt;
+  return { pid, round, tookMs, counts, heals: { startedAt, earlier: counts[0] ?? current, entries: valid } };
 }
 
 function sameSince(

@@ -11,12 +11,13 @@ import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 import { describeWithAttributes, oddName } from '../entries/scratch-brick.ts';
 import { markedBrick, partner } from './marked-brick.ts';
 
-function inspected(setup: string) {
+function inspected(setup: string, programMs = 0) {
   const { place, edges, sh } = markedBrick(setup);
   const clock = createManualClock();
   const healMarks = createHealMarks();
   const inspector = createHealInspector({
     ...edges,
+    runCommand: (command) => clock.advance(programMs).then(() => edges.runCommand(command)),
     clock,
     healMarks,
     log: recordLog().log,
@@ -94,6 +95,17 @@ describeWithAttributes('the inspector of heals', () => {
       { copy: null, atPath: null },
     ]);
   });
+
+  test('still answers on an overloaded server, then with a smaller sample', async () => {
+    const { round, look } = inspected(
+      'for n in 2 3 4 5; do touch $n; adopt $n $n; mark $n $n 1 0 0; done',
+      40_000,
+    );
+    for (const length of [4, 1]) {
+      await round(4);
+      await expect.poll(look, { timeout: 20_000 }).toHaveLength(length);
+    }
+  }, 60_000);
 
   test('notes since when the blames are the same, and forgets all without inquiries', async () => {
     const { round, look, clock, sh } = inspected('touch a; adopt a 2; mark a 2 1 0 0');
