@@ -4,7 +4,7 @@ import { type Static, Type } from 'typebox';
 import { AbsolutePath, ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { SlotDisk } from '../../../shared/model/report/disk.ts';
 import { isBlankDisk, Slot } from '../../../shared/model/report/slot.ts';
-import { ThinLimit } from '../../../shared/model/report/thin-space.ts';
+import { ThinLimit } from '../../../shared/model/report/thin-pool.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpace } from '../../core/cluster/brick-space.ts';

@@ -4,8 +4,8 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
 import { seen } from '../../../shared/model/report/section.ts';
+import type { ThinLimit } from '../../../shared/model/report/thin-pool.ts';
 import { hasRoom, percentFree, type Room, type ThinPool } from '../../../shared/model/report/thin-pool.ts';
-import type { ThinLimit } from '../../../shared/model/report/thin-space.ts';
 import type { ClusterBrick, ClusterServer } from './cluster.ts';
 import { inPercent } from './wording.ts';
 

@@ -3,6 +3,7 @@ import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { describeGoal } from '../../../shared/model/plan/goal.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { isGlusterWord } from '../../../shared/model/volume/volume-snapshot.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { describeUnknownSnapshots, snapshotNameAt, snapshotsOf } from '../cluster/volume-snapshots.ts';
 import { closedPoolGates } from '../gates/pool-gates.ts';
@@ -73,6 +74,12 @@ function previewDeletion(
     const names = known.snapshots.map(({ name }) => name);
     return { notFound: `${volume} has no snapshot ${snapshot}${didYouMean(snapshot, names)}` };
   }
+  if (isGlusterWord(snapshot))
+    return answerWithoutPlan({
+      volume,
+      kind: 'blocked',
+      what: `gluster would not read "${snapshot}" as a name`,
+    });
   const of = { server: known.server, volume, volumeId: context.volume.volume.id };
   const reason = `the snapshot is from ${atTime(found.createdAt)}`;
   return answer(context, { kind, ...of, snapshot, snapshotId: found.id }, reason, deletionObstacles(context));

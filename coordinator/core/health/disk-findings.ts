@@ -117,6 +117,8 @@ function describeRefused(cluster: Cluster, server: ServerName, slot: RefusedSlot
   for (const volume of cluster.volumes) {
     const found = bricksOf(volume).find(isOnSlot);
     if (found === undefined) continue;
+    if (code === 'slot-unmounted' && found.seen === null)
+      return makeFinding(code, subject, sentence, { as: 'bricks-unknown', SERVER: server });
     const details = {
       as: lostDiskOf(found)?.isDead ? 'dead-disk' : 'with-bricks',
       VOLUME: volume.volume.name,

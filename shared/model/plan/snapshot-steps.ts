@@ -1,7 +1,7 @@
 // The steps for snapshots. Operators request them with a plan, and the schedule orders them without one.
 import { Type } from 'typebox';
 import { ServerName, VolumeId, VolumeName } from '../names.ts';
-import { NewSnapshotName, SnapshotId, SnapshotName } from '../volume/volume-snapshot.ts';
+import { NewSnapshotName, SnapshotId } from '../volume/volume-snapshot.ts';
 
 const onVolume = { server: ServerName, volume: VolumeName, volumeId: VolumeId };
 
@@ -16,7 +16,8 @@ export const CreateSnapshot = Type.Object({
 export const DeleteSnapshot = Type.Object({
   kind: Type.Literal('delete-snapshot'),
   ...onVolume,
-  snapshot: SnapshotName,
+  /** No name that `gluster` would read as an option. */
+  snapshot: Type.String({ pattern: '^[A-Za-z0-9_][A-Za-z0-9_.-]{0,254}$' }),
   /** A later snapshot with the same name is not deleted. */
   snapshotId: SnapshotId,
 });

@@ -3,7 +3,7 @@
 import { type Static, Type } from 'typebox';
 import { AbsolutePath } from '../names.ts';
 import { Nullable } from '../schema.ts';
-import { ThinLimit } from './thin-space.ts';
+import { ThinLimit } from './thin-pool.ts';
 
 /** The maximum in a report. */
 export const mostFilesystems = 1000;

@@ -89,3 +89,11 @@ export function isExtended(
 export function groupOf(pool: string): string {
   return pool.slice(0, pool.indexOf('/'));
 }
+
+/** What a thin pool allows a filesystem. The sizes are null if its fill is unknown, and the name if the pools of the server are. */
+export const ThinLimit = Type.Object({
+  name: Nullable(Type.String()),
+  sizeBytes: Nullable(Type.Integer({ minimum: 0 })),
+  freeBytes: Nullable(Type.Integer({ minimum: 0 })),
+});
+export type ThinLimit = Static<typeof ThinLimit>;

@@ -1,15 +1,5 @@
 // The space of filesystems in thin pools. Each can use all that its pool has left, so sums count a pool only once.
-import { type Static, Type } from 'typebox';
-import { Nullable } from '../schema.ts';
-import type { Room } from './thin-pool.ts';
-
-/** What a thin pool allows a filesystem. The sizes are null if its fill is unknown, and the name if the pools of the server are. */
-export const ThinLimit = Type.Object({
-  name: Nullable(Type.String()),
-  sizeBytes: Nullable(Type.Integer({ minimum: 0 })),
-  freeBytes: Nullable(Type.Integer({ minimum: 0 })),
-});
-export type ThinLimit = Static<typeof ThinLimit>;
+import type { Room, ThinLimit } from './thin-pool.ts';
 
 type InPool = Room & { readonly thinPool?: ThinLimit | undefined };
 

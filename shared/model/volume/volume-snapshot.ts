@@ -24,7 +24,7 @@ export function whyNoSnapshotName(name: string): string | null {
   return isGlusterWord(name) ? 'GlusterFS reserves this word' : null;
 }
 
-export const SnapshotId = Type.String({ minLength: 1, maxLength: 64 });
+export const SnapshotId = Type.String({ pattern: '^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$' });
 
 export const VolumeSnapshot = Type.Object({
   name: SnapshotName,

@@ -132,15 +132,13 @@ test.each([
 });
 
 describe('a path or a query', () => {
+  const ofVolume = ['', '/policy', '/forecast', '/history', '/usage'];
   test.each([
     ['/v1/nothing', 404, 'not-found'],
     ['/v1/servers/unknown', 404, 'not-found'],
     ['/v1/mesh?server=unknown', 404, 'not-found'],
     ['/v1/mesh?trouble=perhaps', 400, 'bad-input'],
-    ['/v1/volumes/vol9', 404, 'not-found'],
-    ['/v1/volumes/vol9/policy', 404, 'not-found'],
-    ['/v1/volumes/vol9/forecast', 404, 'not-found'],
-    ['/v1/volumes/vol9/history', 404, 'not-found'],
+    ...ofVolume.map((part): [string, number, string] => [`/v1/volumes/vol9${part}`, 404, 'not-found']),
     ['/v1/risks?volume=vol9', 404, 'not-found'],
     ['/v1/volumes/vol1/history?from=5&to=5', 400, 'bad-input'],
     ['/v1/volumes/vol1/history?from=0&step=60000', 400, 'bad-input'],

@@ -22,7 +22,7 @@ test.each([
   ['a subcommand', 'mortar plan p', ['pause']],
   ['an option', 'mortar plan approve --h', ['--hash', '--help']],
   ['an option after a name', 'mortar volumes films --j', ['--json']],
-  ['a command after an option', 'mortar --json heal', ['health']],
+  ['a command after an option', 'mortar --json heal', ['health', 'heals']],
   ['a format', 'mortar servers -o n', ['name']],
   ['a column', 'mortar servers --sort la', ['last-seen']],
   ['a volume', 'mortar grow ', ['films']],

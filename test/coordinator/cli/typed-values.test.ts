@@ -41,7 +41,10 @@ test.each([
     /^the list has no .*; did you mean gluster1:\/bricks\/b1\/films\?$/,
   ],
   ['bricks --filter state=dwon', /^--filter state: unknown value "dwon"; did you mean down\?$/],
-  ['df --filter kind=vol', /^--filter kind: unknown value "vol"; use volumes, volume, slots, zone$/],
+  [
+    'df --filter kind=vol',
+    /^--filter kind: unknown value "vol"; use volumes, volume, slots, zone, thin-pool$/,
+  ],
   ['journal --plan grow-films', /^unknown plan grow-films; available: grow-films-/],
   ['journal --since 1h --until 2h', /^--since 1h is not before --until 2h$/],
   ['plan show films', /^invalid ID "films": expected the ID of a plan/],

@@ -68,6 +68,7 @@ test('the same state in any order gives the same conclusion, byte for byte', () 
           behindSince,
           volumeTurns = [],
           declaredTurns = [],
+          repairTurns = [],
           chores = [],
           ...rest
         } = reconcile(of, morning);
@@ -76,7 +77,7 @@ test('the same state in any order gives the same conclusion, byte for byte', () 
           crossedSince: [...crossedSince],
           emergencySince: [...emergencySince],
           behindSince: [...behindSince],
-          turns: [...volumeTurns, ...declaredTurns],
+          turns: [...volumeTurns, ...declaredTurns, ...repairTurns],
           chores: [...chores],
           preview: previewGrowthAt(of, vol1, morning),
         });
