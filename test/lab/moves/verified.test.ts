@@ -11,13 +11,12 @@ const fill = `mkdir quiet busy busy/a busy/b busy/a/wandering
   for n in $(seq 30); do for name in gone from onto; do echo text >busy/a/$name$n; done; done
   touch busy/a/wandering/file busy/mode; ln -s /etc quiet/link; mkfifo quiet/fifo; setfattr -n user.tag -v a quiet/1`;
 
-const client = `set +e; for n in $(seq 1000); do
-    [ ! -e /run/stop ] || break
+const client = `for n in $(seq 1000); do
     rm -f a/gone$n
     truncate -cs 1 a/onto$((31 - n)); chmod 6$((n % 8))0 mode; mv a/from$n a/onto$n
     echo new >b/new$n; mv b/new$n b/renamed; echo line >>b/log; mv a/wandering b || mv b/wandering a
     sleep 1
-  done 2>/dev/null; rm /run/stop`;
+  done`;
 
 for (const [distribution, words] of [
   ['bookworm', 'replica 3'],
@@ -42,6 +41,9 @@ for (const [distribution, words] of [
     const create = (name: string, bricks: string) =>
       sh(`gluster --mode=script volume create ${name} ${bricks}; ${skipLinkCheck(name)}; gluster volume start ${name}
         mkdir /mnt/${name}; mount -t glusterfs gluster1:/${name} /mnt/${name}; cd /mnt/${name}; ${fill}`);
+    const startClient = (name: string) =>
+      sh(`echo '${client}' >/run/busy-${name}
+        systemd-run --unit busy-${name} --working-directory /mnt/${name}/busy sh /run/busy-${name}`);
     const verdictOf = ({ steps }: { steps: Answer[] }) =>
       steps.find(({ step }) => step.kind === 'verify-files')?.progress.message;
 
@@ -49,10 +51,11 @@ for (const [distribution, words] of [
       await create('films', `${words} ${bricksOn('/bricks/b1/films')}`);
       await untilReported(mortar, 'films', 3);
       await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'grow' });
-      const busy = sh(`cd /mnt/films/busy; ${client}`);
+      // A balanced volume is not rebalanced.
+      await onAll('fallocate -l 120M /bricks/b1/filler');
+      await startClient('films');
       const plan = await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'rebalance' });
-      await sh('touch /run/stop');
-      await busy;
+      await sh('systemctl stop busy-films');
       expect(verdictOf(plan)).toMatch(
         /^verified \d{2,} names, but no content: none is lost, doubled or changed$/,
       );
@@ -101,11 +104,10 @@ for (const [distribution, words] of [
           await mortar.lab
             .server(number)
             .sh(`echo ${archive} | base64 -d | tar x --xattrs --xattrs-include='*' -C /bricks/b1/dist/quiet`);
-        const busy = sh(`cd /mnt/dist/busy; ${client}`);
+        await startClient('dist');
         await mortar.send('POST', `${path}/resume`, {});
         const paused = await until('the verdict', ({ status }) => status !== 'running');
-        await sh('touch /run/stop');
-        await busy;
+        await sh('systemctl stop busy-dist');
         expect(paused.status).toBe('paused');
         expect(verdictOf(paused)).toMatch(
           /content: 2 names lost \(quiet\/lost, quiet\/second\); 1 name on several subvolumes \(quiet\/twice\); 1 name with [^;]* \(quiet\/owner\); all paths/,
