@@ -55,10 +55,10 @@ describeLab('thin pools', () => {
   }
 
   /** Writes 4 MiB. The pause stands for the slowness of the emulated server, on which LVM takes seconds. */
-  async function write(volume: string): Promise<void> {
+  async function write(volume: string, pauseSeconds = 1): Promise<void> {
     const path = `/mnt/${volume}/${++files}`;
     await client.sh(`head -c 4M /dev/urandom >/opt/file; echo "$(md5sum </opt/file | cut -c-32)  ${path}" >>/opt/sums
-      dd if=/opt/file of=${path} bs=1M conv=fsync status=none; sleep 1`);
+      dd if=/opt/file of=${path} bs=1M conv=fsync status=none; sleep ${pauseSeconds}`);
   }
 
   async function findingAbout(pool: string): Promise<Record<string, string> | undefined> {
@@ -126,8 +126,9 @@ describeLab('thin pools', () => {
   test('are critical before a write is lost if their group has no room', { timeout: limitMs }, async () => {
     await guest.sh('lvcreate -l 100%FREE -n rest vg');
     await command('policy', 'logs', ...automatic);
+    await guest.sh('dd if=/dev/zero of=/bricks/mortar-1/other bs=1M count=130 oflag=direct');
     // A write to the full pool fails, which ends the loop too.
-    while ((await findingAbout('vg/small'))?.severity !== 'critical') await write('logs');
+    while ((await findingAbout('vg/small'))?.severity !== 'critical') await write('logs', 4);
     const finding = await findingAbout('vg/small');
     expect(finding?.sentence).toContain('cannot be extended: the volume group vg has only 0 B free');
     expect(await guest.sh('dmesg')).not.toContain('(error IO)');
