@@ -101,5 +101,19 @@ export function whyRemovalPauses(
   if (result === undefined || isAccountedFor(result) || next?.kind !== 'check-emptied') return null;
   // An operator may have committed or stopped it.
   if (volumeOfStep(next, cluster)?.volume.bricks.every(({ isLeaving }) => !isLeaving)) return null;
-  return `paused because not all names are accounted for. To keep the bricks: mortar plan cancel ${plan.id}. To remove them anyway: mortar plan resume ${plan.id}`;
+  const cancel = `To keep the bricks: mortar plan cancel ${plan.id}`;
+  return result.kind === 'compared'
+    ? `paused because not all names are accounted for. ${cancel}`
+    : `paused because the move cannot be verified. ${cancel}. To remove them anyway: mortar plan resume ${plan.id}`;
+}
+
+/** Whether the plan would go on to remove bricks that may have the last copy of a missing name. */
+export function lacksNames({ plan, steps }: PlanRecord): boolean {
+  return steps.some(
+    ({ verification }, at) =>
+      verification?.kind === 'compared' &&
+      !isAccountedFor(verification) &&
+      plan.steps[at + 1]?.kind === 'check-emptied' &&
+      steps[at + 1]?.status !== 'done',
+  );
 }

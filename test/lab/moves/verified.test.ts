@@ -121,10 +121,10 @@ for (const [distribution, words] of [
           'lost\tquiet/second\t',
         );
 
-        await mortar.send('POST', `${path}/resume`, {});
-        expect(await until('the commit', ({ status }) => status !== 'running')).toMatchObject({
-          status: 'done',
-        });
+        expect(await mortar.send('POST', `${path}/resume`, {})).toMatchObject({ status: 409 });
+        await mortar.send('POST', `${path}/cancel`, {});
+        await until('the removal to stop', ({ status }) => status === 'cancelled');
+        expect((await mortar.get('/v1/volumes/dist')).shape.bricks).toBe(3);
         await expectIntact(async () =>
           expect(await sh('cat /mnt/dist/quiet/[0-9]*')).toBe('text\n'.repeat(12)),
         );

@@ -11,9 +11,9 @@ export const aboutCensus = {
     severity: 'critical',
     cause:
       'These names existed before a move and are gone. GlusterFS can lose files in a crash, and names of hard links in a removal.',
-    remedy: `Restore the files from a backup, or link them again. ${ifPaused} ${ends} List all paths.`,
+    remedy: `Restore the files from a backup, or link them again. A removal is not committed: end it with mortar plan cancel PLAN. ${ends} List all paths.`,
     ...listPaths,
-    actions: ['cancel-plan', 'resume-plan'],
+    actions: ['cancel-plan'],
   },
   'files-doubled': {
     severity: 'warning',

@@ -1,6 +1,7 @@
 // The verification of a removal: its rounds, the changelog, and what follows from each result.
 import { expect, test } from 'vitest';
 import { isChangingPool } from '../../../../coordinator/core/execution/concurrent-plans.ts';
+import { resumePlan } from '../../../../coordinator/core/execution/pause-plan.ts';
 import { checkCensus } from '../../../../coordinator/core/plans/check-move.ts';
 import { currentRisks } from '../../../../coordinator/core/plans/find-risks.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
@@ -49,12 +50,21 @@ test('a changelog that was on stays on', () => {
 test.each([
   ['a lost name', loss],
   ['a doubtful deletion', { compare: { comparison: { ...cleanComparison, doubtful: one } } }],
+])('after %s, the removal is not committed, and cannot be resumed', (_, results) => {
+  const { pool, run } = verifiedRemoval(results);
+  expect(run()).toMatchObject({ status: 'paused', message: expect.stringContaining('mortar plan cancel') });
+  expect(JSON.stringify(resumePlan(stateOf(pool), recordOf(pool).plan.id))).toContain('removes no bricks');
+  expect(ordered(pool)).toEqual(['record-files', 'remove-brick-start', 'verify-files']);
+});
+
+test.each([
   ['a list that has failed', { before: { problem: 'no space' } }],
   ['a forgotten list', { after: { done: [] } }],
 ])('after %s, the removal is committed only if an operator resumes it', (_, results) => {
   const { pool, run } = verifiedRemoval(results);
   expect(run()).toMatchObject({ status: 'paused', message: expect.stringContaining('mortar plan resume') });
   expect(ordered(pool)).toEqual(['record-files', 'remove-brick-start', 'verify-files']);
+  expect(resumePlan(stateOf(pool), recordOf(pool).plan.id)).toMatchObject({ record: { status: 'running' } });
   setStatus(pool, 'running');
   expect(run().status).toBe('done');
 });
