@@ -12,6 +12,9 @@ for link in uplink0 tap0; do ip link set "$link" master bridge0 up; done
 shift
 exec "$@"`;
 
+/** With less than half a core, the agent's looks time out. Most kernels share the cores among sessions, and QEMU has its own. */
+const priorityScript = 'echo -15 >/proc/self/autogroup; exec nice -n -15 "$@"';
+
 const kernelOptions = [
   ...['console=ttyS0', 'rw', 'quiet', 'panic=-1', 'net.ifnames=0'],
   // These save CPU time.
@@ -30,6 +33,7 @@ export function qemuCommand(record: LabRecord, index: number): string[] {
   const mac = `52:54:00:00:00:${index.toString(16).padStart(2, '0')}`;
   return [
     ...['unshare', '--net', 'sh', '-euc', networkScript, 'sh', linkName(record.subnet, index)],
+    ...['sh', '-c', priorityScript, 'sh'],
     ...['qemu-system-x86_64', '-name', guestName(directory), '-accel', 'tcg', '-m', '2048'],
     ...['-nodefaults', '-no-reboot', '-display', 'none', '-serial', 'stdio'],
     ...['-kernel', 'kernel', '-initrd', 'initrd', '-append', kernelOptions.join(' ')],
