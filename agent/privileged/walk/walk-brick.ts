@@ -52,6 +52,7 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
   let tree: TreeWalk | null = null;
   let savedAt = clock.now();
   let windows = 0;
+  let usedAtStart: number | null = null;
   const readWindow: ReadWindow = (...window) => {
     windows += 1;
     return edges.readWindow(...window);
@@ -76,6 +77,7 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
   async function goOn(hasTimes: boolean): Promise<number> {
     if (tree === null && !beginsNow()) return 0;
     await edges.mustBeThere();
+    usedAtStart ??= await edges.readUsedBytes();
     const windowsBefore = windows;
     tree ??= await walkTree(readWindow, state.cursor);
     const paths = await tree.next(count);
@@ -130,7 +132,10 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
     tree = null;
     const passed = { from: state.beganAt, to: Math.round(clock.now()) };
     const { tally, ...others } = state;
-    const usage = tally && { usage: { ...tally, filesystemBytes: await edges.readUsedBytes() } };
+    // What clients or a heal write behind the walk must not seem to be data outside the brick.
+    const filesystemBytes = Math.min(usedAtStart ?? Infinity, await edges.readUsedBytes());
+    usedAtStart = null;
+    const usage = tally && { usage: { ...tally, filesystemBytes } };
     state = {
       ...others,
       ...usage,

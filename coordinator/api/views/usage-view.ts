@@ -14,7 +14,7 @@ const PathUsage = Type.Object({
   path: Type.String({ description: 'From the root of the volume.' }),
   bytes: Type.Integer({ description: 'As du counts it on a client.' }),
   files: Type.Integer(),
-  isPartial: Type.Boolean({ description: 'Whether it can be larger: a subvolume has not listed it.' }),
+  isPartial: Type.Boolean({ description: 'Whether it can be larger.' }),
 });
 export type PathUsage = Static<typeof PathUsage>;
 
@@ -39,6 +39,9 @@ export const UsageView = Type.Object({
 });
 export type UsageView = Static<typeof UsageView>;
 
+/** If the gfid links have this much more than the names, the scan has missed names, such as those that are not UTF-8. */
+const tolerance = 1.02;
+
 interface Scan extends BrickUsage {
   readonly at: number;
 }
@@ -60,7 +63,7 @@ export function viewUsage(cluster: Cluster, whole: ClusterVolume): UsageView {
       seen && seen.deletedFiles === undefined ? { count: 0, bytes: 0 } : seen?.deletedFiles,
     ),
     orphans: amountIn(whole, ({ seen }) => seen?.walk?.usage?.orphans),
-    directories: asTree(sumDirectories(found)),
+    directories: asTree(sumDirectories(found, sum('linkedBytes') > tolerance * sum('namedBytes'))),
     largestFiles: largestFirst(scans.flatMap(({ largestFiles }) => largestFiles))
       .slice(0, mostUsageRows)
       .map((file) => ({ ...file, path: `/${file.path}`, isPartial: false })),
@@ -98,7 +101,7 @@ function amountIn(
   return total;
 }
 
-function sumDirectories(scans: readonly (Scan | undefined)[]): PathUsage[] {
+function sumDirectories(scans: readonly (Scan | undefined)[], lacksNames: boolean): PathUsage[] {
   const isCut = (scan: Scan | undefined): boolean => scan?.hasMoreDirectories ?? true;
   const cutLists = scans.filter(isCut).length;
   const rows = scans.flatMap((scan) => scan?.directories.map((row) => ({ ...row, scan })) ?? []);
@@ -106,7 +109,7 @@ function sumDirectories(scans: readonly (Scan | undefined)[]): PathUsage[] {
     path: `/${path}`,
     bytes: Math.round(parts.reduce((sum, { bytes }) => sum + bytes, 0)),
     files: parts.reduce((sum, { files }) => sum + files, 0),
-    isPartial: parts.filter(({ scan }) => isCut(scan)).length < cutLists,
+    isPartial: lacksNames || parts.filter(({ scan }) => isCut(scan)).length < cutLists,
   }));
 }
 

@@ -34,7 +34,7 @@ export type UsageTally = Static<typeof UsageTally>;
 
 export const BrickUsage = Type.Object({
   ...UsageTally.properties,
-  /** The used space of the whole filesystem at the end of the walk. */
+  /** The used space of the whole filesystem at the start or the end of the walk, whichever is less. */
   filesystemBytes: Bytes,
 });
 export type BrickUsage = Static<typeof BrickUsage>;

@@ -6,6 +6,7 @@ import { bricksOf } from '../../cluster/cluster.ts';
 import { listBricks } from '../../cluster/wording.ts';
 import { unhealed } from '../../gates/heal-backlog.ts';
 import { bricksWithoutDaemon, healOption, isHealingOff } from '../../redundancy/heal-daemons.ts';
+import { splitEntries } from '../../redundancy/heals/faulty-entries.ts';
 import { draftOption } from './option-repairs.ts';
 import type { Repair } from './repair.ts';
 import { startStep } from './start-repairs.ts';
@@ -17,6 +18,8 @@ export const requestHeal: Repair = {
   passesPlans: true,
   draft: draftForVolume((context) => {
     const { volume, on } = context;
+    if (splitEntries(volume).length > 0 && !isHealingOff(volume.volume))
+      return { refusal: `no heal ends a split-brain. First run: mortar repair split-brain ${on.volume}` };
     const starts = bricksWithoutDaemon(volume).length > 0 ? [startStep(volume, on.server)] : [];
     const first = isHealingOff(volume.volume)
       ? draftOption(context, healOption(volume.volume), 'on')
