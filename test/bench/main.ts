@@ -23,7 +23,6 @@ import { placement } from './placement.ts';
 import { type BenchResult, jsonOf, tableOf } from './print.ts';
 import { scale } from './scale.ts';
 import { start } from './start.ts';
-import { steering } from './steering.ts';
 import { throughput } from './throughput.ts';
 import { whatIf } from './what-if.ts';
 import { year } from './year.ts';
@@ -45,7 +44,6 @@ const benches: Bench[] = [
   start,
   packages,
   scale,
-  steering,
   chaos,
   throughput,
 ];

@@ -165,7 +165,6 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'make-brick-directory': 'expansion',
   'add-brick': 'expansion',
   'fix-layout': 'expansion',
-  'steer-files': 'expansion',
   'reclaim-space': 'enlargement',
   'trim-thin-pool': 'thin-pool',
   'extend-thin-pool': 'thin-pool',

@@ -23,9 +23,9 @@ ${whileSingle}
 setfattr -n trusted.glusterfs.dht -v 0x000000010000000000000000ffffffff .`;
 
 /** xargs ends with 123 if a command has failed, for example on a directory that a client has deleted. */
-const withXargs = (words: string, mountOptions = ''): string => `
+const withXargs = (words: string): string => `
 export top volume
-enter --aux-gfid-mount ${mountOptions} </dev/null
+enter --aux-gfid-mount </dev/null
 await_bricks
 states=$(grep ^subvolume_status ".meta/graphs/active/$volume-dht/private") && ! echo "$states" | grep -q '= 0$' ||
   fail "the mount has not reached all subvolumes"
@@ -41,22 +41,6 @@ const markScript = withXargs(
 /** One at a time, because two lookups at once cause the damage. */
 const visitScript = withXargs('stat -c %a');
 const putBackScript = withXargs(`-L 1 sh -c 'chown $1 $0 && chmod $2 $0'`);
-
-/** A layout that is written during a removal would send files to the leaving bricks. */
-const whileNoRemoval = `! grep -qs ^decommissioned=1 "/var/lib/glusterd/vols/$volume"/bricks/* || { echo "a removal of bricks has begun" >&2; exit 255; }`;
-
-/**
- * This mount alone takes the subvolumes for leaving ones, so the layouts that it writes omit them. Their names come from the volfile, because
- * those of single bricks keep their numbers when others are removed.
- */
-const steerScript = (spared: readonly number[]): string => `
-spared=$(sed -n '/type cluster.distribute$/,$s/^ *subvolumes //p' "/var/lib/glusterd/vols/$volume/trusted-$volume.tcp-fuse.vol" |
-  sed -n '1s/ /,/gp' | cut -d , -f ${spared.map((index) => index + 1).join()})
-[ -n "$spared" ] || fail "its volfile names no subvolumes"
-${withXargs(
-  `-n 100 sh -c '${whileNoRemoval}; exec setfattr -n distribute.fix.layout -v yes "$@"' sh`,
-  '--xlator-option="*-dht.decommissioned-bricks=$spared"',
-)}`;
 
 /** Only for a volume with one subvolume. */
 export function markRoot(volume: VolumeInfo, runCommand: RunCommand): Promise<void> {
@@ -92,16 +76,6 @@ export function putBack(
     ({ gfid, uid, gid, mode }) => `${gfid} +${uid}:+${gid} ${mode.toString(8).padStart(5, '0')}`,
   );
   return runForLines(volume, putBackScript, lines, runCommand);
-}
-
-/** Gives the directories, and the root, a layout without the `spared` subvolumes. */
-export function steer(
-  volume: VolumeInfo,
-  directories: readonly Recorded[],
-  spared: readonly number[],
-  runCommand: RunCommand,
-): Promise<void> {
-  return runForLines(volume, steerScript(spared), ['..', ...gfidsOf(directories)], runCommand);
 }
 
 function gfidsOf(directories: readonly Recorded[]): string[] {

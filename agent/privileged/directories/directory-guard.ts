@@ -1,5 +1,4 @@
 // Keeps the owners and modes of a volume's directories through an add-brick: marks and records them before it, and restores them afterwards.
-// Their steering is a job too, because a volume has only one at a time.
 import { present } from '../../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
@@ -12,7 +11,6 @@ import { createJobs, type JobEdges } from './jobs.ts';
 import { catchUp, markSince, recordDirectories } from './record-directories.ts';
 import { type Expansion, openRecordStore, recordedVolumes } from './record-store.ts';
 import { restoreDirectories } from './restore-directories.ts';
-import { steerDirectories } from './steer-directories.ts';
 import { watchDirectories } from './watch-directories.ts';
 
 /** A record serves the next order for ten times as long as it took, up to this limit. Later, clients have changed too much. */
@@ -30,9 +28,6 @@ export interface DirectoryGuard {
   record(volume: VolumeInfo): Promise<DirectoryJob | null>;
   /** Runs `add` after `record` is done. Unless GlusterFS was busy, bricks may have been added, so a job then restores the directories. */
   during<T extends { kind: string }>(volume: VolumeInfo, add: () => Promise<T>): Promise<T>;
-  /** Starts to steer new files past the `spared` subvolumes. Resolves with false if other work is in the way. */
-  steer(volume: VolumeInfo, spared: readonly number[]): Promise<boolean>;
-  stopSteering(volumeId: string): void;
   /** Adds `directoryJobs` to `gluster`. */
   withJobs(gluster: Gluster): Gluster;
   stop(): Promise<void>;
@@ -48,7 +43,6 @@ export function createDirectoryGuard(
   const records = new Map<string, { expansion: Expansion; usableUntil: number }>();
   /** The marks and last passes that have outlasted their order. The next order takes their result, because its own would be late too. */
   const outlasting = new Map<string, DirectoryJob['task']>();
-  const steering = new Set<string>();
   const warn = (error: unknown): void =>
     log.warn({ error: describeError(error) }, 'cannot use a record of directories');
 
@@ -144,18 +138,6 @@ export function createDirectoryGuard(
       });
       return adding.finally(() => jobs.waitFor(volume.id));
     },
-
-    async steer(volume, spared) {
-      const { id } = volume;
-      if ((await unlessDone(id))?.status === 'running') return steering.has(id);
-      steering.add(id);
-      jobs.start(id, 'steer', (job) =>
-        steerDirectories(volume, spared, () => steering.has(id), job).finally(() => steering.delete(id)),
-      );
-      await jobs.waitFor(id);
-      return true;
-    },
-    stopSteering: (volumeId) => void steering.delete(volumeId),
 
     withJobs(seen) {
       const directoryJobs = jobs.reported().slice(0, mostEntries);

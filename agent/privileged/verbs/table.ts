@@ -31,7 +31,6 @@ import { setShare } from './set-share.ts';
 import { createSnapshot, deleteSnapshot } from './snapshots.ts';
 import { startGlusterd } from './start-glusterd.ts';
 import { startVolume } from './start-volume.ts';
-import { steerFiles } from './steer-files.ts';
 import { extendThinPool, trimThinPool } from './thin-pool.ts';
 import { upkeepVerbs } from './upkeep.ts';
 import type { Verb } from './verb.ts';
@@ -41,7 +40,6 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'add-brick': addBrick,
   'add-copies': addCopies,
   'fix-layout': fixLayout,
-  'steer-files': steerFiles,
   rebalance,
   'grow-filesystem': growFilesystem,
   'replace-brick': replaceBrick,

@@ -1,9 +1,8 @@
 // Completes a growth whose rebalance has failed. The next rebalance can be days away, or need a repair first. Without a new layout, the
-// directories that it has not reached keep filling the old bricks until then. A new layout also ends the steering of new files.
+// directories that it has not reached keep filling the old bricks until then.
 import { planRebalance } from '../goals/plan-rebalance.ts';
 import { checkRebalance } from '../goals/rebalance-goal.ts';
 import { growthWithoutLayout } from '../growth/past-rebalances.ts';
-import { whySteeringOutdated } from '../growth/steering.ts';
 import { assess } from '../hazards/assess.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
@@ -11,11 +10,7 @@ import { describeViolation } from '../plans/violation.ts';
 import { type Answer, blocked, describeCrossing, type Question } from './question.ts';
 
 /** Why a new layout would give the volume space, in one sentence; null if it would not. */
-export function whyLayoutIncomplete(facts: VolumeFacts): string | null {
-  return whyGrowthIncomplete(facts) ?? whySteeringOutdated(facts);
-}
-
-function whyGrowthIncomplete({ state, volume, policy }: VolumeFacts): string | null {
+export function whyLayoutIncomplete({ state, volume, policy }: VolumeFacts): string | null {
   // If the newest bricks are full too, the volume needs a growth, which fixes the layout as well.
   if ((volume.subvolumes.at(-1)?.freePercent ?? 0) <= policy.level.freePercent) return null;
   const growth = growthWithoutLayout(state, volume.volume);

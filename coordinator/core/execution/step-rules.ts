@@ -37,7 +37,6 @@ import { createSessionRule, startSessionRule } from './session-rules.ts';
 import { setShareRule } from './set-share-rule.ts';
 import { setOptionRule, setThrottleRule, startVolumeRule } from './setting-rules.ts';
 import { createSnapshotRule, deleteSnapshotRule } from './snapshot-rules.ts';
-import { steerRule } from './steer-rule.ts';
 import type { StepRule } from './step-rule.ts';
 import { upkeepRules } from './upkeep-rules.ts';
 
@@ -46,7 +45,6 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'add-brick': addBrickRule,
   'add-copies': addCopiesRule,
   'fix-layout': fixLayoutRule,
-  'steer-files': steerRule,
   rebalance: rebalanceRule,
   'grow-filesystem': growFilesystemRule,
   'replace-brick': replaceBrickRule,

@@ -1,27 +1,17 @@
 // New files in existing directories only reach new bricks after a fix-layout. Until then, an empty subvolume does not relieve a full one.
-import type { Step, StepKind } from '../../../shared/model/plan/step.ts';
+import type { StepKind } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 
-const aboutLayout: readonly StepKind[] = [
-  'add-brick',
-  'fix-layout',
-  'steer-files',
-  'rebalance',
-  'remove-brick-commit',
-];
+const aboutLayout: readonly StepKind[] = ['add-brick', 'fix-layout', 'rebalance', 'remove-brick-commit'];
 
 /** Whether an ended plan has added bricks to the volume, and no plan has completed a new layout since. Changes by hand are not known. */
 export function lacksLayout(state: State, volume: Volume): boolean {
-  return lastLayoutStep(state, volume)?.kind === 'add-brick';
-}
-
-/** The last step of an ended plan that has changed where the new files of the volume can go. */
-export function lastLayoutStep(state: State, volume: Volume): Step | undefined {
-  return plansFor(state, volume)
+  const last = plansFor(state, volume)
     .filter(({ endedAt }) => endedAt !== null)
     .sort((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0))
     .flatMap(({ plan, steps }) => plan.steps.filter((_, index) => steps[index]?.status === 'done'))
     .findLast((step) => aboutLayout.includes(step.kind) && 'volumeId' in step && step.volumeId === volume.id);
+  return last?.kind === 'add-brick';
 }

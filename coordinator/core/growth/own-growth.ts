@@ -10,7 +10,6 @@ import type { Sample } from '../forecast/sample.ts';
 import { freeDiskLimit } from '../hazards/moves-limited.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { endedGrowths } from './past-growths.ts';
-import { sparedSubvolumes } from './steering.ts';
 
 /** A lower limit diverts new files too late to rely on. */
 const leastLimitShare = 0.02;
@@ -42,7 +41,6 @@ export function ownGrowthIn({ state, volume: { volume, subvolumes } }: VolumeFac
   // Until the fix-layout of an expansion has ended, the old subvolumes get more than their share.
   const sharedSince = Math.max(oldestOf(emptiest).at, growths.at(-1)?.endedAt ?? 0);
   const crowdedUntil = lastCrowded(subvolumes.map(useOf), growths, isAtLimit);
-  const spared = sparedSubvolumes(state, volume);
 
   return (subvolume, hours) => {
     const use = useOf(subvolume);
@@ -60,7 +58,6 @@ export function ownGrowthIn({ state, volume: { volume, subvolumes } }: VolumeFac
     const since = riseBetween(atLimit, current);
     // Chance decides where the files of some hours go.
     if (first.at < sharedSince || now - sharedSince < dayMs) return since;
-    if (spared.includes(subvolume.index)) return riseBetween(first, current);
     // New files are spread by size, so the emptiest subvolume shows their share.
     const share =
       riseBetween(sampleAt(emptiest, first.at), sampleAt(emptiest, atLimit.at)).bytes /

@@ -30,7 +30,6 @@ import { whyLittleGain } from './judge-balance.ts';
 import { crossedLevels } from './level.ts';
 import { openProposal } from './past-growths.ts';
 import { describeTarget, freePercentOf, type Growth, sizeGrowth } from './size-growth.ts';
-import { withSteering } from './steering.ts';
 import { whyBricksAddNothing } from './weigh-quota.ts';
 import { type ReserveEffect, weighReserve } from './weigh-reserve.ts';
 
@@ -131,7 +130,7 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
   const ending = endingOf(growth, placement.added, effect);
   const bricks = sets.flatMap((set) => set.bricks);
   const servers = [...new Set(bricks.map(({ server }) => server))];
-  const steps = withSteering(growthSteps(growth, bricks, ending.kind), growth);
+  const steps = growthSteps(growth, bricks, ending.kind);
   const reasons = [
     growth.trigger,
     ...describeGain(growth, sets.length, after),

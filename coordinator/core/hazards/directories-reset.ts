@@ -27,7 +27,7 @@ function findLocked(whole: ClusterVolume): Symptom[] {
 
 function findUnprotected({ cluster, volume: { volume } }: Situation): Symptom[] {
   const job = directoryJobsIn(cluster).findLast(
-    ({ status, task, volumeId }) => status === 'failed' && task !== 'steer' && volumeId === volume.id,
+    ({ status, volumeId }) => status === 'failed' && volumeId === volume.id,
   );
   if (job === undefined) return [];
   const sentence = `on ${job.server}, ${describeDirectoryJob(job, volume.name)}`;

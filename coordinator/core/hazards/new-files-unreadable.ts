@@ -7,7 +7,7 @@ export const newFilesUnreadable: Hazard = {
   appliesTo: ({ volume }) => volume.subvolumes.length > 1,
   trigger: 'Two clients create the same name on a subvolume below cluster.min-free-disk.',
   harm: 'Other clients can get "Stale file handle" for it. Rarely, it exists twice.',
-  response: 'Steers new files past full subvolumes, and never raises that limit. Does not detect this.',
+  response: 'Never raises that limit above its default. Does not detect this.',
   advice: 'List the directory on that client. Keep subvolumes above the limit.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },
 };

@@ -87,8 +87,7 @@ function checkEnding(
   const isReady =
     (repair ?? hazards.refusals('move')[0] ?? whyNoInodesToBalance(volume.subvolumes)) === null &&
     hazards.settings('move').length === 0;
-  const isLayout =
-    ['fix-layout', 'fix-layout,steer-files'].includes(kinds.join()) && (isCancelled || !(isAsked && isReady));
+  const isLayout = kinds.join() === 'fix-layout' && (isCancelled || !(isAsked && isReady));
   if (policy.rebalance === 'none' ? kinds.length === 0 : isLayout) return [];
   const end = kinds.join(' and ') || 'add-brick';
   const sentence = `the policy of ${volume.volume.name} now says rebalance "${policy.rebalance}", and the plan ends with ${end}`;

@@ -31,7 +31,6 @@ const stepsFor: { readonly [K in GoalKind]: readonly StepKind[] } = {
     ...placing,
     'add-brick',
     'fix-layout',
-    'steer-files',
     ...setting,
     ...rebalancing,
     ...replicating,

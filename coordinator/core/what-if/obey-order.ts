@@ -102,7 +102,6 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'heal':
     case 'release-disk':
     case 'mount-disk':
-    case 'steer-files':
     case 'remove-brick-start':
     case 'record-files':
     case 'verify-files':

@@ -22,10 +22,6 @@ export function describeStep(step: Step): string {
       return `add ${specsOf(step)} to ${step.volume}`;
     case 'add-copies':
       return `change ${step.volume} to ${typeWithCopies(step)} by adding ${specsOf(step)}`;
-    case 'steer-files':
-      return step.spared.length === 0
-        ? `stop steering the new files of ${step.volume}`
-        : `steer the new files of ${step.volume} past subvolume ${step.spared.map((index) => index + 1).join(', ')}`;
     case 'fix-layout':
       return `fix the layout of ${step.volume}, so that existing directories use the new bricks`;
     case 'rebalance':

@@ -29,7 +29,6 @@ import { RepairFiles } from './repair-files.ts';
 import { CreateSession, StartSession } from './session-steps.ts';
 import { SetShare } from './set-share.ts';
 import { CreateSnapshot, DeleteSnapshot } from './snapshot-steps.ts';
-import { SteerFiles } from './steer-files.ts';
 import { upkeepSteps } from './upkeep-steps.ts';
 
 /** One order of a heal starts the self-heal daemons of at most this many volumes. */
@@ -246,7 +245,6 @@ export const Step = Type.Union([
   AddBrick,
   AddCopies,
   FixLayout,
-  SteerFiles,
   Rebalance,
   GrowFilesystem,
   ReplaceBrick,

@@ -5,8 +5,8 @@ import { Nullable, OneOf } from '../schema.ts';
 
 export const DirectoryJob = Type.Object({
   volumeId: VolumeId,
-  /** mark: ahead of time. record: before the add-brick, with the marks that are still missing. restore: after it. steer: after the fix-layout. */
-  task: OneOf(['mark', 'record', 'restore', 'steer']),
+  /** mark: ahead of time. record: before the add-brick, with the marks that are still missing. restore: after it. */
+  task: OneOf(['mark', 'record', 'restore']),
   status: OneOf(['running', 'done', 'failed']),
   percent: Type.Integer({ minimum: 0, maximum: 100 }),
   /** What it has changed, or why it has failed. Null if there is nothing to tell. */
@@ -18,7 +18,6 @@ const activities: { readonly [T in DirectoryJob['task']]: string } = {
   mark: 'marking the directories',
   record: 'marking and recording the directories',
   restore: 'checking the owners and modes of the directories',
-  steer: 'steering the new files',
 };
 
 /** `marking the directories of vol1: 40% done`. */

@@ -85,10 +85,6 @@ for (const distribution of distributions) {
       for (const times of [1, 2]) {
         expect(await clients.fillTo(78, 4 * mebibyte)).toEqual([]);
         expect(await clients.writeDuring(() => untilExpanded('films', times), mebibyte / 2)).toEqual([]);
-        // The layout of the oldest subvolume ends with an empty range of names.
-        expect(await servers[0]?.sh('getfattr -e hex -n trusted.glusterfs.dht /bricks/b1/films-1')).toMatch(
-          /0{16}$/m,
-        );
       }
       expect(await clients.fillTo(90, 4 * mebibyte)).toEqual([]);
       await clients.verify();

@@ -14,7 +14,6 @@ import { logicalVolumeExamples } from './lvm-examples.ts';
 import { sessionExamples } from './session-examples.ts';
 import { shareExamples } from './share-examples.ts';
 import { snapshotExamples } from './snapshot-examples.ts';
-import { steerExample } from './steer-example.ts';
 import { upkeepExamples } from './upkeep-examples.ts';
 import type { VerbExample } from './verb-example.ts';
 
@@ -64,7 +63,6 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
       },
     },
   ],
-  'steer-files': [steerExample],
   'fix-layout': [
     {
       name: 'start a fix-layout',

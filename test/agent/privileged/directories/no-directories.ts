@@ -6,8 +6,6 @@ export const noDirectories: DirectoryGuard = {
   mark: async () => null,
   record: async () => null,
   during: (_, add) => add(),
-  steer: async () => true,
-  stopSteering: () => {},
   withJobs: (gluster) => gluster,
   stop: async () => {},
 };
