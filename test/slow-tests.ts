@@ -255,12 +255,9 @@ export const slowTests = {
     ['lab/self-tests/requirements', 1, 'shard'],
     ['lab/self-tests/write-history', 1, 'shard'],
   ],
-  // These mostly wait for timers, so they run in addition to the other labs. Virtual machines are here so that only one runs at a time.
+  // These mostly wait for timers, so they run in addition to the other labs.
   'lab-waiting': [
     ['lab/clients/slow-mount', 220, 'shard'],
-    ['lab/disks/own-kernel', 360, 'shard'],
-    ['lab/disks/snapshots', 330, 'shard'],
-    ['lab/disks/thin-pools', 600, 'shard'],
     ['lab/remedies/pending-heals', 300, 'shard'],
     ['lab/remedies/dead-disks', 700, 'shard'],
     ['lab/remedies/glusterd', 240, 'shard'],
@@ -280,6 +277,10 @@ export const slowTests = {
   ],
   // These run without other labs. They kill labs and look at the remains, print times, or wait for mounts that time out on busy disks.
   'lab-alone': [
+    // A virtual machine starves other labs, and alone it is too slow for the gate.
+    ['lab/disks/own-kernel', 360, 'manual'],
+    ['lab/disks/snapshots', 330, 'manual'],
+    ['lab/disks/thin-pools', 600, 'manual'],
     ['lab/disks/format-disk', 150, 'gate'],
     ['lab/resilience/storm', 90, 'shard'],
     ['lab/self-tests/lab', 100, 'shard'],

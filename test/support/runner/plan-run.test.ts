@@ -16,8 +16,11 @@ const filesOf = (...plans: RunPlan[]): string[] =>
     .flatMap((run) => run.files ?? [])
     .sort();
 
-test('test:all runs each file once, except that on OpenStack, as do npm test and test:rest together', () => {
-  const all = files.map(({ path }) => path).filter((path) => path !== pathOf('lab/disks/openstack'));
+test('test:all runs each file once, except those on OpenStack and virtual machines, as do npm test and test:rest together', () => {
+  const manual = ['openstack', 'own-kernel', 'snapshots', 'thin-pools'].map((name) =>
+    pathOf(`lab/disks/${name}`),
+  );
+  const all = files.map(({ path }) => path).filter((path) => !manual.includes(path));
   expect(filesOf(plan('all'))).toEqual(all.sort());
   expect(new Set(filesOf(plan('main'), plan('rest')))).toEqual(new Set(all));
 });
