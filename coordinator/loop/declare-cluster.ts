@@ -73,11 +73,13 @@ interface DeclarationRequest {
   readonly remove: readonly string[];
   /** The hash of the preview that the operator has reviewed; if omitted, the current preview is approved. */
   readonly shown?: string;
+  /** For an edit of the stored declaration: the subjects of its pieces. Other pending work is neither shown, approved nor retried. */
+  readonly only?: readonly string[];
 }
 
 export function createDeclaring({ live, clock, commit }: RequestEdges) {
   /** Previews `declare` without changing anything. */
-  function previewDeclaration({ cluster, remove }: DeclarationRequest): DeclarationPreview {
+  function previewDeclaration({ cluster, remove, only }: DeclarationRequest): DeclarationPreview {
     const state = live.view();
     const now = clock.now();
     const before = state.declaration?.cluster ?? null;
@@ -87,9 +89,10 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
     const inUse = namesStillInUse(before, cluster, view);
     const tooLarge = whyTooLarge(cluster);
     const sentences = [...inUse, ...(tooLarge === null ? [] : [tooLarge])];
+    const edited = editedBy(only, state);
     const declared = {
       ...state,
-      declaration: { cluster, changedAt: now },
+      declaration: { cluster, changedAt: edited?.changedAt ?? now },
       policies: new Map([...state.policies, ...policies.map((each) => [each.volume, each.policy] as const)]),
     };
     const { sharing, ...ofShares } = declaredShares(declared, view, cluster.shares);
@@ -97,7 +100,7 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
       ...declared,
       ...(sharing === undefined ? {} : { shares: sharing.shares, shareChanges: sharing.changes }),
     };
-    const shown = previewDeclared(after, now);
+    const shown = previewDeclared(after, now, edited && only);
     const changes = [
       ...compareDeclarations(before, cluster, new Set(view.volumes.map(({ volume }) => volume.name))),
       ...[...ofPolicies.changes, ...ofShares.changes, ...shutOut.changes],
@@ -148,11 +151,14 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
         preview.changes.length > 0 || preview.pieces.length > 0 || live.view().declaration === null;
       if (!isNew) return preview;
       const cluster = withoutShares(withoutPolicies(request.cluster));
-      const { sharing, cutOff } = preview;
+      const { sharing } = preview;
+      const edited = editedBy(request.only, live.view());
+      const kept = edited?.consents?.filter(({ subject }) => !request.only?.includes(subject)) ?? [];
+      const cutOff = edited?.cutOff ?? preview.cutOff;
       const declaration = {
         cluster,
-        changedAt: now,
-        consents: [...preview.consents],
+        changedAt: edited?.changedAt ?? now,
+        consents: [...kept, ...preview.consents],
         ...(cutOff.length > 0 && { cutOff }),
       };
       const proposals = newProposals(preview, live.view(), who);
@@ -173,6 +179,11 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
       return preview;
     },
   };
+}
+
+/** The declaration whose approvals a request keeps. One without any is approved as a whole. */
+function editedBy(only: DeclarationRequest['only'], { declaration }: State): Declaration | undefined {
+  return only === undefined || declaration?.consents === undefined ? undefined : declaration;
 }
 
 /**

@@ -55,13 +55,14 @@ interface Outlook {
   readonly awaitsDisks: string | null;
 }
 
-/** The preview of the declaration in `state`, at `now` (ms since 1970). */
-export function previewDeclared(state: State, now: number): DeclaredPreview {
+/** The preview of the declaration in `state`, at `now` (ms since 1970). `only` limits it to these subjects. */
+export function previewDeclared(state: State, now: number, only?: readonly string[]): DeclaredPreview {
   const cluster = viewCluster(state, now);
   let outlook: Outlook = { state, cluster, awaitsDisks: null };
   const pieces: DeclaredPiece[] = [];
   const problems: PlacedProblem[] = [];
   for (const work of declaredWork(state, cluster)) {
+    if (only?.includes(work.subject) === false) continue;
     problems.push(...work.obstacles);
     const found = pieceOf(outlook, work, problems);
     const { awaitsDisks } = outlook;
