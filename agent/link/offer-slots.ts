@@ -11,9 +11,10 @@ import {
   findAgentProblems,
   resolveAgentConfig,
 } from '../../shared/protocol/agent-config.ts';
-import { ConfigError, maxConfigBytes, parseConfig } from '../../shared/runtime/config-file.ts';
-import { readWrittenText, unlessMissing, writeFileDurably } from '../../shared/runtime/files.ts';
+import { ConfigError, parseConfig } from '../../shared/runtime/config-file.ts';
+import { unlessMissing, writeFileDurably } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
+import { readInputText } from '../../shared/runtime/input/read-input.ts';
 
 interface Offer {
   readonly path: string;
@@ -38,9 +39,7 @@ export async function configWithOffers(
   ]);
   const tables = new Set(wanted.map(tableOf)).difference(new Set(config.slots.map(tableOf)));
   if (tables.size === 0) return null;
-  const text = [await readWrittenText(systemFilesystem, path, { maxBytes: maxConfigBytes }), ...tables].join(
-    '\n',
-  );
+  const text = [await readInputText(path), ...tables].join('\n');
   const name = `${path} would be invalid with the new slots, so correct the options or edit that file`;
   const problems = findAgentProblems(
     resolveAgentConfig(parseConfig(name, text, AgentConfigFile), config.name),

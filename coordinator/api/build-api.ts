@@ -6,6 +6,7 @@ import { type TypeBoxTypeProvider, TypeBoxValidatorCompiler } from '@fastify/typ
 import { type FastifyError, type FastifyServerOptions, fastify } from 'fastify';
 import { decodeText } from '../../shared/lib/decode-text.ts';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
+import { jsonPlaces } from '../../shared/lib/json-places.ts';
 import { keepLast } from '../../shared/lib/memoize.ts';
 import { parseJson } from '../../shared/lib/parse-json.ts';
 import { readValue } from '../../shared/lib/read-value.ts';
@@ -205,6 +206,8 @@ function parseBodies(api: Api): void {
       let text: string;
       try {
         text = decodeText(body);
+        // For its limits.
+        jsonPlaces(text);
       } catch (error) {
         return done(new MortarError('bad-input', `cannot read the body: ${describeError(error)}`));
       }

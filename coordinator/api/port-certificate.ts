@@ -8,15 +8,11 @@ import { parseFingerprint } from '../../shared/lib/fingerprint.ts';
 import { hostInUrl, isLoopbackAddress } from '../../shared/lib/ip-address.ts';
 import { minuteMs } from '../../shared/lib/time.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
-import { readTextFile } from '../../shared/runtime/files.ts';
-import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
+import { readInputText } from '../../shared/runtime/input/read-input.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { createPeriodic, type Periodic } from '../../shared/runtime/periodic.ts';
 import type { Certificate } from '../certificate.ts';
 import type { CoordinatorConfig } from '../config.ts';
-
-/** Enough for a certificate chain. */
-const maxPemBytes = 256 * 1024;
 
 type Http = CoordinatorConfig['http'];
 export type PortCertificate = Pick<Certificate, 'certificatePem' | 'keyPem' | 'fingerprint'>;
@@ -31,7 +27,10 @@ export async function portCertificate(
 ): Promise<PortCertificate | null> {
   if (tls === undefined) return host === 'localhost' || isLoopbackAddress(host) ? null : await own();
   try {
-    const [certificatePem, keyPem] = await Promise.all([readPem(tls.certificate), readPem(tls.key)]);
+    const [certificatePem, keyPem] = await Promise.all([
+      readInputText(tls.certificate),
+      readInputText(tls.key),
+    ]);
     createSecureContext({ cert: certificatePem, key: keyPem });
     const { fingerprint256 } = new X509Certificate(certificatePem);
     return { certificatePem, keyPem, fingerprint: parseFingerprint(fingerprint256) };
@@ -45,10 +44,6 @@ export async function portCertificate(
 export function portUrl({ host, port }: Http, certificate: PortCertificate | null): string {
   const name = ['0.0.0.0', '::'].includes(host) ? hostname() : host;
   return `${certificate === null ? 'http' : 'https'}://${hostInUrl(name)}:${port}`;
-}
-
-function readPem(path: string): Promise<string> {
-  return readTextFile(systemFilesystem, path, { maxBytes: maxPemBytes });
 }
 
 /**

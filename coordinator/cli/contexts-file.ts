@@ -6,11 +6,10 @@ import { pointerOf } from '../../shared/lib/json-pointer.ts';
 import { Strict } from '../../shared/model/schema.ts';
 import { parseConfig, readConfigFile } from '../../shared/runtime/config-file.ts';
 import type { ConfigProblem } from '../../shared/runtime/config-problems.ts';
-import { readWrittenText, writeFileDurably } from '../../shared/runtime/files.ts';
+import { writeFileDurably } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
+import { readInputText } from '../../shared/runtime/input/read-input.ts';
 import { readAddress } from './read-access.ts';
-
-const maxBytes = 1024 * 1024;
 
 const ContextsFile = Strict({
   /** The one that is used without `--context`. */
@@ -46,7 +45,7 @@ function findProblems({ contexts }: Static<typeof ContextsFile>): ConfigProblem[
 export async function writeCurrentContext(path: string, name: string): Promise<void> {
   // The file may be a link into a directory under version control.
   const target = await realpath(path);
-  const text = await readWrittenText(systemFilesystem, target, { maxBytes });
+  const text = await readInputText(target);
   const changed = withContext(text, name);
   if (parseConfig(path, changed, ContextsFile).context !== name)
     throw new MortarError(

@@ -1,14 +1,11 @@
 // Reads the file of `mortar policy --file`: some settings in TOML, JSON or YAML, or the output of `mortar policy`. Values are written as for
 // `--set`.
-import { readFile } from 'node:fs/promises';
-import { decodeText } from '../../shared/lib/decode-text.ts';
-import { describeError, MortarError } from '../../shared/lib/errors.ts';
+import { MortarError } from '../../shared/lib/errors.ts';
 import { isRecord } from '../../shared/lib/merge-patch.ts';
 import { defaultPolicy, type Policy } from '../../shared/model/policy/policy.ts';
 import { readPolicyTable } from '../../shared/model/policy/policy-table.ts';
 import { configError, type ParsedFile } from '../../shared/runtime/config-file.ts';
-import { parseSettings } from './parse-settings.ts';
-import { readStandardInput } from './standard-input.ts';
+import { readSettings } from '../../shared/runtime/input/parse-settings.ts';
 
 const remedy = 'write settings, such as mode = "plan" or {"mode": "plan"}; {} means the defaults';
 
@@ -17,24 +14,12 @@ const remedy = 'write settings, such as mode = "plan" or {"mode": "plan"}; {} me
  * have more settings than this program. Throws MortarError with the line of each mistake.
  */
 export async function readPolicyFile(file: string, known: Policy): Promise<Policy> {
-  const parsed = await readSettings(file);
+  const parsed = await readSettings(file, remedy);
   const { place, table } = tableIn(parsed);
   const { policy, problems } = readPolicyTable(defaultPolicy, table, known);
   if (problems.length === 0) return policy;
   const placed = problems.map(({ pointer, sentence }) => ({ pointer: place + pointer, sentence }));
   throw configError(parsed, placed);
-}
-
-async function readSettings(file: string): Promise<ParsedFile> {
-  const isInput = file === '-';
-  const reading = isInput ? readStandardInput() : readFile(file).then(decodeText);
-  const text = await reading.catch((cause: unknown) => {
-    throw new MortarError('bad-input', `cannot read the policy from ${file}: ${describeError(cause)}`, {
-      cause,
-    });
-  });
-  const path = isInput ? 'standard input' : file;
-  return await parseSettings(path, text, remedy);
 }
 
 /** Returns the policy and its JSON pointer in the file. The output of `mortar policy` has it in a field, and no setting beside it. */

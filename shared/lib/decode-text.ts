@@ -45,12 +45,9 @@ function decode(bytes: Uint8Array, encoding: string): string | null {
 
 function firstInvalidLine(bytes: Uint8Array, encoding: string): number {
   if (encoding !== 'utf-8') return 1;
+  // Invalid bytes are replaced, so they are the first ones that differ.
+  const again = new TextEncoder().encode(new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes));
   let line = 1;
-  for (let start = 0; start < bytes.length; line += 1) {
-    const end = bytes.indexOf(10, start);
-    if (decode(bytes.subarray(start, end < 0 ? undefined : end), encoding) === null) return line;
-    if (end < 0) break;
-    start = end + 1;
-  }
+  for (let at = 0; at < bytes.length && bytes[at] === again[at]; at += 1) if (bytes[at] === 10) line += 1;
   return line;
 }

@@ -1,13 +1,11 @@
 // Parses JSON that people wrote or copied, PURE: errors name the place and how to correct it.
 import { MortarError } from './errors.ts';
+import { jsonPlaces } from './json-places.ts';
+import { Outline } from './outline.ts';
 
-/** Whether `text` starts with a brace, perhaps after comments, which JSON does not allow. No TOML starts in this way. */
-export function looksLikeJson(text: string): boolean {
-  return /^(?:[^\S\n]*(?:(?:\/\/|#)[^\n]*)?\n)*[^\S\n]*\{/.test(text);
-}
-
-/** Returns the value of `text`. Throws MortarError('bad-input') with line, column and cause. The error quotes nothing that may be secret. */
+/** Returns the value of `text`. Throws MortarError('bad-input') with the line of a mistake or limit. With `isSecret`, it quotes nothing. */
 export function parseJson(text: string, { isSecret = false } = {}): unknown {
+  jsonPlaces(text);
   try {
     return JSON.parse(text);
   } catch (cause) {
@@ -16,13 +14,13 @@ export function parseJson(text: string, { isSecret = false } = {}): unknown {
 }
 
 const token =
-  /\s+|"(?:[^"\\\p{Cc}]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?\b|(?:true|false|null)\b|[{}[\],:]/uy;
+  /\s+|"[^"\\\p{Cc}]*(?:\\.[^"\\\p{Cc}]*)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?\b|(?:true|false|null)\b|[{}[\],:]/uy;
 
 function describe(text: string, message: string, isSecret: boolean): string {
   if (text.trim() === '') return 'the text is empty';
   const at = placeOf(text, message);
-  const lines = text.slice(0, at).split('\n');
-  return `line ${lines.length}, column ${(lines.at(-1) ?? '').length + 1}: ${correct(text.slice(0, at), text.slice(at), isSecret)}`;
+  const { line, column } = new Outline(text).placeAt(at);
+  return `line ${line}, column ${column}: ${correct(text.slice(0, at), text.slice(at), isSecret)}`;
 }
 
 /** The engine names the place of most errors, but not of unknown words and missing values. */

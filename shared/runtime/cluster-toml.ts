@@ -1,17 +1,15 @@
 // cluster.toml: parses it, with the position of each error, and writes one for an existing cluster.
 import { stringify } from 'smol-toml';
-import { describeError } from '../lib/errors.ts';
 import type { PlacedProblem } from '../lib/json-pointer.ts';
 import { isRecord } from '../lib/merge-patch.ts';
-import { looksLikeJson, parseJson } from '../lib/parse-json.ts';
+import type { Places } from '../lib/outline.ts';
 import { declarationProblems } from '../model/declared/declaration-problems.ts';
 import { DeclaredCluster } from '../model/declared/declared-cluster.ts';
 import {
-  ConfigError,
+  type ConfigError,
   checkConfig,
   configError,
   type ParsedFile,
-  parseToml,
   placesIn,
   withKey,
 } from './config-file.ts';
@@ -30,15 +28,11 @@ export interface ClusterToml {
 /** What stands beside the cluster in the output of `mortar export --json` and in `GET /v1/cluster/declared`. */
 const frameKeys = ['omissions', 'changedAt'];
 
-/**
- * Returns the declared cluster in the `text` of a cluster.toml, or in the JSON that `mortar export --json` prints. `path` is only used in
- * errors. Throws ConfigError.
- */
-export function parseClusterToml(path: string, text: string): ClusterToml {
-  return readClusterFile(looksLikeJson(text) ? parseExported(path, text) : parseToml(path, text));
-}
+/** What to do about a file without settings. */
+export const howToBegin =
+  'mortar export > cluster.toml writes the existing cluster; a new one begins with servers = [{ name = "gluster1", address = "10.0.0.11" }]';
 
-/** The same for a parsed file. */
+/** Returns the declared cluster in a cluster.toml, or in the output of `mortar export` as JSON or YAML. Throws ConfigError. */
 export function readClusterFile(parsed: ParsedFile): ClusterToml {
   const file = withoutFrame(parsed);
   const cluster = checkConfig(file, DeclaredCluster);
@@ -48,7 +42,8 @@ export function readClusterFile(parsed: ParsedFile): ClusterToml {
   if (problems.length > 0) throw refuse(problems);
   // The size of a disk is a count of bytes: blockdev shows it so, and an export writes it so.
   const warning = describePlainSizes(file, ['volumes.*.size']);
-  return { cluster, warning, refuse, locate: (problem) => placesIn(file)(withKey(problem)) };
+  const withPlace = placesIn(file);
+  return { cluster, warning, refuse, locate: (problem) => withPlace(withKey(problem)) };
 }
 
 /** With any other key beside it, `cluster` is a mistake: what the file declares there would be ignored. */
@@ -56,17 +51,11 @@ function withoutFrame(file: ParsedFile): ParsedFile {
   const { value, places } = file;
   if (!isRecord(value) || !isRecord(value.cluster)) return file;
   if (Object.keys(value).some((key) => key !== 'cluster' && !frameKeys.includes(key))) return file;
-  const inner = () =>
-    new Map([...places()].map(([pointer, place]) => [pointer.replace(/^\/cluster(?=\/)/, ''), place]));
+  const inner = (): Places => {
+    const outer = places();
+    return { get: (pointer) => outer.get(`/cluster${pointer}`) };
+  };
   return { ...file, value: value.cluster, places: inner };
-}
-
-function parseExported(path: string, text: string): ParsedFile {
-  try {
-    return { path, value: parseJson(text), places: () => new Map() };
-  } catch (cause) {
-    throw new ConfigError(path, [describeError(cause)]);
-  }
 }
 
 /** Returns a cluster.toml that declares `cluster`. The `remarks` become comments at its beginning. */

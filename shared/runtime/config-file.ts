@@ -4,17 +4,19 @@ import { parse, TomlError } from 'smol-toml';
 import type { Static, TSchema } from 'typebox';
 import { Value } from 'typebox/value';
 import { MortarError } from '../lib/errors.ts';
+import { inputLimits } from '../lib/input-limits.ts';
+import { keepLast } from '../lib/memoize.ts';
+import type { Place, Places } from '../lib/outline.ts';
 import { readValue } from '../lib/read-value.ts';
 import { type ConfigProblem, configProblems, keyAt } from './config-problems.ts';
-import { readWrittenText } from './files.ts';
-import { systemFilesystem } from './filesystem.ts';
+import { readInputText } from './input/read-input.ts';
 import { howToWrite, whyTwice } from './toml-mistakes.ts';
-import { type TomlPlace, tomlPlaces } from './toml-places.ts';
+import { tomlPlaces } from './toml-places.ts';
 
-/** Ten times the size of a file with a thousand slots. */
-export const maxConfigBytes = 1024 * 1024;
 /** Further ones are usually repetitions of the same mistake. */
 const maxProblems = 5;
+/** Enough for a list of all settings. A longer sentence quotes a huge value. */
+const longestSentence = 2_000;
 
 interface Reading<T extends TSchema> {
   /** Whose configuration it is. */
@@ -34,7 +36,7 @@ export async function readConfigFile<T extends TSchema>(
 ): Promise<Static<T>> {
   let text: string;
   try {
-    text = await readWrittenText(systemFilesystem, path, { maxBytes: maxConfigBytes });
+    text = await readInputText(path);
   } catch (cause) {
     throw new MortarError('bad-config', `the configuration of ${name} cannot be read`, { cause });
   }
@@ -68,7 +70,7 @@ export interface ParsedFile {
   readonly path: string;
   readonly value: unknown;
   /** Returns the start of each key by its JSON pointer. Only called for errors. */
-  places(): ReadonlyMap<string, TomlPlace>;
+  places(): Places;
 }
 
 /** Returns the configuration in `text`. `path` is only used in errors. Throws ConfigError. */
@@ -88,21 +90,36 @@ export function checkConfig<T extends TSchema>(file: ParsedFile, schema: T): Sta
 export function configError(file: ParsedFile, problems: readonly ConfigProblem[]): ConfigError {
   const places = file.places();
   const told = problems
+    .slice(0, inputLimits.problems)
     .map((problem) => ({ ...problem, place: placeOf(places, problem.pointer) }))
     .sort((one, other) => inOrder(one.place, other.place));
-  const sentences = told.slice(0, maxProblems).map(({ place, sentence }) => at(place) + sentence);
-  if (told.length > maxProblems) sentences.push(`and ${told.length - maxProblems} more`);
+  const sentences = told
+    .slice(0, maxProblems)
+    .map(({ place, sentence }) => at(place) + sentence.slice(0, longestSentence));
+  const bound = told.length === inputLimits.problems ? 'at least ' : '';
+  if (told.length > maxProblems) sentences.push(`and ${bound}${told.length - maxProblems} more`);
   return new ConfigError(file.path, sentences);
 }
 
 /** Returns a function that puts `line 4, column 1: ` before a sentence about the key at a JSON pointer in `file`. */
 export function placesIn(file: ParsedFile): (problem: ConfigProblem) => string {
-  const places = file.places();
-  return ({ pointer, sentence }) => at(placeOf(places, pointer)) + sentence;
+  const places = keepLast(() => file.places());
+  return ({ pointer, sentence }) => at(placeOf(places(), pointer)) + sentence;
 }
 
-/** Throws ConfigError with the line of a mistake. */
+/** Returns what `read` does. Its MortarError becomes a ConfigError of the file at `path`. */
+export function inFile<T>(path: string, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    throw error instanceof MortarError ? new ConfigError(path, [error.message]) : error;
+  }
+}
+
+/** Throws ConfigError with the line of a mistake or of an exceeded limit. */
 export function parseToml(path: string, text: string): ParsedFile {
+  // For the limits. The places are not kept, because they are as large as the value and rarely needed.
+  inFile(path, () => tomlPlaces(text));
   try {
     // Rejects `__proto__` as a key.
     return { path, value: parse(text, { unsafeKeyBehaviour: 'throw' }), places: () => tomlPlaces(text) };
@@ -117,7 +134,7 @@ export function parseToml(path: string, text: string): ParsedFile {
 }
 
 /** Returns the place of the key or of its nearest table. Null if the file contains neither. */
-function placeOf(places: ReadonlyMap<string, TomlPlace>, pointer: string): TomlPlace | null {
+function placeOf(places: Places, pointer: string): Place | null {
   for (let key = pointer; key !== ''; key = key.slice(0, key.lastIndexOf('/'))) {
     // The name of a Gluster option contains dots, and may stand there without quotes.
     const place = places.get(key) ?? places.get(key.replaceAll('.', '/'));
@@ -126,10 +143,10 @@ function placeOf(places: ReadonlyMap<string, TomlPlace>, pointer: string): TomlP
   return null;
 }
 
-function inOrder(one: TomlPlace | null, other: TomlPlace | null): number {
+function inOrder(one: Place | null, other: Place | null): number {
   return (one?.line ?? 0) - (other?.line ?? 0) || (one?.column ?? 0) - (other?.column ?? 0);
 }
 
-function at(place: TomlPlace | null): string {
+function at(place: Place | null): string {
   return place === null ? '' : `line ${place.line}, column ${place.column}: `;
 }

@@ -3,6 +3,7 @@
 import type { TSchema } from 'typebox';
 import { Value } from 'typebox/value';
 import { nearest } from '../lib/did-you-mean.ts';
+import { firstProblems } from '../lib/input-limits.ts';
 import { invalidPlaces } from '../lib/invalid-places.ts';
 import { pathOf, pointerOf } from '../lib/json-pointer.ts';
 import { describeAllowed, type Schema, schemaOf, variantsOf } from '../lib/schema-shape.ts';
@@ -34,13 +35,14 @@ interface Mistake extends ConfigProblem {
 
 /** Returns the mistakes that a schema may permit: unknown keys, and several paths in one text. */
 function findMistakes(schema: Schema | undefined, value: unknown, path: string[]): Mistake[] {
+  if (schema === undefined) return [];
   if (typeof value === 'string' && nextPath.test(value)) {
     const isPath = variantsOf(schema).some((variant) => variant['x-kind'] === 'path');
     const sentence = `${keyOf(path)} has several paths, which must be separate values (found ${JSON.stringify(value)})`;
     return isPath ? [{ pointer: pointerOf(path), sentence }] : [];
   }
   if (typeof value !== 'object' || value === null || value instanceof Date) return [];
-  return Object.entries(value).flatMap(([name, child]) => {
+  return firstProblems(Object.entries(value), ([name, child]): Mistake[] => {
     const childPath = [...path, name];
     const childSchema = schemaOf(schema, name);
     if (childSchema || Array.isArray(value)) return findMistakes(childSchema, child, childPath);

@@ -8,7 +8,8 @@ const longestLine = 120;
 /** Returns the end of an error about `line`: how to write it. Empty if that is unknown. */
 export function howToWrite(line: string): string {
   if (/^\s*(```|~~~)/.test(line)) return '; remove this line, which marks code in Markdown';
-  const correct = correctionOf(line);
+  // A correction may be shorter than its line, but finding it takes quadratic time.
+  const correct = line.length > 10 * longestLine ? null : correctionOf(line);
   if (correct === null) return '';
   // The correction of an invisible character looks like the line itself.
   return strangeSpace.test(line)
@@ -28,9 +29,9 @@ const strangeApostrophes = '[‘’‚‛′]';
 export function whyTwice(text: string, number: number): string | null {
   let table = '';
   const names = text.split('\n', number).map((line) => {
-    const [, head, key] = /^\s*(?:\[{1,2}\s*([\w."' -]+?)\s*\]|([\w."'-]+)\s*=)/.exec(line) ?? [];
-    if (head !== undefined) table = `${head}.`;
-    return head ?? (key === undefined ? null : table + key);
+    const [, head, key] = /^\s*(?:\[{1,2}([\w."'\s-]+)\]|([\w."'-]+)\s*=)/.exec(line) ?? [];
+    if (head !== undefined) table = `${head.trim()}.`;
+    return head?.trim() ?? (key === undefined ? null : table + key);
   });
   const name = names.pop() ?? null;
   const first = name === null ? -1 : names.lastIndexOf(name);

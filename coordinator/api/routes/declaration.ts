@@ -5,16 +5,19 @@ import type { FastifyRequest } from 'fastify';
 import { type Static, Type } from 'typebox';
 import { Value } from 'typebox/value';
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { inputLimits } from '../../../shared/lib/input-limits.ts';
 import { declarationProblems } from '../../../shared/model/declared/declaration-problems.ts';
 import { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import { Strict } from '../../../shared/model/schema.ts';
 import {
   type ClusterToml,
-  parseClusterToml,
+  howToBegin,
+  readClusterFile,
   writeClusterToml,
 } from '../../../shared/runtime/cluster-toml.ts';
 import { ConfigError } from '../../../shared/runtime/config-file.ts';
 import { keyAt } from '../../../shared/runtime/config-problems.ts';
+import { parseSettings } from '../../../shared/runtime/input/parse-settings.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { RefusedError } from '../errors.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
@@ -28,8 +31,7 @@ import {
   viewExport,
 } from '../views/declaration-view.ts';
 
-/** Three times the size of a declaration with a thousand servers and ten thousand disks. */
-const bodyLimit = 4 * 1024 * 1024;
+const bodyLimit = inputLimits.bytes;
 
 const Removable = Type.String({
   pattern: '^[a-z0-9][a-z0-9.-]*(:/[^\\s]+)?$',
@@ -126,14 +128,15 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination): void
   routes.post('/v1/cluster/file', {
     operationId: 'readClusterFile',
     summary:
-      'Read the text of a cluster.toml, and preview its changes, or why it would be refused. Changes nothing. Errors have line and column',
+      'Read the text of a cluster.toml (TOML, JSON or YAML), and preview its changes, or why it would be refused. Changes nothing. Errors have line and column',
     body: Strict({ text: Type.String({ minLength: 1 }), remove: Type.Optional(Removals) }),
     response: { 200: ClusterFileView },
-    bodyLimit,
-    handler(request) {
+    // In JSON, each quote and line end of the text takes two bytes.
+    bodyLimit: 2 * bodyLimit,
+    async handler(request) {
       request.isQuestion = true;
       const { text, remove = [] } = request.body;
-      const { cluster, warning, locate } = parse(text);
+      const { cluster, warning, locate } = await parse(text);
       const preview = viewDeclarationPreview(coordination.previewDeclaration({ cluster, remove }));
       const refusals = preview.refusals.map(({ pointer, sentence, ...rest }) => ({
         pointer,
@@ -153,9 +156,9 @@ function checked(body: Static<typeof Body>): Static<typeof Body> {
 }
 
 /** An invalid file is the caller's mistake, with a reason for each problem. */
-function parse(text: string): ClusterToml {
+async function parse(text: string): Promise<ClusterToml> {
   try {
-    return parseClusterToml('cluster.toml', text);
+    return readClusterFile(await parseSettings('cluster.toml', text, howToBegin));
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     throw new RefusedError({ code: 'bad-input', reasons: error.problems });

@@ -10,7 +10,7 @@ export function addWhatIfCommand(program: MortarCommand): void {
   program
     .command('what-if')
     .description('Simulate the growth of a cluster that a file describes')
-    .requiredOption('-f, --file <file>', 'Description of the cluster, in TOML')
+    .requiredOption('-f, --file <file>', 'The cluster, in TOML, JSON or YAML ("-": stdin)')
     .addOption(jsonOption())
     .addHelpText('after', example)
     .action(async ({ file, json }: { file: string; json?: boolean }) => {

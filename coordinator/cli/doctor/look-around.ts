@@ -4,8 +4,7 @@ import { X509Certificate } from 'node:crypto';
 import { statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Sight, sightOf } from '../../../shared/lib/diagnosis.ts';
-import { readTextFile } from '../../../shared/runtime/files.ts';
-import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
+import { readInputText } from '../../../shared/runtime/input/read-input.ts';
 import { runCommand } from '../../../shared/runtime/run-command.ts';
 import { readUnitState, type UnitState } from '../../../shared/runtime/unit-state.ts';
 import type { BackupView } from '../../api/routes/backups.ts';
@@ -29,7 +28,6 @@ export interface Facts {
 }
 
 const answerLimitMs = 5_000;
-const maxPemBytes = 256 * 1024;
 
 /** Collects the facts about the coordinator with the configuration at `path`. Throws MortarError('bad-config') if that is invalid. */
 export async function lookAround(path: string): Promise<Facts> {
@@ -47,7 +45,7 @@ export async function lookAround(path: string): Promise<Facts> {
       return bavail * bsize;
     }),
     sightOf(async () => {
-      const pem = await readTextFile(systemFilesystem, certificate, { maxBytes: maxPemBytes });
+      const pem = await readInputText(certificate);
       return Date.parse(new X509Certificate(pem).validTo);
     }),
     sightOf(isSynchronized),

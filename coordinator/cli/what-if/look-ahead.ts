@@ -1,22 +1,16 @@
 // Runs the coordinator's decision code on the simulated cluster in a file.
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
-import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { riskOfMoves, unattendedMoves } from '../../../shared/model/policy/unattended-moves.ts';
 import { checkConfig, configError } from '../../../shared/runtime/config-file.ts';
-import { readWrittenText } from '../../../shared/runtime/files.ts';
-import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
+import { readSettings } from '../../../shared/runtime/input/parse-settings.ts';
 import { describePlainSizes } from '../../../shared/runtime/plain-sizes.ts';
 import type { DescribedCluster } from '../../core/what-if/described-cluster.ts';
 import type { Outlook } from '../../core/what-if/outlook.ts';
 import { simulate } from '../../core/what-if/simulate.ts';
-import { parseSettings } from '../parse-settings.ts';
 import { describeUnknownTags, tagsIn } from '../unknown-tags.ts';
 import { ClusterFile } from './cluster-file.ts';
 import { describeCluster } from './describe-cluster.ts';
 import { findTooMany } from './size-limits.ts';
-
-/** Ten times the size of a file with a thousand servers, each with ten disks of its own. */
-const mostBytes = 4 * 1024 * 1024;
 
 /** Files of earlier versions have numbers of bytes there. */
 const plainKeys = ['servers.*.disks.*.size', 'volumes.*.size', 'volumes.*.used', 'volumes.*.growth_per_day'];
@@ -31,7 +25,7 @@ export async function lookAhead(
   path: string,
   warn: (sentence: string) => void,
 ): Promise<{ outlook: Outlook; hasDates: boolean }> {
-  const parsed = await parseSettings(path, await readDescription(path), remedy);
+  const parsed = await readSettings(path, remedy);
   const file = checkConfig(parsed, ClusterFile);
   const tooMany = findTooMany(file);
   if (tooMany !== null) throw configError(parsed, [tooMany]);
@@ -57,12 +51,4 @@ function describeUnknownNames({ servers, volumes }: DescribedCluster): string[] 
       (name) => `placement.excludeServers: there is no server ${name}${didYouMean(name, names)}`,
     ),
   ];
-}
-
-async function readDescription(path: string): Promise<string> {
-  try {
-    return await readWrittenText(systemFilesystem, path, { maxBytes: mostBytes });
-  } catch (cause) {
-    throw new MortarError('bad-input', describeError(cause), { cause });
-  }
 }

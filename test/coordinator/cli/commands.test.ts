@@ -167,10 +167,7 @@ describe('a cluster with room to grow', () => {
       'mortar: unknown setting "level.freePercnt"; did you mean level.freePercent?\n',
     ],
     [['policy', 'vol1', '--set', 'mode'], 'mortar: "mode" is not a valid setting;'],
-    [
-      ['policy', 'vol1', '--file', '/nonexistent'],
-      'mortar: cannot read the policy from /nonexistent: ENOENT',
-    ],
+    [['policy', 'vol1', '--file', '/nonexistent'], 'mortar: cannot read /nonexistent: ENOENT'],
     [['volumes', 'vol9'], 'mortar: no server reports a volume called vol9; did you mean vol1?\n'],
     [['bricks', '--volume', 'Vol1'], 'mortar: no server reports a volume called Vol1; did you mean vol1?\n'],
     [

@@ -169,7 +169,7 @@ describe('readConfigFile', () => {
 
   test('a file that is too big is refused without being parsed', async () => {
     const path = join(directory, 'big.toml');
-    await writeFile(path, '#'.repeat(2 * 1024 * 1024));
+    await writeFile(path, '#'.repeat(5 * 1024 * 1024));
     await expect(readConfigFile(path, schema, { name: 'x' })).rejects.toMatchObject({
       cause: { code: 'too-large' },
     });

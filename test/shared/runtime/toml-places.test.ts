@@ -1,8 +1,9 @@
 // Every key that the parser finds has a line, in any TOML.
 import fc from 'fast-check';
-import { stringify } from 'smol-toml';
+import { parse, stringify } from 'smol-toml';
 import { describe, expect, test } from 'vitest';
 import { pointerOf } from '../../../shared/lib/json-pointer.ts';
+import type { Place } from '../../../shared/lib/outline.ts';
 import { tomlPlaces } from '../../../shared/runtime/toml-places.ts';
 
 const cases = [
@@ -54,13 +55,13 @@ const cases = [
 
 describe('tomlPlaces', () => {
   test.each(cases)('finds %s', (_, text, lines) => {
-    const found = [...tomlPlaces(text)].map(([pointer, { line }]) => [pointer, line]);
+    const found = placesOf(text).map(([pointer, { line }]) => [pointer, line]);
     expect(Object.fromEntries(found)).toEqual(lines);
   });
 
   test('counts columns from 1 in each line', () => {
     const text = 'a = [1,\n  { b = 2, c.d = 3 }]\r\n  [e]\n\tf = 4';
-    const found = [...tomlPlaces(text)].map(([pointer, { line, column }]) => [pointer, `${line}:${column}`]);
+    const found = placesOf(text).map(([pointer, { line, column }]) => [pointer, `${line}:${column}`]);
     expect(Object.fromEntries(found)).toEqual({
       ...{ '/a': '1:1', '/a/0': '1:6', '/a/1': '2:3', '/a/1/b': '2:5', '/a/1/c': '2:12' },
       ...{ '/a/1/c/d': '2:12', '/e': '3:3', '/e/f': '4:2' },
@@ -98,6 +99,11 @@ describe('tomlPlaces', () => {
     );
   });
 });
+
+function placesOf(text: string): [string, Partial<Place>][] {
+  const places = tomlPlaces(text);
+  return pointersOf(parse(text)).map((pointer) => [pointer, places.get(pointer) ?? {}]);
+}
 
 function pointersOf(value: unknown, path: string[] = []): string[] {
   if (typeof value !== 'object' || value === null) return [];

@@ -25,6 +25,11 @@ const laws: Law[] = [
   { folder: 'shared/runtime', only: ['shared', 'node:', 'npm:'] },
   { folder: 'agent', only: ['shared', 'node:', 'npm:'] },
   { folder: 'agent', except: ['agent/privileged'], never: ['agent/privileged'] },
+  // They would add the YAML parser to the agent.
+  {
+    folder: 'agent',
+    never: ['shared/runtime/input/parse-settings.ts', 'shared/runtime/input/parse-yaml.ts'],
+  },
   { folder: 'agent/privileged', only: ['shared', 'node:', 'npm:'] },
   { folder: 'coordinator', only: ['shared', 'node:', 'npm:'] },
   { folder: 'coordinator/core', only: ['shared/model', 'shared/lib'] },
@@ -115,7 +120,7 @@ const packageHomes: Record<string, string[]> = {
   'smol-toml': ['shared/runtime'],
   'systemd-notify': ['shared/runtime'],
   uplot: ['coordinator/dashboard'],
-  yaml: ['coordinator/cli', 'coordinator/disks/openstack'],
+  yaml: ['coordinator/cli', 'shared/runtime/input/parse-yaml.ts', 'coordinator/disks/openstack'],
 };
 
 /** Packages for tests and builds, which no program of Mortar may use. */

@@ -2,6 +2,7 @@
 import { useRef, useState } from 'preact/hooks';
 import { decodeText } from '../../../../shared/lib/decode-text.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
+import { describeTooLarge, inputLimits } from '../../../../shared/lib/input-limits.ts';
 import type { ClusterFileView, DeclarationPreviewView } from '../../../api/views/declaration-view.ts';
 import { ask, asRefusal, change, Refusal } from '../../client/client.ts';
 import { Badge } from '../elements/badge.tsx';
@@ -9,9 +10,6 @@ import { Refusals, StepList } from '../elements/text.tsx';
 import { Action } from '../forms/action.tsx';
 import { Checkboxes } from '../forms/controls.tsx';
 import { Risks } from '../plans/risks.tsx';
-
-/** The limit of the API. */
-const mostBytes = 4 * 1024 * 1024;
 
 interface Shown {
   readonly answer: ClusterFileView | Refusal;
@@ -64,7 +62,7 @@ export function ClusterFile() {
         <input
           type="file"
           aria-label="Choose a file"
-          accept=".toml,.json,text/plain"
+          accept=".toml,.json,.yaml,.yml,text/plain"
           onChange={({ currentTarget }) => {
             const [file] = currentTarget.files ?? [];
             if (file !== undefined) void load(() => textIn(file));
@@ -129,7 +127,7 @@ async function loadExisting(): Promise<string> {
 }
 
 async function textIn(file: File): Promise<string> {
-  if (file.size > mostBytes) throw new MortarError('too-large', `${file.name} is larger than 4 MiB.`);
+  if (file.size > inputLimits.bytes) throw new MortarError('too-large', describeTooLarge(file.name));
   return decodeText(new Uint8Array(await file.arrayBuffer()));
 }
 

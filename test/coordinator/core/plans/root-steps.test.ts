@@ -10,7 +10,8 @@ import type { PlanRequest } from '../../../../coordinator/core/plans/plan-reques
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
-import { parseClusterToml, writeClusterToml } from '../../../../shared/runtime/cluster-toml.ts';
+import { readClusterFile, writeClusterToml } from '../../../../shared/runtime/cluster-toml.ts';
+import { parseToml } from '../../../../shared/runtime/config-file.ts';
 import {
   alikeServers,
   autoPolicy,
@@ -263,7 +264,9 @@ test('a root slot is exported, and read again', () => {
     null,
     view({ servers: alikeServers(2, { root: {}, b1: {} }), volumes: {} }, { keepFreePercent: 15 }),
   );
-  expect(parseClusterToml('cluster.toml', writeClusterToml(cluster, [])).cluster.servers[1]).toMatchObject({
+  expect(
+    readClusterFile(parseToml('cluster.toml', writeClusterToml(cluster, []))).cluster.servers[1],
+  ).toMatchObject({
     slots: ['/bricks/b1'],
     root_slot: { path: '/bricks/root', keep_free_percent: 15 },
   });

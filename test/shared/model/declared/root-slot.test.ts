@@ -7,8 +7,8 @@ import {
   findAgentProblems,
   resolveAgentConfig,
 } from '../../../../shared/protocol/agent-config.ts';
-import { parseClusterToml } from '../../../../shared/runtime/cluster-toml.ts';
-import { parseConfig } from '../../../../shared/runtime/config-file.ts';
+import { readClusterFile } from '../../../../shared/runtime/cluster-toml.ts';
+import { parseConfig, parseToml } from '../../../../shared/runtime/config-file.ts';
 
 function ofAgent(setting: string): OfferedSlot[] {
   const text = `root_slot = ${setting}\n[[slots]]\npath = "/bricks/b1"`;
@@ -20,7 +20,7 @@ function ofAgent(setting: string): OfferedSlot[] {
 
 function ofCluster(setting: string): OfferedSlot[] {
   const text = `[[servers]]\nname = "alpha"\naddress = "10.0.0.1"\nslots = ["/bricks/b1"]\nroot_slot = ${setting}`;
-  return parseClusterToml('cluster.toml', text).cluster.servers.flatMap(slotsOf);
+  return readClusterFile(parseToml('cluster.toml', text)).cluster.servers.flatMap(slotsOf);
 }
 
 describe.each([

@@ -9,7 +9,8 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { makeRoster } from '../../../../coordinator/core/pool/mesh/make-roster.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { parseClusterToml } from '../../../../shared/runtime/cluster-toml.ts';
+import { readClusterFile } from '../../../../shared/runtime/cluster-toml.ts';
+import { parseToml } from '../../../../shared/runtime/config-file.ts';
 import { alikeServers, buildState, morning, onServer } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 import { declaring } from '../../../support/clusters/declaring.ts';
@@ -26,7 +27,7 @@ volumes = [{ name = "films", type = "replica 2", subvolumes = 1, allow = ["web"]
 mounts = [{ volume = "films", on = ["gluster2"], at = "/mnt/films" }]
 [firewall]
 `;
-const read = (text: string) => parseClusterToml('cluster.toml', text).cluster;
+const read = (text: string) => readClusterFile(parseToml('cluster.toml', text)).cluster;
 const declared = read(file);
 const unpooled = buildState(
   { servers: alikeServers(2, { b1: {} }), volumes: {}, pools: [] },

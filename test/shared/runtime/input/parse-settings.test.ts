@@ -1,6 +1,6 @@
 // Files of settings in TOML, JSON and YAML, as people write them.
 import { expect, test } from 'vitest';
-import { parseSettings } from '../../../coordinator/cli/parse-settings.ts';
+import { parseSettings } from '../../../../shared/runtime/input/parse-settings.ts';
 
 test.each<[string, unknown]>([
   ['mode = "auto"\nlimits.maxBricks = 60\n', { mode: 'auto', limits: { maxBricks: 60 } }],
