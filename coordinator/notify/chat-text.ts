@@ -9,8 +9,8 @@ import { inOneLine, textOf } from '../core/notifications/write-text.ts';
 export const mostChatChars = 16_000;
 
 /** `page` is the base address for links. */
-export function chatText(notification: Notification, page: string | null): string {
-  return textOf(notification, page, { writeLine, showRemedy, mostChars: mostChatChars });
+export function chatText(notification: Notification, page: string | null, mostChars = mostChatChars): string {
+  return textOf(notification, page, { writeLine, showRemedy, mostChars });
 }
 
 function writeLine(line: string): string {

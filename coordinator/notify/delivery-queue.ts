@@ -1,5 +1,5 @@
 // The queue of notifications for one target. Each is retried with increasing pauses and dropped after a day. A successful delivery shows
-// that the target is back, and the others follow at once, oldest first.
+// that the target is back, and the others follow at once, oldest first. A target that asks for a pause gets nothing but tests during it.
 import { describeError } from '../../shared/lib/errors.ts';
 import { dayMs, hourMs } from '../../shared/lib/time.ts';
 import type { Notification, Notified } from '../../shared/model/findings/notification.ts';
@@ -7,6 +7,7 @@ import type { Clock, Timer } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { gravityOf, type Wanted } from '../core/notifications/choose-news.ts';
 import type { Delivery, NotificationChange } from '../store/notifications.ts';
+import { Refusal, type Retry } from './refusal.ts';
 
 /** A recipient of notifications. */
 export interface Target {
@@ -16,9 +17,9 @@ export interface Target {
   readonly wanted: Wanted;
   /**
    * Resolves after the target has accepted the notification, with a warning or null. Rejects within 30 s with the reason if it was not
-   * accepted. Neither text contains secrets.
+   * accepted. Neither text contains secrets. `settled` comes from the Refusal of an earlier attempt.
    */
-  deliver(notification: Notification): Promise<string | null>;
+  deliver(notification: Notification, settled?: readonly string[]): Promise<string | null>;
 }
 
 export type DeliveryQueue = ReturnType<typeof createDeliveryQueue>;
@@ -50,6 +51,7 @@ export function createDeliveryQueue(edges: {
   let waiting = edges.waiting.map((delivery) => ({ ...delivery, dueAt: 0 }));
   let underWay: Delivery | null = null;
   let timer: Timer | null = null;
+  let pause: Timer | null = null;
   let isStopped = false;
   const counts = { delivered: 0, failures: 0, dropped: 0 };
   let deliveredAt: number | null = null;
@@ -58,7 +60,7 @@ export function createDeliveryQueue(edges: {
 
   function goOn(): void {
     timer?.cancel();
-    if (isStopped || underWay !== null || waiting.length === 0) return;
+    if (isStopped || pause !== null || underWay !== null || waiting.length === 0) return;
     const now = clock.now();
     // Deliveries that are due after more than the longest pause were scheduled before the clock was set back.
     const next = waiting.find(({ dueAt }) => dueAt <= now || dueAt > now + longestPauseMs);
@@ -69,38 +71,58 @@ export function createDeliveryQueue(edges: {
   async function attempt(delivery: Delivery): Promise<void> {
     underWay = delivery;
     const { notification } = delivery;
-    const isTaken = await handOver(notification);
+    const retry = await handOver(delivery);
     underWay = null;
     if (isStopped) return;
     const now = clock.now();
-    if (isTaken) remove(delivery);
+    if (retry === null) remove(delivery);
     else if (now - notification.at >= givenUpAfterMs)
       drop(delivery, 'a notification is given up after a day');
     else {
       const attempts = delivery.attempts + 1;
-      const tried = { ...delivery, attempts, dueAt: now + pauseAfter(attempts) };
+      // After a pause of the whole target, it is still the first.
+      const dueAt = retry.pauseMs === undefined ? now + pauseAfter(attempts) : 0;
+      const tried = { ...delivery, attempts, dueAt, ...(retry.settled && { settled: retry.settled }) };
       waiting = waiting.map((each) => (each === delivery ? tried : each));
       save({ put: [tried] });
     }
     goOn();
   }
 
-  async function handOver(notification: Notification): Promise<boolean> {
+  /** Returns null if the target has taken it. */
+  async function handOver({ notification, attempts, settled }: Delivery): Promise<Retry | null> {
     try {
-      problem = await target.deliver(notification);
+      problem = await target.deliver(notification, settled);
     } catch (error) {
       counts.failures += 1;
       problem = describeError(error);
       if (failingSince === null)
         log.warn({ target: name, problem }, 'a notification could not be delivered; it is sent again later');
       failingSince ??= clock.now();
-      return false;
+      const retry = error instanceof Refusal ? error.retry : {};
+      if (retry.pauseMs !== undefined) startPause(retry.pauseMs ?? pauseAfter(attempts + 1));
+      return retry;
     }
+    endPause();
     if (failingSince !== null) log.info({ target: name }, 'notifications are delivered again');
     counts.delivered += 1;
     [deliveredAt, failingSince] = [clock.now(), null];
     waiting = waiting.map((each) => (each === underWay ? each : { ...each, dueAt: 0 }));
-    return true;
+    return null;
+  }
+
+  function startPause(askedMs: number): void {
+    endPause();
+    if (isStopped) return;
+    pause = clock.after(Math.min(Math.max(askedMs, firstPauseMs), givenUpAfterMs), () => {
+      endPause();
+      goOn();
+    });
+  }
+
+  function endPause(): void {
+    pause?.cancel();
+    pause = null;
   }
 
   function remove(delivery: Delivery): void {
@@ -140,12 +162,13 @@ export function createDeliveryQueue(edges: {
     },
     /** Delivers it now, ahead of all others. Returns the problem in one sentence, or null. */
     async handOver(notification: Notification): Promise<string | null> {
-      await handOver(notification);
+      await handOver({ target: name, notification, attempts: 0 });
       goOn();
       return problem;
     },
     /** Continues with a new address, key or selection for the same target. */
     retarget(next: Target): void {
+      if (next.address !== target.address) endPause();
       target = next;
       waiting = waiting.map((each) => (each === underWay ? each : { ...each, dueAt: 0 }));
       goOn();
@@ -153,6 +176,7 @@ export function createDeliveryQueue(edges: {
     /** Returns the waiting deliveries. A delivery in progress may have arrived, and is sent again after a restart with the same id. */
     stop(): readonly Delivery[] {
       isStopped = true;
+      endPause();
       timer?.cancel();
       return waiting;
     },

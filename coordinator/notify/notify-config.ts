@@ -21,6 +21,8 @@ const wanted = {
   ),
 };
 
+const formats = ['data', 'text', 'teams', 'discord'] as const;
+
 export const WebhookConfig = Strict(
   {
     /** User and password are not allowed in the URL: they would appear in logs on the way. */
@@ -34,8 +36,8 @@ export const WebhookConfig = Strict(
     }),
     /** File with the signing key in base64. Without it, messages are not signed. */
     secret_file: Type.Optional(AbsolutePath),
-    /** data: JSON for programs. text: only the sentences, for Slack, Mattermost and other chats. */
-    format: Type.Unsafe<'data' | 'text'>({ ...OneOf(['data', 'text']), default: 'data' }),
+    /** data: JSON for programs. text: sentences for the chat that the URL belongs to. The others name the chat, for any URL. */
+    format: Type.Unsafe<(typeof formats)[number]>({ ...OneOf(formats), default: 'data' }),
     ...wanted,
   },
   // Without this default, the defaults of its keys are not applied under names that users choose.
@@ -56,7 +58,7 @@ export const EmailConfig = Strict({
     description: 'an address or a name without a port, such as "smtp.example.org"; `port` sets the port',
   }),
   port: Type.Optional(Type.Integer({ minimum: 1, maximum: 65535 })),
-  /** starttls: connects in clear text and continues only after an upgrade to TLS. */
+  /** starttls: connects in clear text and continues only after an upgrade to TLS. On port 465, TLS from the start is tried first. */
   tls: Type.Unsafe<'starttls' | 'always' | 'never'>({
     ...OneOf(['starttls', 'always', 'never']),
     default: 'starttls',

@@ -4,13 +4,11 @@ import { createHmac } from 'node:crypto';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { version } from '../../shared/lib/version.ts';
 import type { Notification } from '../../shared/model/findings/notification.ts';
-import { chatText } from './chat-text.ts';
+import { chatMessageFor } from './chat-message.ts';
 import type { Target } from './delivery-queue.ts';
 import type { WebhookConfig } from './notify-config.ts';
 import { readSecret } from './read-secret.ts';
-
-/** Longer error responses add no useful information. */
-const maxAnswerLength = 200;
+import { webhookRefusal } from './webhook-refusal.ts';
 
 /**
  * Returns the target called `name`. `page` is the URL of the dashboard, for links. `timeoutMs` is the time limit for the response. Throws
@@ -28,13 +26,14 @@ export function createWebhook(
     const problem = 'is not a valid webhook address: check its host and port';
     throw new MortarError('bad-config', `notify.webhooks.${name}.url ${problem}`);
   }
+  const write = format === 'data' ? dataOf : chatMessageFor(format, place);
   return {
     name,
     // Only the origin is shown: for many services, the rest of the URL is the only secret.
     address: place.origin,
-    wanted: { severity, events, codes, isForPeople: format === 'text' },
+    wanted: { severity, events, codes, isForPeople: format !== 'data' },
     async deliver(notification) {
-      const body = JSON.stringify(format === 'data' ? dataOf(notification) : sentencesOf(notification, page));
+      const body = JSON.stringify(write(notification, page));
       const timestamp = Math.floor(Date.now() / 1000);
       const key = secret_file === undefined ? keyIn(secret) : await readKey(secret_file);
       const headers = {
@@ -55,8 +54,9 @@ export function createWebhook(
           await response.body?.cancel().catch(() => {});
           return null;
         }
-        const said = await wordsOf(response, url);
-        throw new MortarError('command-failed', `answered with status ${response.status}${said}`);
+        const retryAfter = response.headers.get('retry-after');
+        const answer = { status: response.status, retryAfter, text: await beginningOf(response) };
+        throw webhookRefusal(answer, place, Date.now());
       } catch (error) {
         if (signal.aborted)
           throw new MortarError('command-timed-out', `did not answer within ${timeoutMs / 1000}s`);
@@ -79,11 +79,6 @@ function dataOf(notification: Notification) {
   };
 }
 
-/** Only the text: some chats reject unknown fields. */
-function sentencesOf(notification: Notification, page: string | null) {
-  return { text: chatText(notification, page) };
-}
-
 function sign(content: string, key: Buffer): string {
   return `v1,${createHmac('sha256', key).update(content).digest('base64')}`;
 }
@@ -102,17 +97,9 @@ function keyIn(secret = ''): Buffer | null {
   return /^[A-Za-z0-9+/]+=*$/.test(text) && key.length >= 24 ? key : null;
 }
 
-/** Returns the beginning of the response, or nothing if it repeats a part of the secret path. */
-async function wordsOf(response: Response, url: string): Promise<string> {
+async function beginningOf(response: Response): Promise<string> {
   const reader = response.body?.getReader();
   const first = await reader?.read();
   await reader?.cancel();
-  const text = Buffer.from(first?.value ?? []).toString('utf8');
-  const { pathname, search } = new URL(url);
-  const isTelling = `${pathname}${search}`.split(/[/?&=]/).some((part) => part !== '' && text.includes(part));
-  const words = text
-    .slice(0, maxAnswerLength)
-    .replace(/[^\x20-\x7e\u00a0-\uffff]+/g, ' ')
-    .trim();
-  return isTelling || words === '' ? '' : `: ${words}`;
+  return Buffer.from(first?.value ?? []).toString('utf8');
 }

@@ -1,12 +1,15 @@
 // Notifications in cache.db: what was sent, and what is still waiting. If the file is lost, both are lost together, and news that is still
 // valid is sent again. Restoring a backup does not bring back old notifications.
 import type { Database } from 'better-sqlite3';
+import { Type } from 'typebox';
 import { News, Notification } from '../../shared/model/findings/notification.ts';
 import type { Told } from '../core/notifications/new-notifications.ts';
 import { rowReaderOf } from './stored-json.ts';
 
 const readNews = rowReaderOf(News);
-const readNotification = rowReaderOf(Notification);
+const readNotification = rowReaderOf(
+  Type.Object({ ...Notification.properties, settled: Type.Optional(Type.Array(Type.String())) }),
+);
 
 /** A notification that is waiting for one target. */
 export interface Delivery {
@@ -14,6 +17,8 @@ export interface Delivery {
   readonly notification: Notification;
   /** The number of failed attempts. */
   readonly attempts: number;
+  /** The recipients that need no further attempt. Stored within the JSON of the notification. */
+  readonly settled?: readonly string[];
 }
 
 export interface NotificationChange {
@@ -39,7 +44,7 @@ export function notificationsIn(database: Database) {
   );
   const put = database.prepare(
     `INSERT INTO deliveries (id, target, notification, attempts) VALUES (?, ?, ?, ?)
-     ON CONFLICT (id) DO UPDATE SET attempts = excluded.attempts`,
+     ON CONFLICT (id) DO UPDATE SET attempts = excluded.attempts, notification = excluded.notification`,
   );
   const drop = database.prepare('DELETE FROM deliveries WHERE id = ?');
   const select = database.prepare<[], Omit<Delivery, 'notification'> & { notification: string }>(
@@ -48,8 +53,8 @@ export function notificationsIn(database: Database) {
   const save = database.transaction((change: NotificationChange) => {
     if (change.told !== undefined) forgetTold.run();
     for (const { id, news, goneAt } of change.told ?? []) putTold.run(id, JSON.stringify(news), goneAt);
-    for (const { notification, target, attempts } of change.put ?? []) {
-      put.run(notification.id, target, JSON.stringify(notification), attempts);
+    for (const { notification, target, attempts, settled } of change.put ?? []) {
+      put.run(notification.id, target, JSON.stringify({ ...notification, settled }), attempts);
     }
     for (const id of change.drop ?? []) drop.run(id);
   });
@@ -62,8 +67,10 @@ export function notificationsIn(database: Database) {
         return 'value' in news ? [{ ...row, news: news.value }] : [];
       }),
       deliveries: select.all().flatMap((row) => {
-        const notification = readNotification(row.notification);
-        return 'value' in notification ? [{ ...row, notification: notification.value }] : [];
+        const stored = readNotification(row.notification);
+        if (!('value' in stored)) return [];
+        const { settled, ...notification } = stored.value;
+        return [{ ...row, notification, ...(settled && { settled }) }];
       }),
     }),
   };

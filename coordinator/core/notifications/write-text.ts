@@ -30,7 +30,7 @@ interface Medium {
   readonly mostChars: number;
 }
 
-const plainText: Medium = {
+export const plainText: Medium = {
   writeLine: (line) => line,
   showRemedy: ({ remedy }) => `Remedy: ${inOneLine(remedy)}`,
   mostChars: Number.POSITIVE_INFINITY,

@@ -6,8 +6,11 @@ import type { ShownTarget, TargetChange } from '../../api/views/notification-vie
 type Webhook = NonNullable<ShownTarget['webhook']>;
 type Email = NonNullable<ShownTarget['email']>;
 
+const formatOfKind = { chat: 'text', webhook: 'data', teams: 'teams', discord: 'discord' } as const;
+const kindOfFormat = { text: 'chat', data: 'webhook', teams: 'teams', discord: 'discord' } as const;
+
 export interface TargetDraft {
-  readonly kind: 'chat' | 'webhook' | 'email';
+  readonly kind: keyof typeof formatOfKind | 'email';
   readonly severity: Severity;
   readonly events: readonly NewsEvent[];
   /** Codes of findings, separated by commas. Empty for all. */
@@ -59,7 +62,7 @@ export function draftOf({ webhook, email }: ShownTarget): TargetDraft {
       severity,
       events,
       codes: codes.join(', '),
-      kind: format === 'text' ? 'chat' : 'webhook',
+      kind: kindOfFormat[format],
     };
   }
   if (email === undefined) return emptyDraft;
@@ -85,7 +88,7 @@ export function settingsIn(draft: TargetDraft): TargetChange {
   const codes = wordsIn(draft.codes) as Webhook['codes'];
   const wanted = { severity, events: [...events], ...(codes?.length && { codes }) };
   if (kind !== 'email') {
-    const format: Webhook['format'] = kind === 'chat' ? 'text' : 'data';
+    const format = formatOfKind[kind];
     return { webhook: { ...wanted, format, ...given({ url: url.trim(), secret: secret.trim() }) } };
   }
   return {

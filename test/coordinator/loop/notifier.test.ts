@@ -1,9 +1,10 @@
 // Each notification reaches every target once, whether the target or the coordinator is offline for a while.
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { listFindings } from '../../../coordinator/core/health/list-findings.ts';
 import { makeFinding } from '../../../coordinator/core/health/make-finding.ts';
 import { createNotifier } from '../../../coordinator/loop/notifier.ts';
 import { mostWaiting, type Target } from '../../../coordinator/notify/delivery-queue.ts';
+import { Refusal } from '../../../coordinator/notify/refusal.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
 import { dayMs, hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
@@ -197,5 +198,39 @@ test('a target that is not configured cannot be tested', async () => {
     notifying.setTargets([]);
     await expect(notifying.test(null)).rejects.toThrow(/^no notification targets; to add one/);
     await notifying.end();
+  });
+});
+
+test('a target that asks for a pause gets nothing during it, even after a reload, and then everything in order', async () => {
+  await inWorld(async (world) => {
+    const chat = createReceiver('chat');
+    const deliver = vi.spyOn(chat.target, 'deliver');
+    deliver.mockRejectedValueOnce(new Refusal('too many', { pauseMs: 2 * hourMs }));
+    const notifying = world.start(chat);
+    world.findings = [full];
+    await world.clock.advance(minuteMs);
+    world.findings = [full, down];
+    notifying.setTargets([chat.target]);
+    await world.clock.advance(2 * hourMs - 2 * minuteMs);
+    expect(deliver).toHaveBeenCalledTimes(1);
+    await world.clock.advance(2 * minuteMs);
+    expect(sentences(chat)).toEqual(['vol1 is full', 'a brick is down']);
+    await notifying.end();
+  });
+});
+
+test('who has a mail is remembered through other failures and a restart', async () => {
+  await inWorld(async (world) => {
+    const email = createReceiver('email');
+    const deliver = vi.spyOn(email.target, 'deliver');
+    deliver.mockRejectedValueOnce(new Refusal('later', { settled: ['ops@example.org'] }));
+    email.problem = 'away';
+    world.findings = [full];
+    const first = world.start(email);
+    await world.clock.advance(minuteMs);
+    await first.end();
+    deliver.mockClear();
+    await world.start(email).end();
+    expect(deliver.mock.calls).toEqual([[email.tried[0], ['ops@example.org']]]);
   });
 });

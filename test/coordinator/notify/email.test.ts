@@ -18,7 +18,7 @@ const mails: string[] = [];
 afterEach(() => new Promise<void>((resolve) => (server === null ? resolve() : server.close(resolve))));
 
 /** A mail server with `options`, and the configuration of a coordinator that sends through it. */
-async function serve(options: SMTPServerOptions): Promise<EmailConfig> {
+async function serve(options: SMTPServerOptions, wantedPort = 0): Promise<EmailConfig> {
   server = new SMTPServer({
     authOptional: true,
     // Nor does it say that its own certificate is for tests.
@@ -26,7 +26,9 @@ async function serve(options: SMTPServerOptions): Promise<EmailConfig> {
     onData: (stream, _, done) => void text(stream).then((mail) => done(null, String(mails.push(mail)))),
     ...options,
   });
-  await new Promise<void>((resolve) => void server?.listen(0, '127.0.0.1', resolve));
+  // Clients hang up on its certificate.
+  server.on('error', () => {});
+  await new Promise<void>((resolve) => void server?.listen(wantedPort, '127.0.0.1', resolve));
   const { port } = server.server.address() as AddressInfo;
   const people = { from: 'Mortar <mortar@example.org>', to: ['ops@example.org'] };
   return { host: '127.0.0.1', port, tls: 'never', ...people, ...everything };
@@ -89,7 +91,54 @@ test('a mail server that says nothing is not waited for', async () => {
   await once(silent, 'listening');
   const config = { ...(await serve({})), port: (silent.address() as AddressInfo).port };
   await expect(createEmail(config, null, 50).deliver(sampleNotification)).rejects.toThrow(
-    'did not answer in time',
+    'did not answer in time; if it expects TLS from the start, set tls = "always"',
   );
   silent.close();
 });
+
+const smtpError = (responseCode: number): Error => Object.assign(new Error('no'), { responseCode });
+
+test.each([
+  [null, null],
+  [smtpError(550), 'the mail server refused it for late@example.org'],
+])('only a deferred recipient is tried again, until the answer is %s', async (last, warning) => {
+  const answers = [null, smtpError(450), smtpError(550), smtpError(452), last];
+  const asked: string[] = [];
+  const config = await serve({ onRcptTo: ({ address }, _, done) => done(answers[asked.push(address) - 1]) });
+  const email = createEmail(
+    { ...config, to: ['Ops <ops@Example.org>', 'Late <late@EXAMPLE.org>', 'gone@example.org'] },
+    null,
+  );
+  const settled = ['ops@example.org', 'gone@example.org'];
+  await expect(email.deliver(sampleNotification)).rejects.toMatchObject({ retry: { settled } });
+  await expect(email.deliver(sampleNotification, settled)).rejects.toMatchObject({ retry: { settled } });
+  expect(await email.deliver(sampleNotification, settled)).toBe(warning);
+  expect(asked.slice(3)).toEqual(['late@example.org', 'late@example.org']);
+});
+
+test('a mail whose text is refused has reached no recipient', async () => {
+  const config = await serve({
+    onRcptTo: ({ address }, _, done) => done(address === 'gone@example.org' ? smtpError(550) : null),
+    onData: (stream, _, done) => void text(stream).then(() => done(smtpError(451))),
+  });
+  const email = createEmail({ ...config, to: [...config.to, 'gone@example.org'] }, null);
+  await expect(email.deliver(sampleNotification)).rejects.toHaveProperty('retry', {});
+});
+
+test('a busy mail server gets a pause', async () => {
+  const email = createEmail(await serve({ onConnect: (_, done) => done(smtpError(421)) }), null);
+  await expect(email.deliver(sampleNotification)).rejects.toHaveProperty('retry', { pauseMs: null });
+});
+
+test('TLS on a port for clear text names the right setting', async () => {
+  const email = createEmail({ ...(await serve({})), tls: 'always' }, null);
+  await expect(email.deliver(sampleNotification)).rejects.toThrow('set tls = "starttls"');
+});
+
+test.runIf(process.getuid?.() === 0).each([true, false])(
+  'on port 465, the default gets as far as the certificate; TLS from the start: %s',
+  async (secure) => {
+    const email = createEmail({ ...(await serve({ secure }, 465)), tls: 'starttls' }, null);
+    await expect(email.deliver(sampleNotification)).rejects.toThrow(/certificate/);
+  },
+);

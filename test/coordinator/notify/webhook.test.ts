@@ -134,7 +134,7 @@ test('a receiver that repeats the address is not repeated, and one that says not
   const config = { url: `${origin}/hooks/s3cret`, format: 'data', ...everything } as const;
   answer = ({ url }, response) => void response.writeHead(404).end(`Cannot POST ${url}`);
   const refusal = createWebhook('chat', config, null).deliver(sampleNotification);
-  await expect(refusal).rejects.toThrow(/^answered with status 404$/);
+  await expect(refusal).rejects.toThrow(/^answered with status 404: Cannot POST \/hooks\/…$/);
   answer = () => {};
   const silence = createWebhook('chat', config, null, 50).deliver(sampleNotification);
   await expect(silence).rejects.toThrow('did not answer within 0.05s');
@@ -150,4 +150,11 @@ test.each([
   const secret_file = secretFile(content);
   const webhook = createWebhook('chat', { url: origin, secret_file, format: 'data', ...everything }, null);
   await expect(webhook.deliver(sampleNotification)).rejects.toThrow(problem);
+});
+
+test('a receiver can ask for a pause', async () => {
+  answer = (_, response) => void response.writeHead(429, { 'retry-after': '60' }).end();
+  const webhook = createWebhook('chat', { url: origin, format: 'discord', ...everything }, null);
+  await expect(webhook.deliver(sampleNotification)).rejects.toMatchObject({ retry: { pauseMs: 60_000 } });
+  expect(JSON.parse(received.at(-1)!.body).content).toContain('vol1 has 2% free');
 });

@@ -29,7 +29,13 @@ interface PartProps {
   readonly bind: (key: DraftText) => { value: string; onInput: (text: string) => void };
 }
 
-const kinds = { chat: 'Chat (Slack, Mattermost …)', webhook: 'Webhook (JSON)', email: 'Email' };
+const kinds = {
+  chat: 'Chat (Slack, Mattermost …)',
+  teams: 'Microsoft Teams',
+  discord: 'Discord',
+  webhook: 'Webhook (JSON)',
+  email: 'Email',
+};
 const severities = { critical: 'critical only', warning: 'warning and critical', info: 'all' };
 const encryptions = { starttls: 'STARTTLS', always: 'TLS', never: 'none' };
 
