@@ -7,6 +7,7 @@ import { AbsolutePath } from '../../shared/model/names.ts';
 import { Nullable } from '../../shared/model/schema.ts';
 import type { RunCommand } from '../../shared/runtime/run-command.ts';
 import type { Listing } from '../core/cluster/disk-supply.ts';
+import { proxyVariables } from '../outbound/choose-proxy.ts';
 import { checkAnswer, type DiskProvider, type WantedDisk } from './provider.ts';
 
 const Answer = Type.Object({
@@ -54,6 +55,7 @@ export function createExternalProvider({
     const result = await runCommand({
       file: command,
       args: [],
+      env: proxyVariables(process.env),
       timeoutMs,
       maxOutputBytes,
       input,
@@ -65,7 +67,9 @@ export function createExternalProvider({
       throw new MortarError('command-timed-out', `${what} did not end within ${limit} and was stopped`);
     }
     if (result.code === 0) return result.stdout;
-    const words = result.stderr.trim().slice(-mostWords).replace(/\s+/g, ' ');
+    // Programs quote the address of their proxy, with its password.
+    const withoutLogins = result.stderr.replace(/:\/\/[^\s/]+@/g, '://');
+    const words = withoutLogins.trim().slice(-mostWords).replace(/\s+/g, ' ');
     const end =
       result.code === null ? `was ended by ${result.signal}` : `ended with exit code ${result.code}`;
     const code = result.code === tryLater ? 'command-timed-out' : 'command-failed';

@@ -43,7 +43,7 @@ export function connectSecurely({ host, port, fingerprint, signal }: SecurePlace
 }
 
 /** The CAs of Node and those of the system, which may include the CA of a company. */
-function authorities(): string[] {
+export function authorities(): string[] {
   return [...getCACertificates('default'), ...getCACertificates('system')];
 }
 

@@ -1,14 +1,9 @@
-// One HTTP request with JSON in both directions. The time and the size of the response are limited. Redirects are not followed, because the
-// token would be sent to an address that is not in the catalogue.
-
+// One HTTP request with JSON in both directions. The time and the size of the response are limited.
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
-import type { RequestOptions } from 'node:https';
-import { getCACertificates } from 'node:tls';
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { hostFromUrl } from '../../../shared/lib/ip-address.ts';
-import { requestOverHttp } from '../../../shared/runtime/http-client.ts';
+import { sendRequest } from '../../outbound/send-request.ts';
 
 export interface JsonRequest {
   readonly method: 'GET' | 'POST' | 'DELETE';
@@ -64,32 +59,9 @@ function send(
   signal: AbortSignal,
 ): Promise<IncomingMessage> {
   const text = body === undefined ? '' : JSON.stringify(body);
-  const options: RequestOptions = {
-    method,
-    signal,
-    agent: false,
-    host: hostFromUrl(url.hostname),
-    port: url.port,
-    path: `${url.pathname}${url.search}`,
-    headers: {
-      accept: 'application/json',
-      ...(text !== '' && { 'content-type': 'application/json' }),
-      'content-length': Buffer.byteLength(text),
-      ...headers,
-    },
-  };
-  return new Promise((resolve, reject) => {
-    const request =
-      url.protocol === 'https:'
-        ? process.getBuiltinModule('node:https').request({ ...options, ca: ca ?? authorities() }, resolve)
-        : requestOverHttp(options, resolve);
-    request.on('error', reject).end(text);
-  });
-}
-
-/** The CAs of Node and those of this host, which may include the CA of a company. */
-function authorities(): string[] {
-  return [...getCACertificates('default'), ...getCACertificates('system')];
+  const types = { accept: 'application/json', ...(text !== '' && { 'content-type': 'application/json' }) };
+  const tls = ca === null ? {} : { ca };
+  return sendRequest({ url, method, headers: { ...types, ...headers }, body: text, tls, signal });
 }
 
 async function readText(response: IncomingMessage, place: string): Promise<string> {

@@ -1,0 +1,66 @@
+// The one way out for the HTTP requests of the coordinator: directly, or through the proxy of its environment. Redirects are not followed,
+// because secrets would be sent to an address that nobody has configured.
+import { addAbortListener } from 'node:events';
+import type { IncomingMessage } from 'node:http';
+import { authorities } from '../../shared/runtime/connect-securely.ts';
+import { chooseProxy } from './choose-proxy.ts';
+
+/** All in PEM. */
+export interface TlsFiles {
+  /** Trusted instead of the CAs of this host. */
+  readonly ca?: string;
+  /** The client certificate. */
+  readonly cert?: string;
+  readonly key?: string;
+}
+
+export interface OutboundRequest {
+  readonly url: URL;
+  readonly method: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: string;
+  readonly tls?: TlsFiles;
+  /** Also ends the response. */
+  readonly signal: AbortSignal;
+}
+
+/** A signal does not reach the connection to a proxy until the tunnel is open, so that has a limit of its own. */
+const tunnelLimitMs = 30_000;
+
+/**
+ * Resolves when the response begins, whatever its status is. Rejects as `chooseProxy` throws, or with an error that has the `code` of the
+ * connection's. No error contains the path of the URL or the credentials for the proxy.
+ */
+export async function sendRequest(request: OutboundRequest): Promise<IncomingMessage> {
+  const proxy = chooseProxy(request.url, process.env);
+  if (proxy === null) return send(request, undefined);
+  try {
+    const response = await send(request, proxy.href);
+    if (response.statusCode !== 407) return response;
+    response.destroy();
+    throw new Error('407 Proxy Authentication Required');
+  } catch (cause) {
+    const { code } = cause as NodeJS.ErrnoException;
+    throw Object.assign(new Error(`through the proxy ${proxy.origin}`, { cause }), { code });
+  }
+}
+
+function send(
+  { url, method, headers, body, tls, signal }: OutboundRequest,
+  proxy: string | undefined,
+): Promise<IncomingMessage> {
+  const isSecure = url.protocol === 'https:';
+  const client = isSecure ? process.getBuiltinModule('node:https') : process.getBuiltinModule('node:http');
+  const options = {
+    method,
+    signal,
+    headers: { ...headers, 'content-length': Buffer.byteLength(body) },
+    agent: new client.Agent({ proxyEnv: { http_proxy: proxy, https_proxy: proxy } }),
+    timeout: tunnelLimitMs,
+    ...(isSecure && { ...tls, ca: tls?.ca ?? authorities() }),
+  };
+  const { promise, resolve, reject } = Promise.withResolvers<IncomingMessage>();
+  client.request(url, options, resolve).on('error', reject).end(body);
+  const listener = addAbortListener(signal, () => reject(new Error('aborted', { cause: signal.reason })));
+  return promise.finally(() => listener[Symbol.dispose]());
+}
