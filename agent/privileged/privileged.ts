@@ -46,6 +46,7 @@ import { lookAtGluster } from './root-observers/look-at-gluster.ts';
 import { createInventory } from './root-observers/look-at-inventory.ts';
 import { lookAtThinPools, lookAtVolumeGroups } from './root-observers/look-at-thin-pools.ts';
 import { watchLostDisks } from './root-observers/lost-disks.ts';
+import { createHealIndexReader } from './root-observers/read-heal-index.ts';
 import { createRootMeter } from './root-observers/root-usage.ts';
 import { shareLook } from './root-observers/share-look.ts';
 import { createBrickSync } from './root-observers/sync-new-bricks.ts';
@@ -158,6 +159,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       walkOf: walker.told,
       comparer,
       healMarks: createHealMarks(),
+      readHealIndex: createHealIndexReader(host),
       countHeld: createHeldCounter(edges, edges.countInodes),
     };
     const inspector = createHealInspector(brickEdges);

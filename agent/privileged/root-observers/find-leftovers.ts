@@ -29,27 +29,33 @@ export function createLeftoverFinder(
 ): LeftoverFinder {
   const stopping = new AbortController();
   const run: RunCommand = (command) => edges.runCommand({ ...command, signal: stopping.signal });
-  const latest = inBackground<ReadonlyMap<string, Leftover[] | null>>(edges, rest);
+  /** By mount point. A disk keeps its result while its bricks are down. */
+  const results = new Map<string, ReturnType<typeof inBackground<Leftover[] | null>>>();
+  let lastSearch: Promise<unknown> = Promise.resolve();
 
-  async function search(bricks: readonly Brick[]): Promise<Map<string, Leftover[] | null>> {
-    const found = new Map<string, Leftover[] | null>();
-    for (const [mountPoint, own] of Map.groupBy(bricks, (brick) => brick.mountPoint)) {
-      // A search would keep a failed disk from being unmounted.
-      const running = own.find(({ isUp, hasVolumeId }) => isUp && hasVolumeId);
-      if (mountPoint !== null && running)
-        found.set(running.path, await findLeftovers(mountPoint, bricks, run));
-    }
+  /** One disk at a time. */
+  function search(mountPoint: string, bricks: readonly Brick[]): Promise<Leftover[] | null> {
+    const find = () => findLeftovers(mountPoint, bricks, run);
+    const found = lastSearch.then(find, find);
+    lastSearch = found;
     return found;
   }
 
   return {
     withLeftovers(bricks) {
       if (entriesPerSecond === 0) return bricks;
-      const found = latest(bricks.map(({ path, isUp }) => `${path} ${isUp}`).join('\n'), () =>
-        search(bricks),
-      );
+      const disks = Map.groupBy(bricks, (brick): string | null => brick.mountPoint);
+      for (const mountPoint of results.keys()) if (!disks.has(mountPoint)) results.delete(mountPoint);
+      // A brick on any mount point may be a former leftover of this disk, through a bind mount.
+      const places = bricks.map(({ path, mountPoint }) => `${path} ${mountPoint}`).join('\n');
       return bricks.map((brick) => {
-        const leftovers = found?.get(brick.path);
+        const { mountPoint } = brick;
+        // A search would keep a failed disk from being unmounted.
+        const running = disks.get(mountPoint)?.find(({ isUp, hasVolumeId }) => isUp && hasVolumeId);
+        if (mountPoint === null || brick !== running) return brick;
+        const latest = results.get(mountPoint) ?? inBackground<Leftover[] | null>(edges, rest);
+        results.set(mountPoint, latest);
+        const leftovers = latest(places, () => search(mountPoint, bricks));
         return leftovers ? { ...brick, leftovers } : brick;
       });
     },

@@ -35,7 +35,10 @@ const maxAtOnce = 4;
 /** A healthy disk responds in ms; counting 100,000 entries takes a second on a slow one. */
 const answerLimitMs = 5_000;
 
-export interface BrickEdges extends ReplicaEdges, DiskEdges, Pick<HostEdges, 'oneAtATime' | 'readMounts'> {
+export interface BrickEdges
+  extends ReplicaEdges,
+    DiskEdges,
+    Pick<HostEdges, 'oneAtATime' | 'readMounts' | 'runCommand'> {
   /** Entries of the heal indices at earlier looks. */
   healMarks: HealMarks;
   /** The current result of the slow walk of a brick; null before it has started. */

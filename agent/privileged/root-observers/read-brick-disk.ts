@@ -8,13 +8,14 @@ import type { DamagedFile } from '../../../shared/model/report/damaged-files.ts'
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { readDeletedFiles } from './read-deleted-files.ts';
-import { type HealIndex, readHealIndex } from './read-heal-index.ts';
+import type { HealIndex } from './read-heal-index.ts';
 import { readCorruptFiles } from './read-quarantine.ts';
 
 /** A volume without files still has some directories of GlusterFS. */
 const leastFiles = 8;
 
-export interface DiskEdges extends Pick<HostEdges, 'filesystem' | 'runCommand'> {
+export interface DiskEdges extends Pick<HostEdges, 'filesystem'> {
+  readHealIndex(path: string): Promise<HealIndex | null>;
   /** Estimates the number of files on the brick at a path (`count-held.ts`). */
   countHeld(path: string): Promise<number[] | null>;
 }
@@ -34,10 +35,10 @@ interface BrickDisk {
 export async function readBrickDisk(
   path: string,
   mounts: MountTable,
-  { filesystem, runCommand, countHeld }: DiskEdges,
+  { filesystem, readHealIndex, countHeld }: DiskEdges,
 ): Promise<BrickDisk> {
   const mountPoint = await mountPointOf(path, mounts, filesystem);
-  const healIndex = await readHealIndex(path, { filesystem, runCommand });
+  const healIndex = await readHealIndex(path);
   const held = await countHeld(path);
   const hasFiles = estimateFiles(held ?? []) >= leastFiles;
   return {

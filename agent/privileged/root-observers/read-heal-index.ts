@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { errorCodeOf } from '../../../shared/lib/errors.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
-import { mostPendingHeals } from '../../../shared/model/report/brick.ts';
+import { mostBricks, mostPendingHeals } from '../../../shared/model/report/brick.ts';
 import { readFirstNames, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { HostEdges } from '../host-edges.ts';
 
@@ -18,6 +18,7 @@ export interface HealIndex {
 type IndexEdges = Pick<HostEdges, 'filesystem' | 'runCommand'>;
 type Marks = Pick<HealIndex, 'count' | 'marks'>;
 
+const indexPath = '.glusterfs/indices/xattrop';
 const rootGfid = '00000000-0000-0000-0000-000000000001';
 /** The marks are hard links to a few files with this prefix. */
 const basePrefix = 'xattrop-';
@@ -30,9 +31,25 @@ const lineLength = rootGfid.length + 1;
 const findLimits = { timeoutMs: 7 * dayMs, maxOutputBytes: mostPendingHeals * lineLength };
 const uncounted: Marks = { count: mostPendingHeals, marks: null };
 
+/** Creates a `readHealIndex` that counts an index which is too large to list only after a change of its directory. */
+export function createHealIndexReader(edges: IndexEdges): (path: string) => Promise<HealIndex | null> {
+  const large = new Map<string, { readonly changedAt: number | undefined; readonly index: HealIndex }>();
+  return async (path) => {
+    const before = large.get(path);
+    const status = before && (await edges.filesystem.lstat(join(path, indexPath)).catch(() => null));
+    const changedAt = status?.ctimeMs;
+    if (changedAt !== undefined && changedAt === before?.changedAt) return before.index;
+    const index = await readHealIndex(path, edges);
+    if (large.size > mostBricks) large.clear();
+    if (index?.marks === null) large.set(path, { changedAt, index });
+    else large.delete(path);
+    return index;
+  };
+}
+
 /** Returns the index of the brick at `path`; null if it cannot be read. */
 export async function readHealIndex(path: string, edges: IndexEdges): Promise<HealIndex | null> {
-  const directory = join(path, '.glusterfs/indices/xattrop');
+  const directory = join(path, indexPath);
   const statOf = (name: string) => unlessMissing(edges.filesystem.lstat(join(directory, name)));
   try {
     const names = await readFirstNames(edges.filesystem, directory, mostReadHere + 1);

@@ -9,6 +9,7 @@ import { readMounts } from '../../../../agent/privileged/read-mounts.ts';
 import { countHeld } from '../../../../agent/privileged/root-observers/count-held.ts';
 import { createHealMarks } from '../../../../agent/privileged/root-observers/heal-marks.ts';
 import { type BrickEdges, lookAtBricks } from '../../../../agent/privileged/root-observers/look-at-bricks.ts';
+import { createHealIndexReader } from '../../../../agent/privileged/root-observers/read-heal-index.ts';
 import { type Brick, mostBricks } from '../../../../shared/model/report/brick.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
@@ -36,6 +37,7 @@ beforeEach(() => {
     runDirectory: join(root, 'run'),
     procDirectory: '/proc',
     healMarks: createHealMarks(),
+    readHealIndex: createHealIndexReader({ filesystem: systemFilesystem, runCommand }),
     countHeld: (path) => countHeld(path, { filesystem: systemFilesystem, runCommand }),
     walkOf: () => null,
     comparer: { checkOf: () => null, noteInterruption: () => {} },

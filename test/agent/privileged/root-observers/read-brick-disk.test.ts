@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readMounts } from '../../../../agent/privileged/read-mounts.ts';
 import { readBrickDisk } from '../../../../agent/privileged/root-observers/read-brick-disk.ts';
+import { createHealIndexReader } from '../../../../agent/privileged/root-observers/read-heal-index.ts';
 import { systemFilesystem as filesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 
@@ -21,7 +22,7 @@ test.each<[string, string[], number[] | null, boolean | null]>([
   for (const name of names) mkdirSync(join(brick, name), { recursive: true });
   const disk = await readBrickDisk(brick, await readMounts(filesystem), {
     filesystem,
-    runCommand,
+    readHealIndex: createHealIndexReader({ filesystem, runCommand }),
     countHeld: async () => held,
   });
   expect(disk.isRootEmpty).toBe(isRootEmpty);

@@ -3,8 +3,11 @@ import { randomUUID } from 'node:crypto';
 import { linkSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
-import { readHealIndex } from '../../../../agent/privileged/root-observers/read-heal-index.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import {
+  createHealIndexReader,
+  readHealIndex,
+} from '../../../../agent/privileged/root-observers/read-heal-index.ts';
 import { mostPendingHeals } from '../../../../shared/model/report/brick.ts';
 import { systemFilesystem as filesystem } from '../../../../shared/runtime/filesystem.ts';
 import { type RunCommand, runCommand } from '../../../../shared/runtime/run-command.ts';
@@ -55,4 +58,17 @@ test('no program is needed if the links of one mark exceed the limit', async () 
 
 test('an index that cannot be read to its end is unknown', async () => {
   expect(await readHealIndex(brickWith(gfids(600)), { filesystem, runCommand: failing })).toBeNull();
+});
+
+test('a large index is counted again only after a change', async () => {
+  const marks = gfids(10_002);
+  const brick = brickWith(marks);
+  const run = vi.fn(runCommand);
+  const read = createHealIndexReader({ filesystem, runCommand: run });
+  for (let look = 0; look < 5; look += 1) expect((await read(brick))?.count).toBe(10_002);
+  expect(run).toHaveBeenCalledTimes(2);
+  rmSync(`${brick}/.glusterfs/indices/xattrop/${marks[0]}`);
+  expect((await read(brick))?.count).toBe(10_001);
+  rmSync(`${brick}/.glusterfs`, { recursive: true });
+  expect(await read(brick)).toBeNull();
 });
