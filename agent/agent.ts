@@ -26,8 +26,10 @@ import { type RunningMesh, runMesh } from './mesh/run-mesh.ts';
 import { createTcpProbe, type TcpConnect } from './mesh/tcp-probe.ts';
 import { sectionNames } from './observe/observation.ts';
 import { type ObserverEdges, observeServer } from './observe/observers.ts';
+import { sectionsOfSpace } from './observe/pace.ts';
 import { createWatch, dependentSections, lookForRules, sectionsChangedBy } from './observe/watch.ts';
 import type { PrivilegedClient } from './privileged-client.ts';
+import { createQuiet } from './quiet.ts';
 
 export interface AgentEdges extends ObserverEdges {
   log: Log;
@@ -74,15 +76,23 @@ export function createAgent(edges: AgentEdges): Agent {
   let epoch: number | null = null;
 
   const observation = observeServer(edges, privileged.look, onSection);
+  const quiet = createQuiet({
+    clock,
+    onQuiet: () => mesh?.slowDown(),
+    renew: () => Promise.all([lookAt(sectionNames), mesh?.renew()]),
+    onRenewed: () => schedule.reportSoon(),
+  });
+  const { isQuiet } = quiet;
   const schedule = createReportSchedule({
     clock,
     random,
-    lookAtAll: () => lookAt(sectionNames),
+    lookAround: () => lookAt(quiet.beginRound() ? sectionNames : sectionsOfSpace),
+    isQuiet,
     publish,
     onError,
   });
   const takeBeat = createBeats({ ...observation, origin });
-  const takeSigns = createWatch({ ...observation, resolver, clock });
+  const takeSigns = createWatch({ ...observation, resolver, clock, isQuiet });
   const everySecond = createPeriodic({ clock, periodMs: beatPeriodMs, task: beatAndWatch, onError });
   const mesh: RunningMesh | null =
     connectTcp &&
@@ -95,6 +105,7 @@ export function createAgent(edges: AgentEdges): Agent {
         clock,
         () => seen(observation.sections().gluster)?.volumes.some(usesIpv6) === true,
       ),
+      onNews: quiet.wake,
       onTrouble: () => lookForRules(observation, clock),
       onError,
     });
@@ -116,6 +127,7 @@ export function createAgent(edges: AgentEdges): Agent {
       log.info({ section: name }, `${name} is collected again`);
       if (epoch === null) void askEpoch().then(schedule.reportSoon);
     }
+    quiet.wake();
     schedule.reportSoon();
     updateStatus();
     void observation.look(dependentSections[name] ?? []);
@@ -132,6 +144,7 @@ export function createAgent(edges: AgentEdges): Agent {
   async function askEpoch(): Promise<void> {
     // The error is already reported by the sections that need the privileged process.
     epoch = await privileged.look('epoch').catch(() => null);
+    if (epoch === null) quiet.wake();
   }
 
   function publish(): void {
@@ -146,6 +159,7 @@ export function createAgent(edges: AgentEdges): Agent {
       doesChores: true,
       verifiesMoves: true,
       inspectsHeals: true,
+      ...(isQuiet() && { isQuiet: true }),
       zone: config.zone,
       tags: config.tags,
       epoch: contested === null ? epoch : Math.max(contested, epoch ?? 0),
@@ -171,6 +185,7 @@ export function createAgent(edges: AgentEdges): Agent {
 
   /** A coordinator that has just started makes no changes until it knows the connectivity of the servers too. */
   function reportAgain(): void {
+    quiet.wake();
     schedule.reportWithin(spreadMs);
     mesh?.sayAll();
   }
@@ -209,6 +224,9 @@ export function createAgent(edges: AgentEdges): Agent {
           const report = (): void => lookAndReport(['bricks']);
           void privileged.inspect(inquiry).then(report, report);
         }),
+        subscribeTo(link, 'pace', subjects.pace(), ({ mayBeQuiet }) =>
+          mayBeQuiet ? quiet.permit() : quiet.wake(),
+        ),
         subscribeTo(link, 'ask', subjects.ask(), ({ place }) => {
           // The request of a coordinator that is moving includes its new address.
           if (place === undefined) reportAgain();

@@ -36,6 +36,7 @@ import { type Authority, createMembership } from './loop/membership.ts';
 import { createMessageHandlers } from './loop/message-handlers.ts';
 import { createMoving } from './loop/move-coordinator.ts';
 import { createNotifier } from './loop/notifier.ts';
+import { createPacer } from './loop/pace-agents.ts';
 import { createPeriodicJobs } from './loop/periodic-jobs.ts';
 import { createReportSaver } from './loop/report-saver.ts';
 import { createSampleHistory } from './loop/sample-history.ts';
@@ -109,8 +110,13 @@ export function createCoordinator(edges: CoordinatorEdges) {
   const send = createOrderSender({ bus, clock, drop: dropped.drop, sign });
   const mesh = createRosterSender({ bus, clock, drop: dropped.drop });
   const push = createBundlePusher({ bus, clock, drop: dropped.drop, sign });
+  const pacer = createPacer(bus, clock, () => coordination.snapshot());
   const activation = createActivation({
     ...edges,
+    onActivated(tookMs) {
+      edges.onActivated(tookMs);
+      pacer.follow(live.view());
+    },
     live,
     send: (orders) => send(disks.take(orders)),
     takeCharge() {
@@ -163,6 +169,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
     membership,
     findings,
     notifications: notifier,
+    renewReports: pacer.renewReports,
     isConnected: () => bus.isConnected(),
     replaceKeys(entry) {
       const next = nextSigningKeys(keys);

@@ -1,6 +1,6 @@
 // Decides when a report is sent: right after a change, and every 30 s. The interval has a random jitter, so agents that start together do
 // not keep reporting together.
-import type { Clock, Timer } from '../../shared/runtime/clock.ts';
+import { type Clock, type Timer, waitAtMost } from '../../shared/runtime/clock.ts';
 
 export interface ReportSchedule {
   /** Starts periodic reports with one right away. Resolves when that one was published. */
@@ -16,8 +16,9 @@ export interface ReportScheduleEdges {
   clock: Clock;
   /** 0 to 1. */
   random: () => number;
-  /** Looks at all sections; resolves when each was read or has failed. */
-  lookAtAll: () => Promise<void>;
+  /** Looks at the sections of a round; resolves when each was read or has failed. */
+  lookAround: () => Promise<void>;
+  isQuiet: () => boolean;
   /** Creates a report from the newest data and publishes it. */
   publish: () => void;
   /** Receives errors thrown by `publish`. */
@@ -25,6 +26,11 @@ export interface ReportScheduleEdges {
 }
 
 const periodMs = 30_000;
+/**
+ * Two rounds and a look must fit into a minute: the coordinator takes no section for older, and the age of pending heals is lost after a
+ * longer gap.
+ */
+const quietPeriodMs = 27_000;
 /** Fraction of the interval, in both directions. */
 const jitter = 0.1;
 /** The sections of one look arrive within a few ms and belong in one report. */
@@ -36,7 +42,7 @@ const lookLimitMs = 3_000;
 
 /** Creates the schedule; it does nothing before `start`. */
 export function createReportSchedule(edges: ReportScheduleEdges): ReportSchedule {
-  const { clock, random, lookAtAll, publish, onError } = edges;
+  const { clock, random, lookAround, isQuiet, publish, onError } = edges;
   let periodic: Timer | null = null;
   let soon: Timer | null = null;
   let asked: Timer | null = null;
@@ -54,14 +60,13 @@ export function createReportSchedule(edges: ReportScheduleEdges): ReportSchedule
     }
   }
 
-  async function reportAll(): Promise<void> {
-    await waitAtMost(lookAtAll(), clock);
-    if (isRunning) publishNow();
-  }
-
   async function everyPeriod(): Promise<void> {
-    periodic = clock.after(periodMs * (1 + jitter * (2 * random() - 1)), () => void everyPeriod());
-    await reportAll();
+    // First, because a round may begin the quiet.
+    const looks = lookAround();
+    const delayMs = isQuiet() ? quietPeriodMs : periodMs * (1 + jitter * (2 * random() - 1));
+    periodic = clock.after(delayMs, () => void everyPeriod());
+    await waitAtMost(clock, lookLimitMs, looks);
+    if (isRunning) publishNow();
   }
 
   return {
@@ -86,11 +91,4 @@ export function createReportSchedule(edges: ReportScheduleEdges): ReportSchedule
       for (const timer of [periodic, soon, asked]) timer?.cancel();
     },
   };
-}
-
-function waitAtMost(looks: Promise<void>, clock: Clock): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const timer = clock.after(lookLimitMs, resolve);
-    looks.finally(() => timer.cancel()).then(resolve, reject);
-  });
 }

@@ -6,30 +6,23 @@ import { hasAnswered, type ProbeResult, type View } from '../../shared/model/mes
 import type { HostName, ServerName } from '../../shared/model/names.ts';
 import { createChance } from './chance.ts';
 import { createLocalHealth } from './local-health.ts';
+import type { MeshAction } from './mesh-action.ts';
 import { chooseNeighbours } from './neighbours.ts';
 import { createNews } from './news.ts';
 import { createOutstanding, mostToEach } from './outstanding.ts';
-import { isPause, tickMs, turnsIn } from './pace.ts';
+import { isPause, leastForSlowRound, tickMs, turnsIn } from './pace.ts';
 import { createRounds } from './rounds.ts';
 import { sample } from './sample.ts';
 import { failuresNeeded, helpersAsked, isOver, suspect, testify } from './suspicion.ts';
 import { closedOf, isInTrouble, learnBrick, type Watched, watch } from './watched.ts';
-
-export type MeshAction =
-  /** Connect to a port of a server and pass the result to `probed`. */
-  | { kind: 'probe'; id: number; target: ServerName; port: number; timeoutMs: number }
-  /** Ask another agent to probe the target too. */
-  | { kind: 'ask'; helper: ServerName; target: ServerName }
-  | { kind: 'answer'; asker: ServerName; target: ServerName; result: ProbeResult }
-  /** Tell the other agents that watch the target. */
-  | { kind: 'rumour'; target: ServerName }
-  | { kind: 'view'; view: Pick<View, 'isFull' | 'roster' | 'slowness' | 'readings'> };
 
 export interface Mesh {
   /** Call every `tickMs`, or every `quietTickMs` for as long as `isQuiet` holds. */
   tick(now: number): MeshAction[];
   /** Whether only the normal round is left to do. */
   isQuiet(now: number): boolean;
+  /** Begins or ends the slow round of a quiet agent. Its end probes all neighbours at once. */
+  setSlow(isWanted: boolean, now: number): MeshAction[];
   setRoster(roster: Roster, now: number): void;
   /** Takes the result of the probe `id`; `address` is what `host` resolved to, by default the name of the server. */
   probed(id: number, result: ProbeResult, address: string | null, now: number, host?: HostName): MeshAction[];
@@ -70,7 +63,7 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
   const health = createLocalHealth();
   const chance = createChance();
   const rounds = createRounds();
-  const news = createNews(random);
+  const news = createNews(random, (server) => server === self || neighbours.includes(server));
   const watched = new Map<ServerName, Watched>();
   const outstanding = createOutstanding();
   let roster = new Map<ServerName, RosterServer>();
@@ -79,6 +72,7 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
   let urgent: ServerName[] = [];
   /** Servers whose state other agents have asked for. */
   const awaited = new Set<ServerName>();
+  let isSlow = false;
   let lastTickAt: number | null = null;
 
   const suspects = () => [...watched.values()].filter(({ suspicion }) => suspicion !== null);
@@ -105,9 +99,13 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
   function probeNext(turns: number, now: number): MeshAction[] {
     const troubled = [...watched.values()].filter(isInTrouble).map(({ server }) => server);
     const hasRested = (name: ServerName) => now - (watched.get(name)?.probedAt ?? -Infinity) >= roundRestMs;
-    const next = rounds.next(turns, troubled.slice(0, mostSuspicions)).filter(hasRested);
+    const next = rounds
+      .next(isSlow ? Math.min(turns, 1) : turns, troubled.slice(0, mostSuspicions))
+      .filter(hasRested);
     // Servers from rumours are probed in addition to the round, so the round still finds other problems.
-    return [...urgent.splice(0, 1), ...next].flatMap((target) => probeServer(target, now));
+    const probes = [...urgent.splice(0, 1), ...next].flatMap((target) => probeServer(target, now));
+    // Each server is the first neighbour of another one, which notices its death within a tick.
+    return isSlow && neighbours[0] ? [...probes, ...probe(neighbours[0], glusterdPort, now)] : probes;
   }
 
   /** Probes glusterd and one of the brick ports. */
@@ -213,6 +211,11 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
     isQuiet: (now) => urgent.length === 0 && !news.isWaiting(now) && suspects().length === 0,
     neighbours: () => neighbours,
     sayAll: (now) => news.sayAll(now),
+    setSlow(isWanted, now) {
+      const overdue = isSlow && !isWanted ? [self, ...neighbours].filter((name) => roster.has(name)) : [];
+      isSlow = isWanted && neighbours.length >= leastForSlowRound;
+      return overdue.flatMap((target) => probe(target, glusterdPort, now));
+    },
     setRoster(next, now) {
       if (next.generation === generation) return;
       generation = next.generation;

@@ -12,6 +12,8 @@ const jitter = 0.1;
 const firstFullMs = 7_000;
 /** Changes within this time are sent together. */
 const gatherMs = 400;
+/** A round can take longer than the time between two full views, and a missing neighbour closes gates. */
+const neighbourKeptMs = 75_000;
 const timesSaid = 3;
 const sayAgainMs = 1_000;
 
@@ -38,7 +40,7 @@ export interface News {
 }
 
 /** Starts without sent views; `random` returns 0 to 1. */
-export function createNews(random: () => number): News {
+export function createNews(random: () => number, isNeighbour: (server: ServerName) => boolean): News {
   const said = new Map<ServerName, string>();
   const toSay = new Map<ServerName, { times: number; at: number }>();
   let nextFullAt = 0;
@@ -50,8 +52,10 @@ export function createNews(random: () => number): News {
     nextFullAt = now + fullEveryMs * (1 + jitter * (2 * random() - 1));
     [fullBefore, lastFullAt] = [lastFullAt, now];
     for (const server of said.keys()) if (!watched.has(server)) said.delete(server);
+    const isKept = ({ server, probedAt }: Watched) =>
+      probedAt >= fullBefore || (now - probedAt < neighbourKeptMs && isNeighbour(server));
     const recent = [...watched.values()]
-      .filter((each) => each.probedAt >= fullBefore || isInTrouble(each))
+      .filter((each) => isKept(each) || isInTrouble(each))
       .sort((a, b) => Number(isInTrouble(b)) - Number(isInTrouble(a)) || b.probedAt - a.probedAt);
     return { isFull: true, readings: readingsOf(recent.slice(0, mostReadings), now) };
   }

@@ -5,6 +5,8 @@
 export const tickMs = 200;
 /** The time between two ticks while the mesh is quiet. */
 export const quietTickMs = 1_000;
+/** The slow round has one turn in each tick. With fewer neighbours than this, it would save nothing. */
+export const leastForSlowRound = 5;
 /**
  * After this time without a tick, running probes may have timed out only because the process was paused. A quiet tick that is merely late
  * counts too. The price is that failures of running probes are ignored, and are found in the next round.

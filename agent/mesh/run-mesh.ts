@@ -6,11 +6,12 @@ import type { View } from '../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import { encodeMessage, type Message, type MessageKind } from '../../shared/protocol/messages.ts';
 import { fromEverybody, isFrom, subjects } from '../../shared/protocol/subjects.ts';
-import type { Clock } from '../../shared/runtime/clock.ts';
+import { type Clock, wait } from '../../shared/runtime/clock.ts';
 import { createPeriodic } from '../../shared/runtime/periodic.ts';
 import type { Origin } from '../link/origin.ts';
 import { type LinkEdges, subscribeTo } from '../link/subscribe.ts';
-import { createMesh, type MeshAction } from './mesh.ts';
+import { createMesh } from './mesh.ts';
+import type { MeshAction } from './mesh-action.ts';
 import { quietTickMs, tickMs } from './pace.ts';
 import { probeHosts } from './probe-hosts.ts';
 import type { TcpProbe } from './tcp-probe.ts';
@@ -20,11 +21,16 @@ export interface MeshEdges extends LinkEdges {
   probe: TcpProbe;
   /** Called on any connection problem between this server and another, including problems that another server reports. */
   onTrouble: () => void;
+  /** Called when the roster or the state of a server has changed, or was doubted. */
+  onNews: () => void;
   onError: (error: unknown) => void;
 }
 
 export interface RunningMesh {
   start(): void;
+  /** Probes less until `renew`, which resolves when the state of all neighbours is current again. */
+  slowDown(): void;
+  renew(): Promise<void>;
   /** Sends everything again after the bus was unavailable. */
   sayAll(): void;
   /** The neighbours: they watch this server closely, and it watches them. */
@@ -36,6 +42,9 @@ export interface RunningMesh {
   contestedEpoch(): number | null;
   stop(): Promise<void>;
 }
+
+/** The usual time from a failed probe to the view that calls its server unreachable. */
+const verdictMs = 4_000;
 
 /** Creates the mesh of one server; nothing runs before `start`. */
 export function runMesh(edges: MeshEdges): RunningMesh {
@@ -71,6 +80,7 @@ export function runMesh(edges: MeshEdges): RunningMesh {
         case 'view':
           say('view', subjects.view(server), { ...origin(), ...action.view });
           if (action.view.readings.some(isInTrouble)) edges.onTrouble();
+          if (!action.view.isFull) edges.onNews();
           break;
       }
     }
@@ -113,6 +123,7 @@ export function runMesh(edges: MeshEdges): RunningMesh {
     epoch = roster.epoch;
     listed = new Map(roster.servers.map((each) => [each.name, each]));
     mesh.setRoster(roster, now());
+    edges.onNews();
     const near = new Set(mesh.neighbours());
     for (const [name, end] of rumours) {
       if (near.has(name)) continue;
@@ -153,6 +164,12 @@ export function runMesh(edges: MeshEdges): RunningMesh {
         ),
       );
       ticks.start();
+    },
+    slowDown: () => act(mesh.setSlow(true, now())),
+    async renew() {
+      const probes = mesh.setSlow(false, now()).filter((action) => action.kind === 'probe');
+      await Promise.all(probes.map(tryPort));
+      if (probes.length > 0 && !mesh.isQuiet(now())) await wait(clock, verdictMs);
     },
     sayAll() {
       mesh.sayAll(now());

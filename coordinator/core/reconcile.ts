@@ -12,6 +12,7 @@ import { followMissing } from './cluster/brick-up.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { GrowthConclusion } from './cluster/conclusion.ts';
 import { withRecords } from './cluster/plan-index.ts';
+import { quietServers } from './cluster/quiet-servers.ts';
 import type { Reconciliation, State } from './cluster/state.ts';
 import { isAnyGlusterdOnline } from './cluster/unknown-volumes.ts';
 import { compileBundles } from './configuration/compile-bundles.ts';
@@ -103,7 +104,7 @@ export function decide(state: State, cluster: Cluster, mostTurns?: number): Deci
   const unreadUntil = unreadOutUntil(state, now);
   wakes.push(unreadUntil);
   const advance = (): void => {
-    if (unreadUntil !== null) return;
+    if (unreadUntil !== null || quietServers(cluster).length > 0) return;
     for (const record of plansInTurn(current, cluster)) {
       const next = isRepair(record)
         ? advanceRepair(current, cluster, record)

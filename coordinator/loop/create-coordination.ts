@@ -39,6 +39,8 @@ export function createCoordination(edges: {
   notifications: Pick<Notifier, 'targets' | 'own' | 'setOwn' | 'test'>;
   moving: Pick<Moving, 'moveTo'>;
   isConnected: () => boolean;
+  /** Wakes quiet agents. Await it before a request that is answered by gates. */
+  renewReports: () => Promise<void>;
   /** Switches to the next signing key, and writes `entry` to the journal. */
   replaceKeys: (entry: JournalEntry) => void;
 }) {
@@ -84,6 +86,7 @@ export function createCoordination(edges: {
     muting,
     notifications: edges.notifications,
     snapshot,
+    renewReports: edges.renewReports,
     /** Why this coordinator is not ready yet, one sentence each; empty if it is. */
     unreadiness(): string[] {
       const missing: string[] = [];

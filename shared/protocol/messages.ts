@@ -72,6 +72,7 @@ export const messageSchemas = {
   order: SignedOrder,
   bundle: SignedBundle,
   ask: Ask,
+  pace: Type.Object({ mayBeQuiet: Type.Boolean() }),
   roster: Roster,
   view: View,
   probe: ProbeAsk,

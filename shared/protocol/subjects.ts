@@ -14,6 +14,8 @@ export const subjects = {
   bundle: (server: ServerName) => `mortar.v1.bundle.${token(server)}`,
   /** The coordinator requests a report from every agent, for example after a start. */
   ask: () => 'mortar.v1.ask',
+  /** The coordinator lets all agents become quiet, or wakes them. Earlier credentials allow this subject, and earlier agents do not hear it. */
+  pace: () => 'mortar.v1.rumour._._',
   /** The coordinator sends the changed roster to all agents. */
   roster: () => 'mortar.v1.roster',
   /** The same for one server that missed it. */

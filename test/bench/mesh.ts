@@ -1,4 +1,4 @@
-// What the mesh costs and how soon it knows, at 30 and at 1,000 servers, in simulation: the real agents' code, but no real network.
+// What the mesh of quiet agents costs and how soon it knows, at 30 and at 1,000 servers, in simulation: the real agents' code, but no real network.
 // Beside it stand memberlist's figures as they are known: measured on serf 0.9.4 with 30 members (kill -9 to the first "failed",
 // bytes and packets sent by each), and the least time that its own formulas give for 1,000.
 import type { ServerName } from '../../shared/model/names.ts';
@@ -27,6 +27,7 @@ export const mesh: Bench = {
     ] as const) {
       const world = createMeshWorld({ count, seed: `bench ${count}` });
       world.pass(settleMs);
+      world.slowDown();
       const before = { ...world.traffic };
       world.pass(measuredMs);
       const quiet = trafficSince(before, world.traffic, count);
@@ -59,6 +60,8 @@ function trafficSince(before: Traffic, after: Traffic, count: number): Quiet {
 
 /** Simulated ms from the death of `server` to the conclusion; it lives again afterwards. */
 function timeToDeath(world: MeshWorld, server: ServerName): number {
+  world.slowDown();
+  world.pass(5_000);
   world.network.down.add(server);
   const diedAt = world.now();
   const isKnown = () =>

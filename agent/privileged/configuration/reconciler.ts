@@ -26,7 +26,7 @@ import type { Part, Wanted } from './part.ts';
 import { createPartReconciler, type PartReconciler } from './part-reconciler.ts';
 
 /** The agent's looks find most manual edits earlier. */
-const checkEveryMs = 30_000;
+const checkEveryMs = 60_000;
 /** The interval while a part could not be applied or is on trial. */
 const retryEveryMs = 5_000;
 /** The coordinator sends one at a time, and repeats it after some seconds. */

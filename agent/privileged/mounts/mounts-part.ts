@@ -1,5 +1,5 @@
-// The volume mounts as a part of the configuration. The reconciler writes and enables the units. In addition, the mounts are probed every few
-// seconds and repaired.
+// The volume mounts as a part of the configuration. The reconciler writes and enables the units. In addition, the mounts are probed and
+// repaired.
 import type { BundleMount } from '../../../shared/model/configuration/bundle.ts';
 import type { MountsState } from '../../../shared/model/configuration/configuration-state.ts';
 import type { GlusterMount } from '../../../shared/model/report/gluster-mount.ts';
@@ -17,8 +17,8 @@ import { type LeavingMount, type Survey, type SurveyedMount, surveyMounts } from
 import type { MountWatch } from './watch-mounts.ts';
 import { removeMount, type WriteEdges, writeMount } from './write-mounts.ts';
 
-/** Limits the time until an ended client process is found; a probe costs one process per mount. */
-const mendEveryMs = 5_000;
+/** A probe costs one process per mount. While all respond, the looks of the agent set the pace, since each starts a repair. */
+const mendEveryMs = { usual: 5_000, idle: 60_000 };
 /** The reconciler's write, a repair, and requests in the meantime. */
 const maxWaiting = 4;
 
@@ -29,7 +29,7 @@ export interface MountsEdges extends WriteEdges, Pick<HostEdges, 'clock' | 'log'
 export interface MountsPart extends Part<'mounts'> {
   /** Returns every Gluster mount of this machine, and whether it responds. */
   watched(): Promise<GlusterMount[]>;
-  /** Probes and repairs the mounts once; runs every few seconds. */
+  /** Probes and repairs the mounts once. */
   tend(): Promise<void>;
 }
 
@@ -42,9 +42,10 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
   const refusedRemovals = new Map<string, { count: number; nextAt: number; problem: string }>();
   let wantedNow: { readonly generation: number; readonly mounts: readonly BundleMount[] } | null = null;
   const writes = { begun: 0, ended: 0 };
+  let isIdle = false;
   const periodic = createPeriodic({
     clock,
-    periodMs: mendEveryMs,
+    periodMs: () => (isIdle ? mendEveryMs.idle : mendEveryMs.usual),
     task: tend,
     onError: warnOfFailure(log, 'cannot maintain the mounts'),
   });
@@ -57,8 +58,8 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
   async function mend(): Promise<void> {
     if (wantedNow === null || wantedNow.mounts.length === 0) return;
     const watched = await watch.look();
-    if (mender.isIdle(wantedNow.mounts, watched) && !wantedNow.mounts.some(({ at }) => locks.isDue(at)))
-      return;
+    isIdle = mender.isIdle(wantedNow.mounts, watched) && !wantedNow.mounts.some(({ at }) => locks.isDue(at));
+    if (isIdle) return;
     const { declared } = await surveyMounts(wantedNow.mounts, edges);
     await mender.mend(declared, watched);
     await locks.lock(declared);
@@ -88,6 +89,7 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
       );
     }
     periodic.start();
+    if (isIdle) periodic.trigger();
     return inOneSentence(problems.filter((problem) => problem !== null));
   }
 

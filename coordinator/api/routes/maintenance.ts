@@ -26,7 +26,7 @@ export function addMaintenanceRoutes(api: Api, coordination: Coordination): void
     summary: 'Check whether a server can go offline now, and the effects on volumes and clients',
     params: Strict({ name: ServerName }),
     response: { 200: OutageView },
-    isShared: true,
+    preValidation: coordination.renewReports,
     handler({ params: { name } }) {
       const snapshot = coordination.snapshot();
       return viewOutage(snapshot.state, snapshot.cluster, findServer(snapshot, name).name);
@@ -61,6 +61,7 @@ export function addMaintenanceRoutes(api: Api, coordination: Coordination): void
       reason: Type.Optional(reason),
     }),
     response: { 200: Answer },
+    preValidation: coordination.renewReports,
     handler(request) {
       const { servers, limitMs = usualLimitMs, reason = null } = request.body;
       const [first, ...others] = servers;

@@ -46,6 +46,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
     params: Strict({ name: VolumeName }),
     body: PlanRequestBody,
     response: { 200: PreviewView, 201: PreviewView },
+    preValidation: coordination.renewReports,
     handler(request, reply) {
       const { name } = findVolume(coordination.snapshot(), request.params.name).volume;
       return answerRequest(coordination, planRequestIn(name, request.body), request, reply);
@@ -59,6 +60,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
     params: Strict({ name: ServerName }),
     body: ServerPlanRequestBody,
     response: { 200: PreviewView, 201: PreviewView },
+    preValidation: coordination.renewReports,
     handler: (request, reply) =>
       answerRequest(coordination, serverPlanRequestIn(request.params.name, request.body), request, reply),
   });

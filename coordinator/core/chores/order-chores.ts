@@ -14,6 +14,7 @@ import {
   usualRestMs,
 } from '../cluster/chore.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { quietServers } from '../cluster/quiet-servers.ts';
 import type { State } from '../cluster/state.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { dueMarks } from './mark-directories.ts';
@@ -39,8 +40,7 @@ export function orderChores(state: State, cluster: Cluster): Chores {
     ...duePoolChores(state, cluster, chores),
     ...dueReclaims(state, cluster, chores),
     ...dueCensusTasks(state, cluster, chores),
-    ...dueMarks(state, cluster, chores),
-    ...dueSnapshots(state, cluster, chores),
+    ...(quietServers(cluster).length > 0 ? [] : gatedChores(state, cluster, chores)),
   ]) {
     const ticket = serverNamed(cluster, step.server)?.state.report.ticket;
     if (ticket === undefined || busy.has(laneOn(step))) continue;
@@ -52,6 +52,12 @@ export function orderChores(state: State, cluster: Cluster): Chores {
     chores.set(subjectOf(step), withFreeSpace({ order, outcome: null, streak, isRetry }, cluster));
   }
   return chores;
+}
+
+/** The due chores that pass gates, and so wait until no server is quiet. */
+export function gatedChores(state: State, cluster: Cluster, chores: Chores): ChoreStep[] {
+  if (state.intent.isFrozen) return [];
+  return [...dueMarks(state, cluster, chores), ...dueSnapshots(state, cluster, chores)];
 }
 
 function laneOn(step: ChoreStep): string {

@@ -5,6 +5,7 @@ import { floatingHost } from '../../../shared/model/declared/declared-nfs.ts';
 import { hostOfSource } from '../../../shared/model/declared/mount-rules.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, type ClusterServer, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
+import { quietServers } from '../cluster/quiet-servers.ts';
 import type { State } from '../cluster/state.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { mayRunUntil } from '../execution/latest-possible-end.ts';
@@ -40,11 +41,13 @@ export function foreseeOutage(state: State, cluster: Cluster, server: ClusterSer
 
 export function findObstacles(state: State, cluster: Cluster, server: ClusterServer): string[] {
   const sets = setsOn(cluster, server);
+  const quiet = quietServers(cluster);
   return [
     ...otherMaintenance(state, server),
     ...closedOutageGates(cluster, server, sets),
     ...volumesOf(sets).flatMap((volume) => whyRebalancing(cluster, volume)),
     ...whyOrdered(state, cluster.now),
+    ...(quiet.length === 0 ? [] : [`no current data from ${listNames(quiet)} yet`]),
   ];
 }
 

@@ -99,6 +99,8 @@ export const Report = Type.Object({
   verifiesMoves: Type.Optional(Type.Boolean()),
   /** Whether it answers inquiries about pending heals. Missing in reports of older agents. */
   inspectsHeals: Type.Optional(Type.Boolean()),
+  /** Set while the sections can be a minute old, because nothing has changed. */
+  isQuiet: Type.Optional(Type.Boolean()),
   /** Messages that the agent dropped within the last hour, newest first. */
   dropped: Type.Optional(Type.Array(Dropped, { maxItems: 16 })),
   /** Where the agent looks for a coordinator that has moved, as `host:port`. Missing if it has not moved. */

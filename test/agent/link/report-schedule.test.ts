@@ -3,14 +3,15 @@ import { expect, test } from 'vitest';
 import { createReportSchedule } from '../../../agent/link/report-schedule.ts';
 import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
-function report(options: { random?: number; lookAtAll?: () => Promise<void>; publish?: () => void } = {}) {
+function report(options: { random?: number; lookAround?: () => Promise<void>; publish?: () => void } = {}) {
   const clock = createManualClock(0);
   const publishedAt: number[] = [];
   const errors: unknown[] = [];
   const schedule = createReportSchedule({
     clock,
     random: () => options.random ?? 0.5,
-    lookAtAll: options.lookAtAll ?? (async () => {}),
+    lookAround: options.lookAround ?? (async () => {}),
+    isQuiet: () => false,
     publish() {
       options.publish?.();
       publishedAt.push(clock.now());
@@ -59,7 +60,7 @@ test('a storm of changes is a report each 200 ms', async () => {
 
 test('what is seen before the first report has no report of its own', async () => {
   const looked = Promise.withResolvers<void>();
-  const { clock, schedule, publishedAt } = report({ lookAtAll: () => looked.promise });
+  const { clock, schedule, publishedAt } = report({ lookAround: () => looked.promise });
   schedule.reportSoon();
   const started = schedule.start();
   schedule.reportSoon();
@@ -71,7 +72,7 @@ test('what is seen before the first report has no report of its own', async () =
 });
 
 test('a look that takes long does not keep the report back', async () => {
-  const { clock, schedule, publishedAt } = report({ lookAtAll: () => new Promise(() => {}) });
+  const { clock, schedule, publishedAt } = report({ lookAround: () => new Promise(() => {}) });
   void schedule.start();
   await clock.advance(40_000);
   expect(publishedAt).toEqual([3_000, 33_000]);

@@ -1,6 +1,7 @@
 // One agent's mesh in a world of a few lines: which ports answer is a function, helpers say what they are told to say.
 import { describe, expect, test } from 'vitest';
-import { createMesh, type MeshAction, probeTimeoutMs } from '../../../agent/mesh/mesh.ts';
+import { createMesh, probeTimeoutMs } from '../../../agent/mesh/mesh.ts';
+import type { MeshAction } from '../../../agent/mesh/mesh-action.ts';
 import { tickMs } from '../../../agent/mesh/pace.ts';
 import { glusterdPort, type Roster } from '../../../shared/model/mesh/roster.ts';
 import { mostReadings, type ProbeResult, type Reading } from '../../../shared/model/mesh/view.ts';

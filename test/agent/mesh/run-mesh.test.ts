@@ -42,6 +42,7 @@ function run(count: number) {
         probes.push({ to: name, at: clock.now() });
         return { result: result.of(server, name), address: `10.0.0.${name.slice(1)}` };
       },
+      onNews: () => {},
       onTrouble: () => {},
       onError: (error) => expect.fail(String(error)),
     });
@@ -173,5 +174,31 @@ test('an agent cannot speak for another: a message whose sender is not the one o
   coordinator.publish(subjects.probe(named(0), named(1)), ask);
   await clock.advance(1_000);
   expect(heard).toContain('mortar.v1.probed.g1.g0');
+  for (const mesh of meshes) await mesh.stop();
+});
+
+test('a slow round probes two servers a second, and every full view still has all thirty', async () => {
+  const { clock, probes, views, meshes, tell } = run(1);
+  tell(rosterOf(30));
+  await clock.advance(20_000);
+  meshes[0]?.slowDown();
+  probes.length = views.length = 0;
+  await clock.advance(120_000);
+  expect(probes.length).toBeLessThanOrEqual(240);
+  meshes[0]?.sayAll();
+  await clock.advance(1_000);
+  expect(new Set(views.map(({ readings }) => readings.length))).toEqual(new Set([30]));
+  await meshes[0]?.stop();
+});
+
+test('the renewal after a slow round ends only when a blocked path is reported', async () => {
+  const { clock, views, result, meshes, tell } = run(8);
+  tell(rosterOf(8));
+  await clock.advance(20_000);
+  meshes[0]?.slowDown();
+  result.of = (from, to) => (from === 'g0' && to === 'g2' ? 'no-route' : 'open');
+  const reported = meshes[0]?.renew().then(() => views.flatMap(({ readings }) => readings));
+  await clock.advance(5_000);
+  expect(await reported).toContainEqual(expect.objectContaining({ server: 'g2', reach: 'unreachable' }));
   for (const mesh of meshes) await mesh.stop();
 });

@@ -49,6 +49,7 @@ async function watched(sections: Sections = sampleSections({}), lookedAt: () => 
     clock,
     sections: () => sections,
     lookedAt,
+    isQuiet: () => false,
   });
   // The beat has always read the mounts before.
   const look = async (bricks = [brick(true)]) => {

@@ -116,6 +116,7 @@ export async function serveState(
       isConnected: () => isConnected,
       moving: { moveTo: async (host) => ({ isHere: openAuthority.isHere(host), untold: [] }) },
       replaceKeys() {},
+      async renewReports() {},
     },
   });
   const port = { url: 'http://127.0.0.1:7480', fingerprint: null };

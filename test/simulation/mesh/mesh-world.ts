@@ -1,6 +1,7 @@
 // A cluster of agents that only run their meshes, and a coordinator that only draws conclusions from them, both with the real code. Beats,
 // views and requests use a bus with the same packet loss as the network.
-import { createMesh, type Mesh, type MeshAction } from '../../../agent/mesh/mesh.ts';
+import { createMesh, type Mesh } from '../../../agent/mesh/mesh.ts';
+import type { MeshAction } from '../../../agent/mesh/mesh-action.ts';
 import { quietTickMs, tickMs } from '../../../agent/mesh/pace.ts';
 import { mergeView, type SeenView } from '../../../coordinator/core/cluster/seen-view.ts';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
@@ -39,6 +40,8 @@ export interface MeshWorld {
   pass(ms: number): void;
   /** Pauses the agent's process, but not its server. */
   pause(server: ServerName, ms: number): void;
+  /** Makes all agents quiet, each until it has news. */
+  slowDown(): void;
   conclusions(): readonly MeshConclusion[];
   readonly traffic: Traffic;
 }
@@ -145,6 +148,7 @@ export function createMeshWorld({ count, seed }: { count: number; seed: number |
       const merged = mergeView(views.get(server) ?? null, view, timeline.now());
       if (merged !== null) views.set(server, merged);
     });
+    if (!draft.isFull) act(server, meshOf(server).setSlow(false, timeline.now()));
   }
 
   /** Leaves out the ticks that a quiet mesh does not need. The agent wakes at once when the quiet ends; this is up to one tick slower. */
@@ -203,6 +207,9 @@ export function createMeshWorld({ count, seed }: { count: number; seed: number |
     now: timeline.now,
     pass: timeline.pass,
     pause: (server, ms) => void pausedUntil.set(server, timeline.now() + ms),
+    slowDown() {
+      for (const mesh of meshes.values()) mesh.setSlow(true, timeline.now());
+    },
     conclusions: () => concludeMesh(viewCluster(state(), timeline.now())),
   };
 }

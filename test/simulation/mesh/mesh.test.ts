@@ -43,3 +43,13 @@ test('when every fifth packet begins to be lost, no way is called blocked', () =
   }
   expect(blocked).toEqual([]);
 });
+
+test.each(quick)('$what while the agents are quiet: found within 40 seconds, a death within six', (fault) => {
+  const world = createMeshWorld({ count: 30, seed: fault.what });
+  world.pass(20_000);
+  world.slowDown();
+  world.pass(40_000);
+  fault.strike(world);
+  world.pass(fault.concluded[0]?.startsWith('server-dead') ? 6_000 : 40_000);
+  expect(foundIn(world)).toEqual(fault.concluded);
+});

@@ -200,7 +200,7 @@ describe('an edit by hand', () => {
     expect(await stateOf(reconciler)).toMatchObject({ parts: { hosts: { state: 'drifted' } } });
     await expect.poll(() => file()).toEqual(block);
     await rm(hosts);
-    await clock.advance(40_000);
+    await clock.advance(70_000);
     await expect.poll(() => file()).toEqual(block);
   });
 });

@@ -1,0 +1,71 @@
+// Permits the agents to become quiet, and wakes them: while gates rely on their reports, and at each new finding, because a fault of one
+// server has effects on the others. A woken agent reads everything again, and stays awake for two minutes.
+import { encodeMessage } from '../../shared/protocol/messages.ts';
+import { subjects } from '../../shared/protocol/subjects.ts';
+import type { Bus } from '../../shared/runtime/bus.ts';
+import { type Clock, waitAtMost } from '../../shared/runtime/clock.ts';
+import { gatedChores } from '../core/chores/order-chores.ts';
+import { quietServers } from '../core/cluster/quiet-servers.ts';
+import type { State } from '../core/cluster/state.ts';
+import { runningPlans } from '../core/plans/stored-plans.ts';
+import type { Snapshot } from './snapshot.ts';
+
+/** How often the cluster is checked, and so how soon a lost call to wake up is repeated. */
+const checkEveryMs = 2_000;
+const repeatEveryMs = 30_000;
+/** Agents need about a second. A request is answered without those that are slow. */
+const renewLimitMs = 5_000;
+
+export interface Pacer {
+  /** Call after each activation. */
+  follow(state: State): void;
+  /** Resolves when no server is quiet, or after some seconds. */
+  renewReports(): Promise<void>;
+}
+
+export function createPacer(bus: Bus, clock: Clock, snapshot: () => Snapshot): Pacer {
+  let sent = { mayBeQuiet: true, at: Number.NEGATIVE_INFINITY };
+  let checkedAt = Number.NEGATIVE_INFINITY;
+  let findings = new Set<string>();
+  let renewed: PromiseWithResolvers<void> | null = null;
+  const isAnyQuiet = (): boolean => quietServers(snapshot().cluster).length > 0;
+
+  function send(mayBeQuiet: boolean): void {
+    sent = { mayBeQuiet, at: clock.elapsed() };
+    bus.publish(subjects.pace(), encodeMessage('pace', { mayBeQuiet }));
+  }
+
+  function check(state: State): void {
+    checkedAt = clock.elapsed();
+    const before = findings;
+    findings = new Set(state.findings?.map(({ code, subject }) => `${code} ${subject}`));
+    const isAwaited =
+      isAnyQuiet() &&
+      (isAtWork(state) ||
+        renewed !== null ||
+        gatedChores(state, snapshot().cluster, state.chores ?? new Map()).length > 0);
+    const mayBeQuiet = !isAtWork(state);
+    if (isAwaited || !findings.isSubsetOf(before)) send(false);
+    else if (mayBeQuiet !== sent.mayBeQuiet || checkedAt - sent.at >= repeatEveryMs) send(mayBeQuiet);
+  }
+
+  return {
+    follow(state) {
+      if (renewed !== null && !isAnyQuiet()) renewed.resolve();
+      if (clock.elapsed() - checkedAt >= checkEveryMs || (sent.mayBeQuiet && isAtWork(state))) check(state);
+    },
+    async renewReports() {
+      if (!isAnyQuiet()) return;
+      if (renewed !== null) return renewed.promise;
+      renewed = Promise.withResolvers();
+      send(false);
+      await waitAtMost(clock, renewLimitMs, renewed.promise);
+      renewed.resolve();
+      renewed = null;
+    },
+  };
+}
+
+function isAtWork(state: State): boolean {
+  return state.intent.maintenance !== undefined || runningPlans(state).length > 0;
+}
