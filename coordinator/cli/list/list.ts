@@ -1,4 +1,5 @@
 // Lists, PURE: their columns are declared once, and serve tables, CSV, names, sorting and filters alike.
+import { formatCsv } from '../../../shared/lib/csv.ts';
 import { unbroken } from '../fold.ts';
 import { type Column, renderTable } from '../table.ts';
 import { bar, outOf } from '../wording.ts';
@@ -81,8 +82,7 @@ export function writeCsv<Item>(
   hasHead: boolean,
 ): string {
   const rows = items.map((item) => fields.map((field) => exactOf(field, item)));
-  const lines = hasHead ? [fields.map(keyOf), ...rows] : rows;
-  return lines.map((cells) => `${cells.map(quote).join(',')}\n`).join('');
+  return formatCsv(hasHead ? [fields.map(keyOf), ...rows] : rows, '\n');
 }
 
 /** Returns the name of each item on a line of its own. */
@@ -139,8 +139,4 @@ function exactOf<Item>(field: Field<Item>, item: Item): string {
   const value = field.value(item);
   if (typeof value !== 'number') return value ?? '';
   return field.kind === undefined ? String(value) : kinds[field.kind].write(value);
-}
-
-function quote(text: string): string {
-  return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

@@ -1,4 +1,5 @@
 // Lists as CSV files for spreadsheets. The conversion is PURE.
+import { formatCsv } from '../../../shared/lib/csv.ts';
 import { isRecord } from '../../../shared/lib/merge-patch.ts';
 import { ask } from './client.ts';
 import type { Listed, Question } from './questions.ts';
@@ -11,9 +12,7 @@ const rowsPerPage = 500;
 export function toCsv(rows: readonly object[]): string {
   const flat = rows.map((row) => new Map(fieldsOf(row, '')));
   const columns = [...new Set(flat.flatMap((row) => [...row.keys()]))];
-  return [columns, ...flat.map((row) => columns.map((column) => row.get(column) ?? ''))]
-    .map((cells) => `${cells.map(quote).join(',')}\r\n`)
-    .join('');
+  return formatCsv([columns, ...flat.map((row) => columns.map((column) => row.get(column) ?? ''))], '\r\n');
 }
 
 function fieldsOf(value: object, prefix: string): [string, string][] {
@@ -27,10 +26,6 @@ function textOf(value: unknown): string {
   if (value === null || value === undefined) return '';
   if (!Array.isArray(value)) return String(value);
   return value.map((one) => (isRecord(one) ? JSON.stringify(one) : textOf(one))).join(' ');
-}
-
-function quote(cell: string): string {
-  return /[",\r\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
 }
 
 /** Returns the items of a list, page by page, up to 10,000. Throws a Refusal. */

@@ -73,6 +73,11 @@ test('no format sends control characters to a terminal, and programs get them al
   expect(await mortar('mutes', '-o', 'csv')).toContain(reason);
 });
 
+test('a reason is no formula in CSV', async () => {
+  await mortar('mute', ...slot, '--reason', '=1+1');
+  expect(await mortar('mutes', '-o', 'csv')).toContain(",'=1+1");
+});
+
 test('a mute for a server that may be added later says that there is none yet', async () => {
   expect(await mortar('mute', 'brick-down', 'gluster9')).toMatch(
     /^brick-down of gluster9 is muted until .*\nSo far, nothing is called gluster9; did you mean gluster1\?\n$/,
