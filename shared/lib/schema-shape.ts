@@ -19,6 +19,7 @@ export interface Schema {
   readonly exclusiveMinimum?: number;
   readonly maximum?: number;
   readonly minLength?: number;
+  readonly maxLength?: number;
   readonly minItems?: number;
   readonly maxItems?: number;
   readonly required?: readonly string[];
@@ -27,6 +28,8 @@ export interface Schema {
   readonly writeOnly?: boolean;
   readonly 'x-kind'?: ValueKindName;
   readonly 'x-null-is-empty'?: boolean;
+  /** Entries that people write in this list, but that change nothing. Each is left out, unless its opposite is there. */
+  readonly 'x-implied'?: readonly (readonly [entry: string, opposite?: string])[];
   readonly 'x-in-place'?: boolean;
   readonly 'x-otherwise'?: unknown;
   /** Where all allowed words are listed, if they are too many for a message. */

@@ -15,6 +15,17 @@ interface ValueKind {
   read(text: string): string | number | readonly string[] | undefined;
   /** For texts: what may be in them. The first other character explains why a text is refused. */
   readonly characters?: RegExp;
+  /** What separates such values in a list, besides commas. None where a space is more likely a mistake in one value: `rack 1`. */
+  readonly gap?: RegExp;
+}
+
+/** As in /etc/hosts and /etc/exports. A netmask after an address is not another address. */
+const spaces = /\s(?!\s|255\.)/;
+
+/** Returns what separates values of a kind in a list, besides commas. */
+export function gapOf(name: ValueKindName): RegExp | undefined {
+  const { gap }: ValueKind = valueKinds[name];
+  return gap;
 }
 
 /** Tab completion adds a slash to a directory, and a pipe adds a line break. */
@@ -58,6 +69,7 @@ export const valueKinds = {
     allowed: 'a host name, such as gluster1',
     read: readHostName,
     characters: /[a-z0-9.-]/,
+    gap: spaces,
   },
   /** One name, or several such as `gluster{1..6}`. */
   'host-names': { allowed: 'host names, such as gluster{1..6}', read: readHostName },
@@ -66,22 +78,26 @@ export const valueKinds = {
     allowed: 'a host name or an address, such as gluster1',
     read: readHostName,
     characters: /[a-z0-9._:%-]/,
+    gap: spaces,
   },
   /** Who may mount a volume, as glusterd compares it. */
   client: {
     allowed: 'a declared host, an address, or a pattern such as 10.0.0.*',
     read: readHostName,
     characters: /[a-z0-9._:*?-]/,
+    gap: spaces,
   },
   /** An address to listen on. Undefined if it is empty, so that the default applies. */
   'own-address': {
     allowed: 'an address of this host',
     read: (text) => text.trim().replace(/^\[(.*)\]$/, '$1') || undefined,
+    gap: spaces,
   },
   url: { allowed: 'a URL, such as https://example.org', read: readUrl },
   'nats-url': {
     allowed: 'an address such as nats://10.0.0.10:4222',
     read: (text) => readUrl(text).replace(/^(?!\w+:\/)(?=.)/, 'nats://'),
+    gap: spaces,
   },
   address: {
     allowed: 'an address, such as 10.0.0.11',
@@ -122,6 +138,7 @@ export const valueKinds = {
   'thin-pool': {
     allowed: 'a thin pool as GROUP/POOL, such as bricks/pool',
     read: (text) => text.trim().replace(/^\/dev\//, ''),
+    gap: spaces,
   },
   zone: {
     allowed: 'a zone, outermost name first, such as dc1/rack2',
@@ -142,11 +159,17 @@ export const valueKinds = {
     read: parseFingerprint,
   },
   place: { allowed: 'a name, or a place such as gluster1:/bricks/b1', read: readPlace },
-  email: { allowed: 'an email address, such as ops@example.org', read: (text) => text.trim() },
+  email: {
+    // After an address, and not within the name before one.
+    gap: /\s(?<=@\S{1,255}\s)(?![^<>]{0,255}<)/,
+    allowed: 'an email address, such as ops@example.org',
+    read: (text) => text.trim(),
+  },
   network: {
     allowed: 'an address or a network, such as 10.0.5.0/24',
     read: readNetwork,
     characters: /[0-9a-f.:/]/,
+    gap: spaces,
   },
   weekdays: { allowed: 'a list of days, such as mon,tue or mon-fri', read: parseWeekdays },
   time: { allowed: 'a time such as 22:00', read: parseTimeOfDay },

@@ -13,7 +13,10 @@ const groups: ReadonlyMap<string, string> = new Map([
 
 /** Returns the days in `mon,tue`, `Monday`, `mon-fri` or `weekdays`, each once. Throws MortarError('bad-input') for anything else. */
 export function parseWeekdays(text: string): Weekday[] {
-  const items = text.replace(/[[\]"'\s]/g, '').split(/[,;]/);
+  const items = text
+    .replace(/(?<=\w{3})\s+(?=mon|tue|wed|thu|fri|sat|sun)/gi, ',')
+    .replace(/[[\]"'\s]/g, '')
+    .split(/[,;]/);
   return [...new Set(items.filter((item) => item !== '').flatMap(daysIn))];
 }
 

@@ -21,6 +21,7 @@ import { packages } from './packages.ts';
 import { page } from './page.ts';
 import { placement } from './placement.ts';
 import { type BenchResult, jsonOf, tableOf } from './print.ts';
+import { reader } from './reader.ts';
 import { scale } from './scale.ts';
 import { start } from './start.ts';
 import { throughput } from './throughput.ts';
@@ -33,6 +34,7 @@ const benches: Bench[] = [
   census,
   year,
   whatIf,
+  reader,
   health,
   footprint,
   forecast,

@@ -3,6 +3,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { readListOf } from '../../../shared/lib/read-value.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { readHostName } from '../../../shared/lib/value-kinds.ts';
 import { longestMaintenanceMs } from '../../../shared/model/longest-maintenance.ts';
@@ -55,13 +56,14 @@ export function addMaintenanceCommand(program: MortarCommand): void {
         return show(run, await run.client.send<Answer>('PATCH', path, body));
       }
       if (server === undefined && options.all !== true) return show(run, { maintenance });
+      const named = server === undefined ? null : readListOf('host-name', server).map(readHostName);
       // An interrupted maintenance of all servers continues where it stopped.
       if (options.all !== true || maintenance === null || maintenance.total === 1) {
-        const servers = server === undefined ? await allServers(run) : [server];
+        const servers = named ?? (await allServers(run));
         const { reason } = options;
         await run.client.send<Answer>('POST', path, { servers, reason, limitMs });
       }
-      await follow(run, options.run, server === undefined ? null : readHostName(server));
+      await follow(run, options.run, named);
     });
 }
 
@@ -97,7 +99,11 @@ async function allServers({ client }: Run): Promise<string[]> {
  * Shows each change until the maintenance of `wanted` is over, or that of all servers if null. Runs `command` once for each of these servers
  * when it can go offline; others may be in maintenance before and after `wanted`.
  */
-async function follow(run: Run, command: string | undefined, wanted: string | null): Promise<void> {
+async function follow(
+  run: Run,
+  command: string | undefined,
+  wanted: readonly string[] | null,
+): Promise<void> {
   const { client, terminal } = run;
   /** The exit code of the command for each server. */
   const codes = new Map<string, number>();
@@ -109,12 +115,15 @@ async function follow(run: Run, command: string | undefined, wanted: string | nu
       problem = null;
       if (maintenance === null) return finish(run, last);
       const { server, phase, sentence, next } = maintenance;
-      if (wanted !== null && ![server, ...next].some((name) => name === wanted))
-        return run.show({ maintenance }, () => `The maintenance of ${printable(wanted)} is complete.\n`);
+      if (wanted !== null && ![server, ...next].some((name) => wanted.includes(name)))
+        return run.show(
+          { maintenance },
+          () => `The maintenance of ${printable(wanted.join(', '))} is complete.\n`,
+        );
       last = maintenance;
       if (sentence !== shown) show(run, { maintenance }, shown === '' && command === undefined);
       shown = sentence;
-      if (command === undefined || phase !== 'ready' || (wanted ?? server) !== server) continue;
+      if (command === undefined || phase !== 'ready' || wanted?.includes(server) === false) continue;
       if (!codes.has(server)) {
         const code = await execute(command, server);
         codes.set(server, code);

@@ -1,6 +1,6 @@
 // `mortar share create|resize|allow|delete`: changes shares, and waits until clients can use them.
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { readList } from '../../../shared/lib/read-value.ts';
+import { readListOf } from '../../../shared/lib/read-value.ts';
 import type { PlanSummary } from '../../api/views/plan-view.ts';
 import type { ChangedShareView, SharePreviewView, ShareView } from '../../api/views/share-view.ts';
 import { confirmRisks, yesHelp } from '../confirm-risks.ts';
@@ -46,7 +46,14 @@ export function addShareCommand(program: MortarCommand): void {
     .apiAction(async (run, name: string, options: CreateOptions) => {
       const { volume, size, allow, nfs = false, s3 = false, useFiles = false, wait } = options;
       const sizeBytes = readSize(run.command, size);
-      const body = { volume, sizeBytes, allow: allow.flatMap(readList), nfs, s3, useFiles };
+      const body = {
+        volume,
+        sizeBytes,
+        allow: allow.flatMap((text) => readListOf('network', text)),
+        nfs,
+        s3,
+        useFiles,
+      };
       // Only with this option, the share may exist: a declared one whose directory has files.
       const before = useFiles ? await run.client.list<ShareView>('/v1/shares') : [];
       const created = await request(run, 'create', name, body);
@@ -69,7 +76,7 @@ export function addShareCommand(program: MortarCommand): void {
     .option('--only', 'Replace the list of clients')
     .option('--nfs', 'Export it with NFS, too')
     .apiAction(async (run, name: string, clients: string[], options: { only?: true; nfs?: true }) => {
-      const wanted = [...new Set(clients.flatMap(readList))];
+      const wanted = [...new Set(clients.flatMap((text) => readListOf('network', text)))];
       await change(run, name, {
         ...(options.only === true ? { allow: wanted } : { addedClients: wanted }),
         nfs: options.nfs,

@@ -1,5 +1,6 @@
 // Runs the coordinator's decision code on the simulated cluster in a file.
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
+import { inputLimits } from '../../../shared/lib/input-limits.ts';
 import { riskOfMoves, unattendedMoves } from '../../../shared/model/policy/unattended-moves.ts';
 import { checkConfig, configError } from '../../../shared/runtime/config-file.ts';
 import { readSettings } from '../../../shared/runtime/input/parse-settings.ts';
@@ -47,8 +48,8 @@ function describeUnknownNames({ servers, volumes }: DescribedCluster): string[] 
   const disks = servers.flatMap((server) => server.disks);
   return [
     ...describeUnknownTags(tags, disks),
-    ...[...excluded.difference(new Set(names))].map(
-      (name) => `placement.excludeServers: there is no server ${name}${didYouMean(name, names)}`,
-    ),
+    ...[...excluded.difference(new Set(names))]
+      .slice(0, inputLimits.problems)
+      .map((name) => `placement.excludeServers: there is no server ${name}${didYouMean(name, names)}`),
   ];
 }

@@ -1,6 +1,7 @@
 // The policies that a declaration sets. Each policy is stored in one place only. Applying a declaration sets it there once and does not
 // keep it in the declaration, so a later `mortar policy` takes precedence.
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
+import { inputLimits } from '../../../shared/lib/input-limits.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import {
   type DeclaredCluster,
@@ -39,7 +40,8 @@ export function declaredPolicies(state: State, cluster: DeclaredCluster): Declar
     const sentence = `the policy of ${volume}: ${parts.join(', ')}`;
     changes.push({ kind: 'change', subject: volume, sentence });
     const pointer = `/volumes/${index}/policy`;
-    const unknown = unknownServers(state, cluster, before, policy);
+    const unknown =
+      problems.length < inputLimits.problems ? unknownServers(state, cluster, before, policy) : [];
     problems.push(...[...policyProblems(policy), ...unknown].map((sentence) => ({ pointer, sentence })));
   }
   return { policies, changes, problems };
@@ -54,6 +56,7 @@ function unknownServers(state: State, cluster: DeclaredCluster, before: Policy, 
   ]);
   return after.placement.excludeServers
     .filter((name) => !known.has(name))
+    .slice(0, inputLimits.problems)
     .map((name) => {
       const owner = ownerOfAlias(cluster, name);
       const why =

@@ -1,12 +1,13 @@
 // The mounts of volumes in cluster.toml, and checks that a schema cannot express.
 import { type Static, type TSchema, Type } from 'typebox';
 import { didYouMean } from '../../lib/did-you-mean.ts';
+import { firstProblems } from '../../lib/input-limits.ts';
 import type { PlacedProblem } from '../../lib/json-pointer.ts';
 import { isWithin } from '../../lib/mount-table.ts';
 import { describeAlias, ServerName, VolumeName } from '../names.ts';
 import { PlainPath } from '../report/disk.ts';
 import { Described, Strict } from '../schema.ts';
-import { whyNotMountOption, whyNotMountPoint } from './mount-rules.ts';
+import { impliedOptions, whyNotMountOption, whyNotMountPoint } from './mount-rules.ts';
 
 /** For the whole cluster. Each entry can apply to several hosts. */
 export const mostMounts = 256;
@@ -30,7 +31,10 @@ const ofOptions = {
 export const MountOptions = Type.Array(MountOption, ofOptions);
 
 /** As people copy them from /etc/fstab. `mountProblems` says why one is not permitted. */
-const WrittenOptions = Type.Array(Type.String({ maxLength: 512, 'x-kind': 'tag' }), ofOptions);
+const WrittenOptions = Type.Array(Type.String({ maxLength: 512, 'x-kind': 'tag' }), {
+  ...ofOptions,
+  'x-implied': impliedOptions,
+});
 
 export const MountPoint = Type.Unsafe<PlainPath>({
   ...PlainPath,
@@ -73,7 +77,7 @@ export function mountProblems(
   let hints = 0;
   /** The mounts of each host so far, with their position in the declaration. */
   const taken = new Map<string, { at: string; index: number }[]>();
-  return mounts.flatMap(({ on, at, options }, index) => {
+  return firstProblems(mounts, ({ on, at, options }, index) => {
     const pointer = `/mounts/${index}`;
     const whyNot = whyNotMountPoint(at);
     const problems: PlacedProblem[] = [
@@ -82,6 +86,7 @@ export function mountProblems(
         : [{ pointer: `${pointer}/at`, sentence: `nothing can be mounted there: ${whyNot}` }]),
       ...optionProblems(options, `${pointer}/options`),
     ];
+    const named = new Set<string>();
     for (const [place, machine] of on.entries()) {
       const here = `${pointer}/on/${place}`;
       const tell = (sentence: string) => problems.push({ pointer: here, sentence });
@@ -97,11 +102,12 @@ export function mountProblems(
       const others = taken.get(machine) ?? [];
       taken.set(machine, [...others, { at, index }]);
       const other = others.find((each) => isWithin(each.at, at) || isWithin(at, each.at));
-      if (on.indexOf(machine) !== place) tell(`${machine} is named twice`);
+      if (named.has(machine)) tell(`${machine} is named twice`);
       else if (other?.at === at) tell(`${machine} mounts mounts[${other.index}] on ${at} already`);
       else if (other !== undefined)
         tell(`on ${machine}, ${at} and ${other.at} of mounts[${other.index}] are nested`);
       else if (others.length === mostMountsOnOne) tell(`${machine} has more than ${mostMountsOnOne} mounts`);
+      named.add(machine);
     }
     return problems;
   });

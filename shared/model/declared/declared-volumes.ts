@@ -2,6 +2,7 @@
 import { type Static, Type } from 'typebox';
 import { parseByteCount, parseBytes } from '../../lib/bytes.ts';
 import { MortarError } from '../../lib/errors.ts';
+import { firstProblems } from '../../lib/input-limits.ts';
 import { normalizeAddress } from '../../lib/ip-address.ts';
 import { type PlacedProblem, pointerOf, problemAt } from '../../lib/json-pointer.ts';
 import { NewVolumeName } from '../names.ts';
@@ -94,7 +95,7 @@ export function volumeProblems(
   volumes: readonly DeclaredVolume[],
   names: ReadonlySet<string>,
 ): PlacedProblem[] {
-  return volumes.flatMap((volume, index) => {
+  return firstProblems(volumes, (volume, index) => {
     const at = `/volumes/${index}`;
     const first = volumes.findIndex(({ name }) => name === volume.name);
     const type = parseVolumeType(volume.type);
@@ -147,7 +148,7 @@ function policyProblems({ policy = {} }: DeclaredVolume, at: string) {
 }
 
 function optionProblems({ name: volume, options, allow }: DeclaredVolume, at: string) {
-  return Object.entries(options).flatMap(([name, value]) => {
+  return firstProblems(Object.entries(options), ([name, value]) => {
     const pointer = `${at}/options${pointerOf([name])}`;
     const never = whyNeverSet(volume, name, value);
     const nearest = nearestOption(name);

@@ -93,10 +93,14 @@ const withoutValue: ReadonlySet<string> = new Set([
   ...['relatime', 'resolve-gids', 'ro', 'selinux', 'worm'],
 ]);
 
-/** Options in lines of fstab that change nothing. */
-const usualOptions: ReadonlySet<string> = new Set([
-  ...['async', 'defaults', 'dev', 'exec', 'nouser', 'rw', 'suid'],
-]);
+/** Options in lines of fstab that change nothing, each with the permitted option that contradicts it. */
+export const impliedOptions: readonly (readonly [option: string, opposite?: string])[] = [
+  ...['_netdev', 'async', 'auto', 'defaults', 'nofail', 'nouser'].map((option) => [option] as const),
+  ['dev', 'nodev'],
+  ['exec', 'noexec'],
+  ['rw', 'ro'],
+  ['suid', 'nosuid'],
+];
 
 /** Options that Mortar sets itself. */
 const ownOptions: ReadonlySet<string> = new Set([
@@ -109,7 +113,9 @@ export function whyNotMountOption(option: string): string | null {
   const value = rest.length === 0 ? null : rest.join('=');
   if (ownOptions.has(name) || option === ipv6MountOption)
     return 'Mortar sets this option itself; leave it out';
-  if (usualOptions.has(name)) return 'it applies anyway; leave it out';
+  const [implied, opposite] = impliedOptions.find(([each]) => each === name) ?? [];
+  if (implied !== undefined)
+    return `it applies ${opposite === undefined ? 'anyway' : `unless ${opposite} is given`}; leave it out`;
   if (withoutValue.has(name)) return value === null ? null : `${name} takes no value`;
   const pattern = Object.hasOwn(withValue, name) ? withValue[name] : undefined;
   if (pattern === undefined) {

@@ -3,6 +3,7 @@
 import { Value } from 'typebox/value';
 import { writeBytes } from '../../lib/bytes.ts';
 import { MortarError } from '../../lib/errors.ts';
+import { inputLimits } from '../../lib/input-limits.ts';
 import { invalidPlaces } from '../../lib/invalid-places.ts';
 import { type PlacedProblem, pathOf, pointerOf, valueAt } from '../../lib/json-pointer.ts';
 import { isRecord } from '../../lib/merge-patch.ts';
@@ -29,6 +30,7 @@ export function readPolicyTable(base: Policy, table: unknown, known: object = ba
   const places = new Map<string, string>();
   let change: PolicyChange = {};
   for (const { path, value } of settingsIn(table)) {
+    if (problems.length === inputLimits.problems) break;
     const key = path.join('.');
     places.set(pointerOf(key.split('.')), pointerOf(path));
     try {
@@ -65,7 +67,10 @@ export function writePolicyTable(policy: Policy): Record<string, unknown> {
 function meantBy(key: string, value: unknown): unknown {
   if (isNone(value)) return readSetting(key, 'none');
   if (typeof value === 'string') return readSetting(key, value);
-  return readValue(schemaAt(Policy, key.split('.')), Array.isArray(value) ? value.map(String) : value, true);
+  const written = Array.isArray(value)
+    ? value.map((each) => (isRecord(each) || Array.isArray(each) ? each : String(each)))
+    : value;
+  return readValue(schemaAt(Policy, key.split('.')), written, true);
 }
 
 /** Returns the values of a table with their paths. */

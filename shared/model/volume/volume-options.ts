@@ -97,7 +97,8 @@ export function isVolumeOption(name: string): boolean {
 /** Returns the known option that is most similar to `name`. Null if `name` is known itself. */
 export function nearestOption(name: string): string | null {
   if (isVolumeOption(name)) return null;
-  const wanted = name.toLowerCase();
+  // No option is longer, and each letter is compared with those of all options.
+  const wanted = name.slice(0, 64).toLowerCase();
   const scored = volumeOptions.map((option) => {
     // Gluster accepts options without their prefix, so users may know only the rest.
     const short = option.slice(option.indexOf('.') + 1);

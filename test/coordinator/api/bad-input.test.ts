@@ -71,9 +71,9 @@ const policies: [name: string, body: unknown, pointer: string, detail: RegExp][]
   ],
   [
     'with a tag that is two',
-    { ...defaultPolicy, placement: { ...defaultPolicy.placement, allowTags: ['ssd,nvme'] } },
+    { ...defaultPolicy, placement: { ...defaultPolicy.placement, allowTags: ['ssd nvme'] } },
     '/placement/allowTags/0',
-    /must be a word without spaces and commas, such as ssd \(found "ssd,nvme": "," is not possible there\)/,
+    /must be a word without spaces and commas, such as ssd \(found "ssd nvme": a space is not possible there\)/,
   ],
   ['that is null', null, '', /must be an object/],
   [

@@ -1,6 +1,8 @@
 // The form for a new share, and for the size and the clients of an existing one.
+
 import { useState } from 'preact/hooks';
 import { formatBytes } from '../../../../shared/lib/bytes.ts';
+import { readListOf } from '../../../../shared/lib/read-value.ts';
 import type { ShareView } from '../../../api/views/share-view.ts';
 import { questions } from '../../client/questions.ts';
 import { useAnswer } from '../../client/use-answer.ts';
@@ -31,7 +33,7 @@ export function ShareForm({ existing, onClose }: Props) {
   const volume = chosen ?? volumes[0] ?? '';
   const settings = {
     sizeBytes: size.trim(),
-    allow: clients.split(/[\s,;]+/).filter((each) => each !== ''),
+    allow: readListOf('network', clients),
     nfs: nfs === 'yes',
   };
   // Others may have changed the rest meanwhile.

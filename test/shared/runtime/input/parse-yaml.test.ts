@@ -1,0 +1,57 @@
+// YAML in the forms that people and programs write.
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { stringify } from 'yaml';
+import { parseSettings } from '../../../../shared/runtime/input/parse-settings.ts';
+import { parseYaml } from '../../../../shared/runtime/input/parse-yaml.ts';
+
+test.each<[string, unknown]>([
+  ['    a: 1\n    b: 2\n', { a: 1, b: 2 }],
+  ['%YAML 1.2\n---\na: 1\n...\n', { a: 1 }],
+  ['%YAML 1.1\n---\non: off\nat: 22:00\n', { on: 'off', at: '22:00' }],
+  ['"a": 1', { a: 1 }],
+  ["'a b' : 1", { 'a b': 1 }],
+  ['\ufeff_a: 1\rb: 2\r', { _a: 1, b: 2 }],
+  ['? a\n: 1', { a: 1 }],
+  ['--- {a: [b: 1], c}', { a: [{ b: 1 }], c: null }],
+  ['a: &a {x: 1, y: 1}\nb: {y: 2, <<: [*a, {x: 3, z: 3}]}', { a: { x: 1, y: 1 }, b: { x: 1, y: 2, z: 3 } }],
+  [`a: &a 1\nb: [${'*a,'.repeat(1000)}]`, { a: 1, b: Array(1000).fill(1) }],
+  // These are TOML.
+  ['"a: b" = "c: d"', { 'a: b': 'c: d' }],
+  ['["a"] # b: c', { a: {} }],
+])('form %# is recognised', async (text, value) => {
+  expect((await parseSettings('file', text, '')).value).toEqual(value);
+});
+
+test.each([
+  ['a: 1\nb: 2\na: 3', 'line 3: invalid YAML; the key exists twice; the first one is on line 1'],
+  ['a: &a [*a]', 'line 1: invalid YAML; an alias (*name) has no anchor'],
+  ['a: 1\n---\nb: 2', 'line 2: invalid YAML; a second document begins'],
+  ['a: {{ name }}', 'line 1: invalid YAML; a key is a table or a list'],
+  ['<<: 1', '<< takes only tables'],
+  ['a: 1\n```', 'line 2: invalid YAML; remove this line'],
+  ['a:\n  b: "\\q"\n  c: "\\z"', 'Invalid escape sequence \\q at line 2, column 7'],
+])('%j is refused', (text, problem) => {
+  expect(() => parseYaml('file', text)).toThrow(problem);
+});
+
+test('passwords stay as they are written, and out of errors', () => {
+  const options = { isSecret: true, asTexts: true };
+  expect(parseYaml('file', 'a: 007\nb: null\nc: "null"', options).value).toEqual({
+    a: '007',
+    b: null,
+    c: 'null',
+  });
+  expect(() => parseYaml('file', 'a: |hunter2', options)).toThrow(
+    /^file: line 1: invalid YAML; put texts with special characters in quotes$/,
+  );
+});
+
+test('any value is read as it was written', () => {
+  fc.assert(
+    fc.property(fc.jsonValue({ maxDepth: 4 }), (a) => {
+      const text = stringify({ a }, { defaultKeyType: 'QUOTE_DOUBLE' });
+      expect(JSON.stringify(parseYaml('file', text).value)).toBe(JSON.stringify({ a }));
+    }),
+  );
+});
