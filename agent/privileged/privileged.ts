@@ -49,6 +49,7 @@ import { watchLostDisks } from './root-observers/lost-disks.ts';
 import { createHealIndexReader } from './root-observers/read-heal-index.ts';
 import { createRootMeter } from './root-observers/root-usage.ts';
 import { shareLook } from './root-observers/share-look.ts';
+import { createSmartHealth } from './root-observers/smart-health.ts';
 import { createBrickSync } from './root-observers/sync-new-bricks.ts';
 import { watchTaskProcesses } from './root-observers/task-processes.ts';
 import { watchTls } from './root-observers/tls-problems.ts';
@@ -172,6 +173,8 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     stack.defer('the measuring of the root filesystem', () => rootMeter.stop());
     const leftovers = createLeftoverFinder(host, config.brickWalk);
     stack.defer('the search for leftovers', () => leftovers.stop());
+    const listDisks = createInventory(disks, host.oneAtATime);
+    const withSmart = createSmartHealth({ ...host, ...disks });
     const looks = {
       gluster: shareLook(
         'gluster',
@@ -198,7 +201,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
         clock,
       ),
       ports: shareLook('ports', () => edges.lookAtPorts(), clock),
-      inventory: shareLook('inventory', createInventory(disks, host.oneAtATime), clock),
+      inventory: shareLook('inventory', () => listDisks().then(withSmart), clock),
       disks: shareLook('disks', () => lookAtDisks(disks, host.oneAtATime), clock),
       rootUsage: rootMeter.look,
       thinPools: shareLook('thin pools', () => lookAtThinPools(runCommand), clock),

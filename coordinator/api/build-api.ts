@@ -27,6 +27,7 @@ import { addBrickRoutes } from './routes/bricks.ts';
 import { addClusterRoutes } from './routes/cluster.ts';
 import { addConfigurationRoutes } from './routes/configuration.ts';
 import { addDeclarationRoutes } from './routes/declaration.ts';
+import { addDiskRoutes } from './routes/disks.ts';
 import { addDocumentRoutes } from './routes/document.ts';
 import { addEventRoutes } from './routes/events.ts';
 import { addFindingRoutes } from './routes/findings.ts';
@@ -78,6 +79,7 @@ const routes = [
   addZoneRoutes,
   addJoiningRoutes,
   addSlotRoutes,
+  addDiskRoutes,
   addBrickRoutes,
   addMountRoutes,
   addRiskRoutes,

@@ -28,6 +28,7 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   listConfigurations: 'viewer',
   getMesh: 'viewer',
   listSlots: 'viewer',
+  listDisks: 'viewer',
   listBricks: 'viewer',
   listMounts: 'viewer',
   getUsage: 'viewer',
@@ -81,6 +82,8 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   previewDeclaration: 'operator',
   readClusterFile: 'operator',
   declareCluster: 'operator',
+  previewDisks: 'operator',
+  addDisks: 'operator',
   listBackups: 'operator',
   writeBackup: 'operator',
 

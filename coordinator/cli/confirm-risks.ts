@@ -21,11 +21,12 @@ export const yesHelp = 'Do not ask before connected clients are cut off';
 export async function confirmRisks(
   { command, terminal }: Run,
   look: () => Promise<Preview | null>,
+  asked: readonly RiskCode[] = askedRisks,
 ): Promise<string | undefined> {
   const { yes, shown } = command.opts<{ yes?: true; shown?: string }>();
   if (yes === true || shown !== undefined || terminal.ask === undefined) return shown;
   const preview = await look();
-  if (!preview?.risks?.some(({ code }) => askedRisks.includes(code))) return undefined;
+  if (!preview?.risks?.some(({ code }) => asked.includes(code))) return undefined;
   terminal.complain(renderRisks(preview.risks));
   if (/^y(es)?$/i.test((await terminal.ask('Continue? [y/N] ')).trim())) return preview.hash;
   throw new MortarError('conflict', 'not confirmed: nothing was changed');

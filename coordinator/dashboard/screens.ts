@@ -6,6 +6,7 @@ import { AccessScreen } from './screens/access.tsx';
 import { AuditScreen } from './screens/audit.tsx';
 import { ConfigurationScreen } from './screens/configuration.tsx';
 import { ConfigurationsScreen } from './screens/configurations.tsx';
+import { DisksScreen } from './screens/disks.tsx';
 import { FindingsScreen } from './screens/findings.tsx';
 import { JournalScreen } from './screens/journal.tsx';
 import { MeshScreen } from './screens/mesh.tsx';
@@ -45,6 +46,7 @@ export const screens: readonly [Screen, ...Screen[]] = [
   { path: 'volumes', title: 'Volumes', List: VolumesScreen, One: VolumeScreen },
   { path: 'shares', title: 'Shares', List: SharesScreen, One: ShareScreen },
   { path: 'servers', title: 'Servers', List: ServersScreen, One: ServerScreen },
+  { path: 'disks', title: 'Disks', List: DisksScreen },
   { path: 'mesh', title: 'Mesh', List: MeshScreen },
   { path: 'configuration', title: 'Configuration', List: ConfigurationsScreen, One: ConfigurationScreen },
   {

@@ -29,7 +29,7 @@ export const showSimulatedServers: Show = async ({ say, stack }) => {
   say(
     'Starting a coordinator and six servers, gluster1 to gluster6, in three racks, each with eight disks of 1 TiB.',
   );
-  const fleet = await startFleet({ httpPort: usualPort }, stack);
+  const fleet = await startFleet({ httpPort: usualPort, blankDisks: 1 }, stack);
   await preparePast(fleet);
   say(`Dashboard: ${fleet.url}`);
   say(`For commands in another terminal: export MORTAR_URL=${fleet.socketUrl}`);

@@ -23,6 +23,7 @@ const screens: Record<string, { address: string; heading: string | RegExp }> = {
   share: { address: '#/shares/photos', heading: 'photos' },
   servers: { address: '#/servers', heading: 'Servers' },
   server: { address: '#/servers/gluster6', heading: 'gluster6' },
+  disks: { address: '#/disks', heading: 'Disks' },
   mesh: { address: '#/mesh', heading: 'Mesh' },
   configurations: { address: '#/configuration', heading: 'Configuration' },
   configuration: { address: '#/configuration/gluster5', heading: 'Configuration of gluster5' },

@@ -8,6 +8,8 @@ export interface FleetSpec {
   servers: number;
   /** Disks of each server, 2 to 9. */
   disks: number;
+  /** How many of them are blank, and not slots yet. */
+  blankDisks: number;
   diskSizeBytes: number;
 }
 
@@ -32,14 +34,19 @@ const volumes: Pick<ScenarioVolume, 'name' | 'kind' | 'redundancy' | 'policy'>[]
 ];
 
 /** The fleet of `spec`: `gluster1`, `gluster2`, … with their disks mounted at `/bricks/d1` and so on. */
-export function scenarioOf({ servers, disks, diskSizeBytes }: FleetSpec): Scenario {
+export function scenarioOf({ servers, disks, blankDisks, diskSizeBytes }: FleetSpec): Scenario {
   const names = Array.from({ length: servers }, (_, index) => `gluster${index + 1}`);
   return {
     wish: 'grow',
     servers: names.map((name, index) => ({
       name,
       zone: `dc1/rack${(index % racks) + 1}`,
-      disks: Array.from({ length: disks }, (_, disk) => ({ name: `d${disk + 1}`, sizeBytes: diskSizeBytes })),
+      disks: Array.from({ length: disks }, (_, disk) => ({
+        name: `d${disk + 1}`,
+        sizeBytes: diskSizeBytes,
+        serial: `SIM-${1001 + 10 * index + disk}`,
+        isSpare: disk >= disks - blankDisks,
+      })),
     })),
     volumes: volumes.map((volume, number) => ({
       ...volume,

@@ -60,7 +60,7 @@ test('a volume that finds no free disk grows when each server has one more', asy
   take(0.97);
   fill('films', 0.9);
   expect(await found('no-room-to-grow films')).toContain(
-    'Otherwise mount new disks; mortar health shows how many servers',
+    'Otherwise attach new disks; mortar health shows how many servers',
   );
   take(0);
   // The first subvolume is completely full by now, and its files move only with consent.

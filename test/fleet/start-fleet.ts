@@ -4,6 +4,7 @@ import { mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { smartctlPath } from '../../agent/privileged/root-observers/smart-health.ts';
 import { openStore } from '../../coordinator/store/open-store.ts';
 import { present } from '../../shared/lib/assert.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
@@ -76,7 +77,7 @@ export async function startFleet(options: FleetOptions = {}, stack = new Release
 }
 
 async function start(options: FleetOptions, stack: ReleaseStack): Promise<Fleet> {
-  const { servers = 6, disks = 8, diskSizeBytes = 1024 ** 4 } = options;
+  const { servers = 6, disks = 8, blankDisks = 0, diskSizeBytes = 1024 ** 4 } = options;
   // Before anything is waited for, so that a release finds it.
   const directory = mkdtempSync(join(tmpdir(), 'mortar-fleet-'));
   stack.defer('the directory', () => rm(directory, { recursive: true, force: true }));
@@ -84,7 +85,7 @@ async function start(options: FleetOptions, stack: ReleaseStack): Promise<Fleet>
   stack.defer('the start', () => {
     isOver = true;
   });
-  const scenario = scenarioOf({ servers, disks, diskSizeBytes });
+  const scenario = scenarioOf({ servers, disks, blankDisks, diskSizeBytes });
   const names = scenario.servers.map(({ name }) => name);
 
   const httpPort = await freePort(options.httpPort);
@@ -108,7 +109,10 @@ async function start(options: FleetOptions, stack: ReleaseStack): Promise<Fleet>
   }
 
   const random = createRandom(Date.now());
-  const world = createWorld(scenario, time, random.stream('world'), { [publicKeyPath]: orderKey });
+  const world = createWorld(scenario, time, random.stream('world'), {
+    [publicKeyPath]: orderKey,
+    [smartctlPath]: '',
+  });
   const { agents, privileged } = createSimulatedServers({
     ...{ scenario, world, time, random },
     history: createHistory({

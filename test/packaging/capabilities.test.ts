@@ -60,7 +60,8 @@ test('every program that it runs by its path is among them', () => {
   // These are run by systemd, and only looked for here.
   const programs = mentions.filter(
     (text) =>
-      /^\/usr\/s?bin\/[\w.-]+$/.test(text) && !/\/(glusterd|ganesha\.nfsd|keepalived|openssl)$/.test(text),
+      /^\/usr\/s?bin\/[\w.-]+$/.test(text) &&
+      !/\/(glusterd|ganesha\.nfsd|keepalived|openssl|smartctl)$/.test(text),
   );
   expect(programs.length).toBeGreaterThan(8);
   expect(programs.map((path) => basename(path)).filter((name) => !(name in needs))).toEqual([]);

@@ -2,6 +2,7 @@
 import { present } from '../../shared/lib/assert.ts';
 import { isWithin } from '../../shared/lib/mount-table.ts';
 import { addByHand } from './add-by-hand.ts';
+import { deviceNumberOf, diskAt } from './gluster/block-devices.ts';
 import { isBrickUp, startBricks } from './gluster/bricks.ts';
 import { newestConfig } from './gluster/clients.ts';
 import { onDisk } from './gluster/copies.ts';
@@ -43,7 +44,7 @@ export function createWorld(
         mountPoint: `/bricks/${disk.name}`,
         sizeBytes: disk.sizeBytes,
         device: deviceOf(index),
-        type: disk.declared === undefined ? 'xfs' : null,
+        type: disk.declared === undefined && !disk.isSpare ? 'xfs' : null,
       })),
     })),
   });
@@ -54,6 +55,12 @@ export function createWorld(
   const { resolverOf, slowNames, knowsNames } = createResolvers(names, time);
   for (const server of pool.servers) {
     for (const [path, text] of Object.entries(files)) server.putFile(path, text);
+    const disks = scenario.servers.find(({ name }) => name === server.name)?.disks ?? [];
+    for (const [index, { serial }] of disks.entries()) {
+      const disk = diskAt(server.daemon.machine, deviceOf(index));
+      if (disk && serial)
+        server.putFile(`/run/udev/data/b${deviceNumberOf(disk.deviceId)}`, `E:ID_SERIAL=${serial}\n`);
+    }
     server.daemon.version = scenario.glusterVersion;
     if (scenario.thinPoolBytes !== undefined) server.makeThinPool(scenario.thinPoolBytes);
     server.makeDirectory('/etc/systemd/system');

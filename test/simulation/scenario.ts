@@ -12,6 +12,9 @@ export interface ScenarioDisk {
   readonly sizeBytes: number;
   /** The initial state of a disk that its agent declares for formatting. Without it the disk is mounted. */
   readonly declared?: DeclaredState;
+  /** Blank, and not declared anywhere. */
+  readonly isSpare?: boolean;
+  readonly serial?: string;
 }
 
 /** Blank, with another filesystem, or reserved by a line in fstab although it is still empty. */

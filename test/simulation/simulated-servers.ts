@@ -116,8 +116,8 @@ function configOf({ name, zone, disks }: ScenarioServer, isDeclaring: boolean): 
     zone: zone as Zone | null,
     tags: [],
     natsServers: [],
-    slots: disks.flatMap(({ name: disk, declared }, index) => {
-      if (declared !== undefined && isDeclaring) return [];
+    slots: disks.flatMap(({ name: disk, declared, isSpare }, index) => {
+      if (isSpare || (declared !== undefined && isDeclaring)) return [];
       const path = `/bricks/${disk}` as AbsolutePath;
       const slot = { path, mountPoint: path, tags: [] };
       if (declared === undefined) return slot;

@@ -102,7 +102,7 @@ async function namesIn(directory: string, edges: DeviceEdges): Promise<string[]>
 }
 
 /** Returns the content of a small file, or '' if it does not exist. Values unknown to the kernel cannot match a declaration. */
-async function textAt(path: string, { filesystem }: DeviceEdges): Promise<string> {
+export async function textAt(path: string, { filesystem }: Pick<DiskEdges, 'filesystem'>): Promise<string> {
   return (await readTextFile(filesystem, path, { maxBytes: maxTextBytes }).catch(() => '')).trim();
 }
 

@@ -3,6 +3,7 @@
 // by Mortar is recognised by the UUID in its .mount unit. Any other disk is refused with the reason.
 
 import { formatBytes, formatSizes } from '../../../shared/lib/bytes.ts';
+import { leastDiskBytes } from '../../../shared/model/report/disk.ts';
 import { readFirstNames, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Devices } from './devices.ts';
 import type { DeclaredDisk, DiskEdges } from './disk-edges.ts';
@@ -30,9 +31,6 @@ export type DiskJudgement =
 
 /** The progress of mkfs.xfs. A half-made filesystem was never mounted and may be created again. */
 export type Progress = 'none' | 'half-made' | 'made';
-
-/** The minimum size for mkfs.xfs is 300 MiB. A partition also needs 1 MiB before it and the backup GPT after it. */
-const leastBytes = 302 * 1024 ** 2;
 
 /** Returns the current state of `declared`. Throws MortarError if it cannot be determined. */
 export async function judgeDisk(declared: DeclaredDisk, edges: DiskEdges): Promise<DiskJudgement> {
@@ -77,8 +75,8 @@ function whyNotDeclared(declared: DeclaredDisk, device: BlockDevice): string | n
     const own = serials.length === 0 ? 'no serial number' : `the serial number ${serials.join(' or ')}`;
     return `${path} has ${own}, but ${declared.serial} is declared`;
   }
-  if (sizeBytes < leastBytes) {
-    return `${path} has only ${formatBytes(sizeBytes)}, but XFS requires ${formatBytes(leastBytes)}`;
+  if (sizeBytes < leastDiskBytes) {
+    return `${path} has only ${formatBytes(sizeBytes)}, but XFS requires ${formatBytes(leastDiskBytes)}`;
   }
   return null;
 }

@@ -2,7 +2,7 @@
 // kernel has counted a write, so sleeping disks are not woken up.
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
-import type { SeenDisk } from '../../../shared/model/report/disk.ts';
+import { mostHolders, type SeenDisk } from '../../../shared/model/report/disk.ts';
 import { readTextFile } from '../../../shared/runtime/files.ts';
 import { mapAtMost } from '../../../shared/runtime/map-at-most.ts';
 import type { OneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
@@ -59,6 +59,9 @@ export function createInventory(edges: DiskEdges, oneAtATime: OneAtATime): () =>
     return mapAtMost(maxAtOnce, disks, async (device): Promise<SeenDisk> => {
       const own = new Set([device.number, ...device.partitions.map(({ number }) => number)]);
       const { isBlank, sentence } = await contentOf(device, uses, links.has(device.number));
+      const holders = [...new Set([device, ...device.partitions].flatMap((each) => each.holders))]
+        .slice(0, mostHolders)
+        .map((name) => `/dev/${name}` as AbsolutePath);
       return {
         device: device.path as AbsolutePath,
         links: (links.get(device.number) ?? []).slice(0, mostNames),
@@ -70,6 +73,7 @@ export function createInventory(edges: DiskEdges, oneAtATime: OneAtATime): () =>
           .filter(({ deviceNumber }) => own.has(deviceNumber))
           .map(({ mountPoint }) => mountPoint as AbsolutePath)
           .slice(0, mostNames),
+        ...(holders.length > 0 && { holders }),
       };
     });
   };

@@ -8,9 +8,10 @@ import { ThinLimit } from '../../../shared/model/report/thin-pool.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpace } from '../../core/cluster/brick-space.ts';
-import type { ClusterSlot } from '../../core/cluster/cluster.ts';
+import { type Cluster, type ClusterSlot, serverNamed } from '../../core/cluster/cluster.ts';
 import { openPlans } from '../../core/cluster/plan-index.ts';
 import { freeFor } from '../../core/cluster/root-reserve.ts';
+import { disksUnder } from '../../core/cluster/server-disks.ts';
 import type { Reservation } from '../../core/placement/placement-request.ts';
 import { plannedPlaces } from '../../core/placement/reservations.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
@@ -32,6 +33,8 @@ export const SlotView = Type.Object({
   keepFreePercent,
   isFresh: Type.Boolean(),
   device: Nullable(Type.String()),
+  /** The known serial numbers of its disks. With LVM or RAID, it can have several. */
+  serials: Type.Array(Type.String()),
   filesystemType: Nullable(Type.String()),
   /** Size of the filesystem. For a blank disk, its expected size. */
   sizeBytes: Amount,
@@ -54,6 +57,7 @@ export function viewSlots(slots: readonly ClusterSlot[], { state, cluster }: Sna
   const volumes = new Map(cluster.volumes.map(({ volume }) => [volume.name, volume]));
   return slots.map((slot) => ({
     ...viewSlot(slot),
+    serials: serialsOf(slot, cluster),
     reservedBytes: reserveOn(slot, volumes),
     planned: (planned.get(keyOf({ server: slot.server, mountPoint: slot.slot.mountPoint })) ?? []).map(
       ({ volume, bytes, isProposal }) => ({ volume: volume as VolumeName, bytes, isProposal }),
@@ -63,6 +67,12 @@ export function viewSlots(slots: readonly ClusterSlot[], { state, cluster }: Sna
 
 const keyOf = ({ server, mountPoint }: Pick<Reservation, 'server' | 'mountPoint'>) =>
   `${server} ${mountPoint}`;
+
+function serialsOf({ server: name, slot }: ClusterSlot, cluster: Cluster): string[] {
+  const server = serverNamed(cluster, name);
+  const disks = server === undefined ? [] : disksUnder(server, slot);
+  return [...new Set(disks.flatMap(({ serials }) => serials.slice(0, 1)))];
+}
 
 /** Bricks on one filesystem share its free space, so the largest of their reserves applies to all of them. */
 function reserveOn(slot: ClusterSlot, volumes: ReadonlyMap<string, Volume>): number | null {

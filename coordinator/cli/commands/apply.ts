@@ -100,13 +100,16 @@ async function apply(run: Run, { file, dryRun, remove, wait }: ApplyOptions): Pr
     // The preview above binds only if the user has confirmed it, because any running plan can outdate it. The API repeats its checks.
     const wanted = { ...body, shown: await confirmRisks(run, async () => preview) };
     const before = wait === true ? await newestFailures(run) : [];
-    run.show(await run.client.send<DeclarationPreviewView>('PUT', '/v1/cluster/declared', wanted), render);
+    run.show(
+      await run.client.send<DeclarationPreviewView>('PUT', '/v1/cluster/declared', wanted),
+      renderDeclaration,
+    );
     if (wait === true) await followDeclaration(run, before);
   } else if (preview.changes.length + preview.work.length > 0) run.terminal.exitWith(2);
 }
 
 /** The newest plan that failed, and the newest one that was cancelled. */
-async function newestFailures({ client }: Run): Promise<PlanSummary[]> {
+export async function newestFailures({ client }: Run): Promise<PlanSummary[]> {
   const pages = await Promise.all(
     ['failed', 'cancelled'].map((status) => client.get<Page<PlanSummary>>('/v1/plans', { status, limit: 1 })),
   );
@@ -117,13 +120,17 @@ async function newestFailures({ client }: Run): Promise<PlanSummary[]> {
  * Shows the running plan of the declaration, or a difference between the declared and the actual cluster, until there is neither. Throws
  * MortarError if a plan fails or is cancelled that is not in `before`: it starts again only with the next declaration.
  */
-async function followDeclaration(run: Run, before: readonly PlanSummary[]): Promise<void> {
+export async function followDeclaration(
+  run: Run,
+  before: readonly PlanSummary[],
+  findDifferences = allDifferences,
+): Promise<void> {
   const { client } = run;
   const known = new Set(before.map(({ id }) => id));
   let ended: PlanSummary | undefined;
   let idle = { left: '', since: performance.now() };
   await follow(run, async () => {
-    const { differences } = await client.get<DifferencesView>('/v1/cluster/diff');
+    const differences = await findDifferences(run);
     const open = await client.list<PlanSummary>('/v1/plans', { open: 'true' });
     const running = open.filter(({ status }) => status !== 'proposed');
     const plan = running.find(({ approvedBy }) => approvedBy === 'declaration');
@@ -158,17 +165,21 @@ async function followDeclaration(run: Run, before: readonly PlanSummary[]): Prom
   }
 }
 
+async function allDifferences({ client }: Run): Promise<{ sentence: string }[]> {
+  return (await client.get<DifferencesView>('/v1/cluster/diff')).differences;
+}
+
 function renderDry(preview: DeclarationPreviewView, file: string): string {
   const end =
     preview.work.length === 0 && preview.risks === undefined
       ? ''
       : `To apply exactly this: mortar apply --shown ${preview.hash} -f ${shellWord(file)}\n`;
-  return `${render(preview)}${end}`;
+  return `${renderDeclaration(preview)}${end}`;
 }
 
 const signs = { add: '+', change: '~', remove: '-' } as const;
 
-function render({ changes, work, risks }: DeclarationPreviewView): string {
+export function renderDeclaration({ changes, work, risks }: DeclarationPreviewView): string {
   if (changes.length + work.length === 0) return 'No changes.\n';
   const lines = changes.map(({ kind, sentence }) => `${signs[kind]} ${sentence}`);
   for (const { sentence, steps, waitsFor } of work) {

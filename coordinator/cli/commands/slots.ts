@@ -24,11 +24,24 @@ export const slotList: List<SlotView> = {
       value: ({ bricks }) => [...new Set(bricks.map((brick) => brick.volume))].join(', ') || null,
     },
     { title: 'TAGS', names: 'item', canShrink: true, value: ({ tags }) => tags.join(', ') || null },
+    {
+      title: 'DEVICE',
+      names: 'item',
+      canDrop: true,
+      value: ({ device, disk }) => device ?? disk?.device ?? null,
+    },
+    // Older coordinators send none.
+    {
+      title: 'SERIAL',
+      names: 'item',
+      canDrop: true,
+      value: ({ serials = [] }) => serials.join(', ') || null,
+    },
     { title: 'STATE', words: ['ok', 'stale'], isText: true, value: stateOf },
   ],
   name: ({ server, path }) => `${server}:${path}`,
   sort: 'server,slot',
-  empty: 'No slots. To add one, declare it under [[slots]] in /etc/mortar/agent.toml on its server.\n',
+  empty: 'No slots. To add one, find a blank disk: mortar disks\n',
 };
 
 function stateOf({ problem, isFresh, disk }: SlotView): string {

@@ -23,6 +23,8 @@ export interface GrowthConclusion extends Crossings {
   readonly limits: readonly string[];
   /** Whether a rebalance that an operator requests would free space, although the decision plans none. */
   readonly isRebalanceUseful: boolean;
+  /** The blank disks that would make room for an expansion, as `alpha:/dev/sdb`; missing if there are none. */
+  readonly blankDisks?: readonly string[];
   /** The room for existing files to grow (growth/judge-headroom.ts); missing if the threshold decides alone. */
   readonly headroom?: {
     /** Whether the crossed threshold needs no action. */

@@ -4,6 +4,7 @@
 import type { Space } from '../../../shared/model/plan/plan.ts';
 import { mayLoseOpenFiles } from '../execution/protect-clients.ts';
 import { type Wait, waitAfterLast, waitForWindow } from '../growth/hold-and-cooldown.ts';
+import { offerBlankDisks } from '../growth/offer-blank-disks.ts';
 import { plansOfKind, refusalsAmong } from '../growth/past-growths.ts';
 import { type NoGrowth, type PlannedGrowth, planGrowth, planInPlace } from '../growth/plan-growth.ts';
 import type { Growth } from '../growth/size-growth.ts';
@@ -129,8 +130,10 @@ function answerNoGrowth(wanted: Growth, growth: NoGrowth): Answer {
   const common = { reasons, candidates, limits, changed, wakeAt };
   const what = kind === 'no-room' ? 'there is no room to expand it' : 'it cannot be expanded';
   const sentence = `${wanted.trigger}, but ${what}: ${reasons[0]}`;
-  if (kind === 'no-room') return decideDisks(wanted, { ...common, kind, sentence });
-  return { ...common, kind: 'blocked', sentence };
+  if (kind !== 'no-room') return { ...common, kind: 'blocked', sentence };
+  const answer = decideDisks(wanted, { ...common, kind, sentence });
+  const blankDisks = answer.kind === 'no-room' ? offerBlankDisks(wanted) : [];
+  return blankDisks.length === 0 ? answer : { ...answer, blankDisks };
 }
 
 function answerGrowth(question: Question, { plan, limits, changed }: PlannedGrowth): Answer {

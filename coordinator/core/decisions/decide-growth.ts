@@ -77,6 +77,7 @@ export function conclude(question: VolumeQuestion, answer: Answer): GrowthConclu
     changed: answer.changed ?? null,
     limits: answer.limits ?? [],
     isRebalanceUseful: answer.isRebalanceUseful ?? false,
+    ...(answer.blankDisks && { blankDisks: answer.blankDisks }),
     ...(first && {
       headroom: { isAtRest: isAtRest(question), isShort: first.isShort, appends: describeAppends(first) },
     }),

@@ -40,6 +40,7 @@ export interface Answer {
   readonly changed?: string | null;
   readonly limits?: readonly string[];
   readonly isRebalanceUseful?: boolean;
+  readonly blankDisks?: readonly string[];
   readonly wakeAt?: number | null;
 }
 

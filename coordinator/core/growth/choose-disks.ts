@@ -46,11 +46,8 @@ export function chooseDisks(
 ): ChosenDisks | NoDisks {
   const { servers, place, deed } = demand;
   const disks = disksFor(state, cluster, servers, supply);
-  // Existing empty slots are used first, so their servers get a disk only if the others are not sufficient.
-  const needy = disks.filter(({ server }) => !slotsOfServer(cluster, server).some(isFree));
   let sentence = `every server has ${supply.disksPerServer} provided disks, the limit disks.per_server`;
-  for (const offered of [needy, disks]) {
-    if (offered.length === 0) continue;
+  for (const offered of offersOf(disks, cluster)) {
     const found = place(withDisks(cluster, offered));
     if (typeof found === 'string') {
       sentence = `new disks of ${formatBytes(supply.sizeBytes)} would not help: ${found}`;
@@ -101,6 +98,12 @@ export function lateDisks(state: State, cluster: Cluster, servers: readonly stri
       ? [`the new disk ${name} has not appeared on ${server} yet`]
       : [];
   });
+}
+
+/** The sets of `disks` to try in turn. Existing empty slots are used first, so their servers get a disk only if the others are not sufficient. */
+export function offersOf<Disk extends Pick<NewDisk, 'server'>>(disks: Disk[], cluster: Cluster): Disk[][] {
+  const needy = disks.filter(({ server }) => !slotsOfServer(cluster, server).some(isFree));
+  return (needy.length < disks.length ? [needy, disks] : [disks]).filter(({ length }) => length > 0);
 }
 
 function isFree({ slot, bricks }: ClusterSlot): boolean {

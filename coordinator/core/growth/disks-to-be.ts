@@ -70,7 +70,10 @@ export function knowsLogicalVolumes(server: ClusterServer | undefined): boolean 
 }
 
 /** `cluster` as it will be when `disks` have appeared, blank. */
-export function withDisks(cluster: Cluster, disks: readonly NewDisk[]): Cluster {
+export function withDisks(
+  cluster: Cluster,
+  disks: readonly Pick<NewDisk, 'server' | 'mountPoint' | 'sizeBytes' | 'thinPool'>[],
+): Cluster {
   const slots = disks.flatMap(({ server, mountPoint, sizeBytes, thinPool }, index): ClusterSlot[] => {
     const owner = cluster.servers.find(({ name }) => name === server);
     const slot: Slot = {

@@ -28,6 +28,7 @@ import { redundancyFindings } from './redundancy-findings.ts';
 import { replicationFindings } from './replication-findings.ts';
 import { reportFindings } from './report-findings.ts';
 import { serverFindings } from './server-findings.ts';
+import { smartFindings } from './smart-findings.ts';
 import { snapshotFindings } from './snapshot-findings.ts';
 import { systemDiskFindings } from './system-disk-findings.ts';
 import { thinPoolFindings } from './thin-pool-findings.ts';
@@ -53,6 +54,7 @@ export function collectFindings(
     ...unreadFindings(cluster),
     ...diskFindings(state, cluster),
     ...deadDiskFindings(cluster),
+    ...smartFindings(cluster),
     ...systemDiskFindings(cluster),
     ...thinPoolFindings(state, cluster),
     ...diskSupplyFindings(state, cluster),

@@ -22,6 +22,7 @@ type Placeholder =
   | 'SOURCE'
   | 'OPTIONS'
   | 'DEVICE'
+  | 'DISKS'
   | 'PLAN'
   | 'NAME'
   | 'NUMBER'
@@ -57,7 +58,12 @@ export function makeFinding(
     const { fields, command } = actionRules[name];
     const entries = fields.map((field) => [field, values[field.toUpperCase()]]);
     // An operator can replace a placeholder that is left in the text, but a program cannot.
-    if (entries.some(([, value]) => typeof value !== 'string')) return [];
+    if (
+      entries.some(([field, value]) =>
+        field === 'disks' ? !Array.isArray(value) : typeof value !== 'string',
+      )
+    )
+      return [];
     return [{ kind: name, command: fill(command), ...Object.fromEntries(entries) } as FindingAction];
   });
   const finding = { code, severity: kind.severity, subject, sentence, cause: advice.cause };

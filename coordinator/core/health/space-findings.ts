@@ -167,6 +167,8 @@ function findObstacle(conclusion: GrowthConclusion): Finding[] {
   const code = obstacleOf(conclusion);
   if (code === null) return [];
   const { volume, sentence } = conclusion.decision;
+  if (conclusion.blankDisks !== undefined)
+    return [makeFinding(code, volume, sentence, { as: 'blank-disks', DISKS: conclusion.blankDisks })];
   const details = conclusion.isRebalanceUseful ? { as: 'unbalanced' } : {};
   return [makeFinding(code, volume, sentence, details)];
 }

@@ -13,6 +13,7 @@ import type {
   DifferencesView,
 } from '../../api/views/configuration-view.ts';
 import type { DeclaredView } from '../../api/views/declaration-view.ts';
+import type { DiskView } from '../../api/views/disk-view.ts';
 import type { ForecastView, HistoryView } from '../../api/views/forecast-view.ts';
 import type { HazardView } from '../../api/views/hazard-view.ts';
 import type { HealView } from '../../api/views/heal-view.ts';
@@ -71,6 +72,10 @@ export const questions = {
   /** Servers report every second, but their state rarely changes. */
   serverMap: () => ({ ...question<ServerMapView>('/v1/server-map', {}, ['servers']), restMs: 5_000 }),
   zones: () => question<{ items: readonly ZoneView[] }>('/v1/zones', {}, ['servers']),
+  disks: (filters: Filters) => ({
+    ...question<Listed<DiskView> & { unknownServers: string[] }>('/v1/disks', filters, ['servers']),
+    restMs: 3_000,
+  }),
   bricks: (filters: Filters) => question<Listed<BrickView>>('/v1/bricks', filters, ['servers']),
   mounts: (filters: Filters) => question<Listed<MountView>>('/v1/mounts', filters, ['servers']),
   mesh: (filters: Filters) => question<MeshView>('/v1/mesh', filters, ['mesh']),

@@ -26,6 +26,8 @@ interface Link {
 export interface Repairs {
   readonly plans: readonly PlanChoice[];
   readonly links: readonly Link[];
+  /** The blank disks to add, as `SERVER:DEVICE`. */
+  readonly disks?: readonly string[];
 }
 
 /** Returns the plan that replaces `brick`, written as `HOST:/PATH`. */
@@ -60,10 +62,12 @@ function serverPlanFor(server: string, label: string, wanted: Body): PlanChoice 
 /** Returns what the dashboard can do about a finding. Both lists are empty if it needs work on the server itself. */
 export function repairsOf({ actions = [] }: Finding): Repairs {
   const offers = actions.flatMap((action) => offerFor(action) ?? []);
+  const adding = actions.find((action) => action.kind === 'add-disks');
   const distinct = [...new Map(offers.map((offer) => [offer.label, offer])).values()];
   return {
     plans: distinct.filter((offer) => 'wanted' in offer),
     links: distinct.filter((offer) => 'href' in offer),
+    ...(adding && { disks: adding.disks }),
   };
 }
 
@@ -72,7 +76,7 @@ export function isCommandOffered({ command, actions = [] }: Finding): boolean {
   return actions.some((action) => action.command === command?.text && offerFor(action) !== null);
 }
 
-/** Null for what only the command line can do. */
+/** Null for what is neither a plan nor a screen. */
 function offerFor(action: FindingAction): PlanChoice | Link | null {
   switch (action.kind) {
     case 'repair':
@@ -109,6 +113,9 @@ function offerFor(action: FindingAction): PlanChoice | Link | null {
       return { label: 'View connections', href: linkTo('mesh') };
     case 'create-join-token':
       return { label: 'Create join token', href: linkTo('access') };
+    case 'show-disks':
+      return { label: 'View disks', href: linkTo('disks') };
+    case 'add-disks':
     case 'geo-replicate':
       return null;
   }

@@ -16,6 +16,7 @@ import { ServerState } from '../components/elements/state-badges.tsx';
 import { Table } from '../components/elements/table.tsx';
 import { Path } from '../components/elements/text.tsx';
 import { FindingCard } from '../components/findings/finding-card.tsx';
+import { DiskList } from '../components/servers/disk-list.tsx';
 import { ServerChanges } from '../components/servers/server-changes.tsx';
 import { SlotTable } from '../components/servers/slot-table.tsx';
 import { ThinPoolTable } from '../components/servers/thin-pool-table.tsx';
@@ -93,6 +94,9 @@ function Holdings({ server }: { server: ServerView }) {
       </Section>
       <Section title="Slots">
         {slotList === null ? <Nothing>No slot data from the agent.</Nothing> : <SlotTable slots={slotList} />}
+      </Section>
+      <Section title="Disks">
+        <DiskList key={name} server={name} />
       </Section>
       {server.thinPools && (
         <Section title="Thin pools">

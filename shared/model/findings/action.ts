@@ -1,5 +1,5 @@
 // What Mortar itself can do about a finding. Programs act on these, never on the words of a remedy.
-import { Type } from 'typebox';
+import { type Static, Type } from 'typebox';
 import { OneOf } from '../schema.ts';
 
 const fields = {
@@ -9,6 +9,7 @@ const fields = {
   server: Type.Optional(Type.String()),
   brick: Type.Optional(Type.String({ description: 'HOST:/PATH' })),
   mount: Type.Optional(Type.String()),
+  disks: Type.Optional(Type.Array(Type.String({ description: 'SERVER:DEVICE' }))),
   target: Type.Optional(Type.String({ description: 'USER@HOST::VOLUME' })),
   plan: Type.Optional(Type.String()),
 };
@@ -28,6 +29,7 @@ export const actionRules = {
   'replace-brick': { fields: ['volume', 'brick'], command: 'mortar replace-brick VOLUME BRICK' },
   'geo-replicate': { fields: ['volume', 'target'], command: 'mortar geo-replicate VOLUME TARGET' },
   retire: { fields: ['server'], command: 'mortar retire SERVER' },
+  'add-disks': { fields: ['disks'], command: 'mortar disk add DISKS' },
   'remove-disk': { fields: ['server', 'mount'], command: 'mortar remove-disk SERVER MOUNT' },
   'show-plan': { fields: ['plan'], command: 'mortar plan show PLAN' },
   'approve-plan': { fields: ['plan'], command: 'mortar plan approve PLAN' },
@@ -37,6 +39,7 @@ export const actionRules = {
   'show-volume': { fields: ['volume'], command: 'mortar volumes VOLUME' },
   'show-heals': { fields: ['volume'], command: 'mortar heals VOLUME' },
   'show-server': { fields: ['server'], command: 'mortar servers SERVER' },
+  'show-disks': { fields: [], command: 'mortar disks' },
   'show-configuration': { fields: ['server'], command: 'mortar config SERVER' },
   'show-differences': { fields: [], command: 'mortar diff' },
   'apply-declaration': { fields: [], command: 'mortar apply -f cluster.toml' },
@@ -47,7 +50,9 @@ export const actionRules = {
 export type ActionKind = keyof typeof actionRules;
 export const actionKinds = Object.keys(actionRules) as ActionKind[];
 
-type FieldsOf<Kind extends ActionKind> = Record<(typeof actionRules)[Kind]['fields'][number], string>;
+type FieldsOf<Kind extends ActionKind> = {
+  [Field in (typeof actionRules)[Kind]['fields'][number]]: Static<(typeof fields)[Field]>;
+};
 
 export type FindingAction = {
   [Kind in ActionKind]: { kind: Kind; command: string } & FieldsOf<Kind>;

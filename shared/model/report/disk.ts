@@ -3,6 +3,7 @@
 import { type Static, Type } from 'typebox';
 import { AbsolutePath } from '../names.ts';
 import { Nullable, OneOf } from '../schema.ts';
+import { Smart } from './smart.ts';
 
 /**
  * blank: empty, and may be formatted. begun: Mortar has started to partition or format it, and can continue. unmounted: formatted by
@@ -50,6 +51,11 @@ export const SlotDisk = Type.Object({
 });
 export type SlotDisk = Static<typeof SlotDisk>;
 
+/** The minimum size for mkfs.xfs is 300 MiB. A partition also needs 1 MiB before it and the backup GPT after it. */
+export const leastDiskBytes = 302 * 1024 ** 2;
+
+export const mostHolders = 256;
+
 /** A whole disk of a server, declared or not. The data is sufficient to preview the effect of a declaration. */
 export const SeenDisk = Type.Object({
   device: AbsolutePath,
@@ -63,6 +69,10 @@ export const SeenDisk = Type.Object({
   sentence: Type.String({ maxLength: 1024 }),
   /** Mount points of the disk and its partitions. */
   mountPoints: Type.Array(AbsolutePath, { maxItems: 16 }),
+  /** The devices that are built directly on it or its partitions, such as /dev/dm-0. Missing if there are none, and from older agents. */
+  holders: Type.Optional(Type.Array(AbsolutePath, { maxItems: mostHolders })),
+  /** Missing without smartctl, and until the first check. */
+  smart: Type.Optional(Smart),
 });
 export type SeenDisk = Static<typeof SeenDisk>;
 
@@ -70,7 +80,9 @@ export type SeenDisk = Static<typeof SeenDisk>;
  * Devices on top of other disks, memory or a network. A new LVM volume, or a ZFS volume for a virtual machine, is blank, but is not a disk
  * that was added for Mortar.
  */
-const madeByKernel = /^\/dev\/(dm-|md|zram|nbd|rbd|drbd|zd)[^/]*$/;
+export function isMadeByKernel(path: string): boolean {
+  return /^\/dev\/(dm-|md|zram|nbd|rbd|drbd|zd)[^/]*$/.test(path);
+}
 
 /** Whether the disk at `path` has the serial number and the size in `declared`. A size alone matches only physical disks. */
 export function hasMarksOf(
@@ -78,7 +90,7 @@ export function hasMarksOf(
   disk: { readonly serials: readonly string[]; readonly sizeBytes: number },
   path: string,
 ): boolean {
-  if (device === null && serial === null && madeByKernel.test(path)) return false;
+  if (device === null && serial === null && isMadeByKernel(path)) return false;
   return (
     (serial === null || disk.serials.includes(serial)) && (sizeBytes === null || disk.sizeBytes === sizeBytes)
   );

@@ -87,6 +87,7 @@ describe('the answer fits its schema', () => {
     ['/v1/mesh', 'get /v1/mesh 200'],
     ['/v1/mesh?server=gluster2&trouble=true', 'get /v1/mesh 200'],
     ['/v1/slots', 'get /v1/slots 200'],
+    ['/v1/disks', 'get /v1/disks 200'],
     ['/v1/bricks', 'get /v1/bricks 200'],
     ['/v1/mounts', 'get /v1/mounts 200'],
     ['/v1/volumes/vol1/usage', 'get /v1/volumes/{name}/usage 200'],

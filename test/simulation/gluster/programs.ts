@@ -76,6 +76,7 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
 function runUnit(world: World, machine: Machine, args: readonly string[]): Answer {
   if (args.includes('/run/mortar-share')) return changeDirectory(world, args);
   const [script = '', , , , brick = ''] = args.slice(args.indexOf('-c') + 1);
+  if (script.includes('smartctl')) return plainText('{"smart_status":{"passed":true}}');
   if (!script.includes('/run/mortar-search')) return failure('this unit is not simulated');
   const directory = directoryAt(machine, brick)?.node;
   if (directory === undefined) return failure(`sh: cannot cd to ${brick}`);

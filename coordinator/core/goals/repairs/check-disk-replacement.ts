@@ -4,13 +4,14 @@ import type { Step } from '../../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster } from '../../cluster/cluster.ts';
 import { slotAt } from '../../cluster/cluster-index.ts';
 import { type DiskWithBricks, lostDisks } from '../../cluster/lost-disks.ts';
+import { findDisk } from '../../cluster/server-disks.ts';
 import { checkDisk } from '../../plans/check-disks.ts';
 import type { PlanFor } from '../../plans/goal-rule.ts';
 import type { PolicyOf } from '../../plans/policy-of.ts';
 import { broken, brokenIf, type Violation } from '../../plans/violation.ts';
 import { findBrick, sourceOf } from '../../redundancy/brick-in-set.ts';
 import { bytesBrought, checkReplaceStep, wholeReplacement } from '../check-replace-step.ts';
-import { afterFormat, type FormatDisk, findDisk } from './new-disk.ts';
+import { afterFormat, type FormatDisk } from './new-disk.ts';
 
 export function checkDiskReplacement(
   { goal, steps }: PlanFor<'repair'>,

@@ -1,13 +1,12 @@
 // Finds the blank disk that takes the place of a dead one, and shows the cluster as it will be once a disk is formatted.
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
-import type { SeenDisk } from '../../../../shared/model/report/disk.ts';
-import { seen } from '../../../../shared/model/report/section.ts';
 import { isBlankDisk } from '../../../../shared/model/report/slot.ts';
 import { filesystemToBe } from '../../cluster/blank-disk.ts';
-import type { Cluster, ClusterServer, ClusterSlot } from '../../cluster/cluster.ts';
-import { slotAt, slotsOfServer } from '../../cluster/cluster-index.ts';
+import type { Cluster, ClusterSlot } from '../../cluster/cluster.ts';
+import { slotAt } from '../../cluster/cluster-index.ts';
 import type { DiskWithBricks } from '../../cluster/lost-disks.ts';
+import { findDisk, freeDisks } from '../../cluster/server-disks.ts';
 import { listed } from '../../cluster/wording.ts';
 import { formatStep } from '../../plans/write-plan.ts';
 
@@ -59,28 +58,6 @@ export function namedSuccessor(
     hasPartition: false,
     isUndeclared: true,
   };
-}
-
-/** The blank disks of `server` that are declared for no slot. */
-export function freeDisks(server: ClusterServer, cluster: Cluster): SeenDisk[] {
-  const declared = slotsOfServer(cluster, server.name).map(
-    ({ slot }) => slot.disk && findDisk(server, slot.disk),
-  );
-  return disksOf(server).filter((disk) => disk.isBlank === true && !declared.includes(disk));
-}
-
-/** The inventory has only the paths in /dev and /dev/disk/by-id, so the serial number stands in for others. */
-export function findDisk(
-  server: ClusterServer,
-  { device, serial }: { readonly device: string | null; readonly serial: string | null },
-): SeenDisk | undefined {
-  const fitting = disksOf(server).filter(({ serials }) => serial === null || serials.includes(serial));
-  const named = fitting.find((disk) => [disk.device, ...disk.links].some((path) => path === device));
-  return named ?? (serial !== null && fitting.length === 1 ? fitting[0] : undefined);
-}
-
-function disksOf({ state }: ClusterServer): readonly SeenDisk[] {
-  return seen(state.report.sections.inventory) ?? [];
 }
 
 /** `cluster` with an empty filesystem in the slot of `step`. Unlike a blank disk, that can take several bricks. */

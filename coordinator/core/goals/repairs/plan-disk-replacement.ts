@@ -4,6 +4,7 @@ import { whyNoPlaceForBricks } from '../../../../shared/model/declared/mount-rul
 import type { Step } from '../../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster } from '../../cluster/cluster.ts';
 import { type BrickOfDisk, type DiskWithBricks, lostDisks } from '../../cluster/lost-disks.ts';
+import { freeDisks } from '../../cluster/server-disks.ts';
 import type { State } from '../../cluster/state.ts';
 import { closedReplacementGates } from '../../gates/replacement-gates.ts';
 import { whyUnsupported } from '../../gates/unsupported-volume.ts';
@@ -14,7 +15,7 @@ import { findBrick, sourceOf } from '../../redundancy/brick-in-set.ts';
 import { planReplacement, type Replacement } from '../plan-replacement.ts';
 import { candidatesOf, type RetiringBrick, takenBeside, takenBy } from '../plan-retirement.ts';
 import { spaceWith } from '../space-with.ts';
-import { afterFormat, declaredSuccessor, type FormatDisk, freeDisks, namedSuccessor } from './new-disk.ts';
+import { afterFormat, declaredSuccessor, type FormatDisk, namedSuccessor } from './new-disk.ts';
 import type { Draft, NoDraft, RepairContext } from './repair.ts';
 
 export function planDiskReplacement(context: RepairContext): Draft | NoDraft {

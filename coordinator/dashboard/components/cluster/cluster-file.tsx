@@ -137,12 +137,18 @@ function messageOf(error: unknown): string {
   throw error;
 }
 
-type ChangesProps = Pick<PreviewProps, 'remove' | 'onRemove'> & { readonly preview: DeclarationPreviewView };
+type ChangesProps = Partial<Pick<PreviewProps, 'remove' | 'onRemove'>> & {
+  readonly preview: DeclarationPreviewView;
+};
 
 const tones = { add: 'good', change: 'busy', remove: 'critical' } as const;
 
 /** The changes of a declaration, the plans that start, what must be confirmed, and why it is refused. */
-function DeclaredChanges({ preview: { changes, work, refusals }, remove, onRemove }: ChangesProps) {
+export function DeclaredChanges({
+  preview: { changes, work, refusals },
+  remove = [],
+  onRemove,
+}: ChangesProps) {
   const unconfirmed = refusals.flatMap(({ removal }) => (removal === undefined ? [] : [removal]));
   const removals = [...remove, ...unconfirmed].sort();
   const reasons = refusals.filter(({ removal }) => removal === undefined);
@@ -169,7 +175,7 @@ function DeclaredChanges({ preview: { changes, work, refusals }, remove, onRemov
           </li>
         ))}
       </ul>
-      {removals.length > 0 && (
+      {removals.length > 0 && onRemove && (
         <Checkboxes
           legend="Missing in the file. Confirm each removal:"
           choices={removals}

@@ -8,6 +8,7 @@ import { linkTo } from '../../client/route.ts';
 import { Action } from '../forms/action.tsx';
 import { ReasonInput, Select } from '../forms/controls.tsx';
 import { PlanPreview } from '../plans/plan-preview.tsx';
+import { AddDisksButton } from '../servers/add-disks.tsx';
 
 interface Props {
   readonly finding: ListedFinding;
@@ -16,11 +17,12 @@ interface Props {
 }
 
 export function Repairs({ finding, hasPlan }: Props) {
-  const { plans, links } = repairsOf(finding);
+  const { plans, links, disks } = repairsOf(finding);
   const others = hasPlan ? links.filter(({ href }) => !href.startsWith(linkTo('plans'))) : links;
   if (!useMay('operator')) return null;
   return (
     <>
+      {disks && <AddDisksButton disks={disks} />}
       <PlanPreview choices={hasPlan ? [] : plans} />
       {others.map(({ label, href }) => (
         <a key={label} class="button" href={href}>

@@ -17,16 +17,17 @@ export function SlotTable({ slots }: { slots: readonly SlotView[] }) {
     <Table<SlotView>
       caption="Slots with their usage"
       items={slots}
-      nothing={
-        <>
-          No slots. To add one, declare it under <code>[[slots]]</code> in <code>/etc/mortar/agent.toml</code>{' '}
-          on this server.
-        </>
-      }
+      nothing="No slots. Add a blank disk below, or declare a mounted one in cluster.toml."
       keyOf={({ path }) => path}
       atOnce={25}
       columns={[
         { title: 'Slot', cell: (slot) => <SlotName slot={slot} /> },
+        {
+          title: 'Device',
+          isExtra: true,
+          cell: ({ device, disk }) => <code>{device ?? disk?.device ?? '–'}</code>,
+        },
+        { title: 'Serial', isExtra: true, cell: ({ serials }) => serials.join(', ') || '–' },
         barColumn('Used', (slot) => slot),
         sizeColumn('Free', ({ freeBytes }) => freeBytes),
         sizeColumn('Size', ({ sizeBytes }) => sizeBytes),

@@ -1,8 +1,10 @@
-// The finding about a dead disk with bricks.
+// The findings about dead and dying disks.
 import { byRepair, type FindingKind } from './finding-kind.ts';
 
 const cause =
   'The disk, its cable or its controller has failed, its filesystem is damaged, or it was removed or is not attached yet.';
+
+const predicted = 'The disk is damaged, worn out or overheated, and predicts its own failure.';
 
 /** The case of its consequences. */
 export const onDeadDisk = {
@@ -21,6 +23,22 @@ export const aboutDeadDisks = {
         cause,
         remedy:
           'Keep the disk: no other brick has its files. Check dmesg on SERVER, and reconnect the disk or copy it with ddrescue. Then repair the filesystem and mount it again. If that fails, restore the files from a backup.',
+      },
+    },
+  },
+  'disk-failing': {
+    severity: 'warning',
+    cause: predicted,
+    remedy:
+      'Add a new disk, and move each brick there with mortar replace-brick while the old disk still works. First back up volumes without copies. To find a blank disk: mortar disks.',
+    actions: ['show-disks'],
+    cases: {
+      'without-bricks': {
+        cause: predicted,
+        remedy:
+          'Replace the disk. If it is a slot, remove that first, so that it gets no brick. Its full report has the details.',
+        command: 'smartctl -x DEVICE',
+        on: 'SERVER',
       },
     },
   },

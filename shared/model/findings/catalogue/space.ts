@@ -129,8 +129,15 @@ const casesOfLowSpace: Readonly<Record<string, Advice>> = {
 const withoutSlots: Advice = {
   cause: 'The volume should be expanded, but there are not enough free slots on different servers.',
   remedy:
-    'If the finding names a fault, repair it. Otherwise mount new disks; mortar health shows how many servers need one. On each of these servers, add a [[slots]] entry to /etc/mortar/agent.toml. Set its path to the mount point. Then restart mortar-privileged and mortar-agent. A new server must also be in the pool: gluster peer probe NEW-SERVER. Or let a disk provider create the disks: see [disks] in man mortar-coordinator.toml. To see why each slot was rejected: mortar grow VOLUME --dry-run -o wide.',
-  actions: ['grow'],
+    'If the finding names a fault, repair it. Otherwise attach new disks; mortar health shows how many servers need one. Once enough of them are blank, this finding offers to add them. To list them: mortar disks. For a disk that is already mounted, add its mount point to the slots of its server in cluster.toml or agent.toml. A new server must also be in the pool: gluster peer probe NEW-SERVER. Or let a disk provider create the disks: see [disks] in man mortar-coordinator.toml. To see why each slot was rejected: mortar grow VOLUME --dry-run -o wide.',
+  actions: ['grow', 'show-disks'],
+};
+
+const withBlankDisks: Advice = {
+  cause: 'The volume should be expanded. There are not enough free slots, but there are blank disks.',
+  remedy: 'Add these blank disks, which formats them. Mortar then starts or proposes the expansion.',
+  command: 'mortar disk add DISKS',
+  actions: ['add-disks'],
 };
 
 const atLimit: Advice = {
@@ -183,7 +190,7 @@ export const aboutSpace = {
   'no-room-to-grow': {
     severity: 'critical',
     ...withoutSlots,
-    cases: { unbalanced: withRebalance(withoutSlots) },
+    cases: { unbalanced: withRebalance(withoutSlots), 'blank-disks': withBlankDisks },
   },
   'limit-reached': {
     severity: 'warning',

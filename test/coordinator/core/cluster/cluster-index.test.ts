@@ -16,7 +16,7 @@ test('the slots of a server are found among those of servers with similar names,
     fc.property(fc.dictionary(name, disks), name, (servers, owner) => {
       const reported = viewCluster(buildState({ servers, volumes: {} }), morning);
       const [, disk] = providedDisk(owner, 1);
-      const planned = withDisks(reported, [{ ...disk, kind: 'provide-disk', sizeBytes: GiB }]);
+      const planned = withDisks(reported, [{ ...disk, sizeBytes: GiB }]);
       for (const cluster of [reported, planned]) {
         expect(names.map((each) => slotsOfServer(cluster, each))).toEqual(
           names.map((each) => cluster.slots.filter(({ server }) => server === each)),

@@ -3,6 +3,7 @@ import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { buildState, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
 import { reportingLost, withLostDisk } from '../../../support/clusters/lost-disks.ts';
+import { seenDisk } from '../../../support/clusters/seen-disks.ts';
 import { clusterWith, type findingCases, found, seen, withChange } from './finding-cases.ts';
 
 /** What is found where the first disk of gluster2 is like this. */
@@ -32,6 +33,25 @@ const fullStore =
   'on gluster2 glusterd cannot save changes: the filesystem of /var/lib/glusterd is read-only or has less than 64 MiB or 1000 inodes free';
 
 export const diskCases: typeof findingCases = [
+  [
+    'a disk that fails its SMART check, beside one with a few defects',
+    () =>
+      found(
+        withChange('gluster2', () => ({
+          inventory: seen([
+            seenDisk('sdb', { smart: { health: 'failing', detail: '8 pending sectors' } }, '/bricks/b1'),
+            seenDisk('sdc', { smart: { health: 'warning', detail: '1 reallocated sector' } }),
+          ]),
+        })),
+      ),
+    [
+      [
+        'disk-failing',
+        'gluster2:/dev/sdb',
+        'the disk /dev/sdb (serial WD-sdb) of gluster2 fails its SMART check: 8 pending sectors. Affected volumes: vol1',
+      ],
+    ],
+  ],
   [
     'a brick of which its server does not know whether it is up',
     () =>

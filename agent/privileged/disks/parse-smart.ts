@@ -1,0 +1,87 @@
+// Reads the JSON of smartctl for ATA, NVMe and SCSI disks, PURE. Its exit status is a bit mask, and most bits come with a valid result.
+import { counted } from '../../../shared/lib/counted.ts';
+import type { Smart } from '../../../shared/model/report/smart.ts';
+import { tryOrNull } from '../../../shared/runtime/failures.ts';
+
+/** For `--nocheck`. Both include the bit for an invalid command line, which smartctl otherwise sets alone. */
+export const powerStatuses = { asleep: 3, unknown: 5 } as const;
+
+/** Bit 3 is "DISK FAILING", and bit 4 a pre-failure attribute at its threshold. The higher ones are about the past. */
+const failingBits = 0b1_1000;
+
+interface Output {
+  readonly smartctl?: { exit_status?: number; messages?: { string: string }[] };
+  readonly smart_status?: { passed?: boolean; scsi?: { ie_string?: string } };
+  readonly ata_smart_attributes?: {
+    table?: { name: string; when_failed: string; raw: { string: string } }[];
+  };
+  readonly nvme_smart_health_information_log?: {
+    critical_warning?: number;
+    media_errors?: number;
+    percentage_used?: number;
+  };
+  readonly scsi_grown_defect_list?: number;
+}
+
+/** By name, because some vendors use the same IDs for other values. */
+const ataCounters: Readonly<Record<string, string>> = {
+  Reallocated_Sector_Ct: 'reallocated sector',
+  Current_Pending_Sector: 'pending sector',
+  Offline_Uncorrectable: 'uncorrectable sector',
+};
+
+/** By their bit in `critical_warning`. */
+const nvmeWarnings = [
+  'few spare blocks',
+  'temperature out of range',
+  'degraded reliability',
+  'read-only media',
+  'failed backup of its cache',
+] as const;
+
+export function parseSmart(text: string): Smart {
+  return tryOrNull(() => judge(JSON.parse(text))) ?? smartOf('unknown', ['smartctl printed no result']);
+}
+
+export function smartOf(health: Smart['health'], details: readonly string[] = []): Smart {
+  return { health, detail: details.join(', ').slice(0, 512) || null };
+}
+
+function judge(output: Output): Smart {
+  const { exit_status: status = 0, messages = [] } = output.smartctl ?? {};
+  if (status === powerStatuses.asleep) return smartOf('asleep');
+  if (status === powerStatuses.unknown) return smartOf('unknown', ['a check could wake the disk']);
+  const passed = output.smart_status?.passed;
+  const defects = [...ataDefects(output), ...nvmeDefects(output), ...scsiDefects(output)];
+  if (passed === false || (status & failingBits) !== 0) return smartOf('failing', defects);
+  if (defects.length > 0) return smartOf('warning', defects);
+  if (passed === true) return smartOf('passed');
+  return smartOf('unknown', [messages[0]?.string ?? 'SMART is unavailable or disabled']);
+}
+
+function ataDefects({ ata_smart_attributes: attributes }: Output): string[] {
+  return (attributes?.table ?? []).flatMap(({ name, when_failed: whenFailed, raw }) => {
+    const noun = ataCounters[name];
+    // The raw number can have further counters in its upper bytes.
+    const count = noun === undefined ? [] : ifAny(Number.parseInt(raw.string, 10), noun);
+    return count.length === 0 && whenFailed === 'now' ? `${name} at its threshold` : count;
+  });
+}
+
+function nvmeDefects({ nvme_smart_health_information_log: log = {} }: Output): string[] {
+  const { critical_warning: warnings = 0, media_errors: errors = 0, percentage_used: usedPercent = 0 } = log;
+  return [
+    ...nvmeWarnings.filter((_, bit) => (warnings & (1 << bit)) !== 0),
+    ...ifAny(errors, 'media error'),
+    ...(usedPercent >= 100 ? [`${usedPercent}% of its endurance used`] : []),
+  ];
+}
+
+function scsiDefects({ smart_status: status, scsi_grown_defect_list: defects = 0 }: Output): string[] {
+  const exception = status?.scsi?.ie_string;
+  return [...(exception === undefined ? [] : [exception]), ...ifAny(defects, 'grown defect')];
+}
+
+function ifAny(count: number, noun: string): string[] {
+  return count > 0 ? [counted(count, noun)] : [];
+}

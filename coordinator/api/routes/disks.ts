@@ -1,0 +1,102 @@
+// The disks of all servers. Adding a blank one changes the declaration, which is the permission to format it.
+import { Type } from 'typebox';
+import { DeclaredDisk } from '../../../shared/model/declared/declared-disks.ts';
+import { ServerName } from '../../../shared/model/names.ts';
+import { Strict } from '../../../shared/model/schema.ts';
+import { type DeclaredDisks, declareDisks, type WantedDisk } from '../../core/declared/declare-disks.ts';
+import type { Coordination } from '../../loop/coordination.ts';
+import type { DeclarationPreview } from '../../loop/declare-cluster.ts';
+import { RefusedError } from '../errors.ts';
+import { foundBy } from '../known-names.ts';
+import { type Api, askerOf, routesOf } from '../typed-instance.ts';
+import { viewDeclarationPreview } from '../views/declaration-view.ts';
+import { AddedDisksView, areDisksUnknown, DiskView, listedDisks, viewDisk } from '../views/disk-view.ts';
+import { nameKey, Page, pageQuery, paginate } from '../views/page.ts';
+
+const disks = Type.Array(
+  Strict({
+    server: ServerName,
+    device: Type.String({
+      minLength: 1,
+      maxLength: 256,
+      description: 'a path such as /dev/sdb, or a serial number',
+    }),
+    mount: Type.Optional(DeclaredDisk.properties.mount),
+  }),
+  { minItems: 1, maxItems: 256 },
+);
+
+export function addDiskRoutes(api: Api, coordination: Coordination): void {
+  const routes = routesOf(api, 'slots');
+
+  function declarationWith(wanted: readonly WantedDisk[]): DeclaredDisks {
+    const { state, cluster } = coordination.snapshot();
+    const answer = declareDisks(state, cluster, wanted);
+    if ('why' in answer) throw new RefusedError({ code: answer.code ?? 'conflict', reasons: [answer.why] });
+    return answer;
+  }
+
+  routes.get('/v1/disks', {
+    operationId: 'listDisks',
+    summary: 'List disks by server and device, with their use and SMART health',
+    querystring: Strict({ ...pageQuery, server: Type.Optional(ServerName) }),
+    response: {
+      200: Type.Object({
+        ...Page(DiskView).properties,
+        unknownServers: Type.Array(ServerName, { description: 'Servers that do not report their disks' }),
+      }),
+    },
+    isShared: true,
+    handler(request) {
+      const { query } = request;
+      const snapshot = coordination.snapshot();
+      const servers = snapshot.cluster.servers.filter(({ name, role }) =>
+        query.server === undefined ? role === 'server' : name === query.server,
+      );
+      const wanted = foundBy(request, snapshot, servers.flatMap(listedDisks));
+      const { items, next } = paginate(
+        wanted,
+        ({ server, disk }) => nameKey(server.name, disk.device),
+        query,
+      );
+      const unknownServers = servers.filter(areDisksUnknown).map(({ name }) => name);
+      return { items: items.map((item) => viewDisk(item, snapshot.cluster)), next, unknownServers };
+    },
+  });
+
+  routes.post('/v1/disks/preview', {
+    operationId: 'previewDisks',
+    summary: 'Preview adding blank disks as slots. Changes nothing',
+    body: Strict({ disks }),
+    response: { 200: AddedDisksView },
+    handler(request) {
+      request.isQuestion = true;
+      const { slots, ...edit } = declarationWith(request.body.disks);
+      return viewAccepted(coordination.previewDeclaration({ ...edit, remove: [] }), slots);
+    },
+  });
+
+  routes.post('/v1/disks', {
+    operationId: 'addDisks',
+    summary:
+      'Declare blank disks as slots, which formats and mounts them. With `shown`, only if the preview still has that hash',
+    body: Strict({ disks, shown: Type.Optional(Type.String({ maxLength: 64, 'x-kind': 'hash' })) }),
+    response: { 200: AddedDisksView },
+    handler(request) {
+      const { disks: wanted, ...consent } = request.body;
+      const { slots, ...edit } = declarationWith(wanted);
+      const view = viewAccepted(
+        coordination.declare({ ...edit, remove: [], ...consent }, askerOf(request)),
+        slots,
+      );
+      request.changes = view.changes.map(({ sentence }) => sentence);
+      return view;
+    },
+  });
+}
+
+function viewAccepted(preview: DeclarationPreview, slots: DeclaredDisks['slots']): AddedDisksView {
+  const reasons = preview.refusals.map(({ sentence }) => sentence);
+  if (reasons.length > 0) throw new RefusedError({ code: 'conflict', reasons });
+  return { ...viewDeclarationPreview(preview), slots };
+}

@@ -1,0 +1,78 @@
+// `mortar disk add`: declares blank disks, so that they are formatted, mounted and offered as slots.
+import { Option } from 'commander';
+import { MortarError } from '../../../shared/lib/errors.ts';
+import type { AddedDisksView } from '../../api/views/disk-view.ts';
+import type { SlotView } from '../../api/views/slot-view.ts';
+import { confirmRisks } from '../confirm-risks.ts';
+import type { MortarCommand } from '../mortar-command.ts';
+import type { Run } from '../run.ts';
+import { followDeclaration, newestFailures, renderDeclaration } from './apply.ts';
+import { addDiskList } from './disks.ts';
+
+interface AddOptions {
+  mount?: string;
+  dryRun?: true;
+  wait?: true;
+}
+
+const example = `
+Write a disk as SERVER:DEVICE or SERVER:SERIAL. Example:
+
+  mortar disk add gluster1:/dev/sdb gluster2:/dev/sdb gluster3:S3Z8NB0K`;
+
+export function addDiskCommand(program: MortarCommand): void {
+  const group = program.command('disk').description('Turn blank disks into slots');
+  addDiskList(group, 'list');
+  group
+    .apiCommand('add <disk...>', 'Format blank disks, and offer them as slots')
+    .option('--mount <path>', 'Mount point (default: the first free /bricks/diskN)')
+    .option('--dry-run', 'Show what would be formatted, and change nothing')
+    .option('--shown <hash>', 'Add only if the result matches this dry-run hash')
+    .option('--yes', 'Do not ask first')
+    .addOption(new Option('--wait', 'Wait until the disks are mounted').conflicts('dryRun'))
+    .addHelpText('after', example)
+    .apiAction(add);
+}
+
+async function add(run: Run, words: string[], { mount, dryRun, wait }: AddOptions): Promise<void> {
+  const disks = words.map((word) => ({ ...readDisk(word), mount }));
+  const preview = await run.client.send<AddedDisksView>('POST', '/v1/disks/preview', { disks });
+  if (dryRun)
+    return run.show(
+      preview,
+      () =>
+        `${renderDeclaration(preview)}To do exactly this, replace --dry-run with --shown ${preview.hash}\n`,
+    );
+  let isShown = false;
+  const shown = await confirmRisks(run, async () => {
+    run.terminal.complain(renderDeclaration({ ...preview, risks: [] }));
+    isShown = true;
+    return preview;
+  }, ['disk-formatted']);
+  const before = wait ? await newestFailures(run) : [];
+  const added = await run.client.send<AddedDisksView>('POST', '/v1/disks', { disks, shown });
+  run.show(
+    added,
+    () =>
+      `${isShown ? '' : renderDeclaration(added)}Declared. If you keep a cluster.toml, update it: mortar export\n`,
+  );
+  if (wait) await followDeclaration(run, before, () => findUnmounted(run, added));
+}
+
+function readDisk(word: string): { server: string; device: string } {
+  const [, server, device] = /^([^/:]+):(.+)$/.exec(word.trim()) ?? [];
+  if (server !== undefined && device !== undefined) return { server, device };
+  throw new MortarError(
+    'bad-input',
+    `invalid disk "${word}": expected SERVER:DEVICE, such as gluster1:/dev/sdb (see 'mortar disks')`,
+  );
+}
+
+async function findUnmounted({ client }: Run, { slots }: AddedDisksView): Promise<{ sentence: string }[]> {
+  const offered = await client.list<SlotView>('/v1/slots');
+  return slots.flatMap(({ server, path }) => {
+    const slot = offered.find((each) => each.server === server && each.path === path);
+    if (slot?.disk?.state === 'mounted' && slot.problem === null) return [];
+    return { sentence: `${server}:${path}: ${(slot?.problem ?? slot?.disk)?.sentence ?? 'not offered yet'}` };
+  });
+}

@@ -1,0 +1,70 @@
+// When disks are asked for their health, and which results are kept.
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { createSmartHealth } from '../../../../agent/privileged/root-observers/smart-health.ts';
+import { hourMs } from '../../../../shared/lib/time.ts';
+import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
+import { seenDisk } from '../../../support/clusters/seen-disks.ts';
+import { recordLog } from '../../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
+
+/** smartctl exits with each of `statuses` in turn. */
+function setUp(statuses: number[], { power = 'active', isInstalled = true } = {}) {
+  const root = mkdtempSync(join(tmpdir(), 'mortar-smart-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  mkdirSync(join(root, 'block/sda/device/power'), { recursive: true });
+  writeFileSync(join(root, 'block/sda/device/vendor'), 'ATA     \n');
+  writeFileSync(join(root, 'block/sda/device/power/runtime_status'), `${power}\n`);
+  const clock = createManualClock();
+  const commands: string[] = [];
+  const withSmart = createSmartHealth({
+    clock,
+    log: recordLog().log,
+    sysDirectory: root,
+    filesystem: {
+      ...systemFilesystem,
+      lstat: () => systemFilesystem.lstat(isInstalled ? root : join(root, 'missing')),
+    },
+    async runCommand({ args }) {
+      commands.push(args.join(' '));
+      const stdout = JSON.stringify({ smartctl: { exit_status: statuses.shift() } });
+      return { code: 0, signal: null, stdout, stderr: '', isTimedOut: false, durationMs: 0 };
+    },
+  });
+  const health = async (serial = 'A') =>
+    (await withSmart([seenDisk('sda', { serials: [serial] }), seenDisk('dm-0'), seenDisk('loop0')]))[0]?.smart
+      ?.health;
+  return { clock, commands, health };
+}
+
+test('a disk is asked once an hour, and keeps failing while it sleeps or does not answer', async () => {
+  const { clock, commands, health } = setUp([8, 3, 2]);
+  for (const count of [1, 2, 3]) {
+    await health();
+    await expect.poll(() => commands.length).toBe(count);
+    await expect.poll(() => health()).toBe('failing');
+    expect(commands).toHaveLength(count);
+    await clock.advance(hourMs);
+  }
+  expect(commands[0]).toMatch(
+    /CAP_SYS_RAWIO .*DeviceAllow=\/dev\/sda .*--nocheck=standby,3,5 .* sat \/dev\/sda$/,
+  );
+});
+
+test('a new disk does not inherit the result of the old one', async () => {
+  const { health } = setUp([8, 3]);
+  await expect.poll(() => health()).toBe('failing');
+  await expect.poll(() => health('B')).toBe('asleep');
+});
+
+test.each([
+  ['for a suspended disk', { power: 'suspended' }, 'asleep'],
+  ['without smartctl', { isInstalled: false }, undefined],
+])('no program starts %s', async (_, host, expected) => {
+  const { commands, health } = setUp([], host);
+  await health();
+  await expect.poll(() => health()).toBe(expected);
+  expect(commands).toEqual([]);
+});

@@ -1,0 +1,31 @@
+// Disks in the inventory of a server.
+import type { AbsolutePath } from '../../../shared/model/names.ts';
+import type { SeenDisk } from '../../../shared/model/report/disk.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
+import { GiB, morning } from './cluster-builder.ts';
+
+/** Blank, unless it has a `mountPoint`. */
+export function seenDisk(name: string, other: Partial<SeenDisk> = {}, mountPoint?: string): SeenDisk {
+  const device = `/dev/${name}` as AbsolutePath;
+  const content =
+    mountPoint === undefined
+      ? { isBlank: true, sentence: `${device} is blank`, mountPoints: [] }
+      : {
+          isBlank: false,
+          sentence: `${device} is mounted on ${mountPoint}`,
+          mountPoints: [mountPoint as AbsolutePath],
+        };
+  return { device, links: [], sizeBytes: 100 * GiB, serials: [`WD-${name}`], ...content, ...other };
+}
+
+/** Other servers report no inventory. */
+export function reportingDisks(byServer: Readonly<Record<string, SeenDisk[]>>): (report: Report) => Report {
+  return (report) => {
+    const { inventory: _, ...sections } = report.sections;
+    const value = byServer[report.server];
+    return {
+      ...report,
+      sections: { ...sections, ...(value && { inventory: { kind: 'seen', seenAt: morning, value } }) },
+    };
+  };
+}
