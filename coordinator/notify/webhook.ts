@@ -1,9 +1,11 @@
 // Sends notifications as HTTP requests, signed as in the Standard Webhooks specification. Receivers can verify them with any library for
 // it, and detect a repeated one by its ID.
 import { createHmac } from 'node:crypto';
+import type { IncomingMessage } from 'node:http';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { version } from '../../shared/lib/version.ts';
 import type { Notification } from '../../shared/model/findings/notification.ts';
+import { sendRequest } from '../outbound/send-request.ts';
 import { chatMessageFor } from './chat-message.ts';
 import type { Target } from './delivery-queue.ts';
 import type { WebhookConfig } from './notify-config.ts';
@@ -47,25 +49,21 @@ export function createWebhook(
       };
       const signal = AbortSignal.timeout(timeoutMs);
       try {
-        // Do not follow redirects: the operator has not configured their targets.
-        const response = await fetch(url, { method: 'POST', headers, body, signal, redirect: 'manual' });
-        if (response.ok) {
+        const response = await sendRequest({ url: place, method: 'POST', headers, body, signal });
+        const { statusCode: status = 0 } = response;
+        if (status >= 200 && status < 300) {
           // The receiver has the notification, even if the rest of its response is cut off.
-          await response.body?.cancel().catch(() => {});
+          response.destroy();
           return null;
         }
-        const retryAfter = response.headers.get('retry-after');
-        const answer = { status: response.status, retryAfter, text: await beginningOf(response) };
+        const retryAfter = response.headers['retry-after'] ?? null;
+        const answer = { status, retryAfter, text: await beginningOf(response) };
         throw webhookRefusal(answer, place, Date.now());
       } catch (error) {
         if (signal.aborted)
           throw new MortarError('command-timed-out', `did not answer within ${timeoutMs / 1000}s`);
         if (error instanceof MortarError) throw error;
-        // Leave out the outermost error, which may contain the whole URL.
-        throw new MortarError(
-          'command-failed',
-          `cannot be reached: ${describeError((error as Error).cause)}`,
-        );
+        throw new MortarError('command-failed', `cannot be reached: ${describeError(error)}`);
       }
     },
   };
@@ -97,9 +95,7 @@ function keyIn(secret = ''): Buffer | null {
   return /^[A-Za-z0-9+/]+=*$/.test(text) && key.length >= 24 ? key : null;
 }
 
-async function beginningOf(response: Response): Promise<string> {
-  const reader = response.body?.getReader();
-  const first = await reader?.read();
-  await reader?.cancel();
-  return Buffer.from(first?.value ?? []).toString('utf8');
+async function beginningOf(response: IncomingMessage): Promise<string> {
+  for await (const chunk of response) return String(chunk);
+  return '';
 }

@@ -1,7 +1,8 @@
 // The one way out for the HTTP requests of the coordinator: directly, or through the proxy of its environment. Redirects are not followed,
 // because secrets would be sent to an address that nobody has configured.
 import { addAbortListener } from 'node:events';
-import type { IncomingMessage } from 'node:http';
+import type { Agent, IncomingMessage } from 'node:http';
+import type { Duplex } from 'node:stream';
 import { authorities } from '../../shared/runtime/connect-securely.ts';
 import { chooseProxy } from './choose-proxy.ts';
 
@@ -24,9 +25,6 @@ export interface OutboundRequest {
   readonly signal: AbortSignal;
 }
 
-/** A signal does not reach the connection to a proxy until the tunnel is open, so that has a limit of its own. */
-const tunnelLimitMs = 30_000;
-
 /**
  * Resolves when the response begins, whatever its status is. Rejects as `chooseProxy` throws, or with an error that has the `code` of the
  * connection's. No error contains the path of the URL or the credentials for the proxy.
@@ -45,22 +43,36 @@ export async function sendRequest(request: OutboundRequest): Promise<IncomingMes
   }
 }
 
-function send(
+async function send(
   { url, method, headers, body, tls, signal }: OutboundRequest,
   proxy: string | undefined,
 ): Promise<IncomingMessage> {
   const isSecure = url.protocol === 'https:';
   const client = isSecure ? process.getBuiltinModule('node:https') : process.getBuiltinModule('node:http');
+  const agent: Agent = new client.Agent({ proxyEnv: { http_proxy: proxy, https_proxy: proxy } });
+  // Until a tunnel is open, its socket is not the request's: Node closes it neither on the signal nor when the proxy refuses.
+  let socket: Duplex | null | undefined;
+  const connect = agent.createConnection.bind(agent);
+  agent.createConnection = (...parameters) => {
+    socket = connect(...parameters);
+    return socket;
+  };
   const options = {
     method,
     signal,
     headers: { ...headers, 'content-length': Buffer.byteLength(body) },
-    agent: new client.Agent({ proxyEnv: { http_proxy: proxy, https_proxy: proxy } }),
-    timeout: tunnelLimitMs,
+    agent,
     ...(isSecure && { ...tls, ca: tls?.ca ?? authorities() }),
   };
   const { promise, resolve, reject } = Promise.withResolvers<IncomingMessage>();
   client.request(url, options, resolve).on('error', reject).end(body);
   const listener = addAbortListener(signal, () => reject(new Error('aborted', { cause: signal.reason })));
-  return promise.finally(() => listener[Symbol.dispose]());
+  try {
+    return await promise;
+  } catch (error) {
+    socket?.destroy();
+    throw error;
+  } finally {
+    listener[Symbol.dispose]();
+  }
 }

@@ -113,11 +113,7 @@ const refusals: [what: string, answer: RequestListener, problem: RegExp][] = [
     (_, response) => void response.writeHead(307, { location: `${origin}/elsewhere` }).end(),
     /^answered with status 307$/,
   ],
-  [
-    'nothing, and hangs up',
-    (_, response) => void response.destroy(),
-    /^cannot be reached: other side closed/,
-  ],
+  ['nothing, and hangs up', (_, response) => void response.destroy(), /^cannot be reached: socket hang up/],
 ];
 test.each(refusals)('a receiver that says %s has not taken it', async (_, listener, problem) => {
   answer = listener;

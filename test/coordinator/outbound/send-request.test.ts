@@ -3,16 +3,20 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type RequestListener, type Server } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
-import type { AddressInfo } from 'node:net';
+import { type AddressInfo, connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pipeline } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { ownCertificate } from '../../../coordinator/certificate.ts';
 import { createExternalProvider } from '../../../coordinator/disks/external-program.ts';
+import { requestJson } from '../../../coordinator/disks/openstack/request-json.ts';
+import { createWebhook } from '../../../coordinator/notify/webhook.ts';
 import { type OutboundRequest, sendRequest } from '../../../coordinator/outbound/send-request.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
 import { runCommand } from '../../../shared/runtime/run-command.ts';
+import { everything, sampleNotification } from '../notify/sample-notification.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'mortar-proxy-'));
 const { certificatePem: cert, keyPem: key } = await ownCertificate(directory, ['cloud.example']);
@@ -20,6 +24,9 @@ afterAll(() => rmSync(directory, { recursive: true }));
 
 const echo: RequestListener = async (request, response) =>
   void response.end(`${request.url} ${await text(request)}`);
+const origin = createSecureServer({ cert, key }, echo);
+await once(origin.listen(0, '127.0.0.1'), 'listening');
+afterAll(() => void origin.close());
 
 /** Starts a proxy for the password "s3/cret", and names it in the environment with `password`. */
 async function useProxy(password = 's3%2Fcret'): Promise<{ proxy: Server; host: string }> {
@@ -29,9 +36,8 @@ async function useProxy(password = 's3%2Fcret'): Promise<{ proxy: Server; host: 
     isKnown(request) ? echo(request, response) : response.writeHead(407).end(),
   );
   proxy.on('connect', (request, socket) => {
-    socket.allowHalfOpen = false;
     socket.write(`HTTP/1.1 ${isKnown(request) ? '200 OK' : '407 Proxy Authentication Required'}\r\n\r\n`);
-    createSecureServer({ cert, key }, echo).emit('connection', socket);
+    pipeline(socket, connect((origin.address() as AddressInfo).port, '127.0.0.1'), socket, () => {});
   });
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
   const host = `127.0.0.1:${(proxy.address() as AddressInfo).port}`;
@@ -57,6 +63,17 @@ test.each([
 ])('%s is reached through the proxy', async (url, answer) => {
   await useProxy();
   expect(await text(await post(url))).toBe(answer);
+});
+
+test('webhooks and OpenStack use the proxy', async () => {
+  const { proxy } = await useProxy();
+  const seen: unknown[] = [];
+  proxy.on('request', ({ url }) => seen.push(url));
+  const url = 'http://cloud.example/';
+  await createWebhook('chat', { url, format: 'data', ...everything }, null).deliver(sampleNotification);
+  const { signal } = new AbortController();
+  await requestJson({ url: new URL(url), method: 'GET', ca: null, timeoutMs: 60_000, signal });
+  expect(seen).toEqual([url, url]);
 });
 
 test('a host in no_proxy is reached directly, and does not get the password', async () => {
@@ -85,6 +102,7 @@ test('the signal ends the wait for a silent proxy', async () => {
   const [, socket] = await once(proxy.removeAllListeners('connect'), 'connect');
   stopping.abort(new Error('stopped'));
   expect(await request).toMatch(/stopped$/);
+  await once(socket.resume(), 'end');
   socket.destroy();
 });
 
