@@ -9,6 +9,7 @@ import { type ApiOptions, buildApi } from './build-api.ts';
 import { recogniseByToken, recogniseLocal } from './callers.ts';
 import type { DashboardFile } from './dashboard-files.ts';
 import { listen, listenOnSocket } from './listen.ts';
+import { allowPlainOnLoopback, listenOnLoopback } from './loopback.ts';
 import { followCertificate, type PortCertificate, portCertificate, portUrl } from './port-certificate.ts';
 
 export interface ApiEdges extends Pick<ApiOptions, 'coordination' | 'log' | 'exposeProcess'> {
@@ -52,7 +53,10 @@ export async function openApi(config: CoordinatorConfig['http'], edges: ApiEdges
     ...(certificate && { certificate }),
   });
   stack.defer('the API', () => api.close());
+  // The loopback stays as it is without `host`: only [http.tls] makes it require TLS.
+  if (api.server instanceof Server && config.tls === undefined) allowPlainOnLoopback(api.server);
   await listen(api, config);
+  stack.defer('the API on the loopback', await listenOnLoopback(api, log));
   if (certificate !== null && config.tls !== undefined) {
     edges.onCertificate(isUsable ? certificate.certificatePem : null);
     const following = followCertificate({
