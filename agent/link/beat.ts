@@ -9,6 +9,7 @@ import { seen } from '../../shared/model/report/section.ts';
 import { tryOrNull } from '../../shared/runtime/failures.ts';
 import type { Space } from '../observe/files.ts';
 import { holdersOf } from '../observe/filesystems.ts';
+import { createLoadMeter } from '../observe/load/load-meter.ts';
 import type { Sources } from '../observe/observer.ts';
 import { createBrickWatch } from './brick-watch.ts';
 import type { Origin } from './origin.ts';
@@ -21,6 +22,8 @@ export interface BeatEdges extends Sources {
 const answerLimitMs = 500;
 /** A filesystem whose numbers did not change is only measured in every fifth beat, which saves most of the work on a server with many disks. */
 const restingBeats = 4;
+/** The load is measured as often as Prometheus usually scrapes. */
+const beatsPerLoad = 15;
 
 /** Returns a function that takes the next beat. Values that cannot be read are omitted, because unknown is neither zero nor down. */
 export function createBeats(edges: BeatEdges): () => Promise<Beat> {
@@ -29,6 +32,8 @@ export function createBeats(edges: BeatEdges): () => Promise<Beat> {
   const answered = <T>(key: string, call: () => Promise<T>): Promise<T | null> =>
     oneAtATime.run(key, answerLimitMs, call).catch(() => null);
   const watchBricks = createBrickWatch(files, answered);
+  const measureLoad = createLoadMeter(edges);
+  let taken = 0;
   /** By mount point and device, with the number of beats for which the last numbers are repeated. */
   let known = new Map<string, { readonly space: Space; readonly beats: number }>();
 
@@ -72,7 +77,8 @@ export function createBeats(edges: BeatEdges): () => Promise<Beat> {
       measureFilesystems(),
       watchBricks(seen(sections().bricks) ?? []),
     ]);
-    return { ...origin(), filesystems, bricks };
+    const load = ++taken % beatsPerLoad === 0 ? measureLoad() : null;
+    return { ...origin(), filesystems, bricks, ...(load && { load }) };
   };
 }
 

@@ -34,6 +34,7 @@ import { addFindingRoutes } from './routes/findings.ts';
 import { addForecastRoutes } from './routes/forecasts.ts';
 import { addHealRoutes } from './routes/heals.ts';
 import { addHealthRoutes } from './routes/health.ts';
+import { addIostatRoutes } from './routes/iostat.ts';
 import { addJoiningRoutes } from './routes/joining.ts';
 import { addJournalRoutes } from './routes/journal.ts';
 import { addMaintenanceRoutes } from './routes/maintenance.ts';
@@ -86,6 +87,7 @@ const routes = [
   addSnapshotRoutes,
   addHealRoutes,
   addUsageRoutes,
+  addIostatRoutes,
   addVolumeRoutes,
   addShareRoutes,
   addForecastRoutes,

@@ -32,6 +32,8 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   listBricks: 'viewer',
   listMounts: 'viewer',
   getUsage: 'viewer',
+  getIostat: 'viewer',
+  getIostatHistory: 'viewer',
   listRisks: 'viewer',
   listSnapshots: 'viewer',
   getSnapshots: 'viewer',

@@ -10,6 +10,7 @@ import type { Share } from '../../shared/model/share/share.ts';
 import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
 import { type Chore, subjectOf } from '../core/cluster/chore.ts';
 import type { ServerState } from '../core/cluster/cluster.ts';
+import { withLoad } from '../core/cluster/host-load.ts';
 import { withRecords } from '../core/cluster/plan-index.ts';
 import { mergeView, type SeenView } from '../core/cluster/seen-view.ts';
 import { type CarriedOver, type Reconciliation, returnWindowMs, type State } from '../core/cluster/state.ts';
@@ -39,7 +40,7 @@ const lateMs = 10_000;
 
 type Stored = 'epoch' | 'policies' | 'intent' | 'declaration' | 'configurations' | 'plans' | 'outcomes';
 
-interface Start extends Pick<State, Stored | 'providedDisks'> {
+interface Start extends Pick<State, Stored | 'providedDisks' | 'loads'> {
   /** Orders of an earlier process without a known end. */
   outbox: readonly Order[];
   reports: readonly StoredReport[];
@@ -60,6 +61,7 @@ export function createLiveState(start: Start) {
   let epoch = start.epoch;
   const servers = new Map<ServerName, ServerState>();
   const views = new Map<ServerName, SeenView>();
+  const loads = new Map(start.loads);
   const retiredRuns = new Map<ServerName, Map<string, number>>();
   const policies = new Map(start.policies);
   let plans: State['plans'] = new Map(start.plans);
@@ -151,6 +153,7 @@ export function createLiveState(start: Start) {
       steadySince: start.steadySince(),
       servers,
       views,
+      loads,
       policies,
       intent,
       declaration,
@@ -194,7 +197,7 @@ export function createLiveState(start: Start) {
       return true;
     },
     /** Stores a beat. Returns false if it is old, `unknown` if no report of that run has arrived since the start. */
-    takeBeat(beat: Beat, now: number): boolean | 'unknown' {
+    takeBeat({ load, ...beat }: Beat, now: number): boolean | 'unknown' {
       const known = servers.get(beat.server);
       if (known === undefined) return isOfForgotten(beat, now) ? false : 'unknown';
       if (known.report.run !== beat.run) {
@@ -202,6 +205,7 @@ export function createLiveState(start: Start) {
       }
       if (recalled.has(beat.server)) return 'unknown';
       if (known.beat !== null && beat.sequence <= known.beat.sequence) return false;
+      if (load !== undefined) loads.set(beat.server, withLoad(loads.get(beat.server), load, now));
       const valid = resizes.inBeat(beat);
       const shared = known.beat === null ? valid : internBeat(valid, known.beat);
       servers.set(beat.server, { ...known, beat: shared, beatAt: now });
@@ -235,6 +239,7 @@ export function createLiveState(start: Start) {
       if (run !== undefined) forgotten.set(server, { run, at: now });
       servers.delete(server);
       views.delete(server);
+      loads.delete(server);
       retiredRuns.delete(server);
       returnedRuns.delete(server);
       recalled.delete(server);

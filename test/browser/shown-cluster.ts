@@ -14,6 +14,7 @@ import { declare } from '../support/clusters/declare.ts';
 import { declaring } from '../support/clusters/declaring.ts';
 import { historyOf } from '../support/clusters/history-of.ts';
 import { withWorkers } from '../support/reports/geo-replicated.ts';
+import { loaded, working } from '../support/reports/loaded-state.ts';
 import { meshViews, unreachable } from '../support/reports/mesh-views.ts';
 
 const sizeGiB = 8_000;
@@ -134,9 +135,15 @@ export function shownState({ isCut = false } = {}): State {
     isCut && from === 'gluster2' && to === 'gluster6' ? unreachable() : {},
   );
   const histories = new Map(shownHistories.map(({ key, samples }) => [key, historyOf(samples)]));
-  return buildState(spec, {
+  const state = buildState(spec, {
     policies: { films: { mode: 'plan' }, archive: { mode: 'off' } },
     change: (report) => replicating(reportDeclared(report)),
     rest: { views, histories, shares, ...declared.rest },
+  });
+  const wave = (server: string, minute: number) => 2 + Math.sin(minute / 6 + names.indexOf(server));
+  return loaded(state, {
+    minutes: 45,
+    disk: (...at) => working(30 * wave(...at), 2 * wave(...at), 20 * wave(...at), 1),
+    process: (server, minute) => ({ cpuPercent: 9 * wave(server, minute) }),
   });
 }

@@ -20,6 +20,7 @@ interface Socket {
 }
 
 interface Client {
+  readonly pid: number;
   readonly mountPoint: string;
   readonly volume: string | undefined;
   readonly sockets: readonly Socket[];
@@ -65,7 +66,7 @@ async function surveyClients(procDirectory: string, mountPoints: ReadonlySet<str
   const ends = parseRemoteEnds(await readSocketTables(procDirectory), inodes);
   const connections = new Map<string, MountConnections>();
   const sockets: Socket[] = [];
-  for (const { mountPoint, sockets: own } of clients.toReversed()) {
+  for (const { pid, mountPoint, sockets: own } of clients.toReversed()) {
     const connected = own.flatMap((socket) => {
       const end = ends.get(socket.inode);
       return end === undefined ? [] : { ...socket, ...end };
@@ -76,7 +77,7 @@ async function surveyClients(procDirectory: string, mountPoints: ReadonlySet<str
     const found = { glusterd: glusterd?.address ?? null, brick: brick.address };
     const newest = connections.get(mountPoint);
     const earlier = [found, ...(newest?.earlier ?? [])].slice(0, mostEarlierClients);
-    connections.set(mountPoint, newest === undefined ? found : { ...newest, earlier });
+    connections.set(mountPoint, newest === undefined ? { ...found, pid } : { ...newest, earlier });
     sockets.push(brick, ...(glusterd === undefined ? [] : [glusterd]));
   }
   return { connections, sockets, isComplete: sockets.length === 2 * clients.length };
@@ -95,7 +96,7 @@ async function findClients(procDirectory: string, mountPoints: ReadonlySet<strin
       return inode === null ? [] : { link, inode };
     });
     const volume = /--volfile-id[=\0]\/?([\w-]+)/.exec(commandLine)?.[1];
-    clients.push({ mountPoint, volume, sockets });
+    clients.push({ pid, mountPoint, volume, sockets });
   }
   const volumes = new Map(clients.map(({ mountPoint, volume }) => [mountPoint, volume]));
   return clients.filter(({ mountPoint, volume }) => volume === volumes.get(mountPoint));

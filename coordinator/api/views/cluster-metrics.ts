@@ -1,4 +1,4 @@
-// Prometheus metrics of the cluster, PURE. Labels are only servers, thin pools, slots, bricks, subvolumes, volumes and open plans, never texts, times
+// Prometheus metrics of the cluster, PURE. Labels only name objects, such as servers, bricks and open plans, never texts, times
 // or users. This limits the number of series.
 import type { Notified } from '../../../shared/model/findings/notification.ts';
 import { reaches } from '../../../shared/model/mesh/view.ts';
@@ -16,12 +16,13 @@ import { openPlans } from '../../core/cluster/plan-index.ts';
 import { conditionOf } from '../../core/health/volume-condition.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
+import { exposeGauges, type Gauge, info, seconds } from './expose-gauges.ts';
 import { viewForecast } from './forecast-view.ts';
 import { viewHealth } from './health-view.ts';
+import { exposeLoad } from './load-metrics.ts';
+import { exposeReplicas } from './replica-metrics.ts';
+import { exposeShares } from './share-metrics.ts';
 import { type ThinPoolView, viewThinPools } from './thin-pool-view.ts';
-
-const seconds = (ms: number | null): number | null => (ms === null ? null : ms / 1000);
-const info = (help: string): Gauge<unknown> => [`${help}; always 1`, () => 1];
 
 const serverGauges: Record<string, Gauge<ClusterServer>> = {
   mortar_server_fresh: ['Whether the server is online, with recent data', ({ isFresh }) => isFresh],
@@ -174,6 +175,12 @@ export function* exposeCluster(snapshot: Snapshot): Generator<string> {
     brickGauges,
   );
   yield exposeGauges(subvolumes, ofSubvolume, subvolumeGauges);
+  // Another label on the series above would interrupt their history, and break the joins of users.
+  yield exposeGauges(subvolumes, (each) => ({ ...ofSubvolume(each), number: each[1].index + 1 }), {
+    mortar_subvolume_info: info(
+      'The label subvolume counts from 0 like GlusterFS, and number from 1 like commands and findings',
+    ),
+  });
   yield exposeGauges(forecasts, ({ labels }) => labels, {
     mortar_subvolume_full_timestamp_seconds: [
       'Forecast time when it will be full: earliest (early), most likely (likely), latest (late)',
@@ -196,54 +203,13 @@ export function* exposeCluster(snapshot: Snapshot): Generator<string> {
     ({ plan, status }) => ({ plan: plan.id, goal: plan.goal.kind, status }),
     planGauges,
   );
+  yield exposeShares(snapshot);
+  yield* exposeReplicas(cluster);
+  yield* exposeLoad(snapshot);
   yield exposeGauges(reaches, (reach) => ({ reach }), {
     mortar_mesh_paths: [
       'Probes between servers, by their last result',
       (reach) => readings.filter((reading) => reading.reach === reach).length,
     ],
   });
-}
-
-type Labels = Readonly<Record<string, string | number>>;
-
-/**
- * The help text, and a function for the value of an item. An unknown value is null and has no series, because 0 would look like a real
- * value.
- */
-export type Gauge<T> = readonly [help: string, numberOf: (item: T) => number | boolean | null];
-
-/**
- * Writes each of `gauges` for each item, with the labels of the item, in the Prometheus text format. The series come directly from the
- * current values, so deleted objects have none, and 100,000 series take a fraction of a second. The keys are metric names; one that ends in `_total` is a counter. If
- * items have the same labels, only the first one is written.
- */
-function exposeGauges<T>(
-  items: readonly T[],
-  labelsOf: (item: T) => Labels,
-  gauges: Readonly<Record<string, Gauge<T>>>,
-): string {
-  const series = new Map<string, T>();
-  for (const item of items) {
-    const labels = writeLabels(labelsOf(item));
-    if (!series.has(labels)) series.set(labels, item);
-  }
-  let text = '';
-  for (const [name, [help, numberOf]] of Object.entries(gauges)) {
-    text += `# HELP ${name} ${help}\n# TYPE ${name} ${name.endsWith('_total') ? 'counter' : 'gauge'}\n`;
-    for (const [labels, item] of series) {
-      const value = numberOf(item);
-      if (value !== null) text += `${name}${labels} ${Number(value)}\n`;
-    }
-  }
-  return text;
-}
-
-function writeLabels(labels: Labels): string {
-  const pairs = Object.entries(labels).map(([name, value]) => `${name}="${escapeText(String(value))}"`);
-  return pairs.length === 0 ? '' : `{${pairs.join(',')}}`;
-}
-
-/** Paths may contain any character. */
-function escapeText(text: string): string {
-  return /["\\\n]/.test(text) ? text.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n') : text;
 }

@@ -22,6 +22,7 @@ import type { Chores } from './chore.ts';
 import type { ServerState } from './cluster.ts';
 import type { GrowthConclusion } from './conclusion.ts';
 import type { DiskSupply } from './disk-supply.ts';
+import type { HostLoads } from './host-load.ts';
 import type { OwnCondition } from './own-condition.ts';
 import type { SeenView } from './seen-view.ts';
 import type { SubvolumeKey } from './subvolume-key.ts';
@@ -80,6 +81,8 @@ export interface State {
    * immutable, and so is the map. Nothing is added while the space of a subvolume is unknown.
    */
   readonly histories: ReadonlyMap<SubvolumeKey, History>;
+  /** The load of disks and processes. It is not saved. */
+  readonly loads?: HostLoads;
   /** How often an earlier run of an agent has sent messages after a newer one, and when last. */
   readonly returnedRuns: ReadonlyMap<ServerName, { readonly count: number; readonly at: number }>;
   /** Messages that the coordinator itself has dropped recently. */

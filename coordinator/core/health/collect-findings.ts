@@ -18,6 +18,7 @@ import { glusterFindings } from './gluster-findings.ts';
 import { hazardFindings } from './hazard-findings.ts';
 import { holdRemovals } from './hold-removals.ts';
 import { makeFinding, sortFindings } from './make-finding.ts';
+import { memoryFindings } from './memory-findings.ts';
 import { clientFindings } from './mount-findings.ts';
 import { firewallFindings, nameFindings, withMesh } from './network-findings.ts';
 import { optionFindings } from './option-findings.ts';
@@ -28,6 +29,7 @@ import { redundancyFindings } from './redundancy-findings.ts';
 import { replicationFindings } from './replication-findings.ts';
 import { reportFindings } from './report-findings.ts';
 import { serverFindings } from './server-findings.ts';
+import { slowDiskFindings } from './slow-disk-findings.ts';
 import { smartFindings } from './smart-findings.ts';
 import { snapshotFindings } from './snapshot-findings.ts';
 import { systemDiskFindings } from './system-disk-findings.ts';
@@ -55,6 +57,8 @@ export function collectFindings(
     ...diskFindings(state, cluster),
     ...deadDiskFindings(cluster),
     ...smartFindings(cluster),
+    ...slowDiskFindings(state, cluster),
+    ...memoryFindings(state, cluster),
     ...systemDiskFindings(cluster),
     ...thinPoolFindings(state, cluster),
     ...diskSupplyFindings(state, cluster),

@@ -18,6 +18,8 @@ import type { ForecastView, HistoryView } from '../../api/views/forecast-view.ts
 import type { HazardView } from '../../api/views/hazard-view.ts';
 import type { HealView } from '../../api/views/heal-view.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
+import type { IostatHistoryView } from '../../api/views/iostat-history-view.ts';
+import type { IostatView } from '../../api/views/iostat-view.ts';
 import type { JoinTokenView } from '../../api/views/join-token-view.ts';
 import type { JournalView } from '../../api/views/journal-view.ts';
 import type { MaintenanceView } from '../../api/views/maintenance-view.ts';
@@ -91,6 +93,14 @@ export const questions = {
   usage: (name: string) => ({
     ...question<UsageView>(`/v1/volumes/${encode(name)}/usage`, {}, ['volumes']),
     restMs: 10_000,
+  }),
+  iostat: (filters: Filters) => ({
+    ...question<IostatView>('/v1/iostat', filters, ['servers']),
+    restMs: 10_000,
+  }),
+  iostatHistory: (filters: Filters) => ({
+    ...question<IostatHistoryView>('/v1/iostat/history', filters, ['servers']),
+    restMs: 30_000,
   }),
   heals: (volume: string) => ({
     ...question<{ items: readonly HealView[] }>('/v1/heals', { volume }, ['volumes']),

@@ -16,6 +16,7 @@ import { ServerState } from '../components/elements/state-badges.tsx';
 import { Table } from '../components/elements/table.tsx';
 import { Path } from '../components/elements/text.tsx';
 import { FindingCard } from '../components/findings/finding-card.tsx';
+import { Performance } from '../components/load/performance.tsx';
 import { DiskList } from '../components/servers/disk-list.tsx';
 import { ServerChanges } from '../components/servers/server-changes.tsx';
 import { SlotTable } from '../components/servers/slot-table.tsx';
@@ -53,6 +54,7 @@ export function ServerScreen({ name }: { name: string }) {
           {server.role === 'server' && <Holdings server={server} />}
           {server.role === 'server' && <ServerChanges server={server} />}
           <Mounts name={name} />
+          <Performance of={{ server: name }} />
           <CollectionErrors sections={server.sections} at={at} />
         </>
       )}

@@ -9,6 +9,7 @@ import { Answered } from '../components/elements/answered.tsx';
 import { Section, Title } from '../components/elements/headings.tsx';
 import { ConditionBadge, DecisionBadge } from '../components/elements/state-badges.tsx';
 import { Reasons, Sentence } from '../components/elements/text.tsx';
+import { Performance } from '../components/load/performance.tsx';
 import { Candidates } from '../components/plans/candidates.tsx';
 import { PlanActions } from '../components/plans/plan-actions.tsx';
 import { JobFacts } from '../components/plans/progress.tsx';
@@ -50,6 +51,7 @@ export function VolumeScreen({ name }: { name: string }) {
           <Section title="Subvolumes" aside={<small>fullest first</small>}>
             <SubvolumeTable subvolumes={volume.subvolumes} />
           </Section>
+          <Performance of={{ volume: name }} />
           <Usage volume={name} />
           <Snapshots volume={name} />
           <Hazards volume={name} />

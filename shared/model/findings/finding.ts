@@ -10,6 +10,7 @@ import { aboutCoordinator } from './catalogue/coordinator.ts';
 import { aboutDisks } from './catalogue/disks.ts';
 import { aboutGateways } from './catalogue/gateways.ts';
 import { aboutIpv6 } from './catalogue/ipv6.ts';
+import { aboutLoad } from './catalogue/load.ts';
 import { aboutMounts } from './catalogue/mounts.ts';
 import { aboutNetwork } from './catalogue/network.ts';
 import { aboutReplication } from './catalogue/replication.ts';
@@ -23,6 +24,7 @@ export const findingCatalogue = {
   ...aboutIpv6,
   ...aboutBricks,
   ...aboutDisks,
+  ...aboutLoad,
   ...aboutVolumes,
   ...aboutReplication,
   ...aboutConfiguration,

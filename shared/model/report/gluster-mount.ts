@@ -19,6 +19,8 @@ export const mostEarlierClients = 8;
 
 const MountConnections = Type.Object({
   ...ClientConnections.properties,
+  /** The client process. Missing in reports of older agents. */
+  pid: Type.Optional(Type.Integer({ minimum: 1 })),
   /** Those of earlier mounts at the same place: after a lazy unmount, programs keep using them. Missing if there are none. */
   earlier: Type.Optional(Type.Array(ClientConnections, { maxItems: mostEarlierClients })),
 });

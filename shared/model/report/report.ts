@@ -13,6 +13,7 @@ import { Filesystem, mostFilesystems, SilentFilesystem } from './filesystem.ts';
 import { Firewall } from './firewall.ts';
 import { Gluster } from './gluster.ts';
 import { GlusterMount, mostGlusterMounts, UnmountedLine } from './gluster-mount.ts';
+import { Load } from './load.ts';
 import { ListeningPort, NameResolution } from './network.ts';
 import { mostNfsMounts, NfsMount } from './nfs-mount.ts';
 import { mostSlots } from './offered-slot.ts';
@@ -128,5 +129,7 @@ export const Beat = Type.Object({
     { maxItems: mostFilesystems },
   ),
   bricks: Type.Array(Type.Object({ path: AbsolutePath, isUp: Type.Boolean() }), { maxItems: mostBricks }),
+  /** In one beat every 15 s. Older agents never send it. */
+  load: Type.Optional(Load),
 });
 export type Beat = Static<typeof Beat>;

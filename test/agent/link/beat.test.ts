@@ -194,3 +194,13 @@ test('while the bricks are not known, a beat says nothing of them', async () => 
   const { beat } = await beating(null);
   expect((await beat()).bricks).toEqual([]);
 });
+
+test('every fifteenth beat has the load', async () => {
+  const { server, beat } = await beating([sampleBrick()]);
+  const measured: number[] = [];
+  for (let second = 1; second <= 30; second += 1) {
+    server.file('/proc/uptime', `${second}.00 0.00`);
+    if ((await beat()).load) measured.push(second);
+  }
+  expect(measured).toEqual([15, 30]);
+});

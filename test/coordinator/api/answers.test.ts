@@ -91,6 +91,8 @@ describe('the answer fits its schema', () => {
     ['/v1/bricks', 'get /v1/bricks 200'],
     ['/v1/mounts', 'get /v1/mounts 200'],
     ['/v1/volumes/vol1/usage', 'get /v1/volumes/{name}/usage 200'],
+    ['/v1/iostat', 'get /v1/iostat 200'],
+    ['/v1/iostat/history', 'get /v1/iostat/history 200'],
     ['/v1/heals', 'get /v1/heals 200'],
     ['/v1/repairs', 'get /v1/repairs 200'],
     ['/v1/snapshots', 'get /v1/snapshots 200'],

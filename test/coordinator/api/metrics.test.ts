@@ -1,6 +1,9 @@
 // What Prometheus is told: every number of the cluster with its unit, nothing of what is gone or not known.
 import { beforeAll, expect, test } from 'vitest';
-import { alikeServers, buildState, policyWith } from '../../support/clusters/cluster-builder.ts';
+import { alikeServers, buildState, morning, policyWith } from '../../support/clusters/cluster-builder.ts';
+import { photos, stateWith } from '../../support/clusters/shared-volume.ts';
+import { target, withWorkers } from '../../support/reports/geo-replicated.ts';
+import { clusterWith } from '../core/health/finding-cases.ts';
 import { serveState } from './served-state.ts';
 
 const notified = {
@@ -47,6 +50,7 @@ test.each([
   'mortar_slot_size_bytes{server="gluster1",path="/bricks/b1"} 107374182400',
   'mortar_brick_up{volume="vol1",server="gluster2",path="/bricks/b1/vol1"} 1',
   'mortar_subvolume_free_bytes{volume="vol1",subvolume="0"} 10737418240',
+  'mortar_subvolume_info{volume="vol1",subvolume="0",number="1"} 1',
   'mortar_volume_size_bytes{volume="vol1"} 107374182400',
 ])('%s', (line) => {
   expect(text.split('\n')).toContain(line);
@@ -59,4 +63,27 @@ test('each metric is named once, with a help and a type, and each series is ther
   const series = text.split('\n').flatMap((line) => (/^(mortar_.*) \S+$/.exec(line) ?? []).slice(1));
   expect(series.length).toBeGreaterThan(names.length);
   expect(new Set(series).size).toBe(series.length);
+});
+
+test('a share has its size and its use', async () => {
+  const { api } = await serveState(
+    stateWith([photos], { seen: [{ name: 'photos', limitBytes: photos.size, usedBytes: 512 }] }),
+  );
+  expect((await api.inject('/metrics')).body.match(/^mortar_share_\w+_bytes.*/gm)).toEqual([
+    'mortar_share_size_bytes{volume="films",share="photos"} 10737418240',
+    'mortar_share_used_bytes{volume="films",share="photos"} 512',
+  ]);
+});
+
+test.each([
+  [{}, '1', '0'],
+  [{ behindSince: morning - 90_000 }, '1', '90'],
+  [{ syncedAt: null }, '1', undefined],
+  [{ state: 'faulty' }, '0', undefined],
+] as const)('geo-replication with the workers %j', async (worker, active, delay) => {
+  const { api } = await serveState(buildState(clusterWith(), { change: withWorkers(() => worker) }));
+  const { body } = await api.inject('/metrics');
+  const wholeOf = (name: string) =>
+    body.split(`mortar_geo_replication_${name}{volume="vol1",target="${target}"} `)[1]?.match(/\d+/)?.[0];
+  expect([wholeOf('active'), wholeOf('delay_seconds')]).toEqual([active, delay]);
 });

@@ -34,6 +34,8 @@ const routes = [
   'get /v1/findings',
   'get /v1/heals',
   'get /v1/health',
+  'get /v1/iostat',
+  'get /v1/iostat/history',
   'get /v1/join-tokens',
   'get /v1/journal',
   'get /v1/maintenance',

@@ -1,5 +1,6 @@
 // The files of /proc and /sys that Mortar reads, in the kernel's format, for a simulated machine.
 import { deviceNumberOf, readDeviceText } from './block-devices.ts';
+import { countOf, readLoadText } from './load-text.ts';
 import type { Machine, Process } from './machine.ts';
 import { readThinText, thinPartitionsOf } from './thin-pool.ts';
 
@@ -9,8 +10,8 @@ export function readKernelText(machine: Machine, path: string): string | null {
   if (path === '/proc/partitions') return partitionsOf(machine) + thinPartitionsOf(machine);
   const [, pid, name] = /^\/proc\/([0-9]+)\/(cmdline|stat|comm)$/.exec(path) ?? [];
   const process = pid === undefined ? undefined : machine.processes.get(Number(pid));
-  if (process) return processText(process, name as 'cmdline' | 'stat' | 'comm');
-  return readDeviceText(machine, path) ?? readThinText(machine, path);
+  if (process) return processText(machine, process, name as 'cmdline' | 'stat' | 'comm');
+  return readDeviceText(machine, path) ?? readThinText(machine, path) ?? readLoadText(machine, path);
 }
 
 function partitionsOf({ disks }: Machine): string {
@@ -32,7 +33,11 @@ function mountinfoOf({ mounts }: Machine): string {
     .join('');
 }
 
-function processText({ pid, words, startedAt }: Process, name: 'cmdline' | 'stat' | 'comm'): string {
+function processText(
+  machine: Machine,
+  { pid, words, startedAt }: Process,
+  name: 'cmdline' | 'stat' | 'comm',
+): string {
   const program = (words[0] ?? '').slice((words[0] ?? '').lastIndexOf('/') + 1);
   switch (name) {
     case 'cmdline':
@@ -40,6 +45,6 @@ function processText({ pid, words, startedAt }: Process, name: 'cmdline' | 'stat
     case 'comm':
       return `${program}\n`;
     case 'stat':
-      return `${pid} (${program}) S 1 ${pid} ${pid} 0 -1 4194624 1925 0 1 0 1 0 0 0 20 0 16 0 ${startedAt} 412921856 4041\n`;
+      return `${pid} (${program}) S 1 ${pid} ${pid} 0 -1 4194624 1925 0 1 0 ${countOf(machine, 6, pid)} 0 0 0 20 0 16 0 ${startedAt} 412921856 4041\n`;
   }
 }

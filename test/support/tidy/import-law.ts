@@ -70,6 +70,7 @@ const laws: Law[] = [
         'plan/typed-choices',
         'policy/policy-settings',
         'report/heal-reasons',
+        'report/load-words',
         'report/replica-words',
         'findings/remedy',
         'volume/usage-words',

@@ -1,4 +1,4 @@
-// A chart of bytes over time. uPlot draws on a canvas, which does not support CSS. Colours are therefore read from the page, and the chart
+// A chart of figures over time. uPlot draws on a canvas, which does not support CSS. Colours are therefore read from the page, and the chart
 // is redrawn when they or its width change.
 import { useEffect, useRef } from 'preact/hooks';
 import UPlot from 'uplot';
@@ -10,8 +10,9 @@ export interface Line {
   readonly label: string;
   /** A custom CSS property: `--busy`. */
   readonly colour: string;
-  readonly look?: 'dashed' | 'edge' | 'area';
-  /** Bytes at each of the times. Null if unknown. */
+  /** `sparse` has dots, so a value between two gaps is visible. */
+  readonly look?: 'dashed' | 'edge' | 'area' | 'sparse';
+  /** The value at each of the times. Null if unknown. */
   readonly values: readonly (number | null)[];
 }
 
@@ -31,11 +32,14 @@ interface Props {
   /** The indexes of two lines, upper one first. The area between them is coloured. */
   readonly band?: readonly [number, number];
   readonly marks?: readonly Mark[];
+  /** Default: bytes. The axis of a binary unit has round values in powers of 1024. */
+  readonly unit?: { readonly format: (value: number) => string; readonly isBinary: boolean };
+  readonly height?: number;
 }
 
-const height = 240;
+const bytes = { format: formatBytes, isBinary: true };
 
-export function Chart({ label, times, lines, band, marks = [] }: Props) {
+export function Chart({ label, times, lines, band, marks = [], unit = bytes, height = 240 }: Props) {
   const place = useRef<HTMLDivElement>(null);
   const zone = useTimeZone();
   const data = [times.map((at) => at / 1000), ...lines.map(({ values }) => values)] as UPlot.AlignedData;
@@ -46,7 +50,7 @@ export function Chart({ label, times, lines, band, marks = [] }: Props) {
     let plot: UPlot | null = null;
     const draw = () => {
       plot?.destroy();
-      plot = new UPlot(optionsFor(element, { lines, band, marks, zone }), data, element);
+      plot = new UPlot(optionsFor(element, { lines, band, marks, zone, unit, height }), data, element);
     };
     const watcher = new ResizeObserver(draw);
     watcher.observe(element);
@@ -65,12 +69,12 @@ export function Chart({ label, times, lines, band, marks = [] }: Props) {
   return <div class="chart" ref={place} role="img" aria-label={label} />;
 }
 
-interface Look extends Required<Pick<Props, 'lines' | 'marks'>> {
+interface Look extends Required<Pick<Props, 'lines' | 'marks' | 'unit' | 'height'>> {
   readonly band: Props['band'];
   readonly zone: TimeZone;
 }
 
-function optionsFor(element: HTMLElement, { lines, band, marks, zone }: Look): UPlot.Options {
+function optionsFor(element: HTMLElement, { lines, band, marks, zone, unit, height }: Look): UPlot.Options {
   const colourOf = (property: string) => readColour(element, property);
   const axis = {
     stroke: colourOf('--text-soft'),
@@ -86,10 +90,15 @@ function optionsFor(element: HTMLElement, { lines, band, marks, zone }: Look): U
     // Room for half of the last label.
     padding: [null, 24, null, null],
     cursor: { y: false },
-    scales: { y: { range: (_, _least, most) => [0, most * 1.05] } },
+    scales: { y: { range: (_, _least, most) => [0, most * 1.05 || 1] } },
     axes: [
       { ...axis, size: 32, values: (_, splits) => labelTimes(splits, zone) },
-      { ...axis, size: 70, values: (_, splits) => splits.map(formatBytes), incrs: binarySteps },
+      {
+        ...axis,
+        size: 76,
+        values: (_, splits) => splits.map(unit.format),
+        ...(unit.isBinary && { incrs: binarySteps }),
+      },
     ],
     series: [
       {
@@ -104,10 +113,10 @@ function optionsFor(element: HTMLElement, { lines, band, marks, zone }: Look): U
           width: look === 'edge' ? 0 : 2,
           ...(look === 'dashed' && { dash: [6, 5] }),
           ...(look === 'area' && { fill: colourOf('--good-soft') }),
-          points: { show: false },
+          points: { show: look === 'sparse', size: 3, fill: colourOf(colour) },
           // The edge of a band has no entry of its own in the legend.
           ...(look === 'edge' && { class: 'edge' }),
-          value: (_, bytes) => (bytes === null ? '–' : formatBytes(bytes)),
+          value: (_, value) => (value === null ? '–' : unit.format(value)),
         }),
       ),
     ],

@@ -42,7 +42,7 @@ test('follows a client from one glusterd to the next, to none, and back', async 
     [connecting, null],
   ] as const) {
     run(9, [socket, toBrick]);
-    expect(await look()).toEqual({ glusterd, brick: '10.0.0.3' });
+    expect(await look()).toEqual({ glusterd, brick: '10.0.0.3', pid: 9 });
   }
   run(9, [toFirst, toBrick]);
   expect([await look(), await look(), await look()].map((each) => each?.glusterd)).toEqual([
@@ -65,9 +65,9 @@ test('reports the process of an earlier mount while it is connected', async () =
   run(9, [toFirst, toBrick]);
   run(10, [toSecond, toBrick]);
   const newest = { glusterd: '10.0.0.2', brick: '10.0.0.3' };
-  expect(await look()).toEqual({ ...newest, earlier: [{ ...newest, glusterd: '10.0.0.1' }] });
+  expect(await look()).toEqual({ ...newest, pid: 10, earlier: [{ ...newest, glusterd: '10.0.0.1' }] });
   run(9, []);
-  expect(await look()).toEqual(newest);
+  expect(await look()).toEqual({ ...newest, pid: 10 });
 });
 
 test.each([
@@ -85,5 +85,5 @@ test('ignores an earlier mount of another volume', async () => {
   const { run, look } = setUp();
   run(9, [toBrick], '--volfile-id=/music');
   run(10, [toSecond, toBrick], '--volfile-id=/films');
-  expect(await look()).toEqual({ glusterd: '10.0.0.2', brick: '10.0.0.3' });
+  expect(await look()).toEqual({ glusterd: '10.0.0.2', brick: '10.0.0.3', pid: 10 });
 });

@@ -16,6 +16,7 @@ import {
   onServer,
 } from '../../../support/clusters/cluster-builder.ts';
 import { historyOf } from '../../../support/clusters/history-of.ts';
+import { loaded } from '../../../support/reports/loaded-state.ts';
 import { meshViews } from '../../../support/reports/mesh-views.ts';
 import { sampleMount } from '../../../support/reports/sample-mount.ts';
 import { serveState } from '../served-state.ts';
@@ -52,7 +53,7 @@ const state = buildState(
 );
 
 const directory = await mkdtemp(join(tmpdir(), 'mortar-examples-'));
-const { api, store, settle, notifying } = await serveState(state, { directory });
+const { api, store, settle, notifying } = await serveState(loaded(state), { directory });
 const key = `${volumeIdOf('films')} gluster1:/bricks/b1/films` as SubvolumeKey;
 for (const { at, usedBytes, sizeBytes } of days) {
   store.saveHistory({
@@ -113,6 +114,11 @@ await ask('getMesh', 'GET /v1/mesh?server=gluster1');
 await ask('listSlots', 'GET /v1/slots?server=gluster1');
 await ask('listBricks', 'GET /v1/bricks?volume=films&limit=1');
 await ask('listHeals', 'GET /v1/heals?volume=films');
+await ask('getIostat', 'GET /v1/iostat?volume=films&limit=1');
+const past = await ask('getIostatHistory', 'GET /v1/iostat/history?volume=films&limit=1');
+// The last three minutes are enough for an example.
+for (const values of [past, ...past.disks, ...past.processes].flatMap(Object.values))
+  if (Array.isArray(values)) values.splice(0, values.length - 3);
 await ask('listMounts', 'GET /v1/mounts');
 // One hazard is enough for an example.
 await ask('getUsage', 'GET /v1/volumes/films/usage');

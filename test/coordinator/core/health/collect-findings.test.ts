@@ -32,6 +32,7 @@ import { glusterCases } from './gluster-cases.ts';
 import { healCases } from './heal-cases.ts';
 import { ipv6Cases } from './ipv6-cases.ts';
 import { limitCases } from './limit-cases.ts';
+import { loadCases } from './load-cases.ts';
 import { meshCases, noTrouble } from './mesh-cases.ts';
 import { messageCases } from './message-cases.ts';
 import { mountCases } from './mount-cases.ts';
@@ -70,6 +71,7 @@ const allCases = [
   ...gatewayCases,
   ...ipv6Cases,
   ...limitCases,
+  ...loadCases,
   ...policyCases,
   ...diskCases,
   ...thinPoolCases,
