@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { alikeServers, buildState, policyWith } from '../../support/clusters/cluster-builder.ts';
+import { loaded } from '../../support/reports/loaded-state.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 
@@ -19,7 +20,7 @@ const cluster = {
   },
 };
 const policies = { films: policyWith({ mode: 'plan' }) };
-const healthy = buildState(cluster, { policies });
+const healthy = loaded(buildState(cluster, { policies }));
 const outage = buildState(cluster, { policies, silentMs: { gluster17: 3_600_000 } });
 
 /** The answer to each command of the table, and whether a server is offline. */
@@ -47,6 +48,7 @@ const answers: Record<string, [answer: RegExp, isOutage: boolean]> = {
     /^photos: 1 GiB on films, pending/m,
     false,
   ],
+  'mortar iostat': [/^gluster1 +sdb .* 3 ms +14%/m, false],
   'mortar heals': [/^No pending heals\.$/m, false],
   'mortar risks films': [/^writes-lost-after-chmod\n +Trigger: /m, false],
   'mortar contexts': [/^No contexts in /m, false],
