@@ -60,10 +60,14 @@ function checkSlots({ config, sections }: Facts): Diagnosis {
   return ailing('warning', problems.join('; '), `Mount it, or correct the slot ${where}.`);
 }
 
-function checkGlusterd({ config, units, sections }: Facts): Diagnosis {
+function checkGlusterd({ config, units, sections, hasPool }: Facts): Diagnosis {
   const unit = units.glusterd;
   if ('problem' in unit) return ailing('unknown', unit.problem, null);
   if (!unit.value.isInstalled) return fine('not installed: this host can mount volumes, but not hold bricks');
+  // The package of the agent recommends glusterd, so clients have it too.
+  const isUnused = 'value' in hasPool && !hasPool.value && seen(sections.slots)?.length === 0;
+  if (unit.value.active === 'inactive' && isUnused)
+    return fine('not running: this host can mount volumes, but needs glusterd to hold bricks');
   if (unit.value.active !== 'active')
     return ailing(
       'wrong',

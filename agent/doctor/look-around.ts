@@ -1,13 +1,15 @@
 // Collects the facts for `mortar-agent doctor`: the sections of a report, from the same observers, and the state of the connection to the
 // coordinator. It changes and judges nothing.
-import { access, constants } from 'node:fs/promises';
+import { access, constants, readdir } from 'node:fs/promises';
 import { type Sight, sightOf } from '../../shared/lib/diagnosis.ts';
 import { glusterdPort } from '../../shared/model/mesh/roster.ts';
 import type { ProbeResult } from '../../shared/model/mesh/view.ts';
+import { glusterdStore } from '../../shared/model/report/gluster.ts';
 import type { SectionName, Sections } from '../../shared/model/report/report.ts';
 import { seen } from '../../shared/model/report/section.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import { systemClock } from '../../shared/runtime/clock.ts';
+import { unlessMissing } from '../../shared/runtime/files.ts';
 import { runCommand } from '../../shared/runtime/run-command.ts';
 import { readUnitState, type UnitState } from '../../shared/runtime/unit-state.ts';
 import { type Identity, identityPathOf, readIdentity } from '../link/identity.ts';
@@ -34,6 +36,8 @@ export interface Facts {
   /** Results of connections from this server to its own address, on the ports of glusterd and of the bricks. */
   readonly ownPorts: readonly { port: number; result: ProbeResult }[];
   readonly units: Readonly<Record<UnitName, Sight<UnitState>>>;
+  /** Whether the files of glusterd name peers or volumes. They do so while it is stopped, too. */
+  readonly hasPool: Sight<boolean>;
   /** Null before this server has joined. */
   readonly identity: Sight<Identity | null>;
   /** Whether the key that verifies orders is present. */
@@ -83,7 +87,19 @@ export async function lookAround(config: AgentConfig, endpoint: KnownEndpoint | 
     known && callOverBus(known, config),
   ]);
   const ownPorts = await knock(config, sections);
-  return { config, now: Date.now(), sections, ownPorts, units, identity, hasOrderKey, joinPort, bus };
+  const hasPool = await sightOf(hasPeersOrVolumes);
+  return {
+    config,
+    now: Date.now(),
+    sections,
+    ownPorts,
+    units,
+    hasPool,
+    identity,
+    hasOrderKey,
+    joinPort,
+    bus,
+  };
 }
 
 async function observe(config: AgentConfig): Promise<Sections> {
@@ -126,4 +142,9 @@ async function lookAtUnits(): Promise<Facts['units']> {
     async (unit) => [unit, await sightOf(() => readUnitState(runCommand, unit))] as const,
   );
   return Object.fromEntries(await Promise.all(states)) as Facts['units'];
+}
+
+async function hasPeersOrVolumes(): Promise<boolean> {
+  const lists = ['peers', 'vols'].map((name) => unlessMissing(readdir(`${glusterdStore}/${name}`)));
+  return (await Promise.all(lists)).some((names) => names !== null && names.length > 0);
 }

@@ -74,6 +74,7 @@ const healthy: Facts = {
     glusterd: { value: unit },
   },
   identity: { value: identity },
+  hasPool: { value: true },
   hasOrderKey: true,
   joinPort,
   bus,
@@ -109,6 +110,14 @@ test('of a server that is well, every check says so', () => {
   const examined = examine(healthy, checks);
   expect(examined.map(({ check }) => check)).toEqual(Object.keys(checks));
   expect(examined.filter(({ condition }) => condition !== 'ok')).toEqual([]);
+});
+
+test('a stopped glusterd is fine on a client, but not on a new server with slots', () => {
+  const client = { ...healthy, ...withUnit('glusterd', { active: 'inactive' }), hasPool: { value: false } };
+  expect(checks.glusterd?.(client)?.condition).toBe('ok');
+  expect(checks.glusterd?.({ ...client, sections: sectionsWith({ slots: [unmounted] }) })?.condition).toBe(
+    'wrong',
+  );
 });
 
 test('its own name on the loopback is no problem', () => {
