@@ -11,7 +11,7 @@ import { seen } from '../../../shared/model/report/section.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../../core/cluster/cluster.ts';
 import type { State } from '../../core/cluster/state.ts';
-import { isConfigured, wantedContent } from '../../core/configuration/compile-bundles.ts';
+import { isConfigured, wantedContent, wantedContents } from '../../core/configuration/compile-bundles.ts';
 import { mountableVolumes } from '../../core/configuration/compile-mounts.ts';
 import { hasTaken } from '../../core/configuration/pending-bundles.ts';
 import { compareWithReality } from '../../core/declared/compare-with-reality.ts';
@@ -39,8 +39,10 @@ export const ConfigurationSummary = Type.Object({
   isTaken: Nullable(Type.Boolean()),
   /** How long the online server has been behind its configuration. */
   behindMs: Amount,
-  /** The state of each part that the server knows. */
-  parts: Type.Array(Type.Object({ kind: OneOf(partKinds), state: OneOf(stateWords) })),
+  /** The state of each part that the server knows. One that is not declared is `applied` once it is absent. */
+  parts: Type.Array(
+    Type.Object({ kind: OneOf(partKinds), state: OneOf(stateWords), isDeclared: Type.Boolean() }),
+  ),
 });
 export type ConfigurationSummary = Static<typeof ConfigurationSummary>;
 
@@ -57,13 +59,16 @@ export function summarizeConfiguration(
 ): ConfigurationSummary {
   const server = serverNamed(cluster, known.server);
   const taken = seen(server?.state.report.sections.configuration);
+  const content = wantedContents(cluster, state).get(known.server)?.content;
   return {
     server: known.server,
     generation: known.generation,
     ...viewProgress(server, known, state, cluster),
     parts: partKinds.flatMap((kind) => {
       const part = taken?.parts[kind];
-      return part === undefined ? [] : [{ kind, state: part.state }];
+      return part === undefined
+        ? []
+        : [{ kind, state: part.state, isDeclared: content?.[kind] !== undefined }];
     }),
   };
 }

@@ -138,11 +138,13 @@ function HostTable({ items, at }: { items: readonly ConfigurationSummary[]; at: 
           title: 'Parts',
           isExtra: true,
           cell: ({ parts }) =>
-            parts.map(({ kind, state }) => (
-              <span key={kind}>
-                {partTitles[kind]} <PartBadge state={state} />{' '}
-              </span>
-            )),
+            parts
+              .filter(({ isDeclared, state }) => isDeclared || state !== 'applied')
+              .map(({ kind, state }) => (
+                <span key={kind}>
+                  {partTitles[kind]} <PartBadge state={state} />{' '}
+                </span>
+              )),
         },
         { title: 'Generation', isNumber: true, cell: ({ generation }) => generation },
       ]}
