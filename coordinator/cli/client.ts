@@ -8,7 +8,7 @@ import { readAddress, readFingerprint, readToken } from './read-access.ts';
 import { isOnThisMachine, whyUnreachable } from './why-unreachable.ts';
 
 /** Requests take a few ms. After this time the coordinator is considered hanging. */
-const timeoutMs = 30_000;
+const usualTimeoutMs = 30_000;
 /** The maximum page size of the API. The limit on pages (100,000 items in all) ends a list even if the server never does. */
 export const pageLimit = 500;
 const maxPages = 200;
@@ -36,6 +36,8 @@ export interface Client {
    * the connection fails. `signal` ends it.
    */
   listen(hear: () => void, signal: AbortSignal): Promise<void>;
+  /** Returns a client whose requests all fail once `limitMs` have passed from now. */
+  within(limitMs: number): Client;
 }
 
 /** Token and fingerprint are missing on the coordinator's own host. */
@@ -49,10 +51,9 @@ export interface Credentials extends Pick<Request, 'token' | 'fingerprint' | 'is
 }
 
 /** Returns a client of the coordinator at `address`. Throws MortarError('bad-input') for an invalid address. */
-export function createClient(
-  address: string,
-  { token, fingerprint, warn, isStrict = false, absence, optionOf = () => null }: Credentials = {},
-): Client {
+export function createClient(address: string, settings: Credentials = {}, limitMs?: number): Client {
+  const { token, fingerprint, warn, isStrict = false, absence, optionOf = () => null } = settings;
+  const endsAt = limitMs === undefined ? null : Date.now() + limitMs;
   const url = readAddress(address);
   const credentials = { token: readToken(token), fingerprint: readFingerprint(fingerprint), isStrict };
   const base = url.href.replace(/\/+$/, '');
@@ -67,10 +68,11 @@ export function createClient(
   const prefix = url.protocol === 'unix:' ? '' : url.pathname.replace(/\/+$/, '');
 
   async function ask(method: string, path: string, body?: unknown): Promise<Answered> {
+    const timeoutMs = endsAt === null ? usualTimeoutMs : Math.max(0, endsAt - Date.now());
     const wanted = { method, path: prefix + path, body, ...credentials, timeoutMs };
     return await exchange(url, wanted).catch(async (error) => {
       if (error instanceof MortarError) throw error;
-      const why = absence ?? (await whyUnreachable(url, base, error, timeoutMs));
+      const why = absence ?? (await whyUnreachable(url, base, error, limitMs ?? timeoutMs));
       throw new MortarError('command-failed', why, { cause: error });
     });
   }
@@ -122,6 +124,7 @@ export function createClient(
       return items;
     },
     send: request,
+    within: (ms) => createClient(address, settings, ms),
     async listen(hear, signal) {
       const wanted = { method: 'GET', path: `${prefix}/v1/events`, ...credentials };
       const response = await openExchange(url, wanted, signal);

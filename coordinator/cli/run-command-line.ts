@@ -3,12 +3,18 @@ import { type Command, CommanderError } from 'commander';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { arrangeWords, refuseUnknownCommand } from './arrange-words.ts';
 import { completeLine } from './complete-line.ts';
+import { runAsCheck } from './nagios.ts';
 import { createProgram } from './program.ts';
 import { printable } from './table.ts';
 import type { Terminal } from './terminal.ts';
 
 /** Runs `mortar` with `args`. Errors are written to `terminal` and set the exit code 1. Only bugs are thrown. */
-export async function runCommandLine(args: readonly string[], terminal: Terminal): Promise<void> {
+export function runCommandLine(args: readonly string[], terminal: Terminal): Promise<void> {
+  // Before the arguments are parsed, because a mistake in them must not exit with 1, which means WARNING.
+  return args.includes('--nagios') ? runAsCheck(terminal, (check) => run(args, check)) : run(args, terminal);
+}
+
+async function run(args: readonly string[], terminal: Terminal): Promise<void> {
   try {
     const program = createProgram(terminal);
     // Only for the scripts of `mortar completion`, so it is no command.

@@ -17,8 +17,8 @@ export interface Terminal {
   readonly height: number | null;
   /** Returns `text` with a colour if colours are enabled. */
   paint(text: string, colour: Colour): string;
-  /** Sets the exit code: 0 OK, 1 error, 2 attention required. */
-  exitWith(code: 0 | 1 | 2): void;
+  /** Sets the exit code: 0 OK, 1 error, 2 attention required. `--nagios` has its own codes. */
+  exitWith(code: 0 | 1 | 2 | 3): void;
 }
 
 /** For terminals that do not report their size. A serial console reports 0. */

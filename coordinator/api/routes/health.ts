@@ -1,6 +1,7 @@
-// Health for users (`/v1/health`), for process supervisors (`/livez`) and for load balancers (`/readyz`). `/v1/health` always returns 200,
-// because the request itself succeeded.
+// Health for users (`/v1/health`), for process supervisors (`/livez`) and for load balancers (`/readyz`). `/v1/health` returns 200, because
+// the request itself succeeded, unless monitoring asks for `failOn`.
 import { Type } from 'typebox';
+import { OneOf } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { type Api, routesOf } from '../typed-instance.ts';
 import { HealthView, viewHealth } from '../views/health-view.ts';
@@ -15,9 +16,19 @@ export function addHealthRoutes(api: Api, coordination: Coordination): void {
   routes.get('/v1/health', {
     operationId: 'getHealth',
     summary: 'Get the health of the cluster: the severity of its worst finding',
-    response: { 200: HealthView },
+    // Not strict: monitors add parameters to get past caches.
+    querystring: Type.Object({
+      failOn: Type.Optional(
+        OneOf(['warning', 'critical'], { description: 'Return 503 if the health is this or worse.' }),
+      ),
+    }),
+    response: { 200: HealthView, 503: HealthView },
     isShared: true,
-    handler: () => viewHealth(coordination.snapshot()),
+    handler({ query: { failOn } }, reply) {
+      const health = viewHealth(coordination.snapshot());
+      if (failOn !== undefined && [failOn, 'critical'].includes(health.status)) void reply.code(503);
+      return health;
+    },
   });
 
   routes.get('/livez', {

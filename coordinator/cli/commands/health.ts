@@ -1,21 +1,47 @@
 // `mortar health`: shows the status in one line, and the findings. The exit code contains the status for monitoring.
+import { Option } from 'commander';
 import { counted } from '../../../shared/lib/counted.ts';
-import { atTime } from '../../../shared/lib/time.ts';
+import { atTime, hourMs } from '../../../shared/lib/time.ts';
 import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
 import { type Remedy, wordsBeforeCommand } from '../../../shared/model/findings/remedy.ts';
 import { causesAmong, fewOfEachCode } from '../../../shared/model/findings/root-causes.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
 import { unbroken } from '../fold.ts';
-import type { MortarCommand } from '../mortar-command.ts';
+import { type MortarCommand, oneOf } from '../mortar-command.ts';
+import { type CheckState, checkHealth } from '../nagios.ts';
+import { readDuration } from '../read-option.ts';
 import { printable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
 import { renderMaintenance } from './maintenance.ts';
 
+interface Options {
+  readonly nagios?: true;
+  readonly timeout?: string;
+  readonly unreachable: CheckState;
+}
+
 export function addHealthCommand(program: MortarCommand): void {
   program
     .apiCommand('health', 'Show cluster health; exit with 2 unless it is "ok"')
-    .watchAction(async (run) => {
-      const health = await run.client.get<HealthView>('/v1/health');
+    .addOption(
+      new Option('--nagios', 'Act as a monitoring plugin; exit with 0 to 3').conflicts([
+        'json',
+        'output',
+        'watch',
+      ]),
+    )
+    .option('-t, --timeout <seconds>', 'Time limit (default 30, or 10 with --nagios)')
+    .addOption(
+      oneOf(new Option('--unreachable <state>', 'State of --nagios without a coordinator'), [
+        'critical',
+        'unknown',
+      ]).default('critical'),
+    )
+    .watchAction(async (run, { nagios, timeout = nagios ? '10' : '30', unreachable }: Options) => {
+      // Plugins take seconds without a unit.
+      const client = run.client.within(readDuration('--timeout', timeout.replace(/^[\d.]+$/, '$&s'), hourMs));
+      if (nagios) return await checkHealth(client, run.terminal, unreachable);
+      const health = await client.get<HealthView>('/v1/health');
       run.show(health, (answer) =>
         [
           renderHealth(answer, run.terminal),

@@ -70,7 +70,8 @@ test('every request is answered as the document says, and never with a mistake o
           ...(payload === undefined ? {} : { payload }),
           headers: { 'content-type': 'application/json' },
         });
-        expect(answer.statusCode, answer.body).toBeLessThan(500);
+        const isAskedFor = operation === 'GET /v1/health' && answer.statusCode === 503;
+        if (!isAskedFor) expect(answer.statusCode, answer.body).toBeLessThan(500);
         expect(validatorOf(operation, answer).Errors(answer.json())).toEqual([]);
         if (request.method !== 'GET' && answer.statusCode < 300) await settle();
       }
