@@ -10,6 +10,8 @@ import { addConfigCommands } from './commands/config.ts';
 import { addContextsCommand } from './commands/contexts.ts';
 import { addDescribeCommand } from './commands/describe.ts';
 import { addDfCommand } from './commands/df.ts';
+import { addDiskCommand } from './commands/disk.ts';
+import { addDiskList } from './commands/disks.ts';
 import { addDoctorCommand } from './commands/doctor.ts';
 import { addFindingCommands } from './commands/findings.ts';
 import { addForecastCommand } from './commands/forecast.ts';
@@ -39,6 +41,7 @@ import { addSlotsCommand } from './commands/slots.ts';
 import { addSnapshotCommand } from './commands/snapshot.ts';
 import { addSnapshotList } from './commands/snapshots.ts';
 import { addStatusCommand } from './commands/status.ts';
+import { addSupportBundleCommand } from './commands/support-bundle.ts';
 import { addTokenCommands } from './commands/token.ts';
 import { addTopCommand } from './commands/top.ts';
 import { addUsageCommand } from './commands/usage.ts';
@@ -96,6 +99,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
     addForecastCommand,
     addHealsCommand,
     addRisksCommand,
+    addDiskList,
     addSlotsCommand,
     addBricksCommand,
     addMountsCommand,
@@ -113,6 +117,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
     addRepairCommand,
     addVolumeChangeCommands,
     addServerChangeCommands,
+    addDiskCommand,
     addShareCommand,
     addSnapshotCommand,
     addMaintenanceCommand,
@@ -122,6 +127,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
   'Control access': [addJoinTokenCommands, addTokenCommands, addAuditCommand, addReplaceKeyCommand],
   'Run the coordinator': [
     addDoctorCommand,
+    addSupportBundleCommand,
     addNotifyCommands,
     addBackupCommand,
     addRestoreCommand,
