@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The `mortar` command, a client of the coordinator's HTTP API. `restore`, `what-if` and `doctor` work without a coordinator.
+// The `mortar` command, a client of the coordinator's HTTP API. `restore`, `what-if`, `doctor` and `support-bundle` work without a coordinator.
 import { runCommandLine } from './run-command-line.ts';
 import { ownTerminal } from './terminal.ts';
 

@@ -46,6 +46,7 @@ Default for \\fB\\-\\-context\\fR, a cluster in \\fI~/.config/mortar/config.toml
 Disables colours. They are only used on a terminal.
 .SH EXIT STATUS
 0: OK. 1: error. 2: attention required, for example after \\fBmortar health\\fR or \\fBmortar diff\\fR.
+With \\fB\\-\\-nagios\\fR: 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN.
 .SH SEE ALSO
 .BR mortar\\-findings (7),
 .BR mortar\\-coordinator (8),

@@ -47,6 +47,13 @@ describe.skipIf(missingForBrowser() !== null)('an administrator', () => {
     expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth')).toBeLessThanOrEqual(0);
   };
 
+  test('sees only the declared parts of a configuration', async () => {
+    const { page } = await visit(browser, served, '#/configuration', { width: 1920 });
+    const hosts = await page.getByRole('table', { name: 'Hosts and their configuration' }).innerText();
+    expect(hosts).toContain('/etc/hosts');
+    expect(hosts).not.toContain('firewall');
+  });
+
   test.each(Object.entries(visitors))('applies a changed cluster.toml (%s)', async (size, visitor) => {
     const { page } = await visit(browser, served, '#/configuration', visitor);
     const declared = () => served.served.apiOptions.coordination.snapshot().state.declaration?.cluster;

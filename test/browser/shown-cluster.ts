@@ -107,7 +107,8 @@ function reportDeclared(report: Report): Report {
   const { hosts } = configuration.value.parts;
   if (hosts === undefined) return same;
   const drifted = { ...hosts, state: 'drifted' as const, difference: ['- 10.0.0.2  gluster2'] };
-  const value = { ...configuration.value, parts: { hosts: drifted } };
+  // Agents report a firewall that is neither declared nor present as applied.
+  const value = { ...configuration.value, parts: { hosts: drifted, firewall: hosts } };
   return { ...same, sections: { ...same.sections, configuration: { ...configuration, value } } };
 }
 
