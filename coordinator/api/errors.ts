@@ -37,6 +37,7 @@ export const problemTable = {
   'output-too-large': { status: 502, title: 'Output too large' },
   'privileged-unavailable': { status: 503, title: 'Privileged process unavailable' },
   'rate-limited': { status: 429, title: 'Too many requests' },
+  'no-leader': { status: 503, title: 'No leader' },
   'store-unavailable': { status: 503, title: 'Store unavailable' },
   'too-large': { status: 413, title: 'Request too large' },
   unauthenticated: { status: 401, title: 'Authentication required' },

@@ -63,7 +63,7 @@ export function auditIn(database: Database) {
     who: containing('who'),
     path: containing('path'),
   });
-  const append = database.transaction((entry: AuditEntry) => {
+  function appendOne(entry: AuditEntry): void {
     const { lastInsertRowid } = insert.run({
       ...entry,
       path: shorten(entry.path),
@@ -71,9 +71,10 @@ export function auditIn(database: Database) {
       changes: entry.changes && JSON.stringify(entry.changes.slice(0, maxChanges).map(shorten)),
     });
     prune(Number(lastInsertRowid), entry.at);
-  });
+  }
   return {
-    append: append.immediate,
+    /** Runs within the caller's transaction. */
+    append: (...entries: AuditEntry[]): void => entries.forEach(appendOne),
     /** At most `limit` entries, starting at `next` of the previous page, or at the newest. */
     page(query: AuditQuery): AuditPage {
       const { rows, next } = search(query);

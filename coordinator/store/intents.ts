@@ -14,20 +14,18 @@ import type { Journal } from './journal.ts';
 import { loadIntents, readPlan } from './load-intents.ts';
 import { membershipIn } from './membership.ts';
 import type { JournalEntry, StoreChange, StoredIntents } from './store.ts';
-import { writerOf } from './stored-json.ts';
+import { checkerOf } from './stored-json.ts';
 
 /** More volumes than a pool has, as glusterd itself is slow far below this. Everything that is saved must also be loaded. */
 const maxPolicies = 10_000;
 
-const writeDeclaration = writerOf(Declaration);
-const writeSharing = writerOf(ShareIntents);
+const checkDeclaration = checkerOf(Declaration);
+const checkSharing = checkerOf(ShareIntents);
 
-/** The data in `database`; `journal` is written in the same transactions. */
+/** The data in `database`. Writes run within the caller's transaction, together with those to `journal`. */
 export function intentsIn(database: Database, journal: Journal) {
   const sql = prepareStatements(database);
   const membership = membershipIn(database);
-  /** Mutes that only another version can read. They are kept for it. */
-  let unreadMutes: readonly string[] = [];
 
   function writePlan(record: PlanRecord): void {
     const { plan, status } = record;
@@ -56,17 +54,16 @@ export function intentsIn(database: Database, journal: Journal) {
     throw new MortarError('conflict', message);
   }
 
-  function writeChange({ plans = [], ...change }: StoreChange): void {
+  function writeChange({ plans = [], ...change }: StoreChange, unreadMutes: readonly string[] = []): void {
     for (const order of change.orders ?? []) writeOrder(order);
     for (const record of plans) writePlan(record);
     writePolicies(change.policies ?? []);
     if (change.intent !== undefined) sql.putIntent.run(JSON.stringify(change.intent));
-    if (change.declaration !== undefined)
-      sql.putDeclaration.run(writeDeclaration(change.declaration, 'the declared cluster'));
+    if (change.declaration !== undefined) sql.putDeclaration.run(JSON.stringify(change.declaration));
     for (const each of change.configurations ?? [])
       sql.putConfiguration.run(each.server, JSON.stringify(each));
     for (const disk of change.providedDisks ?? []) sql.putDisk.run(disk.name, JSON.stringify(disk));
-    if (change.sharing !== undefined) sql.putMeta.run(sharingKey, writeSharing(change.sharing, 'the shares'));
+    if (change.sharing !== undefined) sql.putMeta.run(sharingKey, JSON.stringify(change.sharing));
     if (change.membership !== undefined) membership.save(change.membership);
     if (change.mutes !== undefined) {
       sql.dropMutes.run();
@@ -78,11 +75,7 @@ export function intentsIn(database: Database, journal: Journal) {
   }
 
   return {
-    load(): StoredIntents {
-      const loaded = loadIntents(sql);
-      unreadMutes = loaded.leftOut.flatMap(({ kind, name }) => (kind === 'mute' ? [name] : []));
-      return loaded;
-    },
+    load: (): StoredIntents => loadIntents(sql),
     /** Reads any stored plan, including one that is too old for `load`. Null if it is missing or this version cannot read it. */
     storedPlan(id: PlanId): PlanRecord | null {
       const found = sql.getPlan.get(id);
@@ -90,34 +83,28 @@ export function intentsIn(database: Database, journal: Journal) {
       return row !== undefined && 'value' in row ? row.value : null;
     },
     loadMembership: membership.load,
-    /** One transaction. A new order replaces an older one for the same step. The orders of a plan are deleted when it ends. */
-    save: database.transaction(writeChange).immediate,
+    /** A new order replaces an older one for the same step. The orders of a plan are deleted when it ends. */
+    save: writeChange,
     /** The epoch for a coordinator that takes over now: higher than any before, and at least `atLeast`. */
-    takeEpoch: database.transaction((atLeast: number): number => {
-      const epoch = Math.max(Number(sql.getMeta.get('epoch')?.value ?? 0) + 1, atLeast);
-      sql.putMeta.run('epoch', String(epoch));
-      return epoch;
-    }).immediate,
-    /** Stores the outcome of an order until its plan ends, together with its journal entry. */
-    settleOrder: database.transaction((outcome: Outcome, entry: JournalEntry): void => {
+    nextEpoch: (atLeast: number): number =>
+      Math.max(Number(sql.getMeta.get('epoch')?.value ?? 0) + 1, atLeast),
+    settleOrder(outcome: Outcome, entry: JournalEntry): void {
       sql.settleOrder.run(JSON.stringify(outcome), outcome.orderId);
       journal.append([entry]);
-    }).immediate,
-    /** The secret called `name`; on first use it is created by `make`. */
-    secret: database.transaction((name: string, make: () => string): string => {
-      const known = sql.getMeta.get(name)?.value;
-      if (known !== undefined) return known;
-      const value = make();
-      sql.putMeta.run(name, value);
-      return value;
-    }).immediate,
-    /** The same secret; null if it was never created. */
+    },
+    /** The secret called `name`; null if it was never set. */
     knownSecret: (name: string): string | null => sql.getMeta.get(name)?.value ?? null,
-    replaceSecret: database.transaction((name: string, value: string, entries: JournalEntry[]): void => {
+    set(name: string, value: string, entry?: JournalEntry): void {
       sql.putMeta.run(name, value);
-      journal.append(entries);
-    }).immediate,
+      if (entry !== undefined) journal.append([entry]);
+    },
   };
+}
+
+/** Only for this coordinator's own changes. Those of another version are stored as they are. */
+export function assertLoadable({ declaration, sharing }: StoreChange): void {
+  if (declaration !== undefined) checkDeclaration(declaration, 'the declared cluster');
+  if (sharing !== undefined) checkSharing(sharing, 'the shares');
 }
 
 export function isEmpty(change: StoreChange): boolean {

@@ -109,6 +109,19 @@ export const intentsMigrations: readonly string[] = [
   `
   CREATE TABLE provided_disks (name TEXT PRIMARY KEY, disk TEXT NOT NULL) STRICT, WITHOUT ROWID;
   `,
+  `
+  CREATE TABLE log (id INTEGER PRIMARY KEY CHECK (id = 1), identity TEXT NOT NULL, applied INTEGER NOT NULL) STRICT;
+
+  CREATE TABLE told (id TEXT PRIMARY KEY, news TEXT NOT NULL, gone_at INTEGER) STRICT, WITHOUT ROWID;
+
+  CREATE TABLE deliveries (
+    sequence INTEGER PRIMARY KEY AUTOINCREMENT,
+    id TEXT NOT NULL UNIQUE,
+    target TEXT NOT NULL,
+    notification TEXT NOT NULL,
+    attempts INTEGER NOT NULL
+  ) STRICT;
+  `,
 ];
 
 export const cacheMigrations: readonly string[] = [

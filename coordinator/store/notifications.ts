@@ -1,5 +1,5 @@
-// Notifications in cache.db: what was sent, and what is still waiting. If the file is lost, both are lost together, and news that is still
-// valid is sent again. Restoring a backup does not bring back old notifications.
+// Notifications: what was sent, and what is still waiting. cache.db and intents.db have the same tables for them (notification-store.ts). If they
+// are lost, news that is still valid is sent again. Restoring a backup does not bring back old notifications.
 import type { Database } from 'better-sqlite3';
 import { Type } from 'typebox';
 import { News, Notification } from '../../shared/model/findings/notification.ts';

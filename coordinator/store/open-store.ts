@@ -5,19 +5,23 @@ import { join } from 'node:path';
 import { type Static, Type } from 'typebox';
 import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
 import { version } from '../../shared/lib/version.ts';
+import type { Outcome } from '../../shared/model/plan/order.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { OwnDisk } from '../core/cluster/own-condition.ts';
-import { auditIn } from './audit.ts';
+import { type AuditEntry, auditIn } from './audit.ts';
 import { type Backup, listBackups, writeBackup } from './backups.ts';
-import { intentsIn, isEmpty } from './intents.ts';
+import { assertLoadable, intentsIn, isEmpty } from './intents.ts';
 import { journalIn } from './journal.ts';
+import { createNotificationStore, replaceNotifications } from './notification-store.ts';
+import { notificationsIn } from './notifications.ts';
 import { storeError } from './open-database.ts';
 import { openIntents, orClose, recoveryAdvice } from './open-intents.ts';
 import { probeDisk } from './probe-disk.ts';
 import { cacheError, openReportCache } from './report-cache.ts';
 import type { JournalEntry, StoreChange, StoredIntents } from './store.ts';
 import { readerOf } from './stored-json.ts';
-import { tokensIn } from './tokens.ts';
+import { type StoredToken, type Token, tokensIn } from './tokens.ts';
+import { type StoreWrite, writesIn } from './writes.ts';
 
 /** The key pair that signs orders, as PEM. */
 const StoredKeys = Type.Object({
@@ -29,7 +33,7 @@ const StoredKeys = Type.Object({
 type StoredKeys = Static<typeof StoredKeys>;
 const readKeys = readerOf(StoredKeys);
 
-/** Every call throws MortarError('store-unavailable') if the disk or the database fails. */
+/** Every call throws MortarError('store-unavailable') if the disk or the database fails, and a write 'no-leader' on a follower. */
 export type Store = ReturnType<typeof openStore>;
 
 interface WriteFailure {
@@ -63,16 +67,22 @@ export function openStore({ directory, log }: StoreOptions) {
   const { database, backup } = guarded(openIntents, intentsError)(paths);
   const openTables = guarded(() => {
     const journal = journalIn(database);
-    return {
+    const all = {
       journal: guardEach(journal, intentsError),
       intents: guardEach(intentsIn(database, journal), intentsError),
       tokens: guardEach(tokensIn(database), intentsError),
       audit: guardEach(auditIn(database), intentsError),
+      notifications: guardEach(notificationsIn(database), intentsError),
     };
+    return { ...all, writer: guardEach(writesIn(database, all), intentsError) };
   }, intentsError);
-  const tables = orClose(database, openTables);
-  const cache = orClose(database, () => openReportCache(paths.cache, log));
-  const { replaceSecret, ...intents } = tables.intents;
+  const { journal, intents, tokens, audit, notifications, writer } = orClose(database, openTables);
+  const cache = guardEach(
+    orClose(database, () => openReportCache(paths.cache, log)),
+    (error) => cacheError(paths.cache, error),
+  );
+  /** Mutes that only another version can read. They are kept for it. */
+  let unreadMutes: readonly string[] = [];
   let writes = 0;
   let failure: WriteFailure | null = null;
 
@@ -91,29 +101,93 @@ export function openStore({ directory, log }: StoreOptions) {
       }
     };
   }
-  const save = tracked(intents.save);
-  const replace = tracked(replaceSecret);
+  const commit: (write: StoreWrite) => void = tracked(writer.commit);
+  const isInGroup = (): boolean => writer.position() !== null;
+  const notified = createNotificationStore({ cache, isInGroup, loadShared: notifications.load, commit, log });
+
+  /** One transaction. Skips empty changes, because each commit costs a disk sync, and most activations of a quiet cluster change nothing. */
+  function save(change: StoreChange): void {
+    if (isEmpty(change)) return;
+    assertLoadable(change);
+    commit({ kind: 'save', change, ...(change.mutes && { unreadMutes }) });
+  }
+
+  function keepSecret(name: string, value: string): void {
+    if (intents.knownSecret(name) !== value) commit({ kind: 'set', name, value });
+  }
+
+  /** The secret called `name`; on first use it is created by `make`. */
+  function secret(name: string, make: () => string): string {
+    const value = intents.knownSecret(name) ?? make();
+    keepSecret(name, value);
+    return value;
+  }
 
   if (backup !== null) {
     const message = `a backup was written before the first start of Mortar ${version}: ${backup}`;
     log.info({ backup }, message);
-    save({ journal: [{ at: Date.now(), plan: null, event: 'backed-up', message }] });
+    if (!isInGroup()) save({ journal: [{ at: Date.now(), plan: null, event: 'backed-up', message }] });
   }
 
   return {
-    ...intents,
-    ...guardEach(cache, (error) => cacheError(paths.cache, error)),
-    journal: tables.journal.page,
+    ...cache,
+    ...notified,
+    /** The notifications that a coordinator does not share with its group. */
+    localNotifications: {
+      saveNotifications: cache.saveNotifications,
+      loadNotifications: cache.loadNotifications,
+    },
+    ...{ save, secret, keepSecret },
+    knownSecret: intents.knownSecret,
+    storedPlan: intents.storedPlan,
+    loadMembership: intents.loadMembership,
+    journal: journal.page,
     /** The API tokens. Users on the coordinator's own machine need none. */
-    tokens: { ...tables.tokens, add: tracked(tables.tokens.add), remove: tracked(tables.tokens.remove) },
+    tokens: {
+      ...tokens,
+      add: (token: StoredToken): void => commit({ kind: 'add-token', token }),
+      remove(id: string): Token | null {
+        const found = tokens.find(id);
+        if (found === null) return null;
+        commit({ kind: 'remove-token', id });
+        const { secretHash: _, ...token } = found;
+        return token;
+      },
+    },
     /** The log of changes through the API. It is append-only: the database refuses to change an entry. */
-    audit: { ...tables.audit, append: tracked(tables.audit.append) },
-    takeEpoch: tracked(intents.takeEpoch),
-    settleOrder: tracked(intents.settleOrder),
-    /** Skips empty changes, because each commit costs a disk sync, and most activations of a quiet cluster change nothing. */
-    save: (change: StoreChange): void => (isEmpty(change) ? undefined : save(change)),
+    audit: { ...audit, append: (...entries: AuditEntry[]): void => commit({ kind: 'audit', entries }) },
+    /** The epoch of the newest leader. */
+    lastEpoch: (): number => Number(intents.knownSecret('epoch')),
+    /** Takes an epoch that is higher than any before, and at least `atLeast`. */
+    takeEpoch(atLeast: number): number {
+      const epoch = intents.nextEpoch(atLeast);
+      commit({ kind: 'set', name: 'epoch', value: String(epoch) });
+      return epoch;
+    },
+    /** Stores the outcome of an order until its plan ends, together with its journal entry. */
+    settleOrder: (outcome: Outcome, entry: JournalEntry): void =>
+      commit({ kind: 'settle-order', outcome, entry }),
+    /** The log that a group of coordinators shares. */
+    sharedLog: {
+      position: writer.position,
+      attach: writer.attach,
+      replay: tracked(writer.replay),
+      /** Proves that this coordinator still leads, by an entry that changes nothing. */
+      confirmLead: (): void => commit({ kind: 'save', change: {} }),
+      /** Makes the current state the start of a new log. From then on, only its leader can write. */
+      begin(identity: string): void {
+        writer.begin(identity, notified.loadNotifications());
+        replaceNotifications(cache, { told: [], deliveries: [] });
+      },
+      /** Continues as a single coordinator. */
+      end(): void {
+        replaceNotifications(cache, notified.loadNotifications());
+        writer.end();
+      },
+    },
     load(): StoredIntents {
       const loaded = intents.load();
+      unreadMutes = loaded.leftOut.flatMap(({ kind, name }) => (kind === 'mute' ? [name] : []));
       for (const { kind, name, problem } of loaded.leftOut)
         log.warn(
           { kind, name, problem },
@@ -146,18 +220,15 @@ export function openStore({ directory, log }: StoreOptions) {
     backups: (): Backup[] => (inMemory ? [] : listBackups(paths.backups)),
     /** The keys are created once by `generate`; the public one is also in coordinator.pub. */
     signingKeys(generate: () => StoredKeys): StoredKeys {
-      const text = intents.secret('signing-keys', () => JSON.stringify(generate()));
+      const text = secret('signing-keys', () => JSON.stringify(generate()));
       const keys = readKeys(text, `the signing key in ${paths.intents}`);
       // Written after the commit: if a crash occurs in between, the next start writes the missing public file.
       if (paths.publicKey !== null) publish(paths.publicKey, keys.publicPem);
       return keys;
     },
     replaceSigningKeys(keys: StoredKeys, entry: JournalEntry): void {
-      replace('signing-keys', JSON.stringify(keys), [entry]);
+      commit({ kind: 'set', name: 'signing-keys', value: JSON.stringify(keys), entry });
       if (paths.publicKey !== null) publish(paths.publicKey, keys.publicPem);
-    },
-    keepSecret(name: string, value: string): void {
-      if (intents.knownSecret(name) !== value) replace(name, value, []);
     },
     close(): void {
       cache.close();

@@ -15,6 +15,7 @@ import { membershipIn } from './membership.ts';
 import { cacheMigrations, intentsMigrations } from './migrations.ts';
 import { closing, isDamage, isInUse, openDatabase, syncNow } from './open-database.ts';
 import type { StoreChange } from './store.ts';
+import { forgetLog } from './writes.ts';
 
 /** The number of replaced databases that are kept. It allows an operator to try several backups without losing the original database. */
 const keptReplaced = 10;
@@ -183,6 +184,8 @@ function stage(
         membership: { tokens: [], members: retired },
         journal: [{ at: now, plan: null, event: 'restored', message }],
       });
+      // The log of its group has continued since.
+      forgetLog(database);
       const place = intents.knownSecret('place');
       const open = [...plans.values()].filter(({ endedAt }) => endedAt === null);
       const revokedTokens = isCurrent ? 0 : revokeTokens(database);

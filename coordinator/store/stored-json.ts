@@ -40,11 +40,8 @@ export function readerOf<T extends TSchema>(schema: T): (text: string, what: str
   };
 }
 
-/**
- * Creates a writer for JSON that a reader of the same schema accepts. It never writes a value that could not be read again; `what` names
- * the value.
- */
-export function writerOf<T extends TSchema>(schema: T): (value: Static<T>, what: string) => string {
+/** Creates the assertion that a reader of the same schema would accept a value; `what` names the value. */
+export function checkerOf<T extends TSchema>(schema: T): (value: Static<T>, what: string) => void {
   const validator = Compile(schema);
   return (value, what) => {
     const [first] = validator.Check(value) ? [] : validator.Errors(value);
@@ -52,7 +49,6 @@ export function writerOf<T extends TSchema>(schema: T): (value: Static<T>, what:
       first === undefined,
       `${what} could not be loaded again: ${first?.instancePath} ${first?.message}`,
     );
-    return JSON.stringify(value);
   };
 }
 

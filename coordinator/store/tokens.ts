@@ -59,7 +59,7 @@ export function tokensIn(database: Database) {
     insert.run(token);
   });
 
-  // A cache, because each request looks up a token. No other process writes to this database.
+  // A cache, because each request looks up a token. Changes of other coordinators also arrive through `add` and `remove`.
   const found = new Map<string, StoredToken>();
 
   return {

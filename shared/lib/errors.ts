@@ -15,6 +15,7 @@ export const errorCodes = [
   'gluster-refused',
   'internal',
   'never-started',
+  'no-leader',
   'not-found',
   'not-installed',
   'order-refused',
@@ -52,6 +53,11 @@ export function describeError(error: unknown): string {
     link = link instanceof Error ? link.cause : undefined;
   }
   return messages.join(': ');
+}
+
+/** Whether `error` says that a change cannot be saved now. Nothing has happened then. */
+export function isUnsaved(error: unknown): boolean {
+  return ['store-unavailable', 'no-leader'].includes(errorCodeOf(error));
 }
 
 /** Returns the code of an error, or `internal` for anything but a MortarError. */
