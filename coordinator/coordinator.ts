@@ -1,17 +1,8 @@
 // Wires the coordinator. Incoming messages update the state in memory and request an activation; its results are saved first, then sent.
-// Creating a coordinator reads the store and takes a new epoch; only `start` listens and decides.
-import { errorCodeOf } from '../shared/lib/errors.ts';
-import type { Bundle } from '../shared/model/configuration/bundle.ts';
-import type { Order } from '../shared/model/plan/order.ts';
+// Creating a coordinator reads the store, and a single one takes a new epoch; only `start` listens and decides. In a group, it observes until it
+// takes over.
+import { isUnsaved } from '../shared/lib/errors.ts';
 import type { Report } from '../shared/model/report/report.ts';
-import { encodeMessage } from '../shared/protocol/messages.ts';
-import {
-  generateSigningKeys,
-  nextSigningKeys,
-  signAsCoordinator,
-  signNotice,
-} from '../shared/protocol/signing.ts';
-import { subjects } from '../shared/protocol/subjects.ts';
 import type { Bus } from '../shared/runtime/bus.ts';
 import type { Clock } from '../shared/runtime/clock.ts';
 import type { DroppedMessages } from '../shared/runtime/dropped-messages.ts';
@@ -21,16 +12,15 @@ import { concludedIn } from './core/notifications/new-notifications.ts';
 import { isFresh } from './core/view/server-online.ts';
 import { createDisks, type DiskSetup } from './disks/create-disks.ts';
 import { createReportAsker } from './link/ask-for-reports.ts';
-import { createBundlePusher } from './link/push-bundles.ts';
+import { createSenders } from './link/create-senders.ts';
 import { receiveFromServers } from './link/receive.ts';
-import { createInquirySender } from './link/send-inquiries.ts';
-import { createOrderSender } from './link/send-orders.ts';
-import { createRosterSender } from './link/send-roster.ts';
 import { createActivation } from './loop/activate.ts';
 import { createCoordination } from './loop/create-coordination.ts';
 import { createDailyBackup } from './loop/daily-backup.ts';
 import { createFindingTracker } from './loop/finding-tracker.ts';
+import { createGroupNotifier } from './loop/group-notifier.ts';
 import { createInterning } from './loop/intern-reports.ts';
+import type { Leadership } from './loop/leadership.ts';
 import { createLiveState } from './loop/live-state.ts';
 import { type Authority, createMembership } from './loop/membership.ts';
 import { createMessageHandlers } from './loop/message-handlers.ts';
@@ -41,7 +31,7 @@ import { createPeriodicJobs } from './loop/periodic-jobs.ts';
 import { createReportSaver } from './loop/report-saver.ts';
 import { createSampleHistory } from './loop/sample-history.ts';
 import { createSelfMonitor } from './loop/self-monitor.ts';
-import { watchClock } from './loop/watch-clock.ts';
+import { createTerm } from './loop/term.ts';
 import type { Store } from './store/open-store.ts';
 
 export interface CoordinatorEdges {
@@ -55,6 +45,8 @@ export interface CoordinatorEdges {
   disks?: DiskSetup | undefined;
   /** Admits members to the bus and keeps others off. */
   authority: Authority;
+  /** Missing for a single coordinator. */
+  leadership?: Leadership | undefined;
   /** Called once if an activation fails. No further decisions are made, and the process should exit. */
   onFailure: (error: unknown) => void;
   /** Called after each activation with its duration in ms. */
@@ -63,20 +55,21 @@ export interface CoordinatorEdges {
 
 /** Creates a coordinator. The API uses `coordination`; `start` begins to listen and to decide. */
 export function createCoordinator(edges: CoordinatorEdges) {
-  const { bus, clock, log, store, dropped } = edges;
+  const { bus, clock, store, dropped, leadership } = edges;
+  const isLeading = leadership?.isLeading ?? (() => true);
+  const term = createTerm(clock);
   const reports = store.loadReports(createInterning());
   const history = createSampleHistory({ store, clock, drop: dropped.drop });
-  const intents = store.load();
-  const isDeclarationLost = intents.leftOut.some(({ kind }) => kind === 'declaration');
+  let [intents, loadedAt] = [store.load(), store.writes()];
   const findings = createFindingTracker({ store, clock, mutes: intents.mutes });
-  const look = () => (activation.latest() === null ? null : coordination.snapshot());
-  const conclude = () => (activation.latest() === null ? null : concludedIn(coordination.snapshot()));
-  const notifier = createNotifier({ store, clock, log, look: conclude });
+  const isConcluded = () => activation.latest() !== null && term.isSettled();
+  const look = () => (isConcluded() && isLeading() ? coordination.snapshot() : null);
+  const notifying = { ...edges, look: () => (isConcluded() ? concludedIn(coordination.snapshot()) : null) };
+  const groupNotifier = leadership && createGroupNotifier(notifying);
+  const notifier = groupNotifier ?? createNotifier(notifying);
   const monitor = createSelfMonitor({
-    bus,
-    store,
-    clock,
-    log,
+    ...edges,
+    standby: leadership && { group: leadership.group, lostAt: term.lostAt },
     leftOut: () => [...intents.leftOut, ...notifier.unread()],
     onChange: () => activation.activate(),
   });
@@ -89,36 +82,37 @@ export function createCoordinator(edges: CoordinatorEdges) {
       live.apply({ providedDisks: [disk] });
     },
     onChange: () => activation.activate(),
+    confirmLead: leadership && store.sharedLog.confirmLead,
     answer: (outcome) => orEnd(handlers.outcome)(outcome),
   });
   const takeEpoch = () => store.takeEpoch(highestEpoch(reports) + 1);
-  let epoch = orNull(takeEpoch);
+  let epoch = isLeading() ? orNull(takeEpoch) : null;
   const live = createLiveState({
     ...intents,
     // On a full disk no epoch can be taken yet, so no orders are sent.
-    epoch: epoch ?? highestEpoch(reports),
+    epoch: epoch ?? (leadership ? store.lastEpoch() : highestEpoch(reports)),
     reports,
-    steadySince: watchClock(clock),
+    steadySince: term.steadySince,
     histories: () => history.histories(),
     dropped: () => dropped.lately().map(({ droppedAt: _, ...rest }) => rest),
     notified: notifier.targets,
     own: monitor.condition,
     supply: disks.supply,
   });
-  let keys = store.signingKeys(generateSigningKeys);
-  const sign = (body: Order | Bundle) => signAsCoordinator(body, keys);
-  const send = createOrderSender({ bus, clock, drop: dropped.drop, sign });
-  const mesh = createRosterSender({ bus, clock, drop: dropped.drop });
-  const push = createBundlePusher({ bus, clock, drop: dropped.drop, sign });
+  const senders = createSenders({ ...edges, drop: dropped.drop, isLeading });
   const pacer = createPacer(bus, clock, () => coordination.snapshot());
   const activation = createActivation({
     ...edges,
     onActivated(tookMs) {
       edges.onActivated(tookMs);
-      pacer.follow(live.view());
+      if (isLeading()) pacer.follow(live.view());
     },
     live,
-    send: (orders) => send(disks.take(orders)),
+    send: (orders) => senders.sendOrders(disks.take(orders)),
+    mayAct() {
+      if (!isLeading()) reload();
+      return isLeading();
+    },
     takeCharge() {
       if (epoch !== null) return;
       epoch = takeEpoch();
@@ -126,17 +120,15 @@ export function createCoordinator(edges: CoordinatorEdges) {
     },
     follow: findings.follow,
     push(bundles) {
-      push(bundles);
+      senders.pushBundles(bundles);
+      const isDeclarationLost = intents.leftOut.some(({ kind }) => kind === 'declaration');
       // Declared clients keep their access to the bus, so an unreadable declaration must not count as an empty one.
       if (!isDeclarationLost || live.view().declaration !== null) membership.followPlans(live.view());
     },
   });
   const membership = createMembership({
-    store,
-    clock,
-    log,
-    authority: edges.authority,
-    orderKey: () => keys.publicPem,
+    ...edges,
+    orderKey: senders.orderKey,
     isKnown: (server) => live.view().servers.has(server),
     isHeard(server) {
       const known = live.view().servers.get(server);
@@ -153,13 +145,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
       activation.activate();
     },
   });
-  const moving = createMoving({
-    authority: edges.authority,
-    live,
-    store,
-    clock,
-    ask: () => asker.ask(),
-  });
+  const moving = createMoving({ ...edges, live, ask: () => asker.ask() });
   const coordination = createCoordination({
     moving,
     live,
@@ -169,17 +155,9 @@ export function createCoordinator(edges: CoordinatorEdges) {
     membership,
     findings,
     notifications: notifier,
-    renewReports: pacer.renewReports,
+    renewReports: async () => (isLeading() ? pacer.renewReports() : undefined),
     isConnected: () => bus.isConnected(),
-    replaceKeys(entry) {
-      const next = nextSigningKeys(keys);
-      store.replaceSigningKeys(next, entry);
-      keys = next;
-      // A server that misses this notice learns the new key with the next order. Until then it still accepts the old key, even a stolen
-      // one.
-      const notice = encodeMessage('bundle', signNotice(next));
-      for (const server of live.view().servers.keys()) bus.publish(subjects.bundle(server), notice);
-    },
+    replaceKeys: (entry) => senders.replaceKeys(entry, live.view().servers.keys()),
   });
   const reportSaver = createReportSaver({ live, store, clock });
   const asker = createReportAsker({ bus, clock, epoch: () => live.view().epoch, place: moving.place });
@@ -193,23 +171,46 @@ export function createCoordinator(edges: CoordinatorEdges) {
     markUnsaved: reportSaver.markUnsaved,
     drop: dropped.drop,
     noteUnknownServer: asker.noteUnknownServer,
-    answerView: mesh.answer,
+    answerView: senders.mesh.answer,
+    isLeading,
     settleDisk: disks.settle,
   });
 
-  const inquire = createInquirySender(bus);
   const jobs = createPeriodicJobs({
+    ...edges,
+    ...senders,
+    ...term,
     live,
-    store,
-    clock,
-    log,
     look,
     reportSaver,
     findings,
     history,
-    mesh,
-    inquire,
   });
+
+  /** Renews every copy in memory after the store has applied changes of another coordinator. */
+  function reload(): void {
+    if (loadedAt === store.writes()) return;
+    [intents, loadedAt] = [store.load(), store.writes()];
+    live.load({ ...intents, epoch: store.lastEpoch() });
+    findings.loadMutes(intents.mutes);
+    for (const part of [membership, senders, notifier]) part.reload();
+  }
+
+  function takeOver(stack: ReleaseStack): void {
+    reload();
+    term.begin();
+    live.takeOver();
+    disks.inherit(store.lastEpoch());
+    disks.start(stack);
+    groupNotifier?.lead(stack);
+    greetBus();
+    activation.hurry();
+  }
+
+  function greetBus(): void {
+    asker.ask();
+    if (isLeading()) void membership.tellBus();
+  }
 
   /** A message that cannot be saved now is treated as not received: agents send it again. */
   function orEnd<T>(handle: (message: T) => void): (message: T) => void {
@@ -228,17 +229,21 @@ export function createCoordinator(edges: CoordinatorEdges) {
     /** Sets the operator's certificate for the API, whose expiry is a finding. */
     setCertificate: monitor.setCertificate,
     async start(stack: ReleaseStack): Promise<void> {
+      // First, so the lease is given up last.
+      leadership?.start(stack, {
+        onLead: () => takeOver(stack),
+        onChange() {
+          term.noteGroup(leadership.group());
+          activation.activate();
+        },
+      });
       stack.defer('the loop', () => activation.stop());
       const end = receiveFromServers(bus, dropped.drop, {
         report: orEnd(handlers.report),
         outcome: orEnd(handlers.outcome),
         beat: orEnd(handlers.beat),
         view: orEnd(handlers.view),
-        hail(hail) {
-          const reportAt = live.view().servers.get(hail.server)?.reportAt;
-          const reportAgeMs = reportAt === undefined ? null : Math.max(0, Math.round(clock.now() - reportAt));
-          bus.publish(subjects.hailed(hail.server), encodeMessage('hailed', { ...hail, reportAgeMs }));
-        },
+        hail: (hail) => senders.answerHail(hail, live.view().servers.get(hail.server)?.reportAt),
       });
       stack.defer('the bus’s messages', end);
       stack.defer('the report cache', () => {
@@ -248,15 +253,13 @@ export function createCoordinator(edges: CoordinatorEdges) {
       for (const job of jobs) job.start();
       stack.defer('the periodic jobs', () => Promise.all(jobs.map((job) => job.stop())));
       notifier.start(stack);
-      disks.start(stack);
+      if (leadership === undefined) disks.start(stack);
       monitor.start(stack);
       const backingUp = createDailyBackup(edges);
       backingUp.start();
       stack.defer('the daily backup', () => backingUp.stop());
       bus.onStatus((isConnected) => {
-        if (!isConnected) return;
-        asker.ask();
-        void membership.tellBus();
+        if (isConnected) greetBus();
       });
       asker.ask();
       activation.activate();
@@ -269,7 +272,7 @@ function orNull<T>(write: () => T): T | null {
   try {
     return write();
   } catch (error) {
-    if (errorCodeOf(error) !== 'store-unavailable') throw error;
+    if (!isUnsaved(error)) throw error;
     return null;
   }
 }

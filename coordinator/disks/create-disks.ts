@@ -1,6 +1,6 @@
 // Connects the disk provider with the coordinator: orders for it are carried out here instead of on a server, and every change of a disk is
 // stored.
-import { errorCodeOf } from '../../shared/lib/errors.ts';
+import { isUnsaved } from '../../shared/lib/errors.ts';
 import type { Order, Outcome } from '../../shared/model/plan/order.ts';
 import type { ProvidedDisk } from '../../shared/model/plan/provided-disk.ts';
 import type { StepOf } from '../../shared/model/plan/step.ts';
@@ -9,7 +9,7 @@ import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
 import type { ListedDisk } from '../core/cluster/disk-supply.ts';
 import type { State } from '../core/cluster/state.ts';
 import { pathOfLogicalVolume, recordListing, recordRequest, recordResult } from './disk-records.ts';
-import { createDiskMaker } from './provide-disks.ts';
+import { createDiskMaker, limitMs } from './provide-disks.ts';
 import type { DiskProvider } from './provider.ts';
 import { createSupplyWatch, type DiskLimits } from './watch-supply.ts';
 
@@ -28,9 +28,12 @@ export function createDisks(edges: {
   save: (disk: ProvidedDisk) => void;
   onChange: () => void;
   answer: (outcome: Outcome) => void;
+  confirmLead?: (() => void) | undefined;
 }) {
   const { setup, clock } = edges;
   let isStopped = false;
+  /** The last epoch of the previous leader, and until when its calls may run, on the monotonic clock. */
+  let inherited = { epoch: 0, endsAt: Number.NEGATIVE_INFINITY };
   // A call that was stopped with the coordinator has not failed. The next coordinator repeats its order.
   const answer = (outcome: Outcome): void => {
     if (!isStopped) edges.answer(outcome);
@@ -65,8 +68,12 @@ export function createDisks(edges: {
         else if (step.kind !== 'provide-disk' || isStored(() => recordRequest(step, edges)))
           others.push(order);
       }
-      make(own);
+      make(own.filter(({ epoch }) => epoch > inherited.epoch || clock.elapsed() >= inherited.endsAt));
       return others;
+    },
+    /** Leaves the orders up to `epoch` unanswered while another machine may still be carrying them out. */
+    inherit(epoch: number): void {
+      inherited = { epoch, endsAt: clock.elapsed() + limitMs };
     },
     /** Stores the result of a step that a server has carried out. */
     settle(step: StepOf<'provide-disk'>): void {
@@ -92,7 +99,7 @@ function isStored(record: () => void): boolean {
     record();
     return true;
   } catch (error) {
-    if (errorCodeOf(error) !== 'store-unavailable') throw error;
+    if (!isUnsaved(error)) throw error;
     return false;
   }
 }

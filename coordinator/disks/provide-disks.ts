@@ -13,7 +13,7 @@ import { type RecordEdges, recordRefusal, recordRequest, recordResult } from './
 import type { DiskProvider } from './provider.ts';
 
 /** Less than the longest run of a step (core/execution/latest-possible-end.ts), with the last call. */
-const limitMs = 8 * minuteMs;
+export const limitMs = 8 * minuteMs;
 const lookEveryMs = 5_000;
 const mostChars = 4000;
 
@@ -23,6 +23,8 @@ type Result = Pick<Outcome, 'kind' | 'message'>;
 export interface DiskEdges extends RecordEdges {
   readonly provider: DiskProvider;
   readonly list: DiskProvider['list'];
+  /** Called before each call that changes a disk, because providers know no epochs. Throws unless this coordinator leads. */
+  readonly confirmLead?: (() => void) | undefined;
   /** Receives the outcome of each order. */
   readonly answer: (outcome: Outcome) => void;
 }
@@ -100,6 +102,7 @@ async function carryOut(
     if (!isAsked) {
       const wanted = { name, server, sizeBytes: step.sizeBytes ?? disk?.sizeBytes ?? 0 };
       recordRequest(step, edges);
+      edges.confirmLead?.();
       try {
         await edges.provider[missing](wanted);
       } catch (error) {

@@ -1,7 +1,7 @@
 // The activation: reconcile → save → dispatch. It takes no input. Reports, API calls and timers only request an activation, and several
 // requests are combined into one.
 
-import { describeError, errorCodeOf } from '../../shared/lib/errors.ts';
+import { describeError, isUnsaved } from '../../shared/lib/errors.ts';
 import type { Bundle } from '../../shared/model/configuration/bundle.ts';
 import type { Finding } from '../../shared/model/findings/finding.ts';
 import type { Order } from '../../shared/model/plan/order.ts';
@@ -52,6 +52,8 @@ export function createActivation(edges: {
   log: Log;
   /** Called before anything is saved, because orders need an epoch that belongs to this coordinator. */
   takeCharge: () => void;
+  /** Called before that in a group. Returns false on a follower, which only concludes. */
+  mayAct?: () => boolean;
   /** Receives all orders to send to the servers now. */
   send: (orders: readonly Order[]) => void;
   /** Receives all current findings. */
@@ -98,7 +100,7 @@ export function createActivation(edges: {
       write();
       return true;
     } catch (error) {
-      if (errorCodeOf(error) !== 'store-unavailable') throw error;
+      if (!isUnsaved(error)) throw error;
       if (isSaving) log.error({ error: describeError(error) }, 'nothing can be saved, so nothing is changed');
       return false;
     }
@@ -107,7 +109,7 @@ export function createActivation(edges: {
   function runOnce(): void {
     const now = clock.now();
     const beganAt = clock.elapsed();
-    const isInCharge = attempt(edges.takeCharge);
+    const isInCharge = edges.mayAct?.() !== false && attempt(edges.takeCharge);
     const state = live.view();
     const reconciliation = reconcile(state, now);
     const { plans, orders, configurations, followed, sharing, ...concluded } = reconciliation;

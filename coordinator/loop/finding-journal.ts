@@ -27,13 +27,15 @@ export function createFindingJournal({
   store,
   clock,
   look,
+  beganAt,
 }: {
   store: Pick<Store, 'save'>;
   clock: Clock;
   /** Returns null before the first conclusions. */
   look: () => Snapshot | null;
+  /** Since when this coordinator is in charge, ms since 1970. */
+  beganAt: () => number;
 }): () => void {
-  const startedAt = clock.now();
   let told: ToldMatters = new Map();
   /** Where each subject was when its finding began. A finding often ends because its brick or server is gone. */
   const places = new Map<string, AffectedObjects>();
@@ -51,7 +53,7 @@ export function createFindingJournal({
     for (const { event, subject } of telling.news)
       if (event === 'finding') places.set(subject, placeOf(subject, snapshot));
     // The previous coordinator has recorded the findings that had lasted by then.
-    const isNew = ({ code, at }: News) => !hasLasted(code as FindingCode, startedAt - at);
+    const isNew = ({ code, at }: News) => !hasLasted(code as FindingCode, beganAt() - at);
     const journal = telling.news
       .filter((news) => news.event === 'finding-over' || (news.event === 'finding' && isNew(news)))
       .filter(({ severity, isImplied }) => severity !== 'info' && isImplied !== true)

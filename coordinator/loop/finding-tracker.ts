@@ -57,6 +57,10 @@ export function createFindingTracker({
       store.saveFindings([...known.values()]);
       saved = known;
     },
+    /** Continues with the mutes that another coordinator has saved. */
+    loadMutes(stored: readonly Mute[]): void {
+      mutes = stored;
+    },
     /** The active mutes, by code and subject. */
     mutes: (): Mute[] => holding(clock.now()),
     /** Replaces an earlier mute for the same findings. Throws MortarError('conflict') if there are already a thousand. */

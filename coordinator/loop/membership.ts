@@ -82,9 +82,7 @@ export function createMembership(edges: {
   forgetClones: (server: ServerName) => void;
 }) {
   const { store, clock, log, authority } = edges;
-  const known = store.loadMembership();
-  const tokens = new Map(known.tokens.map((token) => [token.hash, token]));
-  const members = new Map(known.members.map((member) => [member.publicKey, member]));
+  let { tokens, members } = load(store);
   /** The timer for telling the bus again after it did not accept the list of retired members. */
   let again: Timer | null = null;
   let telling: Promise<string | null> = Promise.resolve(null);
@@ -263,5 +261,17 @@ export function createMembership(edges: {
       }
     },
     tellBus,
+    /** Continues with what another coordinator has saved. */
+    reload(): void {
+      ({ tokens, members } = load(store));
+    },
+  };
+}
+
+function load(store: Store): { tokens: Map<string, JoinToken>; members: Map<string, BusMember> } {
+  const { tokens, members } = store.loadMembership();
+  return {
+    tokens: new Map(tokens.map((token) => [token.hash, token])),
+    members: new Map(members.map((member) => [member.publicKey, member])),
   };
 }

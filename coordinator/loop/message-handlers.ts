@@ -39,8 +39,10 @@ export function createMessageHandlers(edges: {
   answerView: (view: View) => void;
   /** Receives each successful step that concerned a provided disk, before its outcome is saved. */
   settleDisk: (step: StepOf<'provide-disk'>) => void;
+  /** A follower gets epochs and outcomes from the shared log. */
+  isLeading?: () => boolean;
 }) {
-  const { live, store, clock } = edges;
+  const { live, store, clock, isLeading = () => true } = edges;
 
   /** Whether the outcome belongs to the newest order of its step, and comes from the server that received it. */
   function isAwaited(outcome: Outcome): boolean {
@@ -72,7 +74,8 @@ export function createMessageHandlers(edges: {
       if (taken === 'too-many') edges.drop('new servers', `${report.server} is one server too many`, 'limit');
       if (taken !== true) return;
       edges.markUnsaved(report.server);
-      if (isTaken(report, live.view())) live.setEpoch(store.takeEpoch((report.epoch ?? 0) + 1));
+      if (isTaken(report, live.view()) && isLeading())
+        live.setEpoch(store.takeEpoch((report.epoch ?? 0) + 1));
       edges.activate();
     },
     beat(beat: Beat): void {
@@ -86,6 +89,7 @@ export function createMessageHandlers(edges: {
       edges.activate();
     },
     outcome(told: Outcome): void {
+      if (!isLeading()) return;
       if (told.plan === noPlan) settleChore(told);
       // A late outcome of an earlier attempt has no effect, and a forged one must not cause a write to the disk.
       if (!isAwaited(told) || live.view().outcomes.has(told.orderId)) return;

@@ -1,6 +1,7 @@
 // Sends notifications without delaying the loop. It checks the conclusions every few seconds, so related news is combined. Each target has
 // its own queue.
 import { randomUUID } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { didYouMean } from '../../shared/lib/did-you-mean.ts';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import type { News, Notification, Notified, Tested } from '../../shared/model/findings/notification.ts';
@@ -36,7 +37,7 @@ export function createNotifier(edges: {
   let told: ToldMatters = new Map(stored.told.map((one) => [one.id, one]));
   let leftOver = stored.deliveries;
   let queues = new Map<string, { queue: DeliveryQueue; target: Target }>();
-  const own = createStoredTargets(store);
+  let own = createStoredTargets(store);
   let configured: { readonly targets: readonly Target[]; readonly page: string | null } = {
     targets: [],
     page: null,
@@ -86,7 +87,13 @@ export function createNotifier(edges: {
     },
     /** The targets that were added through the API and are in use, by name. They contain secrets. */
     own: ownTargets,
-    unread: own.unread,
+    unread: () => own.unread(),
+    /** Continues with the targets that another coordinator has saved. */
+    reload(): void {
+      const before = own.all();
+      own = createStoredTargets(store);
+      if (!isDeepStrictEqual(own.all(), before)) useTargets();
+    },
     /**
      * Adds, replaces or removes (null) such a target. Throws MortarError('conflict') if its name is in coordinator.toml, or if there are too
      * many.

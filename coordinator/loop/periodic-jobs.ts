@@ -35,8 +35,9 @@ interface JobEdges {
   store: Pick<Store, 'save'>;
   clock: Clock;
   log: Log;
-  /** Returns null before the first conclusions. */
+  /** Returns null before the first conclusions, and on a follower. */
   look: () => Snapshot | null;
+  beganAt: () => number;
   reportSaver: Pick<ReportSaver, 'saveSome'>;
   findings: Pick<FindingTracker, 'save'>;
   history: { sample(state: State): void };
@@ -46,7 +47,7 @@ interface JobEdges {
 
 /** Returns the jobs, which are not started yet. */
 export function createPeriodicJobs(edges: JobEdges): Periodic[] {
-  const { live, store, clock, log, look, reportSaver, findings, history, mesh, inquire } = edges;
+  const { live, clock, log, reportSaver, findings, history, mesh, inquire } = edges;
   const jobs = [
     {
       periodMs: saveCacheEveryMs,
@@ -64,7 +65,7 @@ export function createPeriodicJobs(edges: JobEdges): Periodic[] {
     },
     {
       periodMs: recordFindingsEveryMs,
-      task: createFindingJournal({ store, clock, look }),
+      task: createFindingJournal(edges),
       failure: 'the findings were not recorded in the journal',
     },
     {

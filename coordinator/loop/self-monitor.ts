@@ -6,6 +6,7 @@ import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { createPeriodic } from '../../shared/runtime/periodic.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
+import type { CoordinatorGroup } from '../core/cluster/coordinator-group.ts';
 import type { OwnCondition, OwnDisk } from '../core/cluster/own-condition.ts';
 import type { Store } from '../store/open-store.ts';
 
@@ -22,8 +23,10 @@ export function createSelfMonitor(edges: {
   log: Log;
   leftOut: () => OwnCondition['leftOut'];
   onChange: () => void;
+  /** In a group: its members, and when one of them and its nats-server was last lost. */
+  standby?: { group: () => CoordinatorGroup; lostAt: () => number } | undefined;
 }) {
-  const { store, clock, log, leftOut } = edges;
+  const { store, clock, log, leftOut, standby } = edges;
   // If the bus was already connected at the start, there is no need to wait for agents to reconnect.
   let bus = { isThere: edges.bus.isConnected(), since: edges.bus.isConnected() ? 0 : clock.now() };
   let disk: OwnDisk | null = null;
@@ -62,7 +65,16 @@ export function createSelfMonitor(edges: {
       const why = whyUnsaved();
       if (why !== unsaved?.why) unsaved = why === null ? null : { since: unsaved?.since ?? clock.now(), why };
       const stored = { leftOut: leftOut(), cacheProblem: store.cacheProblem() };
-      return { bus, disk: diskNow(), unsaved, ...stored, certificate };
+      if (standby !== undefined && bus.isThere && bus.since < standby.lostAt())
+        bus = { ...bus, since: standby.lostAt() };
+      return {
+        bus,
+        disk: diskNow(),
+        unsaved,
+        ...stored,
+        certificate,
+        ...(standby && { group: standby.group() }),
+      };
     },
     /** Sets the operator's certificate for the API, as PEM; null if it is not usable. */
     setCertificate(pem: string | null): void {

@@ -1,4 +1,8 @@
 // The condition of the coordinator itself. Only its own process can detect these problems; they are reported like all others.
+import type { CoordinatorGroup } from './coordinator-group.ts';
+
+/** An agent may take 15 s to notice a lost connection and 5 s to reconnect; then its report is requested. */
+export const reconnectMs = 30_000;
 
 /** A row of the database that this version of Mortar cannot read. */
 export interface LeftOut {
@@ -47,6 +51,8 @@ export interface OwnCondition {
   readonly cacheProblem: string | null;
   /** The validity of the operator's certificate for the API; null without one. */
   readonly certificate: { readonly from: number; readonly until: number } | 'unusable' | null;
+  /** Missing for a single coordinator. */
+  readonly group?: CoordinatorGroup;
 }
 
 export const soundCondition: OwnCondition = {

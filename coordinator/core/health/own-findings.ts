@@ -4,9 +4,10 @@ import { isDueForRenewal } from '../../../shared/lib/due-for-renewal.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { atTime, dayMs } from '../../../shared/lib/time.ts';
 import type { Finding, FindingCode } from '../../../shared/model/findings/finding.ts';
-import type { LeftOut, OwnCondition } from '../cluster/own-condition.ts';
+import { type LeftOut, type OwnCondition, reconnectMs } from '../cluster/own-condition.ts';
 import type { State } from '../cluster/state.ts';
 import { unreadOutUntil } from '../execution/orders-to-send.ts';
+import { groupFindings } from './group-findings.ts';
 import { makeFinding } from './make-finding.ts';
 
 const subject = 'coordinator';
@@ -26,8 +27,6 @@ const silences: readonly FindingCode[] = [
   'server-off-bus',
   'network-split',
 ];
-/** An agent may take 15 s to notice a lost connection and 5 s to reconnect; then its report is requested. */
-const returnMs = 30_000;
 
 /**
  * Adds the findings about the coordinator to `findings`. While the bus is disconnected, and until all agents may have reconnected, findings
@@ -35,10 +34,11 @@ const returnMs = 30_000;
  */
 export function withOwn(findings: readonly Finding[], state: State, now: number): Finding[] {
   const { isThere, since } = state.own.bus;
-  const isDeaf = !isThere || (now >= since && now - since < returnMs);
+  const isDeaf = !isThere || (now >= since && now - since < reconnectMs);
   return [
     ...(isDeaf ? findings.filter(({ code }) => !silences.includes(code)) : findings),
     ...ownFindings(state, now),
+    ...(state.own.group === undefined ? [] : groupFindings(state.own.group)),
     ...findStuckTargets(state),
   ];
 }

@@ -22,6 +22,8 @@ function setUp(disk: ProvidedDisk | undefined, ...lists: (ListedDisk[] | null)[]
   const clock = createManualClock();
   const calls: string[] = [];
   const answers: Outcome[] = [];
+  /** The number of calls before each. */
+  const confirmations: number[] = [];
   let stored = disk;
   const refuse = (call: string) => async () => {
     calls.push(call);
@@ -37,6 +39,7 @@ function setUp(disk: ProvidedDisk | undefined, ...lists: (ListedDisk[] | null)[]
   };
   const disks = createDisks({
     ...{ setup: { limits: diskSupply, provider }, clock, onChange() {} },
+    confirmLead: () => confirmations.push(calls.length),
     answer: (outcome) => answers.push(outcome),
     known: (wanted) => (wanted === name ? stored : undefined),
     save(changed) {
@@ -56,7 +59,7 @@ function setUp(disk: ProvidedDisk | undefined, ...lists: (ListedDisk[] | null)[]
     onTestFinished(() => void stack.release());
     await clock.advance(6 * minuteMs);
   }
-  return { order, watch, calls, stored: () => stored };
+  return { order, watch, calls, confirmations, clock, inherit: disks.inherit, stored: () => stored };
 }
 
 test.each<[string, ListedDisk[], string]>([
@@ -118,4 +121,13 @@ test.each<[string, ProvidedDisk, ListedDisk[]]>([
   const { watch, stored } = setUp(disk, disks);
   await watch();
   expect(stored()).toEqual(disk);
+});
+
+test('an order of the previous leader is answered only after it can have ended there, and each call is fenced', async () => {
+  const { order, calls, confirmations, clock, inherit } = setUp(attached, [listed]);
+  inherit(1);
+  expect([await order(200 * GiB), calls]).toEqual([undefined, []]);
+  await clock.advance(8 * minuteMs);
+  await order(200 * GiB);
+  expect([calls, confirmations]).toEqual([['enlarge'], [0]]);
 });

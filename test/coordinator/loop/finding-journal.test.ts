@@ -25,7 +25,9 @@ test('new findings and their ends are recorded once, with the server or volume',
   let known: KnownFindings = new Map([
     ['volume-full vol1', { ...full, since: clock.now() - 1, goneAt: null }],
   ]);
+  const beganAt = clock.now();
   const record = createFindingJournal({
+    beganAt: () => beganAt,
     store: { save: ({ journal = [] }) => void entries.push(...journal) },
     clock,
     look: () =>

@@ -13,6 +13,46 @@ export const aboutCoordinator = {
     remedy:
       'Check the log on the coordinator host: journalctl -u mortar-coordinator. If you run your own NATS, check that it is up. Volumes keep working, but Mortar changes nothing until NATS responds again.',
   },
+  'no-majority': {
+    severity: 'critical',
+    // Three times as long as a takeover.
+    graceMs: 30_000,
+    cause: 'Most coordinators or their etcd are down, or this coordinator is cut off from the others.',
+    remedy:
+      'Start the other coordinators, or repair the network between them. Volumes keep working, and Mortar continues automatically as soon as a majority is back.',
+    on: 'each coordinator host',
+    command: 'systemctl status mortar-etcd mortar-coordinator',
+    cases: {
+      'no-leader': {
+        cause: 'No running coordinator has all changes in its database, or etcd refuses writes.',
+        remedy: 'Start the other coordinators, and check the logs and the free space of all.',
+        on: 'each coordinator host',
+        command: 'journalctl -u mortar-etcd -u mortar-coordinator',
+      },
+    },
+  },
+  'standby-missing': {
+    severity: 'warning',
+    // An upgrade restarts each coordinator.
+    graceMs: 60_000,
+    cause: 'Its host is down or cut off, or its coordinator or etcd is stopped.',
+    remedy: 'Start it again; it catches up automatically. Until then, another failure can stop Mortar.',
+    on: 'SUBJECT',
+    command: 'systemctl status mortar-etcd mortar-coordinator',
+    cases: {
+      'too-few': {
+        cause: 'Changes need a majority, so two coordinators are less available than one.',
+        remedy: 'Add coordinators until there are three.',
+      },
+      stuck: {
+        cause:
+          'Its disk is full or fails, its version is too old, or it needs a copy of the leader’s database.',
+        remedy: 'Fix the problem shown in the finding. It catches up automatically.',
+        on: 'SUBJECT',
+        command: 'journalctl -u mortar-coordinator',
+      },
+    },
+  },
   'coordinator-cannot-save': {
     severity: 'critical',
     cause: 'The filesystem of /var/lib/mortar-coordinator is full or read-only, or its disk fails.',

@@ -22,7 +22,36 @@ const silent = [
   'gluster3 is offline: last seen at 2026-11-21 09:59:00Z',
 ] as const;
 
+const member = (name: string, isOnline: boolean | null) => ({
+  name,
+  isOnline,
+  lag: null,
+  version: null,
+  problem: null,
+});
+
 export const ownCases: typeof findingCases = [
+  [
+    'a coordinator of two that does not reach the other',
+    () =>
+      foundWith({
+        group: {
+          self: 'a',
+          leader: null,
+          hasMajority: false,
+          members: [member('a', null), member('b', null)],
+        },
+      }),
+    [
+      ['no-majority', 'a', 'a reaches no majority of the coordinators, so it changes nothing'],
+      [...silent],
+      [
+        'standby-missing',
+        'coordinators',
+        'the group has 2 of 3 coordinators: if one fails, Mortar changes nothing',
+      ],
+    ],
+  ],
   [
     'a bus that is away, and no silence',
     () => foundWith({ bus: { isThere: false, since: morning - 60_000 } }),

@@ -1,0 +1,32 @@
+// Findings about the standby coordinators.
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import type { CoordinatorGroup, GroupMember } from '../cluster/coordinator-group.ts';
+import { makeFinding } from './make-finding.ts';
+
+/** The smallest group whose majority survives the loss of one member. */
+const enoughMembers = 3;
+
+export function groupFindings(group: CoordinatorGroup): Finding[] {
+  return [...findNoLeader(group), ...findTooFew(group), ...group.members.flatMap(findMissing)];
+}
+
+function findNoLeader({ self, leader, hasMajority }: CoordinatorGroup): Finding[] {
+  if (leader !== null) return [];
+  const sentence = hasMajority
+    ? 'no coordinator has taken over, so Mortar changes nothing'
+    : `${self} reaches no majority of the coordinators, so it changes nothing`;
+  return [makeFinding('no-majority', self, sentence, { as: hasMajority ? 'no-leader' : undefined })];
+}
+
+function findTooFew({ members }: CoordinatorGroup): Finding[] {
+  if (members.length >= enoughMembers) return [];
+  const sentence = `the group has ${members.length} of ${enoughMembers} coordinators: if one fails, Mortar changes nothing`;
+  return [makeFinding('standby-missing', 'coordinators', sentence, { as: 'too-few' })];
+}
+
+function findMissing({ name, isOnline, problem }: GroupMember): Finding[] {
+  if (isOnline === false) return [makeFinding('standby-missing', name, `the coordinator ${name} is offline`)];
+  if (problem === null) return [];
+  const sentence = `the coordinator ${name} cannot take over: ${problem}`;
+  return [makeFinding('standby-missing', name, sentence, { as: 'stuck' })];
+}

@@ -1,0 +1,38 @@
+// The time since a coordinator is in charge. A takeover counts as a restart on another machine: stored times are from another clock, and the
+// agents that were connected to a failed coordinator need a moment to reach the next one.
+import { minuteMs } from '../../shared/lib/time.ts';
+import type { Clock } from '../../shared/runtime/clock.ts';
+import type { CoordinatorGroup } from '../core/cluster/coordinator-group.ts';
+import { reconnectMs } from '../core/cluster/own-condition.ts';
+import { watchClock } from './watch-clock.ts';
+
+/** A coordinator that fails again and again must not hold back all alerts. */
+const betweenLossesMs = 2 * minuteMs;
+
+export type Term = ReturnType<typeof createTerm>;
+
+export function createTerm(clock: Clock) {
+  let beganAt = clock.now();
+  let steadySince = watchClock(clock);
+  let lostAt = 0;
+  let online = 0;
+  const isRecent = (limitMs: number): boolean => lostAt > 0 && Math.abs(clock.now() - lostAt) < limitMs;
+
+  return {
+    /** The start of the process, or the takeover. All times are ms since 1970. */
+    beganAt: (): number => beganAt,
+    steadySince: (): number => steadySince(),
+    /** When a coordinator was last lost; 0 if none was. */
+    lostAt: (): number => lostAt,
+    /** Whether all agents have had the time to reconnect since then. */
+    isSettled: (): boolean => !isRecent(reconnectMs),
+    begin(): void {
+      [beganAt, lostAt, steadySince] = [clock.now(), clock.now(), watchClock(clock)];
+    },
+    noteGroup({ members }: CoordinatorGroup): void {
+      const before = online;
+      online = members.filter(({ isOnline }) => isOnline).length;
+      if (online < before && !isRecent(betweenLossesMs)) lostAt = clock.now();
+    },
+  };
+}
