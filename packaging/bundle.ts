@@ -47,7 +47,10 @@ async function bundle(
   const hasParts = names.includes('mortar');
   const { metafile } = await build({
     absWorkingDir: root,
-    entryPoints: Object.fromEntries(names.map((name) => [name, entryPoints[name]])),
+    entryPoints: {
+      ...Object.fromEntries(names.map((name) => [name, entryPoints[name]])),
+      ...(names.includes('coordinator') && { 'lease-worker': 'coordinator/standby/lease-worker.ts' }),
+    },
     outdir: outDirectory,
     bundle: true,
     splitting: hasParts,

@@ -119,6 +119,8 @@ export const slowTests = {
     ['coordinator/loop/membership', 3, 'main'],
     ['coordinator/notify/', 10, 'main'],
     ['coordinator/remedies', 80, 'main'],
+    ['coordinator/standby/change-log', 25, 'main'],
+    ['coordinator/standby/replica', 15, 'main'],
     ['coordinator/store/', 10, 'main'],
     ['coordinator/store/crash', 10, 'main'],
     ['coordinator/store/damaged-cache', 3, 'main'],
