@@ -10,7 +10,7 @@ import type { MeshAction } from './mesh-action.ts';
 import { chooseNeighbours } from './neighbours.ts';
 import { createNews } from './news.ts';
 import { createOutstanding, mostToEach } from './outstanding.ts';
-import { isPause, leastForSlowRound, tickMs, turnsIn } from './pace.ts';
+import { guardTimeoutMs, isPause, leastForSlowRound, tickMs, turnsIn } from './pace.ts';
 import { createRounds } from './rounds.ts';
 import { sample } from './sample.ts';
 import { failuresNeeded, helpersAsked, isOver, suspect, testify } from './suspicion.ts';
@@ -37,6 +37,8 @@ export interface Mesh {
   /** Sends a full view next, because the bus was unavailable. */
   sayAll(now: number): void;
 }
+
+type ProbeOptions = { askers?: ServerName[]; mostAtOnce?: number; timeoutMs?: number };
 
 /** Within this time the kernel sends a SYN twice (the second after 1 s, RFC 6298). A response within the same building takes 1 ms. */
 export const probeTimeoutMs = 1_200;
@@ -81,11 +83,11 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
     target: ServerName,
     port: number,
     now: number,
-    more: { askers?: ServerName[]; mostAtOnce?: number } = {},
+    { timeoutMs = probeTimeoutMs, ...more }: ProbeOptions = {},
   ): MeshAction[] {
     const id = outstanding.begin({ target, port, ...more }, now);
     if (id === null) return [];
-    return [{ kind: 'probe', id, target, port, timeoutMs: health.stretch(probeTimeoutMs) }];
+    return [{ kind: 'probe', id, target, port, timeoutMs: health.stretch(timeoutMs) }];
   }
 
   function stateOf(server: RosterServer): Watched {
@@ -102,10 +104,10 @@ export function createMesh({ self, random }: { self: ServerName; random: () => n
     const next = rounds
       .next(isSlow ? Math.min(turns, 1) : turns, troubled.slice(0, mostSuspicions))
       .filter(hasRested);
+    const guarded = isSlow ? neighbours.find((name) => watched.get(name)?.reach === 'answers') : undefined;
+    const guard = guarded ? probe(guarded, glusterdPort, now, { timeoutMs: guardTimeoutMs }) : [];
     // Servers from rumours are probed in addition to the round, so the round still finds other problems.
-    const probes = [...urgent.splice(0, 1), ...next].flatMap((target) => probeServer(target, now));
-    // Each server is the first neighbour of another one, which notices its death within a tick.
-    return isSlow && neighbours[0] ? [...probes, ...probe(neighbours[0], glusterdPort, now)] : probes;
+    return [...guard, ...[...urgent.splice(0, 1), ...next].flatMap((target) => probeServer(target, now))];
   }
 
   /** Probes glusterd and one of the brick ports. */

@@ -8,6 +8,11 @@ export const quietTickMs = 1_000;
 /** The slow round has one turn in each tick. With fewer neighbours than this, it would save nothing. */
 export const leastForSlowRound = 5;
 /**
+ * Beside a slow round, each agent guards the next server on the ring with a probe in every tick. It asks for help early, so a death has its
+ * three witnesses as soon as in a fast round. A false alarm only wakes the agent.
+ */
+export const guardTimeoutMs = 100;
+/**
  * After this time without a tick, running probes may have timed out only because the process was paused. A quiet tick that is merely late
  * counts too. The price is that failures of running probes are ignored, and are found in the next round.
  */
