@@ -1,17 +1,21 @@
 // Memory (PSS, which counts shared pages once) and CPU time of both agent processes with their children, on a server with 24 bricks in a
 // cluster of 30, compared with Debian's prometheus-node-exporter scraped every 15 s on the same server.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { quietAfterMs } from '../../agent/quiet.ts';
 import type { Server } from '../lab/machinery/servers/server.ts';
-import type { Bench } from './bench.ts';
+import type { Bench, BenchRow } from './bench.ts';
 import { spreadOf, withoutGoals } from './bench.ts';
 import { markForHeal, startFullServer } from './footprint/full-server.ts';
 
 const windows = 5;
 const shortWindows = 1;
 const degradedWindows = 2;
-const windowSeconds = 30;
+/** Each window must contain a full round of a quiet agent, or the median would hide its cost. */
+const windowSeconds = 60;
 /** The first reports and the first look at each brick are over by then. */
 const settleSeconds = 40;
+/** A change is seen within a full round, and the quiet begins with another one. */
+const untilQuietMs = quietAfterMs + 90_000;
 const scrapeSeconds = 15;
 /** As some hours after another server has failed. */
 const pendingHeals = 20_000;
@@ -33,23 +37,26 @@ export const footprint: Bench = {
       await giveOwnNode(server);
       await server.sh('systemctl start prometheus-node-exporter');
       await sleep(settleSeconds * 1000);
+      const [awake] = await Promise.all([measure(server, 1, say), sleep(untilQuietMs)]);
       const healthy = await measure(server, isShort ? shortWindows : windows, say);
       if (isShort) return healthy;
       await markForHeal(server, pendingHeals);
-      await sleep(windowSeconds * 1000);
-      const degraded = withoutGoals(await measure(server, degradedWindows, say));
+      await sleep(untilQuietMs);
+      const degraded = await measure(server, degradedWindows, say);
       return [
         ...healthy,
-        ...degraded.map((each) => ({
-          ...each,
-          what: `${each.what}, ${pendingHeals} pending heals per brick`,
-        })),
+        ...labelled(awake, 'after a change'),
+        ...labelled(degraded, `${pendingHeals} pending heals per brick`),
       ];
     } finally {
       await mortar.stop();
     }
   },
 };
+
+function labelled(rows: BenchRow[], label: string): BenchRow[] {
+  return withoutGoals(rows).map((each) => ({ ...each, what: `${each.what}, ${label}` }));
+}
 
 /**
  * The servers of a lab, and this machine, share one node binary and its pages in memory; a server of its own shares
