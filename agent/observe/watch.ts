@@ -89,6 +89,7 @@ export function createWatch(edges: WatchEdges): (beat: Beat) => Promise<Set<Sect
   ];
   const allSigns: Sign[] = [
     ...awakeSigns,
+    { read: async () => endedClients(edges), tells: ['mounts'] },
     { read: changeOf('/etc/fstab'), tells: ['unmounted', 'configuration'] },
     { read: changeOf('/etc/passwd'), tells: ['accounts'] },
   ];
@@ -132,6 +133,11 @@ function clientMounts({ mounts }: WatchEdges): string | null {
   if (visible === null) return null;
   const volumes = visible.filter(({ type }) => type === 'fuse.glusterfs');
   return volumes.map(({ id, mountPoint, source }) => `${id} ${source} ${mountPoint}`).join('\n');
+}
+
+function endedClients({ files, sections }: WatchEdges): string {
+  const pids = (seen(sections().mounts) ?? []).flatMap(({ connections }) => connections?.pid ?? []);
+  return pids.filter((pid) => !files.hasKernelFile(`/proc/${pid}/stat`)).join();
 }
 
 interface Sign {

@@ -5,6 +5,7 @@ import { freshReportMs } from '../../coordinator/core/cluster/state.ts';
 import { encodeMessage } from '../../shared/protocol/messages.ts';
 import { subjects } from '../../shared/protocol/subjects.ts';
 import { wait } from '../../shared/runtime/clock.ts';
+import { sampleMount } from '../support/reports/sample-mount.ts';
 import { sampleBrick, sampleGluster, sampleVolume } from '../support/reports/sample-sections.ts';
 import { started } from './started-agent.ts';
 
@@ -103,4 +104,16 @@ test('a report counts as quiet until the slowest look has ended', async () => {
   });
   await clock.advance(2_000);
   expect(newest().isQuiet).toBeUndefined();
+});
+
+test('a mount is probed only in full rounds, until its process ends', async () => {
+  const { server, clock, passRounds, count } = await quietAgent(({ server, root }) => {
+    server.process(600, ['/usr/sbin/glusterfs']);
+    root.mounts = [sampleMount({ connections: { glusterd: '10.77.0.1', brick: '10.77.0.1', pid: 600 } })];
+  });
+  await passRounds(2);
+  expect(count('mounts')).toBe(1);
+  server.remove('/proc/600/stat');
+  await clock.advance(5_000);
+  expect(count('mounts')).toBe(2);
 });

@@ -27,6 +27,7 @@ export function addRepairRoutes(api: Api, coordination: Coordination): void {
     params: Strict({ code: Code }),
     body: RepairRequestBody,
     response: { 200: PreviewView, 201: PreviewView },
+    preValidation: coordination.renewReports,
     handler(request, reply) {
       const wanted = repairRequestIn(request.params.code, request.body, coordination.snapshot());
       return answerRequest(coordination, wanted, request, reply);

@@ -1,18 +1,25 @@
 // What the schedule creates and deletes, what holds it back, and how it goes on after a failure.
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Reconciliation } from '../../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import { createPacer } from '../../../../coordinator/loop/pace-agents.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
 import type { OutcomeKind } from '../../../../shared/model/plan/order.ts';
 import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
 import type { VolumeSnapshot } from '../../../../shared/model/volume/volume-snapshot.ts';
+import { encodeMessage } from '../../../../shared/protocol/messages.ts';
+import { subjects } from '../../../../shared/protocol/subjects.ts';
+import { createMemoryBus } from '../../../support/bus/memory-bus.ts';
 import { morning } from '../../../support/clusters/cluster-builder.ts';
 import { unreadablePool } from '../../../support/clusters/thin-pools.ts';
 import {
   snapshotFrom as from,
+  onVolumes,
   type SnapshotSpec,
   stateWithSnapshots,
 } from '../../../support/clusters/volume-snapshots.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 
 function activate(snapshots: VolumeSnapshot[], spec: SnapshotSpec = {}) {
   const result = reconcile(stateWithSnapshots(snapshots, spec), spec.now ?? morning);
@@ -106,4 +113,20 @@ test('a snapshot that cannot be deleted does not keep the other expired ones', (
   expect(second.sent).toEqual([deletion(2)]);
   expect(activate(snapshots, after(second, 'failed', 6 * minuteMs)).sent).toEqual([]);
   expect(activate(snapshots, after(second, 'failed', 10 * minuteMs)).sent).toEqual([deletion(3)]);
+});
+
+test.each([
+  ['one that is due wakes quiet agents, and waits for them', [from(1)], false],
+  ['they stay quiet while none is due', kept, true],
+])('%s', (_, snapshots, mayBeQuiet) => {
+  const spec: SnapshotSpec = {
+    change: (report) => ({ ...onVolumes(() => ({ snapshots }))(report), isQuiet: true }),
+  };
+  expect(activate(snapshots, spec)).toMatchObject({ sent: [], overdue: undefined });
+  const state = stateWithSnapshots(snapshots, spec);
+  const bus = createMemoryBus().connect();
+  const publish = vi.spyOn(bus, 'publish');
+  const snapshot = { state, cluster: viewCluster(state, morning), findings: [], decisions: [], now: morning };
+  createPacer(bus, createManualClock(), () => snapshot).follow(state);
+  expect(publish.mock.calls).toEqual([[subjects.pace(), encodeMessage('pace', { mayBeQuiet })]]);
 });
