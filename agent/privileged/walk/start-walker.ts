@@ -20,8 +20,9 @@ import { isOver } from './watch-list.ts';
 
 /** Long enough for one entry per second. */
 const maxPauseMs = 1_200_000;
+const firstTurnMs = 1_000;
 /** Interval of checks while nothing is due. */
-const idleMs = 1_000;
+const idleMs = 5_000;
 /** Interval of updates of the list of bricks. */
 const listEveryMs = 30_000;
 /** How long a brick counts as present without another check. If it disappears within this time, its entries are only not found. */
@@ -66,7 +67,7 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
   const stopping = new AbortController();
   let bricks: Turner[] = [];
   let listedAt = Number.NEGATIVE_INFINITY;
-  let timer: Timer = clock.after(idleMs, run);
+  let timer: Timer = clock.after(firstTurnMs, run);
   let running: Promise<void> = Promise.resolve();
 
   function run(): void {
@@ -85,7 +86,7 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
       bricks.push(bricks.shift() as Turner);
       if (count > 0) return pauseAfter(count, clock.now() - beganAt);
     }
-    return idleMs;
+    return Math.min(idleMs, config.restMs, config.lookAgainMs);
   }
 
   function pauseAfter(count: number, tookMs: number): number {

@@ -51,7 +51,7 @@ const zonesOf = memoize(
 );
 
 /**
- * The server's beat, if it is newer than this section of its report. A section may be up to half a minute older than the report. Compares
+ * The server's beat, if it is newer than this section of its report. A section may be up to a minute older than the report. Compares
  * arrival times, because the agent's clock may jump between the two messages.
  */
 function beatAfter(section: Section<unknown>, { report, reportAt, beat, beatAt }: ServerState): Beat | null {
