@@ -33,6 +33,8 @@ from swift.obj.server import ObjectController
 from swift.obj.updater import ObjectUpdater
 from swift.proxy import server as proxy
 
+from s3_request import extend_requests
+
 # The agent replaces the file whenever shares or keys change.
 HOME = '/var/lib/mortar/s3'
 CONFIG = f'{HOME}/config.json'
@@ -66,6 +68,11 @@ def read_shares(_version):
 def current_shares():
     """Returns the shares by name. A change needs no restart, so it interrupts no client."""
     return read_shares(os.stat(CONFIG).st_mtime_ns)
+
+
+def secret_of(access_key: str) -> str | None:
+    share, _, name = access_key.partition(':')
+    return current_shares().get(share, {'keys': {}})['keys'].get(name)
 
 
 class Cache:
@@ -308,6 +315,7 @@ def start_swift(config, certificate, devices, port):
     BaseDiskFileManager.quarantine_renamer = staticmethod(keep_object)
     # Only used to move away changes of lists that cannot be read.
     updater.renamer = lambda *_, **__: None
+    extend_requests(secret_of)
     sys.exit(run_wsgi(f'{RUN}/proxy.conf', 'proxy-server'))
 
 

@@ -199,7 +199,7 @@ async function installAgent(
       `/usr/lib/mortar/census/${file}`,
       await readFile(join(root, 'agent/census', file)),
     );
-  for (const file of ['s3.py', 's3.conf'])
+  for (const file of await readdir(join(root, 'agent/s3')))
     await server.writeFile(`/usr/lib/mortar/${file}`, await readFile(join(root, 'agent/s3', file)));
   for (const unit of ['mortar-privileged.service', 'mortar-agent.service', 'mortar-s3.service']) {
     const text = await readFile(join(root, 'packaging/systemd', unit), 'utf8');

@@ -45,8 +45,16 @@ export const NewShareKeyView = Type.Object({
     }),
   ),
   commands: Type.Object(
-    { certificate: Nullable(Type.String()), s3cmd: Type.String(), swift: Type.String() },
-    { description: 'For the shell of a client: to trust the certificate, and to set up s3cmd and swift.' },
+    {
+      certificate: Nullable(Type.String()),
+      s3cmd: Type.String(),
+      swift: Type.String(),
+      aws: Type.Optional(Type.String()),
+    },
+    {
+      description:
+        'For the shell of a client: to trust the certificate, and to set up s3cmd, swift and AWS clients.',
+    },
   ),
 });
 export type NewShareKeyView = Static<typeof NewShareKeyView>;

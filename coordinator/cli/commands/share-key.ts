@@ -51,7 +51,7 @@ function followKey(run: Run, share: string, goal: 'usable' | 'ended'): Promise<v
 }
 
 function renderKey({ accessKey, secret, endpoint, commands }: NewShareKeyView): string {
-  const { certificate, s3cmd, swift } = commands;
+  const { certificate, s3cmd, swift, aws } = commands;
   return [
     `access key: ${accessKey}\nsecret key: ${secret}\nendpoint:   ${endpoint}\nThe secret key is not shown again.\n`,
     ...(certificate === null
@@ -59,6 +59,7 @@ function renderKey({ accessKey, secret, endpoint, commands }: NewShareKeyView): 
       : [`On a client, store the certificate first:\n\n${unbroken(certificate)}`]),
     `To use it with s3cmd:\n\n${unbroken(s3cmd)}`,
     `To use it with swift:\n\n${unbroken(swift)}`,
+    ...(aws === undefined ? [] : [`To use it with the AWS CLI or an SDK:\n\n${unbroken(aws)}`]),
   ].join('\n');
 }
 

@@ -56,25 +56,37 @@ export interface S3Commands {
   readonly certificate: string | null;
   readonly s3cmd: string;
   readonly swift: string;
+  /** A profile for the AWS CLI and SDKs, in a file of its own: a repeated section would make ~/.aws/config unreadable. */
+  readonly aws: string;
 }
 
-/** Returns the commands that set up s3cmd and swift for a key. `certificate` is the one that clients have to trust; null if they already do. */
+/** Returns the commands that set up clients for a key. `certificate` is the one that clients have to trust; null if they already do. */
 export function s3Commands(
   endpoint: string,
   certificate: string | null,
   { accessKey, secret }: { readonly accessKey: string; readonly secret: string },
 ): S3Commands {
-  const file = `~/${accessKey.replace(':', '-')}`;
+  const name = accessKey.replace(':', '-');
+  const file = `~/${name}`;
   const pem = certificate === null ? null : file.replace('~', '$HOME').concat('.pem');
   const settings = [
     ...['[default]', `access_key = ${accessKey}`, `secret_key = ${secret}`],
     ...[`host_base = ${endpoint}`, `host_bucket = ${endpoint}`],
     ...(pem === null ? [] : [`ca_certs_file = ${pem}`]),
   ];
+  const profile = [
+    ...[`[profile ${name}]`, `aws_access_key_id = ${accessKey}`, `aws_secret_access_key = ${secret}`],
+    ...[`endpoint_url = https://${endpoint}`, 'region = us-east-1'],
+    ...(pem === null ? [] : [`ca_bundle = ${pem}`]),
+    ...['s3 =', '  addressing_style = path', '  signature_version = s3v4'],
+  ];
+  // Before 2.13, as in Debian 12, the AWS CLI ignores the endpoint of a profile.
+  const useProfile = `export AWS_CONFIG_FILE=$HOME/${name}.aws AWS_PROFILE=${name}\naws --endpoint-url 'https://${endpoint}' s3 ls`;
   const login = `export ST_AUTH=https://${endpoint}/auth/v1.0 ST_USER=${accessKey} ST_KEY=${secret}`;
   return {
     certificate: certificate === null ? null : `cat >${file}.pem <<END\n${certificate}END\n`,
     s3cmd: `(umask 077; cat >${file}.s3cfg) <<END\n${settings.join('\n')}\nEND\ns3cmd -c ${file}.s3cfg ls\n`,
     swift: `${login}${pem === null ? '' : ` OS_CACERT=${pem}`}\nswift stat\n`,
+    aws: `(umask 077; cat >${file}.aws) <<END\n${profile.join('\n')}\nEND\n${useProfile}\n`,
   };
 }

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
 import type { Answer } from '../../support/runtime/coordinator-process.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
+import { gatewayPackages } from '../machinery/clients/s3-gateway.ts';
 import { writeOverNfs } from '../machinery/clients/write-over-nfs.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { printedMount } from '../machinery/operator/printed-mount.ts';
@@ -36,10 +37,6 @@ for directory, _, names in os.walk(top):
             os.setxattr(path, new, os.getxattr(path, old))
             os.removexattr(path, old)
 `;
-const packages = [
-  ...['python3-swift', 'openssl', 's3cmd', 'python3-swiftclient'],
-  ...['nfs-ganesha', 'nfs-ganesha-gluster', 'libnfs-utils'],
-];
 const gateways = '[firewall]\n[nfs]\ngateways = ["gluster1"]\n[s3]\ngateway = "gluster1"\n';
 
 for (const distribution of triedDistributions()) {
@@ -48,7 +45,7 @@ for (const distribution of triedDistributions()) {
     let gateway: Server;
     let client: Server;
     beforeAll(async () => {
-      const bind = await provideOptional(distribution, packages);
+      const bind = await provideOptional(distribution, gatewayPackages);
       mortar = await startMortarLab({
         ...{ name: `s3-${distribution}`, distribution, servers: 2, clients: 1, binds: [bind] },
         ...{ diskSizeBytes: 1024 * MiB, slots: ['/bricks/b1'] },
@@ -236,7 +233,8 @@ for (const distribution of triedDistributions()) {
 
     test('the gateway returns after a power cut, and lists the last object', async () => {
       await client.sh(unmount('/mnt/backups'));
-      expect((await s3(client, 'put /tmp/sum s3://letters/last', 'desktop')).code).toBe(0);
+      const checksum = '--add-header=x-amz-checksum-sha1:$(openssl sha1 -binary /tmp/sum | base64)';
+      expect((await s3(client, `${checksum} put /tmp/sum s3://letters/last`, 'desktop')).code).toBe(0);
       await gateway.powerCut();
       await gateway.boot();
       await mortar.until(

@@ -38,6 +38,8 @@ export function ShareKeys({ share: { name, s3 } }: { share: ShareView }) {
           <pre>{made.commands.s3cmd}</pre>
           <p>To use it with swift:</p>
           <pre>{made.commands.swift}</pre>
+          <p>To use it with the AWS CLI or an SDK:</p>
+          <pre>{made.commands.aws}</pre>
         </div>
       )}
     </Section>

@@ -60,9 +60,12 @@ test('clients use the declared name, or else the address of the gateway', () => 
 
 test('the commands only mention a certificate that clients do not trust yet', () => {
   const key = { accessKey: 'backups:laptop', secret: 'secret' };
-  const { certificate, s3cmd, swift } = s3Commands('10.0.0.1:7483', 'PEM\n', key);
+  const { certificate, s3cmd, swift, aws } = s3Commands('10.0.0.1:7483', 'PEM\n', key);
   expect(certificate).toBe('cat >~/backups-laptop.pem <<END\nPEM\nEND\n');
   expect(s3cmd).toContain('ca_certs_file = $HOME/backups-laptop.pem\n');
+  expect(aws).toContain(
+    'endpoint_url = https://10.0.0.1:7483\nregion = us-east-1\nca_bundle = $HOME/backups-laptop.pem\n',
+  );
   expect(swift).toContain('OS_CACERT=$HOME/backups-laptop.pem');
   expect(Object.values(s3Commands('10.0.0.1:7483', null, key)).join()).not.toContain('.pem');
 });
