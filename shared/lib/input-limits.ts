@@ -2,7 +2,7 @@
 import { formatBytes } from './bytes.ts';
 
 export const inputLimits = {
-  /** Twice the export of a cluster of the design size. */
+  /** More than the export of a cluster of the design size. */
   bytes: 4 * 1024 * 1024,
   /** Tables and lists within each other. Mortar's own files have at most 8 levels. */
   depth: 32,
@@ -14,6 +14,8 @@ export const inputLimits = {
   width: 10_000,
   /** Of a key together with those of its tables. */
   keyChars: 256,
+  /** Of one value: a list of 2,000 hosts. The patterns of schemas run out of stack in far longer ones. */
+  textChars: 100_000,
   /** Words, punctuation marks and line ends in YAML, whose parser needs about 400 bytes for each. */
   yamlWords: 400_000,
   /** The search for mistakes ends here, because a suggestion costs far more than a valid value. */

@@ -2,8 +2,11 @@
 import { type Branch, Outline, type Places } from './outline.ts';
 import { Scanner } from './scanner.ts';
 
-/** Returns the places up to the first mistake in `text`. Throws MortarError('bad-input') if it exceeds a limit. */
-export function jsonPlaces(text: string): Places {
+/**
+ * Returns the places up to the first mistake in `text`. Throws MortarError('bad-input') if it exceeds a limit. Unless it is a file
+ * (`isFile`) it is a request, whose field may be a whole file, which is checked when it is parsed.
+ */
+export function jsonPlaces(text: string, { isFile = false } = {}): Places {
   const scanner = new Scanner(text);
   const outline = new Outline(text);
 
@@ -11,7 +14,14 @@ export function jsonPlaces(text: string): Places {
     scanner.skipBlank();
     if (scanner.take('[')) scanner.items(']', () => readValue(outline.addEntry(branch, scanner.offset)));
     else if (scanner.take('{')) scanner.items('}', () => readField(branch));
-    else if (scanner.quoted('"') === null && scanner.match(/[\w.+-]+/y) === '') scanner.giveUp();
+    else readScalar(branch);
+  }
+
+  function readScalar({ depth }: Branch): void {
+    const { offset } = scanner;
+    const written = scanner.quoted('"') ?? scanner.match(/[\w.+-]+/y);
+    if (scanner.offset === offset) scanner.giveUp();
+    else if (isFile || depth > 1) outline.addText(written, offset);
   }
 
   function readField(table: Branch): void {

@@ -26,9 +26,10 @@ export interface Branch extends Place {
 const excesses = {
   depth: 'levels of tables and lists',
   keys: 'keys',
-  entries: 'list entries',
+  entries: 'list entries and words in texts',
   width: 'entries in one table or list',
   keyChars: 'characters in a key and the keys above it',
+  textChars: 'characters in one value',
   yamlWords: 'words, marks and line ends in YAML; TOML and JSON may have more',
   bytes: 'characters that aliases repeat',
 } as const;
@@ -72,6 +73,13 @@ export class Outline implements Places {
     if (list.entries === null) list.entries = [entry];
     else this.check('width', list.entries.push(entry), offset);
     return entry;
+  }
+
+  /** A text may be read as a list later, so each separator or escape in it counts as an entry. Throws as `check` does. */
+  addText(text: string, offset: number): void {
+    this.check('textChars', text.length, offset);
+    this.#entries += text.match(/[,;\s\\]+/g)?.length ?? 0;
+    this.check('entries', this.#entries, offset);
   }
 
   /** Throws MortarError('bad-input') with the line of `offset` if `count` exceeds the limit. */

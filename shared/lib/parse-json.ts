@@ -5,7 +5,7 @@ import { Outline } from './outline.ts';
 
 /** Returns the value of `text`. Throws MortarError('bad-input') with the line of a mistake or limit. With `isSecret`, it quotes nothing. */
 export function parseJson(text: string, { isSecret = false } = {}): unknown {
-  jsonPlaces(text);
+  jsonPlaces(text, { isFile: true });
   try {
     return JSON.parse(text);
   } catch (cause) {

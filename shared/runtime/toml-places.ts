@@ -3,8 +3,6 @@
 import { type Branch, Outline, type Places } from '../lib/outline.ts';
 import { Scanner } from '../lib/scanner.ts';
 
-const quotes = ['"""', "'''", '"', "'"];
-
 /** Returns the places up to the first mistake in `text`. Throws MortarError('bad-input') if it exceeds a limit. */
 export function tomlPlaces(text: string): Places {
   const scanner = new Scanner(text);
@@ -32,9 +30,17 @@ export function tomlPlaces(text: string): Places {
     scanner.skipBlank();
     if (scanner.take('[')) scanner.items(']', () => readValue(outline.addEntry(branch, scanner.offset)));
     else if (scanner.take('{')) scanner.items('}', () => readAssignment(branch));
-    // A text of several lines may end with quotes of its own.
-    else if (quotes.some((quote) => scanner.quoted(quote) !== null)) scanner.match(/["']*/y);
-    else if (scanner.match(/[^,\]}#\n]+/y) === '') scanner.giveUp();
+    else readScalar();
+  }
+
+  function readScalar(): void {
+    const { offset } = scanner;
+    const written =
+      scanner.quoted('"""') ?? scanner.quoted("'''") ?? scanner.quoted('"') ?? scanner.quoted("'");
+    if (written !== null) outline.addText(written, offset);
+    // Another value, or the quotes with which a text of several lines may end.
+    scanner.match(/[^,\]}#\n]*/y);
+    if (scanner.offset === offset) scanner.giveUp();
   }
 
   let table = outline.root;

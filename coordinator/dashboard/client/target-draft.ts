@@ -1,4 +1,5 @@
 // The form of a notification target as texts, PURE, and its conversion from and to the settings of the API.
+import { readListOf } from '../../../shared/lib/read-value.ts';
 import type { NewsEvent } from '../../../shared/model/findings/notification.ts';
 import type { Severity } from '../../../shared/model/findings/severity.ts';
 import type { ShownTarget, TargetChange } from '../../api/views/notification-view.ts';
@@ -85,7 +86,7 @@ export function draftOf({ webhook, email }: ShownTarget): TargetDraft {
 /** Returns the request body. Empty texts are left out: then secrets stay as they are, and other settings get their defaults. */
 export function settingsIn(draft: TargetDraft): TargetChange {
   const { kind, severity, events, url, secret, password, host, port, tls, user, from, to } = draft;
-  const codes = wordsIn(draft.codes) as Webhook['codes'];
+  const codes = readListOf(undefined, draft.codes) as Webhook['codes'];
   const wanted = { severity, events: [...events], ...(codes?.length && { codes }) };
   if (kind !== 'email') {
     const format = formatOfKind[kind];
@@ -97,15 +98,11 @@ export function settingsIn(draft: TargetDraft): TargetChange {
       host: host.trim(),
       tls,
       from: from.trim(),
-      to: wordsIn(to),
+      to: readListOf('email', to),
       ...given({ user: user.trim(), password }),
       ...(port.trim() !== '' && { port: Number(port) }),
     },
   };
-}
-
-function wordsIn(text: string): string[] {
-  return text.split(/[,;\n]/).flatMap((word) => word.trim() || []);
 }
 
 function given<T extends Record<string, string>>(texts: T): Partial<T> {

@@ -67,8 +67,7 @@ function treeOf(reading: Reading): ParsedNode | null {
 
 function* tokensOf(reading: Reading): Generator<CST.Token> {
   const { text, outline } = reading;
-  const word = /[^\s,[\]{}"']+|[^ \t]/g;
-  for (let count = 1; word.test(text); count += 1) outline.check('yamlWords', count, word.lastIndex - 1);
+  countWords(reading);
   const parser = new Parser();
   for (const lexeme of new Lexer().lex(text)) {
     for (const token of parser.next(lexeme)) {
@@ -81,6 +80,16 @@ function* tokensOf(reading: Reading): Generator<CST.Token> {
     if (open !== undefined && 'items' in open) outline.check('width', open.items.length - 1, parser.offset);
   }
   yield* parser.end();
+}
+
+/** Refuses a large text in a fraction of the time that the parser needs for it. */
+function countWords({ text, outline }: Reading): void {
+  const word = /[^\s,[\]{}"'>]+|[^ \t]/g;
+  for (let words = 1, keys = 0; word.test(text); words += 1) {
+    const end = word.lastIndex - 1;
+    outline.check('yamlWords', words, end);
+    if (text[end] === ':') outline.check('keys', ++keys, end);
+  }
 }
 
 function contentOf(tree: ParsedNode | null, reading: Reading): unknown {
@@ -100,6 +109,7 @@ function contentOf(tree: ParsedNode | null, reading: Reading): unknown {
       value = node.items.map((item) => read(item, outline.addEntry(branch, item.range[0])));
     else if (!(asTexts && node.type === 'PLAIN' && /^(~|null|Null|NULL|)$/.test(node.source)))
       value = node.value;
+    if (typeof value === 'string') outline.addText(value, node.range[0]);
     // Only now, so that nothing can contain itself.
     if (node.anchor !== undefined) anchors.set(node.anchor, value);
     return value;
@@ -138,7 +148,9 @@ function contentOf(tree: ParsedNode | null, reading: Reading): unknown {
           repeat(each, outline.addKey(branch, name, offset), offset),
         ]),
       );
-    repeatedChars += String(value).length;
+    if (typeof value !== 'string') return value;
+    outline.addText(value, offset);
+    repeatedChars += value.length;
     outline.check('bytes', repeatedChars, offset);
     return value;
   }

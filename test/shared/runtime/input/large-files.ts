@@ -70,6 +70,10 @@ export const excessiveFiles: readonly [what: string, limit: string, make: () => 
     () => `{"a":[${times(200, () => `[${times(9000, () => 1)}]`)}]}`,
   ],
   ['a long key', '256 characters', () => `{"${'a.'.repeat(1e6)}":1}`],
+  ['a long TOML text', '100000 characters', () => `a = "${'/a'.repeat(2e6)}"`],
+  ['a long JSON text', '100000 characters', () => `{"a":"${'/a'.repeat(2e6)}"}`],
+  ['a long YAML text', '100000 characters', () => `a: ${'/a'.repeat(2e6)}`],
+  ['lists in texts', '400000 list entries', () => lines(200, (n) => `k${n} = "${'a,'.repeat(9000)}"`)],
   ['much YAML', '400000 words', () => `a:\n${'- [1, 2]\n'.repeat(4e5)}`],
   [
     'aliases of aliases',
