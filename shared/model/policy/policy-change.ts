@@ -1,6 +1,6 @@
 // Changes to single settings of a policy, PURE. Simultaneous changes to different settings therefore do not overwrite each other. They come
 // as JSON or as `key=value`, where sizes and durations can have units.
-import type { Static } from 'typebox';
+import type { Static, TSchema } from 'typebox';
 import { Value } from 'typebox/value';
 import { nearest } from '../../lib/did-you-mean.ts';
 import { MortarError } from '../../lib/errors.ts';
@@ -106,7 +106,7 @@ export function readSetting(key: string, text: string): unknown {
 
 /** Returns the value that means "none" for a setting: the word itself, an empty list, or null. */
 function noneOf(key: string): unknown {
-  const whole = begun(defaultPolicy, parts);
-  const fits = (value: unknown) => Value.Check(Policy, mergePatch(whole, nested(key.split('.'), value)));
+  const schema = schemaAt(Policy, key.split('.'));
+  const fits = (value: unknown) => schema !== undefined && Value.Check(schema as TSchema, value);
   return ['none', []].find(fits) ?? null;
 }
