@@ -14,7 +14,7 @@ test.skipIf(missingForBrowser() !== null)('tables, charts and their period', asy
   const section = page.getByRole('region', { name: 'Performance' });
   const textOf = (name: string) => section.getByRole('table', { name }).textContent();
   expect(await textOf('Load of each disk')).toMatch(/gluster1sdb.*MiB\/s.* ms\d+%/);
-  expect(await textOf('Load of each process')).toMatch(/brick \/bricks.*256 MiB/);
+  expect(await textOf('Load of each process')).toMatch(/3 bricks.*256 MiB/);
   await section.getByRole('img', { name: 'CPU over time' }).locator('canvas').waitFor();
   expect(await section.locator('canvas').count()).toBe(7);
   await section.screenshot({ path: join(import.meta.dirname, '../../.cache/screens/performance.png') });
