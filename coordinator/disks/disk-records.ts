@@ -29,12 +29,16 @@ export function recordRequest(step: ProvideDisk, { known, save, clock }: RecordE
   }
 }
 
-/** Stores that a disk stays as it was, because the provider refused to remove it. */
-export function recordRefusal({ name }: ProvideDisk, { known, save, clock }: RecordEdges): void {
+/** Stores that a disk stays, because the provider refused to remove it. If it is no longer ready, the next expansion attaches it again. */
+export function recordRefusal(
+  { name }: ProvideDisk,
+  isReady: boolean,
+  { known, save, clock }: RecordEdges,
+): void {
   const disk = known(name);
   if (disk?.state !== 'leaving') return;
   // Only a disk that was attached has a serial number or a device.
-  const state = disk.serial === null && disk.device === null ? 'requested' : 'attached';
+  const state = isReady && (disk.serial ?? disk.device) !== null ? 'attached' : 'requested';
   save({ ...disk, state, changedAt: clock.now() });
 }
 

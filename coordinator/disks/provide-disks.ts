@@ -89,7 +89,7 @@ async function carryOut(
       return { ...result, message: `${result.message}; ${remark}`.slice(0, mostChars) };
     }
     if (refusal !== null) {
-      recordRefusal(step, edges);
+      recordRefusal(step, disk?.isReady === true, edges);
       throw refusal.error;
     }
     // An empty disk of the same name would hide that the data is gone.

@@ -6,8 +6,9 @@ import { minuteMs } from '../../../shared/lib/time.ts';
 import { version } from '../../../shared/lib/version.ts';
 import { type Clock, wait } from '../../../shared/runtime/clock.ts';
 import type { Cloud } from './clouds-file.ts';
+import type { Service } from './find-endpoint.ts';
 import { type JsonRequest, type JsonResponse, requestJson } from './request-json.ts';
-import { openSession, type Service, type Session } from './session.ts';
+import { openSession, type Session } from './session.ts';
 
 export interface Call {
   readonly method: JsonRequest['method'];
@@ -62,9 +63,13 @@ export function connectCloud({
   async function logIn(endsAt: number) {
     const cloud = await readCloud();
     const url = new URL(`${cloud.authUrl}/auth/tokens`);
-    const response = await send({ method: 'POST', url, body: { auth: cloud.auth }, ca: cloud.ca }, endsAt);
-    if (response.status !== 201) throw refusal('Keystone (login)', response, [cloud.secret]);
-    return { cloud, session: openSession(response, cloud) };
+    const response = await send({ method: 'POST', url, body: { auth: cloud.auth }, tls: cloud.tls }, endsAt);
+    if (response.status === 201) return { cloud, session: openSession(response, cloud) };
+    const { code, message } = refusal('Keystone (login)', response, [cloud.secret]);
+    const sent = [400, 401].includes(response.status)
+      ? [`Mortar sent ${cloud.account}`, ...cloud.ignored]
+      : [];
+    throw new MortarError(code, [message.replace(/\.$/, ''), ...sent].join('; '));
   }
 
   /** Repeats a request only if the service has certainly not acted on the previous one. */
@@ -86,7 +91,7 @@ export function connectCloud({
       const waitMs = waitOf(response, clock.now());
       if (waitMs === null) return response;
       notBefore = clock.elapsed() + waitMs;
-      const isSafe = request.method === 'GET' || response.status !== 503;
+      const isSafe = request.method === 'GET' || response.status < 500;
       if (!isSafe || attempt === mostAttempts) return response;
     }
   }
@@ -103,20 +108,23 @@ export function connectCloud({
         if (login === current) login = null;
         throw error;
       });
-      const url = new URL(`${session.addressOf(service)}${path}`);
+      const secrets = [cloud.secret, session.token];
       const headers = {
         'x-auth-token': session.token,
         ...(service === 'Cinder' && { 'openstack-api-version': volumeVersion }),
       };
-      const response = await send({ method, url, headers, body, ca: cloud.ca }, endsAt);
+      const address = await session.addressOf(service, async (root) => {
+        const answer = await send({ method: 'GET', url: new URL(root), headers, tls: cloud.tls }, endsAt);
+        if (isTemporary(answer.status)) throw refusal(`${service} (versions)`, answer, secrets);
+        return answer.body;
+      });
+      const url = new URL(`${address}${path}`);
+      const response = await send({ method, url, headers, body, tls: cloud.tls }, endsAt);
       if (response.status === 401 && login === current) login = null;
       if (response.status === 401 && !isRenewed) continue;
       if (response.status === 404 && mayBeMissing) return null;
       if (response.status >= 200 && response.status < 300) return response.body;
-      throw refusal(`${service} (${method} ${path.replace(/\?.*/, '')})`, response, [
-        cloud.secret,
-        session.token,
-      ]);
+      throw refusal(`${service} (${method} ${path.replace(/\?.*/, '')})`, response, secrets);
     }
   }
 
@@ -129,24 +137,28 @@ export function connectCloud({
   };
 }
 
+/** Nova answers with 409 while a server is migrated or resized. 501 stands for a feature that the cloud lacks. */
+function isTemporary(status: number): boolean {
+  return [408, 409, 429].includes(status) || (status >= 500 && status !== 501);
+}
+
 /** How long to wait before the next request, or null. Cinder reports an exceeded quota with status 413 too, without a time to wait. */
 function waitOf({ status, headers }: JsonResponse, now: number): number | null {
   const text = headers['retry-after'];
   const date = Date.parse(text ?? '');
   const ms = /^\d+$/.test(text ?? '') ? Number(text) * 1000 : date - now;
-  const isBusy = status === 429 || status === 503 || (status === 413 && ms > 0);
+  const isBusy = isTemporary(status) || (status === 413 && ms > 0);
   if (!isBusy) return null;
   return Math.min(longestWaitMs, Number.isNaN(ms) ? usualWaitMs : Math.max(0, ms));
 }
 
 function refusal(what: string, { status, body }: JsonResponse, secrets: readonly string[]): MortarError {
-  const isBusy = status === 429 || status >= 502;
   const message = messageIn(body);
   // Some proxies repeat the request in their error page. A shortened secret would no longer be found.
   const isSecret = secrets.some((secret) => message.includes(secret));
   const words = isSecret ? '' : message.replace(/\s+/g, ' ').trim().slice(0, mostChars);
   const sentence = `${what} answered with status ${status}${words && `: ${words}`}`;
-  return new MortarError(isBusy ? 'command-timed-out' : 'command-failed', sentence);
+  return new MortarError(isTemporary(status) ? 'command-timed-out' : 'command-failed', sentence);
 }
 
 /** Errors have the form {"overLimit": {"code": 413, "message": "…"}}, with one key for each kind. */

@@ -1,25 +1,24 @@
 // A disk provider for OpenStack: volumes of Cinder, attached to their servers by Nova. Cinder accepts a name twice, so Mortar looks again
 // after each creation. Without a request, it only deletes volumes that did not exist when the same call began.
-import { MortarError } from '../../../shared/lib/errors.ts';
+import { describeError, errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
+import { shortSerialOf } from '../../../shared/lib/serial-number.ts';
 import { type Clock, wait } from '../../../shared/runtime/clock.ts';
 import type { DiskProvider, WantedDisk } from '../provider.ts';
-import { chooseInstance, labelOf } from './choose-instance.ts';
+import { chooseInstance } from './choose-instance.ts';
 import type { CloudClient, CloudConnection } from './cloud-client.ts';
 import {
   createVolume,
   type Instance,
+  isZoneAvailable,
   ownerKey,
   readInstances,
   readReason,
   readVolume,
   readVolumes,
-  readZones,
   type Volume,
 } from './volumes.ts';
 
 const gibibyte = 1024 ** 3;
-/** virtio has no room for the whole ID. */
-const serialChars = 20;
 const lookEveryMs = 3_000;
 /** The states in which Cinder or Nova is working on a volume. */
 const busyStates = [
@@ -74,6 +73,28 @@ function createWork({ client, clock, volumeType }: Edges & { client: CloudClient
     return own.sort((one, other) => (orderOf(one) < orderOf(other) ? -1 : 1));
   }
 
+  function instanceOf(server: string): Promise<Instance> {
+    return chooseInstance(server, (part) => readInstances(client, part));
+  }
+
+  async function attach(id: string, instance: Instance): Promise<void> {
+    const path = `/servers/${instance.id}/os-volume_attachments`;
+    await client.call('Nova', { method: 'POST', path, body: { volumeAttachment: { volumeId: id } } });
+    if ((await settle(id))?.status === 'in-use') return;
+    const advice = 'its events in OpenStack may have the reason';
+    throw new MortarError('command-failed', `Nova did not attach ${id} to ${instance.name}; ${advice}`);
+  }
+
+  /** Only the attempt shows whether Cinder deletes a volume: a snapshot, a group or a policy may prevent it. */
+  async function attachAgain(id: string, server: string, refusal: unknown): Promise<void> {
+    try {
+      if ((await settle(id))?.status === 'available') await attach(id, await instanceOf(server));
+    } catch (cause) {
+      const sentence = `${describeError(refusal)}; the volume could not be attached again`;
+      throw new MortarError(errorCodeOf(cause), sentence, { cause });
+    }
+  }
+
   async function erase(id: string): Promise<void> {
     await settle(id);
     await client.call('Cinder', { method: 'DELETE', path: `/volumes/${id}`, mayBeMissing: true });
@@ -91,7 +112,7 @@ function createWork({ client, clock, volumeType }: Edges & { client: CloudClient
       metadata: { [ownerKey]: server },
       ...(volumeType !== null && { volume_type: volumeType }),
       // Many clouds attach volumes only within a zone.
-      ...(zone !== undefined && (await readZones(client)).includes(zone) && { availability_zone: zone }),
+      ...(zone && (await isZoneAvailable(client, zone)) && { availability_zone: zone }),
     });
     await settle(id);
     const [first, ...surplus] = await volumesOf(name);
@@ -109,7 +130,7 @@ function createWork({ client, clock, volumeType }: Edges & { client: CloudClient
     },
 
     async create(disk: WantedDisk): Promise<void> {
-      const instance = chooseInstance(disk.server, await readInstances(client, labelOf(disk.server)));
+      const instance = await instanceOf(disk.server);
       const [known] = await volumesOf(disk.name);
       const volume = known === undefined ? await make(disk, instance) : await settle(known.id);
       // A failed one was being deleted. The next call creates another one.
@@ -118,15 +139,7 @@ function createWork({ client, clock, volumeType }: Edges & { client: CloudClient
       if (volume.status === 'error')
         throw await failureOf(volume, '. Delete it in OpenStack if it has no data');
       if (volume.status !== 'available') throw await failureOf(volume);
-      const path = `/servers/${instance.id}/os-volume_attachments`;
-      const body = { volumeAttachment: { volumeId: volume.id } };
-      await client.call('Nova', { method: 'POST', path, body });
-      if ((await settle(volume.id))?.status === 'in-use') return;
-      const advice = 'its events in OpenStack may have the reason';
-      throw new MortarError(
-        'command-failed',
-        `Nova did not attach ${volume.id} to ${instance.name}; ${advice}`,
-      );
+      await attach(volume.id, instance);
     },
 
     async enlarge({ name, sizeBytes }: WantedDisk): Promise<void> {
@@ -141,14 +154,17 @@ function createWork({ client, clock, volumeType }: Edges & { client: CloudClient
       if (volume !== null && !isLargeEnough(volume)) throw await failureOf(volume);
     },
 
-    async remove({ name }: WantedDisk): Promise<void> {
+    async remove({ name, server }: WantedDisk): Promise<void> {
       for (const { id } of await volumesOf(name)) {
         const volume = await settle(id);
         for (const { server_id } of volume?.attachments ?? []) {
           const path = `/servers/${server_id}/os-volume_attachments/${id}`;
           await client.call('Nova', { method: 'DELETE', path, mayBeMissing: true });
         }
-        await erase(id);
+        await erase(id).catch(async (error: unknown) => {
+          if (errorCodeOf(error) === 'command-failed') await attachAgain(id, server, error);
+          throw error;
+        });
       }
     },
   };
@@ -172,7 +188,7 @@ function listed({ id, name, metadata, size, status }: Volume) {
     server: metadata[ownerKey] ?? '',
     sizeBytes: size * gibibyte,
     isReady: status === 'in-use',
-    serial: id.slice(0, serialChars),
+    serial: shortSerialOf(id),
     device: null,
   };
 }

@@ -2,16 +2,15 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import { MortarError } from '../../../shared/lib/errors.ts';
-import { sendRequest } from '../../outbound/send-request.ts';
+import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
+import { sendRequest, type TlsFiles } from '../../outbound/send-request.ts';
 
 export interface JsonRequest {
   readonly method: 'GET' | 'POST' | 'DELETE';
   readonly url: URL;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: unknown;
-  /** Certificates in PEM that are trusted instead of those of this host. */
-  readonly ca: string | null;
+  readonly tls: TlsFiles;
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
 }
@@ -45,9 +44,13 @@ export async function requestJson(request: JsonRequest): Promise<JsonResponse> {
       const sentence = `${place} was not answered within ${formatDuration(timeoutMs)}`;
       throw new MortarError('command-timed-out', sentence);
     }
-    const isRefused = /CERT|SIGNATURE|ISSUER|ALTNAME/.test(String((cause as { code?: unknown }).code));
-    if (isRefused) {
-      const advice = 'set cacert in clouds.yaml to the certificate of its CA';
+    const code = systemCodeOf(cause) ?? '';
+    if (/ALERT_.*(CERTIFICATE|UNKNOWN_CA|HANDSHAKE_FAILURE)/.test(code)) {
+      const advice = 'if it requires a client certificate, check cert and key in clouds.yaml';
+      throw new MortarError('command-failed', `${url.origin} refused the connection; ${advice}`, { cause });
+    }
+    if (/CERT|SIGNATURE|ISSUER|ALTNAME/.test(code)) {
+      const advice = 'set cacert in clouds.yaml to the certificate of its CA (insecure has no effect)';
       throw new MortarError('command-failed', `${url.origin} is not trusted; ${advice}`, { cause });
     }
     throw new MortarError('command-timed-out', `${place} failed`, { cause });
@@ -55,12 +58,11 @@ export async function requestJson(request: JsonRequest): Promise<JsonResponse> {
 }
 
 function send(
-  { url, method, headers, body, ca }: JsonRequest,
+  { url, method, headers, body, tls }: JsonRequest,
   signal: AbortSignal,
 ): Promise<IncomingMessage> {
   const text = body === undefined ? '' : JSON.stringify(body);
   const types = { accept: 'application/json', ...(text !== '' && { 'content-type': 'application/json' }) };
-  const tls = ca === null ? {} : { ca };
   return sendRequest({ url, method, headers: { ...types, ...headers }, body: text, tls, signal });
 }
 

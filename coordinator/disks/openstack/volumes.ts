@@ -1,11 +1,11 @@
 // The volumes of Cinder and the servers of Nova, as far as a disk provider needs them. Every list is read to its end, up to a limit.
 
 import { type Static, type TArray, type TObject, type TSchema, Type } from 'typebox';
-import { MortarError } from '../../../shared/lib/errors.ts';
+import { errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import { checkAnswer } from '../provider.ts';
 import type { CloudClient } from './cloud-client.ts';
-import type { Service } from './session.ts';
+import type { Service } from './find-endpoint.ts';
 
 const Volume = Type.Object({
   id: Type.String({ pattern: '^[0-9a-f-]{36}$' }),
@@ -27,12 +27,16 @@ const Created = Type.Object({ volume: Type.Pick(Volume, ['id']) });
 const Instance = Type.Object({
   id: Type.String({ pattern: '^[0-9a-f-]{36}$' }),
   name: Type.String(),
-  'OS-EXT-AZ:availability_zone': Type.Optional(Type.String()),
+  'OS-EXT-AZ:availability_zone': Type.Optional(Nullable(Type.String())),
 });
 export type Instance = Static<typeof Instance>;
 
 const Instances = Type.Object({ servers: Type.Array(Instance) });
-const Zones = Type.Object({ availabilityZoneInfo: Type.Array(Type.Object({ zoneName: Type.String() })) });
+const Zone = Type.Object({
+  zoneName: Type.String(),
+  zoneState: Type.Optional(Type.Object({ available: Type.Boolean() })),
+});
+const Zones = Type.Object({ availabilityZoneInfo: Type.Array(Zone) });
 const Messages = Type.Object({ messages: Type.Array(Type.Object({ user_message: Type.String() })) });
 
 /** With the usual size of a page, 100,000 volumes. */
@@ -41,8 +45,7 @@ const mostPages = 100;
 export const ownerKey = 'mortar-server';
 
 export function readVolumes(client: CloudClient, name?: string): Promise<Volume[]> {
-  const filter = name === undefined ? '' : `&name=${encodeURIComponent(name)}`;
-  const path = `/volumes/detail?limit=1000${filter}`;
+  const path = `/volumes/detail?limit=1000${nameFilter(name)}`;
   return readList(client, { service: 'Cinder', path, key: 'volumes', schema: Volumes });
 }
 
@@ -58,15 +61,26 @@ export async function createVolume(client: CloudClient, volume: object): Promise
   return checkAnswer(Created, body, 'Cinder').volume.id;
 }
 
-/** Returns the servers whose name contains `part`. */
-export function readInstances(client: CloudClient, part: string): Promise<Instance[]> {
-  const path = `/servers/detail?limit=1000&name=${encodeURIComponent(part)}`;
+/** Returns the servers whose name contains `part`, or all of them. */
+export function readInstances(client: CloudClient, part?: string): Promise<Instance[]> {
+  const path = `/servers/detail?limit=1000${nameFilter(part)}`;
   return readList(client, { service: 'Nova', path, key: 'servers', schema: Instances });
 }
 
-export async function readZones(client: CloudClient): Promise<string[]> {
-  const body = await client.call('Cinder', { method: 'GET', path: '/os-availability-zone' });
-  return checkAnswer(Zones, body, 'Cinder').availabilityZoneInfo.map(({ zoneName }) => zoneName);
+function nameFilter(name: string | undefined): string {
+  return name === undefined ? '' : `&name=${encodeURIComponent(name)}`;
+}
+
+/** Whether Cinder creates volumes in `zone`. False if the cloud does not show its zones. */
+export async function isZoneAvailable(client: CloudClient, zone: string): Promise<boolean> {
+  try {
+    const body = await client.call('Cinder', { method: 'GET', path: '/os-availability-zone' });
+    const zones = checkAnswer(Zones, body, 'Cinder').availabilityZoneInfo;
+    return zones.some(({ zoneName, zoneState }) => zoneName === zone && zoneState?.available !== false);
+  } catch (error) {
+    if (errorCodeOf(error) === 'command-failed') return false;
+    throw error;
+  }
 }
 
 /** Returns why the last work on a volume failed, as Cinder tells its users; empty if it does not say. */

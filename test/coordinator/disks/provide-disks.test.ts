@@ -91,6 +91,12 @@ test('a disk whose removal is refused stays in use', async () => {
   expect(stored()?.state).toBe('attached');
 });
 
+test('a disk that a refused removal has detached is no longer offered to its server', async () => {
+  const { order, stored } = setUp(attached, [listed], [{ ...listed, isReady: false }]);
+  expect(await order(null)).toMatchObject({ kind: 'failed', message: 'remove was refused' });
+  expect(stored()?.state).toBe('requested');
+});
+
 test('a requested disk whose removal is refused is still not offered to its server', async () => {
   const { order, stored } = setUp({ ...attached, state: 'requested', serial: null }, [listed]);
   expect(await order(null)).toMatchObject({ kind: 'failed', message: 'remove was refused' });

@@ -72,7 +72,7 @@ test('webhooks and OpenStack use the proxy', async () => {
   const url = 'http://cloud.example/';
   await createWebhook('chat', { url, format: 'data', ...everything }, null).deliver(sampleNotification);
   const { signal } = new AbortController();
-  await requestJson({ url: new URL(url), method: 'GET', ca: null, timeoutMs: 60_000, signal });
+  await requestJson({ url: new URL(url), method: 'GET', tls: {}, timeoutMs: 60_000, signal });
   expect(seen).toEqual([url, url]);
 });
 

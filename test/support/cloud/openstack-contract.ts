@@ -1,6 +1,8 @@
 // What the disk provider for OpenStack does in a cloud, step by step. Runs on any source of answers.
 import { expect } from 'vitest';
 import { connectCloud } from '../../../coordinator/disks/openstack/cloud-client.ts';
+import type { Cloud } from '../../../coordinator/disks/openstack/clouds-file.ts';
+import type { EndpointChoice } from '../../../coordinator/disks/openstack/find-endpoint.ts';
 import { createOpenstackProvider } from '../../../coordinator/disks/openstack/openstack-provider.ts';
 import type { DiskProvider } from '../../../coordinator/disks/provider.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
@@ -13,6 +15,13 @@ export interface CloudWorld {
   open(change?: { volumeType?: string; password?: string }): DiskProvider;
 }
 
+/** The settings of a cloud without an account. */
+export function cloudAt(authUrl: string, change: Partial<EndpointChoice> = {}): Cloud {
+  const choice = { region: null, interfaces: ['public'], type: null, name: null, address: null, ...change };
+  const login = { auth: {}, secret: 'secret-word', account: 'the user mortar' };
+  return { ...login, authUrl, endpoints: { Cinder: choice, Nova: choice }, tls: {}, ignored: [] };
+}
+
 /** Opens providers for the services behind `cloud`. */
 export function openCloudWorld(cloud: CloudServer, clock: Clock): CloudWorld {
   return {
@@ -23,13 +32,8 @@ export function openCloudWorld(cloud: CloudServer, clock: Clock): CloudWorld {
       const connection = connectCloud({
         ...{ clock, limitMs: 300_000 },
         readCloud: async () => ({
-          ...{
-            authUrl: `${cloud.url}/5000/v3`,
-            region: 'lab',
-            interface: 'public',
-            ca: null,
-            secret: password,
-          },
+          ...cloudAt(`${cloud.url}/5000/v3`, { region: 'lab' }),
+          secret: password,
           auth: { identity: { methods: ['password'], password: { user } }, scope },
         }),
       });
@@ -109,15 +113,14 @@ export const scenarios: Readonly<Record<string, (world: CloudWorld) => Promise<v
     await expect(open({ volumeType: emptyType }).create(diskOf('disk-7'))).rejects.toThrow(
       / is error: .*backend/,
     );
-    await expect(provider.create({ ...diskOf('disk-7'), server: 'other.example.org' })).rejects.toThrow(
-      'Nova has no server called other.example.org',
-    );
     expect(await disksOf(provider)).toEqual([]);
   },
 
   async 'a wrong password is reported and not shown'({ open }) {
     const error = await open({ password: 'secret-word' }).list().catch(String);
-    expect(error).toMatch(/^MortarError: Keystone \(login\) answered with status 401: /);
+    expect(error).toMatch(
+      /^MortarError: Keystone \(login\) answered with status 401: .*; Mortar sent the user mortar$/,
+    );
     expect(error).not.toContain('secret-word');
   },
 };

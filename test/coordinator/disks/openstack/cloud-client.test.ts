@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer, type RequestListener } from 'node:http';
-import { createServer as createSecureServer } from 'node:https';
+import { createServer as createSecureServer, type ServerOptions } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,6 +10,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { ownCertificate } from '../../../../coordinator/certificate.ts';
 import { type Call, connectCloud } from '../../../../coordinator/disks/openstack/cloud-client.ts';
 import type { Cloud } from '../../../../coordinator/disks/openstack/clouds-file.ts';
+import type { EndpointChoice } from '../../../../coordinator/disks/openstack/find-endpoint.ts';
+import { cloudAt } from '../../../support/cloud/openstack-contract.ts';
 import { createHurriedClock } from '../../../support/runtime/hurried-clock.ts';
 
 const get: Call = { method: 'GET', path: '/volumes?limit=1' };
@@ -18,22 +20,23 @@ type Answer = { status?: number; headers?: Record<string, string>; body?: unknow
 
 interface Options {
   readonly cloud?: Partial<Cloud>;
+  readonly choice?: Partial<EndpointChoice>;
   readonly endpoints?: readonly { region: string; interface: string; path: string }[];
-  readonly tls?: { key: string; cert: string };
+  readonly tls?: ServerOptions;
   readonly limitMs?: number;
 }
 
 /** Keystone accepts every login. Cinder gives the answers in their order and then an empty object, or does what `listener` does. */
 async function startCloud(answers: readonly Answer[] | RequestListener, options: Options = {}) {
   const { cloud, tls, limitMs = 60_000 } = options;
-  const { endpoints = [{ region: 'north', interface: 'public', path: '/cinder/' }] } = options;
+  const { endpoints = [{ region: 'north', interface: 'public', path: '/cinder/v3/' }] } = options;
   const requests: string[] = [];
   let next = 0;
   const listener: RequestListener = (request, response) => {
     requests.push(`${request.method} ${request.url}`);
     if (request.url === '/v3/auth/tokens') {
       const own = endpoints.map(({ path, ...endpoint }) => ({ ...endpoint, url: `${url}${path}` }));
-      const token = { catalog: [{ type: 'volumev3', endpoints: own }] };
+      const token = { project: { id: 'p1' }, catalog: [{ type: 'volumev3', endpoints: own }] };
       return void response.writeHead(201, { 'x-subject-token': 'token-1' }).end(JSON.stringify({ token }));
     }
     if (typeof answers === 'function') return answers(request, response);
@@ -46,10 +49,9 @@ async function startCloud(answers: readonly Answer[] | RequestListener, options:
   await once(server, 'listening');
   const url = `${tls === undefined ? 'http' : 'https'}://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const clock = createHurriedClock();
-  const login = { authUrl: `${url}/v3`, auth: {}, region: null, interface: 'public', ca: null };
   const connection = connectCloud({
     ...{ clock, limitMs },
-    readCloud: async () => ({ ...login, secret: 'secret-word', ...cloud }),
+    readCloud: async () => ({ ...cloudAt(`${url}/v3`, options.choice), ...cloud }),
   });
   onTestFinished(() => {
     connection.stop();
@@ -87,6 +89,16 @@ test('a request that may have had an effect is not repeated', async () => {
   expect(requests()).toHaveLength(3);
 });
 
+test.each([500, 502, 504])(
+  'after status %i, a read is repeated at once, and a change later',
+  async (status) => {
+    const { call, requests } = await startCloud([{ status }, {}, { status }]);
+    await call(get);
+    await expect(call(post)).rejects.toMatchObject({ code: 'command-timed-out' });
+    expect(requests()).toHaveLength(3);
+  },
+);
+
 test('a long wait is left to the next attempt, and the service has its rest', async () => {
   const { call, requests } = await startCloud([busy('600')]);
   const expected = {
@@ -108,9 +120,9 @@ test('a token that is refused twice is an error', async () => {
   const { call, requests } = await startCloud([{ status: 401 }, { status: 401 }]);
   await expect(call(get)).rejects.toThrow(/^Cinder \(GET \/volumes\) answered with status 401$/);
   expect(requests()).toEqual([
-    'GET /cinder/volumes?limit=1',
+    'GET /cinder/v3/volumes?limit=1',
     'POST /v3/auth/tokens',
-    'GET /cinder/volumes?limit=1',
+    'GET /cinder/v3/volumes?limit=1',
   ]);
 });
 
@@ -163,13 +175,18 @@ test('the coordinator ends requests in progress when it stops', async () => {
   await expect(call(get)).rejects.toThrow('failed');
 });
 
-test('only the configured CA is trusted', async () => {
+test('only the configured CA is trusted, and a client certificate is shown', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'mortar-ca-'));
   onTestFinished(() => rm(directory, { recursive: true }));
   const { certificatePem: cert, keyPem: key } = await ownCertificate(directory, ['127.0.0.1']);
   const tls = { key, cert };
-  const trusting = await startCloud([{ body: { a: 1 } }], { tls, cloud: { ca: cert } });
+  const trusting = await startCloud([{ body: { a: 1 } }], { tls, cloud: { tls: { ca: cert } } });
   expect(await trusting.call(get)).toEqual({ a: 1 });
+  const strict = { ...tls, ca: cert, requestCert: true };
+  const known = await startCloud([], { tls: strict, cloud: { tls: { ...tls, ca: cert } } });
+  expect(await known.call(get)).toEqual({});
+  const unknown = await startCloud([], { tls: strict, cloud: { tls: { ca: cert } } });
+  await expect(unknown.call(get)).rejects.toThrow('check cert and key in clouds.yaml');
   const other = await startCloud([], { tls });
   await expect(other.call(get)).rejects.toMatchObject({
     ...{
@@ -179,16 +196,38 @@ test('only the configured CA is trusted', async () => {
   });
 });
 
+const versions = ['v2', 'v3'].map((name) => ({
+  id: `${name}.0`,
+  links: [{ rel: 'self', href: `http://internal.invalid/${name}/` }],
+}));
+const listed = { status: 300, body: { versions } };
+test.each([
+  ['', [listed], ['/'], '/v3'],
+  ['/volume/', [{ status: 302 }, listed], ['/volume', '/volume/'], '/volume/v3'],
+  ['/volume/v2/p1', [{ body: { versions: { values: versions } } }], ['/volume'], '/volume/v3/p1'],
+  ['/v3/%(project_id)s', [], [], '/v3/p1'],
+  ['/api', [{ status: 404 }, { status: 404 }], ['/api', '/api/'], '/api'],
+])('the version at the endpoint "%s" is found once', async (path, answers, asked, api) => {
+  const endpoints = [{ region: 'north', interface: 'public', path }];
+  const { call, requests } = await startCloud(answers, { endpoints });
+  await call(post);
+  await call(post);
+  expect(requests()).toEqual([
+    ...asked.map((each) => `GET ${each}`),
+    ...Array(2).fill(`POST ${api}/volumes`),
+  ]);
+});
+
 const endpoints = ['north', 'south'].flatMap((region) =>
-  ['public', 'internal'].map((name) => ({ region, interface: name, path: `/${region}/${name}` })),
+  ['public', 'internal'].map((name) => ({ region, interface: name, path: `/${region}/${name}/v3` })),
 );
 test('the region and the interface choose the address of a service', async () => {
   const { call, requests } = await startCloud([], {
     endpoints,
-    cloud: { region: 'south', interface: 'internal' },
+    choice: { region: 'south', interfaces: ['admin', 'internal', 'public'] },
   });
   await call(get);
-  expect(requests()).toEqual(['GET /south/internal/volumes?limit=1']);
+  expect(requests()).toEqual(['GET /south/internal/v3/volumes?limit=1']);
 });
 
 test.each([
@@ -197,9 +236,9 @@ test.each([
     { region: 'west' },
     'has no Cinder with the interface public in the region west; its regions are north, south',
   ],
-  [{ interface: 'admin' }, 'the catalogue of Keystone has no Cinder with the interface admin'],
-])('with %j, the error names the choice', async (cloud, message) => {
-  const { call } = await startCloud([], { endpoints, cloud });
+  [{ interfaces: ['admin'] }, 'the catalogue of Keystone has no Cinder with the interface admin'],
+])('with %j, the error names the choice', async (choice, message) => {
+  const { call } = await startCloud([], { endpoints, choice });
   await expect(call(get)).rejects.toMatchObject({
     code: 'bad-config',
     message: expect.stringContaining(message),

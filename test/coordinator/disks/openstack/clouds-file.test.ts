@@ -3,15 +3,18 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { ownCertificate } from '../../../../coordinator/certificate.ts';
 import { readCloud } from '../../../../coordinator/disks/openstack/clouds-file.ts';
+import { cloudAt } from '../../../support/cloud/openstack-contract.ts';
 
-async function read(text: string, name = 'lab') {
+async function read(text: string, beside: Readonly<Record<string, string>> = {}) {
   const directory = await mkdtemp(join(tmpdir(), 'mortar-clouds-'));
   onTestFinished(() => rm(directory, { recursive: true }));
   const path = join(directory, 'clouds.yaml');
   await writeFile(path, text.replace('CACERT', join(directory, 'ca.pem')));
   await writeFile(join(directory, 'ca.pem'), 'certificate');
-  return readCloud(path, name);
+  for (const [name, content] of Object.entries(beside)) await writeFile(join(directory, name), content);
+  return readCloud(path, 'lab');
 }
 
 const user = { name: 'mortar', domain: { id: 'default' }, password: '0123' };
@@ -31,12 +34,15 @@ clouds:
 
 test('a user with a password', async () => {
   expect(await read(password)).toEqual({
-    authUrl: 'https://keystone.example.org:5000/v3',
+    ...cloudAt('https://keystone.example.org:5000/v3', { region: 'north', interfaces: ['internal'] }),
     auth: {
       identity: { methods: ['password'], password: { user } },
       scope: { project: { name: 'storage', domain: { name: 'Storage' } } },
     },
-    ...{ region: 'north', interface: 'internal', ca: 'certificate', secret: '0123' },
+    tls: { ca: 'certificate' },
+    secret: '0123',
+    account:
+      'the user mortar (domain ID default, as user_domain_name is not set) and the project storage (domain Storage)',
   });
 });
 
@@ -53,12 +59,73 @@ clouds:
     auth: { auth_url: "http://10.0.0.10/identity", application_credential_id: 4f, application_credential_secret: s3 }
 `;
   expect(await read(text)).toEqual({
-    authUrl: 'http://10.0.0.10/identity/v3',
+    ...cloudAt('http://10.0.0.10/identity/v3'),
     auth: {
       identity: { methods: ['application_credential'], application_credential: { id: '4f', secret: 's3' } },
     },
-    ...{ region: null, interface: 'public', ca: null, secret: 's3' },
+    secret: 's3',
+    account: 'the application credential with the ID 4f and no project',
   });
+});
+
+const cloudWith = (auth: string, others = '') =>
+  `clouds: { lab: { auth: { auth_url: "http://k", username: u, password: pw, ${auth} }, ${others} } }`;
+
+test.each([
+  ['project_name: p, domain_name: acme', '', { name: 'acme' }, { name: 'acme' }],
+  ['tenant_name: p, domain-id: 4f', '', { id: '4f' }, { id: '4f' }],
+  ['project-name: p, default_domain_name: acme, user_domain_id: 4f', '', { id: '4f' }, { name: 'acme' }],
+  [
+    'user_domain_name: ldap',
+    'tenant-name: p, user_domain_name: x, domain_id: 4f',
+    { name: 'ldap' },
+    { id: '4f' },
+  ],
+  ['project_name: p, project_id: null', 'default_domain: 4f, cacert: ~', { id: '4f' }, { id: '4f' }],
+])('the domains with "%s" in auth and "%s" beside it', async (auth, others, ofUser, ofProject) => {
+  expect((await read(cloudWith(auth, others))).auth).toEqual({
+    identity: { methods: ['password'], password: { user: { name: 'u', password: 'pw', domain: ofUser } } },
+    scope: { project: { name: 'p', domain: ofProject } },
+  });
+});
+
+test.each([
+  ['trust_id: t', '', { auth: { scope: { 'OS-TRUST:trust': { id: 't' } } } }],
+  ['token: t', 'auth_type: v3token', { auth: { identity: { token: { id: 't' } } }, secret: 't' }],
+  ['user_domain: acme, rest_of_password', '', { ignored: ['not used in auth: user_domain'] }],
+  ['', 'verify: ./ca.pem', { tls: { ca: 'certificate' } }],
+])('"%s" in auth and "%s" beside it', async (auth, others, expected) => {
+  expect(await read(cloudWith(auth, others))).toMatchObject(expected);
+});
+
+test.each([
+  ['regions: [north, south]', { region: 'north' }, { region: 'north' }],
+  ['regions: [north, south], region_name: south', { region: 'south' }, {}],
+  ['regions: [{ name: north, values: { endpoint_type: admin } }]', { interfaces: ['admin'] }, {}],
+  ['region-name: north, volume_region_name: south', { region: 'south' }, { region: 'north' }],
+  ['compute_interface: [admin, public]', { interfaces: ['public'] }, { interfaces: ['admin', 'public'] }],
+  ['block_storage_endpoint_override: "http://c/v3"', { address: 'http://c/v3' }, { address: null }],
+])('the endpoints with %s', async (others, Cinder, Nova) => {
+  expect((await read(cloudWith('', others))).endpoints).toMatchObject({ Cinder, Nova });
+});
+
+test('secure.yaml overrides clouds.yaml, which overrides its profile', async () => {
+  const profile = 'regions: [north], auth: { auth_url: "https://{region_name}.example", user_id: x }';
+  const cloud = await read('clouds: { lab: { profile: a-b, auth: { user_id: u, password: old } } }', {
+    'secure.yml': 'clouds: { lab: { auth: { password: new } } }',
+    'clouds-public.yaml': `public-clouds: { a-b: { ${profile} } }`,
+  });
+  expect(cloud.authUrl).toBe('https://north.example/v3');
+  const user = { id: 'u', password: 'new' };
+  expect(cloud.auth).toEqual({ identity: { methods: ['password'], password: { user } } });
+});
+
+test('a client certificate, with its key in another file or in the same one', async () => {
+  const directory = await mkdtemp(join(tmpdir(), 'mortar-clouds-'));
+  onTestFinished(() => rm(directory, { recursive: true }));
+  const { certificatePem: cert, keyPem: key } = await ownCertificate(directory, ['mortar']);
+  expect((await read(cloudWith('', 'cert: c, key: k'), { c: cert, k: key })).tls).toEqual({ cert, key });
+  expect((await read(cloudWith('', 'cert: c'), { c: cert + key })).tls.key).toContain(key);
 });
 
 test.each([
@@ -79,6 +146,20 @@ test.each([
   ],
   ['a tab', '    region_name', '\tregion_name', 'line 10: invalid YAML; indent with spaces instead of tabs'],
   ['a mark of Markdown', /^\n/, '```yaml\n', 'line 1: invalid YAML; remove this line, which marks code in'],
+  ['a password like a list', '0123', '[secret]', 'password must be a text: put it in quotes'],
+  ['an unknown profile', /auth:\n.*/, 'profile: ovh\n    auth:', 'needs auth_url; the profile is not in /'],
+  [
+    'a client certificate without a key',
+    'cacert:',
+    'cert:',
+    'cert and key must be a certificate and its key',
+  ],
+  [
+    'a wrong address',
+    'region_name',
+    'compute_endpoint_override',
+    'compute_endpoint_override must be an HTTP',
+  ],
   ['a missing certificate', 'CACERT', '/missing.pem', '/missing.pem cannot be read'],
 ])('%s is refused, without the values', async (_, from, to, message) => {
   const error = await read(password.replace(from, to)).catch((caught: Error) => caught);
