@@ -2,6 +2,7 @@
 import { basename, join } from 'node:path';
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
+import { hasSerial } from '../../../shared/lib/serial-number.ts';
 import { readTextFile, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { DiskEdges } from './disk-edges.ts';
 
@@ -122,7 +123,7 @@ export async function isSerialAttached(serial: string, edges: DeviceEdges): Prom
   for (const name of await edges.filesystem.readdir(`${edges.sysDirectory}/block`)) {
     const directory = join(edges.sysDirectory, 'block', name);
     const serials = await serialsOf(directory, await textAt(join(directory, 'dev'), edges), edges);
-    if (serials.includes(serial)) return true;
+    if (hasSerial(serials, serial)) return true;
   }
   return false;
 }

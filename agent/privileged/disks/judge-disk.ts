@@ -3,6 +3,7 @@
 // by Mortar is recognised by the UUID in its .mount unit. Any other disk is refused with the reason.
 
 import { formatBytes, formatSizes } from '../../../shared/lib/bytes.ts';
+import { hasSerial } from '../../../shared/lib/serial-number.ts';
 import { leastDiskBytes } from '../../../shared/model/report/disk.ts';
 import { readFirstNames, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Devices } from './devices.ts';
@@ -71,7 +72,7 @@ function whyNotDeclared(declared: DeclaredDisk, device: BlockDevice): string | n
     const [own, wanted] = formatSizes(sizeBytes, declared.sizeBytes);
     return `${path} has ${own}, but ${wanted} are declared`;
   }
-  if (declared.serial !== null && !serials.includes(declared.serial)) {
+  if (declared.serial !== null && !hasSerial(serials, declared.serial)) {
     const own = serials.length === 0 ? 'no serial number' : `the serial number ${serials.join(' or ')}`;
     return `${path} has ${own}, but ${declared.serial} is declared`;
   }

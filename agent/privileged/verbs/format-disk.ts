@@ -7,6 +7,7 @@ import { AssertionError } from '../../../shared/lib/assert.ts';
 import { formatSizes } from '../../../shared/lib/bytes.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
 import { mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
+import { hasSerial } from '../../../shared/lib/serial-number.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { PlainPath } from '../../../shared/model/report/disk.ts';
 import { vacancyPath } from '../../../shared/model/report/lost-disk.ts';
@@ -77,7 +78,7 @@ function whyNot(step: FormatDisk, declared: DeclaredDisk, found: DiskJudgement):
     const [own, wanted] = formatSizes(device.sizeBytes, step.sizeBytes);
     return `${device.path} has ${own}, and the step was written for ${wanted}`;
   }
-  if (step.serial !== null && !device.serials.includes(step.serial)) {
+  if (step.serial !== null && !hasSerial(device.serials, step.serial)) {
     return `${device.path} does not have the serial number ${step.serial}, for which the step was written`;
   }
   return null;

@@ -1,5 +1,6 @@
 // The disks that a server reports, and the slots and filesystems on each of them.
 import { memoize } from '../../../shared/lib/memoize.ts';
+import { hasSerial } from '../../../shared/lib/serial-number.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { SeenDisk } from '../../../shared/model/report/disk.ts';
 import { seen } from '../../../shared/model/report/section.ts';
@@ -25,7 +26,7 @@ export function findDisk(
   server: ClusterServer,
   { device, serial }: { readonly device: string | null; readonly serial: string | null },
 ): SeenDisk | undefined {
-  const fitting = disksOf(server).filter(({ serials }) => serial === null || serials.includes(serial));
+  const fitting = disksOf(server).filter(({ serials }) => serial === null || hasSerial(serials, serial));
   const named = fitting.find((disk) => [disk.device, ...disk.links].some((path) => path === device));
   return named ?? (serial !== null && fitting.length === 1 ? fitting[0] : undefined);
 }

@@ -1,6 +1,7 @@
 // A whole disk that an operator declared as a slot, as root sees it. The declaration is the permission to format it once, and only while it
 // is blank. After that it is a normal mounted filesystem.
 import { type Static, Type } from 'typebox';
+import { hasSerial } from '../../lib/serial-number.ts';
 import { AbsolutePath } from '../names.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { Smart } from './smart.ts';
@@ -92,7 +93,8 @@ export function hasMarksOf(
 ): boolean {
   if (device === null && serial === null && isMadeByKernel(path)) return false;
   return (
-    (serial === null || disk.serials.includes(serial)) && (sizeBytes === null || disk.sizeBytes === sizeBytes)
+    (serial === null || hasSerial(disk.serials, serial)) &&
+    (sizeBytes === null || disk.sizeBytes === sizeBytes)
   );
 }
 

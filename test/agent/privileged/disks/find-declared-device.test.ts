@@ -115,6 +115,13 @@ test('of two paths to one disk, which have the same serial number, neither is me
   });
 });
 
+test('of two disks whose UUIDs begin with the declared serial number, neither is meant', async () => {
+  const serial = '5b6dd2fa-7c2a-4f35-9a3c-1d0f5e2f0a01';
+  const two = { ...bySize('/bricks/new', 10), serial: serial.slice(0, 20) };
+  const found = await findDeclaredDevice(two, withSysFiles(two, { serial }));
+  expect(found).toEqual({ ok: false, sentence: expect.stringMatching(/^\/dev\/vdb and \/dev\/vdc have/) });
+});
+
 test('of two disks of that size the one is meant that is mounted where it should be', async () => {
   expect(await find(bySize('/bricks/one', 10))).toBe('/dev/vdb');
 });

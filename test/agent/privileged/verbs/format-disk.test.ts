@@ -1,5 +1,5 @@
 // What keeps a blank disk from being formatted at the last moment, on a real loop device. No program that writes to it is run.
-import { closeSync, mkdtempSync, openSync, readdirSync, rmSync } from 'node:fs';
+import { closeSync, mkdtempSync, openSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -49,6 +49,22 @@ describe.skipIf(!canMakeLoopDisks())('a blank disk is not formatted', () => {
   });
   const format = () =>
     formatDisk.apply({ kind: 'format-disk', server: self, ...declared() }, { disks } as StepEdges);
+
+  test('unless SCSI shows the UUID whose short form is declared', async () => {
+    const page = join(root, 'page');
+    const open: typeof systemFilesystem.open = (path, ...others) =>
+      systemFilesystem.open(path.endsWith('/vpd_pg80') ? page : path, ...others);
+    const wanted = { ...declared(), serial: '5b6dd2fa-7c2a-4f35-9' };
+    disks = { ...disks, declared: () => [wanted], filesystem: { ...systemFilesystem, open } };
+    const formatWith = (serial: string) => {
+      writeFileSync(page, `\0\x80\0\x24${serial}`, 'latin1');
+      return formatDisk.apply({ kind: 'format-disk', server: self, ...wanted }, { disks } as StepEdges);
+    };
+    expect(await formatWith('5b6dd2fa-7c2a-4f35-8a3c-1d0f5e2f0a01')).toMatchObject({ kind: 'refused' });
+    expect(changes).toEqual([]);
+    await formatWith('5b6dd2fa-7c2a-4f35-9a3c-1d0f5e2f0a01');
+    expect(changes).not.toEqual([]);
+  });
 
   test('while a program writes to it, such as a burn-in test', async () => {
     const file = openSync(disk.device, 'r+');
