@@ -1,5 +1,5 @@
 // The one way out for the HTTP requests of the coordinator: directly, or through the proxy of its environment. Redirects are not followed,
-// because secrets would be sent to an address that nobody has configured.
+// because secrets would be sent to an address that the operator has not configured.
 import { addAbortListener } from 'node:events';
 import type { Agent, IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';

@@ -121,7 +121,7 @@ const packageHomes: Record<string, string[]> = {
   'smol-toml': ['shared/runtime'],
   'systemd-notify': ['shared/runtime'],
   uplot: ['coordinator/dashboard'],
-  yaml: ['coordinator/cli', 'shared/runtime/input/parse-yaml.ts', 'coordinator/disks/openstack'],
+  yaml: ['coordinator/cli', 'shared/runtime/input/parse-yaml.ts'],
 };
 
 /** Packages for tests and builds, which no program of Mortar may use. */
