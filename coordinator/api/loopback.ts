@@ -1,7 +1,7 @@
 // Keeps 127.0.0.1 usable for tunnels and local monitoring while the API listens on another address, or on all with TLS. Its connections
 // go to the server of that port, so they have the same roles and limits.
 import { once } from 'node:events';
-import { createServer, type Socket } from 'node:net';
+import { type AddressInfo, createServer, type Socket } from 'node:net';
 import type { Server } from 'node:tls';
 import { present } from '../../shared/lib/assert.ts';
 import { isLoopbackAddress } from '../../shared/lib/ip-address.ts';
@@ -16,7 +16,7 @@ const firstByteLimitMs = 15_000;
 
 /** Opens the port of the listening `api` on the loopback too. Returns the function that closes it. */
 export async function listenOnLoopback(api: Api, log: Log): Promise<() => void> {
-  const addresses = api.addresses();
+  const addresses = api.addresses() as AddressInfo[];
   if (addresses.some(({ address }) => [loopback, '0.0.0.0', '::'].includes(address))) return () => {};
   const { port } = present(addresses[0], 'the address of the API');
   const server = createServer({ noDelay: true }, (socket) => api.server.emit('connection', socket));
