@@ -11,7 +11,7 @@ import { version } from '../../../shared/lib/version.ts';
 import { expectVerified } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { createLab, type Lab } from '../machinery/lab.ts';
-import { readQuickStart } from '../machinery/operator/read-guide.ts';
+import { runQuickStart } from '../machinery/operator/quick-start.ts';
 import type { Server } from '../machinery/servers/server.ts';
 import { waitFor } from '../machinery/wait.ts';
 import { planLimitMs } from '../mortar.ts';
@@ -77,19 +77,7 @@ describeLab('three servers with the packages', () => {
   };
 
   test('are healthy and have a mounted volume after the quick start of the README', async () => {
-    let token = '';
-    let output = '';
-    for (const { on, commands } of readQuickStart()) {
-      const script = commands[0]!.script
-        .replace('TOKEN', token)
-        .replaceAll(/10\.0\.0\.1(\d)/g, (_, number) => lab.server(Number(number)).address);
-      const servers = lab.servers.filter(({ name }) => on === 'each server' || on === name);
-      output = (
-        await Promise.all(servers.map((server) => server.sh(script, { timeoutMs: planLimitMs })))
-      ).join('');
-      token = /^mortar-agent join (\S+)/m.exec(output)?.[1] ?? token;
-    }
-    expect(output).toMatch(/:\/?films .* \/mnt\/films\nOK /);
+    expect(await runQuickStart(lab.servers)).toMatch(/:\/?films .* \/mnt\/films\nOK /);
     expect((await first.run(['mortar', 'doctor'])).stdout).not.toContain('wrong');
   });
 
