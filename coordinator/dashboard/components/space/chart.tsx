@@ -52,7 +52,10 @@ export function Chart({ label, times, lines, band, marks = [], unit = bytes, hei
       plot?.destroy();
       plot = new UPlot(optionsFor(element, { lines, band, marks, zone, unit, height }), data, element);
     };
-    const watcher = new ResizeObserver(draw);
+    // The legend can gain a line under the pointer, and a new plot would lose the cursor.
+    const watcher = new ResizeObserver(() => {
+      if (plot?.width !== element.clientWidth) draw();
+    });
     watcher.observe(element);
     const dark = matchMedia('(prefers-color-scheme: dark)');
     dark.addEventListener('change', draw);
@@ -88,7 +91,7 @@ function optionsFor(element: HTMLElement, { lines, band, marks, zone, unit, heig
     // Labels are at full hours and days of the selected time zone.
     ...(zone === 'UTC' && { tzDate: (at) => UPlot.tzDate(new Date(at * 1000), 'Etc/UTC') }),
     // Room for half of the last label.
-    padding: [null, 24, null, null],
+    padding: [null, 32, null, null],
     cursor: { y: false },
     scales: { y: { range: (_, _least, most) => [0, most * 1.05 || 1] } },
     axes: [
