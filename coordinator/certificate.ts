@@ -21,7 +21,7 @@ export interface Certificate {
   fingerprint: string;
 }
 
-type PemPair = Pick<Certificate, 'certificatePem' | 'keyPem'>;
+export type PemPair = Pick<Certificate, 'certificatePem' | 'keyPem'>;
 type PemPaths = Pick<Certificate, 'certificatePath' | 'keyPath'>;
 
 /** Clients pin the fingerprint, so with a new certificate every server has to join again. */
@@ -39,7 +39,7 @@ export async function ownCertificate(directory: string, names: readonly string[]
     const keyPem = (await readPem(paths.keyPath)) ?? '';
     return checkPair(paths, { certificatePem: known, keyPem });
   }
-  const made = await makeCertificate(names);
+  const made = await makeCertificate('mortar-coordinator', ['mortar-coordinator', ...names]);
   await writeCertificate(directory, made);
   return checkPair(paths, made);
 }
@@ -68,7 +68,7 @@ export async function writeCertificate(
   await writeFileDurably(systemFilesystem, certificatePath, certificatePem, { mode: 0o644 });
 }
 
-function pathsIn(directory: string): PemPaths {
+export function pathsIn(directory: string): PemPaths {
   return { certificatePath: join(directory, 'certificate.pem'), keyPath: join(directory, 'key.pem') };
 }
 
@@ -81,15 +81,20 @@ async function readPem(path: string): Promise<string | null> {
   }
 }
 
-/** Calls openssl, because Node cannot create certificates. Debian installs it together with the CA certificates. */
-async function makeCertificate(names: readonly string[]): Promise<PemPair> {
+/** Calls openssl, with further `options`, because Node cannot create certificates. Debian installs it together with the CA certificates. */
+export async function makeCertificate(
+  commonName: string,
+  names: readonly string[],
+  options: readonly string[] = [],
+): Promise<PemPair> {
   const subjects = names.map((name) => `${isIP(name) === 0 ? 'DNS' : 'IP'}:${name}`);
   const { code, stdout, stderr } = await runCommand({
     file: 'openssl',
     args: [
       ...['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes', '-batch'],
-      ...['-days', String(validDays), '-subj', '/CN=mortar-coordinator'],
-      ...['-addext', `subjectAltName=${['DNS:mortar-coordinator', ...subjects].join(',')}`],
+      ...['-days', String(validDays), '-subj', `/CN=${commonName}`],
+      ...(subjects.length === 0 ? [] : ['-addext', `subjectAltName=${subjects.join(',')}`]),
+      ...options,
       ...['-keyout', '-'],
     ],
     timeoutMs: 30_000,

@@ -9,6 +9,7 @@ import { type LogLevel, logLevels } from '../shared/runtime/logger.ts';
 import { DisksConfig, findDiskProblems } from './disks/disks-config.ts';
 import { hostSetting } from './host-setting.ts';
 import { NotifyConfig } from './notify/notify-config.ts';
+import { CoordinatorName } from './store/group.ts';
 
 const Port = Type.Integer({ minimum: 1, maximum: 65535 });
 const Host = {
@@ -67,6 +68,20 @@ export const CoordinatorConfig = Strict({
       socket: Type.Unsafe<string>({ ...AbsolutePath, default: '/run/mortar-coordinator/api.sock' }),
       /** The role of callers without a token. */
       anonymous: Type.Optional(OneOf(['viewer'])),
+    },
+    { default: {} },
+  ),
+  /** Only used with standby coordinators. The name and the first three ports are fixed when this one becomes a member. */
+  group: Strict(
+    {
+      /** Default: the host name. */
+      name: Type.Optional(CoordinatorName),
+      port: Type.Unsafe<number>({ ...Port, default: 7484 }),
+      route_port: Type.Unsafe<number>({ ...Port, default: 7485 }),
+      etcd_port: Type.Unsafe<number>({ ...Port, default: 7486 }),
+      /** On the loopback. */
+      etcd_client_port: Type.Unsafe<number>({ ...Port, default: 7487 }),
+      etcd_binary: Type.Unsafe<string>({ ...AbsolutePath, default: '/usr/bin/etcd' }),
     },
     { default: {} },
   ),

@@ -18,6 +18,10 @@ import { listeningHost } from './link/known-place.ts';
 import { openBus } from './link/open-bus.ts';
 import { createMeters } from './meters.ts';
 import { createTargets } from './notify/create-targets.ts';
+import { openEtcdLog } from './standby/etcd-log.ts';
+import { etcdAccess } from './standby/etcd-server.ts';
+import { openMember } from './standby/open-group.ts';
+import { createReplica } from './standby/replica.ts';
 import { openStore } from './store/open-store.ts';
 
 const name = 'mortar-coordinator';
@@ -40,14 +44,33 @@ await runDaemon({
     const log = createLogger({ name, level: config.log_level });
     const store = openStore({ directory: config.state_directory, log });
     stack.defer('the store', () => store.close());
+    const member = await openMember(config, store);
 
-    const { access: busAccess, authority, certificate } = await openBus(config, { store, log, stack });
+    const {
+      access: busAccess,
+      authority,
+      certificate,
+    } = await openBus(config, { store, log, stack, member });
     const dropped = createDroppedMessages(log, systemClock.now);
     const onDropped = (subject: string, problem: string) => dropped.drop(subject, problem, 'limit');
     const bus = await connectNatsBus({ access: busAccess, name, log, onDropped, probe });
     stack.defer('the bus', () => bus.close());
     const meters = createMeters(bus, dropped);
 
+    const leadership =
+      member === null
+        ? undefined
+        : createReplica({
+            name: member.self.name,
+            names: () => member.coordinators().map((each) => each.name),
+            changeLog: await openEtcdLog(member.self.name, etcdAccess(config, member.tls)),
+            store,
+            clock: systemClock,
+            log,
+            onDeposed: endProcess,
+            onOutdated: (leader) =>
+              log.error({ leader }, 'this coordinator needs a copy of the leader’s database'),
+          });
     const firstConclusion = Promise.withResolvers<void>();
     const coordinator = createCoordinator({
       bus: meters.bus,
@@ -56,6 +79,7 @@ await runDaemon({
       store,
       dropped,
       authority,
+      leadership,
       disks: config.disks && openDisks(config.disks),
       onFailure: endProcess,
       onActivated(tookMs) {

@@ -1,5 +1,5 @@
 // The HTTPS port for joining servers and for members that renew their credentials, because neither may have access to the bus yet. It
-// answers two kinds of requests and a greeting. Callers with too many refused requests are blocked for a while.
+// also answers a greeting, and new or removed coordinators. Callers with too many refused requests are blocked for a while.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer } from 'node:https';
 import type { Static, TSchema } from 'typebox';
@@ -9,7 +9,7 @@ import { describeError, errorCodeOf, MortarError, systemCodeOf } from '../../sha
 import { hostInUrl } from '../../shared/lib/ip-address.ts';
 import { callerNetwork } from '../../shared/lib/ip-network.ts';
 import { createMinuteCounts } from '../../shared/lib/minute-counts.ts';
-import { type Admission, type Greeting, JoinRequest, RenewRequest } from '../../shared/protocol/joining.ts';
+import { type Greeting, JoinRequest, RenewRequest } from '../../shared/protocol/joining.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import { keepPortFree } from '../../shared/runtime/keep-port-free.ts';
 import type { Log } from '../../shared/runtime/log.ts';
@@ -23,12 +23,17 @@ const requestLimitMs = 10_000;
 /** Per minute and network. Successful joins do not count, however many come from one network. */
 const mostRefusals = 20;
 
+/** By path. Each gets the body of a request. */
+export type Questions = Record<string, (text: string) => Promise<object>>;
+
 export interface JoinServerOptions {
   /** Undefined for all addresses of both families. */
   host: string | undefined;
   port: number;
   certificate: Pick<Certificate, 'certificatePem' | 'keyPem'>;
   membership: Pick<Membership, 'join' | 'renew'>;
+  /** The questions of other coordinators. */
+  groupQuestions?: Questions;
   clock: Clock;
   log: Log;
 }
@@ -37,7 +42,8 @@ export interface JoinServerOptions {
 export async function serveJoins(options: JoinServerOptions): Promise<() => Promise<void>> {
   const { host, port, certificate, membership, clock, log } = options;
   const refusals = createMinuteCounts();
-  const questions: Record<string, (text: string) => Promise<Admission>> = {
+  const questions: Questions = {
+    ...options.groupQuestions,
     '/join': question(JoinRequest, membership.join),
     '/renew': question(RenewRequest, membership.renew),
   };
@@ -89,9 +95,9 @@ export async function serveJoins(options: JoinServerOptions): Promise<() => Prom
     });
 }
 
-function question<T extends TSchema>(schema: T, ask: (body: Static<T>) => Promise<Admission>) {
+export function question<T extends TSchema>(schema: T, ask: (body: Static<T>) => Promise<object>) {
   const valid = Compile(schema);
-  return async (text: string): Promise<Admission> => {
+  return async (text: string): Promise<object> => {
     const body = parseJson(text);
     if (!valid.Check(body)) throw new MortarError('bad-input', 'the question does not fit its form');
     return ask(body as Static<T>);

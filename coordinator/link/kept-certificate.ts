@@ -1,10 +1,12 @@
 // Keeps the coordinator's certificate in files, for nats-server, and in intents.db. Servers therefore recognise a coordinator that is
 // restored from a backup on another host.
 
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Type } from 'typebox';
+import { unlessMissing } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
-import { type Certificate, ownCertificate, writeCertificate } from '../certificate.ts';
+import { type Certificate, ownCertificate, pathsIn, writeCertificate } from '../certificate.ts';
 import type { Store } from '../store/open-store.ts';
 import { readerOf } from '../store/stored-json.ts';
 
@@ -25,6 +27,17 @@ export async function keptCertificate(
   // This also stores a certificate that an operator replaced, for the next backup.
   store.keepSecret('certificate', JSON.stringify({ certificatePem, keyPem }));
   return certificate;
+}
+
+/** Returns the certificate of a group, which replaces any other in `directory`: servers must recognise every member. */
+export async function groupCertificate(
+  store: Pick<Store, 'knownSecret'>,
+  directory: string,
+): Promise<Certificate> {
+  const kept = readKept(store.knownSecret('certificate') ?? '', 'the certificate in intents.db');
+  const own = await unlessMissing(readFile(pathsIn(directory).certificatePath, 'utf8'));
+  if (own !== kept.certificatePem) await writeCertificate(directory, kept);
+  return ownCertificate(directory, []);
 }
 
 function isThere(path: string): Promise<boolean> {

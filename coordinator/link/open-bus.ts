@@ -9,11 +9,12 @@ import type { Certificate } from '../certificate.ts';
 import type { CoordinatorConfig } from '../config.ts';
 import { revokedAt } from '../core/pool/admit-member.ts';
 import type { Authority } from '../loop/membership.ts';
+import type { OwnMember } from '../standby/own-member.ts';
 import type { Store } from '../store/open-store.ts';
 import { readerOf } from '../store/stored-json.ts';
 import { announceOnceAdded } from './announce-address.ts';
 import { BusKeys, createBusAuthority, createBusKeys, tlsLine } from './bus-authority.ts';
-import { keptCertificate } from './kept-certificate.ts';
+import { groupCertificate, keptCertificate } from './kept-certificate.ts';
 import { isOwnAddress, knownPlace, missingAddress } from './known-place.ts';
 import { startNatsServer } from './nats-server.ts';
 
@@ -33,14 +34,17 @@ const readBusKeys = readerOf(BusKeys);
  */
 export async function openBus(
   config: CoordinatorConfig,
-  edges: { store: Store; log: Log; stack: ReleaseStack },
+  edges: { store: Store; log: Log; stack: ReleaseStack; member: OwnMember | null },
 ): Promise<OpenBus> {
-  const { store, log, stack } = edges;
+  const { store, log, stack, member } = edges;
   const { nats, state_directory: directory } = config;
-  const place = knownPlace(config, store);
-  const missing = missingAddress(store);
+  const place = member === null ? knownPlace(config, store) : placeOf(member);
+  const missing = member === null ? missingAddress(store) : null;
   if (missing !== null) stack.defer('the wait for the address', announceOnceAdded(missing));
-  const certificate = await keptCertificate(store, join(directory, 'tls'), [place.host]);
+  const tls = join(directory, 'tls');
+  const certificate = await (member === null
+    ? keptCertificate(store, tls, [place.host])
+    : groupCertificate(store, tls));
   const keys = store.secret('bus-keys', () => JSON.stringify(createBusKeys()));
   const busAuthority = createBusAuthority(readBusKeys(keys, 'the keys of the bus in intents.db'));
 
@@ -86,4 +90,8 @@ export async function openBus(
       revoke: (members) => busAuthority.revoke(access, members),
     },
   };
+}
+
+function placeOf({ self: { host, joinPort, natsPort } }: OwnMember): ReturnType<typeof knownPlace> {
+  return { host, joinPort, natsPort };
 }

@@ -1,4 +1,5 @@
 // What a group of coordinators shares: a log of the writes to intents.db, and the lease of the one coordinator that may append to it.
+import type { CommonSettings } from './common-settings.ts';
 
 /** How long a lease lasts without a renewal. A takeover after a power cut takes this time and an election of etcd. */
 export const leaseMs = 5_000;
@@ -16,6 +17,7 @@ export interface Progress {
   readonly applied: number;
   /** Why it cannot apply the next entry; null if it can. */
   readonly problem: string | null;
+  readonly settings?: CommonSettings | undefined;
 }
 
 export interface LogState {

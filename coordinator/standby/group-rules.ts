@@ -1,6 +1,7 @@
 // Conclusions from the state of the shared log. `names` are the coordinators of the group; the log may still know removed ones.
 import type { GroupMember } from '../core/cluster/coordinator-group.ts';
 import type { LogState } from './change-log.ts';
+import { differingSettings } from './common-settings.ts';
 
 /** The entries that are kept for an offline coordinator. At their largest, they fill half of etcd's quota. */
 export const mostKept = 1_000;
@@ -24,12 +25,17 @@ export function describeMembers(state: LogState | null, names: readonly string[]
     if (state === null || known === undefined)
       return { name, isOnline: state === null ? null : false, lag: null, version: null, problem: null };
     const { isOnline, applied, version, problem } = known;
+    const leader = state.members.get(state.leader ?? name);
+    // Another version may have other defaults.
+    const otherSettings =
+      leader?.version === version ? differingSettings(known.settings, leader.settings) : [];
     return {
       name,
       isOnline,
       lag: name === state.leader ? 0 : Math.max(0, state.head - applied),
       version,
       problem,
+      ...(otherSettings.length > 0 && { otherSettings }),
     };
   });
 }

@@ -12,6 +12,7 @@ import type { Leadership, LeadershipEvents } from '../loop/leadership.ts';
 import type { Store } from '../store/open-store.ts';
 import type { LogPosition } from '../store/writes.ts';
 import { type ChangeLog, type LogEntry, type LogState, leaseMs } from './change-log.ts';
+import type { CommonSettings } from './common-settings.ts';
 import { describeMembers, hasOlderCandidate, lastUnneeded } from './group-rules.ts';
 import { decodeEntry, encodeEntry, newestFormat } from './log-entries.ts';
 
@@ -19,6 +20,9 @@ export interface ReplicaEdges {
   readonly name: string;
   /** All coordinators of the group, including this one. */
   readonly names: () => readonly string[];
+  /** True while this coordinator is being removed. It does not take over then. */
+  readonly isLeaving?: () => boolean;
+  readonly settings?: () => CommonSettings;
   readonly changeLog: ChangeLog;
   readonly store: Pick<Store, 'sharedLog'>;
   readonly clock: Clock;
@@ -77,7 +81,14 @@ export function createReplica(edges: ReplicaEdges): Leadership {
   }
 
   function announce(problem: string | null): Promise<void> {
-    return changeLog.announce({ version, format: newestFormat, applied: position().applied, problem });
+    const { applied } = position();
+    return changeLog.announce({
+      version,
+      format: newestFormat,
+      applied,
+      problem,
+      settings: edges.settings?.(),
+    });
   }
 
   async function look(events: LeadershipEvents): Promise<void> {
@@ -110,7 +121,7 @@ export function createReplica(edges: ReplicaEdges): Leadership {
     const problem = await catchUp(state);
     await announce(problem);
     vacantSince = state.leader === null ? (vacantSince ?? clock.elapsed()) : null;
-    if (problem !== null || vacantSince === null || !names().includes(name)) return;
+    if (problem !== null || vacantSince === null || !names().includes(name) || edges.isLeaving?.()) return;
     if (hasOlderCandidate(state, newestFormat) && clock.elapsed() - vacantSince < leaseMs) return;
     const { identity, applied } = position();
     if (role !== 'follower' || !(await changeLog.campaign(identity, applied)) || role !== 'follower') return;

@@ -10,6 +10,7 @@ import type { Log } from '../../shared/runtime/log.ts';
 import type { OwnDisk } from '../core/cluster/own-condition.ts';
 import { type AuditEntry, auditIn } from './audit.ts';
 import { type Backup, listBackups, writeBackup } from './backups.ts';
+import { groupIn } from './group.ts';
 import { assertLoadable, intentsIn, isEmpty } from './intents.ts';
 import { journalIn } from './journal.ts';
 import { createNotificationStore, replaceNotifications } from './notification-store.ts';
@@ -167,6 +168,10 @@ export function openStore({ directory, log }: StoreOptions) {
     /** Stores the outcome of an order until its plan ends, together with its journal entry. */
     settleOrder: (outcome: Outcome, entry: JournalEntry): void =>
       commit({ kind: 'settle-order', outcome, entry }),
+    group: groupIn(intents.knownSecret, (name, value, entry) =>
+      commit({ kind: 'set', name, value, ...(entry && { entry }) }),
+    ),
+    copyIntents: (file: string): Promise<unknown> => database.backup(file),
     /** The log that a group of coordinators shares. */
     sharedLog: {
       position: writer.position,

@@ -109,6 +109,7 @@ export function openReportCache(path: string, log: Log) {
     /** A failure is logged; affected notifications may be sent again. */
     saveNotifications: (change: NotificationChange): void => attempt(() => notifications.save(change)),
     loadNotifications: notifications.load,
+    copyCache: (file: string): Promise<unknown> => database.backup(file),
     close: (): void => void database.close(),
   };
 }

@@ -5,6 +5,7 @@ import { assert, present, unreachable } from '../../shared/lib/assert.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { Outcome } from '../../shared/model/plan/order.ts';
 import type { AuditEntry, auditIn } from './audit.ts';
+import { forgetGroup, type MemberFile } from './group.ts';
 import type { intentsIn } from './intents.ts';
 import type { NotificationChange, notificationsIn, StoredNotifications } from './notifications.ts';
 import type { JournalEntry, StoreChange } from './store.ts';
@@ -105,9 +106,12 @@ export function writesIn(database: Database, tables: WrittenTables) {
   };
 }
 
-/** Turns `database` into that of a single coordinator. */
-export function forgetLog(database: Database): void {
-  database.transaction(() => database.exec('DELETE FROM log; DELETE FROM told; DELETE FROM deliveries'))();
+/** Turns `database` into that of a single coordinator, on the host of `member`. */
+export function forgetLog(database: Database, member: MemberFile | null = null): void {
+  database.transaction(() => {
+    database.exec('DELETE FROM log; DELETE FROM told; DELETE FROM deliveries');
+    forgetGroup(database, member);
+  })();
 }
 
 function applyWrite({ intents, tokens, audit, notifications }: WrittenTables, write: StoreWrite): unknown {

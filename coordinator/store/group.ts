@@ -1,0 +1,129 @@
+// The group of coordinators in intents.db. It is replicated like everything else, so each coordinator knows the others without a majority.
+// Which of them this host is cannot be there, and is a file.
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Database } from 'better-sqlite3';
+import { type Static, type TSchema, Type } from 'typebox';
+import { keepLast } from '../../shared/lib/memoize.ts';
+import { Nullable, OneOf } from '../../shared/model/schema.ts';
+import type { JournalEntry } from './store.ts';
+import { readerOf } from './stored-json.ts';
+
+const Port = Type.Integer({ minimum: 1, maximum: 65_535 });
+
+export const CoordinatorName = Type.String({
+  pattern: '^[a-z0-9][a-z0-9._-]*$',
+  maxLength: 64,
+  'x-kind': 'host-name',
+  description: 'the name of a coordinator, such as "mortar2"',
+});
+
+/** Where agents and other coordinators reach a coordinator. */
+export const CoordinatorPlace = Type.Object({
+  name: CoordinatorName,
+  host: Type.String({ pattern: '^[A-Za-z0-9:._-]+$', maxLength: 253 }),
+  joinPort: Port,
+  natsPort: Port,
+  /** Between the coordinators, their nats-servers and their etcds. */
+  peerPort: Port,
+  routePort: Port,
+  etcdPort: Port,
+});
+export type CoordinatorPlace = Static<typeof CoordinatorPlace>;
+
+export const Coordinator = Type.Object({
+  ...CoordinatorPlace.properties,
+  /** SHA-256 of its certificate in the group. A host that is added again has another one. */
+  fingerprint: Type.String(),
+  /** While it is `joining`, it has no vote. While it is `leaving`, it does not take over. */
+  status: OneOf(['joining', 'member', 'leaving']),
+});
+export type Coordinator = Static<typeof Coordinator>;
+
+const Group = Type.Object({
+  /** That of its log. */
+  identity: Type.String(),
+  authority: Type.Object({ certificatePem: Type.String(), keyPem: Type.String() }),
+  coordinators: Type.Array(Coordinator),
+});
+export type Group = Static<typeof Group>;
+
+/** Adds one coordinator. It stays valid for the one that it is `usedBy` until that has joined, so an interrupted command can be repeated. */
+const GroupToken = Type.Object({
+  hash: Type.String(),
+  expiresAt: Type.Number(),
+  madeBy: Type.String(),
+  usedBy: Nullable(Type.Object({ name: Type.String(), host: Type.String() })),
+});
+export type GroupToken = Static<typeof GroupToken>;
+
+export const MemberFile = Type.Object({
+  identity: Type.String(),
+  self: Coordinator,
+  /** Those that were in the group when it joined. */
+  others: Type.Array(CoordinatorPlace),
+});
+export type MemberFile = Static<typeof MemberFile>;
+
+const mostEnded = 100;
+
+export function groupDirectory(stateDirectory: string): string {
+  return join(stateDirectory, 'group');
+}
+
+export function memberFilePath(stateDirectory: string): string {
+  return join(groupDirectory(stateDirectory), 'member.json');
+}
+
+/** Null on a host that is in no group. */
+export function readMemberFile(stateDirectory: string): MemberFile | null {
+  const path = memberFilePath(stateDirectory);
+  return existsSync(path) ? readerOf(MemberFile)(readFileSync(path, 'utf8'), path) : null;
+}
+
+type Read = (name: string) => string | null;
+type Write = (name: string, value: string, entry?: JournalEntry) => void;
+
+export function groupIn(read: Read, write: Write) {
+  /** Returns the same object until the value changes. */
+  function reading<T extends TSchema>(name: string, schema: T): () => Static<T> | null {
+    const parse = keepLast((text: string | null) =>
+      text === null ? null : readerOf(schema)(text, `the value "${name}" in intents.db`),
+    );
+    return () => parse(read(name));
+  }
+  const load = reading('group', Group);
+  const tokens = reading('group-tokens', Type.Array(GroupToken));
+  const ended = reading('group-ended', Type.Array(Type.String()));
+  const none: readonly Coordinator[] = [];
+  return {
+    /** Null for a single coordinator. */
+    load,
+    coordinators: (): readonly Coordinator[] => load()?.coordinators ?? none,
+    save: (group: Group, entry: JournalEntry): void => write('group', JSON.stringify(group), entry),
+    tokens: (): readonly GroupToken[] => tokens() ?? [],
+    saveTokens: (all: readonly GroupToken[], entry?: JournalEntry): void =>
+      write('group-tokens', JSON.stringify(all), entry),
+    /** `id` is the identity of a group, or the fingerprint of a coordinator. Hosts that were offline at its end ask for it. */
+    hasEnded: (id: string): boolean => ended()?.includes(id) ?? false,
+    noteEnd: (id: string): void =>
+      write('group-ended', JSON.stringify([...new Set(ended()).add(id)].slice(-mostEnded))),
+  };
+}
+
+/** Ends the group in `database`, and that of `member`. Servers then use the address of `member`, or else of the oldest coordinator. */
+export function forgetGroup(database: Database, member: MemberFile | null): void {
+  const get = database.prepare<[string], string>('SELECT value FROM meta WHERE key = ?').pluck();
+  const put = database.prepare<[string, string]>('INSERT OR REPLACE INTO meta (key, value) VALUES (?, ?)');
+  const stored = groupIn(
+    (name) => get.get(name) ?? null,
+    (name, value) => void put.run(name, value),
+  );
+  for (const each of [stored.load(), member]) if (each !== null) stored.noteEnd(each.identity);
+  const remaining = member?.self ?? stored.coordinators()[0];
+  if (remaining !== undefined) {
+    const { host, joinPort, natsPort } = remaining;
+    put.run('place', JSON.stringify({ host, joinPort, natsPort, isMoved: true }));
+  }
+  database.exec("DELETE FROM meta WHERE key IN ('group', 'group-tokens')");
+}
