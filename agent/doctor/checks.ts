@@ -136,12 +136,14 @@ function checkUnit({ units, identity }: Facts, name: UnitName): Diagnosis | null
 }
 
 /** Checks that all sections of a report can be read. Errors caused by a stopped unit are reported by the check of that unit. */
-function checkSight({ identity, units, sections, config }: Facts): Diagnosis | null {
+function checkSight({ identity, units, sections, config, hasPool }: Facts): Diagnosis | null {
   if ('value' in identity && identity.value === null) return null;
   if (!runs(units['mortar-privileged'])) return null;
   const names = Object.keys(sections) as SectionName[];
+  // On a client, glusterd has never written the files that list bricks.
+  const ofGlusterd = 'value' in hasPool && !hasPool.value ? ['gluster', 'bricks'] : ['gluster'];
   const failed = names.filter(
-    (name) => hasFailed(sections[name]) && (name !== 'gluster' || runs(units.glusterd)),
+    (name) => hasFailed(sections[name]) && (!ofGlusterd.includes(name) || runs(units.glusterd)),
   );
   const sentences = Map.groupBy(failed, (name) => (sections[name] as FailedSection).message);
   if (sentences.size === 0) return fine('all data for reports is collected');

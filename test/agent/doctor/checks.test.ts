@@ -114,7 +114,8 @@ test('of a server that is well, every check says so', () => {
 
 test('a stopped glusterd is fine on a client, but not on a new server with slots', () => {
   const client = { ...healthy, ...withUnit('glusterd', { active: 'inactive' }), hasPool: { value: false } };
-  expect(checks.glusterd?.(client)?.condition).toBe('ok');
+  const sections = { ...healthy.sections, bricks: failedSection('bad-output') };
+  expect(examine({ ...client, sections }, checks).filter(({ condition }) => condition !== 'ok')).toEqual([]);
   expect(checks.glusterd?.({ ...client, sections: sectionsWith({ slots: [unmounted] }) })?.condition).toBe(
     'wrong',
   );
