@@ -22,6 +22,7 @@ export const slowTests = {
     ['agent/mesh/tcp-probe', 3, 'main'],
     ['agent/privileged/disks/judge-disk', 3, 'main'],
     ['agent/privileged/entries/', 6, 'main'],
+    ['agent/privileged/verbs/purge-brick', 2, 'main'],
     ['agent/privileged/gluster-cli', 3, 'main'],
     ['agent/privileged/gluster/damaged-output', 15, 'main+shard'],
     ['agent/privileged/gluster/one-damaged-entry', 15, 'main+shard'],
@@ -67,6 +68,7 @@ export const slowTests = {
     ['coordinator/cli/two-people', 3, 'main'],
     ['coordinator/cli/typed-values', 3, 'main'],
     ['coordinator/cli/unknown-tags', 3, 'main'],
+    ['coordinator/cli/volume', 4, 'main'],
     ['coordinator/cli/watch', 3, 'main'],
     ['coordinator/cli/what-if', 10, 'main'],
     ['coordinator/cli/what-if/size-limits', 30, 'main+shard'],
@@ -144,6 +146,7 @@ export const slowTests = {
     ['simulation/mesh/mesh', 3, 'main'],
     ['simulation/simulation', 20, 'main'],
     ['simulation/stopped-by-hand', 3, 'main'],
+    ['simulation/volume-life', 10, 'main'],
     ['support/runner/end-with-run', 3, 'main'],
     ['support/runner/json-reporter', 3, 'main'],
     ['support/runner/measured-seconds', 3, 'main'],
@@ -189,6 +192,7 @@ export const slowTests = {
   // The first run also installs OpenStack, which takes half an hour.
   openstack: [['lab/disks/openstack', 600, 'manual']],
   lab: [
+    ['lab/clients/aws-clients', 80, 'shard'],
     ['lab/clients/client-mounts', 260, 'shard'],
     ['lab/clients/gateway-firewall', 150, 'shard'],
     ['lab/clients/nfs', 380, 'shard'],

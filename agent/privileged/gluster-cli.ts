@@ -5,6 +5,7 @@ import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
 import { restartGlusterd } from '../../shared/model/findings/glusterd-commands.ts';
 import { type CommandResult, onOneLine, type RunCommand } from '../../shared/runtime/run-command.ts';
 import type { RefusalKind } from './gluster/classify-error.ts';
+import { parseClientList } from './gluster/parse-client-list.ts';
 import { parseOutcome } from './gluster/parse-outcome.ts';
 import { parseTaskStatus, type TaskReport } from './gluster/parse-task-status.ts';
 import { parseVolumeInfo, type VolumeInfo } from './gluster/parse-volume-info.ts';
@@ -51,6 +52,8 @@ export interface GlusterCli {
   readProcesses(volume: string): Promise<VolumeProcesses>;
   /** The bricks on connected servers. Takes the volume's lock; throws as readState does. */
   readBricks(volume: string): Promise<BrickStatus[]>;
+  /** The kinds of its clients. Takes the volume's lock; throws as readState does. */
+  readClients(volume: string): Promise<string[]>;
   /** Runs `gluster ARGS`. Throws MortarError('command-failed') only if the program could not be started. */
   change(args: readonly string[]): Promise<ChangeAnswer>;
 }
@@ -107,6 +110,11 @@ export function createGlusterCli(edges: GlusterCliEdges): GlusterCli {
     );
   }
 
+  async function readClients(volume: string): Promise<string[]> {
+    const { stdout, stderr } = await read('volume status', ['volume', 'status', volume, 'client-list']);
+    return parseClientList(stdout + stderr);
+  }
+
   async function change(args: readonly string[]): Promise<ChangeAnswer> {
     let result: CommandResult;
     try {
@@ -151,6 +159,7 @@ export function createGlusterCli(edges: GlusterCliEdges): GlusterCli {
     readTask,
     readProcesses,
     readBricks,
+    readClients,
     change,
   };
 }

@@ -1,5 +1,6 @@
 // Builds the HTTP API without opening a socket, so tests can inject requests. Schemas validate requests and document responses; responses
 // are sent as the views return them.
+
 import { hostname } from 'node:os';
 import swagger from '@fastify/swagger';
 import { type TypeBoxTypeProvider, TypeBoxValidatorCompiler } from '@fastify/type-provider-typebox';
@@ -54,6 +55,7 @@ import { addSigningKeyRoutes } from './routes/signing-key.ts';
 import { addSlotRoutes } from './routes/slots.ts';
 import { addSnapshotRoutes } from './routes/snapshots.ts';
 import { addUsageRoutes } from './routes/usage.ts';
+import { addVolumeLifeRoutes } from './routes/volume-life.ts';
 import { addVolumeRoutes } from './routes/volumes.ts';
 import { addZoneRoutes } from './routes/zones.ts';
 import { takeTurns } from './take-turns.ts';
@@ -85,6 +87,7 @@ const routes = [
   addMountRoutes,
   addRiskRoutes,
   addSnapshotRoutes,
+  addVolumeLifeRoutes,
   addHealRoutes,
   addUsageRoutes,
   addIostatRoutes,

@@ -95,6 +95,13 @@ function guardFor(neededRole: AccessRole, log: Log): preParsingHookHandler {
   };
 }
 
+/** For requests whose content needs a higher role than their route. Throws MortarError('forbidden'). */
+export function requireRole({ caller }: FastifyRequest, neededRole: AccessRole): void {
+  assert(typeof caller !== 'string', 'the route has a known caller');
+  if (!isAllowed(caller.role, neededRole))
+    throw new MortarError('forbidden', whyForbidden(caller, neededRole));
+}
+
 function whyForbidden({ name, role, isAnonymous }: Caller, neededRole: AccessRole): string {
   return isAnonymous === true
     ? `this requires a token with the role ${neededRole}${howToGet(neededRole)}`

@@ -39,6 +39,7 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   getSnapshots: 'viewer',
   listHeals: 'viewer',
   listVolumes: 'viewer',
+  listDeletedVolumes: 'viewer',
   listShares: 'viewer',
   getShare: 'viewer',
   getVolume: 'viewer',
@@ -57,7 +58,9 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   writeClusterFile: 'viewer',
   readJournal: 'viewer',
 
+  // Plans that delete a volume need admin: routes/plans.ts.
   planVolume: 'operator',
+  planNewVolume: 'operator',
   planServer: 'operator',
   planRepair: 'operator',
   approvePlan: 'operator',
@@ -92,6 +95,7 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   getNotificationTarget: 'admin',
   setNotificationTarget: 'admin',
   removeNotificationTarget: 'admin',
+  planPurge: 'admin',
   forgetServer: 'admin',
   listJoinTokens: 'admin',
   createJoinToken: 'admin',

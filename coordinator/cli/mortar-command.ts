@@ -93,6 +93,7 @@ export function jsonOption(): Option {
   return new Option('--json', 'Print JSON').helpGroup(sharedOptions);
 }
 
-function collect(value: string, before: readonly string[] = []): readonly string[] {
+/** Parses a repeatable option. */
+export function collect(value: string, before: readonly string[] = []): readonly string[] {
   return [...before, value];
 }

@@ -1,4 +1,5 @@
 // Builds the command line with all its commands.
+
 import { type Command, Option } from 'commander';
 import { version } from '../../shared/lib/version.ts';
 import { addApplyCommands } from './commands/apply.ts';
@@ -45,6 +46,7 @@ import { addSupportBundleCommand } from './commands/support-bundle.ts';
 import { addTokenCommands } from './commands/token.ts';
 import { addTopCommand } from './commands/top.ts';
 import { addUsageCommand } from './commands/usage.ts';
+import { addVolumeCommand } from './commands/volume.ts';
 import { addVolumeChangeCommands } from './commands/volume-changes.ts';
 import { addVolumesCommand } from './commands/volumes.ts';
 import { addWhatIfCommand } from './commands/what-if.ts';
@@ -115,6 +117,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
     addWaitCommand,
     addPolicyCommand,
     addRepairCommand,
+    addVolumeCommand,
     addVolumeChangeCommands,
     addServerChangeCommands,
     addDiskCommand,
@@ -140,7 +143,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
 /** Commands that show something in detail and not in a list with `--sort`. */
 const otherNouns = ['events', 'forecast', 'heals', 'risks', 'config'];
 
-/** Lets users type `volume` for `volumes` and `tokens` for `token`, unless that is another command. */
+/** Lets users type `server` for `servers` and `tokens` for `token`, unless that is another command. */
 function addOtherNumber(command: Command, program: Command): void {
   const name = command.name();
   const isList = command.commands.length > 0 || command.options.some(({ long }) => long === '--sort');

@@ -22,6 +22,7 @@ import { decideRepairs } from './decisions/decide-repairs.ts';
 import { decideVolumes, yieldsToEmergency } from './decisions/decide-volumes.ts';
 import { restoreLimit } from './decisions/restore-limit.ts';
 import { type AppliedDeclaration, applyDeclaration } from './declared/apply-declaration.ts';
+import { followSteps } from './declared/follow-steps.ts';
 import { settleShares } from './declared/share-work.ts';
 import { advancePlan } from './execution/advance-plan.ts';
 import { isChangingPool, plansInTurn } from './execution/concurrent-plans.ts';
@@ -78,6 +79,8 @@ export function reconcile(state: State, now: number): Reconciliation {
     missingSince: followMissing(state.missingSince, cluster),
     unfilledSince: followUnfilled(state.unfilledSince ?? {}, cluster),
     cutOffSince: followCutOff(state.cutOffSince ?? {}, cluster),
+    ...(current.declaration &&
+      current.declaration !== state.declaration && { declaration: current.declaration }),
     ...(sharing === undefined ? {} : { sharing }),
     ...(current.intent === state.intent ? {} : { followed: { intent: current.intent, message } }),
     wakeAt: earliest([...wakes, staleAt(cluster)]),
@@ -110,6 +113,10 @@ export function decide(state: State, cluster: Cluster, mostTurns?: number): Deci
         ? advanceRepair(current, cluster, record)
         : advancePlan(current, cluster, record, now);
       adopt(next.record);
+      current = {
+        ...current,
+        declaration: current.declaration && followSteps(current.declaration, record, next.record),
+      };
       orders.push(...next.orders);
       for (const order of next.orders) known.set(order.id, order);
       wakes.push(next.wakeAt);

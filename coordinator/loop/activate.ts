@@ -112,8 +112,12 @@ export function createActivation(edges: {
     const isInCharge = edges.mayAct?.() !== false && attempt(edges.takeCharge);
     const state = live.view();
     const reconciliation = reconcile(state, now);
-    const { plans, orders, configurations, followed, sharing, ...concluded } = reconciliation;
-    const intents = { ...(followed && { intent: followed.intent }), ...(sharing && { sharing }) };
+    const { plans, orders, configurations, followed, sharing, declaration, ...concluded } = reconciliation;
+    const intents = {
+      ...(followed && { intent: followed.intent }),
+      ...(sharing && { sharing }),
+      ...(declaration && { declaration }),
+    };
     const before = { plans: state.plans, chores: state.chores, decisions: recorded };
     const decisions = decisionsToRecord(recorded, reconciliation.decisions, state, now);
     const journal = journalEntries(before, { ...reconciliation, decisions }, now);

@@ -10,6 +10,7 @@ import {
 import { declaredAddressesOf } from '../../shared/model/declared/storage-network.ts';
 import type { PlanRecord } from '../../shared/model/plan/plan.ts';
 import type { Risk } from '../../shared/model/plan/risk.ts';
+import { refusedMounts } from '../core/clients/refused-mounts.ts';
 import type { State } from '../core/cluster/state.ts';
 import { whyTooLarge } from '../core/configuration/compile-bundles.ts';
 import { undeclaredAddresses } from '../core/configuration/undeclared-addresses.ts';
@@ -36,7 +37,6 @@ import { mountObstacles } from '../core/declared/mount-obstacles.ts';
 import { namesStillInUse } from '../core/declared/names-in-use.ts';
 import { consentsIn, type DeclaredPreview, previewDeclared } from '../core/declared/preview-declared.ts';
 import { refusedDisks } from '../core/declared/refuse-disks.ts';
-import { refusedMounts } from '../core/declared/refused-mounts.ts';
 import { findShutOut } from '../core/declared/shut-out.ts';
 import { cutOffBy } from '../core/plans/access-risks.ts';
 import { proposePlan } from '../core/plans/propose-plan.ts';

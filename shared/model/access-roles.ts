@@ -14,3 +14,8 @@ export const longestTtlSeconds = 30 * 86_400;
 export function isAllowed(role: AccessRole, needed: AccessRole): boolean {
   return accessRoles.indexOf(role) >= accessRoles.indexOf(needed);
 }
+
+/** Whether plans with this goal need the role admin and the typed name of their volume. */
+export function isDeletion(goal: string | undefined): boolean {
+  return goal === 'delete-volume' || goal === 'purge-volume';
+}

@@ -1,4 +1,5 @@
 // The quiet period after the storm: operators remove all obstacles, and time passes until nothing happens any more.
+
 import { brickSpec } from '../../coordinator/core/cluster/cluster.ts';
 import { isUnderWay, type PlanRecord } from '../../shared/model/plan/plan.ts';
 import type { Decision } from '../../shared/model/policy/decision.ts';
@@ -8,6 +9,7 @@ import { longestFreezeMs } from './faults.ts';
 import type { Jobs } from './jobs.ts';
 import type { End } from './laws/law.ts';
 import { type Operators, windowPatienceMs } from './operators.ts';
+import { lastingVolumes } from './scenario.ts';
 
 interface RestEdges extends Omit<FaultEdges, 'random'> {
   readonly operators: Operators;
@@ -95,7 +97,9 @@ export function comeToRest(edges: RestEdges): Promise<End> {
   function findUnrest(decisions: readonly Decision[]): string[] {
     const open = [...plans.values()].filter(({ status }) => isUnderWay(status));
     const restless = decisions.filter((each) => isRestless(each) || isOpenedSoon(each));
-    const missing = scenario.volumes.filter(({ name }) => !decisions.some(({ volume }) => volume === name));
+    const missing = lastingVolumes(scenario).filter(
+      ({ name }) => !decisions.some(({ volume }) => volume === name),
+    );
     return [
       ...open.map(({ plan, status }) => `${plan.id} is ${status}`),
       ...jobs.unrest(),

@@ -111,6 +111,14 @@ const worlds = {
       request({ kind: 'delete-snapshot', volume, snapshot: 'manual' }),
     ],
   },
+  deletion: {
+    servers: serversWith(2, ['mounted']),
+    volumes: volumeOn(2, 5),
+    jobs: [
+      request({ kind: 'delete-volume', volume }),
+      request({ kind: 'purge-volume', volume, formerId: null }),
+    ],
+  },
   'geo-replication': {
     servers: serversWith(1, ['mounted']),
     volumes: volumeOn(1, 5),
@@ -196,6 +204,9 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'create-volume': 'declaration',
   'set-option': 'declaration',
   'start-volume': 'declaration',
+  'stop-volume': 'deletion',
+  'delete-volume': 'deletion',
+  'purge-brick': 'deletion',
   'set-share': 'declaration',
   'create-session': 'geo-replication',
   'start-session': 'geo-replication',

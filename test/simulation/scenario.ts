@@ -99,3 +99,11 @@ export type Job =
       readonly loss?: { readonly server: string; readonly disk: string; readonly isDead: boolean };
     }
   | { readonly kind: 'declare'; readonly cluster: DeclaredCluster };
+
+/** The volumes that no job deletes. */
+export function lastingVolumes({ volumes, jobs = [] }: Scenario): Scenario['volumes'] {
+  const requests = jobs.flatMap((job) => (job.kind === 'request' ? job.choices : []));
+  return volumes.filter(
+    ({ name }) => !requests.some((each) => each.kind === 'delete-volume' && each.volume === name),
+  );
+}

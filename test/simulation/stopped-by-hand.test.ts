@@ -3,15 +3,9 @@ import { expect, test } from 'vitest';
 import type { Coordination } from '../../coordinator/loop/coordination.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
 import { defaultPolicy } from '../../shared/model/policy/policy.ts';
-import { GiB, morning } from '../support/clusters/cluster-builder.ts';
-import { createWorld } from './create-world.ts';
-import { createHistory } from './history.ts';
-import { createRandom } from './random.ts';
+import { GiB } from '../support/clusters/cluster-builder.ts';
 import type { Scenario } from './scenario.ts';
-import { createScheduler } from './scheduler.ts';
-import { signingKeys } from './signing-keys.ts';
-import { createSimulatedCluster } from './simulated-cluster.ts';
-import { publicKeyPath } from './simulated-servers.ts';
+import { createScriptedWorld } from './scripted-world.ts';
 
 const volume = 'vol1' as VolumeName;
 const leaving = ['g1', 'g2'].map((server) => `${server}:/bricks/d2/vol1`);
@@ -34,36 +28,11 @@ const scenario: Scenario = {
 };
 
 test('a removal of bricks that an operator stops is not started again', async () => {
-  const scheduler = createScheduler(morning);
-  const random = createRandom('stopped by hand');
   const started: string[] = [];
-  const history = createHistory({
-    ...{ startMs: morning, now: scheduler.now, onLine: null },
-    onTell(happening) {
-      if (happening.kind !== 'command-ended' || happening.answer !== 'success') return;
-      if (/remove-brick .* start$/.test(happening.args)) started.push(happening.args);
-    },
+  const { world, cluster, pass, until } = createScriptedWorld(scenario, 'stopped by hand', (happening) => {
+    if (happening.kind !== 'command-ended' || happening.answer !== 'success') return;
+    if (/remove-brick .* start$/.test(happening.args)) started.push(happening.args);
   });
-  const world = createWorld(scenario, scheduler, random.stream('world'), {
-    [publicKeyPath]: signingKeys.publicPem,
-  });
-  const log = { debug() {}, info() {}, warn() {}, error() {} };
-  const cluster = createSimulatedCluster({
-    ...{ scenario, world, scheduler, history, random, log: () => log },
-    fateOf: () => ({ delaysMs: [10], isInOrder: true }),
-  });
-  const pass = async (ms: number) => {
-    const until = scheduler.now() + ms;
-    while (await scheduler.step(until));
-  };
-  const until = async (what: string, isSo: (coordination: Coordination) => boolean) => {
-    for (let second = 0; second < 1800; second += 1) {
-      const running = cluster.api();
-      if (running !== null && isSo(running.coordination)) return;
-      await pass(1000);
-    }
-    throw new Error(`no ${what}: ${history.lastLines().join('\n')}`);
-  };
   const planIn = (to: Coordination) => [...to.snapshot().state.plans.values()][0];
 
   void world.setUp();

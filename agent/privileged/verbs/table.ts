@@ -7,6 +7,7 @@ import { addCopies } from './add-copies.ts';
 import { recordFiles, takeCensus, verifyFiles } from './census.ts';
 import { checkEmptied } from './check-emptied.ts';
 import { createVolume } from './create-volume.ts';
+import { deleteVolume, stopVolume } from './end-volume.ts';
 import { formatDisk } from './format-disk.ts';
 import { growFilesystem } from './grow-filesystem.ts';
 import { heal } from './heal.ts';
@@ -17,6 +18,7 @@ import { markDirectories } from './mark-directories.ts';
 import { mountDisk } from './mount-disk.ts';
 import { detachPeer, probePeer } from './peers.ts';
 import { provideDisk } from './provide-disk.ts';
+import { purgeBrick } from './purge-brick.ts';
 import { fixLayout, rebalance, rebalanceStop } from './rebalance.ts';
 import { reclaimSpace } from './reclaim-space.ts';
 import { releaseDisk } from './release-disk.ts';
@@ -65,6 +67,9 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'probe-peer': probePeer,
   'create-volume': createVolume,
   'start-volume': startVolume,
+  'stop-volume': stopVolume,
+  'delete-volume': deleteVolume,
+  'purge-brick': purgeBrick,
   'set-option': setOption,
   'set-share': setShare,
   'create-session': createSession,

@@ -1,7 +1,9 @@
 // Plans: preview, create, approve, pause and cancel them, and show their history.
+
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { isDeletion } from '../../../shared/model/access-roles.ts';
 import { PlanId, ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { volumesOf } from '../../../shared/model/plan/goal.ts';
 import { isUnderWay, Plan, type PlanRecord, type PlanStatus } from '../../../shared/model/plan/plan.ts';
@@ -11,6 +13,7 @@ import type { PlanRequest } from '../../core/plans/plan-request.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import type { PlanAnswer } from '../../loop/plan-requests.ts';
 import { RefusedError } from '../errors.ts';
+import { requireRole } from '../guard-access.ts';
 import { foundBy, noSuchPlan } from '../known-names.ts';
 import { readLog } from '../read-log.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
@@ -42,7 +45,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
   routes.post('/v1/volumes/:name/plans', {
     operationId: 'planVolume',
     summary:
-      'Preview a plan that expands, shrinks or rebalances the volume, or replaces a brick, with a reason for every slot. The plan is created only if `propose` is true',
+      'Preview a plan that expands, shrinks, rebalances, starts, stops or deletes the volume, sets its options, or replaces a brick, with a reason for every slot. The plan is created only if `propose` is true',
     params: Strict({ name: VolumeName }),
     body: PlanRequestBody,
     response: { 200: PreviewView, 201: PreviewView },
@@ -119,6 +122,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
     response: { 200: PlanSummary },
     handler(request) {
       const { plan } = findPlanToChange(coordination, request.params.id);
+      if (isDeletion(plan.goal.kind)) requireRole(request, 'admin');
       const record = recordOf(coordination.approve(plan.id, request.body.hash, askerOf(request)));
       return summarizePlan(record, coordination.snapshot());
     },
@@ -138,6 +142,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
       response: { 200: PlanSummary },
       handler(request) {
         const { plan } = findPlanToChange(coordination, request.params.id);
+        if (verb === 'resume' && isDeletion(plan.goal.kind)) requireRole(request, 'admin');
         const record = recordOf(coordination[verb](plan.id, askerOf(request)));
         return summarizePlan(record, coordination.snapshot());
       },
@@ -149,10 +154,15 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
 export function answerRequest(
   coordination: Coordination,
   wanted: PlanRequest,
-  request: FastifyRequest & { readonly body: { readonly propose?: boolean } },
+  request: FastifyRequest & { readonly body: { readonly propose?: boolean; readonly confirm?: string } },
   reply: { code(status: number): { header(name: string, value: string): unknown } },
 ): PreviewView {
   request.isQuestion = request.body.propose !== true;
+  if (isDeletion(wanted.kind) && 'volume' in wanted) {
+    requireRole(request, 'admin');
+    if (!request.isQuestion && request.body.confirm !== wanted.volume)
+      throw new MortarError('bad-input', `confirm must be the name of the volume: ${wanted.volume}`);
+  }
   const preview = coordination.preview(wanted);
   if (request.isQuestion) return viewPreview(preview, null, coordination.snapshot());
   const record = recordOf(coordination.propose(preview, askerOf(request)));

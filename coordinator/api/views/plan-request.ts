@@ -1,14 +1,31 @@
 // Request bodies for new plans, PURE. All goals share one flat object, so errors can name a misspelt or missing field. The functions here
 // check which fields a goal needs.
+
 import { type Static, Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { AbsolutePath, ServerName, type VolumeName } from '../../../shared/model/names.ts';
+import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
+import {
+  DeclaredVolume,
+  longestValue,
+  optionProblems,
+  volumeProblems,
+} from '../../../shared/model/declared/declared-volumes.ts';
+import { AbsolutePath, ServerName, VolumeId, type VolumeName } from '../../../shared/model/names.ts';
 import { BrickName } from '../../../shared/model/plan/goal.ts';
 import { ReplicaTarget } from '../../../shared/model/report/replication.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import { throttles } from '../../../shared/model/volume/throttles.ts';
 import { whyNoSnapshotName } from '../../../shared/model/volume/volume-snapshot.ts';
 import type { PlanRequest } from '../../core/plans/plan-request.ts';
+
+const propose = Type.Optional(Type.Boolean({ description: 'Create the plan, pending approval' }));
+const confirm = Type.Optional(
+  Type.String({ maxLength: 1_000, description: 'The name of the volume again; required with `propose`' }),
+);
+const Options = Type.Record(Type.String(), Type.String({ maxLength: longestValue }), {
+  maxProperties: 100,
+  description: 'Options of `gluster volume set`, with their values',
+});
 
 export const PlanRequestBody = Strict({
   goal: OneOf(
@@ -20,10 +37,14 @@ export const PlanRequestBody = Strict({
       'geo-replicate',
       'create-snapshot',
       'delete-snapshot',
+      'change-options',
+      'start-volume',
+      'stop-volume',
+      'delete-volume',
     ] as const,
     {
       description:
-        '`replace-brick` requires `brick` and accepts `onto`, the place for the new brick; `shrink` accepts `subvolume`; `rebalance` accepts `layoutOnly` or `throttle`; `geo-replicate` requires `target` and accepts `from`; `create-snapshot` accepts `snapshot`, and `delete-snapshot` requires it',
+        '`replace-brick` requires `brick` and accepts `onto`, the place for the new brick; `shrink` accepts `subvolume`; `rebalance` accepts `layoutOnly` or `throttle`; `geo-replicate` requires `target` and accepts `from`; `create-snapshot` accepts `snapshot`, and `delete-snapshot` requires it; `change-options` requires `options`; `delete-volume` requires `confirm` and the role admin',
     },
   ),
   brick: Type.Optional(BrickName),
@@ -38,7 +59,9 @@ export const PlanRequestBody = Strict({
   target: Type.Optional(Strict(ReplicaTarget.properties)),
   from: Type.Optional(ServerName),
   snapshot: Type.Optional(Type.String({ maxLength: 255, description: 'Name of the snapshot' })),
-  propose: Type.Optional(Type.Boolean({ description: 'Create the plan, pending approval' })),
+  options: Type.Optional(Options),
+  confirm,
+  propose,
 });
 export type PlanRequestBody = Static<typeof PlanRequestBody>;
 
@@ -47,8 +70,19 @@ export function planRequestIn(
   volume: VolumeName,
   { goal, propose: _, ...fields }: PlanRequestBody,
 ): PlanRequest {
-  const { brick, onto, subvolume, layoutOnly, throttle, target, from, snapshot } = fields;
+  const { brick, onto, subvolume, layoutOnly, throttle, target, from, snapshot, options = {} } = fields;
   switch (goal) {
+    case 'delete-volume':
+      refuse(goal, { ...fields, confirm: undefined });
+      return { kind: goal, volume };
+    case 'change-options':
+      refuse(goal, { ...fields, options: undefined });
+      if (Object.keys(options).length === 0)
+        throw new MortarError('bad-input', 'the goal change-options requires options');
+      refuseProblems(optionProblems({ name: volume, options }, ''));
+      return { kind: goal, volume, options };
+    case 'start-volume':
+    case 'stop-volume':
     case 'grow':
       refuse(goal, fields);
       return { kind: goal, volume };
@@ -87,6 +121,32 @@ export function planRequestIn(
   }
 }
 
+const declared = DeclaredVolume.properties;
+
+export const CreationBody = Strict({
+  name: declared.name,
+  type: declared.type,
+  size: declared.size,
+  subvolumes: declared.subvolumes,
+  tags: Type.Optional(declared.tags),
+  options: Type.Optional(Options),
+  propose,
+});
+
+/** Returns the request for a new volume. Throws MortarError('bad-input') if it could not be declared. */
+export function creationIn({ propose: _, ...fields }: Static<typeof CreationBody>): PlanRequest {
+  const requested = { tags: [], options: {}, ...(fields.size === undefined && { subvolumes: 1 }), ...fields };
+  refuseProblems(volumeProblems([requested], new Set()));
+  return { kind: 'create-volume', volume: requested.name, requested };
+}
+
+export const PurgeBody = Strict({
+  goal: OneOf(['purge-volume'] as const),
+  id: Type.Optional(VolumeId),
+  confirm,
+  propose,
+});
+
 export const ServerPlanRequestBody = Strict({
   goal: OneOf(['retire', 'prepare-disk', 'enlarge-disk', 'remove-disk'] as const, {
     description:
@@ -94,7 +154,7 @@ export const ServerPlanRequestBody = Strict({
   }),
   mount: Type.Optional(AbsolutePath),
   sizeBytes: Type.Optional(Type.Integer({ minimum: 1, description: 'New size of the disk' })),
-  propose: Type.Optional(Type.Boolean({ description: 'Create the plan, pending approval' })),
+  propose,
 });
 export type ServerPlanRequestBody = Static<typeof ServerPlanRequestBody>;
 
@@ -124,4 +184,9 @@ export function serverPlanRequestIn(
 function refuse(goal: string, fields: Record<string, unknown>): void {
   const [field] = Object.entries(fields).flatMap(([name, value]) => (value === undefined ? [] : [name]));
   if (field !== undefined) throw new MortarError('bad-input', `the goal ${goal} does not accept ${field}`);
+}
+
+function refuseProblems(problems: readonly PlacedProblem[]): void {
+  if (problems.length > 0)
+    throw new MortarError('bad-input', problems.map(({ sentence }) => sentence).join('; '));
 }

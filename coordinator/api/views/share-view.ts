@@ -1,8 +1,7 @@
 // Shares as the API returns them, PURE: with their use, their state and the commands for their clients.
+
 import { type Static, Type } from 'typebox';
-import { hostInUrl } from '../../../shared/lib/ip-address.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
-import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { mostMissingExports } from '../../../shared/model/configuration/configuration-state.ts';
 import { nfsMount } from '../../../shared/model/declared/declared-nfs.ts';
 import { describeStep } from '../../../shared/model/plan/describe-step.ts';
@@ -10,9 +9,8 @@ import { Risk } from '../../../shared/model/plan/risk.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { filesOfShare, Share, type ShareName } from '../../../shared/model/share/share.ts';
-import { familyOptions } from '../../../shared/model/volume/ipv6.ts';
 import { admits } from '../../core/clients/share-access.ts';
-import { bricksOf, type ClusterVolume, serverNamed } from '../../core/cluster/cluster.ts';
+import { serverNamed } from '../../core/cluster/cluster.ts';
 import { shareUseOf } from '../../core/cluster/share-use.ts';
 import { listed } from '../../core/cluster/wording.ts';
 import { wantedContent } from '../../core/configuration/compile-bundles.ts';
@@ -22,6 +20,7 @@ import type { SharePreview } from '../../core/declared/preview-share.ts';
 import { describeFailure, shareFailures } from '../../core/declared/why-shares-wait.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { FullAt, shareFullAt } from './forecast-view.ts';
+import { glusterMount } from './gluster-mount.ts';
 import { S3View, viewS3 } from './s3-view.ts';
 
 const { name, volume, allow, nfs } = Share.properties;
@@ -81,9 +80,6 @@ export function viewSharePreview({ allow, steps, risks, hash }: SharePreview): S
   return { allow: [...allow], steps: steps.map(describeStep), risks: [...risks], hash };
 }
 
-/** Servers that a client asks for the volume if the first one is offline. */
-const mostBackups = 3;
-
 /** Returns all shares, sorted by name. */
 export function viewShares(snapshot: Snapshot): ShareView[] {
   const { state, cluster } = snapshot;
@@ -100,7 +96,10 @@ export function viewShares(snapshot: Snapshot): ShareView[] {
       usedBytes: use?.usedBytes ?? null,
       fullAt: real === undefined ? null : shareFullAt(snapshot, real, share),
       ...(isReady ? ({ state: 'ready', reason: null } as const) : whyNotReady(snapshot, share)),
-      mounts: real === undefined ? [] : [glusterMount(real, share), ...(nfs === null ? [] : [nfs])],
+      mounts:
+        real === undefined
+          ? []
+          : [glusterMount(real, share.name, filesOfShare(share)), ...(nfs === null ? [] : [nfs])],
       glusterProblem: whyBlocked(snapshot, share),
       nfsProblem: share.nfs ? whyNoNfs(snapshot, share.name) : null,
       s3: keys === undefined ? null : viewS3(snapshot, share, keys),
@@ -151,22 +150,4 @@ function whyNoNfs(snapshot: Snapshot, share: ShareName): string | null {
   });
   if (problems.length === 0) return 'there is no NFS gateway: name one under [nfs] in cluster.toml';
   return problems.includes(null) ? null : problems.join('; ');
-}
-
-function glusterMount(real: ClusterVolume, share: Share): ShareView['mounts'][number] {
-  const bricks = bricksOf(real).toSorted((a, b) => Number(b.isUp === true) - Number(a.isUp === true));
-  const [first = '', ...others] = new Set(bricks.map(({ brick }) => brick.host));
-  // GlusterFS needs brackets around an IPv6 address in this list, and does not accept them in the source.
-  const backups = others.slice(0, mostBackups).map(hostInUrl).join(':');
-  const options = backups === '' ? [] : [`backup-volfile-servers=${backups}`];
-  options.push(...familyOptions(real.volume, first));
-  const source = `${first}:/${share.volume}${filesOfShare(share)}`;
-  const place = `/mnt/${share.name}`;
-  const words = options.length === 0 ? '' : ` -o ${shellWord(options.join(','))}`;
-  return {
-    protocol: 'glusterfs',
-    // mount may succeed without a message although the bricks refuse the client.
-    command: `mkdir -p ${place} && mount -t glusterfs${words} ${source} ${place} && mountpoint ${place}`,
-    fstab: `${source} ${place} glusterfs ${['defaults', '_netdev', 'X-mount.mkdir', ...options].join(',')} 0 0`,
-  };
 }

@@ -1,4 +1,5 @@
 // A volume as the API returns it, PURE: its type, its space by the fullest subvolume, its policy, and the current decision.
+
 import { type Static, Type } from 'typebox';
 import { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { Risk } from '../../../shared/model/plan/risk.ts';
@@ -6,6 +7,8 @@ import { Decision, ExplainedDecision } from '../../../shared/model/policy/decisi
 import { Policy } from '../../../shared/model/policy/policy.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { Volume } from '../../../shared/model/volume/volume.ts';
+import { areClientsKnown } from '../../core/clients/lost-clients.ts';
+import { usersOf } from '../../core/clients/volume-users.ts';
 import { bricksOf, type ClusterVolume, type Subvolume } from '../../core/cluster/cluster.ts';
 import { decideGrowth } from '../../core/decisions/decide-growth.ts';
 import { conditionOf, conditions } from '../../core/health/volume-condition.ts';
@@ -14,6 +17,7 @@ import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { BrickView, countStates, viewBricksOf } from './brick-view.ts';
 import { FullAt, firstFullAt } from './forecast-view.ts';
+import { glusterMount } from './gluster-mount.ts';
 import { Amount, Count } from './page.ts';
 import { ReplicaView, viewReplicas } from './replica-view.ts';
 
@@ -96,6 +100,12 @@ export const VolumeView = Type.Object({
   isDefaultPolicy: Type.Boolean(),
   knownBy: Type.Array(ServerName),
   options: Volume.properties.options,
+  /** Older coordinators send neither this nor the clients. */
+  mountCommand: Type.Optional(Type.String()),
+  /** The hosts that use the volume. One without an agent has its address as the name, and no known mounts. */
+  clients: Type.Optional(Type.Array(Type.Object({ name: Type.String(), mounts: Type.Array(Type.String()) }))),
+  /** False if no brick reports all its connections. */
+  areClientsKnown: Type.Optional(Type.Boolean()),
   rebalance: Volume.properties.rebalance,
   replicas: Type.Array(ReplicaView),
   /** Fullest first. Subvolumes with unknown space come before all others. */
@@ -150,6 +160,9 @@ export function viewVolume(snapshot: Snapshot, cluster: ClusterVolume): VolumeVi
     isDefaultPolicy: isDefault,
     knownBy: [...cluster.knownBy],
     options: cluster.volume.options,
+    mountCommand: glusterMount(cluster, cluster.volume.name).command,
+    clients: usersOf(snapshot.cluster, cluster),
+    areClientsKnown: areClientsKnown(cluster),
     rebalance: cluster.volume.rebalance,
     replicas: viewReplicas(snapshot, cluster),
     subvolumes: [...cluster.subvolumes]

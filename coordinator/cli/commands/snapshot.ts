@@ -1,11 +1,6 @@
 // `mortar snapshot create` and `delete`. A snapshot is of the present moment, so these commands approve their plan, and wait for its end.
-import { present } from '../../../shared/lib/assert.ts';
-import type { PreviewView } from '../../api/views/plan-view.ts';
-import { confirmRisks } from '../confirm-risks.ts';
-import { followPlan } from '../follow-plan.ts';
 import type { MortarCommand } from '../mortar-command.ts';
-import { planPath } from './plans.ts';
-import { renderPreview } from './preview.ts';
+import { carryOut } from './carry-out.ts';
 import { addSnapshotList } from './snapshots.ts';
 
 export function addSnapshotCommand(program: MortarCommand): void {
@@ -24,17 +19,4 @@ export function addSnapshotCommand(program: MortarCommand): void {
     '--yes',
     'Do not ask first',
   );
-}
-
-async function carryOut(command: MortarCommand, path: string, wanted: object): Promise<void> {
-  const run = await command.openRun();
-  const preview = await run.client.send<PreviewView>('POST', path, wanted);
-  const isPossible = preview.decision.kind === 'proposed';
-  if (!isPossible) run.terminal.exitWith(2);
-  if (!isPossible || command.opts<{ dryRun?: true }>().dryRun) return run.show(preview, renderPreview);
-  const confirmed = await confirmRisks(run, async () => preview.plan);
-  const { proposed } = await run.client.send<PreviewView>('POST', path, { ...wanted, propose: true });
-  const { id, hash } = present(proposed, 'the created plan');
-  await run.client.send('POST', `${planPath(id)}/approve`, { hash: confirmed ?? hash });
-  await followPlan(run, id);
 }

@@ -63,5 +63,5 @@ const growthList: List<Growth> = {
   ],
   sort: 'full-in,-fullest-subvolume,volume',
   needsVolumes: true,
-  empty: 'No volumes. To create one, declare it: mortar apply --help\n',
+  empty: 'No volumes. To create one: mortar volume create NAME\n',
 };

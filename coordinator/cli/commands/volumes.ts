@@ -1,4 +1,5 @@
 // `mortar volumes [NAME]`: shows the usage of each volume by its fullest subvolume, and the current decision.
+
 import { counted } from '../../../shared/lib/counted.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
@@ -11,6 +12,7 @@ import {
 } from '../../../shared/model/volume/volume-words.ts';
 import type { VolumeSummary, VolumeView } from '../../api/views/volume-view.ts';
 import { renderCandidates } from '../candidates.ts';
+import { unbroken } from '../fold.ts';
 import { type Field, type List, renderList, shareField, usageField } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { renderRisks } from '../render-risks.ts';
@@ -20,9 +22,9 @@ import { brickList } from './bricks.ts';
 import { renderRemedy } from './health.ts';
 import { renderDecision } from './preview.ts';
 
-export function addVolumesCommand(program: MortarCommand): void {
-  program
-    .listCommand('volumes [volume]', 'List volumes, or show one in detail')
+export function addVolumesCommand(parent: MortarCommand, word = 'volumes'): void {
+  parent
+    .listCommand(`${word} [volume]`, 'List volumes, or show one in detail')
     .watchAction(async (run, name: string | undefined) => {
       if (name === undefined) return await run.showAll('/v1/volumes', volumeList);
       run.show(await run.client.get<VolumeView>(`/v1/volumes/${encodeURIComponent(name)}`), renderVolume);
@@ -65,7 +67,7 @@ export const volumeList: List<VolumeSummary> = {
   ],
   sort: '-fullest-subvolume,volume',
   needsVolumes: true,
-  empty: 'No volumes. To create one, declare it: mortar apply --help\n',
+  empty: 'No volumes. To create one: mortar volume create NAME\n',
 };
 
 /** Returns a volume in detail: its state and the decision first. */
@@ -93,9 +95,28 @@ export function renderVolume(volume: VolumeView, width: number | null, isWide: b
     decision === null ? '' : `${renderDecision(decision)}${adviceFor(volume)}`,
     subvolumes,
     bricks,
+    renderAccess(volume),
     decision === null ? '' : renderCandidates(decision.candidates, isWide),
   ];
   return parts.filter((part) => part !== '').join('\n');
+}
+
+function renderAccess({ mountCommand, clients = [], areClientsKnown, options }: VolumeView): string {
+  const section = (title: string, lines: readonly string[]): string =>
+    `${title}:${lines.length === 0 ? ' none' : ''}\n${lines.map((line) => `  ${printable(line)}\n`).join('')}`;
+  return [
+    mountCommand === undefined ? '' : unbroken(section('To mount it', [mountCommand])),
+    section(
+      areClientsKnown ? 'Clients' : 'Known clients',
+      clients.map(({ name, mounts }) => [name, ...mounts].join('  ')),
+    ),
+    section(
+      'Options',
+      Object.entries(options)
+        .map(([option, value]) => `${option} = ${value}`)
+        .sort(),
+    ),
+  ].join('');
 }
 
 const subvolumeFields: readonly Field<VolumeView['subvolumes'][number]>[] = [

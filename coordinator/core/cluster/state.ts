@@ -131,6 +131,8 @@ export interface Reconciliation extends CarriedOver {
   readonly followed?: { readonly intent: ClusterIntent; readonly message: string | null };
   /** The shares without deleted ones that have left nothing in their volume; omitted if nothing has changed. */
   readonly sharing?: ShareIntents;
+  /** The declaration after the steps that were finished; omitted if it has not changed. */
+  readonly declaration?: Declaration;
   /** When the result may change without a new message; null if it cannot. */
   readonly wakeAt: number | null;
 }

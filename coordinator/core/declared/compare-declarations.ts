@@ -103,7 +103,7 @@ function compareVolumes(
 }
 
 function partsOf(before: DeclaredVolume, after: DeclaredVolume): string[] {
-  const fields = ['type', 'size', 'subvolumes', 'tags'] as const;
+  const fields = ['type', 'size', 'subvolumes', 'tags', 'stopped'] as const;
   const words = (value: DeclaredVolume[(typeof fields)[number]]): string =>
     value === undefined || `${value}` === '' ? 'none' : `${value}`;
   const settings = fields

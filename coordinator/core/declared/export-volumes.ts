@@ -69,6 +69,7 @@ function declarationOf({ volume, subvolumes }: ClusterVolume): DeclaredVolume {
     name: volume.name,
     type: describeVolumeType(volume),
     tags: [],
+    ...(volume.status === 'stopped' && { stopped: true }),
     subvolumes: Math.min(subvolumes.length, mostSubvolumes),
     options: Object.fromEntries(sortedByText(options, ([option]) => option)),
   };

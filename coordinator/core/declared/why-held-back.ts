@@ -78,6 +78,8 @@ function isAbout({ goal }: Plan, request: PlanRequest): boolean {
   if (request.kind === 'add-disks') {
     return goal.kind === 'add-disks' && goal.volumeId === null && goal.volume === request.volume;
   }
+  // A deletion can fail after the volume is gone.
+  if (goal.kind === 'delete-volume') return request.kind === 'create-volume';
   const isOfDeclaration = goal.kind === 'create-volume' || goal.kind === 'set-options';
   return isOfDeclaration && 'volume' in request && volumeOf(goal) === request.volume;
 }

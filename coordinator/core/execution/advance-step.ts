@@ -62,7 +62,7 @@ function observeDeleted(step: Step, cluster: Cluster): StepObservation | null {
   if (!('volumeId' in step) || step.volumeId === null) return null;
   if (!listsWholePool(cluster, step.server) || volumeById(cluster, step.volumeId) !== undefined) return null;
   const sentence = `${step.volume} was deleted`;
-  return step.kind === 'rebalance-stop' || step.kind === 'remove-brick-stop'
+  return ['rebalance-stop', 'remove-brick-stop', 'delete-volume'].includes(step.kind)
     ? { kind: 'shown', note: sentence }
     : failed(sentence);
 }
@@ -109,12 +109,14 @@ function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
   if (observed.kind !== 'absent' && observed.kind !== 'running') {
     return { kind: 'wait', message: `waiting: ${sentenceOf(observed)}`, until: null };
   }
+  const abandoned = rule.whyAbandoned?.(step, cluster, state) ?? null;
+  if (abandoned !== null) return { kind: 'fail', sentence: abandoned };
   const awaited = rule.awaitsOperator?.(step, cluster, progress) ?? null;
   if (awaited !== null) return { kind: 'watch', message: `waiting: ${awaited}` };
   const why = whyNotOrdered(seen);
   if (why !== null) return { kind: 'wait', message: `waiting: ${why}`, until: null };
   // A plan that waited instead would hold back the change that corrects the access list.
-  const unconsented = whyNotConsented([step], cluster, state);
+  const unconsented = whyNotConsented([step], cluster, state, plan?.goal);
   if (unconsented !== null && plan?.goal.kind !== 'create-volume')
     return { kind: 'fail', sentence: unconsented };
   return waitForWindow(seen) ?? { kind: 'order' };

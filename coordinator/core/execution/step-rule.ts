@@ -12,6 +12,7 @@ import {
   serverNamed,
   volumeById,
 } from '../cluster/cluster.ts';
+import type { State } from '../cluster/state.ts';
 import { closedGates, type VolumeGateName } from '../gates/volume-gates.ts';
 import { poolOf } from '../pool/pool.ts';
 
@@ -70,6 +71,8 @@ export interface StepRule<K extends StepKind> {
   witnesses(step: StepOf<K>, cluster: Cluster): readonly ClusterServer[];
   /** Why the step must not be ordered yet, in one sentence; null if it may be. Asks the same gates as the approval, which can be days old. */
   whyNotYet(step: StepOf<K>, cluster: Cluster): string | null;
+  /** Why the plan fails instead of waiting, because its approval no longer holds; null if it does. */
+  whyAbandoned?(step: StepOf<K>, cluster: Cluster, state: State): string | null;
   /**
    * What an operator must do first, in one sentence with the command; null if nothing. The plan waits for it without a time limit, and
    * meanwhile holds back no plans of other volumes.

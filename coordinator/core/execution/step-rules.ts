@@ -7,6 +7,7 @@ import { addBrickRule, createVolumeRule, replaceBrickRule } from './brick-rules.
 import { recordFilesRule, takeCensusRule, verifyFilesRule } from './census-rules.ts';
 import { discardCopiesRule, healEntriesRule, saveCopiesRule } from './copy-rules.ts';
 import { detachPeerRule } from './detach-peer-rule.ts';
+import { deleteVolumeRule, purgeBrickRule, stopVolumeRule } from './ending-rules.ts';
 import { healRule } from './heal-rule.ts';
 import { probePeerRule } from './probe-peer-rule.ts';
 import { fixLayoutRule, rebalanceRule } from './rebalance-rules.ts';
@@ -70,6 +71,9 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'probe-peer': probePeerRule,
   'create-volume': createVolumeRule,
   'start-volume': startVolumeRule,
+  'stop-volume': stopVolumeRule,
+  'delete-volume': deleteVolumeRule,
+  'purge-brick': purgeBrickRule,
   'set-option': setOptionRule,
   'set-share': setShareRule,
   'create-session': createSessionRule,

@@ -56,17 +56,37 @@ export function compareVolume(
       `${name} has ${counted(subvolumes.length, 'subvolume')}, and is declared with ${declared.subvolumes}: mortar grow ${name}`,
     );
   }
-  if (volume.status === 'stopped') {
+  if (volume.status === 'started' && declared.stopped)
+    told.push(`${name} is started, and declared as stopped: mortar volume stop ${name}`);
+  if (volume.status === 'stopped' && !declared.stopped) {
     const when = whyBrickVersionsDiffer(real) === null ? '' : ' once all its servers run GlusterFS 11';
-    told.push(`${name} is stopped; to start it${when}: gluster volume start ${name}`);
+    told.push(`${name} is stopped; to start it${when}: mortar volume start ${name}`);
   }
   // An earlier version accepted these options.
   for (const [option, value] of Object.entries(declared.options)) {
     const why = whyNeverSet(name, option, value);
     if (why !== null) told.push(why);
   }
+  const ofOptions = compareOptions(declaredOptions(whole, declared), declared, cluster, real);
+  return {
+    ...ofOptions,
+    needsStart: volume.status === 'created' && !declared.stopped,
+    told: [...told, ...ofOptions.told],
+  };
+}
+
+/** The differences between the options of `real` and the `wanted` ones. */
+export function compareOptions(
+  wanted: readonly WantedOption[],
+  declared: Pick<DeclaredVolume, 'allow'>,
+  cluster: Cluster,
+  real: ClusterVolume,
+): Omit<VolumeDifferences, 'needsStart'> {
+  const { volume } = real;
+  const { name } = volume;
+  const told: string[] = [];
   const variants = real.isConsistent === false ? variantsOf(cluster.servers, volume) : [volume];
-  const differing = declaredOptions(whole, declared)
+  const differing = wanted
     .map(({ option, value }) => ({
       option,
       value: option === allowOption ? accessAsDeclared(cluster, real, declared, value) : value,
@@ -84,15 +104,13 @@ export function compareVolume(
   const isEarly = ({ option }: WantedOption): boolean =>
     !hasQuota(volume) && whyNotWithoutQuota(name, option) !== null;
   told.push(...differing.filter(isEarly).flatMap(({ option }) => whyNotWithoutQuota(name, option) ?? []));
-  const needsStart = volume.status === 'created';
   const refused = differing.flatMap(({ option, value }) => {
-    const sentence = needsStart ? null : whyNotAfterStart(name, option, value);
+    const sentence = volume.status === 'created' ? null : whyNotAfterStart(name, option, value);
     return sentence === null ? [] : [{ option, sentence }];
   });
   const isRefused = ({ option }: WantedOption): boolean => refused.some((each) => each.option === option);
   return {
     options: differing.filter((each) => !isShard(each) && !isEarly(each) && !isRefused(each)),
-    needsStart,
     told,
     refused,
   };
@@ -102,7 +120,7 @@ export function compareVolume(
 function accessAsDeclared(
   cluster: Cluster,
   real: ClusterVolume,
-  { allow }: DeclaredVolume,
+  { allow }: Pick<DeclaredVolume, 'allow'>,
   value: string,
 ): string {
   const current = real.volume.options[allowOption];

@@ -1,7 +1,7 @@
-// Creates a volume that is declared but does not exist yet. Before the servers form a pool, it is placed as if they did, so the result of a
+// Creates a volume that is declared or requested, but does not exist yet. Before the servers form a pool, it is placed as if they did, so the result of a
 // declaration can be previewed as a whole.
 
-import type { DeclaredVolume } from '../../../shared/model/declared/declared-volumes.ts';
+import { type DeclaredVolume, mostVolumes } from '../../../shared/model/declared/declared-volumes.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { type GoalOf, placeOf } from '../../../shared/model/plan/goal.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
@@ -26,33 +26,36 @@ import {
   describeDeclared,
   optionsOf,
   planCreation,
+  requestedBy,
   stepsAfterCreation,
   withStorageHost,
 } from './plan-creation.ts';
-import { poolToForm } from './plan-pool.ts';
+import { type PoolToForm, poolToForm } from './plan-pool.ts';
 import { volumeToBe } from './volume-to-be.ts';
 
 export const createVolumeGoal: GoalRule<'create-volume'> = {
-  preview(state, cluster, { volume: name }) {
-    const declared = declaredVolume(state, name);
+  preview(state, cluster, { volume: name, requested }) {
+    const declared = requested ?? declaredVolume(state, name);
     if (declared === undefined) return { notFound: `no volume ${name} is declared` };
     if (exists(cluster, name)) {
       return answerWithoutPlan({ volume: name, kind: 'nothing-to-do', what: `there is a volume ${name}` });
     }
-    const pool = poolToForm(state, cluster);
+    const refusal = requested && whyNotRequestable(state, name);
+    if (refusal) return answerWithoutPlan({ volume: name, kind: 'blocked', what: refusal });
+    const pool = poolFor(state, cluster);
     const names = pool.servers.map((server) => server.name);
     const [server] = names;
     if (server === undefined) {
-      const reasons = ['no declared server is online'];
+      const reasons = [`no ${state.declaration === null ? 'glusterd' : 'declared server'} is online`];
       return answerWithoutPlan({ volume: name, kind: 'blocked', what: `${name} cannot be created`, reasons });
     }
     const isWhole = pool.steps.length === 0 && pool.obstacles.length === 0;
     const whole = isWhole ? cluster : pooled(cluster, names);
-    const goal = creationOf(declared);
+    const goal = creationOf(declared, requested !== undefined);
     const check = (plan: PlanFor<'create-volume'>) => checkCreation(plan, whole, policyOf(state, name));
     const holds = (open: PlanFor<'create-volume'>) =>
       whyOutdated(state, whole, open) === null && check(open).length === 0;
-    const found = validProposal(state, goal, holds) ?? planCreation(state, whole, server, declared);
+    const found = validProposal(state, goal, holds) ?? planCreation(state, whole, server, declared, goal);
     const unsettled = unsettledSlots(state, cluster, name);
     const isToCome = unsettled.sentences.length > 0 && !('missing' in found && unsettled.areSeen);
     if (isToCome) {
@@ -60,7 +63,7 @@ export const createVolumeGoal: GoalRule<'create-volume'> = {
       return answerWithoutPlan({ volume: name, kind: 'blocked', what, reasons: unsettled.sentences });
     }
     if ('missing' in found) {
-      const what = `there is no room for ${name}, which is declared as ${describeDeclared(goal)}`;
+      const what = `there is no room for ${name}, which is ${requested ? 'requested' : 'declared'} as ${describeDeclared(goal)}`;
       const { missing, candidates } = found;
       return answerWithoutPlan({ volume: name, kind: 'no-room', what, reasons: [missing], candidates });
     }
@@ -75,7 +78,7 @@ export const createVolumeGoal: GoalRule<'create-volume'> = {
   whyNotNow(state, cluster, { plan }) {
     const outdated = whyOutdated(state, cluster, plan);
     if (outdated !== null) return outdated;
-    const pool = poolToForm(state, cluster);
+    const pool = poolFor(state, cluster);
     const [server] = pool.servers;
     if (server === undefined || pool.steps.length > 0) return 'the servers are not one pool yet';
     return whyNameless(cluster, plan)[0] ?? gatesNow(state, cluster, plan.goal, server.name)[0] ?? null;
@@ -94,6 +97,24 @@ export function declaredVolume({ declaration }: State, name: VolumeName): Declar
   return declaration?.cluster.volumes.find((volume) => volume.name === name);
 }
 
+/** A requested volume is added to the declaration afterwards. */
+function whyNotRequestable(state: State, name: VolumeName): string | null {
+  if (declaredVolume(state, name) !== undefined)
+    return `${name} is declared already: to create it, apply the declaration again`;
+  const isFull = (state.declaration?.cluster.volumes.length ?? 0) >= mostVolumes;
+  return isFull ? `${mostVolumes} volumes are declared, which is the maximum` : null;
+}
+
+/** Without a declaration, the largest pool takes the volume. */
+function poolFor(state: State, cluster: Cluster): PoolToForm {
+  const pool = poolToForm(state, cluster);
+  if (state.declaration !== null) return pool;
+  const servers = cluster.servers
+    .filter(({ isFresh, gluster, role }) => isFresh && gluster !== null && role === 'server')
+    .sort((a, b) => (b.gluster?.peers.length ?? 0) - (a.gluster?.peers.length ?? 0));
+  return { ...pool, servers };
+}
+
 function exists(cluster: Cluster, name: VolumeName): boolean {
   return (
     cluster.volumes.some(({ volume }) => volume.name === name) ||
@@ -104,7 +125,10 @@ function exists(cluster: Cluster, name: VolumeName): boolean {
 /** Why the plan is outdated; null if it gives the volume the declared shape, size and options, on slots with the declared tags. */
 function whyOutdated(state: State, cluster: Cluster, plan: PlanFor<'create-volume'>): string | null {
   const sentence = `${plan.goal.volume} is no longer declared like this`;
-  const declared = declaredVolume(state, plan.goal.volume);
+  const requested = requestedBy(plan.goal);
+  const refusal = requested && whyNotRequestable(state, requested.name);
+  if (refusal) return refusal;
+  const declared = requested ?? declaredVolume(state, plan.goal.volume);
   const at = plan.steps.findIndex(({ kind }) => kind === 'create-volume');
   const [step, ...rest] = plan.steps.slice(at);
   if (declared === undefined || step === undefined) return sentence;
@@ -124,7 +148,7 @@ function whyOutdated(state: State, cluster: Cluster, plan: PlanFor<'create-volum
   const isAsDeclared =
     bricks.every((brick) => withStorageHost(state, cluster, brick).host === brick.host) &&
     checkAllowed(onKnownSlots, { cluster, policy: { ...policy, placement } }).length === 0 &&
-    JSON.stringify(plan.goal) === JSON.stringify(creationOf(declared)) &&
+    (requested !== undefined || JSON.stringify(plan.goal) === JSON.stringify(creationOf(declared))) &&
     JSON.stringify(planned) === JSON.stringify(wanted);
   return isAsDeclared ? null : sentence;
 }

@@ -1,4 +1,5 @@
 // The rules of all kinds of goals. The compiler reports a new kind that is missing in this table.
+
 import { type GoalKind, includesBrick, volumesOf } from '../../../shared/model/plan/goal.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
@@ -14,11 +15,13 @@ import { newestProposal } from '../plans/stored-plans.ts';
 import { viewCluster } from '../view/view-cluster.ts';
 import { addDisksGoal } from './add-disks-goal.ts';
 import { changeDiskGoal } from './change-disk-goal.ts';
+import { changeOptionsGoal } from './change-options-goal.ts';
 import { createVolumeGoal } from './create-volume-goal.ts';
 import { formPoolGoal } from './form-pool-goal.ts';
 import { geoReplicateGoal } from './geo-replicate-goal.ts';
 import { growGoal } from './grow-goal.ts';
 import { prepareDiskGoal } from './prepare-disk-goal.ts';
+import { purgeVolumeGoal } from './purge-volume-goal.ts';
 import { rebalanceGoal } from './rebalance-goal.ts';
 import { repairGoal } from './repairs/repair-goal.ts';
 import { replaceBrickGoal } from './replace-brick-goal.ts';
@@ -27,6 +30,7 @@ import { setOptionsGoal } from './set-options-goal.ts';
 import { setSharesGoal } from './set-shares-goal.ts';
 import { shrinkGoal } from './shrink-goal.ts';
 import { createSnapshotGoal, deleteSnapshotGoal } from './snapshot-goals.ts';
+import { volumeStatusGoal } from './volume-status-goals.ts';
 
 const goalRules: { readonly [K in GoalKind]: GoalRule<K> } = {
   grow: growGoal,
@@ -40,6 +44,11 @@ const goalRules: { readonly [K in GoalKind]: GoalRule<K> } = {
   'change-disk': changeDiskGoal,
   'create-volume': createVolumeGoal,
   'set-options': setOptionsGoal,
+  'change-options': changeOptionsGoal,
+  'start-volume': volumeStatusGoal,
+  'stop-volume': volumeStatusGoal,
+  'delete-volume': volumeStatusGoal,
+  'purge-volume': purgeVolumeGoal,
   'set-shares': setSharesGoal,
   'geo-replicate': geoReplicateGoal,
   'create-snapshot': createSnapshotGoal,

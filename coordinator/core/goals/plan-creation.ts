@@ -1,8 +1,9 @@
 // Writes the steps that create a declared volume: first blank disks and directories, then the volume, its options and its start. A crash
 // between two steps leaves empty directories, or a volume that clients cannot mount yet.
 
-import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { formatBytes, formatExactBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared/declared-volumes.ts';
 import { storageHosts } from '../../../shared/model/declared/storage-network.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
@@ -32,9 +33,10 @@ import { volumeToBe } from './volume-to-be.ts';
 
 type NoRoom = { readonly missing: string; readonly candidates: Candidate[] };
 
-/** The goal of a declared volume. */
-export function creationOf(declared: DeclaredVolume): GoalOf<'create-volume'> {
+/** The goal of a declared volume, or of one that an operator requests without a declaration. */
+export function creationOf(declared: DeclaredVolume, isRequested = false): GoalOf<'create-volume'> {
   const { replicaCount, arbiterCount, disperseCount, redundancyCount } = typeOf(declared);
+  const { type, tags, options } = declared;
   return {
     kind: 'create-volume',
     volume: declared.name,
@@ -44,7 +46,25 @@ export function creationOf(declared: DeclaredVolume): GoalOf<'create-volume'> {
     redundancyCount,
     sizeBytes: sizeOf(declared),
     subvolumes: declared.subvolumes ?? null,
+    ...(isRequested && { requested: { type, tags, options } }),
   };
+}
+
+/** The declaration of the volume that `goal` requests; undefined if the goal comes from the declaration. */
+export function requestedBy({
+  volume,
+  sizeBytes,
+  subvolumes,
+  requested,
+}: GoalOf<'create-volume'>): DeclaredVolume | undefined {
+  return (
+    requested && {
+      name: volume,
+      ...requested,
+      ...(sizeBytes !== null && { size: formatExactBytes(sizeBytes) }),
+      ...(subvolumes !== null && { subvolumes }),
+    }
+  );
 }
 
 /** A new plan that creates `declared` in the pool of `server`, or why it does not fit. */
@@ -53,8 +73,8 @@ export function planCreation(
   cluster: Cluster,
   server: ServerName,
   declared: DeclaredVolume,
+  goal = creationOf(declared),
 ): PlanFor<'create-volume'> | NoRoom {
-  const goal = creationOf(declared);
   const options = optionsOf(state, declared);
   const volume = volumeToBe(declared.name, goal, server, options);
   const { placement, sizeBytes } = placeCreation(contextOf(state, cluster, volume), declared);
@@ -63,7 +83,7 @@ export function planCreation(
   const shape = shapeOf(volume.volume);
   const expectedBytes = Math.ceil(sizeBytes / sets.length / shape.dataBricks);
   const reasons = [
-    `${goal.volume} is declared as ${describeDeclared(goal)}`,
+    `${goal.volume} is ${goal.requested ? 'requested' : 'declared'} as ${describeDeclared(goal)}`,
     `${counted(sets.length, 'subvolume')} of ${describeVolumeType(goal)} have ${formatBytes(after.freeBytes)} for files`,
   ];
   const { reservePercent } = reserveFor(
@@ -176,11 +196,18 @@ function stepsOf(
   ];
 }
 
+const nothingDeclared: DeclaredCluster = {
+  servers: [],
+  clients: [],
+  volumes: [],
+  configuration: { drift: 'repair' },
+};
+
 /** The declared options that a new volume accepts. */
 export function optionsOf({ declaration }: State, declared: DeclaredVolume): WantedOption[] {
-  if (declaration === null) return [];
-  const servers = [...storageHosts(declaration.cluster).values()];
-  return declaredOptions(declaration.cluster, declared)
+  const whole = declaration?.cluster ?? nothingDeclared;
+  const servers = [...storageHosts(whole).values()];
+  return declaredOptions(whole, declared)
     .filter(({ option }) => whyNotWithoutQuota(declared.name, option) === null)
     .map(({ option, value }) => ({
       option,

@@ -75,7 +75,7 @@ function changeBy({ server: _, ...change }: Step): string {
 }
 
 /** Only known options may be set, each once, and a start must come last. */
-function checkOptions(plan: PlanFor<'set-options'>, cluster: Cluster): Violation[] {
+export function checkOptions(plan: PlanFor<'set-options' | 'change-options'>, cluster: Cluster): Violation[] {
   const options = optionsIn(plan.steps);
   const strange = options.filter((option) => !isVolumeOption(option));
   const start = plan.steps.findIndex(({ kind }) => kind === 'start-volume');

@@ -4,9 +4,9 @@ import type { DeclaredCluster } from '../../../shared/model/declared/declared-cl
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
 import { isUnspecified } from '../../../shared/model/share/share-clients.ts';
+import { refusingOption } from '../clients/refused-mounts.ts';
 import type { KnownNames } from '../clients/volume-access.ts';
 import { type Cluster, volumeByName } from '../cluster/cluster.ts';
-import { refusingOption } from '../declared/refused-mounts.ts';
 import { makeFinding } from './make-finding.ts';
 
 /** The `missing` mounts of the host `name` that their volumes refuse. */

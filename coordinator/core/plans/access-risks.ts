@@ -1,5 +1,7 @@
 // The risks of steps that change which clients may mount a volume, and whether an operator has consented to them.
+
 import { longestCutOff, mostCutOff } from '../../../shared/model/declared/cut-off.ts';
+import type { Goal } from '../../../shared/model/plan/goal.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { filesOfShare, pathOfShare } from '../../../shared/model/share/share.ts';
@@ -35,10 +37,19 @@ export function cutOffBy(steps: readonly Step[], cluster: Cluster, state: State)
 }
 
 /** Why `steps` need a new consent; null if they do not. The deletion of a share includes the consent for all its clients. */
-export function whyNotConsented(steps: readonly Step[], cluster: Cluster, state: State): string | null {
+export function whyNotConsented(
+  steps: readonly Step[],
+  cluster: Cluster,
+  state: State,
+  goal?: Goal,
+): string | null {
   const { declaration, shareChanges } = state;
+  const given =
+    goal?.kind === 'change-options'
+      ? goal.cutOff
+      : [...(declaration?.cutOff ?? []), ...(shareChanges?.cutOff ?? [])];
   for (const { volume, lost } of changesBy(steps, cluster, state)) {
-    const consented = new Set([...(declaration?.cutOff ?? []), ...(shareChanges?.cutOff ?? [])]);
+    const consented = new Set(given);
     const deleted = (shareChanges?.deleted ?? [])
       .filter((share) => share.volume === volume.volume.name)
       .flatMap(({ name }) => [pathOfShare({ name }), filesOfShare({ name, keys: [] })]);

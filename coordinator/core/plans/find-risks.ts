@@ -12,6 +12,7 @@ import { brickRisks } from './brick-risks.ts';
 import { movesFiles } from './check-move.ts';
 import { copyRisks } from './copy-risks.ts';
 import { diskRisks } from './disk-risks.ts';
+import { endingRisks } from './ending-risks.ts';
 import { replacementRisks } from './replacement-risks.ts';
 import { startRisks } from './start-risks.ts';
 import { assessSteps } from './step-hazards.ts';
@@ -29,6 +30,7 @@ const finders: readonly RiskFinder[] = [
   diskRisks,
   startRisks,
   copyRisks,
+  endingRisks,
 ];
 
 /** The risks of running `steps` now, each once. */

@@ -1,7 +1,8 @@
 // The goals that operators can request, before it is checked whether they are possible.
 
+import type { DeclaredVolume } from '../../../shared/model/declared/declared-volumes.ts';
 import type { FindingName } from '../../../shared/model/findings/finding.ts';
-import type { AbsolutePath, ServerName, VolumeName } from '../../../shared/model/names.ts';
+import type { AbsolutePath, ServerName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import type { BrickName, GoalKind } from '../../../shared/model/plan/goal.ts';
 import type { RepairChoices } from '../../../shared/model/plan/repair.ts';
 import type { ReplicaTarget } from '../../../shared/model/report/replication.ts';
@@ -47,9 +48,19 @@ export type PlanRequest =
       readonly mountPoint: AbsolutePath;
       readonly sizeBytes: number | null;
     }
-  /** Create a volume, or set its options, as declared. */
-  | { readonly kind: 'create-volume'; readonly volume: VolumeName }
+  /** Create a volume, or set its options, as declared. `requested` describes one that is not declared yet. */
+  | { readonly kind: 'create-volume'; readonly volume: VolumeName; readonly requested?: DeclaredVolume }
   | { readonly kind: 'set-options'; readonly volume: VolumeName }
+  | {
+      readonly kind: 'change-options';
+      readonly volume: VolumeName;
+      readonly options: Readonly<Record<string, string>>;
+    }
+  | { readonly kind: 'start-volume'; readonly volume: VolumeName }
+  | { readonly kind: 'stop-volume'; readonly volume: VolumeName }
+  | { readonly kind: 'delete-volume'; readonly volume: VolumeName }
+  /** The ID is needed if several deleted volumes had the name. */
+  | { readonly kind: 'purge-volume'; readonly volume: VolumeName; readonly formerId: VolumeId | null }
   /** Give the shares of a volume their sizes and clients. */
   | { readonly kind: 'set-shares'; readonly volume: VolumeName }
   /** Null names it after the volume and the time. */

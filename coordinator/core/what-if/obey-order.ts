@@ -118,6 +118,9 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'probe-peer':
     case 'create-volume':
     case 'start-volume':
+    case 'stop-volume':
+    case 'delete-volume':
+    case 'purge-brick':
     case 'save-copies':
     case 'discard-copies':
     case 'heal-entries':

@@ -1,4 +1,5 @@
 // All requests of the dashboard: path, type of the response, and the topics whose changes trigger a new request.
+
 import type { ChangeTopic } from '../../../shared/model/change.ts';
 import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
 import type { Mute } from '../../../shared/model/findings/mute.ts';
@@ -13,6 +14,7 @@ import type {
   DifferencesView,
 } from '../../api/views/configuration-view.ts';
 import type { DeclaredView } from '../../api/views/declaration-view.ts';
+import type { DeletedVolumeView } from '../../api/views/deleted-volume-view.ts';
 import type { DiskView } from '../../api/views/disk-view.ts';
 import type { ForecastView, HistoryView } from '../../api/views/forecast-view.ts';
 import type { HazardView } from '../../api/views/hazard-view.ts';
@@ -110,6 +112,7 @@ export const questions = {
     ...question<{ items: readonly HazardView[] }>('/v1/risks', { volume }, ['volumes']),
     restMs: 10_000,
   }),
+  deletedVolumes: () => question<Listed<DeletedVolumeView>>('/v1/deleted-volumes', {}, ['plans']),
   snapshots: (volume: string) => ({
     ...question<SnapshotsView>(`/v1/volumes/${encode(volume)}/snapshots`, {}, ['volumes']),
     restMs: 5_000,

@@ -7,7 +7,7 @@ import { linkTo } from './route.ts';
 
 /** The body of the request, with plain strings as names. */
 interface Body {
-  readonly goal?: PlanRequestBody['goal'] | ServerPlanRequestBody['goal'];
+  readonly goal?: PlanRequestBody['goal'] | ServerPlanRequestBody['goal'] | 'purge-volume';
   readonly [field: string]: unknown;
 }
 

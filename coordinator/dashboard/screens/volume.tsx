@@ -1,4 +1,5 @@
 // One volume: space and forecast, the current decision with its reasons, its subvolumes and its risks.
+
 import { counted } from '../../../shared/lib/counted.ts';
 import { furtherReasons } from '../../../shared/model/volume/volume-words.ts';
 import type { VolumeView } from '../../api/views/volume-view.ts';
@@ -22,6 +23,7 @@ import { Replicas } from '../components/volumes/replicas.tsx';
 import { Snapshots } from '../components/volumes/snapshots.tsx';
 import { SubvolumeTable } from '../components/volumes/subvolume-table.tsx';
 import { VolumeChanges } from '../components/volumes/volume-changes.tsx';
+import { VolumeClients, VolumeOptions, VolumeStatus } from '../components/volumes/volume-settings.tsx';
 
 export function VolumeScreen({ name }: { name: string }) {
   return (
@@ -52,9 +54,12 @@ export function VolumeScreen({ name }: { name: string }) {
             <SubvolumeTable subvolumes={volume.subvolumes} />
           </Section>
           <Performance of={{ volume: name }} />
+          <VolumeClients volume={volume} />
           <Usage volume={name} />
           <Snapshots volume={name} />
           <Hazards volume={name} />
+          <VolumeOptions volume={volume} />
+          <VolumeStatus volume={volume} />
         </>
       )}
     </Answered>

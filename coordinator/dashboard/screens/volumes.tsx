@@ -1,9 +1,12 @@
 // All volumes. By default, the one that will be full first is at the top.
+
 import { questions } from '../client/questions.ts';
 import { useFilters } from '../client/route.ts';
 import { Title } from '../components/elements/headings.tsx';
 import { Listing } from '../components/elements/listing.tsx';
 import { TextFilter } from '../components/forms/filter.tsx';
+import { DeletedVolumes } from '../components/volumes/deleted-volumes.tsx';
+import { VolumeForm } from '../components/volumes/volume-form.tsx';
 import { NoVolumes, VolumeTable } from '../components/volumes/volume-table.tsx';
 
 export function VolumesScreen() {
@@ -22,6 +25,8 @@ export function VolumesScreen() {
       >
         {(volumes) => <VolumeTable volumes={volumes} order={order} />}
       </Listing>
+      <VolumeForm />
+      <DeletedVolumes />
     </>
   );
 }

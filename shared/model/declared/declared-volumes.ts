@@ -55,6 +55,9 @@ export const DeclaredVolume = Strict({
       },
     ),
   ),
+  stopped: Type.Optional(
+    Type.Boolean({ description: 'true if the volume is stopped on purpose, as mortar volume stop notes it' }),
+  ),
   policy: Type.Optional(
     Type.Record(Type.String(), Type.Unknown(), {
       description:
@@ -147,7 +150,10 @@ function policyProblems({ policy = {} }: DeclaredVolume, at: string) {
   }));
 }
 
-function optionProblems({ name: volume, options, allow }: DeclaredVolume, at: string) {
+export function optionProblems(
+  { name: volume, options, allow }: Pick<DeclaredVolume, 'name' | 'options' | 'allow'>,
+  at: string,
+): PlacedProblem[] {
   return firstProblems(Object.entries(options), ([name, value]) => {
     const pointer = `${at}/options${pointerOf([name])}`;
     const never = whyNeverSet(volume, name, value);

@@ -75,6 +75,12 @@ export function describeStep(step: Step): string {
       return `create the volume ${step.volume} (${describeVolumeType(step)}) of ${specsOf(step)}`;
     case 'start-volume':
       return `start ${step.volume}`;
+    case 'stop-volume':
+      return `stop ${step.volume}${step.mustBeUnused ? ' unless it has clients' : ''}`;
+    case 'delete-volume':
+      return `delete the volume ${step.volume}, and keep its files`;
+    case 'purge-brick':
+      return `delete ${step.server}:${step.path} with all its files`;
     case 'set-option':
       return `set ${step.option} of ${step.volume} to ${step.value}`;
     case 'trim-thin-pool':

@@ -1,5 +1,6 @@
 // The goal of a plan. The compiler ensures that the coordinator handles every kind. The goal is part of the plan's hash, so it contains
 // only the request, and no values that change over time.
+
 import { type Static, Type } from 'typebox';
 import { formatBytes } from '../../lib/bytes.ts';
 import { Compile } from '../compile.ts';
@@ -19,6 +20,7 @@ import { throttles } from '../volume/throttles.ts';
 import { SnapshotName } from '../volume/volume-snapshot.ts';
 import { describeVolumeType, volumeCounts } from '../volume/volume-type.ts';
 import { RepairChoices } from './repair.ts';
+import { FormerBrick } from './volume-steps.ts';
 
 /** The name of a brick in Gluster. */
 export const BrickName = Type.Object({ host: HostName, path: AbsolutePath });
@@ -57,6 +59,7 @@ export function slotPathOf(path: string): AbsolutePath {
 }
 
 const OfVolume = { volume: VolumeName, volumeId: VolumeId };
+const Options = Type.Record(Type.String(), Type.String());
 
 export const Goal = Type.Union([
   Type.Object({ kind: Type.Literal('grow'), ...OfVolume }),
@@ -114,7 +117,24 @@ export const Goal = Type.Union([
     ...volumeCounts,
     sizeBytes: Nullable(Type.Integer({ minimum: 1 })),
     subvolumes: Nullable(Type.Integer({ minimum: 1 })),
+    /** The rest of the declaration of a volume that is not declared yet. */
+    requested: Type.Optional(
+      Type.Object({ type: Type.String(), tags: Type.Array(Type.String()), options: Options }),
+    ),
   }),
+  /** Sets options at an operator's request. `cutOff` is the consent for the clients that lose their access. */
+  Type.Object({
+    kind: Type.Literal('change-options'),
+    ...OfVolume,
+    options: Options,
+    cutOff: Type.Array(Type.String()),
+  }),
+  Type.Object({ kind: Type.Literal('start-volume'), ...OfVolume }),
+  Type.Object({ kind: Type.Literal('stop-volume'), ...OfVolume }),
+  /** The bricks keep their files, and only this goal remembers them. */
+  Type.Object({ kind: Type.Literal('delete-volume'), ...OfVolume, bricks: Type.Array(FormerBrick) }),
+  /** Destroys the bricks of a deleted volume. */
+  Type.Object({ kind: Type.Literal('purge-volume'), volume: VolumeName, formerId: VolumeId }),
   /** Applies the declared options of a volume, and starts it for the first time. */
   Type.Object({ kind: Type.Literal('set-options'), ...OfVolume }),
   /** Gives the shares of a volume their sizes and clients. */
@@ -156,6 +176,11 @@ export const goalKinds = [
   'create-snapshot',
   'delete-snapshot',
   'repair',
+  'change-options',
+  'start-volume',
+  'stop-volume',
+  'delete-volume',
+  'purge-volume',
 ] as const satisfies readonly GoalKind[];
 
 /** Returns the existing volumes that a plan for `goal` changes. */
@@ -165,6 +190,10 @@ export function volumesOf(goal: Goal): { readonly volume: VolumeName; readonly v
     case 'replace-brick':
     case 'shrink':
     case 'rebalance':
+    case 'change-options':
+    case 'start-volume':
+    case 'stop-volume':
+    case 'delete-volume':
     case 'set-options':
     case 'set-shares':
     case 'create-snapshot':
@@ -180,6 +209,7 @@ export function volumesOf(goal: Goal): { readonly volume: VolumeName; readonly v
     case 'prepare-disk':
     case 'change-disk':
     case 'create-volume':
+    case 'purge-volume':
       return [];
   }
 }
@@ -214,6 +244,15 @@ export function describeGoal(goal: Goal): string {
         : `enlarge the disk of ${goal.server} for ${goal.mountPoint} to ${formatBytes(goal.sizeBytes)}`;
     case 'create-volume':
       return `create ${goal.volume} (${describeVolumeType(goal)})`;
+    case 'start-volume':
+      return `start ${goal.volume}`;
+    case 'stop-volume':
+      return `stop ${goal.volume}`;
+    case 'delete-volume':
+      return `delete the volume ${goal.volume}`;
+    case 'purge-volume':
+      return `purge the bricks of the deleted volume ${goal.volume}`;
+    case 'change-options':
     case 'set-options':
       return `set options of ${goal.volume}`;
     case 'set-shares':

@@ -30,6 +30,7 @@ import { CreateSession, StartSession } from './session-steps.ts';
 import { SetShare } from './set-share.ts';
 import { CreateSnapshot, DeleteSnapshot } from './snapshot-steps.ts';
 import { upkeepSteps } from './upkeep-steps.ts';
+import { volumeSteps } from './volume-steps.ts';
 
 /** One order of a heal starts the self-heal daemons of at most this many volumes. */
 export const mostDaemonsToStart = 100;
@@ -284,6 +285,7 @@ export const Step = Type.Union([
   ExtendThinPool,
   MarkDirectories,
   ...upkeepSteps,
+  ...volumeSteps,
 ]);
 export type Step = Static<typeof Step>;
 export type StepKind = Step['kind'];

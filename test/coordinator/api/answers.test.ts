@@ -95,6 +95,7 @@ describe('the answer fits its schema', () => {
     ['/v1/iostat/history', 'get /v1/iostat/history 200'],
     ['/v1/heals', 'get /v1/heals 200'],
     ['/v1/repairs', 'get /v1/repairs 200'],
+    ['/v1/deleted-volumes', 'get /v1/deleted-volumes 200'],
     ['/v1/snapshots', 'get /v1/snapshots 200'],
     ['/v1/volumes/vol1/snapshots', 'get /v1/volumes/{name}/snapshots 200'],
     ['/v1/risks', 'get /v1/risks 200'],

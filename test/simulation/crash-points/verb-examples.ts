@@ -9,6 +9,7 @@ import { choreExamples } from './chore-examples.ts';
 import { copyExamples } from './copy-examples.ts';
 import { blankDisk, type CrashWorld, names, self, stranger, volumeIn } from './crash-world.ts';
 import { diskExamples } from './disk-examples.ts';
+import { endingExamples } from './ending-examples.ts';
 import { glusterdExamples } from './glusterd-examples.ts';
 import { logicalVolumeExamples } from './lvm-examples.ts';
 import { sessionExamples } from './session-examples.ts';
@@ -284,6 +285,7 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   'set-share': shareExamples,
   ...sessionExamples,
   ...snapshotExamples,
+  ...endingExamples,
   ...censusExamples,
   ...choreExamples,
   ...upkeepExamples,

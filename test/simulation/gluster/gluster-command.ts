@@ -4,7 +4,7 @@ import { assert } from '../../../shared/lib/assert.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import { type Answer, notRunning, plainText, reply } from './answer.ts';
 import { wake } from './background.ts';
-import { brickStatus } from './brick-status.ts';
+import { brickStatus, clientList } from './brick-status.ts';
 import { addBrick, createVolume, deleteVolume, setOption, startVolume, stopVolume } from './change-volume.ts';
 import type { Daemon } from './daemon.ts';
 import { Disconnected } from './links.ts';
@@ -73,7 +73,9 @@ function obey(world: World, daemon: Daemon, words: readonly string[]): Promise<A
     case 'volume info':
       return volumeInfo(daemon, rest);
     case 'volume status':
-      return brickStatus(world, daemon, rest[0] ?? '');
+      return rest[1] === 'client-list'
+        ? clientList(rest[0] ?? '')
+        : brickStatus(world, daemon, rest[0] ?? '');
     case 'volume create':
       return createVolume(world, daemon, rest);
     case 'volume start':

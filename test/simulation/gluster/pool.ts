@@ -139,7 +139,10 @@ function portsOf(daemon: Daemon): ListeningPort[] {
     process,
     pid,
   });
-  const bricks = [...daemon.brickPids.values()].map(({ pid, port }) => listening(port, 'glusterfsd', pid));
+  const bricks = [...daemon.brickPids.values()].map(({ pid, port }) => ({
+    ...listening(port, 'glusterfsd', pid),
+    connected: [],
+  }));
   const own = daemon.isRunning ? [listening(24_007, 'glusterd', 300 + daemon.incarnation)] : [];
   return [...own, ...bricks].sort((one, other) => one.port - other.port);
 }

@@ -12,6 +12,7 @@ import { cleanComparison } from '../../support/reports/comparisons.ts';
 import { type Answer, plainText } from './answer.ts';
 import { dirtyAttribute, volumeIdAttribute } from './bricks.ts';
 import type { Daemon } from './daemon.ts';
+import { removeData, syncDisk } from './disk.ts';
 import { diskPrograms, type Program } from './disk-programs.ts';
 import { runGluster } from './gluster-command.ts';
 import { glusterdUnit } from './glusterd-unit.ts';
@@ -74,6 +75,7 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
 
 /** Old copies of moved files are not simulated, so the search for them finds the first file. */
 function runUnit(world: World, machine: Machine, args: readonly string[]): Answer {
+  if (args.includes('/run/mortar-purge')) return emptyBrick(machine, args.at(-3) ?? '');
   if (args.includes('/run/mortar-share')) return changeDirectory(world, args);
   const [script = '', , , , brick = ''] = args.slice(args.indexOf('-c') + 1);
   if (script.includes('smartctl')) return plainText('{"smart_status":{"passed":true}}');
@@ -82,6 +84,17 @@ function runUnit(world: World, machine: Machine, args: readonly string[]): Answe
   if (directory === undefined) return failure(`sh: cannot cd to ${brick}`);
   const [file] = directory.data.keys();
   return plainText(file === undefined ? allMoved : `/${file}`);
+}
+
+function emptyBrick(machine: Machine, path: string): Answer {
+  const brick = directoryAt(machine, path)?.node;
+  if (brick === undefined) return failure(`mount: special device ${path} does not exist`);
+  const { disk } = mountOf(machine, path);
+  for (const name of [...brick.data.keys()]) removeData(disk, brick, name);
+  brick.entries.clear();
+  brick.xattrs.clear();
+  syncDisk(disk);
+  return plainText('');
 }
 
 const programs: Readonly<Record<string, Program>> = {

@@ -71,6 +71,7 @@ function isLocal({ step }: Order): boolean {
 const localKinds: ReadonlySet<StepKind> = new Set([
   'make-brick-directory',
   'format-disk',
+  'purge-brick',
   'release-disk',
   'mount-disk',
   'provide-disk',

@@ -1,7 +1,9 @@
 // Law 10: Mortar never reduces redundancy. Its commands only remove bricks from a volume if an order replaces or removes them. In the end,
 // every acknowledged file must be readable, whatever happened.
+
 import { brickSpec } from '../../../coordinator/core/cluster/cluster.ts';
 import type { Order } from '../../../shared/model/plan/order.ts';
+import { lastingVolumes } from '../scenario.ts';
 import type { LawMaker } from './law.ts';
 
 export const keepsRedundancy: LawMaker = ({ truth, scenario }) => {
@@ -35,7 +37,7 @@ export const keepsRedundancy: LawMaker = ({ truth, scenario }) => {
   }
 
   function findLostFile(): string | null {
-    for (const { name } of scenario.volumes) {
+    for (const { name } of lastingVolumes(scenario)) {
       const lost = truth.filesOf(name).find(({ copies, needed }) => copies < needed);
       if (lost !== undefined) {
         return `the file ${lost.file} of ${name} has ${lost.copies} copies, and ${lost.needed} are needed`;

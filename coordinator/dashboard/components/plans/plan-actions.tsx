@@ -1,4 +1,5 @@
 // The actions for a plan, depending on its status. Its risks are right above the approval.
+import { type AccessRole, isDeletion } from '../../../../shared/model/access-roles.ts';
 import type { PlanSummary, PlanView } from '../../../api/views/plan-view.ts';
 import { questions } from '../../client/questions.ts';
 import { linkTo } from '../../client/route.ts';
@@ -28,7 +29,7 @@ export function PlanActions({ plan, obstacle }: PlanActionsProps) {
           ))}
         {status === 'running' && <Action path={`${path}/pause`}>Pause</Action>}
         {status === 'paused' && (
-          <Action path={`${path}/resume`} weight="main">
+          <Action path={`${path}/resume`} needs={roleFor(plan)} weight="main">
             Resume
           </Action>
         )}
@@ -65,10 +66,14 @@ function Approve({ plan, path, obstacle }: ApproveProps & { readonly obstacle: s
     );
   }
   return (
-    <Action path={`${path}/approve`} body={{ hash: plan.hash }} weight="main">
+    <Action path={`${path}/approve`} body={{ hash: plan.hash }} needs={roleFor(plan)} weight="main">
       Approve
     </Action>
   );
+}
+
+function roleFor({ goal }: PlanSummary): AccessRole {
+  return isDeletion(goal) ? 'admin' : 'operator';
 }
 
 function isShown({ id }: PlanSummary): boolean {

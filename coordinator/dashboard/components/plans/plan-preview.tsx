@@ -1,5 +1,7 @@
 // Buttons that preview plans, and the preview. Nothing is stored until a plan is created.
+
 import { useState } from 'preact/hooks';
+import { isDeletion } from '../../../../shared/model/access-roles.ts';
 import { furtherReasons } from '../../../../shared/model/volume/volume-words.ts';
 import type { PreviewView } from '../../../api/views/plan-view.ts';
 import { useMay } from '../../client/caller.ts';
@@ -8,6 +10,7 @@ import type { PlanChoice } from '../../client/repairs.ts';
 import { linkTo } from '../../client/route.ts';
 import { Reasons, Sentence, StepList } from '../elements/text.tsx';
 import { Action } from '../forms/action.tsx';
+import { TextField } from '../forms/field.tsx';
 import { BalanceTable } from './balance-table.tsx';
 import { Candidates } from './candidates.tsx';
 import { ChoiceForm } from './choice-form.tsx';
@@ -68,6 +71,8 @@ function PreviewCard({ choice, first, onClose }: CardProps) {
   const [{ wanted, preview }, setLatest] = useState({ wanted: choice.wanted, preview: first });
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const [isOutdated, setOutdated] = useState(false);
+  const [typed, setTyped] = useState('');
+  const needsName = isDeletion(wanted.goal);
 
   async function choose(chosen: Record<string, unknown>): Promise<void> {
     const body = { ...choice.wanted, ...chosen };
@@ -106,11 +111,14 @@ function PreviewCard({ choice, first, onClose }: CardProps) {
       {/* If something else blocks the change, the slots do not matter. */}
       {decision.kind !== 'blocked' && <Candidates candidates={plan?.candidates ?? decision.candidates} />}
       <Risks of={plan?.risks} />
+      {plan !== null && needsName && (
+        <TextField label={`Type ${decision.volume} to confirm`} value={typed} onInput={setTyped} />
+      )}
       <p class="actions">
         {plan !== null && (
           <Action<PreviewView>
             path={path}
-            body={{ ...wanted, propose: true }}
+            body={{ ...wanted, propose: true, ...(needsName && { confirm: typed.trim() }) }}
             weight="main"
             onDone={({ proposed }) => location.assign(linkTo('plans', proposed?.id ?? null))}
           >

@@ -26,8 +26,8 @@ export function IfVolumesKnown({ children }: { children: ComponentChildren }) {
 export function NoVolumes() {
   return (
     <IfVolumesKnown>
-      No volumes. To create one, declare it in <code>cluster.toml</code> and{' '}
-      <a href={linkTo('configuration')}>apply the file</a>.
+      No volumes. Create one under <a href={linkTo('volumes')}>Volumes</a>, or declare it in{' '}
+      <code>cluster.toml</code> and <a href={linkTo('configuration')}>apply the file</a>.
     </IfVolumesKnown>
   );
 }

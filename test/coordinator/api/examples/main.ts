@@ -1,5 +1,6 @@
 // Writes coordinator/api/examples.json: one request of each operation to a real API over a small cluster, and what it answered.
 // Usage: node test/coordinator/api/examples/main.ts
+
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -16,6 +17,7 @@ import {
   onServer,
 } from '../../../support/clusters/cluster-builder.ts';
 import { historyOf } from '../../../support/clusters/history-of.ts';
+import { withDeleted } from '../../../support/plans/deleted-volume.ts';
 import { loaded } from '../../../support/reports/loaded-state.ts';
 import { meshViews } from '../../../support/reports/mesh-views.ts';
 import { sampleMount } from '../../../support/reports/sample-mount.ts';
@@ -53,7 +55,9 @@ const state = buildState(
 );
 
 const directory = await mkdtemp(join(tmpdir(), 'mortar-examples-'));
-const { api, store, settle, notifying } = await serveState(loaded(state), { directory });
+const { api, store, settle, notifying } = await serveState(withDeleted(loaded(state), 'drafts'), {
+  directory,
+});
 const key = `${volumeIdOf('films')} gluster1:/bricks/b1/films` as SubvolumeKey;
 for (const { at, usedBytes, sizeBytes } of days) {
   store.saveHistory({
@@ -140,6 +144,9 @@ const { items: plans } = await ask('listPlans', 'GET /v1/plans?open=true');
 const { id, hash } = plans[0];
 await ask('getPlan', `GET /v1/plans/${id}`);
 await ask('planVolume', 'POST /v1/volumes/films/plans', { goal: 'grow' });
+await ask('planNewVolume', 'POST /v1/volumes', { name: 'home', type: 'replica 3', size: '10GiB' });
+await ask('listDeletedVolumes', 'GET /v1/deleted-volumes');
+await ask('planPurge', 'POST /v1/deleted-volumes/drafts/plans', { goal: 'purge-volume' });
 await ask('planServer', 'POST /v1/servers/gluster3/plans', { goal: 'retire' });
 await ask('listRepairs', 'GET /v1/repairs');
 await ask('planRepair', 'POST /v1/findings/reserve-off/plans', { subject: 'films' });

@@ -1,10 +1,12 @@
 // What the schedule creates and deletes, what holds it back, and how it goes on after a failure.
+
 import { expect, test, vi } from 'vitest';
 import type { Reconciliation } from '../../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { createPacer } from '../../../../coordinator/loop/pace-agents.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
+import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { OutcomeKind } from '../../../../shared/model/plan/order.ts';
 import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
 import type { VolumeSnapshot } from '../../../../shared/model/volume/volume-snapshot.ts';
@@ -12,6 +14,7 @@ import { encodeMessage } from '../../../../shared/protocol/messages.ts';
 import { subjects } from '../../../../shared/protocol/subjects.ts';
 import { createMemoryBus } from '../../../support/bus/memory-bus.ts';
 import { morning } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
 import { unreadablePool } from '../../../support/clusters/thin-pools.ts';
 import {
   snapshotFrom as from,
@@ -84,6 +87,12 @@ test.each<[string, SnapshotSpec]>([
   expect(first).toMatchObject({ sent: [], overdue: expect.stringContaining(words) });
   // Other chores of the server come first.
   expect(activate([from(2), from(1)], { ...after(first, 'done', 1000), ...spec }).sent).toEqual([]);
+});
+
+test('a volume that is declared as stopped is not overdue', () => {
+  const volumes = [{ name: 'vol1' as VolumeName, type: 'replica 3', tags: [], options: {}, stopped: true }];
+  const declaration = { cluster: { ...declare({ gluster1: '10.0.0.1' }), volumes }, changedAt: 0 };
+  expect(activate([], { volume: { status: 'stopped' }, rest: { declaration } }).overdue).toBeUndefined();
 });
 
 test('an expired one is deleted while the pool is short of space', () => {

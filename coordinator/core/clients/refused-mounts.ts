@@ -4,10 +4,10 @@ import { type PlacedProblem, pointerOf } from '../../../shared/lib/json-pointer.
 import type { DeclaredCluster, Machine } from '../../../shared/model/declared/declared-cluster.ts';
 import { storageAddressOf } from '../../../shared/model/declared/storage-network.ts';
 import { seen } from '../../../shared/model/report/section.ts';
-import { allowOption } from '../clients/allow-list.ts';
-import { accessOf, type KnownNames, knownNames, mayMount, rejectOption } from '../clients/volume-access.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { asDeclared } from '../cluster/declared-options.ts';
+import { allowOption } from './allow-list.ts';
+import { accessOf, type KnownNames, knownNames, mayMount, rejectOption } from './volume-access.ts';
 
 /** The mounts that `declared` itself shuts out, each with the position of the list. */
 export function refusedMounts(declared: DeclaredCluster, cluster: Cluster): PlacedProblem[] {

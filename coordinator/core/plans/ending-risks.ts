@@ -1,0 +1,36 @@
+// The risks of stopping a volume, and of purging the bricks of a deleted one.
+import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
+import { areClientsKnown } from '../clients/lost-clients.ts';
+import { usersOf } from '../clients/volume-users.ts';
+import { type Cluster, volumeById } from '../cluster/cluster.ts';
+import { sharesIn } from '../cluster/share-use.ts';
+import type { State } from '../cluster/state.ts';
+import { listNames } from '../cluster/wording.ts';
+
+export function endingRisks(steps: readonly Step[], cluster: Cluster, { shares }: State): Risk[] {
+  return steps.flatMap((step) => {
+    if (step.kind === 'purge-brick')
+      return riskOf('files-deleted', `all files of the deleted volume ${step.volume} are lost for good`);
+    const volume =
+      step.kind === 'stop-volume' && !step.mustBeUnused ? volumeById(cluster, step.volumeId) : undefined;
+    if (volume?.volume.status !== 'started') return [];
+    const { name } = volume.volume;
+    const users = [
+      ...usersOf(cluster, volume),
+      ...sharesIn(shares, name).map((share) => ({ name: `the share ${share.name}` })),
+    ];
+    return [
+      ...riskOf(
+        'clients-cut-off',
+        users.length === 0
+          ? null
+          : `${name} is in use by ${listNames(users)}: reads and writes fail until it is started again`,
+      ),
+      ...riskOf(
+        'clients-unknown',
+        areClientsKnown(volume) ? null : `no brick of ${name} reports all its clients: any client is cut off`,
+      ),
+    ];
+  });
+}

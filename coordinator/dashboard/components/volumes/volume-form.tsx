@@ -1,0 +1,60 @@
+// The form for a new volume, behind its button.
+import { useState } from 'preact/hooks';
+import { readList } from '../../../../shared/lib/read-value.ts';
+import { useMay } from '../../client/caller.ts';
+import { TextField } from '../forms/field.tsx';
+import { PlanPreview } from '../plans/plan-preview.tsx';
+
+export function VolumeForm() {
+  const [isOpen, setOpen] = useState(false);
+  const [name, setName] = useState('');
+  const [type, setType] = useState('replica 3');
+  const [size, setSize] = useState('');
+  const [tags, setTags] = useState('');
+  if (!useMay('operator')) return null;
+  if (!isOpen)
+    return (
+      <p class="actions">
+        <button type="button" onClick={() => setOpen(true)}>
+          Create volume
+        </button>
+      </p>
+    );
+  const wanted = { name: name.trim(), type, size: size.trim() || undefined, tags: readList(tags) };
+  return (
+    <>
+      <form class="entries" onSubmit={(event) => event.preventDefault()}>
+        <h2>Create volume</h2>
+        <TextField label="Name" hint="Letters, digits, “_” and “-”" value={name} onInput={setName} />
+        <TextField
+          label="Type"
+          hint="Such as “replica 3 arbiter 1” or “disperse 6 redundancy 2”"
+          value={type}
+          onInput={setType}
+        />
+        <TextField
+          label="Size"
+          hint="The minimum space. If empty, the largest disks are used"
+          placeholder="10 TiB"
+          value={size}
+          onInput={setSize}
+        />
+        <TextField
+          label="Tags"
+          hint="Only slots with one of these tags. If empty, any slot"
+          value={tags}
+          onInput={setTags}
+        />
+      </form>
+      <div class="actions">
+        <PlanPreview
+          key={JSON.stringify(wanted)}
+          choices={[{ label: 'Preview volume', path: '/v1/volumes', wanted }]}
+        />
+        <button type="button" onClick={() => setOpen(false)}>
+          Cancel
+        </button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,87 @@
+// The mount command, clients and options of a volume, and the plans that start, stop and delete it.
+import { useState } from 'preact/hooks';
+import type { VolumeView } from '../../../api/views/volume-view.ts';
+import { useMay } from '../../client/caller.ts';
+import { planFor } from '../../client/repairs.ts';
+import { Section } from '../elements/headings.tsx';
+import { Table } from '../elements/table.tsx';
+import { TextField } from '../forms/field.tsx';
+import { PlanPreview } from '../plans/plan-preview.tsx';
+
+interface Props {
+  readonly volume: VolumeView;
+}
+
+export function VolumeClients({ volume: { mountCommand, clients = [], areClientsKnown } }: Props) {
+  return (
+    <Section title="Mount and clients">
+      <pre>{mountCommand}</pre>
+      {clients.length > 0 && (
+        <Table
+          caption="Clients of the volume"
+          items={clients}
+          keyOf={({ name }) => name}
+          columns={[
+            { title: 'Client', cell: ({ name }) => name },
+            {
+              title: 'Mounts',
+              cell: ({ mounts }) => <span class="long">{mounts.join(', ') || 'unknown'}</span>,
+            },
+          ]}
+        />
+      )}
+      {areClientsKnown ? (
+        clients.length === 0 && <p>No clients.</p>
+      ) : (
+        <p>No brick reports all its clients.</p>
+      )}
+    </Section>
+  );
+}
+
+export function VolumeOptions({ volume: { name, options } }: Props) {
+  const [option, setOption] = useState('');
+  const [value, setValue] = useState('');
+  const isOperator = useMay('operator');
+  const change = planFor(name, 'Preview change', {
+    goal: 'change-options',
+    options: { [option.trim()]: value.trim() },
+  });
+  return (
+    <Section title="Options">
+      <Table
+        caption="Options that are set"
+        items={Object.keys(options).sort()}
+        keyOf={(key) => key}
+        columns={[
+          { title: 'Option', cell: (key) => <span class="long">{key}</span> },
+          { title: 'Value', cell: (key) => <span class="long">{options[key]}</span> },
+        ]}
+      />
+      {isOperator && (
+        <form class="entries" onSubmit={(event) => event.preventDefault()}>
+          <TextField label="Option" placeholder="performance.cache-size" value={option} onInput={setOption} />
+          <TextField label="Value" placeholder="512MB" value={value} onInput={setValue} />
+        </form>
+      )}
+      <PlanPreview key={`${option}=${value}`} choices={[change]} />
+    </Section>
+  );
+}
+
+export function VolumeStatus({ volume: { name, status } }: Props) {
+  const isAdmin = useMay('admin');
+  if (!useMay('operator')) return null;
+  const verb = status === 'started' ? 'stop' : 'start';
+  return (
+    <Section title={verb === 'stop' ? 'Stop or delete' : 'Start or delete'}>
+      <PlanPreview
+        choices={[
+          planFor(name, `Preview ${verb}`, { goal: `${verb}-volume` }),
+          ...(isAdmin ? [planFor(name, 'Preview deletion', { goal: 'delete-volume' })] : []),
+        ]}
+      />
+      <small>Only an admin can delete a volume. Its files stay until they are purged.</small>
+    </Section>
+  );
+}
