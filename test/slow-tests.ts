@@ -175,6 +175,7 @@ export const slowTests = {
     ['browser/settings', 40, 'shard'],
     ['browser/snapshots', 20, 'shard'],
     ['browser/take-pictures', 60, 'shard'],
+    ['browser/performance', 15, 'shard'],
     ['browser/usage', 15, 'shard'],
     ['browser/use', 50, 'shard'],
   ],

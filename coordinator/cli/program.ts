@@ -19,6 +19,7 @@ import { addForecastCommand } from './commands/forecast.ts';
 import { addFreezeCommands } from './commands/freeze.ts';
 import { addHealsCommand } from './commands/heals.ts';
 import { addHealthCommand } from './commands/health.ts';
+import { addIostatCommand } from './commands/iostat.ts';
 import { addJoinTokenCommands } from './commands/join-token.ts';
 import { addEventsCommand, addJournalCommand } from './commands/journal.ts';
 import { addMaintenanceCommand } from './commands/maintenance.ts';
@@ -98,6 +99,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
     addDfCommand,
     addUsageCommand,
     addTopCommand,
+    addIostatCommand,
     addForecastCommand,
     addHealsCommand,
     addRisksCommand,
