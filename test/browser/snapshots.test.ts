@@ -17,7 +17,7 @@ test.skipIf(missingForBrowser() !== null)(
     await page.getByRole('link', { name: 'schedule: every 1h, keeping 2' }).waitFor();
     await page.getByText('last-week', { exact: true }).click();
     await page.getByText('gluster1:/snaps/last-week/vol1').waitFor();
-    await page.getByRole('button', { name: 'Preview deletion' }).click();
+    await page.locator('.snapshot').getByRole('button', { name: 'Preview deletion' }).click();
     expect(await page.getByRole('note', { name: 'Risks' }).textContent()).toContain(
       'last-week will be deleted',
     );

@@ -18,7 +18,7 @@ beforeAll(async () => {
 afterAll(() => served.api.close());
 
 test.each([
-  ['a command', 'mortar vol', ['volumes']],
+  ['a command', 'mortar vol', ['volumes', 'volume']],
   ['a subcommand', 'mortar plan p', ['pause']],
   ['an option', 'mortar plan approve --h', ['--hash', '--help']],
   ['an option after a name', 'mortar volumes films --j', ['--json']],
