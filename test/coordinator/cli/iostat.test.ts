@@ -103,15 +103,16 @@ test('bad input is refused', async () => {
     expect((await api.inject(`/v1/iostat${query}`)).statusCode, query).toBe(status);
 });
 
-test('a sample changes no key of a cache, and is forgotten with its server', () => {
+test('a sample stays out of the report and the stored beat, and is forgotten with its server', () => {
   const live = emptyLiveState();
   live.takeReport(report, morning);
   live.takeBeat(beatOf(report), morning);
   const [before] = viewCluster(live.view(), morning).servers;
   live.takeBeat(beat, morning);
   const [after] = viewCluster(live.view(), morning).servers;
-  for (const part of ['bricks', 'filesystems', 'gluster'] as const)
-    expect(after?.[part]).toBe(before?.[part]);
+  for (const part of ['bricks', 'filesystems'] as const)
+    expect(after?.state.beat?.[part]).toBe(before?.state.beat?.[part]);
+  expect(after?.state.report).toBe(before?.state.report);
   expect(after?.state.beat).not.toHaveProperty('load');
   expect(live.view().loads?.size).toBe(1);
   live.forget(report.server, morning);
