@@ -40,10 +40,18 @@ export interface Client {
   within(limitMs: number): Client;
 }
 
+export interface SingleClient extends Client {
+  /** Whether the coordinator can make changes. Rejects if none answers. */
+  isReady(signal: AbortSignal): Promise<boolean>;
+  within(limitMs: number): SingleClient;
+}
+
 /** Token and fingerprint are missing on the coordinator's own host. */
 export interface Credentials extends Pick<Request, 'token' | 'fingerprint' | 'isStrict'> {
   /** Called with a warning if there is no certificate to compare with the fingerprint. Without it, that is an error. */
   readonly warn?: ((sentence: string) => void) | undefined;
+  /** Called with a warning for each answer that is not from the leader of a group. */
+  readonly warnOfNoLeader?: (sentence: string) => void;
   /** What to say if there is no coordinator at the address, instead of how the connection failed. */
   readonly absence?: string | undefined;
   /** Returns what the user has typed for a field of a request, such as `--reason`. Null if errors should name the field. */
@@ -51,7 +59,7 @@ export interface Credentials extends Pick<Request, 'token' | 'fingerprint' | 'is
 }
 
 /** Returns a client of the coordinator at `address`. Throws MortarError('bad-input') for an invalid address. */
-export function createClient(address: string, settings: Credentials = {}, limitMs?: number): Client {
+export function createClient(address: string, settings: Credentials = {}, limitMs?: number): SingleClient {
   const { token, fingerprint, warn, isStrict = false, absence, optionOf = () => null } = settings;
   const endsAt = limitMs === undefined ? null : Date.now() + limitMs;
   const url = readAddress(address);
@@ -67,12 +75,12 @@ export function createClient(address: string, settings: Credentials = {}, limitM
   /** The coordinator may be below a path of a proxy. */
   const prefix = url.protocol === 'unix:' ? '' : url.pathname.replace(/\/+$/, '');
 
-  async function ask(method: string, path: string, body?: unknown): Promise<Answered> {
+  async function ask(method: string, path: string, body?: unknown, signal?: AbortSignal): Promise<Answered> {
     const timeoutMs = endsAt === null ? usualTimeoutMs : Math.max(0, endsAt - Date.now());
-    const wanted = { method, path: prefix + path, body, ...credentials, timeoutMs };
+    const wanted = { method, path: prefix + path, body, ...credentials, timeoutMs, signal };
     return await exchange(url, wanted).catch(async (error) => {
-      if (error instanceof MortarError) throw error;
-      const why = absence ?? (await whyUnreachable(url, base, error, limitMs ?? timeoutMs));
+      if (error instanceof MortarError || signal?.aborted) throw error;
+      const why = absence ?? (await whyUnreachable(url, base, error, limitMs ?? timeoutMs, method !== 'GET'));
       throw new MortarError('command-failed', why, { cause: error });
     });
   }
@@ -105,6 +113,10 @@ export function createClient(address: string, settings: Credentials = {}, limitM
       throw error;
     });
     if (!isKnown) throw foreign(base, answered);
+    if (answered.follower !== undefined)
+      settings.warnOfNoLeader?.(
+        `no leader answers; this is what ${answered.follower} knows, which may be out of date`,
+      );
     return value as T;
   }
 
@@ -124,6 +136,12 @@ export function createClient(address: string, settings: Credentials = {}, limitM
       return items;
     },
     send: request,
+    async isReady(signal) {
+      const answered = await ask('GET', '/readyz', undefined, signal);
+      const { status, code } = (parse(base, answered) ?? {}) as Record<string, unknown>;
+      if (status !== 'ready' && status !== 'not-ready' && !isErrorCode(code)) throw foreign(base, answered);
+      return status === 'ready';
+    },
     within: (ms) => createClient(address, settings, ms),
     async listen(hear, signal) {
       const wanted = { method: 'GET', path: `${prefix}/v1/events`, ...credentials };

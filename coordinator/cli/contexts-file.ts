@@ -17,7 +17,7 @@ const ContextsFile = Strict({
   contexts: Type.Record(
     Type.String(),
     Strict({
-      url: Type.String(),
+      url: Type.Union([Type.String(), Type.Array(Type.String(), { minItems: 1, maxItems: 9 })]),
       fingerprint: Type.Optional(Type.String({ pattern: '^[0-9a-f]{64}$', 'x-kind': 'fingerprint' })),
       token: Type.Optional(Type.String()),
     }),
@@ -33,7 +33,7 @@ export function readContextsFile(path: string): Promise<Static<typeof ContextsFi
 function findProblems({ contexts }: Static<typeof ContextsFile>): ConfigProblem[] {
   return Object.entries(contexts).flatMap(([name, { url }]) => {
     try {
-      readAddress(url);
+      for (const address of [url].flat()) readAddress(address);
       return [];
     } catch (error) {
       return [{ pointer: pointerOf(['contexts', name, 'url']), sentence: describeError(error) }];

@@ -13,7 +13,8 @@ const ownSocket = 'unix:/run/mortar-coordinator/api.sock';
 const ownPort = 'http://127.0.0.1:7480';
 
 export interface Coordinator {
-  readonly url: string;
+  /** A context may list the coordinators of a group. */
+  readonly url: string | readonly string[];
   readonly fingerprint?: string | undefined;
   readonly token?: string | undefined;
 }

@@ -20,12 +20,16 @@ export interface Request {
 
 export interface Exchange extends Request {
   readonly timeoutMs: number;
+  /** Ends it earlier. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface Answered {
   readonly status: number;
   /** The program that answered, if it says so. */
   readonly server: string | undefined;
+  /** The follower that has answered from its own state, because no leader did. */
+  readonly follower: string | undefined;
   readonly text: string;
 }
 
@@ -33,10 +37,16 @@ export interface Answered {
  * Returns the response of the coordinator at `url` (`http://HOST:PORT`, `https://…` or `unix:/PATH`). Rejects with the error of the
  * connection, with an AbortError or TimeoutError after `timeoutMs`, and as `connectSecurely` does.
  */
-export async function exchange(url: URL, { timeoutMs, ...request }: Exchange): Promise<Answered> {
-  const response = await openExchange(url, request, AbortSignal.timeout(timeoutMs));
+export async function exchange(url: URL, { timeoutMs, signal, ...request }: Exchange): Promise<Answered> {
+  const late = AbortSignal.timeout(timeoutMs);
+  const response = await openExchange(
+    url,
+    request,
+    signal === undefined ? late : AbortSignal.any([late, signal]),
+  );
   const { statusCode: status = 0, headers } = response;
-  return { status, server: headers.server?.toString(), text: await text(response) };
+  const follower = headers['x-mortar-no-leader']?.toString();
+  return { status, server: headers.server?.toString(), follower, text: await text(response) };
 }
 
 /** Resolves when the response begins. `signal` can still end it after that. */

@@ -2,9 +2,10 @@
 import type { Command } from 'commander';
 import { didYouMean } from '../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
-import { type Client, createClient, type Query } from './client.ts';
+import { type Client, type Credentials, createClient, type Query } from './client.ts';
 import { findCoordinator } from './coordinator-address.ts';
 import { fold } from './fold.ts';
+import { createGroupClient } from './group-client.ts';
 import { type Choice, chooseFields, chooseItems, unseenNames } from './list/choose.ts';
 import { adviseWide, type List, type NamedThing, renderList, writeCsv, writeNames } from './list/list.ts';
 import { describeNoVolumes } from './no-volumes.ts';
@@ -64,12 +65,13 @@ export function refuseListOptions(options: ApiOptions): void {
   if (misplaced.length > 0) throw new MortarError('bad-input', `${misplaced[0]} is only for lists`);
 }
 
-const warned = new WeakSet<Command>();
+const warned = new WeakMap<Command, Set<string>>();
 
 /** A watched command has a new client for each look. */
 function warnOnce(command: Command, terminal: Terminal, sentence: string): void {
-  if (!warned.has(command)) warn(terminal, sentence);
-  warned.add(command);
+  const said = warned.get(command) ?? new Set<string>();
+  if (!said.has(sentence)) warn(terminal, sentence);
+  warned.set(command, said.add(sentence));
 }
 
 /** Returns the context of a called command. `isEndless` is for commands that write several values. */
@@ -106,12 +108,14 @@ export async function openRun(
   const sheet = isWide ? { ...terminal, width: null } : terminal;
   // Programs may ask for what does not exist yet.
   const isStrict = output !== 'json';
-  const client = createClient(url, {
+  const settings: Credentials = {
     ...credentials,
     warn: isFingerprintShared === true ? (sentence) => warnOnce(command, terminal, sentence) : undefined,
+    warnOfNoLeader: (sentence) => warnOnce(command, terminal, sentence),
     isStrict,
     optionOf: (field) => optionOf(command, field),
-  });
+  };
+  const client = typeof url === 'string' ? createClient(url, settings) : createGroupClient(url, settings);
   const run: Run = {
     command,
     client,

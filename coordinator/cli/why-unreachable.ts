@@ -11,9 +11,13 @@ export async function whyUnreachable(
   shown: string,
   error: unknown,
   timeoutMs: number,
+  isChange = false,
 ): Promise<string> {
+  const doubt = isChange
+    ? '\nthe change may or may not have been made; before you repeat it, check: mortar journal'
+    : '';
   if (error instanceof Error && ['AbortError', 'TimeoutError'].includes(error.name)) {
-    return `no response from the coordinator at ${shown} within ${timeoutMs / 1000}s; see: systemctl status mortar-coordinator`;
+    return `no response from the coordinator at ${shown} within ${timeoutMs / 1000}s; see: systemctl status mortar-coordinator${doubt}`;
   }
   const code = systemCodeOf(error);
   if (code === 'EACCES') {
@@ -26,6 +30,8 @@ export async function whyUnreachable(
   // A TLS port closes a connection with plain HTTP without a word.
   if (url.protocol === 'http:' && code !== 'ECONNREFUSED' && (await usesTls(url)))
     return `${shown} uses TLS; write ${shown.replace(/^http/i, 'https')}`;
+  if (isChange && code === 'ECONNRESET')
+    return `the coordinator at ${shown} has closed the connection${doubt}`;
   const isLocal = isOnThisMachine(url);
   const elsewhere = isLocal
     ? '. To use a coordinator on another host, create a token there (mortar token create NAME), and run the printed export lines here'

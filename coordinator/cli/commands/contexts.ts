@@ -1,5 +1,5 @@
 // `mortar contexts`: lists the clusters in the user's configuration.
-import { readContexts, useContext } from '../coordinator-address.ts';
+import { type Coordinator, readContexts, useContext } from '../coordinator-address.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 
@@ -20,7 +20,11 @@ export function addContextsCommand(program: MortarCommand): void {
     .action(async (_, command: MortarCommand) => {
       const [run, known] = await Promise.all([command.openRun(), readContexts()]);
       const { path, current, contexts } = known;
-      const items = [...contexts].map(([name, { url }]) => ({ name, url, isCurrent: name === current }));
+      const items = [...contexts].map(([name, { url }]) => ({
+        name,
+        url: listed(url),
+        isCurrent: name === current,
+      }));
       await run.showList(
         { items },
         { ...contextList, empty: `No contexts in ${path}. For an example: mortar contexts --help\n` },
@@ -33,9 +37,13 @@ export function addContextsCommand(program: MortarCommand): void {
     .action(async (name: string) => {
       const stronger = ['MORTAR_URL', 'MORTAR_CONTEXT'].find((variable) => process.env[variable]);
       const { url } = await useContext(name);
-      program.terminal.write(`The current context is ${name} (${url}).\n`);
+      program.terminal.write(`The current context is ${name} (${listed(url)}).\n`);
       if (stronger !== undefined) program.terminal.complain(`${stronger} is set and takes precedence.\n`);
     });
+}
+
+function listed(url: Coordinator['url']): string {
+  return [url].flat().join(', ');
 }
 
 const contextList: List<Context> = {
@@ -55,5 +63,7 @@ The configuration is ~/.config/mortar/config.toml. Only you may read it (chmod 6
   url = "https://10.0.0.10:7480"
   fingerprint = "5f1c…"
   token = "…"
+
+With standby coordinators, list all: url = ["10.0.0.10", "10.0.0.11", "10.0.0.12"]
 
 To use another cluster than "context": --context NAME or MORTAR_CONTEXT. --url and MORTAR_URL take precedence over the configuration.`;

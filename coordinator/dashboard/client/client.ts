@@ -6,6 +6,10 @@ const tokenKey = 'mortar-token';
 const patienceMs = 15_000;
 
 const silence = { status: 0, detail: 'No response from the coordinator.' };
+const doubt = {
+  status: 0,
+  detail: `${silence.detail} A change may have been made: check before you repeat it.`,
+};
 
 /** An error response. `status` is 0 if there was no response. */
 export class Refusal extends Error {
@@ -64,7 +68,7 @@ export async function send(path: string, { headers, ...request }: RequestInit): 
   try {
     response = await fetch(path, { ...request, headers: { ...headers, ...authorization } });
   } catch {
-    throw new Refusal(silence);
+    throw new Refusal(request.method === undefined ? silence : doubt);
   }
   if (response.ok) return response;
   throw new Refusal(await problemIn(response));
