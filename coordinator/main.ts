@@ -113,6 +113,7 @@ await runDaemon({
       exposeProcess: meters.expose,
       ownCertificate: async () => certificate,
       onCertificate: coordinator.setCertificate,
+      group: member && leadership ? { host: door.host ?? '::', member, leadership } : undefined,
     });
     await firstConclusion.promise;
     systemd.notifyStatus(`answers on ${apiUrl}`);

@@ -19,6 +19,7 @@ import { addressOf, type Recognise } from './callers.ts';
 import { addDashboardRoutes, type DashboardFile } from './dashboard-files.ts';
 import { completeDocument, documentHead } from './document.ts';
 import { answerClientError, requestPath, sendError, sendProblem } from './errors.ts';
+import { type Forwarding, forwardRequests } from './group/forward-requests.ts';
 import { guardAccess } from './guard-access.ts';
 import { limitRequests, limitWarnings, type RequestLimits } from './limit-requests.ts';
 import { cacheResponses } from './response-cache.ts';
@@ -125,16 +126,21 @@ export interface ApiOptions {
   readonly hostNames?: readonly string[];
   /** The files of the dashboard. Without them, `/` returns 404. */
   readonly dashboard?: readonly DashboardFile[];
+  /** In a group: how requests reach the leader. */
+  readonly forwarding?: Forwarding;
+  /** Makes it the port between coordinators: clients need a certificate of `ca`, and may name the address of their caller. */
+  readonly peers?: { readonly ca: string; readonly serve: (api: Api) => void };
 }
 
 /** Returns the API for `coordination`, ready to `inject` or to `listen`. */
 export function buildApi({ hostNames = [hostname()], ...options }: ApiOptions): Api {
-  const { coordination, log, access, recognise } = options;
+  const { coordination, log, access, recognise, forwarding, peers } = options;
   const warnOfUnreadable = limitWarnings(log, access.now);
   const httpOptions = {
     // Much larger than a policy. Routes with larger bodies set their own limit.
     bodyLimit: 64 * 1024,
     ...timeLimits,
+    trustProxy: peers !== undefined,
     // A server name can have 253 characters. The default of 100 would cause a 404 for longer ones.
     routerOptions: { maxParamLength: 300 },
     clientErrorHandler: (error, socket) => answerClientError(warnOfUnreadable, error, socket),
@@ -144,11 +150,12 @@ export function buildApi({ hostNames = [hostname()], ...options }: ApiOptions): 
     },
   } satisfies FastifyServerOptions;
   const { certificatePem: cert, keyPem: key } = options.certificate ?? {};
+  const tls = { cert, key, ...(peers && { ca: peers.ca, requestCert: true, rejectUnauthorized: true }) };
   // Both kinds of servers behave the same for request handlers, so they share a type.
   const all =
     cert === undefined
       ? { ...httpOptions, http: timeLimits }
-      : { ...httpOptions, https: { ...timeLimits, handshakeTimeout: timeLimits.headersTimeout, cert, key } };
+      : { ...httpOptions, https: { ...timeLimits, handshakeTimeout: timeLimits.headersTimeout, ...tls } };
   const api: Api = fastify(all as typeof httpOptions).withTypeProvider<TypeBoxTypeProvider>();
 
   // Compiled at the first request: most operations are never called on both the socket and the port.
@@ -163,10 +170,12 @@ export function buildApi({ hostNames = [hostname()], ...options }: ApiOptions): 
   keepPortFree(api.server, mostConnections);
 
   addSecurityHeaders(api);
-  refuseForeignPages(api, log, function* ownNames() {
+  function* ownNames(): Generator<string> {
     yield* hostNames;
     yield* coordination.snapshot().state.servers.keys();
-  });
+  }
+  if (peers === undefined) refuseForeignPages(api, log, ownNames);
+  else peers.serve(api);
   // The body is optional if all its fields are. PUT is excluded: without a body it would reset everything to its default.
   api.addHook('preValidation', (request, _reply, done) => {
     const takesBody = request.method !== 'PUT' && request.routeOptions.schema?.body !== undefined;
@@ -186,6 +195,7 @@ export function buildApi({ hostNames = [hostname()], ...options }: ApiOptions): 
     transformObject: (made) => completeDocument('openapiObject' in made ? made.openapiObject : {}),
   });
   guardAccess(api, { ...access, recognise, log });
+  if (forwarding !== undefined) forwardRequests(api, forwarding);
   limitRequests(api, access.now, options.limits);
   takeTurns(api);
   cacheResponses(api, coordination);

@@ -4,6 +4,12 @@ import type { AccessRole } from '../../shared/model/access-roles.ts';
 import type { StoredToken, Tokens } from '../store/tokens.ts';
 import { findToken } from './bearer-tokens.ts';
 
+/** The URL for holders of a token, and the fingerprint of its certificate, which is null without TLS. */
+export interface ApiPort {
+  readonly url: string;
+  readonly fingerprint: string | null;
+}
+
 export interface Caller {
   /** The name for the journal and the audit log. */
   readonly name: string;
@@ -12,6 +18,8 @@ export interface Caller {
   readonly address: string | null;
   /** Whether the caller has no token and was admitted because anonymous reading is enabled. */
   readonly isAnonymous?: true;
+  /** The port of the follower that has forwarded the request. */
+  readonly port?: ApiPort;
 }
 
 /** Returns the caller of a request, or a sentence that says why the caller is unknown. */

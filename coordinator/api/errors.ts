@@ -38,6 +38,7 @@ export const problemTable = {
   'privileged-unavailable': { status: 503, title: 'Privileged process unavailable' },
   'rate-limited': { status: 429, title: 'Too many requests' },
   'no-leader': { status: 503, title: 'No leader' },
+  'result-unknown': { status: 504, title: 'Result unknown' },
   'store-unavailable': { status: 503, title: 'Store unavailable' },
   'too-large': { status: 413, title: 'Request too large' },
   unauthenticated: { status: 401, title: 'Authentication required' },

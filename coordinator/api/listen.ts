@@ -14,7 +14,11 @@ const reasons: Record<string, string> = {
 };
 
 /** Resolves when `api` listens on `host` and `port`. Throws MortarError('conflict') if the port cannot be opened. */
-export async function listen(api: Api, { host, port }: { host: string; port: number }): Promise<void> {
+export async function listen(
+  api: Api,
+  { host, port }: { host: string; port: number },
+  advice = 'change host or port under [http] in coordinator.toml',
+): Promise<void> {
   try {
     await api.listen({ host, port });
   } catch (error) {
@@ -22,7 +26,7 @@ export async function listen(api: Api, { host, port }: { host: string; port: num
     if (reason === undefined) throw error;
     throw new MortarError(
       'conflict',
-      `the API cannot listen on ${hostInUrl(host)}:${port}: ${reason}; change host or port under [http] in coordinator.toml`,
+      `the API cannot listen on ${hostInUrl(host)}:${port}: ${reason}; ${advice}`,
       { cause: error },
     );
   }

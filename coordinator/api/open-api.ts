@@ -8,6 +8,7 @@ import type { Store } from '../store/open-store.ts';
 import { type ApiOptions, buildApi } from './build-api.ts';
 import { recogniseByToken, recogniseLocal } from './callers.ts';
 import type { DashboardFile } from './dashboard-files.ts';
+import { type ApiGroup, openGroup } from './group/open-group.ts';
 import { listen, listenOnSocket } from './listen.ts';
 import { allowPlainOnLoopback, listenOnLoopback } from './loopback.ts';
 import { followCertificate, type PortCertificate, portCertificate, portUrl } from './port-certificate.ts';
@@ -21,6 +22,8 @@ export interface ApiEdges extends Pick<ApiOptions, 'coordination' | 'log' | 'exp
   readonly ownCertificate: () => Promise<PortCertificate>;
   /** Receives the PEM of the configured certificate, and of each newer one; null while it is not usable. */
   readonly onCertificate: (pem: string | null) => void;
+  /** Missing for a single coordinator. */
+  readonly group?: ApiGroup | undefined;
 }
 
 /**
@@ -40,14 +43,20 @@ export async function openApi(config: CoordinatorConfig['http'], edges: ApiEdges
   const port = { url, fingerprint: certificate?.fingerprint ?? null };
   const access = { tokens: store.tokens, audit: store.audit, now: clock.now, port };
   const shared = { coordination, log, access, exposeProcess };
+  const anonymous = config.anonymous ?? null;
+  const optionsAt = edges.group === undefined ? () => shared : await openGroup(edges.group, shared, edges);
 
-  const local = buildApi({ ...shared, recognise: recogniseLocal, limits: null });
+  const local = buildApi({
+    ...optionsAt({ kind: 'socket', anonymous, port }),
+    recognise: recogniseLocal,
+    limits: null,
+  });
   stack.defer('the API on its socket', () => local.close());
   await listenOnSocket(local, config.socket);
 
   const api = buildApi({
-    ...shared,
-    recognise: recogniseByToken(store.tokens, clock.now, config.anonymous ?? null),
+    ...optionsAt({ kind: 'port', anonymous, port }),
+    recognise: recogniseByToken(store.tokens, clock.now, anonymous),
     hostNames: [hostname(), ...config.names],
     dashboard,
     ...(certificate && { certificate }),

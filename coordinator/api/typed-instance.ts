@@ -14,7 +14,7 @@ import type {
 } from 'fastify';
 import { assert } from '../../shared/lib/assert.ts';
 import type { Store } from '../store/open-store.ts';
-import { type Caller, describeCaller } from './callers.ts';
+import { type ApiPort, type Caller, describeCaller } from './callers.ts';
 
 export type Api = FastifyInstance<
   RawServerDefault,
@@ -76,8 +76,9 @@ export function routesOf(api: Api, tag: string): Record<Method, AddRoute> {
 export interface Access extends Pick<Store, 'tokens' | 'audit'> {
   /** ms since 1970. */
   readonly now: () => number;
-  /** The URL for holders of a token, and the fingerprint of its certificate, which is null without TLS. */
-  readonly port: { readonly url: string; readonly fingerprint: string | null };
+  readonly port: ApiPort;
+  /** In a group: why requests do not reach a leader now; empty if they do. */
+  readonly whyLeaderless?: () => Promise<string[]>;
 }
 
 /** Returns the caller of an admitted request. */

@@ -23,7 +23,7 @@ export function topicParts({ state, cluster, ...concluded }: Snapshot, writes: n
     .map((record) => progressOf(record, cluster))
     .map((job) => job && [job.files, job.bytes, job.pending, job.share].join(' '));
   return {
-    health: [...findings, ...plans, ...freshness, ...reports, state.intent],
+    health: [...findings, ...plans, ...freshness, ...reports, state.intent, state.own.group],
     servers,
     volumes: [...servers, ...decisions, ...state.policies.values(), state.intent],
     plans: [...plans, ...work],

@@ -65,9 +65,7 @@ export function auditIn(database: Database) {
   });
   function appendOne(entry: AuditEntry): void {
     const { lastInsertRowid } = insert.run({
-      ...entry,
-      path: shorten(entry.path),
-      problem: entry.problem && shortenText(entry.problem, maxTextLength),
+      ...shortenEntry(entry),
       changes: entry.changes && JSON.stringify(entry.changes.slice(0, maxChanges).map(shorten)),
     });
     prune(Number(lastInsertRowid), entry.at);
@@ -93,6 +91,15 @@ export function auditIn(database: Database) {
 function containing(column: 'who' | 'path'): string {
   const isAscii = `octet_length(${column}) = length(${column})`;
   return `instr(iif(${isAscii}, lower(${column}), folded(${column})), folded(@${column}))`;
+}
+
+/** Cuts the path and the problem to the length that is stored. */
+export function shortenEntry(entry: AuditEntry): AuditEntry {
+  return {
+    ...entry,
+    path: shorten(entry.path),
+    problem: entry.problem && shortenText(entry.problem, maxTextLength),
+  };
 }
 
 function shorten(text: string): string {

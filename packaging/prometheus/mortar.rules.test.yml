@@ -120,7 +120,7 @@ tests:
           - exp_labels: { job: mortar, instance: a, severity: critical }
             exp_annotations:
               summary: 'The coordinator does not respond'
-              description: 'Volumes keep working, but they are not monitored and do not grow. On the coordinator host, run: systemctl status mortar-coordinator. If it is running, the API token of Prometheus may have expired.'
+              description: 'Volumes keep working. Unless a standby coordinator leads, they are not monitored and do not grow. On the coordinator host, run: systemctl status mortar-coordinator. If it is running, the API token of Prometheus may have expired.'
 
   - name: a coordinator that Prometheus was never told of
     interval: 1m
@@ -134,7 +134,28 @@ tests:
           - exp_labels: { job: mortar, severity: critical }
             exp_annotations:
               summary: 'The coordinator does not respond'
-              description: 'Volumes keep working, but they are not monitored and do not grow. On the coordinator host, run: systemctl status mortar-coordinator. If it is running, the API token of Prometheus may have expired.'
+              description: 'Volumes keep working. Unless a standby coordinator leads, they are not monitored and do not grow. On the coordinator host, run: systemctl status mortar-coordinator. If it is running, the API token of Prometheus may have expired.'
+
+  - name: a group that loses its leader alerts once
+    interval: 1m
+    input_series:
+      - series: 'mortar_coordinator_leader{job="mortar",instance="a",coordinator="a"}'
+        values: '1x4 stale'
+      - series: 'mortar_leading{job="mortar",instance="a"}'
+        values: '1x4 0x5'
+      - series: 'mortar_leading{job="mortar",instance="b"}'
+        values: '0x10'
+    alert_rule_test:
+      - alertname: MortarNoLeader
+        eval_time: 4m
+        exp_alerts: []
+      - alertname: MortarNoLeader
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: { job: mortar, severity: critical }
+            exp_annotations:
+              summary: 'No coordinator leads'
+              description: 'Volumes do not grow, and Mortar sends no notifications. Run: mortar status. If it shows a leader, add that one to the targets of Prometheus.'
 
   - name: a bus that is away for a moment, and one that stays away
     interval: 30s

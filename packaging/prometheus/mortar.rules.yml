@@ -60,7 +60,16 @@ groups:
           severity: critical
         annotations:
           summary: 'The coordinator does not respond'
-          description: 'Volumes keep working, but they are not monitored and do not grow. On the coordinator host, run: systemctl status mortar-coordinator. If it is running, the API token of Prometheus may have expired.'
+          description: 'Volumes keep working. Unless a standby coordinator leads, they are not monitored and do not grow. On the coordinator host, run: systemctl status mortar-coordinator. If it is running, the API token of Prometheus may have expired.'
+
+      - alert: MortarNoLeader
+        expr: count without (instance) (mortar_leading) unless count without (instance, coordinator) (mortar_coordinator_leader == 1)
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'No coordinator leads'
+          description: 'Volumes do not grow, and Mortar sends no notifications. Run: mortar status. If it shows a leader, add that one to the targets of Prometheus.'
 
       - alert: MortarBusDown
         expr: mortar_bus_connected == 0

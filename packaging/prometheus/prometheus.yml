@@ -9,6 +9,10 @@ scrape_configs:
     scrape_interval: 15s
     authorization:
       credentials_file: mortar.token
+    # With standby coordinators, list all of them as targets. Only the leader then returns the metrics of the cluster, so each alert fires
+    # once. For one target, such as a load balancer, remove the parameter.
+    params:
+      cluster: [if-leading]
     static_configs:
       - targets: ['127.0.0.1:7480']
     # From another machine the coordinator is reached by TLS. It is known by its own certificate, a copy of

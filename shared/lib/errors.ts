@@ -22,6 +22,7 @@ export const errorCodes = [
   'output-too-large',
   'privileged-unavailable',
   'rate-limited',
+  'result-unknown',
   'store-unavailable',
   'too-large',
   'unauthenticated',

@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { buildApi } from '../../coordinator/api/build-api.ts';
+import { exposeRole } from '../../coordinator/api/views/group-metrics.ts';
 import { createMeters } from '../../coordinator/meters.ts';
 import { unpackDebianPackage } from '../../packaging/debian-package.ts';
 import type { ServerName } from '../../shared/model/names.ts';
@@ -45,8 +46,13 @@ beforeAll(async () => {
   stack.defer('the directory', () => rm(directory, { recursive: true }));
   await cp(shipped, directory, { recursive: true });
 
-  const { served, tokens } = await serveGuarded(shownState());
-  const api = buildApi({ ...served.apiOptions, exposeProcess: busyMeters().expose });
+  const state = shownState();
+  const members = [{ name: 'a', isOnline: true, lag: 0, version: null, problem: null }];
+  const group = { self: 'a', leader: 'a', hasMajority: true, members };
+  const { served, tokens } = await serveGuarded({ ...state, own: { ...state.own, group } });
+  const meters = busyMeters();
+  const exposeProcess = async () => exposeRole(group) + (await meters.expose());
+  const api = buildApi({ ...served.apiOptions, exposeProcess });
   stack.defer('the API', () => api.close());
   const coordinatorUrl = await api.listen({ host: '127.0.0.1', port: 0 });
   const headers = { authorization: `Bearer ${tokens.viewer}` };

@@ -41,7 +41,7 @@ export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now,
       const token = { id, name, role, createdAt, createdBy: askerOf(request), expiresAt };
       tokens.add({ ...token, secretHash });
       void reply.code(201);
-      return { ...viewToken(token), text, ...port };
+      return { ...viewToken(token), text, ...(callerOf(request).port ?? port) };
     },
   });
 

@@ -3,14 +3,14 @@
 import { Type } from 'typebox';
 import { OneOf } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { type Api, routesOf } from '../typed-instance.ts';
+import { type Access, type Api, routesOf } from '../typed-instance.ts';
 import { HealthView, viewHealth } from '../views/health-view.ts';
 
 const Live = Type.Object({ status: Type.Literal('live') });
 const Ready = Type.Object({ status: Type.Literal('ready') });
 const Unready = Type.Object({ status: Type.Literal('not-ready'), reasons: Type.Array(Type.String()) });
 
-export function addHealthRoutes(api: Api, coordination: Coordination): void {
+export function addHealthRoutes(api: Api, coordination: Coordination, { whyLeaderless }: Access): void {
   const routes = routesOf(api, 'health');
 
   routes.get('/v1/health', {
@@ -41,9 +41,10 @@ export function addHealthRoutes(api: Api, coordination: Coordination): void {
   routes.get('/readyz', {
     operationId: 'getReadiness',
     summary: 'Check whether the coordinator is ready: connected to the bus, with a first evaluation done',
+    description: 'In a group, it must also lead or reach the leader.',
     response: { 200: Ready, 503: Unready },
-    handler(_, reply) {
-      const reasons = [...coordination.unreadiness()];
+    async handler(_, reply) {
+      const reasons = [...coordination.unreadiness(), ...((await whyLeaderless?.()) ?? [])];
       if (reasons.length === 0) return { status: 'ready' as const };
       void reply.code(503);
       return { status: 'not-ready' as const, reasons };

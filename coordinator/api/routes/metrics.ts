@@ -1,5 +1,6 @@
 // Prometheus metrics of the cluster and of the coordinator process.
 import { Type } from 'typebox';
+import { OneOf } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { nextTurn } from '../take-turns.ts';
 import { type Api, routesOf } from '../typed-instance.ts';
@@ -16,13 +17,25 @@ export function addMetricRoutes(
   routes.get('/metrics', {
     operationId: 'getMetrics',
     summary: 'Get metrics for Prometheus',
+    querystring: Type.Object({
+      cluster: Type.Optional(
+        OneOf(['if-leading'], {
+          description:
+            'A follower returns only the metrics of its process. For scraping all coordinators of a group.',
+        }),
+      ),
+    }),
     response: {
       200: { description: 'Metrics', content: { 'text/plain': { schema: Type.String() } } },
     },
-    async handler(_, reply) {
+    async handler({ query }, reply) {
       void reply.type('text/plain; version=0.0.4; charset=utf-8');
+      const snapshot = coordination.snapshot();
+      const { group } = snapshot.state.own;
+      if (query.cluster !== undefined && group !== undefined && group.leader !== group.self)
+        return exposeProcess();
       const parts: string[] = [];
-      for (const part of exposeCluster(coordination.snapshot())) {
+      for (const part of exposeCluster(snapshot)) {
         parts.push(part);
         await nextTurn();
       }

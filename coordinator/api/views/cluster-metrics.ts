@@ -18,6 +18,7 @@ import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { exposeGauges, type Gauge, info, seconds } from './expose-gauges.ts';
 import { viewForecast } from './forecast-view.ts';
+import { exposeGroup } from './group-metrics.ts';
 import { viewHealth } from './health-view.ts';
 import { exposeLoad } from './load-metrics.ts';
 import { exposeReplicas } from './replica-metrics.ts';
@@ -154,6 +155,7 @@ export function* exposeCluster(snapshot: Snapshot): Generator<string> {
     mortar_frozen: ['Whether the cluster is frozen', () => state.intent.isFrozen],
     mortar_epoch: ['Epoch, which increases whenever a coordinator takes over', () => state.epoch],
   });
+  if (state.own.group !== undefined) yield exposeGroup(state.own.group);
   yield exposeGauges(state.notified, ({ name }) => ({ target: name }), notifiedGauges);
   yield exposeGauges(cluster.servers, ({ name, role }) => ({ server: name, role }), serverGauges);
   yield exposeGauges(

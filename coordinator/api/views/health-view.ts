@@ -14,6 +14,7 @@ import { whyVolumesUnknown } from '../../core/cluster/unknown-volumes.ts';
 import { healthOf } from '../../core/health/health-of.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { countStates } from './brick-view.ts';
+import { GroupView, viewGroup } from './group-view.ts';
 import { MaintenanceView, viewMaintenance } from './maintenance-view.ts';
 import { Count, keyOfParts } from './page.ts';
 
@@ -46,6 +47,8 @@ export const HealthView = Type.Object({
   volumesUnknown: Type.Optional(Type.String()),
   /** The current maintenance. Missing if there is none. */
   maintenance: Type.Optional(MaintenanceView),
+  /** Missing for a single coordinator. */
+  coordinators: Type.Optional(GroupView),
   /** ms since 1970 by the coordinator's clock. */
   asOf: Count,
   epoch: Count,
@@ -64,6 +67,7 @@ export function viewHealth(snapshot: Snapshot): HealthView {
   const shown = new Set(new Set([...fewOfEachCode(causes), ...findings]).values().take(shownFindings));
   const unlisted = causes.filter((cause) => !shown.has(cause)).length;
   const { cluster } = snapshot;
+  const { group } = snapshot.state.own;
   const volumesUnknown =
     cluster.servers
       .values()
@@ -76,6 +80,7 @@ export function viewHealth(snapshot: Snapshot): HealthView {
     counts: { ...counts, ...(unlisted > 0 && { unlisted }) },
     ...(volumesUnknown === null ? {} : { volumesUnknown }),
     ...(maintenance === null ? {} : { maintenance }),
+    ...(group && { coordinators: viewGroup(group) }),
     asOf: snapshot.now,
     epoch: snapshot.state.epoch,
   };

@@ -63,7 +63,7 @@ async function openPlans({ client }: Run): Promise<OpenPlan[]> {
 
 function renderStatus({ health, servers, volumes, plans }: Status, terminal: Terminal): string {
   const parts = [
-    `${renderHealth(health, terminal)}${renderOthers(health, terminal)}${health.maintenance === undefined ? '' : renderMaintenance(health.maintenance)}as of ${atTime(health.asOf)}\n`,
+    `${renderHealth(health, terminal)}${renderOthers(health, terminal)}${health.maintenance === undefined ? '' : renderMaintenance(health.maintenance)}${renderGroup(health)}as of ${atTime(health.asOf)}\n`,
     renderMost(serverList, servers, troubleOf, terminal.width, 'server'),
     renderMost(
       { ...volumeList, empty: describeNoVolumes(volumeList, health) },
@@ -75,6 +75,15 @@ function renderStatus({ health, servers, volumes, plans }: Status, terminal: Ter
     ...(plans.length === 0 ? [] : [renderPlans(plans, terminal.width)]),
   ];
   return parts.join('\n');
+}
+
+function renderGroup({ coordinators }: HealthView): string {
+  if (coordinators === undefined) return '';
+  const members = coordinators.members.map(({ name, state, lag }) => {
+    const behind = state === 'leader' || lag === null ? '' : `, lag ${lag}`;
+    return `${printable(name)} (${state}${behind})`;
+  });
+  return `Coordinators: ${members.join(', ')}\n`;
 }
 
 function renderPlans(plans: readonly OpenPlan[], width: number | null): string {

@@ -11,6 +11,7 @@ import { questions } from '../client/questions.ts';
 import { linkTo, useRoute } from '../client/route.ts';
 import { keptTimeZone, TimeZoneContext } from '../client/time-zone.ts';
 import { useAnswer } from '../client/use-answer.ts';
+import { NoLeaderBanner } from '../components/cluster/coordinators.tsx';
 import { Answered } from '../components/elements/answered.tsx';
 import { screens } from '../screens.ts';
 import { FreezeBanner, FreezeButton } from './freeze.tsx';
@@ -86,6 +87,7 @@ export function Frame({ onSignIn }: { onSignIn: () => void }) {
             <FreezeButton />
           </div>
           <ConnectionBanner />
+          {health?.coordinators && <NoLeaderBanner group={health.coordinators} />}
           <FreezeBanner />
           {/* Times cannot be shown before the coordinator’s time is known. */}
           <NamesContext.Provider value={names ?? noNames}>

@@ -8,6 +8,7 @@ import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { ClusterFigures } from '../components/cluster/cluster-figures.tsx';
+import { Coordinators } from '../components/cluster/coordinators.tsx';
 import { Answered } from '../components/elements/answered.tsx';
 import { Section } from '../components/elements/headings.tsx';
 import { Since } from '../components/elements/quantities.tsx';
@@ -66,6 +67,7 @@ export function OverviewScreen() {
                   <p class="loading">Loading …</p>
                 )}
               </Section>
+              {value.coordinators && <Coordinators group={value.coordinators} />}
               <Section title="Recent events" aside={<a href={linkTo('journal')}>All events</a>}>
                 <Answered to={events}>
                   {({ items }) =>

@@ -84,7 +84,7 @@ export async function startGroup(cluster: ClusterSpec) {
       const stack = new ReleaseStack();
       setTargets([target]);
       void start(stack);
-      return { coordination, group: leadership.group, kill, stop: () => stack.release() };
+      return { coordination, leadership, group: leadership.group, kill, stop: () => stack.release() };
     }
 
     const host = {
@@ -112,5 +112,5 @@ export async function startGroup(cluster: ClusterSpec) {
 
   const [a, b, c] = [createHost('a'), createHost('b'), createHost('c')];
   await pass(4000);
-  return { a, b, c, shared, orders, chat, silent, pass };
+  return { a, b, c, clock, shared, orders, chat, silent, pass };
 }

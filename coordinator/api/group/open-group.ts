@@ -1,0 +1,63 @@
+// Wires the API of a coordinator in a group, and opens the port between coordinators.
+import type { Clock } from '../../../shared/runtime/clock.ts';
+import type { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
+import { type ApiOptions, buildApi } from '../build-api.ts';
+import { listen } from '../listen.ts';
+import type { Api } from '../typed-instance.ts';
+import { exposeRole } from '../views/group-metrics.ts';
+import { type Entrance, recogniseForwarded } from './forwarded-callers.ts';
+import { startGroupAudit } from './group-audit.ts';
+import { createLeaderLink, type GroupEdges } from './leader-link.ts';
+import { servePeers } from './serve-peers.ts';
+
+export interface ApiGroup extends GroupEdges {
+  /** The address to listen on. */
+  readonly host: string;
+  /** Adds routes below `/peer/`. They have no role, and followers answer them too. */
+  readonly addRoutes?: (api: Api) => void;
+}
+
+type SharedOptions = Pick<ApiOptions, 'coordination' | 'log' | 'access' | 'exposeProcess' | 'forwarding'>;
+
+/** Returns the options for the socket and the port, instead of those of a `single` coordinator. Throws as `listen` does. */
+export async function openGroup(
+  group: ApiGroup,
+  single: SharedOptions,
+  { clock, stack }: { readonly clock: Clock; readonly stack: ReleaseStack },
+): Promise<(entrance: Entrance) => SharedOptions> {
+  const { host, member, leadership } = group;
+  const link = createLeaderLink(group, clock);
+  const audit = startGroupAudit(single.access.audit, { leadership, link, clock, log: single.log, stack });
+  const shared = { ...single, access: { ...single.access, audit } };
+
+  const peers = buildApi({
+    ...shared,
+    recognise: recogniseForwarded(shared.access),
+    // The follower has applied its limits, and adds the metrics of its own process.
+    limits: null,
+    exposeProcess: async () => '',
+    certificate: { certificatePem: member.tls.cert, keyPem: member.tls.key },
+    peers: {
+      ca: member.tls.ca,
+      serve(api) {
+        servePeers(api, group, audit);
+        group.addRoutes?.(api);
+      },
+    },
+  });
+  stack.defer('the port between coordinators', () => peers.close());
+  await listen(peers, { host, port: member.self.peerPort }, 'the other coordinators need this port');
+
+  const exposeProcess = async () => exposeRole(leadership.group()) + (await single.exposeProcess());
+  async function whyLeaderless(): Promise<string[]> {
+    if (leadership.isLeading()) return [];
+    const answer = await link.ask({ method: 'GET', path: '/livez' });
+    return answer.kind === 'answered' ? [] : [answer.why];
+  }
+  return (entrance) => ({
+    ...shared,
+    access: { ...shared.access, whyLeaderless },
+    exposeProcess,
+    forwarding: { leadership, link, entrance, exposeProcess },
+  });
+}

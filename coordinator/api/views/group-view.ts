@@ -1,0 +1,40 @@
+// The leader and its followers as the API returns them, PURE.
+import { type Static, Type } from 'typebox';
+import { Nullable, OneOf } from '../../../shared/model/schema.ts';
+import type { CoordinatorGroup, GroupMember } from '../../core/cluster/coordinator-group.ts';
+import { Count } from './page.ts';
+
+const MemberView = Type.Object({
+  name: Type.String(),
+  /** `stuck`: online, but it cannot apply changes. `unknown`: no majority answers. */
+  state: OneOf(['leader', 'follower', 'stuck', 'offline', 'unknown']),
+  /** The number of changes that its database lacks. */
+  lag: Nullable(Count),
+  version: Nullable(Type.String()),
+});
+export type MemberView = Static<typeof MemberView>;
+
+export const GroupView = Type.Object({
+  leader: Nullable(Type.String()),
+  /** The leader, unless none answers. Then the response may be out of date. */
+  answeredBy: Type.String(),
+  members: Type.Array(MemberView),
+});
+export type GroupView = Static<typeof GroupView>;
+
+export function viewGroup({ self, leader, members }: CoordinatorGroup): GroupView {
+  return {
+    leader,
+    answeredBy: self,
+    members: members.map((member) => {
+      const { name, lag, version } = member;
+      return { name, state: name === leader ? 'leader' : stateOf(member), lag, version };
+    }),
+  };
+}
+
+function stateOf({ isOnline, problem }: GroupMember): MemberView['state'] {
+  if (isOnline === null) return 'unknown';
+  if (!isOnline) return 'offline';
+  return problem === null ? 'follower' : 'stuck';
+}

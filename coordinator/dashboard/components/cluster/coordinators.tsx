@@ -1,0 +1,44 @@
+// The leader and its followers.
+import { counted } from '../../../../shared/lib/counted.ts';
+import type { GroupView, MemberView } from '../../../api/views/group-view.ts';
+import { Badge, type Tone } from '../elements/badge.tsx';
+import { Section } from '../elements/headings.tsx';
+import { type Column, Table } from '../elements/table.tsx';
+
+const tones: Record<MemberView['state'], Tone> = {
+  leader: 'good',
+  follower: 'quiet',
+  stuck: 'warning',
+  offline: 'critical',
+  unknown: 'quiet',
+};
+
+const columns: Column<MemberView>[] = [
+  { title: 'Name', cell: ({ name }) => name },
+  { title: 'State', cell: ({ state }) => <Badge tone={tones[state]}>{state}</Badge> },
+  { title: 'Version', isExtra: true, cell: ({ version }) => version ?? '–' },
+  { title: 'Lag', isNumber: true, cell: ({ lag }) => (lag === null ? '–' : counted(lag, 'change')) },
+];
+
+export function Coordinators({ group }: { group: GroupView }) {
+  return (
+    <Section title="Coordinators">
+      <Table caption="Coordinators" columns={columns} items={group.members} keyOf={({ name }) => name} />
+    </Section>
+  );
+}
+
+export function NoLeaderBanner({ group: { leader, answeredBy } }: { group: GroupView }) {
+  return (
+    <div role="status">
+      {answeredBy !== leader && (
+        <p class="banner">
+          <strong>
+            {leader === null ? 'No coordinator leads.' : `The leader ${leader} does not answer.`}
+          </strong>{' '}
+          The data below is from {answeredBy} and may be out of date. Changes are refused.
+        </p>
+      )}
+    </div>
+  );
+}
