@@ -140,7 +140,7 @@ describeLab('a week without gluster commands', () => {
   });
 
   test('check it as Nagios does', async () => {
-    expect(await attempt('health --nagios')).toMatch(/^MORTAR OK - .* \| .*bricks_up=6;.*\nexit 0/);
+    await soon(() => attempt('health --nagios')).toMatch(/^MORTAR OK - .* \| .*bricks_up=6;.*\nexit 0/);
   });
 
   test('replace a dead disk', async () => {
@@ -221,7 +221,7 @@ describeLab('a week without gluster commands', () => {
   test('delete a volume', async () => {
     await mortar('volume create old --type "replica 3"');
     const { mountCommand } = await ask('volumes old');
-    const mount = () => on(client, `mkdir -p /mnt/old; ${mountCommand}; mountpoint /mnt/old`);
+    const mount = () => on(client, `${mountCommand}; mountpoint /mnt/old`);
     const remove = 'volume delete old --confirm old';
     async function leave(): Promise<void> {
       await on(client, unmount('/mnt/old'));
