@@ -41,6 +41,8 @@ export interface AgentEdges extends ObserverEdges {
   privileged: PrivilegedClient;
   /** Follows the coordinator when it moves to another machine. */
   following: Following;
+  /** Whether the addresses of a group of coordinators are stored. */
+  knowsGroup?: () => boolean;
   /** The problem of an overdue renewal of the credential for the bus. */
   overdueRenewal: () => Report['renewal'];
   /** 0 to 1. */
@@ -165,6 +167,7 @@ export function createAgent(edges: AgentEdges): Agent {
       epoch: contested === null ? epoch : Math.max(contested, epoch ?? 0),
       ...(ticket === undefined ? {} : { ticket }),
       ...(coordinator === null ? {} : { coordinator }),
+      ...(edges.knowsGroup?.() && { knowsGroup: true }),
       ...(renewal === undefined ? {} : { renewal }),
       dropped: dropped
         .lately()
@@ -227,7 +230,8 @@ export function createAgent(edges: AgentEdges): Agent {
         subscribeTo(link, 'pace', subjects.pace(), ({ mayBeQuiet }) =>
           mayBeQuiet ? quiet.permit() : quiet.wake(),
         ),
-        subscribeTo(link, 'ask', subjects.ask(), ({ place }) => {
+        subscribeTo(link, 'ask', subjects.ask(), ({ place, isOfGroup }) => {
+          if (isOfGroup) return;
           // The request of a coordinator that is moving includes its new address.
           if (place === undefined) reportAgain();
           else void following.follow(place).then(reportAgain);

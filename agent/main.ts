@@ -3,6 +3,7 @@
 // join TOKEN [--config FILE] joins this server to a cluster and exits; main.ts doctor checks the installation.
 import { randomUUID } from 'node:crypto';
 import { agentConfigPath } from '../shared/protocol/agent-config.ts';
+import { askCoordinator } from '../shared/runtime/ask-coordinator.ts';
 import { systemClock } from '../shared/runtime/clock.ts';
 import { configPathOf } from '../shared/runtime/daemon-arguments.ts';
 import { createDroppedMessages } from '../shared/runtime/dropped-messages.ts';
@@ -13,8 +14,8 @@ import { readAgentConfig } from '../shared/runtime/read-agent-config.ts';
 import { createReload } from '../shared/runtime/reload.ts';
 import { createAgent } from './agent.ts';
 import { runDoctor } from './doctor/doctor.ts';
-import { askCoordinator } from './link/ask-coordinator.ts';
 import { createFollowing } from './link/follow-coordinator.ts';
+import { followLeader } from './link/follow-leader.ts';
 import {
   createAccessFinder,
   type Identity,
@@ -73,6 +74,10 @@ void runDaemon({
     });
     stack.defer('the renewal', () => renewal.stop());
     renewal.start();
+    const addresses = { ...identity, log, natsServers: config.natsServers };
+    const link = { server: config.name, bus, clock: systemClock, dropped };
+    const leader = followLeader({ ...link, ...addresses, redial: () => bus.redial() });
+    stack.defer('the pulse', () => leader.stop());
     const privileged = createPrivilegedClient(config.socket, systemClock);
     stack.defer('the privileged client', () => privileged.close());
 
@@ -82,7 +87,8 @@ void runDaemon({
       bus,
       dropped,
       privileged,
-      following: createFollowing({ ...identity, log, natsServers: config.natsServers }),
+      following: createFollowing(addresses),
+      knowsGroup: leader.knowsGroup,
       overdueRenewal: renewal.overdue,
       clock: systemClock,
       files: systemFiles,

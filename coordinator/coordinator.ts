@@ -14,6 +14,7 @@ import { createDisks, type DiskSetup } from './disks/create-disks.ts';
 import { createReportAsker } from './link/ask-for-reports.ts';
 import { createSenders } from './link/create-senders.ts';
 import { receiveFromServers } from './link/receive.ts';
+import { createPulseSender } from './link/send-pulse.ts';
 import { createActivation } from './loop/activate.ts';
 import { createCoordination } from './loop/create-coordination.ts';
 import { createDailyBackup } from './loop/daily-backup.ts';
@@ -67,9 +68,10 @@ export function createCoordinator(edges: CoordinatorEdges) {
   const notifying = { ...edges, look: () => (isConcluded() ? concludedIn(coordination.snapshot()) : null) };
   const groupNotifier = leadership && createGroupNotifier(notifying);
   const notifier = groupNotifier ?? createNotifier(notifying);
+  const hosts = () => store.group.coordinators().map(({ host }) => host);
   const monitor = createSelfMonitor({
     ...edges,
-    standby: leadership && { group: leadership.group, lostAt: term.lostAt },
+    standby: leadership && { group: leadership.group, hosts, lostAt: term.lostAt },
     leftOut: () => [...intents.leftOut, ...notifier.unread()],
     onChange: () => activation.activate(),
   });
@@ -161,6 +163,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
   });
   const reportSaver = createReportSaver({ live, store, clock });
   const asker = createReportAsker({ bus, clock, epoch: () => live.view().epoch, place: moving.place });
+  const pulse = createPulseSender({ ...edges, isLeading, epoch: () => live.view().epoch });
 
   const handlers = createMessageHandlers({
     live,
@@ -173,6 +176,8 @@ export function createCoordinator(edges: CoordinatorEdges) {
     noteUnknownServer: asker.noteUnknownServer,
     answerView: senders.mesh.answer,
     isLeading,
+    isRevoked: leadership && membership.isRevoked,
+    noteReport: pulse.noteReport,
     settleDisk: disks.settle,
   });
 
@@ -255,6 +260,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
       notifier.start(stack);
       if (leadership === undefined) disks.start(stack);
       monitor.start(stack);
+      pulse.start(stack);
       const backingUp = createDailyBackup(edges);
       backingUp.start();
       stack.defer('the daily backup', () => backingUp.stop());

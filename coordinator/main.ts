@@ -50,6 +50,7 @@ await runDaemon({
       access: busAccess,
       authority,
       certificate,
+      serve,
     } = await openBus(config, { store, log, stack, member });
     const dropped = createDroppedMessages(log, systemClock.now);
     const onDropped = (subject: string, problem: string) => dropped.drop(subject, problem, 'limit');
@@ -94,7 +95,7 @@ await runDaemon({
     await coordinator.start(stack);
 
     const { coordination } = coordinator;
-    const { membership } = coordination;
+    const membership = await serve(coordination.membership, leadership);
     const door = {
       host: listeningHost(config.nats.host, authority.door),
       port: authority.door.port,

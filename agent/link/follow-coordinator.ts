@@ -1,8 +1,7 @@
 // Stores the new address of a coordinator that moves to another machine. The old address stays in the list until then, and the agent tries
 // both.
 import { describeError } from '../../shared/lib/errors.ts';
-import { hostInUrl } from '../../shared/lib/ip-address.ts';
-import type { CoordinatorAddress } from '../../shared/protocol/joining.ts';
+import { busUrlOf, type CoordinatorAddress } from '../../shared/protocol/joining.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { Identity } from './identity.ts';
 
@@ -31,7 +30,7 @@ export function createFollowing(edges: {
     const identity = await read();
     if (identity === null) return;
     const { door, natsServers: before, natsCertificate } = identity;
-    const server = `tls://${hostInUrl(host)}:${natsPort}`;
+    const server = busUrlOf({ host, natsPort });
     // An external NATS server does not move with the coordinator.
     const natsServers =
       natsCertificate === null ? before : [...new Set([server, ...before])].slice(0, mostServers);

@@ -6,7 +6,7 @@ import { MortarError } from '../../shared/lib/errors.ts';
 import { Compile } from '../../shared/model/compile.ts';
 import { ServerName } from '../../shared/model/names.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
-import { Admission } from '../../shared/protocol/joining.ts';
+import { Admission, busUrlOf, type CoordinatorAddress } from '../../shared/protocol/joining.ts';
 import { parseIfValid } from '../../shared/protocol/valid-json.ts';
 import type { BusAccess } from '../../shared/runtime/bus-access.ts';
 import { delay } from '../../shared/runtime/delay.ts';
@@ -25,6 +25,7 @@ export const Identity = Type.Object({
   renewAt: Type.Integer({ minimum: 0 }),
   natsServers: Admission.properties.natsServers,
   natsCertificate: Admission.properties.natsCertificate,
+  coordinators: Admission.properties.coordinators,
   door: Type.Object({
     host: Type.String({ minLength: 1, maxLength: 255 }),
     port: Type.Integer({ minimum: 1, maximum: 65_535 }),
@@ -65,9 +66,27 @@ export function identityOf(
   own: Pick<Identity, 'server' | 'seed' | 'door'>,
   now: number,
 ): Identity {
-  const { jwt, validMs, natsServers, natsCertificate } = admission;
+  const { jwt, validMs, natsServers, natsCertificate, coordinators } = admission;
   const renewAt = Math.round(now + validMs / 2);
-  return { ...own, jwt, renewedAt: Math.round(now), renewAt, natsServers, natsCertificate };
+  const identity = { ...own, jwt, renewedAt: Math.round(now), renewAt, natsServers, natsCertificate };
+  return withCoordinators(identity, coordinators ?? []);
+}
+
+/** Returns `identity` with the addresses of `coordinators` and no others. A list of one ends a group, and changes nothing without one. */
+export function withCoordinators(identity: Identity, coordinators: readonly CoordinatorAddress[]): Identity {
+  const { coordinators: before, door, ...rest } = identity;
+  const isGroup = coordinators.length > 1;
+  const first =
+    coordinators.find(({ host, joinPort }) => host === door.host && joinPort === door.port) ??
+    coordinators[0];
+  if (first === undefined || (!isGroup && before === undefined)) return identity;
+  return {
+    ...rest,
+    // An external NATS server does not change with the group.
+    natsServers: rest.natsCertificate === null ? rest.natsServers : coordinators.map(busUrlOf),
+    door: { ...door, host: first.host, port: first.joinPort },
+    ...(isGroup && { coordinators: [...coordinators] }),
+  };
 }
 
 /**
@@ -121,6 +140,7 @@ export function accessOf(identity: Identity | null, { natsServers }: AgentConfig
   const { jwt, seed, natsCertificate: certificate } = identity;
   return {
     servers: natsServers ?? identity.natsServers,
+    ...(identity.coordinators && { takesTurns: true }),
     ...(certificate === null ? {} : { certificate }),
     user: { jwt, seed },
   };

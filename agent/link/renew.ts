@@ -5,12 +5,12 @@ import { hostFromUrl } from '../../shared/lib/ip-address.ts';
 import { isSameJson } from '../../shared/lib/same-json.ts';
 import { hourMs, minuteMs } from '../../shared/lib/time.ts';
 import type { Report } from '../../shared/model/report/report.ts';
-import type { Admission } from '../../shared/protocol/joining.ts';
+import type { Admission, JoinEndpoint } from '../../shared/protocol/joining.ts';
+import type { AskCoordinator } from '../../shared/runtime/ask-coordinator.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { signWithNkey } from '../../shared/runtime/nkey.ts';
 import { createPeriodic, type Periodic } from '../../shared/runtime/periodic.ts';
-import type { AskCoordinator } from './ask-coordinator.ts';
 import { type Identity, identityOf } from './identity.ts';
 
 /** Limits a thousand agents without a bus to about two requests per second in total. */
@@ -46,13 +46,16 @@ export function createRenewal(edges: RenewalEdges): Renewal {
   async function renew(identity: Identity): Promise<Identity> {
     const { jwt, seed, server, door, natsServers } = identity;
     const request = { jwt, signature: signWithNkey(seed, Buffer.from(jwt)).toString('base64') };
-    const withNext = (admission: Admission) => identityOf(admission, { server, seed, door }, clock.now());
+    const withNext = (admission: Admission, at = door) =>
+      identityOf(admission, { server, seed, door: at }, clock.now());
     try {
       return withNext(await edges.ask(door, '/renew', request));
     } catch (error) {
-      for (const host of otherHosts(identity)) {
-        const admission = await edges.ask({ ...door, host }, '/renew', request).catch(() => null);
-        if (admission !== null) return { ...withNext(admission), natsServers };
+      for (const other of otherDoors(identity)) {
+        const admission = await edges.ask(other, '/renew', request).catch(() => null);
+        if (admission === null) continue;
+        const isMoving = (identity.coordinators ?? admission.coordinators) === undefined;
+        return isMoving ? { ...withNext(admission), natsServers } : withNext(admission, other);
       }
       throw error;
     }
@@ -101,11 +104,13 @@ export function createRenewal(edges: RenewalEdges): Renewal {
   };
 }
 
-/** Other hosts of the coordinator's own bus, besides its door. */
-function otherHosts({ door, natsServers, natsCertificate }: Identity): string[] {
+/** The other members of a group, or else the other hosts of the coordinator's own bus. */
+function otherDoors({ door, natsServers, natsCertificate, coordinators }: Identity): JoinEndpoint[] {
+  const doors = coordinators?.map(({ host, joinPort }) => ({ ...door, host, port: joinPort }));
+  if (doors !== undefined) return doors.filter((other) => !isSameJson(other, door));
   if (natsCertificate === null) return [];
   const hosts = natsServers.map((server) => hostFromUrl(new URL(server).hostname));
-  return hosts.filter((host) => host !== door.host);
+  return hosts.filter((host) => host !== door.host).map((host) => ({ ...door, host }));
 }
 
 /** Renews after a clock was set back as well, because the age of the credential is unknown then. */

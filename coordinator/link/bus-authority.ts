@@ -40,10 +40,19 @@ export interface BusAuthority {
   /** Returns configuration lines that make a nats-server admit only users with a credential. It stores JWTs in `directory`. */
   serverLines(directory: string, revoked: readonly BusMember[]): Promise<string[]>;
   /**
+   * The same for a nats-server of a group, which keeps the accounts in memory. Servers that store them adopt each other's youngest JWT,
+   * so one that starts from an outdated database would admit revoked keys on all of them.
+   */
+  clusterLines(revoked: readonly BusMember[]): Promise<string[]>;
+  /** It tells a nats-server which users to reject. */
+  accountJwt(revoked: readonly BusMember[]): Promise<string>;
+  /** Where the nats-servers of a group receive that JWT. */
+  readonly accountSubject: string;
+  /**
    * Sends the complete list `revoked` to the running nats-server at `access`, which closes their connections at once and stores the list. A
    * member that is not on it is admitted again. Rejects with MortarError('bus-unavailable') if the bus is offline or rejects the list.
    */
-  revoke(access: BusAccess, revoked: readonly BusMember[]): Promise<void>;
+  revoke(access: BusAccess, revoked: readonly BusMember[], subject?: string): Promise<void>;
   /** Returns the credential for an agent's public key. `until` is in ms since 1970. */
   admit(server: ServerName, publicKey: string, until: number): Promise<string>;
   /** Returns the holder of the JWT if this authority issued it and the holder signed the request, even if it has expired. */
@@ -75,7 +84,6 @@ const everything: BusPermissions = { publish: ['>'], subscribe: ['>'] };
 export function createBusAuthority({ operator, system, account }: BusKeys): BusAuthority {
   const signer = pairOf(operator);
 
-  /** It tells a nats-server which users to reject. */
   function accountJwt(revoked: readonly BusMember[]): Promise<string> {
     const revocations = Object.fromEntries(revoked.map(({ publicKey }) => [publicKey, always]));
     return encodeAccount('mortar', account.publicKey, { limits: unlimited, revocations }, { signer });
@@ -100,10 +108,24 @@ export function createBusAuthority({ operator, system, account }: BusKeys): BusA
     return { seed, jwt: await userJwt(issuer, { name: 'coordinator', publicKey, permissions: everything }) };
   }
 
+  async function accountLines(resolver: string, revoked: readonly BusMember[]): Promise<string[]> {
+    const systemJwt = encodeAccount('system', system.publicKey, { limits: unlimited }, { signer });
+    return [
+      `system_account: ${system.publicKey}`,
+      `resolver: ${resolver}`,
+      'resolver_preload: {',
+      `  ${system.publicKey}: ${await systemJwt}`,
+      `  ${account.publicKey}: ${await accountJwt(revoked)}`,
+      '}',
+    ];
+  }
+
   return {
-    async revoke(access, revoked) {
+    accountJwt,
+    accountSubject: `$SYS.REQ.ACCOUNT.${account.publicKey}.CLAIMS.UPDATE`,
+    async revoke(access, revoked, subject = '$SYS.REQ.CLAIMS.UPDATE') {
       const user = await ownUser('system');
-      const answer = await askBus({ ...access, user }, '$SYS.REQ.CLAIMS.UPDATE', await accountJwt(revoked));
+      const answer = await askBus({ ...access, user }, subject, await accountJwt(revoked));
       if (/"code": ?200\b/.test(answer)) return;
       throw new MortarError(
         'bus-unavailable',
@@ -111,16 +133,12 @@ export function createBusAuthority({ operator, system, account }: BusKeys): BusA
       );
     },
     async serverLines(directory, revoked) {
-      const systemJwt = encodeAccount('system', system.publicKey, { limits: unlimited }, { signer });
-      return [
-        `operator: ${await encodeOperator('mortar', signer)}`,
-        `system_account: ${system.publicKey}`,
-        `resolver: { type: full, dir: ${JSON.stringify(directory)} }`,
-        'resolver_preload: {',
-        `  ${system.publicKey}: ${await systemJwt}`,
-        `  ${account.publicKey}: ${await accountJwt(revoked)}`,
-        '}',
-      ];
+      const accounts = await accountLines(`{ type: full, dir: ${JSON.stringify(directory)} }`, revoked);
+      return [`operator: ${await encodeOperator('mortar', signer)}`, ...accounts];
+    },
+    async clusterLines(revoked) {
+      // A JWT of the operator differs each time, and nats-server refuses to reload another one.
+      return [`trusted_keys: [${operator.publicKey}]`, ...(await accountLines('MEMORY', revoked))];
     },
     admit: (server, publicKey, until) =>
       userJwt(account, { name: server, publicKey, permissions: permissionsOfAgent(server), until }),

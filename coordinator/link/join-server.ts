@@ -62,6 +62,7 @@ export async function serveJoins(options: JoinServerOptions): Promise<() => Prom
       say(response, 200, await ask(await readBody(request)));
     } catch (error) {
       if (error instanceof AssertionError) throw error;
+      if (errorCodeOf(error) === 'no-leader') return say(response, 503, { problem: describeError(error) });
       refusals.add(caller, clock.now());
       const problem = describeError(error);
       log.warn({ address, problem }, 'a server was refused');

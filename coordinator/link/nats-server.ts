@@ -55,27 +55,38 @@ const warningsPerMinute = 20;
 export async function startNatsServer(options: NatsServerOptions): Promise<NatsServer> {
   const { host, port, log } = options;
   const binary = await findNatsBinary(options.binary);
-  const configPath = join(resolve(options.stateDirectory), 'nats-server.conf');
+  const configPath = configPathIn(options.stateDirectory);
   await mkdir(options.stateDirectory, { recursive: true, mode: 0o750 });
   const ended = await endLeftovers(configPath);
   if (ended.length > 0) log.warn({ pids: ended }, 'ended the NATS server of an earlier coordinator');
   await sweepUnfinished(systemFilesystem, resolve(options.stateDirectory));
-  await writeConfig(configPath, options);
+  await keepingOldConfig(configPath, log, () =>
+    writeFileDurably(systemFilesystem, configPath, configText(options), { mode: 0o640 }),
+  );
 
   const logLine = createLineLogger(log);
   const stop = await supervise(options, (name) =>
     spawnServer(binary, natsArguments(configPath, name), logLine),
   );
-  return { url: `nats://${reachable(host)}:${port}`, stop };
+  return { url: localUrl(host, port), stop };
+}
+
+export function configPathIn(stateDirectory: string): string {
+  return join(resolve(stateDirectory), 'nats-server.conf');
+}
+
+/** The URL at which this host reaches its own server. */
+export function localUrl(host: string, port: number): string {
+  return `nats://${reachable(host)}:${port}`;
 }
 
 /** On a full disk the previous file is sufficient: it admits the same members, and the bus receives the list of revoked members again. */
-async function writeConfig(path: string, options: NatsServerOptions): Promise<void> {
+export async function keepingOldConfig(path: string, log: Log, write: () => Promise<void>): Promise<void> {
   try {
-    await writeFileDurably(systemFilesystem, path, configText(options), { mode: 0o640 });
+    await write();
   } catch (error) {
     if (!(await canAccess(path, constants.R_OK))) throw error;
-    options.log.warn({ error: describeError(error) }, 'the configuration of nats-server stays as it was');
+    log.warn({ error: describeError(error) }, 'the configuration of nats-server stays as it was');
   }
 }
 

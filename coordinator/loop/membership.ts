@@ -42,7 +42,9 @@ export interface Authority {
   readonly isMoved: boolean;
   /** Whether `host` is an address of the coordinator host. */
   isHere(host: string): boolean;
-  readonly bus: Pick<Admission, 'natsServers' | 'natsCertificate'>;
+  /** The members of the group that agents should use. Missing for a single coordinator. */
+  readonly coordinators?: () => CoordinatorAddress[];
+  readonly bus: Pick<Admission, 'natsServers' | 'natsCertificate' | 'coordinators'>;
   /** The JWT that identifies the holder of a key as `server` on the bus, until a time in ms since 1970. */
   admit(server: ServerName, publicKey: string, until: number): Promise<string>;
   /** The holder of `jwt`, expired or not, if this authority has issued it and `signature` is valid. */
@@ -261,6 +263,11 @@ export function createMembership(edges: {
       }
     },
     tellBus,
+    /** Whether `server` had keys, and all are revoked. */
+    isRevoked(server: ServerName): boolean {
+      const own = [...members.values()].filter((member) => member.server === server);
+      return own.length > 0 && membersOf(server, own).length === 0;
+    },
     /** Continues with what another coordinator has saved. */
     reload(): void {
       ({ tokens, members } = load(store));

@@ -41,6 +41,10 @@ export function createMessageHandlers(edges: {
   settleDisk: (step: StepOf<'provide-disk'>) => void;
   /** A follower gets epochs and outcomes from the shared log. */
   isLeading?: () => boolean;
+  /** In a group, a nats-server that returns admits a revoked key for a moment, which must not bring its server back. */
+  isRevoked?: ((server: ServerName) => boolean) | undefined;
+  /** Receives each report that was taken. */
+  noteReport?: (report: Report) => void;
 }) {
   const { live, store, clock, isLeading = () => true } = edges;
 
@@ -70,10 +74,15 @@ export function createMessageHandlers(edges: {
         edges.drop(report.server, `its epoch ${report.epoch} is far above that of any coordinator, ${epoch}`);
         return;
       }
+      if (!live.view().servers.has(report.server) && edges.isRevoked?.(report.server)) {
+        edges.drop(report.server, 'its access was revoked; it has to join again');
+        return;
+      }
       const taken = live.takeReport(report, now);
       if (taken === 'too-many') edges.drop('new servers', `${report.server} is one server too many`, 'limit');
       if (taken !== true) return;
       edges.markUnsaved(report.server);
+      edges.noteReport?.(report);
       if (isTaken(report, live.view()) && isLeading())
         live.setEpoch(store.takeEpoch((report.epoch ?? 0) + 1));
       edges.activate();

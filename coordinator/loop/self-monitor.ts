@@ -24,7 +24,7 @@ export function createSelfMonitor(edges: {
   leftOut: () => OwnCondition['leftOut'];
   onChange: () => void;
   /** In a group: its members, and when one of them and its nats-server was last lost. */
-  standby?: { group: () => CoordinatorGroup; lostAt: () => number } | undefined;
+  standby?: { group: () => CoordinatorGroup; hosts: () => string[]; lostAt: () => number } | undefined;
 }) {
   const { store, clock, log, leftOut, standby } = edges;
   // If the bus was already connected at the start, there is no need to wait for agents to reconnect.
@@ -73,7 +73,7 @@ export function createSelfMonitor(edges: {
         unsaved,
         ...stored,
         certificate,
-        ...(standby && { group: standby.group() }),
+        ...(standby && { group: standby.group(), groupHosts: standby.hosts() }),
       };
     },
     /** Sets the operator's certificate for the API, as PEM; null if it is not usable. */

@@ -21,6 +21,18 @@ export const CoordinatorAddress = Type.Object({
 });
 export type CoordinatorAddress = Static<typeof CoordinatorAddress>;
 
+/** The members of a group. */
+export const CoordinatorAddresses = Type.Array(CoordinatorAddress, { minItems: 1, maxItems: 16 });
+
+/** Leaves out all other fields. */
+export function addressOf({ host, joinPort, natsPort }: CoordinatorAddress): CoordinatorAddress {
+  return { host, joinPort, natsPort };
+}
+
+export function busUrlOf({ host, natsPort }: Pick<CoordinatorAddress, 'host' | 'natsPort'>): string {
+  return `tls://${hostInUrl(host)}:${natsPort}`;
+}
+
 const UserKey = Type.String({ pattern: '^U[A-Z2-7]{55}$' });
 const Jwt = Type.String({ minLength: 1, maxLength: 8192 });
 
@@ -49,6 +61,8 @@ export const Admission = Type.Object({
   natsServers: Type.Array(Type.String({ minLength: 1, maxLength: 512 }), { minItems: 1, maxItems: 16 }),
   /** PEM of the only certificate that the bus may use. Null if a CA of the system vouches for it. */
   natsCertificate: Nullable(Type.String({ maxLength: 65_536 })),
+  /** Missing for a single coordinator. */
+  coordinators: Type.Optional(CoordinatorAddresses),
   /** PEM of the key that signs orders. */
   orderKey: Type.String({ maxLength: 4096 }),
 });

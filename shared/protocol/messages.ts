@@ -11,7 +11,7 @@ import { Epoch, Outcome } from '../model/plan/order.ts';
 import { HealInquiry } from '../model/report/heal-entries.ts';
 import { keepFittingReport } from '../model/report/keep-report.ts';
 import { Beat, Report } from '../model/report/report.ts';
-import { CoordinatorAddress } from './joining.ts';
+import { CoordinatorAddress, CoordinatorAddresses } from './joining.ts';
 import { pack, unpack } from './packing.ts';
 
 /**
@@ -63,6 +63,8 @@ export const Ask = Type.Object({
   epoch: Epoch,
   /** The current or imminent address of the coordinator. Missing if it has never moved. */
   place: Type.Optional(CoordinatorAddress),
+  /** `place` is one member of a group, for released agents. Later ones ignore this request, because the pulse has all members. */
+  isOfGroup: Type.Optional(Type.Boolean()),
 });
 
 export const messageSchemas = {
@@ -73,6 +75,7 @@ export const messageSchemas = {
   bundle: SignedBundle,
   ask: Ask,
   pace: Type.Object({ mayBeQuiet: Type.Boolean() }),
+  pulse: Type.Object({ coordinators: CoordinatorAddresses }),
   roster: Roster,
   view: View,
   probe: ProbeAsk,

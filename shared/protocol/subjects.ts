@@ -16,6 +16,8 @@ export const subjects = {
   ask: () => 'mortar.v1.ask',
   /** The coordinator lets all agents become quiet, or wakes them. Earlier credentials allow this subject, and earlier agents do not hear it. */
   pace: () => 'mortar.v1.rumour._._',
+  /** The leader of a group sends the addresses of its members. The subject is chosen like that of `pace`. */
+  pulse: () => 'mortar.v1.rumour._pulse._',
   /** The coordinator sends the changed roster to all agents. */
   roster: () => 'mortar.v1.roster',
   /** The same for one server that missed it. */

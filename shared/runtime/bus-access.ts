@@ -6,6 +6,8 @@ import { signWithNkey } from './nkey.ts';
 export interface BusAccess {
   /** `nats://host:port` or `tls://host:port`. Several addresses must belong to the same NATS cluster. */
   readonly servers: readonly string[];
+  /** Whether they serve a group of coordinators. Each then gets a short turn, because another one probably works. */
+  readonly takesTurns?: boolean;
   /** PEM of the only certificate that the bus may use, whatever its host name is. Without it, the CAs of the system decide. */
   readonly certificate?: string;
   /** The user's JWT and the seed of its key. Without it, the connection is anonymous. */

@@ -23,7 +23,12 @@ export interface NatsBusOptions {
   probe?: { everyMs: number; limitMs: number };
 }
 
-/** Detects a hanging server or a broken network after 5 to 15 s, well before servers count as offline. */
+export interface DialledBus extends Bus {
+  /** Ends the current connection. The next one uses the next address, if they take turns. */
+  redial(): void;
+}
+
+/** Detects a hanging server or a broken network after 10 to 15 s. In a group, agents miss the pulse of the leader sooner. */
 const defaultProbe = { everyMs: 5_000, limitMs: 10_000 };
 /** The maximum amount of data without a confirmation by the bus: 8 messages of the maximum size. Further messages are dropped. */
 const maxUnansweredBytes = 8 * maxMessageBytes;
@@ -42,7 +47,7 @@ interface Subscribed {
  * Creates a bus that connects to NATS in the background. Throws MortarError('bad-config') for an invalid address. An offline bus is not an
  * error.
  */
-export async function connectNatsBus(options: NatsBusOptions): Promise<Bus> {
+export async function connectNatsBus(options: NatsBusOptions): Promise<DialledBus> {
   if (typeof options.access === 'object') {
     assert(options.access.servers.length > 0, 'a bus needs an address');
     for (const server of options.access.servers) checkNatsAddress(server);
@@ -50,7 +55,7 @@ export async function connectNatsBus(options: NatsBusOptions): Promise<Bus> {
   return new NatsBus(options);
 }
 
-class NatsBus implements Bus {
+class NatsBus implements DialledBus {
   readonly #options: NatsBusOptions;
   readonly #log: Log;
   readonly #subscriptions = new Set<Subscribed>();
@@ -126,6 +131,10 @@ class NatsBus implements Bus {
     if (!connection || !(await this.#isAnswered(connection))) {
       throw new MortarError('bus-unavailable', 'the bus does not answer');
     }
+  }
+
+  redial(): void {
+    if (this.#connection) void settlesWithin(this.#connection.close(), drainLimitMs);
   }
 
   async close(): Promise<void> {

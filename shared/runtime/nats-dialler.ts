@@ -1,6 +1,7 @@
 // Connects to NATS, with retry delays and logging. A refused login is treated like an unreachable address, because the next attempt may
 // succeed.
 import { connect, type NatsConnection, type ReconnectToServerHandler, type Server } from 'nats';
+import { sortedByText } from '../lib/compare-text.ts';
 import { describeError, MortarError } from '../lib/errors.ts';
 import { hourMs } from '../lib/time.ts';
 import { type BusAccess, connectionOptionsOf, withoutCredentials } from './bus-access.ts';
@@ -8,6 +9,8 @@ import type { Log } from './log.ts';
 
 /** In a storage network, a slower connection attempt will not succeed. */
 const dialLimitMs = 5_000;
+/** Enough for one lost packet. */
+const turnLimitMs = 2_000;
 /** Retry delays. They start small, because most outages are restarts, and end at 5 s, so a repaired network is used soon. */
 const firstDelayMs = 200;
 const longestDelayMs = 5_000;
@@ -31,6 +34,8 @@ export class NatsDialler {
   #failures = 0;
   /** The access data of the current attempt. */
   #access: BusAccess = { servers: [] };
+  /** The address that had the last turn. */
+  #last: string | null = null;
 
   constructor(options: NatsDiallerOptions) {
     this.#options = options;
@@ -46,7 +51,7 @@ export class NatsDialler {
       const connection = await connect({
         ...connectionOptionsOf(access),
         name,
-        timeout: dialLimitMs,
+        timeout: access.takesTurns ? turnLimitMs : dialLimitMs,
         // The library repeats the attempts, because only it can close the socket of one that hangs.
         waitOnFirstConnect: true,
         reconnect: false,
@@ -74,8 +79,23 @@ export class NatsDialler {
    */
   delayMs(): number {
     if (this.#failures === 0) return 0;
-    const fullMs = Math.min(longestDelayMs, firstDelayMs * 2 ** Math.min(this.#failures - 1, 16));
+    const fullMs = Math.min(longestDelayMs, firstDelayMs * 2 ** Math.min(this.#failedRounds(), 16));
     return fullMs * (0.5 + Math.random() / 2);
+  }
+
+  /** How often all addresses have failed since the first failure. */
+  #failedRounds(): number {
+    const { servers, takesTurns } = this.#access;
+    return Math.floor((this.#failures - 1) / (takesTurns ? servers.length : 1));
+  }
+
+  /** The library shuffles the addresses for each connection and tries the first one twice, even if it has just failed. */
+  #nextIn(pool: readonly Server[]): Server {
+    const ring = sortedByText(pool, ({ listen }) => listen);
+    const at = ring.findIndex(({ listen }) => listen === this.#last);
+    const next = (this.#access.takesTurns && at >= 0 ? ring[(at + 1) % ring.length] : pool[0]) as Server;
+    this.#last = next.listen;
+    return next;
   }
 
   /** The library calls this before each attempt. Throwing is the only way to stop it. */
@@ -106,7 +126,7 @@ export class NatsDialler {
       }
       const delay = isFirst ? 0 : this.delayMs();
       isFirst = false;
-      return { server: pool[0] as Server, delay };
+      return { server: this.#nextIn(pool), delay };
     };
   }
 

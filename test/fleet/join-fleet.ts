@@ -1,8 +1,9 @@
 // Lets simulated servers join a real coordinator, as `mortar-agent join TOKEN` does on each of them.
-import { askCoordinator } from '../../agent/link/ask-coordinator.ts';
+
 import { present } from '../../shared/lib/assert.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import { parseJoinToken } from '../../shared/protocol/joining.ts';
+import { askCoordinator } from '../../shared/runtime/ask-coordinator.ts';
 import type { BusAccess } from '../../shared/runtime/bus-access.ts';
 import { createNkey } from '../../shared/runtime/nkey.ts';
 import type { Api } from '../support/runtime/coordinator-process.ts';

@@ -53,6 +53,8 @@ export interface OwnCondition {
   readonly certificate: { readonly from: number; readonly until: number } | 'unusable' | null;
   /** Missing for a single coordinator. */
   readonly group?: CoordinatorGroup;
+  /** The names or addresses of its members. */
+  readonly groupHosts?: readonly string[];
 }
 
 export const soundCondition: OwnCondition = {

@@ -30,7 +30,7 @@ import {
 } from './compile-mounts.ts';
 import { compileNfs, mostNfsChars } from './compile-nfs.ts';
 import { compileS3, mostS3Chars, withS3Mounts } from './compile-s3.ts';
-import { compileFirewall } from './firewall-allow-list.ts';
+import { allowingCoordinators, compileFirewall } from './firewall-allow-list.ts';
 
 /** Each declaration increases the generation by one, so a server that claims to be this far ahead is not credible. */
 const mostGenerationsAhead = 1_000_000;
@@ -81,9 +81,13 @@ export function isConfigured({ declaration, providedDisks, own }: State): boolea
   return (providedDisks?.size ?? 0) > 0 && !isUnreadable('declaration');
 }
 
+function configuredCluster({ declaration, own }: State): DeclaredCluster {
+  return allowingCoordinators(declaration?.cluster ?? nothingDeclared, ...(own.groupHosts ?? []));
+}
+
 /** The configuration of `server`: what is declared for it, and the disks that Mortar has created for it. */
 export function wantedContent(state: State, server: ServerName, volumes: MountableVolumes): Content {
-  const cluster = state.declaration?.cluster ?? nothingDeclared;
+  const cluster = configuredCluster(state);
   return contentWithDisks(cluster, server, volumes, state.shares, offeredDisks(state));
 }
 
@@ -103,7 +107,7 @@ function contentWithDisks(
 /** The contents of all declared machines, and of formerly declared ones with an agent, sorted by name; cached. */
 export function wantedContents(view: Cluster, state: State): ReadonlyMap<ServerName, Content> {
   if (!isConfigured(state)) return new Map();
-  const cluster = state.declaration?.cluster ?? nothingDeclared;
+  const cluster = configuredCluster(state);
   const { declared } = compile(cluster);
   // Clients without an agent come and go by the thousand, and nothing can be pushed to them, so they are left out.
   const former = [...state.configurations.keys()].filter(

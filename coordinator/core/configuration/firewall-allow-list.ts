@@ -24,6 +24,18 @@ export function compileFirewall(
   };
 }
 
+/**
+ * `cluster` with the addresses among `hosts` allowed. The usual ports between coordinators are never filtered, but they may use an external
+ * NATS, or ports in the range of the bricks.
+ */
+export const allowingCoordinators = memoize(
+  (cluster: DeclaredCluster, ...hosts: readonly string[]): DeclaredCluster => {
+    const { firewall } = cluster;
+    if (firewall === undefined || hosts.length === 0) return cluster;
+    return { ...cluster, firewall: { ...firewall, allow: outermost([...firewall.allow, ...hosts]) } };
+  },
+);
+
 /** The networks that may reach the ports of GlusterFS; null if Mortar does not manage the firewall. */
 function allowedNetworks(cluster: DeclaredCluster): string[] | null {
   const { firewall } = cluster;

@@ -106,6 +106,8 @@ export const Report = Type.Object({
   dropped: Type.Optional(Type.Array(Dropped, { maxItems: 16 })),
   /** Where the agent looks for a coordinator that has moved, as `host:port`. Missing if it has not moved. */
   coordinator: Type.Optional(Type.String({ maxLength: 300 })),
+  /** Whether the agent has the addresses of a group of coordinators, and expects the pulse of its leader. */
+  knowsGroup: Type.Optional(Type.Boolean()),
   /** The problem of a renewal that is overdue, and how long the credential for the bus is still valid. Missing if there is none. */
   renewal: Type.Optional(
     Type.Object({ validMs: Type.Integer({ minimum: 0 }), problem: Type.String({ maxLength: 1024 }) }),

@@ -1,10 +1,10 @@
 // What a server says of a credential that it cannot renew; the renewal itself is tested with the coordinator's membership.
 import { expect, test } from 'vitest';
-import type { AskCoordinator } from '../../../agent/link/ask-coordinator.ts';
 import type { Identity } from '../../../agent/link/identity.ts';
 import { createRenewal } from '../../../agent/link/renew.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs, hourMs } from '../../../shared/lib/time.ts';
+import type { AskCoordinator } from '../../../shared/runtime/ask-coordinator.ts';
 import { createNkey } from '../../../shared/runtime/nkey.ts';
 import { recordLog } from '../../support/runtime/log-recorder.ts';
 import { createManualClock } from '../../support/runtime/manual-clock.ts';

@@ -1,12 +1,12 @@
 // Who gets in, who stays and who is put out, over the real store; and credentials over a simulated month.
 import { describe, expect, test } from 'vitest';
-import type { AskCoordinator } from '../../../agent/link/ask-coordinator.ts';
 import type { Identity } from '../../../agent/link/identity.ts';
 import { createRenewal } from '../../../agent/link/renew.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs, hourMs } from '../../../shared/lib/time.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
+import type { AskCoordinator } from '../../../shared/runtime/ask-coordinator.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import { createNkey } from '../../../shared/runtime/nkey.ts';
 import { joinRequest, type MadeMembership, makeMembership } from '../../support/bus/make-membership.ts';

@@ -1,9 +1,9 @@
 // Sends join and renewal requests to the coordinator over TLS. The certificate's fingerprint is compared before any data is sent, so a man
 // in the middle does not get the token.
 import type { TLSSocket } from 'node:tls';
-import { MortarError } from '../../shared/lib/errors.ts';
-import { hostInUrl } from '../../shared/lib/ip-address.ts';
-import { Compile } from '../../shared/model/compile.ts';
+import { MortarError } from '../lib/errors.ts';
+import { hostInUrl } from '../lib/ip-address.ts';
+import { Compile } from '../model/compile.ts';
 import {
   Admission,
   Greeting,
@@ -11,9 +11,9 @@ import {
   type JoinRequest,
   Refusal,
   type RenewRequest,
-} from '../../shared/protocol/joining.ts';
-import { connectSecurely } from '../../shared/runtime/connect-securely.ts';
-import { requestOverHttp } from '../../shared/runtime/http-client.ts';
+} from '../protocol/joining.ts';
+import { connectSecurely } from './connect-securely.ts';
+import { requestOverHttp } from './http-client.ts';
 
 /** The coordinator responds within milliseconds; after this time it counts as offline. */
 const answerLimitMs = 10_000;
