@@ -13,6 +13,7 @@ import { buildState, type ClusterSpec, GiB, morning } from '../support/clusters/
 import { declare } from '../support/clusters/declare.ts';
 import { declaring } from '../support/clusters/declaring.ts';
 import { historyOf } from '../support/clusters/history-of.ts';
+import { reportingDisks, seenDisk } from '../support/clusters/seen-disks.ts';
 import { withWorkers } from '../support/reports/geo-replicated.ts';
 import { loaded, working } from '../support/reports/loaded-state.ts';
 import { meshViews, unreachable } from '../support/reports/mesh-views.ts';
@@ -129,6 +130,15 @@ const replicating = withWorkers(
   'films',
 );
 
+const withDisks = reportingDisks({
+  gluster6: [
+    seenDisk('sda', { smart: { health: 'passed', detail: null } }, '/'),
+    seenDisk('sdb', { smart: { health: 'warning', detail: '8 reallocated sectors' } }, '/bricks/b1'),
+    seenDisk('sdx', { isBlank: false, sentence: '/dev/sdx is not blank: it has ext4 “data”' }),
+    seenDisk('sdy', { smart: { health: 'asleep', detail: null } }),
+  ],
+});
+
 /** That cluster as the coordinator knows it in the morning. With `isCut`, gluster2 does not reach gluster6, and nothing may change. */
 export function shownState({ isCut = false } = {}): State {
   const names = Object.keys(spec.servers);
@@ -138,7 +148,7 @@ export function shownState({ isCut = false } = {}): State {
   const histories = new Map(shownHistories.map(({ key, samples }) => [key, historyOf(samples)]));
   const state = buildState(spec, {
     policies: { films: { mode: 'plan' }, archive: { mode: 'off' } },
-    change: (report) => replicating(reportDeclared(report)),
+    change: (report) => withDisks(replicating(reportDeclared(report))),
     rest: { views, histories, shares, ...declared.rest },
   });
   const wave = (server: string, minute: number) => 2 + Math.sin(minute / 6 + names.indexOf(server));
