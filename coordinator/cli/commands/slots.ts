@@ -41,7 +41,8 @@ export const slotList: List<SlotView> = {
   ],
   name: ({ server, path }) => `${server}:${path}`,
   sort: 'server,slot',
-  empty: 'No slots. To add one, find a blank disk: mortar disks\n',
+  empty:
+    'No slots. To add one, declare it in cluster.toml or agent.toml, or find a blank disk: mortar disks\n',
 };
 
 function stateOf({ problem, isFresh, disk }: SlotView): string {

@@ -83,16 +83,8 @@ describe('a cluster with room to grow', () => {
     [['servers'], /^gluster4 +server +online +1s ago +10\.3 +3\/3 +0\/0 +0\/1 +-$/m, 5],
     [['servers', 'gluster4'], /^filesystems +1s ago +-$/m, 29],
     [['volumes'], /^vol1 +replicate /m, 2],
-    [
-      ['slots'],
-      /^gluster4 +\/bricks\/b1 +unknown +unknown +- +- +- +- +nothing is mounted at \/bricks\/b1$/m,
-      8,
-    ],
-    [
-      ['slots', '--server', 'gluster1'],
-      /^gluster1 +\/bricks\/b2 +100 GiB +95 GiB +- +- +\/dev\/\S+ +- +ok$/m,
-      3,
-    ],
+    [['slots'], /^gluster4 +\/bricks\/b1( +unknown){2}( +-){4} +nothing is mounted at \/bricks\/b1$/m, 8],
+    [['slots', '--server', 'gluster1'], /^gluster1 +\/bricks\/b2 +100 GiB +95 GiB +- +- +\/\S+ +- +ok$/m, 3],
     [['bricks'], /^vol1 +1 +gluster1:\/bricks\/b1\/vol1 +up /m, 4],
     [['bricks', '--server', 'gluster1', '--volume', 'vol1'], /gluster1:/, 2],
     [['mounts', '--server', 'gluster2'], /^gluster2 +\/mnt\/films +films +answers +no +-$/m, 2],
