@@ -168,6 +168,7 @@ export const slowTests = {
   browser: [
     ['browser/act', 50, 'shard'],
     ['browser/fleet', 60, 'shard'],
+    ['browser/manage', 120, 'shard'],
     ['browser/heals', 15, 'shard'],
     ['browser/repair', 20, 'shard'],
     ['browser/risks', 20, 'shard'],

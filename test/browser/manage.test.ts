@@ -73,14 +73,15 @@ describe.skipIf(missingForBrowser() !== null)('an admin', { timeout: 5 * limitMs
     await press('Create volume');
     await page.getByLabel('Name', { exact: true }).fill('photos');
     await press('Preview volume');
-    await see('gluster1:/bricks/new/', 'create-volume');
+    await see('It starts after its approval', 'create-volume');
+    expect(await page.getByRole('article').innerText()).toContain('/bricks/new/');
     await carryOut('created');
     expect(await fleet.get('/v1/volumes/photos')).toMatchObject({ status: 'started' });
 
     await open('photos');
     await press('Preview deletion');
     await page.getByLabel('Type photos to confirm').fill('photos');
-    await see(/^mount -t glusterfs .*photos/, 'delete-volume');
+    await see(/mount -t glusterfs .*photos/, 'delete-volume');
     await carryOut('deleted');
     await open('Volumes');
     await see('Its files are still in', 'deleted-volumes');

@@ -109,7 +109,10 @@ function reportDeclared(report: Report): Report {
   if (hosts === undefined) return same;
   const drifted = { ...hosts, state: 'drifted' as const, difference: ['- 10.0.0.2  gluster2'] };
   // Agents report a firewall that is neither declared nor present as applied.
-  const value = { ...configuration.value, parts: { hosts: drifted, firewall: hosts } };
+  const value = {
+    ...configuration.value,
+    parts: { hosts: drifted, firewall: { ...hosts, unconfirmed: null, reverted: null } },
+  };
   return { ...same, sections: { ...same.sections, configuration: { ...configuration, value } } };
 }
 

@@ -47,7 +47,7 @@ export function DiskList({ server }: { server?: string }) {
               ...(server === undefined ? [serverColumn] : []),
               { title: 'Device', cell: ({ device }) => <code>{device}</code> },
               { title: 'Serial', isExtra: server === undefined, cell: ({ serial }) => serial ?? '–' },
-              sizeColumn('Size', ({ sizeBytes }) => sizeBytes),
+              { ...sizeColumn<DiskView>('Size', ({ sizeBytes }) => sizeBytes), isExtra: true },
               { title: 'Use', cell: (disk) => <Use disk={disk} onAdd={() => setChosen(nameOf(disk))} /> },
               { title: 'Slots', isExtra: true, cell: ({ slots }) => <code>{slots.join(', ')}</code> },
               { title: 'SMART', cell: ({ smart }) => <Health smart={smart} /> },

@@ -17,6 +17,7 @@ import {
   onServer,
 } from '../../../support/clusters/cluster-builder.ts';
 import { historyOf } from '../../../support/clusters/history-of.ts';
+import { seenDisk } from '../../../support/clusters/seen-disks.ts';
 import { withDeleted } from '../../../support/plans/deleted-volume.ts';
 import { loaded } from '../../../support/reports/loaded-state.ts';
 import { meshViews } from '../../../support/reports/mesh-views.ts';
@@ -44,6 +45,11 @@ const state = buildState(
     policies: { films: { mode: 'plan' } },
     change: onServer('gluster4', () => ({
       mounts: { kind: 'seen', seenAt: morning, value: [sampleMount()] },
+      inventory: {
+        kind: 'seen',
+        seenAt: morning,
+        value: [seenDisk('sdd', { smart: { health: 'passed', detail: null } })],
+      },
     })),
     rest: {
       views: meshViews(names, () => ({})),
@@ -204,6 +210,10 @@ const backups = { name: 'backups', volume: 'films', sizeBytes: GiB, allow: ['10.
 await api.inject({ method: 'POST', url: '/v1/shares', payload: backups });
 const shareKey = await ask('createShareKey', 'POST /v1/shares/backups/keys', { name: 'laptop' });
 await ask('revokeShareKey', 'DELETE /v1/shares/backups/keys/laptop');
+await ask('listDisks', 'GET /v1/disks?server=gluster4');
+const disks = [{ server: 'gluster4', device: '/dev/sdd' }];
+const { hash: shown } = await ask('previewDisks', 'POST /v1/disks/preview', { disks });
+await ask('addDisks', 'POST /v1/disks', { disks, shown });
 await ask('forgetServer', 'DELETE /v1/servers/gluster4', {});
 await ask('readAudit', 'GET /v1/audit?limit=2');
 await api.close();
