@@ -41,12 +41,20 @@ function setUp() {
     drop: (sender, problem) => dropped.push(`${sender}: ${problem}`),
     noteUnknownServer: () => {},
     answerView: ({ server }) => answered.push(server),
+    isRevoked: (server) => server === 'revoked',
     settleDisk: () => {},
   });
   const journal = () =>
     store.journal({ plan: planId(1), order: 'oldest-first', limit: 10, from: null }).items;
   return { intake, live, store, order, dropped, answered, journal, activations };
 }
+
+test('a report does not bring a revoked server back', () => {
+  const { intake, live, dropped } = setUp();
+  intake.report(sampleReport('revoked'));
+  expect(live.view().servers.size).toBe(0);
+  expect(dropped).toEqual(['revoked: its access was revoked; it has to join again']);
+});
 
 test('an agent that has obeyed a higher epoch lifts this coordinator above it', () => {
   const { intake, live, store } = setUp();

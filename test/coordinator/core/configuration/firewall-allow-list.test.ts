@@ -1,7 +1,8 @@
 // Who may reach whom, from what is declared.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { contentFor } from '../../../../coordinator/core/configuration/compile-bundles.ts';
+import { contentFor, wantedContent } from '../../../../coordinator/core/configuration/compile-bundles.ts';
+import { unknownVolumes } from '../../../../coordinator/core/configuration/compile-mounts.ts';
 import { compileFirewall } from '../../../../coordinator/core/configuration/firewall-allow-list.ts';
 import {
   formatNetwork,
@@ -12,6 +13,7 @@ import {
 import type { DeclaredFirewall } from '../../../../shared/model/declared/declared-firewall.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { declare } from '../../../support/clusters/declare.ts';
+import { emptyLiveState } from '../../../support/clusters/empty-live-state.ts';
 
 const three = declare({ alpha: '10.0.0.1', beta: 'fd00:0::2', 'client:web': '10.0.1.9' });
 const withFirewall = (firewall: Partial<DeclaredFirewall>) => ({
@@ -34,6 +36,14 @@ test('a server protects Gluster from all but the declared machines and those tha
     gluster: true,
     natsPort: null,
   });
+});
+
+test('the coordinators of a group have access without being declared', () => {
+  const empty = emptyLiveState().view();
+  const declaration = { cluster: withFirewall({ nats_on: [alpha] }), changedAt: 0, consents: [] };
+  const own = { ...empty.own, groupHosts: ['alpha', '10.0.0.1', '10.7.0.2'] };
+  const { firewall } = wantedContent({ ...empty, declaration, own }, alpha, unknownVolumes).content;
+  expect(firewall?.allow).toEqual(['10.0.0.1', '10.0.1.9', '10.7.0.2', 'fd00::2']);
 });
 
 describe('NATS', () => {
