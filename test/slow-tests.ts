@@ -50,6 +50,7 @@ export const slowTests = {
     ['coordinator/api/events', 3, 'main'],
     ['coordinator/api/fairness', 3, 'main'],
     ['coordinator/api/fuzz', 15, 'main+shard'],
+    ['coordinator/api/group/forward-requests', 10, 'main'],
     ['coordinator/api/headers', 2, 'main+shard'],
     ['coordinator/api/lists', 3, 'main'],
     ['coordinator/api/maintenance', 3, 'main'],

@@ -50,7 +50,7 @@ export const documentHead = {
     title: 'Mortar',
     version: '1',
     description:
-      'Keeps GlusterFS clusters healthy and expands volumes before they are full. Times are in ms since 1970, ages and durations in ms, sizes in bytes. Unknown values are null.',
+      'Keeps GlusterFS clusters healthy and expands volumes before they are full. Times are in ms since 1970, ages and durations in ms, sizes in bytes. Unknown values are null. In a group of coordinators, followers forward to the leader. Without one, reads have the header x-mortar-no-leader, and changes fail with no-leader. After result-unknown, a change may have been made.',
     license: { name: 'Apache-2.0', identifier: 'Apache-2.0' },
   },
   tags: [

@@ -51,6 +51,7 @@ export function OverviewScreen() {
               <Section title="Volumes" aside={<a href={linkTo('volumes')}>All volumes</a>}>
                 <Answered to={volumes}>{({ items }) => <VolumeTable volumes={items} isBrief />}</Answered>
               </Section>
+              {value.coordinators && <Coordinators group={value.coordinators} />}
             </div>
             <div>
               <Section title="In progress" aside={<a href={linkTo('plans')}>All plans</a>}>
@@ -67,7 +68,6 @@ export function OverviewScreen() {
                   <p class="loading">Loading …</p>
                 )}
               </Section>
-              {value.coordinators && <Coordinators group={value.coordinators} />}
               <Section title="Recent events" aside={<a href={linkTo('journal')}>All events</a>}>
                 <Answered to={events}>
                   {({ items }) =>
