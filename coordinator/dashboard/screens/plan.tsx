@@ -1,4 +1,6 @@
 // One plan: its changes with their reasons, the progress of each step, and its events.
+
+import { isDeletion } from '../../../shared/model/access-roles.ts';
 import type { PlanView } from '../../api/views/plan-view.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
@@ -39,9 +41,11 @@ export function PlanScreen({ name }: { name: string }) {
             <Reasons of={plan.reasons} />
             <DetailTables of={plan.details} />
           </Section>
-          <Section title="Changes">
-            {plan.balance === null ? <PlanEffect {...plan} /> : <BalanceTable balance={plan.balance} />}
-          </Section>
+          {!isDeletion(plan.goal) && (
+            <Section title="Changes">
+              {plan.balance === null ? <PlanEffect {...plan} /> : <BalanceTable balance={plan.balance} />}
+            </Section>
+          )}
           <Section
             title="Steps"
             aside={<small>{`${plan.progress.done} of ${plan.progress.total} done`}</small>}

@@ -100,7 +100,7 @@ function PreviewCard({ choice, first, onClose }: CardProps) {
       ) : (
         <>
           {plan.balance === undefined ? (
-            <PlanEffect {...plan} timeToFull={timeToFull} />
+            !isDeletion(wanted.goal) && <PlanEffect {...plan} timeToFull={timeToFull} />
           ) : (
             <BalanceTable balance={plan.balance} />
           )}

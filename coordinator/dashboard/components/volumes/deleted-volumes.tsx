@@ -20,15 +20,17 @@ export function DeletedVolumes() {
           </p>
           <Reasons of={bricks.map(({ server, path }) => `${server}:${path}`)} />
           {isAdmin && (
-            <PlanPreview
-              choices={[
-                {
-                  label: 'Preview purge',
-                  path: `/v1/deleted-volumes/${encodeURIComponent(name)}/plans`,
-                  wanted: { goal: 'purge-volume', id },
-                },
-              ]}
-            />
+            <div class="actions">
+              <PlanPreview
+                choices={[
+                  {
+                    label: 'Preview purge',
+                    path: `/v1/deleted-volumes/${encodeURIComponent(name)}/plans`,
+                    wanted: { goal: 'purge-volume', id },
+                  },
+                ]}
+              />
+            </div>
           )}
         </div>
       ))}

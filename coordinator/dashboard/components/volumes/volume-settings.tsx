@@ -64,7 +64,9 @@ export function VolumeOptions({ volume: { name, options } }: Props) {
           <TextField label="Value" placeholder="512MB" value={value} onInput={setValue} />
         </form>
       )}
-      <PlanPreview key={`${option}=${value}`} choices={[change]} />
+      <div class="actions">
+        <PlanPreview key={`${option}=${value}`} choices={[change]} />
+      </div>
     </Section>
   );
 }
@@ -75,12 +77,14 @@ export function VolumeStatus({ volume: { name, status } }: Props) {
   const verb = status === 'started' ? 'stop' : 'start';
   return (
     <Section title={verb === 'stop' ? 'Stop or delete' : 'Start or delete'}>
-      <PlanPreview
-        choices={[
-          planFor(name, `Preview ${verb}`, { goal: `${verb}-volume` }),
-          ...(isAdmin ? [planFor(name, 'Preview deletion', { goal: 'delete-volume' })] : []),
-        ]}
-      />
+      <div class="actions">
+        <PlanPreview
+          choices={[
+            planFor(name, `Preview ${verb}`, { goal: `${verb}-volume` }),
+            ...(isAdmin ? [planFor(name, 'Preview deletion', { goal: 'delete-volume' })] : []),
+          ]}
+        />
+      </div>
       <small>Only an admin can delete a volume. Its files stay until they are purged.</small>
     </Section>
   );
