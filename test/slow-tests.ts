@@ -118,6 +118,7 @@ export const slowTests = {
     ['coordinator/link/', 10, 'main'],
     ['coordinator/link/bus-authority', 3, 'main'],
     ['coordinator/link/join-server', 3, 'main'],
+    ['coordinator/link/nats-cluster', 45, 'main'],
     ['coordinator/link/nats-server', 7, 'main'],
     ['coordinator/loop/membership', 3, 'main'],
     ['coordinator/notify/', 10, 'main'],

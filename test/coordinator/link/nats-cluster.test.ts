@@ -136,6 +136,11 @@ test('without a leader, agents stay connected and renew at a follower, and joini
   expect(changes).toEqual([]);
 });
 
+test('a client without credentials is refused', async () => {
+  const access = { servers: urlsOf(b), certificate: leader.certificate.certificatePem };
+  expect(await askBus(access, 'any', '').catch(describeError)).toMatch(/Authorization Violation/i);
+});
+
 test('only the certificate of a member opens a route', async () => {
   const { jwt } = await (await joinAt(a, 'curious')).read();
   async function greeting(credentials: ConnectionOptions): Promise<string> {
