@@ -8,12 +8,13 @@ import { readSeconds, renewTable } from './support/runner/measured-seconds.ts';
 const slowSeconds = 3;
 
 const root = join(import.meta.dirname, '..');
-const table = join(root, 'test/slow-tests.ts');
 const files = listTests(root);
-const { text, unmeasured } = renewTable(readFileSync(table, 'utf8'), files, (path) =>
-  readSeconds(root, path),
-);
-writeFileSync(table, text);
+const unmeasured = ['test/slow-tests.ts', 'test/slow-unit-tests.ts'].flatMap((name) => {
+  const table = join(root, name);
+  const renewed = renewTable(readFileSync(table, 'utf8'), files, (path) => readSeconds(root, path));
+  writeFileSync(table, renewed.text);
+  return renewed.unmeasured;
+});
 for (const name of unmeasured) process.stdout.write(`not measured: ${name}\n`);
 for (const { path } of files.filter((file) => !slowRows.includes(file))) {
   const seconds = readSeconds(root, path) ?? 0;

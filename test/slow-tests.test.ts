@@ -23,7 +23,7 @@ test('each row names tests that exist, once', () => {
 test('a file that runs only some cases in npm test runs the others later', () => {
   const samples = /\b(randomCases|spreadCases|killEverywhere|testPart)\(/;
   const cut = files.filter(({ path, tier }) => tier === 'main' && samples.test(readFileSync(path, 'utf8')));
-  expect(pathsOf(cut), 'give these the tier main+shard in test/slow-tests.ts').toEqual([]);
+  expect(pathsOf(cut), 'give these the tier main+shard in test/slow-unit-tests.ts').toEqual([]);
 });
 
 test('the gate takes at most 20 minutes after the 10 of npm test', () => {
