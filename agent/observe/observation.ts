@@ -84,7 +84,7 @@ export function createObservation(observers: Observers, clock: Clock, onSection:
         await wait(clock, pauseMs);
       }
       running.delete(name);
-      return again.delete(name) ? begin(name) : undefined;
+      if (again.delete(name)) void begin(name);
     });
     const settled = Promise.race([end, told.promise]);
     running.set(name, settled);
@@ -96,11 +96,11 @@ export function createObservation(observers: Observers, clock: Clock, onSection:
     lookedAt: (name) => lookedAt.get(name) ?? null,
     async look(names) {
       await Promise.all(
-        names.map((name) => {
-          const current = running.get(name);
-          if (!current) return begin(name);
-          again.add(name);
-          return current;
+        names.map(async (name) => {
+          if (running.has(name)) again.add(name);
+          await (running.get(name) ?? begin(name));
+          // Only one more: looks that take longer than their period follow each other without end.
+          await running.get(name);
         }),
       );
     },

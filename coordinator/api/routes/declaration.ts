@@ -76,7 +76,7 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination): void
     body: Body,
     response: { 200: DeclarationPreviewView },
     bodyLimit,
-    preValidation: fillIn,
+    preValidation: (request) => fillIn(request).then(coordination.renewReports),
     handler(request, reply) {
       requireVersion(request, present());
       const wanted = checked(request.body);
@@ -99,7 +99,7 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination): void
     body: Body,
     response: { 200: DeclarationPreviewView },
     bodyLimit,
-    preValidation: fillIn,
+    preValidation: (request) => fillIn(request).then(coordination.renewReports),
     handler(request) {
       request.isQuestion = true;
       return viewDeclarationPreview(coordination.previewDeclaration(checked(request.body)));
@@ -133,6 +133,7 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination): void
     response: { 200: ClusterFileView },
     // In JSON, each quote and line end of the text takes two bytes.
     bodyLimit: 2 * bodyLimit,
+    preValidation: coordination.renewReports,
     async handler(request) {
       request.isQuestion = true;
       const { text, remove = [] } = request.body;

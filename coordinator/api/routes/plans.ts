@@ -120,6 +120,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
     params,
     body: Strict({ hash: Plan.properties.hash }),
     response: { 200: PlanSummary },
+    preValidation: coordination.renewReports,
     handler(request) {
       const { plan } = findPlanToChange(coordination, request.params.id);
       if (isDeletion(plan.goal.kind)) requireRole(request, 'admin');

@@ -131,6 +131,7 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
     summary: 'Create a share. Its `state` is `ready` as soon as clients can mount it',
     body: Strict({ name: ShareName, ...Creation.properties, shown }),
     response: { 201: ChangedShareView },
+    preValidation: coordination.renewReports,
     handler(request, reply) {
       const { name, shown, ...settings } = request.body;
       const harm = change(creationOf(name, settings), askerOf(request), shown);
@@ -150,6 +151,7 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
       delete: Type.Optional(Deletion),
     }),
     response: { 200: SharePreviewView },
+    preValidation: coordination.renewReports,
     handler(request) {
       request.isQuestion = true;
       const { name, ...body } = request.body;
@@ -171,6 +173,7 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
     params,
     body: Strict({ ...Change.properties, shown }),
     response: { 200: ChangedShareView },
+    preValidation: coordination.renewReports,
     handler(request) {
       const { name } = request.params;
       const { shown, ...settings } = request.body;
@@ -185,6 +188,7 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
     params,
     body: Strict({ ...Deletion.properties, shown }),
     response: { 200: ChangedShareView },
+    preValidation: coordination.renewReports,
     handler(request) {
       const share = find(request.params.name);
       return {

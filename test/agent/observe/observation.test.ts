@@ -199,3 +199,18 @@ test('a look that is asked for during another is done after it, once', async () 
   expect(names()).toMatchObject({ value: [name('after')] });
   expect(calls).toHaveLength(2);
 });
+
+test('a caller does not wait for the looks that others ask for later', async () => {
+  const { calls, look } = slow();
+  const { clock, observation } = observe(look);
+  let isDone = false;
+  void observation.look(['names']).then(() => {
+    isDone = true;
+  });
+  for (const turn of [0, 1]) {
+    void observation.look(['names']);
+    calls[turn]!.resolve([]);
+    await clock.advance(0);
+  }
+  expect([calls.length, isDone]).toEqual([3, true]);
+});

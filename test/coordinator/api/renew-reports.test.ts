@@ -1,0 +1,29 @@
+// The reports of quiet agents can be a minute old, so a route that asks gates or lists connected clients wakes them first.
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { buildApi } from '../../../coordinator/api/build-api.ts';
+import { buildState } from '../../support/clusters/cluster-builder.ts';
+import { cluster } from '../../support/plans/decided-growth.ts';
+import { serveState } from './served-state.ts';
+
+test('approvals and changes of the declaration, disks and shares renew the reports', async () => {
+  const { apiOptions } = await serveState(buildState(cluster(50)));
+  const renewReports = vi.fn(async () => {});
+  const api = buildApi({ ...apiOptions, coordination: { ...apiOptions.coordination, renewReports } });
+  onTestFinished(() => api.close());
+  for (const [method, url] of [
+    ['POST', '/v1/plans/grow-vol1/approve'],
+    ['PUT', '/v1/cluster/declared'],
+    ['POST', '/v1/cluster/declared/preview'],
+    ['POST', '/v1/cluster/file'],
+    ['POST', '/v1/disks'],
+    ['POST', '/v1/disks/preview'],
+    ['POST', '/v1/shares'],
+    ['POST', '/v1/share-preview'],
+    ['PATCH', '/v1/shares/photos'],
+    ['DELETE', '/v1/shares/photos'],
+  ] as const) {
+    renewReports.mockClear();
+    await api.inject({ method, url, payload: {} });
+    expect(renewReports, `${method} ${url}`).toHaveBeenCalledOnce();
+  }
+});
