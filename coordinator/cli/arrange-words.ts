@@ -17,7 +17,9 @@ export function arrangeWords(program: Command, args: readonly string[]): readonl
   const [options, [name, ...rest]] = [args.slice(0, at), args.slice(at)];
   if (name === undefined) return args;
   const group = program.commands.find((command) => `${command.name()}s` === name);
-  const isOfGroup = group?.commands.some((command) => command.name() === rest[0]) === true;
+  // A volume may be called `start` or `list`.
+  const isVolumeName = name === 'volumes' && (rest[1]?.startsWith('-') ?? true);
+  const isOfGroup = !isVolumeName && group?.commands.some((command) => command.name() === rest[0]) === true;
   const end = rest.includes('--') ? rest.indexOf('--') : rest.length;
   const words = [isOfGroup ? group.name() : name, ...rest.toSpliced(end, 0, ...options)];
   return words.flatMap((word, index) => (index > 0 && takesPlace(program, name) ? splitPlace(word) : [word]));

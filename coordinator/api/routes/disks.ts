@@ -69,10 +69,11 @@ export function addDiskRoutes(api: Api, coordination: Coordination): void {
     summary: 'Preview adding blank disks as slots. Changes nothing',
     body: Strict({ disks }),
     response: { 200: AddedDisksView },
+    preValidation: coordination.renewReports,
     handler(request) {
       request.isQuestion = true;
-      const { slots, ...edit } = declarationWith(request.body.disks);
-      return viewAccepted(coordination.previewDeclaration({ ...edit, remove: [] }), slots);
+      const edit = declarationWith(request.body.disks);
+      return viewAccepted(coordination.previewDeclaration({ ...edit, remove: [] }), edit);
     },
   });
 
@@ -82,12 +83,13 @@ export function addDiskRoutes(api: Api, coordination: Coordination): void {
       'Declare blank disks as slots, which formats and mounts them. With `shown`, only if the preview still has that hash',
     body: Strict({ disks, shown: Type.Optional(Type.String({ maxLength: 64, 'x-kind': 'hash' })) }),
     response: { 200: AddedDisksView },
+    preValidation: coordination.renewReports,
     handler(request) {
       const { disks: wanted, ...consent } = request.body;
-      const { slots, ...edit } = declarationWith(wanted);
+      const edit = declarationWith(wanted);
       const view = viewAccepted(
         coordination.declare({ ...edit, remove: [], ...consent }, askerOf(request)),
-        slots,
+        edit,
       );
       request.changes = view.changes.map(({ sentence }) => sentence);
       return view;
@@ -95,8 +97,8 @@ export function addDiskRoutes(api: Api, coordination: Coordination): void {
   });
 }
 
-function viewAccepted(preview: DeclarationPreview, slots: DeclaredDisks['slots']): AddedDisksView {
+function viewAccepted(preview: DeclarationPreview, { slots, sideEffects }: DeclaredDisks): AddedDisksView {
   const reasons = preview.refusals.map(({ sentence }) => sentence);
   if (reasons.length > 0) throw new RefusedError({ code: 'conflict', reasons });
-  return { ...viewDeclarationPreview(preview), slots };
+  return { ...viewDeclarationPreview({ ...preview, changes: [...preview.changes, ...sideEffects] }), slots };
 }

@@ -24,6 +24,7 @@ export const slotList: List<SlotView> = {
       value: ({ bricks }) => [...new Set(bricks.map((brick) => brick.volume))].join(', ') || null,
     },
     { title: 'TAGS', names: 'item', canShrink: true, value: ({ tags }) => tags.join(', ') || null },
+    { title: 'STATE', words: ['ok', 'stale'], isText: true, value: stateOf },
     {
       title: 'DEVICE',
       names: 'item',
@@ -37,7 +38,6 @@ export const slotList: List<SlotView> = {
       canDrop: true,
       value: ({ serials = [] }) => serials.join(', ') || null,
     },
-    { title: 'STATE', words: ['ok', 'stale'], isText: true, value: stateOf },
   ],
   name: ({ server, path }) => `${server}:${path}`,
   sort: 'server,slot',

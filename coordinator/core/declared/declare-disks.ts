@@ -6,6 +6,7 @@ import { declarationProblems } from '../../../shared/model/declared/declaration-
 import {
   type DeclaredCluster,
   type DeclaredServer,
+  emptyCluster,
   machinesOf,
   namesOf,
 } from '../../../shared/model/declared/declared-cluster.ts';
@@ -20,6 +21,7 @@ import { disksOf, freeDisks, slotsOn } from '../cluster/server-disks.ts';
 import type { State } from '../cluster/state.ts';
 import { noSuchServer } from '../cluster/unknown-names.ts';
 import { listed } from '../cluster/wording.ts';
+import type { DeclarationChange } from './declaration-change.ts';
 import { exportMachine } from './export-machine.ts';
 import { fitting } from './refuse-disks.ts';
 
@@ -35,19 +37,14 @@ export interface DeclaredDisks {
   /** The subjects of the work that follows. A server that is declared for the first time also joins the pool. */
   readonly only: readonly string[];
   readonly slots: { server: ServerName; path: AbsolutePath }[];
+  /** What else follows for the servers that are declared for the first time. */
+  readonly sideEffects: readonly DeclarationChange[];
 }
 
 interface Refusal {
   readonly why: string;
   readonly code?: 'not-found';
 }
-
-const nothingDeclared: DeclaredCluster = {
-  servers: [],
-  clients: [],
-  volumes: [],
-  configuration: { drift: 'repair' },
-};
 
 /** The second is for servers on which the first is a slot itself. */
 const mountParents = ['/bricks', '/srv/bricks'] as const;
@@ -58,7 +55,7 @@ export function declareDisks(
   cluster: Cluster,
   wanted: readonly WantedDisk[],
 ): DeclaredDisks | Refusal {
-  let declared = state.declaration?.cluster ?? nothingDeclared;
+  let declared = state.declaration?.cluster ?? emptyCluster;
   const slots: DeclaredDisks['slots'] = [];
   const taken = new Set<string>();
   for (const { server: name, device, mount } of wanted) {
@@ -87,9 +84,18 @@ export function declareDisks(
   }
   const [problem] = declarationProblems(declared);
   if (problem !== undefined) return { why: problem.sentence };
-  const hasNewServer = declared.servers.length !== state.declaration?.cluster.servers.length;
-  const only = [...slots.map(({ server, path }) => `${server}:${path}`), ...(hasNewServer ? ['pool'] : [])];
-  return { cluster: declared, only, slots };
+  const newServers = declared.servers.slice(state.declaration?.cluster.servers.length ?? 0);
+  const only = slots
+    .map(({ server, path }) => `${server}:${path}`)
+    .concat(newServers.length > 0 ? 'pool' : []);
+  const sideEffects = newServers.map(
+    ({ name }): DeclarationChange => ({
+      kind: 'add',
+      subject: name,
+      sentence: `from now on, Mortar keeps the names of all declared hosts in /etc/hosts of ${name}`,
+    }),
+  );
+  return { cluster: declared, only, slots, sideEffects };
 }
 
 function findNamed(server: ClusterServer, word: string, cluster: Cluster): SeenDisk | Refusal {

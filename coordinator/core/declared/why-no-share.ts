@@ -28,7 +28,7 @@ export function whyNoShare(
 
 function whyNotStarted(state: State, { volume: { name, status } }: ClusterVolume): string | null {
   if (status === 'started' || isDeclaredVolume(state, name)) return null;
-  return `${name} is not started (it is ${status}); to start it: gluster volume start ${name}`;
+  return `${name} is not started (it is ${status}); to start it: mortar volume start ${name}`;
 }
 
 /** A stopped volume can be started at any time, and a share that is not set up yet will turn on its quota. */

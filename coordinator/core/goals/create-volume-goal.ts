@@ -132,7 +132,11 @@ function whyOutdated(state: State, cluster: Cluster, plan: PlanFor<'create-volum
   const at = plan.steps.findIndex(({ kind }) => kind === 'create-volume');
   const [step, ...rest] = plan.steps.slice(at);
   if (declared === undefined || step === undefined) return sentence;
-  const wanted = stepsAfterCreation(step.server, declared.name, optionsOf(state, declared));
+  const wanted = stepsAfterCreation(
+    step.server,
+    declared.name,
+    optionsOf(state, cluster, step.server, declared),
+  );
   // The reserve for root slots is not declared. The check of the plan covers it.
   const addsReserve = 'isForced' in step && declared.options[reserveOption] === undefined;
   const planned = rest.filter(

@@ -3,7 +3,7 @@
 
 import { formatBytes, formatExactBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import { emptyCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared/declared-volumes.ts';
 import { storageHosts } from '../../../shared/model/declared/storage-network.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
@@ -13,7 +13,7 @@ import type { Step } from '../../../shared/model/plan/step.ts';
 import { isRootSlot } from '../../../shared/model/report/slot.ts';
 import { whyNotWithoutQuota } from '../../../shared/model/volume/unsettable-options.ts';
 import { describeVolumeType } from '../../../shared/model/volume/volume-type.ts';
-import { allowOption, joinAllowLists } from '../clients/allow-list.ts';
+import { allowOption, joinAllowLists, withPeerNames } from '../clients/allow-list.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
 import { openPlans } from '../cluster/plan-index.ts';
@@ -75,7 +75,7 @@ export function planCreation(
   declared: DeclaredVolume,
   goal = creationOf(declared),
 ): PlanFor<'create-volume'> | NoRoom {
-  const options = optionsOf(state, declared);
+  const options = optionsOf(state, cluster, server, declared);
   const volume = volumeToBe(declared.name, goal, server, options);
   const { placement, sizeBytes } = placeCreation(contextOf(state, cluster, volume), declared);
   const { sets, added: after, missing, candidates } = placement;
@@ -196,22 +196,22 @@ function stepsOf(
   ];
 }
 
-const nothingDeclared: DeclaredCluster = {
-  servers: [],
-  clients: [],
-  volumes: [],
-  configuration: { drift: 'repair' },
-};
-
-/** The declared options that a new volume accepts. */
-export function optionsOf({ declaration }: State, declared: DeclaredVolume): WantedOption[] {
-  const whole = declaration?.cluster ?? nothingDeclared;
+/** The declared options that a new volume in the pool of `server` accepts. */
+export function optionsOf(
+  { declaration }: State,
+  cluster: Cluster,
+  server: ServerName,
+  declared: DeclaredVolume,
+): WantedOption[] {
+  const whole = declaration?.cluster ?? emptyCluster;
   const servers = [...storageHosts(whole).values()];
+  // Otherwise no brick could be replaced. A requested volume may be in a pool whose servers are not declared.
+  const withServers = (value: string): string => {
+    const list = joinAllowLists([value, ...servers]);
+    if (whole.volumes.some(({ name }) => name === declared.name)) return list;
+    return withPeerNames(cluster, volumeToBe(declared.name, typeOf(declared), server), list);
+  };
   return declaredOptions(whole, declared)
     .filter(({ option }) => whyNotWithoutQuota(declared.name, option) === null)
-    .map(({ option, value }) => ({
-      option,
-      // Otherwise no brick could be replaced.
-      value: option === allowOption ? joinAllowLists([value, ...servers]) : value,
-    }));
+    .map(({ option, value }) => ({ option, value: option === allowOption ? withServers(value) : value }));
 }

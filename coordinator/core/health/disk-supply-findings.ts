@@ -1,11 +1,14 @@
 // Findings about the disk provider: its failures, its cost, and disks that have not appeared or that no volume uses.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { isWithin } from '../../../shared/lib/mount-table.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
+import type { FormerBrick } from '../../../shared/model/plan/volume-steps.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
+import { deletedVolumes } from '../cluster/deleted-volumes.ts';
 import { existingDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 import { whyDisksUnknown, whyMayHoldData } from '../gates/unused-disk.ts';
@@ -22,8 +25,9 @@ export function diskSupplyFindings(state: State, cluster: Cluster): Finding[] {
   const mayExist = ({ name, state, volumeGroup }: ProvidedDisk): boolean =>
     state !== 'requested' || volumeGroup !== null || listed.has(name);
   const disks = existingDisks(state).filter(mayExist);
+  const kept = disks.length === 0 ? [] : deletedVolumes(state, cluster).flatMap(({ bricks }) => bricks);
   const findings = [
-    ...disks.flatMap((disk) => findUnusableDisk(disk, cluster)),
+    ...disks.flatMap((disk) => findUnusableDisk(disk, cluster, kept)),
     ...findUnknownDisks(state, cluster),
   ];
   if (supply === undefined) return findings;
@@ -36,7 +40,8 @@ export function diskSupplyFindings(state: State, cluster: Cluster): Finding[] {
   return findings;
 }
 
-function findUnusableDisk(disk: ProvidedDisk, cluster: Cluster): Finding[] {
+/** `kept` are the bricks of deleted volumes, whose files must stay until they are purged. */
+function findUnusableDisk(disk: ProvidedDisk, cluster: Cluster, kept: readonly FormerBrick[]): Finding[] {
   const { name, server, mountPoint, sizeBytes, state, changedAt } = disk;
   const owner = serverNamed(cluster, server);
   // Unread slots have their own finding.
@@ -45,13 +50,16 @@ function findUnusableDisk(disk: ProvidedDisk, cluster: Cluster): Finding[] {
   const details = { SERVER: server, MOUNT: mountPoint };
   const slot = slotAt(cluster, server, mountPoint);
   const problem = slot === undefined ? 'the server does not report it' : slot.slot.problem?.sentence;
+  const mayHoldData = (): boolean =>
+    kept.some((brick) => brick.server === server && isWithin(brick.path, mountPoint)) ||
+    whyMayHoldData(cluster, disk) !== null;
   if (state === 'attached' && problem !== undefined) {
     const sentence = `the disk ${name} was created for ${subject}, but cannot be used: ${problem}`;
-    const as = whyMayHoldData(cluster, disk) === null ? undefined : 'needed';
+    const as = mayHoldData() ? 'needed' : undefined;
     return [makeFinding('disk-not-there', subject, sentence, { ...details, as })];
   }
   const isUsed = (slot?.bricks.length ?? 0) > 0;
-  if (isUsed || cluster.now < changedAt + unusedMs || whyMayHoldData(cluster, disk) !== null) return [];
+  if (isUsed || cluster.now < changedAt + unusedMs || mayHoldData()) return [];
   const deed = state === 'requested' ? 'requested' : 'created';
   const sentence = `the disk ${name} of ${formatBytes(sizeBytes)} was ${deed} for ${subject}, but has no brick`;
   return [makeFinding('disk-unused', subject, sentence, details)];

@@ -104,6 +104,13 @@ export const DeclaredCluster = Strict({
 });
 export type DeclaredCluster = Static<typeof DeclaredCluster>;
 
+export const emptyCluster: DeclaredCluster = {
+  servers: [],
+  clients: [],
+  volumes: [],
+  configuration: { drift: 'repair' },
+};
+
 /** The stored declaration, with its time in ms since 1970. */
 export const Declaration = Type.Object({
   cluster: DeclaredCluster,

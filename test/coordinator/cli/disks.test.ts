@@ -54,7 +54,8 @@ test('the list shows the use of each disk, also through RAID and LVM', async () 
   ])
     expect(stdout).toMatch(row);
   expect(stdout).not.toMatch(/dm-0|gluster2/);
-  expect((await mortar('slots --server gluster1')).stdout).toMatch(/b1 .* WD-sdb, WD-sdc +ok/);
+  expect((await mortar('slots --server gluster1')).stdout).toMatch(/b1 .* ok .* WD-sdb, WD-sdc$/m);
+  expect((await mortar('slots -o csv')).stdout).toMatch(/^server,slot,size,free,bricks,tags,state,/);
 });
 
 test('the list names unknown and outdated data', async () => {
@@ -78,6 +79,13 @@ test('nothing is declared without consent to the formatting', async () => {
   );
   expect(await declared()).toBeNull();
   expect((await mortar(`disk add gluster1:sde ${shown}`)).code).toBe(0);
+});
+
+test('the preview says when Mortar begins to manage the names on a server', async () => {
+  const { mortar } = await serve();
+  await mortar('disk add gluster1:sde');
+  const { stdout } = await mortar('disk add gluster1:nvme0n1 gluster2:sde --dry-run');
+  expect(stdout.match(/\/etc\/hosts of \w+/g)).toEqual(['/etc/hosts of gluster2']);
 });
 
 test('each disk is declared once, by its most lasting name, beside earlier ones', async () => {

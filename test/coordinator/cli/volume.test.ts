@@ -3,13 +3,15 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import { startPlan } from '../../../coordinator/core/decisions/approve-plan.ts';
 import { previewRequest } from '../../../coordinator/core/goals/goal-rules.ts';
+import { diskSupplyFindings } from '../../../coordinator/core/health/disk-supply-findings.ts';
 import type { Preview } from '../../../coordinator/core/plans/goal-rule.ts';
 import type { PlanRequest } from '../../../coordinator/core/plans/plan-request.ts';
 import { proposePlan } from '../../../coordinator/core/plans/propose-plan.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
+import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import type { AccessRole } from '../../../shared/model/access-roles.ts';
 import type { DeclaredMount } from '../../../shared/model/declared/declared-mounts.ts';
-import type { VolumeName } from '../../../shared/model/names.ts';
+import type { AbsolutePath, VolumeName } from '../../../shared/model/names.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
 import { volumeIdOf } from '../../support/clusters/build-gluster.ts';
 import {
@@ -20,6 +22,7 @@ import {
   type StateSpec,
 } from '../../support/clusters/cluster-builder.ts';
 import { declare } from '../../support/clusters/declare.ts';
+import { providedDisk } from '../../support/clusters/disk-supply.ts';
 import { photos } from '../../support/clusters/shared-volume.ts';
 import { onVolumes, snapshotFrom } from '../../support/clusters/volume-snapshots.ts';
 import { withDeleted } from '../../support/plans/deleted-volume.ts';
@@ -70,6 +73,7 @@ test.each<[line: string, state: StateName, code: number, words: RegExp]>([
   ['films', 'mounted on a server', 0, /Clients:\n {2}gluster2 {2}\/mnt\/films\n/],
   ['create home --size 10GiB --dry-run', 'unused', 0, /create the volume home \(replica 3\)/],
   ['create home --size 10TiB', 'unused', 2, /no room for home/],
+  ['create home --option auth.allow=web --dry-run', 'unused', 0, /to web,gluster1,gluster2,gluster3/],
   ['create films', 'unused', 2, /there is a volume films/],
   ['create a/b', 'unused', 1, /name/],
   ['create home --type mirror', 'unused', 1, /replica/],
@@ -131,6 +135,30 @@ test.each([
     expect((await post(role, `/v1/plans/${id}/${verb}`, verb === 'approve' ? { hash } : {})).statusCode).toBe(
       status,
     );
+});
+
+test.each([
+  ['start', /^start\b/],
+  ['list --json', /"name": ?"list"/],
+  ['deleted', /^deleted\b/],
+  ['stop stop --dry-run', /stop stop/],
+])('mortar volumes %s finds the volume with the name of a command', async (line, words) => {
+  const [name = '', ...rest] = line.split(' ');
+  const volumes = { [name]: { kind: 'distribute' as const, members: 1, bricks: ['gluster1:b1/data'] } };
+  const { served, url } = await serveOnPort(buildState({ servers: alikeServers(1, { b1: {} }), volumes }));
+  onTestFinished(() => served.api.close());
+  expect((await runMortar(['volumes', name, ...rest], { url })).stdout).toMatch(words);
+});
+
+test('the disk of a deleted volume is not reported as unused', () => {
+  const disk = providedDisk('gluster1', 1, { mountPoint: '/bricks/b1' as AbsolutePath, changedAt: 0 });
+  const empty = buildState(
+    { servers: alikeServers(2, { b1: {} }), volumes: {} },
+    { rest: { providedDisks: new Map([disk]) } },
+  );
+  const codesOf = (state: State) =>
+    diskSupplyFindings(state, viewCluster(state, morning)).map(({ code }) => code);
+  expect([codesOf(empty), codesOf(withDeleted(empty, 'old'))]).toEqual([['disk-unused'], []]);
 });
 
 const deletion = { kind: 'delete-volume', volume } as const;
