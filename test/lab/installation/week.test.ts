@@ -128,10 +128,10 @@ describeLab('a week without gluster commands', () => {
       `printf '[http]\\nhost = "${address}"\\n' >>/etc/mortar/coordinator.toml; systemctl restart mortar-coordinator`,
     );
     const certificate = await lab.server(1).readFile('/var/lib/mortar-coordinator/tls/certificate.pem');
-    await lab.server(client).writeFile('/root/mortar.pem', certificate);
+    await lab.server(client).writeFile('/opt/mortar.pem', certificate);
     const curl = `curl -sS -o /dev/null -w '%{http_code}' --oauth2-bearer ${(await ask('token create monitor')).text}`;
     curlHealth = () =>
-      on(client, `${curl} --cacert /root/mortar.pem https://${address}:7480/v1/health?failOn=critical`);
+      on(client, `${curl} --cacert /opt/mortar.pem https://${address}:7480/v1/health?failOn=critical`);
     await healthy();
     expect([await curlHealth(), await on(1, `${curl} http://127.0.0.1:7480/metrics`)]).toEqual([
       '200',
@@ -155,12 +155,12 @@ describeLab('a week without gluster commands', () => {
   });
 
   test('restart a server in maintenance', async () => {
-    await on(1, 'systemd-run -q -p StandardOutput=file:/root/maintenance mortar maintenance gluster3');
-    await soon(() => on(1, 'cat /root/maintenance')).toContain('gluster3 can go offline now');
+    await on(1, 'systemd-run -q -p StandardOutput=file:/opt/maintenance mortar maintenance gluster3');
+    await soon(() => on(1, 'cat /opt/maintenance')).toContain('gluster3 can go offline now');
     await lab.server(3).reboot();
     // Needed only if the restart took less than ten seconds.
     await attempt('maintenance --done');
-    await soon(() => on(1, 'cat /root/maintenance')).toContain('is complete');
+    await soon(() => on(1, 'cat /opt/maintenance')).toContain('is complete');
     await verify('/mnt/films/raw');
   });
 
@@ -261,17 +261,13 @@ describeLab('a week without gluster commands', () => {
 
   test('report a bug without giving away a secret', async () => {
     const { secrets, moveBus } = await plantSecrets(lab.server(1), 'backups');
-    async function expectBundle(
-      name: string,
-      options: string,
-      contents: Record<string, string>,
-    ): Promise<string> {
-      const answer = await mortar(`support-bundle /root/${name}.tgz ${options}`);
-      await on(1, `mkdir /root/${name}; tar -xf /root/${name}.tgz -C /root/${name} --strip-components=1`);
+    async function expectBundle(name: string, contents: Record<string, string>): Promise<string> {
+      const answer = await mortar(`support-bundle /opt/${name}.tgz --context own`);
+      await on(1, `mkdir /opt/${name}; tar -xf /opt/${name}.tgz -C /opt/${name} --strip-components=1`);
       for (const [file, text] of Object.entries(contents))
-        await on(1, `grep -qF '${text}' /root/${name}/${file}`);
+        await on(1, `grep -qF '${text}' /opt/${name}/${file}`);
       for (const [kind, secret] of secrets)
-        expect(await on(1, `grep -rF -e '${secret.slice(-20)}' /root/${name} || [ $? = 1 ]`), kind).toBe('');
+        expect(await on(1, `grep -rF -e '${secret.slice(-20)}' /opt/${name} || [ $? = 1 ]`), kind).toBe('');
       return answer;
     }
     const ofHost = {
@@ -279,12 +275,12 @@ describeLab('a week without gluster commands', () => {
       'host/gluster-volumes.txt': 'Volume Name: films',
       'host/glusterfs/*.log': 'option password (secret)',
     };
-    expect(
-      await expectBundle('up', '--context own', { ...ofHost, 'cluster/plans.json': 'grow' }),
-    ).not.toContain('Missing');
+    expect(await expectBundle('up', { ...ofHost, 'cluster/plans.json': 'grow' })).not.toContain('Missing');
     await moveBus();
     const down = { 'bundle.json': 'cannot connect', 'host/coordinator-config.json': 'nats://(secret)@' };
-    await expectBundle('down', '', { ...ofHost, ...down, 'host/agent-config.json': 'nats://(secret)@' });
-    expect(await attempt('health --nagios')).toMatch(/^MORTAR CRITICAL - cannot connect.*\nexit 2/);
+    await expectBundle('down', { ...ofHost, ...down, 'host/agent-config.json': 'nats://(secret)@' });
+    expect(await attempt('health --nagios --context own')).toMatch(
+      /^MORTAR CRITICAL - cannot connect.*\nexit 2/,
+    );
   });
 });

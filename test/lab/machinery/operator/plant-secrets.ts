@@ -51,7 +51,7 @@ export async function plantSecrets(server: Server, share: string): Promise<Plant
   await server.writeFile('/etc/mortar/hook.key', keep('webhook key'));
   await server.writeFile('/etc/mortar/mail.key', keep('mail password'));
   const context = `[contexts.own]\nurl = "http://127.0.0.1:7480"\ntoken = "${token}"\n`;
-  await server.writeFile('/root/.config/mortar/config.toml', context, 0o600);
+  await server.sh(`umask 077; mkdir -p ~/.config/mortar; echo '${context}' >~/.config/mortar/config.toml`);
   await server.sh(`cat >>/etc/mortar/coordinator.toml <<END
     # Formerly ${keep('comment')}
     [notify.webhooks.chat]
