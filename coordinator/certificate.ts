@@ -44,12 +44,16 @@ export async function ownCertificate(directory: string, names: readonly string[]
   return checkPair(paths, made);
 }
 
+export function fingerprintOf(certificatePem: string): string {
+  return parseFingerprint(new X509Certificate(certificatePem).fingerprint256);
+}
+
 function checkPair(paths: PemPaths, pair: PemPair): Certificate {
   try {
     const certificate = new X509Certificate(pair.certificatePem);
     if (!certificate.checkPrivateKey(createPrivateKey(pair.keyPem)))
       throw new Error('its key is another one');
-    return { ...paths, ...pair, fingerprint: parseFingerprint(certificate.fingerprint256) };
+    return { ...paths, ...pair, fingerprint: fingerprintOf(pair.certificatePem) };
   } catch (cause) {
     const what = `${paths.certificatePath} is not a certificate for the key in ${paths.keyPath}`;
     const advice = 'restore both, or remove both and join all servers again';

@@ -18,11 +18,9 @@ import { listeningHost } from './link/known-place.ts';
 import { openBus } from './link/open-bus.ts';
 import { createMeters } from './meters.ts';
 import { createTargets } from './notify/create-targets.ts';
-import { openEtcdLog } from './standby/etcd-log.ts';
-import { etcdAccess } from './standby/etcd-server.ts';
-import { openMember } from './standby/open-group.ts';
-import { createReplica } from './standby/replica.ts';
-import { openStore } from './store/open-store.ts';
+import { commonSettings } from './standby/common-settings.ts';
+import { openGroup } from './standby/members/open-group.ts';
+import { openState } from './standby/members/open-state.ts';
 
 const name = 'mortar-coordinator';
 const usage = `usage: mortar-coordinator [--config FILE] | --help | --version
@@ -42,9 +40,7 @@ await runDaemon({
     const read = () => readCoordinatorConfig(configPath);
     const config = await read();
     const log = createLogger({ name, level: config.log_level });
-    const store = openStore({ directory: config.state_directory, log });
-    stack.defer('the store', () => store.close());
-    const member = await openMember(config, store);
+    const { store, member } = await openState(config, log, stack);
 
     const {
       access: busAccess,
@@ -58,20 +54,18 @@ await runDaemon({
     stack.defer('the bus', () => bus.close());
     const meters = createMeters(bus, dropped);
 
-    const leadership =
-      member === null
-        ? undefined
-        : createReplica({
-            name: member.self.name,
-            names: () => member.coordinators().map((each) => each.name),
-            changeLog: await openEtcdLog(member.self.name, etcdAccess(config, member.tls)),
-            store,
-            clock: systemClock,
-            log,
-            onDeposed: endProcess,
-            onOutdated: (leader) =>
-              log.error({ leader }, 'this coordinator needs a copy of the leader’s database'),
-          });
+    let { notify } = config;
+    const { leadership, groupRequests, groupQuestions, peerAnswers } = await openGroup({
+      ...{ config, authority, member, store, log, stack },
+      clock: systemClock,
+      settings: () => commonSettings({ ...config, notify }),
+      stop: () => process.kill(process.pid, 'SIGTERM'),
+      onDeposed(error) {
+        log.fatal({ error }, 'this coordinator cannot continue, and returns as a follower');
+        // Without a pause: until it has ended, it neither answers nor takes over.
+        process.exit(1);
+      },
+    });
     const firstConclusion = Promise.withResolvers<void>();
     const coordinator = createCoordinator({
       bus: meters.bus,
@@ -89,8 +83,10 @@ await runDaemon({
         systemd.notifyAlive();
       },
     });
-    const setTargets = (notify: CoordinatorConfig['notify']) =>
+    function setTargets(wanted: CoordinatorConfig['notify']): void {
+      notify = wanted;
       coordinator.setTargets(createTargets(notify), notify.page);
+    }
     setTargets(config.notify);
     await coordinator.start(stack);
 
@@ -101,7 +97,10 @@ await runDaemon({
       port: authority.door.port,
       certificate,
     };
-    stack.defer('joining', await serveJoins({ ...door, membership, clock: systemClock, log }));
+    stack.defer(
+      'joining',
+      await serveJoins({ ...door, groupQuestions, membership, clock: systemClock, log }),
+    );
 
     const apiUrl = await openApi(config.http, {
       // The page is beside this program, both in packages and in the source tree.
@@ -114,7 +113,8 @@ await runDaemon({
       exposeProcess: meters.expose,
       ownCertificate: async () => certificate,
       onCertificate: coordinator.setCertificate,
-      group: member && leadership ? { host: door.host ?? '::', member, leadership } : undefined,
+      groupRequests,
+      group: member && leadership ? { host: door.host ?? '::', member, leadership, peerAnswers } : undefined,
     });
     await firstConclusion.promise;
     systemd.notifyStatus(`answers on ${apiUrl}`);

@@ -152,6 +152,7 @@ export const slowTests = {
     ['lab/disks/snapshots', 330, 'manual'],
     ['lab/disks/thin-pools', 600, 'manual'],
     ['lab/disks/format-disk', 150, 'gate'],
+    ['lab/resilience/standby', 450, 'shard'],
     ['lab/resilience/storm', 90, 'shard'],
     ['lab/self-tests/lab', 100, 'shard'],
     ['lab/self-tests/leftovers', 40, 'shard'],

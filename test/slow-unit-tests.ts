@@ -111,6 +111,7 @@ export const slowUnitTests = [
   ['coordinator/notify/', 10, 'main'],
   ['coordinator/remedies', 80, 'main'],
   ['coordinator/standby/change-log', 25, 'main'],
+  ['coordinator/standby/members/open-group', 150, 'shard'],
   ['coordinator/standby/replica', 15, 'main'],
   ['coordinator/store/', 10, 'main'],
   ['coordinator/store/crash', 10, 'main'],

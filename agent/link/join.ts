@@ -11,11 +11,11 @@ import { parseJoinToken } from '../../shared/protocol/joining.ts';
 import { type AskCoordinator, askCoordinator } from '../../shared/runtime/ask-coordinator.ts';
 import { writeFileDurably } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
+import { readToken } from '../../shared/runtime/input/read-token.ts';
 import { createNkey } from '../../shared/runtime/nkey.ts';
 import { readAgentConfig } from '../../shared/runtime/read-agent-config.ts';
 import { identityOf, identityPathOf, writeIdentity } from './identity.ts';
 import { configWithOffers, replaceConfig } from './offer-slots.ts';
-import { readToken } from './read-token.ts';
 
 /** More than the identity and the key take. */
 const neededBytes = 16 * 1024;

@@ -28,6 +28,7 @@ import { addBackupRoutes } from './routes/backups.ts';
 import { addBrickRoutes } from './routes/bricks.ts';
 import { addClusterRoutes } from './routes/cluster.ts';
 import { addConfigurationRoutes } from './routes/configuration.ts';
+import { addCoordinatorRoutes } from './routes/coordinators.ts';
 import { addDeclarationRoutes } from './routes/declaration.ts';
 import { addDiskRoutes } from './routes/disks.ts';
 import { addDocumentRoutes } from './routes/document.ts';
@@ -106,6 +107,7 @@ const routes = [
   addJournalRoutes,
   addBackupRoutes,
   addMoveRoutes,
+  addCoordinatorRoutes,
   addAccessRoutes,
 ];
 

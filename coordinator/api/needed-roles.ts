@@ -56,6 +56,7 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   getClusterDifferences: 'viewer',
   exportCluster: 'viewer',
   writeClusterFile: 'viewer',
+  listCoordinators: 'viewer',
   readJournal: 'viewer',
 
   // Plans that delete a volume need admin: routes/plans.ts.
@@ -103,6 +104,9 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   replaceSigningKey: 'admin',
   getNatsConfig: 'admin',
   moveCoordinator: 'admin',
+  createCoordinatorToken: 'admin',
+  joinCoordinators: 'admin',
+  removeCoordinator: 'admin',
   listTokens: 'admin',
   createToken: 'admin',
   revokeToken: 'admin',

@@ -4,6 +4,7 @@ import { Server } from 'node:tls';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
 import type { CoordinatorConfig } from '../config.ts';
+import type { GroupRequests } from '../standby/group-requests.ts';
 import type { Store } from '../store/open-store.ts';
 import { type ApiOptions, buildApi } from './build-api.ts';
 import { recogniseByToken, recogniseLocal } from './callers.ts';
@@ -14,6 +15,7 @@ import { allowPlainOnLoopback, listenOnLoopback } from './loopback.ts';
 import { followCertificate, type PortCertificate, portCertificate, portUrl } from './port-certificate.ts';
 
 export interface ApiEdges extends Pick<ApiOptions, 'coordination' | 'log' | 'exposeProcess'> {
+  readonly groupRequests?: GroupRequests;
   readonly store: Store;
   readonly clock: Clock;
   readonly stack: ReleaseStack;
@@ -41,7 +43,13 @@ export async function openApi(config: CoordinatorConfig['http'], edges: ApiEdges
   });
   const url = portUrl(config, certificate);
   const port = { url, fingerprint: certificate?.fingerprint ?? null };
-  const access = { tokens: store.tokens, audit: store.audit, now: clock.now, port };
+  const access = {
+    tokens: store.tokens,
+    audit: store.audit,
+    now: clock.now,
+    port,
+    groupRequests: edges.groupRequests,
+  };
   const shared = { coordination, log, access, exposeProcess };
   const anonymous = config.anonymous ?? null;
   const optionsAt = edges.group === undefined ? () => shared : await openGroup(edges.group, shared, edges);

@@ -13,6 +13,7 @@ import type {
   RouteOptions,
 } from 'fastify';
 import { assert } from '../../shared/lib/assert.ts';
+import type { GroupRequests } from '../standby/group-requests.ts';
 import type { Store } from '../store/open-store.ts';
 import { type ApiPort, type Caller, describeCaller } from './callers.ts';
 
@@ -74,6 +75,8 @@ export function routesOf(api: Api, tag: string): Record<Method, AddRoute> {
 
 /** What the API needs besides the coordination: tokens, the audit log, the time and its own port. */
 export interface Access extends Pick<Store, 'tokens' | 'audit'> {
+  /** Missing where no process can restart, as in benches. */
+  readonly groupRequests?: GroupRequests | undefined;
   /** ms since 1970. */
   readonly now: () => number;
   readonly port: ApiPort;

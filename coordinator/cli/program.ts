@@ -9,6 +9,7 @@ import { addBricksCommand } from './commands/bricks.ts';
 import { addCompletionCommand } from './commands/completion.ts';
 import { addConfigCommands } from './commands/config.ts';
 import { addContextsCommand } from './commands/contexts.ts';
+import { addCoordinatorCommands } from './commands/coordinator.ts';
 import { addDescribeCommand } from './commands/describe.ts';
 import { addDfCommand } from './commands/df.ts';
 import { addDiskCommand } from './commands/disk.ts';
@@ -136,6 +137,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
     addNotifyCommands,
     addBackupCommand,
     addRestoreCommand,
+    addCoordinatorCommands,
     addMoveCommand,
     addNatsConfigCommand,
   ],

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { Type } from 'typebox';
 import { unlessMissing } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
-import { type Certificate, ownCertificate, pathsIn, writeCertificate } from '../certificate.ts';
+import { type Certificate, ownCertificate, type PemPair, pathsIn, writeCertificate } from '../certificate.ts';
 import type { Store } from '../store/open-store.ts';
 import { readerOf } from '../store/stored-json.ts';
 
@@ -20,7 +20,7 @@ export async function keptCertificate(
 ): Promise<Certificate> {
   const kept = store.knownSecret('certificate');
   if (kept !== null && !(await isThere(join(directory, 'certificate.pem')))) {
-    await writeCertificate(directory, readKept(kept, 'the certificate in intents.db'));
+    await writeCertificate(directory, storedCertificate(store));
   }
   const certificate = await ownCertificate(directory, names);
   const { certificatePem, keyPem } = certificate;
@@ -34,10 +34,14 @@ export async function groupCertificate(
   store: Pick<Store, 'knownSecret'>,
   directory: string,
 ): Promise<Certificate> {
-  const kept = readKept(store.knownSecret('certificate') ?? '', 'the certificate in intents.db');
+  const kept = storedCertificate(store);
   const own = await unlessMissing(readFile(pathsIn(directory).certificatePath, 'utf8'));
   if (own !== kept.certificatePem) await writeCertificate(directory, kept);
   return ownCertificate(directory, []);
+}
+
+export function storedCertificate(store: Pick<Store, 'knownSecret'>): PemPair {
+  return readKept(store.knownSecret('certificate') ?? '', 'the certificate in intents.db');
 }
 
 function isThere(path: string): Promise<boolean> {

@@ -39,6 +39,11 @@ export function openDatabase(shape: DatabaseShape): Database.Database {
   }
 }
 
+/** A database with its possible side files. */
+export function databaseFiles(path: string): string[] {
+  return ['', '-wal', '-shm'].map((side) => `${path}${side}`);
+}
+
 /** Returns the result of `work`, and closes `database` in any case. */
 export function closing<T>(database: Database.Database, work: (database: Database.Database) => T): T {
   try {

@@ -9,11 +9,12 @@ import { hourMs } from '../../shared/lib/time.ts';
 import type { PlanRecord } from '../../shared/model/plan/plan.ts';
 import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
 import type { BusMember } from '../core/pool/admit-member.ts';
+import { type MemberFile, memberFilePath, readMemberFile } from './group.ts';
 import { intentsIn } from './intents.ts';
 import { journalIn } from './journal.ts';
 import { membershipIn } from './membership.ts';
 import { cacheMigrations, intentsMigrations } from './migrations.ts';
-import { closing, isDamage, isInUse, openDatabase, syncNow } from './open-database.ts';
+import { closing, databaseFiles, isDamage, isInUse, openDatabase, syncNow } from './open-database.ts';
 import type { StoreChange } from './store.ts';
 import { forgetLog } from './writes.ts';
 
@@ -59,11 +60,12 @@ export function restoreBackup(source: string, directory: string, now: number): R
   // SQLite would apply the write-ahead log of a killed restore to the new copy.
   removeStaged();
   try {
-    const isCurrent = isWhole && stageCache(join(source, 'cache.db'), staged.cache, now);
+    const isRecent = isWhole && stageCache(join(source, 'cache.db'), staged.cache, now);
     const file = isWhole ? join(source, 'intents.db') : source;
-    const restored = stage(file, staged.intents, { now, isCurrent, retired: retiredIn(intents) });
+    const member = readMemberFile(directory) ?? (isWhole ? readMemberFile(source) : null);
+    const restored = stage(file, staged.intents, { now, isRecent, retired: retiredIn(intents), member });
     const { uid, gid } = statSync(directory);
-    const names = isCurrent ? (['intents', 'cache'] as const) : (['intents'] as const);
+    const names = isRecent ? (['intents', 'cache'] as const) : (['intents'] as const);
     for (const name of names) {
       chownSync(staged[name], uid, gid);
       syncNow(staged[name]);
@@ -72,30 +74,26 @@ export function restoreBackup(source: string, directory: string, now: number): R
     const ending = `.replaced-${new Date(now).toISOString().replaceAll(/[:.]/g, '-')}`;
     const replaced = existsSync(intents) ? `${intents}${ending}` : null;
     // The backup contains the certificate by which servers recognize the coordinator; the next start writes it from there.
-    const others = [
-      restored.hasCertificate ? ['tls'] : [],
-      isCurrent ? databaseFiles('cache.db') : [],
-    ].flat();
+    const others = [restored.hasCertificate ? ['tls'] : [], isRecent ? databaseFiles('cache.db') : []].flat();
     // The old database is moved first, and the restored one is put in place last. A crash in between leaves no database, which prevents a
     // coordinator from starting, and never a database with the log of another.
     for (const name of [...databaseFiles('intents.db'), ...others]) {
       const path = join(directory, name);
       if (existsSync(path)) renameSync(path, path.replace(/(-wal|-shm)?$/, `${ending}$1`));
     }
-    if (isCurrent) renameSync(staged.cache, join(directory, 'cache.db'));
+    if (isRecent) renameSync(staged.cache, join(directory, 'cache.db'));
     renameSync(staged.intents, intents);
     syncNow(directory);
     forgetOldest(directory);
     const { hasCertificate: _, ...counts } = restored;
-    return { ...counts, isFrozen: !isCurrent, replaced };
+    return { ...counts, replaced };
   } finally {
     removeStaged();
   }
 }
 
-/** A database with its possible side files. */
-function databaseFiles(path: string): string[] {
-  return ['', '-wal', '-shm'].map((side) => `${path}${side}`);
+export function isGroupMember(directory: string): boolean {
+  return existsSync(memberFilePath(directory));
 }
 
 /** The names that `restoreBackup` uses, which sort by time. */
@@ -162,8 +160,13 @@ function stageCache(file: string, staged: string, now: number): boolean {
 function stage(
   file: string,
   staged: string,
-  { now, isCurrent, retired }: { now: number; isCurrent: boolean; retired: BusMember[] },
-): Omit<Restored, 'replaced' | 'isFrozen'> & { hasCertificate: boolean } {
+  {
+    now,
+    isRecent,
+    retired,
+    member,
+  }: { now: number; isRecent: boolean; retired: BusMember[]; member: MemberFile | null },
+): Omit<Restored, 'replaced'> & { hasCertificate: boolean } {
   try {
     copyDatabase(file, staged);
   } catch (error) {
@@ -176,6 +179,8 @@ function stage(
     return closing(database, () => {
       const intents = intentsIn(database, journalIn(database));
       const { intent, plans, policies, sharing } = intents.load();
+      // A member of a group may lack the newest changes, however recently it ran.
+      const isCurrent = isRecent && intents.knownSecret('group') === null;
       const freezeReason = `restored from a backup (${file}): look at policies, plans and what is declared (mortar diff), then mortar thaw`;
       const message = isCurrent ? `moved here from ${file}` : `restored from ${file} and frozen`;
       intents.save({
@@ -185,7 +190,7 @@ function stage(
         journal: [{ at: now, plan: null, event: 'restored', message }],
       });
       // The log of its group has continued since.
-      forgetLog(database);
+      forgetLog(database, member);
       const place = intents.knownSecret('place');
       const open = [...plans.values()].filter(({ endedAt }) => endedAt === null);
       const revokedTokens = isCurrent ? 0 : revokeTokens(database);
@@ -194,6 +199,7 @@ function stage(
         openPlans: open.length,
         policies: policies.size,
         revokedTokens,
+        isFrozen: !isCurrent,
         hasCertificate: intents.knownSecret('certificate') !== null,
         address: place === null ? null : JSON.parse(place).host,
       };

@@ -12,6 +12,10 @@ const units = {
   'mortar-privileged.service': 'mortar-agent.mortar-privileged.service',
   'mortar-s3.service': 'mortar-agent.mortar-s3.service',
   'mortar-coordinator.service': 'mortar-coordinator.service',
+  'mortar-etcd.path': 'mortar-coordinator.mortar-etcd.path',
+  'mortar-etcd.service': 'mortar-coordinator.mortar-etcd.service',
+  'mortar-nats.path': 'mortar-coordinator.mortar-nats.path',
+  'mortar-nats.service': 'mortar-coordinator.mortar-nats.service',
 };
 
 /** The user commands and their programs. */

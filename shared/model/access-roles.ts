@@ -10,6 +10,9 @@ export const mostLifeSeconds = 5 * 366 * 86_400;
 /** Join tokens are for immediate use. Even the installation of a large fleet ends within a month. */
 export const longestTtlSeconds = 30 * 86_400;
 
+/** A token for a coordinator gives all keys of the cluster. */
+export const longestCoordinatorTtlSeconds = 86_400;
+
 /** Whether `role` includes the permissions of `needed`. */
 export function isAllowed(role: AccessRole, needed: AccessRole): boolean {
   return accessRoles.indexOf(role) >= accessRoles.indexOf(needed);

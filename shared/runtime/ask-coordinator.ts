@@ -34,7 +34,7 @@ export interface AskCoordinator {
  * server is not the expected coordinator, `command-failed` if there is no response.
  */
 export const askCoordinator: AskCoordinator = async (door, path, body) => {
-  const answer = await exchange(door, 'POST', path, JSON.stringify(body));
+  const answer = await exchange(door, 'POST', path, () => JSON.stringify(body));
   if (validAdmission.Check(answer)) return answer;
   if (validRefusal.Check(answer)) throw new MortarError('order-refused', answer.problem);
   throw noCoordinator(door);
@@ -42,15 +42,23 @@ export const askCoordinator: AskCoordinator = async (door, path, body) => {
 
 /** Returns the coordinator's greeting, to test the connection only. Throws as askCoordinator does. */
 export async function greetCoordinator(door: JoinEndpoint): Promise<Greeting> {
-  const answer = await exchange(door, 'GET', '/', '');
+  const answer = await exchange(door, 'GET', '/', () => '');
   if (validGreeting.Check(answer)) return answer;
   throw noCoordinator(door);
 }
 
-async function exchange(door: JoinEndpoint, method: string, path: string, body: string): Promise<unknown> {
-  const signal = AbortSignal.timeout(answerLimitMs);
+/** Returns the JSON of any response. `write` returns the body, given the address of this host in the connection. */
+export async function exchange(
+  door: JoinEndpoint,
+  method: string,
+  path: string,
+  write: (ownAddress: string) => string,
+  limitMs = answerLimitMs,
+): Promise<unknown> {
+  const signal = AbortSignal.timeout(limitMs);
   try {
-    return JSON.parse(await send(await connectSecurely({ ...door, signal }), { method, path, body, signal }));
+    const socket = await connectSecurely({ ...door, signal });
+    return JSON.parse(await send(socket, { method, path, body: write(socket.localAddress ?? ''), signal }));
   } catch (cause) {
     if (cause instanceof MortarError) throw cause;
     throw new MortarError('command-failed', `no response from the coordinator at ${placeOf(door)}`, {
@@ -59,7 +67,7 @@ async function exchange(door: JoinEndpoint, method: string, path: string, body: 
   }
 }
 
-function noCoordinator(door: JoinEndpoint): MortarError {
+export function noCoordinator(door: JoinEndpoint): MortarError {
   return new MortarError('bad-output', `${placeOf(door)} is not a coordinator: unexpected response`);
 }
 

@@ -1,9 +1,9 @@
 // Wires the API of a coordinator in a group, and opens the port between coordinators.
 import type { Clock } from '../../../shared/runtime/clock.ts';
 import type { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
+import type { PeerAnswers } from '../../standby/members/database-copies.ts';
 import { type ApiOptions, buildApi } from '../build-api.ts';
 import { listen } from '../listen.ts';
-import type { Api } from '../typed-instance.ts';
 import { exposeRole } from '../views/group-metrics.ts';
 import { type Entrance, recogniseForwarded } from './forwarded-callers.ts';
 import { startGroupAudit } from './group-audit.ts';
@@ -13,8 +13,8 @@ import { servePeers } from './serve-peers.ts';
 export interface ApiGroup extends GroupEdges {
   /** The address to listen on. */
   readonly host: string;
-  /** Adds routes below `/peer/`. They have no role, and followers answer them too. */
-  readonly addRoutes?: (api: Api) => void;
+  /** Routes below `/peer/`. They have no role, and followers answer them too. */
+  readonly peerAnswers?: PeerAnswers;
 }
 
 type SharedOptions = Pick<ApiOptions, 'coordination' | 'log' | 'access' | 'exposeProcess' | 'forwarding'>;
@@ -41,7 +41,7 @@ export async function openGroup(
       ca: member.tls.ca,
       serve(api) {
         servePeers(api, group, audit);
-        group.addRoutes?.(api);
+        for (const [path, answer] of Object.entries(group.peerAnswers ?? {})) api.get(path, answer);
       },
     },
   });

@@ -12,7 +12,7 @@ import { ServerName } from '../../../shared/model/names.ts';
 import { Strict } from '../../../shared/model/schema.ts';
 import { CoordinatorAddress } from '../../../shared/protocol/joining.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import { type Api, routesOf } from '../typed-instance.ts';
+import { type Access, type Api, routesOf } from '../typed-instance.ts';
 
 /** As for `join.address` in coordinator.toml. The last part of a name is not a number: otherwise it is a wrong IPv4 address. */
 const hostName = /^(?!.*(^|\.)\d+$)[a-z0-9_\u00a1-\uffff][a-z0-9._\u00a1-\uffff-]*$/;
@@ -33,7 +33,7 @@ function readHost(text: string): string {
   return address;
 }
 
-export function addMoveRoutes(api: Api, coordination: Coordination): void {
+export function addMoveRoutes(api: Api, coordination: Coordination, { groupRequests }: Access): void {
   const routes = routesOf(api, 'cluster');
 
   routes.post('/v1/move', {
@@ -46,6 +46,11 @@ export function addMoveRoutes(api: Api, coordination: Coordination): void {
     },
     async handler({ body }) {
       const address = readHost(body.address);
+      if (groupRequests?.list().length)
+        throw new MortarError(
+          'conflict',
+          'a group of coordinators is not moved: add the new host (mortar coordinator token), then remove the old one (mortar coordinator remove NAME)',
+        );
       return { address, ...(await coordination.moveTo(address)) };
     },
   });

@@ -3,6 +3,7 @@
 import { networkInterfaces } from 'node:os';
 import { resolve } from 'node:path';
 import { counted } from '../../../shared/lib/counted.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { isWithinNetwork, networkAround, parseNetwork } from '../../../shared/lib/ip-network.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
@@ -18,11 +19,17 @@ export function addRestoreCommand(program: MortarCommand): void {
     .command('restore <file>')
     .description('Restore a backup or a state directory on this host')
     .option('--state-directory <path>', 'Value of state_directory in coordinator.toml', ownDirectory)
+    .option('--alone', 'End the group of coordinators that this host is in')
     .addOption(jsonOption())
-    .action(async (file: string, options: { stateDirectory: string; json?: boolean }) => {
+    .action(async (file: string, options: { stateDirectory: string; alone?: boolean; json?: boolean }) => {
       // Imported here because no other command needs a database.
-      const { restoreBackup } = await import('../../store/restore-backup.ts');
+      const { isGroupMember, restoreBackup } = await import('../../store/restore-backup.ts');
       const directory = resolve(options.stateDirectory);
+      if (isGroupMember(directory) && options.alone !== true)
+        throw new MortarError(
+          'conflict',
+          'this host is in a group of coordinators. If the others work, remove it and add it again (mortar coordinator). To end the group and continue here as a single coordinator, stop the others and add --alone',
+        );
       const unit = directory === ownDirectory ? await lookAtUnit() : null;
       if (unit === 'running') await tellSystemd(['stop']);
       let restored: Restored;

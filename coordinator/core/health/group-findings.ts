@@ -24,9 +24,13 @@ function findTooFew({ members }: CoordinatorGroup): Finding[] {
   return [makeFinding('standby-missing', 'coordinators', sentence, { as: 'too-few' })];
 }
 
-function findMissing({ name, isOnline, problem }: GroupMember): Finding[] {
+function findMissing({ name, isOnline, problem, otherSettings }: GroupMember): Finding[] {
   if (isOnline === false) return [makeFinding('standby-missing', name, `the coordinator ${name} is offline`)];
-  if (problem === null) return [];
+  if (problem === null) {
+    if (otherSettings === undefined) return [];
+    const sentence = `coordinator.toml of ${name} differs from that of the leader in ${otherSettings.join(' and ')}`;
+    return [makeFinding('standby-missing', name, sentence, { as: 'settings' })];
+  }
   const sentence = `the coordinator ${name} cannot take over: ${problem}`;
   return [makeFinding('standby-missing', name, sentence, { as: 'stuck' })];
 }

@@ -34,6 +34,7 @@ const eventWords: Readonly<Record<Event, string>> = {
   'join-token-made': 'join tokens created',
   'join-token-revoked': 'join tokens revoked',
   'key-replaced': 'keys replaced',
+  'coordinators-set': 'coordinators changed',
   'backed-up': 'backups',
   restored: 'restores',
 };

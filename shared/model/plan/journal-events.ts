@@ -27,4 +27,5 @@ export const journalEvents = [
   'finding-muted',
   'finding-unmuted',
   'share-set',
+  'coordinators-set',
 ] as const;

@@ -7,6 +7,7 @@ import { buildState } from '../../support/clusters/cluster-builder.ts';
 import { serveState } from './served-state.ts';
 
 const routes = [
+  'delete /v1/coordinators/{name}',
   'delete /v1/findings/{code}/mute',
   'delete /v1/join-tokens/{id}',
   'delete /v1/maintenance',
@@ -29,6 +30,7 @@ const routes = [
   'get /v1/cluster/export',
   'get /v1/cluster/file',
   'get /v1/configurations',
+  'get /v1/coordinators',
   'get /v1/deleted-volumes',
   'get /v1/disks',
   'get /v1/events',
@@ -78,6 +80,8 @@ const routes = [
   'post /v1/backups',
   'post /v1/cluster/declared/preview',
   'post /v1/cluster/file',
+  'post /v1/coordinator-tokens',
+  'post /v1/coordinators/join',
   'post /v1/deleted-volumes/{name}/plans',
   'post /v1/disks',
   'post /v1/disks/preview',

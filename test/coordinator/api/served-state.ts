@@ -11,16 +11,33 @@ import { createFindingTracker } from '../../../coordinator/loop/finding-tracker.
 import { createLiveState } from '../../../coordinator/loop/live-state.ts';
 import { createMembership } from '../../../coordinator/loop/membership.ts';
 import { createNotifier, type Notifier } from '../../../coordinator/loop/notifier.ts';
+import type { GroupRequests } from '../../../coordinator/standby/group-requests.ts';
 import { openStore, type Store } from '../../../coordinator/store/open-store.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
 import type { Order } from '../../../shared/model/plan/order.ts';
 import type { Beat } from '../../../shared/model/report/report.ts';
 import { noShares } from '../../../shared/model/share/share-intents.ts';
+import { formatJoinToken } from '../../../shared/protocol/joining.ts';
 import { openAuthority } from '../../support/bus/open-authority.ts';
 import { morning } from '../../support/clusters/cluster-builder.ts';
 import { viewMessage } from '../../support/reports/mesh-views.ts';
 import { type LogRecord, recordLog } from '../../support/runtime/log-recorder.ts';
 import { createManualClock, type ManualClock } from '../../support/runtime/manual-clock.ts';
+
+const standby = {
+  ...{ name: 'gluster2', host: '10.0.0.12', fingerprint: '7be04c1d92af' },
+  ...{ joinPort: 7481, natsPort: 7482, peerPort: 7484, routePort: 7485, etcdPort: 7486 },
+};
+/** The real ones restart processes; standby/members/open-group.test.ts runs them. */
+const groupRequests: GroupRequests = {
+  list: () => [],
+  createToken: async (ttlMs) => ({
+    text: formatJoinToken(openAuthority.door, 'd'.repeat(22)),
+    expiresAt: morning + ttlMs,
+  }),
+  join: async () => ({ ...standby, status: 'joining' }),
+  remove: async (name) => ({ ...standby, name, status: 'leaving' }),
+};
 
 export interface ServedState {
   readonly api: Api;
@@ -120,7 +137,7 @@ export async function serveState(
     },
   });
   const port = { url: 'http://127.0.0.1:7480', fingerprint: null };
-  const access = { tokens: store.tokens, audit: store.audit, now: clock.now, port };
+  const access = { tokens: store.tokens, audit: store.audit, now: clock.now, port, groupRequests };
   const recognise = options.recognise?.(store, clock.now) ?? recogniseLocal;
   const apiOptions: ApiOptions = { coordination, log, access, recognise, exposeProcess: async () => '' };
   const served: ServedState = {

@@ -58,6 +58,8 @@ export interface CoordinatorOptions {
   httpPort: number;
   /** By default in `directory`. */
   socket?: string;
+  /** The path that `start` waits for. Default: /readyz. */
+  upPath?: string;
   /** Further lines of its configuration. */
   settings?: readonly string[];
   /** Added to the environment of this process. */
@@ -119,7 +121,7 @@ export function createCoordinatorProcess(options: CoordinatorOptions): Coordinat
       }
       await coordinator.until(
         'the coordinator to answer',
-        async () => hasEnded || coordinator.has('/readyz'),
+        async () => hasEnded || coordinator.has(options.upPath ?? '/readyz'),
       );
       if (hasEnded)
         throw new MortarError('command-failed', `the coordinator has ended: ${lastOutput.trim()}`);

@@ -19,7 +19,7 @@ export const aboutCoordinator = {
     graceMs: 30_000,
     cause: 'Most coordinators or their etcd are down, or this coordinator is cut off from the others.',
     remedy:
-      'Start the other coordinators, or repair the network between them. Volumes keep working, and Mortar continues automatically as soon as a majority is back.',
+      'Start the other coordinators, or repair the network between them. Volumes keep working, and Mortar continues automatically as soon as a majority is back. If most are lost for good, continue on a survivor: mortar restore /var/lib/mortar-coordinator --alone.',
     on: 'each coordinator host',
     command: 'systemctl status mortar-etcd mortar-coordinator',
     cases: {
@@ -36,13 +36,19 @@ export const aboutCoordinator = {
     // An upgrade restarts each coordinator.
     graceMs: 60_000,
     cause: 'Its host is down or cut off, or its coordinator or etcd is stopped.',
-    remedy: 'Start it again; it catches up automatically. Until then, another failure can stop Mortar.',
+    remedy:
+      'Start it again; it catches up automatically. Until then, another failure can stop Mortar. If the host is lost for good, run mortar coordinator remove SUBJECT, and add another.',
     on: 'SUBJECT',
     command: 'systemctl status mortar-etcd mortar-coordinator',
     cases: {
       'too-few': {
         cause: 'Changes need a majority, so two coordinators are less available than one.',
-        remedy: 'Add coordinators until there are three.',
+        remedy: 'Add coordinators until there are three: run the printed command on the new host.',
+        command: 'mortar coordinator token',
+      },
+      settings: {
+        cause: 'After a takeover, it would notify other targets, or use another disk provider or bus.',
+        remedy: 'Give all coordinators the same settings, and restart those that you have changed.',
       },
       stuck: {
         cause:

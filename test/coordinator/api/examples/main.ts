@@ -193,6 +193,10 @@ const joinToken = await ask('createJoinToken', 'POST /v1/join-tokens', { server:
 await ask('listJoinTokens', 'GET /v1/join-tokens');
 await ask('revokeJoinToken', `DELETE /v1/join-tokens/${joinToken.id}`, {});
 await ask('getNatsConfig', 'GET /v1/nats-config');
+await ask('listCoordinators', 'GET /v1/coordinators');
+const invitation = await ask('createCoordinatorToken', 'POST /v1/coordinator-tokens', { ttlSeconds: 900 });
+await ask('joinCoordinators', 'POST /v1/coordinators/join', { token: invitation.token });
+await ask('removeCoordinator', 'DELETE /v1/coordinators/gluster2', {});
 await ask('moveCoordinator', 'POST /v1/move', { address: '10.0.0.11' });
 await ask('createShare', 'POST /v1/shares', {
   ...{ name: 'photos', volume: 'films', sizeBytes: 2 * GiB, allow: ['10.0.5.0/24'] },

@@ -65,7 +65,7 @@ test.each([
 
 test('a device or an input without an end is refused, under a heap of 256 MiB', async () => {
   const script = `import { createReadStream } from 'node:fs';
-    import { readToken } from './agent/link/read-token.ts';
+    import { readToken } from './shared/runtime/input/read-token.ts';
     import { readPolicyFile } from './coordinator/cli/policy-file.ts';
     import { describeError } from './shared/lib/errors.ts';
     import { readAgentConfig } from './shared/runtime/read-agent-config.ts';

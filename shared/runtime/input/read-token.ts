@@ -1,7 +1,7 @@
 // Reads a join token from a command's argument, or from standard input for `-`, where other users of the machine cannot see it.
 
-import { mostTokenChars, parseJoinToken } from '../../shared/protocol/joining.ts';
-import { readStandardInput } from '../../shared/runtime/input/read-input.ts';
+import { mostTokenChars, parseJoinToken } from '../../protocol/joining.ts';
+import { readStandardInput } from './read-input.ts';
 
 /**
  * Returns the token for `argument`. Standard input may contain the whole command printed by `mortar join-token create`, and wrap it. It ends

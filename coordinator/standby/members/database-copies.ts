@@ -1,0 +1,86 @@
+// Copies both databases through the port between the coordinators. intents.db names its position in the log, so the receiver continues from
+// there. cache.db has the usage history, without which a takeover would lose the forecasts.
+import { createWriteStream } from 'node:fs';
+import { mkdir, mkdtemp, open, rm } from 'node:fs/promises';
+import type { IncomingMessage } from 'node:http';
+import { join } from 'node:path';
+import type { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { MortarError } from '../../../shared/lib/errors.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
+import { type Coordinator, groupDirectory } from '../../store/group.ts';
+import type { Store } from '../../store/open-store.ts';
+import { acceptCopies, databaseNames } from '../../store/replace-state.ts';
+import type { MutualTls } from '../own-member.ts';
+import { requestPeer } from '../peer-request.ts';
+
+const greetingLimitMs = 3_000;
+/** For 600 MB at 1 MB/s. */
+const downloadLimitMs = 10 * minuteMs;
+
+/** The answers to GET requests of other members, by path. */
+export type PeerAnswers = Record<string, () => Promise<string | Readable>>;
+
+export async function serveCopies(store: Store, stateDirectory: string): Promise<PeerAnswers> {
+  const copies = join(groupDirectory(stateDirectory), 'copies');
+  await rm(copies, { recursive: true, force: true });
+
+  /** The file is deleted while it is open, so its space is free as soon as the download ends in any way. */
+  async function stream(copy: (file: string) => Promise<unknown>): Promise<Readable> {
+    await mkdir(copies, { recursive: true });
+    const directory = await mkdtemp(`${copies}/`);
+    try {
+      const file = join(directory, 'copy.db');
+      await copy(file);
+      return (await open(file)).createReadStream();
+    } finally {
+      await rm(directory, { recursive: true });
+    }
+  }
+
+  return {
+    '/peer/greeting': async () => '',
+    '/peer/intents.db': () => stream(store.copyIntents),
+    '/peer/cache.db': () => stream(store.copyCache),
+  };
+}
+
+/** Resolves if `peer` runs with a database that has the holder of `tls` in its group. */
+export async function greetPeer(peer: Coordinator, tls: MutualTls): Promise<void> {
+  (await get(peer, tls, 'greeting', greetingLimitMs)).resume();
+}
+
+export async function downloadDatabases(peer: Coordinator, tls: MutualTls, incoming: string): Promise<void> {
+  try {
+    for (const name of databaseNames) {
+      const response = await get(peer, tls, name, downloadLimitMs);
+      await pipeline(response, createWriteStream(join(incoming, name), { mode: 0o600, flush: true }));
+    }
+    acceptCopies(incoming);
+  } catch (cause) {
+    throw new MortarError('command-failed', `cannot copy the databases of ${peer.name}`, { cause });
+  }
+}
+
+async function get(
+  { name, host, peerPort: port, fingerprint }: Coordinator,
+  tls: MutualTls,
+  what: string,
+  limitMs: number,
+): Promise<IncomingMessage> {
+  try {
+    const signal = AbortSignal.timeout(limitMs);
+    const response = await requestPeer(
+      { host, port, tls, fingerprint },
+      { method: 'GET', path: `/peer/${what}`, signal },
+    );
+    if (response.statusCode === 200) return response;
+    throw new Error(`status ${response.destroy().statusCode}`);
+  } catch (cause) {
+    throw new MortarError(
+      'command-failed',
+      `${name} does not answer at ${host}, port ${port}; check the firewall and its log`,
+      { cause },
+    );
+  }
+}

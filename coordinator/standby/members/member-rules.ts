@@ -1,0 +1,63 @@
+// When a coordinator may be added or removed. Each function returns the reason against it; null if there is none.
+import { isLoopbackAddress } from '../../../shared/lib/ip-address.ts';
+import { version } from '../../../shared/lib/version.ts';
+import type { GroupMember } from '../../core/cluster/coordinator-group.ts';
+import type { Coordinator, CoordinatorPlace, GroupToken } from '../../store/group.ts';
+import { type CommonSettings, differingSettings } from '../common-settings.ts';
+import type { Candidate } from './group-questions.ts';
+
+/** As etcd recommends: each further member slows down every write. */
+const mostCoordinators = 7;
+
+export function isValidFor(
+  { expiresAt, usedBy }: GroupToken,
+  { name, host }: CoordinatorPlace,
+  now: number,
+): boolean {
+  return now < expiresAt && (usedBy === null || (usedBy.name === name && usedBy.host === host));
+}
+
+/** `voters` are the coordinators that have joined, and `settings` those of their leader. */
+export function whyNotAdded(
+  candidate: Omit<Candidate, 'secret'>,
+  {
+    voters,
+    seen,
+    settings,
+  }: { voters: readonly CoordinatorPlace[]; seen: readonly GroupMember[]; settings: CommonSettings },
+): string | null {
+  const { name, host, etcdPort } = candidate.place;
+  const same = voters.find(
+    (each) => each.name === name || (each.host === host && each.etcdPort === etcdPort),
+  );
+  if (same !== undefined)
+    return `there is already a coordinator ${same.name} at ${same.host}: run this on another host, set another group.name, or first run: mortar coordinator remove ${same.name}`;
+  if (voters.length >= mostCoordinators) return `a group has at most ${mostCoordinators} coordinators`;
+  if (voters.some((each) => isLoopbackAddress(each.host) !== isLoopbackAddress(host)))
+    return `${name} at ${host} and the others cannot reach each other: check nats.host and join.address in coordinator.toml`;
+  if (candidate.version !== version)
+    return `${name} has Mortar ${candidate.version}, but the leader has ${version}: install the same version`;
+  const differing = differingSettings(settings, candidate.settings);
+  if (differing.length > 0)
+    return `coordinator.toml of ${name} differs from that of the leader in ${differing.join(' and ')}: copy these settings and the files that they name, then restart mortar-coordinator on ${name}`;
+  const offline = voters.find((each) => seen.some((one) => one.name === each.name && one.isOnline === false));
+  if (offline === undefined) return null;
+  return `the coordinator ${offline.name} is offline: start it, or first run: mortar coordinator remove ${offline.name}`;
+}
+
+export function whyNotRemoved(
+  leaving: Coordinator,
+  all: readonly Coordinator[],
+  seen: readonly GroupMember[],
+): string | null {
+  if (leaving.status !== 'member') return null;
+  const staying = all
+    .filter(({ name, status }) => name !== leaving.name && status === 'member')
+    .map(({ name }) => name);
+  if (staying.length === 0) return `${leaving.name} is the only coordinator that can lead`;
+  const unfit = staying.filter(
+    (name) => !seen.some((each) => each.name === name && each.isOnline && each.problem === null),
+  );
+  if (unfit.length < staying.length / 2) return null;
+  return `without ${leaving.name}, the working coordinators would be no majority: first repair or remove ${unfit.join(', ')}`;
+}

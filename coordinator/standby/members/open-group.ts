@@ -1,0 +1,88 @@
+// Wires everything about standby coordinators. For a single coordinator nothing runs: it only answers the requests that begin a group.
+import { describeError, errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
+import type { GroupMember } from '../../core/cluster/coordinator-group.ts';
+import { type Questions, question } from '../../link/join-server.ts';
+import type { Leadership } from '../../loop/leadership.ts';
+import type { GroupRequests } from '../group-requests.ts';
+import { admitCoordinator, createGroupToken } from './admit-coordinator.ts';
+import { type PeerAnswers, serveCopies } from './database-copies.ts';
+import type { GroupHost } from './group-host.ts';
+import { type Candidate, type JoinAnswer, joinQuestion, removalQuestion } from './group-questions.ts';
+import { joinGroup } from './join-group.ts';
+import { beginRemoval } from './settle-members.ts';
+import { type MemberEdges, startMember } from './start-member.ts';
+
+export interface OpenGroup {
+  /** Undefined for a single coordinator. */
+  readonly leadership: Leadership | undefined;
+  readonly groupRequests: GroupRequests;
+  readonly groupQuestions: Questions;
+  readonly peerAnswers: PeerAnswers;
+}
+
+/** The time for the answer to the request that causes a restart. */
+const answerMs = 300;
+const mostWaiting = 20;
+
+/** `stop` ends this process in order. */
+export async function openGroup(
+  edges: Omit<GroupHost, 'restart'> & Omit<MemberEdges, 'inTurn'> & { stop: () => void },
+): Promise<OpenGroup> {
+  const { config, member, store, clock, log } = edges;
+  const host: GroupHost = { ...edges, restart };
+  let isRestarting = false;
+  let waiting = 0;
+  let last: Promise<unknown> = Promise.resolve();
+  const leadership = member === null ? undefined : await startMember(host, member, { ...edges, inTurn });
+  const seen = (): readonly GroupMember[] => leadership?.group().members ?? [];
+
+  function restart(why: string): void {
+    if (isRestarting) return;
+    isRestarting = true;
+    log.info({}, `this coordinator restarts, because ${why}`);
+    clock.after(answerMs, edges.stop);
+  }
+
+  async function inTurn<T>(change: () => T | Promise<T>): Promise<T> {
+    if (waiting >= mostWaiting)
+      throw new MortarError('no-leader', 'too many changes of the coordinators are waiting');
+    waiting += 1;
+    const result = last.then(() => {
+      waiting -= 1;
+      if (isRestarting) throw new MortarError('no-leader', 'the coordinator is restarting; try again');
+      return change();
+    });
+    last = Promise.allSettled([result]);
+    return result;
+  }
+
+  async function admit(candidate: Candidate): Promise<JoinAnswer> {
+    if (leadership?.isLeading() === false) {
+      const leader = store.group.coordinators().find(({ name }) => name === leadership.group().leader);
+      return { kind: 'later', why: 'the group has no leader', ...(leader && { leader }) };
+    }
+    try {
+      return await inTurn(() => admitCoordinator(host, candidate, seen()));
+    } catch (error) {
+      if (errorCodeOf(error) !== 'no-leader') throw error;
+      return { kind: 'later', why: describeError(error) };
+    }
+  }
+
+  return {
+    leadership,
+    groupRequests: {
+      list: store.group.coordinators,
+      createToken: (ttlMs, who) => inTurn(() => createGroupToken(host, ttlMs, who)),
+      join: (token) => inTurn(() => joinGroup(host, token, leadership?.group().hasMajority ?? false)),
+      remove: (name, who) => inTurn(() => beginRemoval(host, { name, who }, seen())),
+    },
+    groupQuestions: {
+      [joinQuestion.path]: question(joinQuestion.body, admit),
+      [removalQuestion.path]: question(removalQuestion.body, async ({ identity, fingerprint }) => ({
+        isRemoved: [identity, fingerprint].some(store.group.hasEnded),
+      })),
+    },
+    peerAnswers: member === null ? {} : await serveCopies(store, config.state_directory),
+  };
+}

@@ -1,0 +1,113 @@
+// What runs in a member of a group: its replica, and the jobs that keep its membership and its database current.
+import { AssertionError } from '../../../shared/lib/assert.ts';
+import { describeError, MortarError } from '../../../shared/lib/errors.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
+import { createPeriodic } from '../../../shared/runtime/periodic.ts';
+import type { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
+import type { Leadership } from '../../loop/leadership.ts';
+import { prepareState } from '../../store/replace-state.ts';
+import { openEtcdLog } from '../etcd-log.ts';
+import { etcdAccess } from '../etcd-server.ts';
+import type { OwnMember } from '../own-member.ts';
+import { createReplica } from '../replica.ts';
+import { downloadDatabases } from './database-copies.ts';
+import { etcdMembers } from './etcd-members.ts';
+import type { GroupHost } from './group-host.ts';
+import { isRemoved } from './group-questions.ts';
+import { settleMembers } from './settle-members.ts';
+
+export interface MemberEdges {
+  readonly stack: ReleaseStack;
+  /** Must end the process at once. */
+  readonly onDeposed: (error: unknown) => never;
+  /** Runs `change` while no other change of the members or of this host's state does. */
+  readonly inTurn: <T>(change: () => T | Promise<T>) => Promise<T>;
+}
+
+const settleEveryMs = 1_000;
+const askEveryMs = 3_000;
+/** Each attempt makes the leader copy its databases. */
+const downloadEveryMs = minuteMs;
+
+export async function startMember(
+  host: GroupHost,
+  member: OwnMember,
+  { stack, onDeposed, inTurn }: MemberEdges,
+): Promise<Leadership> {
+  const { config, store, clock, log, restart } = host;
+  const { self, tls, coordinators } = member;
+  const access = etcdAccess(config, tls);
+  const etcd = etcdMembers(access);
+  let nextDownloadAt = 0;
+  let lastProblem = '';
+
+  const leadership = createReplica({
+    ...{ store, clock, log, onDeposed },
+    name: self.name,
+    names: () => coordinators().map(({ name }) => name),
+    isLeaving: () => coordinators().some(({ name, status }) => name === self.name && status === 'leaving'),
+    settings: host.settings,
+    changeLog: await openEtcdLog(self.name, access),
+    onOutdated(leader) {
+      if (clock.elapsed() < nextDownloadAt) return;
+      nextDownloadAt = Number.POSITIVE_INFINITY;
+      inTurn(() => fetchCopy(leader)).catch((error: unknown) => {
+        nextDownloadAt = clock.elapsed() + downloadEveryMs;
+        report(error);
+      });
+    },
+  });
+
+  async function fetchCopy(leader: string): Promise<void> {
+    // An outdated list may not have the leader yet. A follower that is up to date has the same database.
+    const current = leadership
+      .group()
+      .members.find(({ name, isOnline, lag }) => name !== self.name && isOnline && lag === 0);
+    const source = [leader, current?.name].flatMap((wanted) =>
+      coordinators().filter(({ name }) => name === wanted),
+    )[0];
+    if (source === undefined)
+      throw new MortarError(
+        'not-found',
+        `the address of ${leader} is unknown: remove this coordinator and add it again`,
+      );
+    await prepareState(config.state_directory, 'databases', (incoming) =>
+      downloadDatabases(source, tls, incoming),
+    );
+    restart(`it continues with a copy of the databases of ${source.name}`);
+  }
+
+  async function settle(): Promise<void> {
+    const isSettled = coordinators().every(({ status }) => status === 'member');
+    if (!isSettled && leadership.isLeading()) await inTurn(() => settleMembers(host, member, etcd));
+    if (coordinators().length === 1) restart('its group has ended');
+  }
+
+  /** etcd tells a removed member nothing more, and the rest of an ended group only misses one. */
+  async function noticeRemoval(): Promise<void> {
+    if (leadership.group().members.every(({ isOnline }) => isOnline) || !(await isRemoved(member, store)))
+      return;
+    await inTurn(async () => {
+      await prepareState(config.state_directory, 'all');
+      restart('it was removed from its group');
+    });
+  }
+
+  function report(error: unknown): void {
+    if (error instanceof AssertionError) throw error;
+    const problem = describeError(error);
+    if (problem !== lastProblem) log.warn({ problem }, 'a change of the coordinators has to wait');
+    lastProblem = problem;
+  }
+
+  for (const [periodMs, task] of [
+    [settleEveryMs, settle],
+    [askEveryMs, noticeRemoval],
+  ] as const) {
+    const job = createPeriodic({ clock, periodMs, task, onError: report });
+    job.start();
+    // Without waiting for a download.
+    stack.defer('the care of the group', () => void job.stop());
+  }
+  return leadership;
+}

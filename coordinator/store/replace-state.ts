@@ -1,0 +1,84 @@
+// Replaces the state of a running coordinator: the new one is prepared beside it, and takes effect at the next start. The old one is set aside
+// as a directory that `mortar restore` accepts. The name of the prepared directory says how far this got, so a crash anywhere only delays it.
+import { existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { cacheMigrations, intentsMigrations } from './migrations.ts';
+import { closing, databaseFiles, openDatabase, syncNow } from './open-database.ts';
+
+export const databaseNames = ['intents.db', 'cache.db'] as const;
+export type DatabaseName = (typeof databaseNames)[number];
+
+/** What is set aside. */
+const extents = {
+  databases: databaseNames.flatMap(databaseFiles),
+  all: [...databaseNames.flatMap(databaseFiles), 'coordinator.pub', 'tls', 'nats', 'group', 'backups'],
+};
+export type Extent = keyof typeof extents;
+
+function stagePath(directory: string, stage: Extent | 'partial' | 'moving'): string {
+  return join(directory, `incoming.${stage}`);
+}
+
+/** `fill` writes the new state durably into an empty directory. If it rejects, nothing changes. */
+export async function prepareState(
+  directory: string,
+  extent: Extent,
+  fill?: (incoming: string) => Promise<void>,
+): Promise<void> {
+  const partial = stagePath(directory, 'partial');
+  const clear = (): void => rmSync(partial, { recursive: true, force: true });
+  clear();
+  mkdirSync(partial, { mode: 0o700 });
+  try {
+    await fill?.(partial);
+    syncNow(partial);
+    renameSync(partial, stagePath(directory, extent));
+    syncNow(directory);
+  } finally {
+    clear();
+  }
+}
+
+/** Throws if the copies of another coordinator's databases in `incoming` are damaged, or too new for this version. */
+export function acceptCopies(incoming: string): void {
+  openDatabase({
+    ...{ path: join(incoming, 'intents.db'), synchronous: 'FULL', migrations: intentsMigrations },
+    whenNewer: 'remove this coordinator',
+  }).close();
+  const cache = openDatabase({
+    path: join(incoming, 'cache.db'),
+    synchronous: 'FULL',
+    migrations: cacheMigrations,
+  });
+  // These are the notifications of that coordinator about itself.
+  closing(cache, () => cache.exec('DELETE FROM told; DELETE FROM deliveries'));
+}
+
+export function preparedExtent(directory: string): Extent | null {
+  return (['all', 'databases'] as const).find((extent) => existsSync(stagePath(directory, extent))) ?? null;
+}
+
+/** Call it before the store is opened. Returns the directory with the previous state; null if nothing was prepared. */
+export function adoptState(directory: string, now: number): string | null {
+  const extent = preparedExtent(directory);
+  const moving = stagePath(directory, 'moving');
+  const previous = join(directory, 'outgoing');
+  if (extent !== null) {
+    mkdirSync(previous, { recursive: true, mode: 0o700 });
+    moveAll(extents[extent], directory, previous);
+    renameSync(stagePath(directory, extent), moving);
+  }
+  if (existsSync(moving)) {
+    moveAll(readdirSync(moving), moving, directory);
+    rmdirSync(moving);
+  }
+  if (!existsSync(previous)) return null;
+  const aside = join(directory, `replaced-${new Date(now).toISOString().replaceAll(/[:.]/g, '-')}`);
+  renameSync(previous, aside);
+  return aside;
+}
+
+function moveAll(names: readonly string[], from: string, to: string): void {
+  for (const name of names) if (existsSync(join(from, name))) renameSync(join(from, name), join(to, name));
+  for (const directory of [to, from]) syncNow(directory);
+}

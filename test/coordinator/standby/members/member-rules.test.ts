@@ -1,0 +1,84 @@
+// Which hosts may join a group, and which members may leave it.
+import { expect, test } from 'vitest';
+import { CoordinatorConfig } from '../../../../coordinator/config.ts';
+import { commonSettings } from '../../../../coordinator/standby/common-settings.ts';
+import { requireEtcd } from '../../../../coordinator/standby/etcd-server.ts';
+import { describeMembers } from '../../../../coordinator/standby/group-rules.ts';
+import {
+  isValidFor,
+  whyNotAdded,
+  whyNotRemoved,
+} from '../../../../coordinator/standby/members/member-rules.ts';
+import type { Coordinator } from '../../../../coordinator/store/group.ts';
+import { version } from '../../../../shared/lib/version.ts';
+import { parseConfig } from '../../../../shared/runtime/config-file.ts';
+
+const configOf = (text: string) => parseConfig('coordinator.toml', text, CoordinatorConfig);
+const settings = commonSettings(configOf(''));
+const withChat = commonSettings(configOf('notify.webhooks.chat.url = "https://chat.example"'));
+const member = (name: string): Coordinator => ({
+  ...{ name, host: `${name}.example`, fingerprint: name, status: 'member' },
+  ...{ joinPort: 1, natsPort: 2, peerPort: 3, routePort: 4, etcdPort: 5 },
+});
+/** One letter for each member, a capital one if it is online. */
+function groupOf(letters: string) {
+  const voters = [...letters.toLowerCase()].map(member);
+  const seen = voters.map(({ name }) => ({
+    name,
+    isOnline: !letters.includes(name),
+    lag: 0,
+    version,
+    problem: null,
+  }));
+  return { voters, seen, settings };
+}
+
+test.each([
+  ['allowed', 'AB', {}],
+  ['allowed', 'AB', { settings: commonSettings(configOf('notify.page = "https://z.example"')) }],
+  ['in [notify]:', 'AB', { settings: withChat }],
+  ['install the same version', 'AB', { version: '0.0.1' }],
+  ['already a coordinator b', 'AB', { place: member('b') }],
+  ['already a coordinator b', 'AB', { place: { ...member('b'), name: 'z' } }],
+  ['cannot reach each other', 'AB', { place: { ...member('z'), host: '127.0.0.1' } }],
+  ['mortar coordinator remove c', 'ABc', {}],
+  ['at most 7', 'ABCDEFG', {}],
+])('adding: "%s" in %s (case %#)', (expected, letters, changes) => {
+  expect(
+    whyNotAdded({ place: member('z'), version, settings, ...changes }, groupOf(letters)) ?? 'allowed',
+  ).toContain(expected);
+});
+
+test.each([
+  ['AB', true],
+  ['ABC', true],
+  ['aBC', true],
+  ['ABCd', true],
+  ['A', false],
+  ['ABc', false],
+  ['ABCde', false],
+])('the first of %s may be removed: %s', (letters, expected) => {
+  const { voters, seen } = groupOf(letters);
+  expect(whyNotRemoved(member('a'), voters, seen) === null).toBe(expected);
+});
+
+test('a token expires, even for the host that has begun to use it', () => {
+  const token = { hash: '', expiresAt: 10, madeBy: 'alice', usedBy: member('a') };
+  expect([9, 10].map((now) => isValidFor(token, member('a'), now))).toEqual([true, false]);
+});
+
+test('a host without etcd is told the package', async () => {
+  await expect(requireEtcd(configOf('group.etcd_binary = "/none"'), 'b')).rejects.toThrow(
+    'b has no /none: install the package etcd-server',
+  );
+});
+
+test('settings that differ from those of the leader later are named', () => {
+  const progress = { version, format: 1, applied: 0, problem: null, isOnline: true };
+  const members = new Map([
+    ['a', { ...progress, settings: withChat }],
+    ['b', { ...progress, settings }],
+  ]);
+  const described = describeMembers({ identity: '', head: 0, leader: 'a', members }, ['a', 'b']);
+  expect(described.map(({ otherSettings }) => otherSettings)).toEqual([undefined, ['[notify]']]);
+});
