@@ -109,7 +109,8 @@ export function createActivation(edges: {
   function runOnce(): void {
     const now = clock.now();
     const beganAt = clock.elapsed();
-    const isInCharge = edges.mayAct?.() !== false && attempt(edges.takeCharge);
+    const mayAct = edges.mayAct?.() !== false;
+    const isInCharge = mayAct && attempt(edges.takeCharge);
     const state = live.view();
     const reconciliation = reconcile(state, now);
     const { plans, orders, configurations, followed, sharing, declaration, ...concluded } = reconciliation;
@@ -124,7 +125,7 @@ export function createActivation(edges: {
     const isSaved =
       isInCharge && attempt(() => store.save({ plans, orders, configurations, ...intents, journal }));
     if (isSaved && !isSaving) log.info({}, 'everything is saved again');
-    isSaving = isSaved;
+    if (mayAct) isSaving = isSaved;
     latest = reconciliation;
     edges.follow(reconciliation.findings);
     // Without a save no plan, order or configuration has changed, but the start times of crossed thresholds are still kept.
