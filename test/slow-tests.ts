@@ -11,7 +11,7 @@ export type Tier = 'main' | 'main+gate' | 'main+shard' | 'gate' | 'shard' | 'man
 type Row = readonly [name: string, seconds: number, tier: Tier];
 
 /** Raise it if slow-tests.test.ts finds that the gate takes too long. */
-export const shardCount = 11;
+export const shardCount = 14;
 
 export const slowTests = {
   unit: slowUnitTests,
@@ -94,6 +94,7 @@ export const slowTests = {
     ['lab/installation/layouts', 900, 'shard'],
     ['lab/installation/packages', 330, 'shard'],
     ['lab/installation/root-disks', 300, 'shard'],
+    ['lab/installation/week', 600, 'shard'],
     ['lab/moves/appends', 90, 'shard'],
     ['lab/moves/hard-links', 48, 'shard'],
     ['lab/moves/moved-files', 90, 'shard'],
