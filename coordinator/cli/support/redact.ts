@@ -14,6 +14,8 @@ const patterns: Readonly<Record<string, RegExp>> = {
   busKey: /()\bS[OAU][A-Z2-7]{56}\b/g,
   busCredential: /()(?<![\w-])eyJ[\w-]+\.[\w-]+\.[\w-]+/g,
   webhookKey: /()whsec_[\w+/=]+/g,
+  // This is either a path with an @ or a password with a slash, so neither side may stay.
+  unclearUrl: /(https?:\/\/)[^\s/?"]*[/?][^\s"@]{0,2048}@[^\s"]*/gi,
   urlLogin: /(:\/\/)[^\s"]{1,2048}(?=@)/g,
   // The path of a webhook is often its only secret.
   urlPath: /(https?:\/\/[^\s/?"]+[/?])[^\s"]+/gi,
