@@ -1,5 +1,7 @@
-// Steps through TOML or JSON that may be invalid, PURE. It uses no expression with a repeated group, because such an expression runs out
-// of stack in a long text.
+// Steps through TOML, JSON or YAML that may be invalid, PURE. It uses no expression with a repeated group, because such an expression runs
+// out of stack in a long text.
+
+const blank = /\s+/y;
 
 export class Scanner {
   readonly #text: string;
@@ -25,17 +27,22 @@ export class Scanner {
     return isThere;
   }
 
+  /** Whether the sticky `pattern` matches here. */
+  sees(pattern: RegExp): boolean {
+    pattern.lastIndex = this.offset;
+    return pattern.test(this.#text);
+  }
+
   /** Skips and returns what the sticky `pattern` matches here. */
   match(pattern: RegExp): string {
     const start = this.offset;
-    pattern.lastIndex = start;
-    if (pattern.test(this.#text)) this.offset = pattern.lastIndex;
+    if (this.sees(pattern)) this.offset = pattern.lastIndex;
     return this.#text.slice(start, this.offset);
   }
 
   /** Skips white space and comments. */
   skipBlank(): void {
-    this.match(/\s*/y);
+    if (this.sees(blank)) this.offset = blank.lastIndex;
     while (this.take('#')) this.match(/[^\n]*\s*/y);
   }
 

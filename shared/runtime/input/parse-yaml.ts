@@ -15,6 +15,8 @@ import {
 import { MortarError } from '../../lib/errors.ts';
 import { isRecord } from '../../lib/merge-patch.ts';
 import { type Branch, Outline } from '../../lib/outline.ts';
+import { skimYaml } from '../../lib/skim-yaml.ts';
+import { Anchors, withMerges } from '../../lib/yaml-anchors.ts';
 import { withPlainSpaces } from '../../lib/yaml-spaces.ts';
 import { inFile, type ParsedFile } from '../config-file.ts';
 
@@ -38,6 +40,7 @@ const longestMessage = 200;
 export function parseYaml(path: string, text: string, options: YamlOptions = {}): ParsedFile {
   const outline = new Outline(text);
   const reading = { ...options, text: withPlainSpaces(text), outline };
+  inFile(path, () => skimYaml(reading.text));
   return { path, value: inFile(path, () => contentOf(treeOf(reading), reading)), places: () => outline };
 }
 
@@ -67,14 +70,13 @@ function treeOf(reading: Reading): ParsedNode | null {
 
 function* tokensOf(reading: Reading): Generator<CST.Token> {
   const { text, outline } = reading;
-  countWords(reading);
   const parser = new Parser();
   for (const lexeme of new Lexer().lex(text)) {
     for (const token of parser.next(lexeme)) {
       if (token.type === 'error') throw syntaxError(reading, token.offset, token.message);
       yield token;
     }
-    // Early bounds of what `contentOf` counts exactly. The stack also has the document and a scalar, and a collection an unfinished item.
+    // For what follows a mistake, where `skimYaml` ends. The stack also has the document and a scalar, and a collection an unfinished item.
     const open = parser.stack.at(-1);
     outline.check('depth', parser.stack.length - 2, parser.offset);
     if (open !== undefined && 'items' in open) outline.check('width', open.items.length - 1, parser.offset);
@@ -82,25 +84,15 @@ function* tokensOf(reading: Reading): Generator<CST.Token> {
   yield* parser.end();
 }
 
-/** Refuses a large text in a fraction of the time that the parser needs for it. */
-function countWords({ text, outline }: Reading): void {
-  const word = /[^\s,[\]{}"'>]+|[^ \t]/g;
-  for (let words = 1, keys = 0; word.test(text); words += 1) {
-    const end = word.lastIndex - 1;
-    outline.check('yamlWords', words, end);
-    if (text[end] === ':') outline.check('keys', ++keys, end);
-  }
-}
-
 function contentOf(tree: ParsedNode | null, reading: Reading): unknown {
   const { outline, asTexts } = reading;
-  const anchors = new Map<string, unknown>();
-  let repeatedChars = 0;
+  const anchors = new Anchors(outline);
 
   function read(node: ParsedNode | null, branch: Branch): unknown {
     if (node === null) return null;
     if (isAlias(node)) {
-      if (anchors.has(node.source)) return repeat(anchors.get(node.source), branch, node.range[0]);
+      const value = anchors.repeat(node.source, branch, node.range[0]);
+      if (value !== undefined) return structuredClone(value);
       throw mistake(reading, node.range[0], `an alias (*name) has no anchor; ${useQuotes}`);
     }
     let value: unknown = null;
@@ -110,9 +102,7 @@ function contentOf(tree: ParsedNode | null, reading: Reading): unknown {
     else if (!(asTexts && node.type === 'PLAIN' && /^(~|null|Null|NULL|)$/.test(node.source)))
       value = node.value;
     if (typeof value === 'string') outline.addText(value, node.range[0]);
-    // Only now, so that nothing can contain itself.
-    if (node.anchor !== undefined) anchors.set(node.anchor, value);
-    return value;
+    return anchors.keep(node.anchor, value);
   }
 
   function readTable({ items }: YAMLMap.Parsed, table: Branch): unknown {
@@ -134,25 +124,7 @@ function contentOf(tree: ParsedNode | null, reading: Reading): unknown {
         merged.push(...tables);
       } else own.set(name, read(value, branch));
     }
-    return Object.fromEntries([...merged.reverse().flatMap(Object.entries), ...own]);
-  }
-
-  /** Returns a copy, which counts as if it were written at `offset`. */
-  function repeat(value: unknown, branch: Branch, offset: number): unknown {
-    if (Array.isArray(value))
-      return value.map((each) => repeat(each, outline.addEntry(branch, offset), offset));
-    if (isRecord(value))
-      return Object.fromEntries(
-        Object.entries(value).map(([name, each]) => [
-          name,
-          repeat(each, outline.addKey(branch, name, offset), offset),
-        ]),
-      );
-    if (typeof value !== 'string') return value;
-    outline.addText(value, offset);
-    repeatedChars += value.length;
-    outline.check('bytes', repeatedChars, offset);
-    return value;
+    return withMerges(own, merged);
   }
 
   return read(tree, outline.root);

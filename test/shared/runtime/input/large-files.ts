@@ -47,7 +47,23 @@ const lines = (count: number, make: (index: number) => string): string => times(
 const depth = '32 levels';
 const width = '10000 entries in one';
 
-export const excessiveFiles: readonly [what: string, limit: string, make: () => string][] = [
+type ExcessiveFile = [what: string, limit: string, make: () => string];
+
+const afterMuchYaml = (end: string): string =>
+  `${lines(120, (n) => `t${n}: &t${n}\n${lines(1000, (key) => `  k${key}: v`)}`)}\nend: ${end}`;
+
+/** YAML with nearly the most words, which is within all limits until its last key. */
+export const excessiveEnds: readonly ExcessiveFile[] = [
+  ['late brackets', depth, () => afterMuchYaml('['.repeat(40))],
+  ['late dashes', depth, () => afterMuchYaml(`\n${'- '.repeat(40)}`)],
+  ['a late list', width, () => afterMuchYaml(`[${times(10_001, () => 1)}]`)],
+  ['late aliases', '150000 keys', () => afterMuchYaml(`[${times(40, () => '*t0')}]`)],
+  ['a late key', '256 characters', () => afterMuchYaml(`{${'k'.repeat(256)}: 1}`)],
+  ['a late text', '100000 characters', () => afterMuchYaml(`|\n ${'a'.repeat(2e6)}`)],
+];
+
+export const excessiveFiles: readonly ExcessiveFile[] = [
+  ...excessiveEnds,
   ['a dotted key', depth, () => `${'a.'.repeat(1e6)}a = 1`],
   ['a dotted table', depth, () => `[${'a.'.repeat(9000)}a]`],
   ['inline tables', depth, () => 'a = {'.repeat(1e5)],
