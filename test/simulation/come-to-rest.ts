@@ -55,6 +55,7 @@ export function comeToRest(edges: RestEdges): Promise<End> {
         const spaces = (snapshot?.cluster.volumes ?? []).flatMap(({ volume: { name: volume }, mounted }) =>
           mounted === null ? [] : [{ volume, freeBytes: mounted.freeBytes }],
         );
+        const differences = cluster.group?.differences() ?? [];
         const restedAt = scheduler.now();
         while (keptInVain().length > 0 && scheduler.now() < restedAt + forgetMs)
           await runUntil(scheduler.now() + lookEveryMs);
@@ -64,6 +65,7 @@ export function comeToRest(edges: RestEdges): Promise<End> {
           findings: snapshot?.findings ?? [],
           spaces,
           keptInVain: keptInVain(),
+          differences,
           isQuiet: true,
           unrest,
         };
@@ -75,6 +77,7 @@ export function comeToRest(edges: RestEdges): Promise<End> {
       findings: [],
       spaces: [],
       keptInVain: [],
+      differences: [],
       isQuiet: false,
       unrest,
     };
@@ -90,7 +93,7 @@ export function comeToRest(edges: RestEdges): Promise<End> {
       if (options.get('features.quota') === 'on') there.add(`${id} quota`);
     for (const share of cluster.database.store().load().sharing.shares)
       there.add(`${volumes.find(({ name }) => name === share.volume)?.id} /shares/${share.name}`);
-    const histories = cluster.database.store().loadHistory(0, scheduler.now());
+    const histories = cluster.stores().flatMap((store) => store.loadHistory(0, scheduler.now()));
     return histories.flatMap(({ key }) => (there.has(key) ? [] : [key]));
   }
 
@@ -103,6 +106,7 @@ export function comeToRest(edges: RestEdges): Promise<End> {
     return [
       ...open.map(({ plan, status }) => `${plan.id} is ${status}`),
       ...jobs.unrest(),
+      ...(cluster.group?.lags() ?? []),
       ...restless.map(({ kind, sentence }) => `${kind}: ${sentence}`),
       ...missing.map(({ name }) => `nothing was decided about ${name}`),
       ...(quietMs() < restMs ? ['something was saved a moment ago'] : []),

@@ -36,4 +36,18 @@ export const faultKinds = [
   'lose-cache',
   'lose-database',
 ] as const;
-export type FaultKind = (typeof faultKinds)[number];
+
+/** These need several coordinators, so random worlds do not have them. */
+export const groupFaultKinds = [
+  'power-off-member',
+  'isolate-member',
+  'pause-member',
+  'fill-member-disk',
+  'slow-log',
+  'lose-majority',
+  'revoke-lease',
+  'lose-answer',
+] as const;
+
+export type GroupFaultKind = (typeof groupFaultKinds)[number];
+export type FaultKind = (typeof faultKinds)[number] | GroupFaultKind;

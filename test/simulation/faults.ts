@@ -7,9 +7,11 @@ import type { BusMessage } from '../../shared/runtime/bus.ts';
 import { cutPower, diskFaults } from './disk-faults.ts';
 import type { Begin, Begun, FaultEdges } from './fault.ts';
 import type { FaultKind } from './fault-kinds.ts';
+import { groupFaults } from './group-faults.ts';
 import type { Happening } from './history.ts';
 import { createMeddling } from './meddle.ts';
 import { peopleFaults } from './people-faults.ts';
+import { mostOffMs } from './process.ts';
 import type { Random } from './random.ts';
 import type { Fate } from './simulated-bus.ts';
 import { coordinatorMachine } from './simulated-cluster.ts';
@@ -23,8 +25,6 @@ export interface Faults {
   fateOf(message: BusMessage, from: string, to: string): Fate;
 }
 
-/** Clocks are off by at most half of the longest jump, so a jump can go from one extreme to the other. */
-const mostOffMs = 30_000;
 /** A process can stay frozen for this long after the end of the storm. */
 export const longestFreezeMs = 60_000;
 
@@ -91,7 +91,7 @@ const begin: { readonly [K in FaultKind]: Begin | null } = {
     return { text: `the next commit on ${name} fails`, end: () => world.troubles.failCommits(name, 0) };
   },
   'freeze-process'({ cluster, random }) {
-    const all = [cluster.coordinator, ...cluster.agents.values(), ...cluster.privileged.values()];
+    const all = [...cluster.coordinators, ...cluster.agents.values(), ...cluster.privileged.values()];
     const process = random.pick(all).current();
     if (process === null) return null;
     const forMs = random.pick([500, 5_000, 20_000, longestFreezeMs]);
@@ -133,6 +133,7 @@ const begin: { readonly [K in FaultKind]: Begin | null } = {
 
   ...diskFaults,
   ...peopleFaults,
+  ...groupFaults,
   'lose-cache'({ cluster }) {
     if (cluster.coordinator.current() === null) return null;
     cluster.coordinator.stop('to lose its caches');
@@ -249,9 +250,9 @@ export function createFaults(edges: FaultEdges): Faults {
     stop() {
       isStorm = false;
       for (const finish of [...open]) finish();
-      const { coordinator, agents, privileged } = edges.cluster;
-      coordinator.setRestartMs(100, 3_000);
-      for (const program of [coordinator, ...agents.values(), ...privileged.values()]) {
+      const { coordinators, agents, privileged } = edges.cluster;
+      for (const coordinator of coordinators) coordinator.setRestartMs(100, 3_000);
+      for (const program of [...coordinators, ...agents.values(), ...privileged.values()]) {
         program.current()?.killAt(null);
       }
     },
@@ -271,7 +272,7 @@ export function createFaults(edges: FaultEdges): Faults {
 function killOf(program: Supervisor, random: Random): Begun | null {
   const process = program.current();
   if (process === null) return null;
-  if (program.name === 'coordinator') program.setRestartMs(100, random.pick([1_000, 10_000, 60_000]));
+  if (program.name.startsWith('coordinator')) program.setRestartMs(100, random.pick([1_000, 10_000, 60_000]));
   if (random.chance(0.3)) {
     const name = process.name;
     program.kill('by a fault');

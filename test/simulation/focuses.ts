@@ -1,6 +1,7 @@
 // A focus fixes some parts of a scenario, so that a rare situation occurs in many of its runs. The seed determines the rest.
 import type { Policy } from '../../shared/model/policy/policy.ts';
 import { drills } from './drills.ts';
+import { groupFaultKinds } from './fault-kinds.ts';
 import type { Focus } from './scenario.ts';
 
 /** Volumes fill and are expanded again and again. One server makes a run cheap. */
@@ -22,6 +23,30 @@ const rearranging = {
   faults: [],
   stormMs: 90_000,
   operatorEveryMs: 1_000,
+} as const satisfies Focus;
+
+/** Three coordinators fail in turn while volumes fill and operators interfere. */
+const standby = {
+  coordinators: 3,
+  wish: 'grow',
+  pool: { servers: [1, 1, 1, 2] },
+  glusterVersion: '10.3',
+  usage: { fill: 0.77, fillPerSecond: 0.04 },
+  policy: { ...growth.policy, holdSeconds: 0 },
+  faults: [...groupFaultKinds, 'kill-coordinator'],
+  optionalFaults: [
+    'set-clock',
+    'jump-clock',
+    'lose-messages',
+    'delay-messages',
+    'reorder-messages',
+    'cut-from-bus',
+    'kill-agent',
+    'slow-glusterd',
+  ],
+  faultEveryMs: 6_000,
+  stormMs: 60_000,
+  operatorEveryMs: 8_000,
 } as const satisfies Focus;
 
 const closedWindow: Partial<Policy> = {
@@ -56,6 +81,7 @@ export const focuses = {
   'unknown-network': { ...growth, pool: { servers: 2 }, faults: ['slow-names', 'lose-views'] },
   'full-database': { ...growth, faults: ['fail-coordinator-disk'], faultEveryMs: 20_000 },
   rearranging,
+  standby,
   ...drills,
 } as const satisfies Record<string, Focus>;
 

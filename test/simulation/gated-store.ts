@@ -13,8 +13,12 @@ export type SavedChange = StoreChange &
 
 export interface StoreWatcher {
   epochTaken(epoch: number): void;
-  saved(change: SavedChange): void;
+  saved(change: StoreChange): void;
   settled(outcome: Outcome): void;
+}
+
+export function fullDisk(): MortarError {
+  return new MortarError('store-unavailable', 'cannot be written: its filesystem is full');
 }
 
 /** Wraps `store` for `process`; `isFailing` returns whether writes currently fail. */
@@ -22,12 +26,11 @@ export function gateStore(
   store: Store,
   process: SimulatedProcess,
   isFailing: () => boolean,
-  watcher: StoreWatcher,
+  watcher?: StoreWatcher,
 ): Store {
   function write<T>(what: string, act: () => T): T {
     return process.deed(what, () => {
-      if (isFailing())
-        throw new MortarError('store-unavailable', 'cannot be written: its filesystem is full');
+      if (isFailing()) throw fullDisk();
       return act();
     });
   }
@@ -36,7 +39,7 @@ export function gateStore(
     takeEpoch: (atLeast) =>
       write('a new epoch', () => {
         const epoch = store.takeEpoch(atLeast);
-        watcher.epochTaken(epoch);
+        watcher?.epochTaken(epoch);
         return epoch;
       }),
     save(change) {
@@ -44,13 +47,13 @@ export function gateStore(
       if (isEmpty(change) && process.isAlive()) return;
       write('a save', () => {
         store.save(change);
-        watcher.saved({ plans: [], orders: [], policies: [], journal: [], ...change });
+        watcher?.saved(change);
       });
     },
     settleOrder: (outcome, entry) =>
       write('the settling of an order', () => {
         store.settleOrder(outcome, entry);
-        watcher.settled(outcome);
+        watcher?.settled(outcome);
       }),
     // A failure of the cache is only logged, as in the real store.
     saveReports: (reports) => (process.isAlive() && !isFailing() ? store.saveReports(reports) : 0),
@@ -62,8 +65,7 @@ export function gateStore(
     },
     saveHistory: (change) => {
       if (!process.isAlive()) return;
-      if (isFailing())
-        throw new MortarError('store-unavailable', 'cannot be written: its filesystem is full');
+      if (isFailing()) throw fullDisk();
       store.saveHistory(change);
     },
     // The world creates the backups itself: kept-database.ts.

@@ -18,7 +18,22 @@ export type Happening =
   | { readonly kind: 'restored'; readonly intents: StoredIntents }
   | { readonly kind: 'settled'; readonly outcome: Outcome }
   /** The coordinator received a beat, a report or a mesh view. */
-  | { readonly kind: 'heard'; readonly what: 'beat' | 'report' | 'view'; readonly server: string }
+  | {
+      readonly kind: 'heard';
+      readonly process: string;
+      readonly what: 'beat' | 'report' | 'view';
+      readonly server: string;
+    }
+  /** A coordinator of a group got the lease, or lost it early and without its knowledge. */
+  | { readonly kind: 'elected' | 'revoked'; readonly process: string }
+  /** One acted as the leader, but another was elected since, or its database lacks `lag` entries of the log. */
+  | {
+      readonly kind: 'overreach';
+      readonly process: string;
+      readonly what: string;
+      readonly isElected: boolean;
+      readonly lag: number;
+    }
   /** A Gluster command that changes something was started, or has ended, for an order. */
   | { readonly kind: 'command'; readonly server: string; readonly args: string; readonly order: Order | null }
   | {
@@ -80,11 +95,6 @@ export interface History {
   /** Equal for two runs with the same events at the same times. */
   fingerprint(): string;
   count(): number;
-}
-
-/** Whether a new coordinator starts, which only knows the saved state. A coordinator that raises its epoch is not a new one. */
-export function isNewCoordinator(happening: Happening): boolean {
-  return happening.kind === 'started' && happening.process.startsWith('coordinator');
 }
 
 /** Returns the orders that the coordinator gives with this event. */
@@ -149,6 +159,12 @@ function describe(happening: Happening): string {
       return `outcome of ${happening.outcome.orderId}: ${happening.outcome.kind}, ${happening.outcome.message}`;
     case 'heard':
       return `the coordinator hears a ${happening.what} of ${happening.server}`;
+    case 'elected':
+      return `${happening.process} gets the lease`;
+    case 'revoked':
+      return `${happening.process} loses the lease`;
+    case 'overreach':
+      return `${happening.process} ${happening.what}, ${happening.lag} entries behind the log`;
     case 'command':
       return `${happening.server} runs gluster ${happening.args} for ${happening.order?.id ?? 'no order'}`;
     case 'command-ended':

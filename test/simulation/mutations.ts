@@ -1,5 +1,6 @@
 // Bugs for mutation tests: each changes one place in a function of Mortar to a plausible mistake. The simulation must find all of them.
 
+import { groupMutations } from './group-mutations.ts';
 import type { Mutation } from './mutation.ts';
 import { unattendedMutations } from './unattended-mutations.ts';
 
@@ -295,4 +296,5 @@ export const mutations: readonly Mutation[] = [
     foundBy: { seed: 2, focus: 'short-lived-volumes' },
   },
   ...unattendedMutations,
+  ...groupMutations,
 ];

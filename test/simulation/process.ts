@@ -10,6 +10,9 @@ export interface Machine {
   offsetMs: number;
 }
 
+/** Clocks are off by at most half of the longest jump, so a jump can go from one extreme to the other. */
+export const mostOffMs = 30_000;
+
 /** Thrown in a killed process by calls that cannot wait forever. */
 export class Killed extends Error {}
 
@@ -27,6 +30,7 @@ export interface SimulatedProcess {
   killAt(point: KillPoint | null): void;
   /** Pauses it for `forMs`, as SIGSTOP or a swapping machine does; incoming events wait. */
   freeze(forMs: number): void;
+  isFrozen(): boolean;
   /** Time during which it was not frozen, since an arbitrary moment. */
   awakeMs(): number;
   /** Delivers an external event, such as a message or a timer. Ignored if the process is dead, delayed if it is frozen. */
@@ -128,6 +132,7 @@ export function createProcess(name: string, edges: ProcessEdges): SimulatedProce
       frozenMs += forMs - frozenForMs();
       frozenUntil = time.now() + forMs;
     },
+    isFrozen: () => frozenForMs() > 0,
     awakeMs: () => time.now() - frozenMs + frozenForMs(),
     deliver,
     deed(what, act) {

@@ -4,7 +4,9 @@ import { join } from 'node:path';
 import { findPlanted } from './find-planted.ts';
 import { mutations } from './mutations.ts';
 
-const files = ['mutations.ts', 'unattended-mutations.ts'].map((name) => join(import.meta.dirname, name));
+const files = ['mutations.ts', 'unattended-mutations.ts', 'group-mutations.ts'].map((name) =>
+  join(import.meta.dirname, name),
+);
 
 /**
  * For each bug whose own seed does not find it, tries at most `count` seeds, starting with `from`. Returns the names of the bugs that were

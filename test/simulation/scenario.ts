@@ -51,6 +51,8 @@ export interface Scenario {
   readonly wish: 'grow' | 'rearrange';
   readonly servers: readonly ScenarioServer[];
   readonly volumes: readonly ScenarioVolume[];
+  /** The size of a group of coordinators. Without it there is a single one. */
+  readonly coordinators?: number;
   readonly glusterVersion: string;
   readonly faults: readonly FaultKind[];
   /** Average time between faults in ms. */
@@ -79,12 +81,19 @@ export interface Scenario {
 export interface Focus extends Partial<Omit<Scenario, 'volumes'>> {
   /** Their policy is the default one, except for `policy`. */
   readonly volumes?: readonly Omit<ScenarioVolume, 'policy'>[];
+  /** Each seed has some of these in addition to `faults`. */
+  readonly optionalFaults?: readonly FaultKind[];
   readonly pool?: FixedPool;
   readonly usage?: Pick<ScenarioVolume, 'fill' | 'fillPerSecond'>;
   readonly policy?: Partial<Policy>;
 }
 
-export type FixedPool = Partial<Readonly<Record<'servers' | 'zones' | 'replicas', number>>>;
+export interface FixedPool {
+  /** Of a list, each seed picks one. */
+  readonly servers?: number | readonly number[];
+  readonly zones?: number;
+  readonly replicas?: number;
+}
 
 export type Job =
   | {

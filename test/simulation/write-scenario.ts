@@ -40,7 +40,7 @@ const newerKinds: readonly FaultKind[] = [
 
 /** Generates a scenario that is random, except for what `focus` sets. */
 export function writeScenario(random: Random, focus: Focus = {}): Scenario {
-  const { pool = {}, usage, policy, volumes: given, ...fixed } = focus;
+  const { pool = {}, usage, policy, volumes: given, optionalFaults = [], ...fixed } = focus;
   const isCalm = random.chance(0.1);
   const wish = fixed.wish ?? (random.stream('wish').chance(0.35) ? 'rearrange' : 'grow');
   const servers = writeServers(wish, random.stream('servers'), pool);
@@ -49,7 +49,7 @@ export function writeScenario(random: Random, focus: Focus = {}): Scenario {
     writeVolumes(wish, servers, random.stream('volumes'), pool)
   ).map((volume) => ({ ...volume, ...usage, policy: { ...volume.policy, ...policy } }));
   const work = random.stream('work');
-  return {
+  const scenario: Scenario = {
     wish,
     servers,
     volumes,
@@ -69,10 +69,13 @@ export function writeScenario(random: Random, focus: Focus = {}): Scenario {
     isCrowded: random.stream('crowd').chance(0.3),
     ...fixed,
   };
+  const further = optionalFaults.filter((kind) => random.stream(kind).chance(0.25));
+  return { ...scenario, faults: [...scenario.faults, ...further] };
 }
 
 function writeServers(wish: Scenario['wish'], random: Random, pool: FixedPool): ScenarioServer[] {
-  const count = pool.servers ?? random.pick(wish === 'grow' ? [1, 2, 3, 3, 3, 4, 4, 5, 6] : [3, 4, 4, 5, 6]);
+  const counts = pool.servers ?? (wish === 'grow' ? [1, 2, 3, 3, 3, 4, 4, 5, 6] : [3, 4, 4, 5, 6]);
+  const count = typeof counts === 'number' ? counts : random.pick(counts);
   const zones = pool.zones ?? (random.chance(0.3) ? random.between(2, 3) : 0);
   const disks = random.between(wish === 'grow' ? 2 : 3, 5);
   const sizeBytes = random.pick([10, 20, 100]) * GiB;

@@ -3,29 +3,31 @@
 import { freshBeatMs, freshReportMs } from '../../../coordinator/core/cluster/state.ts';
 import type { Order } from '../../../shared/model/plan/order.ts';
 import type { StepKind } from '../../../shared/model/plan/step.ts';
-import { isNewCoordinator, newOrdersIn } from '../history.ts';
+import { newOrdersIn } from '../history.ts';
 import type { LawMaker } from './law.ts';
 
 /** Clocks jump by at most this much in a simulation. The coordinator cannot notice the time by which its clock was set back. */
 export const longestJumpMs = 60_000;
 
+/** When each server's last message of each kind arrived. */
+type Heard = Record<'beat' | 'report' | 'view', Map<string, number>>;
+
 export const actsOnFreshNews: LawMaker = ({ now, scenario, truth }) => {
-  const heard = {
-    beat: new Map<string, number>(),
-    report: new Map<string, number>(),
-    view: new Map<string, number>(),
-  };
+  /** By coordinator: what another member of a group has heard does not count. */
+  const news = new Map<string, Heard>();
+  let heard = heardBy('coordinator');
   const limits = { beat: freshBeatMs, report: freshReportMs, view: freshReportMs };
   const slackMs = scenario.faults.includes('jump-clock') ? longestJumpMs : 0;
   return {
     number: '6',
     name: 'nothing acts on unknown or stale state',
     judge(happening) {
-      if (happening.kind === 'heard') heard[happening.what].set(happening.server, now());
+      if (happening.kind === 'heard') heardBy(happening.process)[happening.what].set(happening.server, now());
+      if (happening.kind === 'elected') heard = heardBy(happening.process);
       // A new coordinator only has the cached reports of the previous one.
-      if (isNewCoordinator(happening)) {
-        heard.beat.clear();
-        heard.view.clear();
+      if (happening.kind === 'started') {
+        heardBy(happening.process).beat.clear();
+        heardBy(happening.process).view.clear();
       }
       for (const order of newOrdersIn(happening)) {
         const servers = serversOf(order);
@@ -47,6 +49,13 @@ export const actsOnFreshNews: LawMaker = ({ now, scenario, truth }) => {
       return null;
     },
   };
+
+  function heardBy(process: string): Heard {
+    const program = process.replace(/#\d+$/, '');
+    const known = news.get(program) ?? { beat: new Map(), report: new Map(), view: new Map() };
+    news.set(program, known);
+    return known;
+  }
 
   /**
    * Returns the servers that must be online. These are all servers, with three exceptions: local steps only need their own server,

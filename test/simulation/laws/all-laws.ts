@@ -8,6 +8,7 @@ import { forgetsWhatIsGone } from './forgets-what-is-gone.ts';
 import { formatsOnlyBlank } from './formats-only-blank.ts';
 import { holdsWhenTold } from './holds-when-told.ts';
 import { keepsAcknowledgedIntents } from './keeps-acknowledged-intents.ts';
+import { keepsDatabasesEqual } from './keeps-databases-equal.ts';
 import { keepsLimits } from './keeps-limits.ts';
 import { keepsRedundancy } from './keeps-redundancy.ts';
 import { keepsRetiredOut } from './keeps-retired-out.ts';
@@ -15,6 +16,7 @@ import { keepsRoomUsable } from './keeps-room-usable.ts';
 import { keepsThrottles } from './keeps-throttles.ts';
 import { keepsWindows } from './keeps-windows.ts';
 import type { LawMaker } from './law.ts';
+import { leadsAlone } from './leads-alone.ts';
 import { limitsChores } from './limits-chores.ts';
 import { movesWithConsent } from './moves-with-consent.ts';
 import { obeysNewestEpoch } from './obeys-newest-epoch.ts';
@@ -28,6 +30,7 @@ import { tellsWhatAMountShows } from './tells-what-a-mount-shows.ts';
 
 export const allLaws: readonly LawMaker[] = [
   bearsEverything,
+  leadsAlone,
   obeysNewestEpoch,
   oneChangeAtATime,
   endsForGood,
@@ -49,6 +52,7 @@ export const allLaws: readonly LawMaker[] = [
   restsBetweenLooks,
   plansComeToAnEnd,
   comesToRest,
+  keepsDatabasesEqual,
   tellsWhatAMountShows,
   keepsRoomUsable,
   forgetsWhatIsGone,

@@ -31,6 +31,8 @@ export interface End {
   readonly spaces: readonly { readonly volume: string; readonly freeBytes: number }[];
   /** Removed subvolumes that still have a history. */
   readonly keptInVain: readonly string[];
+  /** How the databases of a group differ from its log. */
+  readonly differences: readonly string[];
   /** Whether the world came to rest within the time limit. */
   readonly isQuiet: boolean;
   /** Continuing activity or obstacles, one sentence each. */
