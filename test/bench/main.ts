@@ -11,6 +11,7 @@ import { baselinePath, formatBaseline, parseBaseline, recordFigures, worseFigure
 import type { Bench } from './bench.ts';
 import { census } from './census.ts';
 import { chaos } from './chaos.ts';
+import { failover } from './failover.ts';
 import { writeFiguresPage } from './figures-page.ts';
 import { footprint } from './footprint.ts';
 import { forecast } from './forecast.ts';
@@ -42,6 +43,7 @@ const benches: Bench[] = [
   placement,
   mesh,
   api,
+  failover,
   page,
   start,
   packages,
