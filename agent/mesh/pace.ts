@@ -9,7 +9,7 @@ export const quietTickMs = 1_000;
 export const leastForSlowRound = 5;
 /**
  * Beside a slow round, each agent guards the next server on the ring with a probe in every tick. It asks for help early, so a death has its
- * three witnesses as soon as in a fast round. A false alarm only wakes the agent.
+ * three witnesses as soon as in a fast round. A false alarm only costs some probes.
  */
 export const guardTimeoutMs = 100;
 /**

@@ -21,7 +21,7 @@ export interface MeshEdges extends LinkEdges {
   probe: TcpProbe;
   /** Called on any connection problem between this server and another, including problems that another server reports. */
   onTrouble: () => void;
-  /** Called when the roster or the state of a server has changed, or was doubted. */
+  /** Called when the roster has changed, or a probe has confirmed a fault. */
   onNews: () => void;
   onError: (error: unknown) => void;
 }
@@ -80,7 +80,7 @@ export function runMesh(edges: MeshEdges): RunningMesh {
         case 'view':
           say('view', subjects.view(server), { ...origin(), ...action.view });
           if (action.view.readings.some(isInTrouble)) edges.onTrouble();
-          if (!action.view.isFull) edges.onNews();
+          if (!action.view.isFull && action.view.readings.some(isFault)) edges.onNews();
           break;
       }
     }
@@ -187,6 +187,11 @@ export function runMesh(edges: MeshEdges): RunningMesh {
 
 function isInTrouble({ reach, closed }: View['readings'][number]): boolean {
   return reach !== 'answers' || closed.length > 0;
+}
+
+/** A suspicion is none: on a busy server, every late probe would wake the agent for minutes. */
+function isFault({ reach, result, closed }: View['readings'][number]): boolean {
+  return closed.length > 0 || (reach !== 'suspect' && result !== 'open');
 }
 
 /** Returns a clock without backward jumps, which would extend every suspicion. */

@@ -28,6 +28,7 @@ function run(count: number) {
   const dropped = createDroppedMessages(log, clock.now);
   const result = { of: (_from: ServerName, _to: string): ProbeResult => 'open' };
   const probes: { to: string; at: number }[] = [];
+  const woken = new Set<string>();
   const meshes: RunningMesh[] = Array.from({ length: count }, (_, index) => {
     const server = named(index);
     let sequence = 0;
@@ -42,7 +43,7 @@ function run(count: number) {
         probes.push({ to: name, at: clock.now() });
         return { result: result.of(server, name), address: `10.0.0.${name.slice(1)}` };
       },
-      onNews: () => {},
+      onNews: () => woken.add(server),
       onTrouble: () => {},
       onError: (error) => expect.fail(String(error)),
     });
@@ -53,7 +54,7 @@ function run(count: number) {
       server === undefined ? subjects.roster() : subjects.rosterOf(server),
       encodeMessage('roster', roster),
     );
-  return { clock, probes, views, heard, result, meshes, tell, dropped, coordinator };
+  return { clock, woken, probes, views, heard, result, meshes, tell, dropped, coordinator };
 }
 
 test('an agent without a roster says that it has none, and probes no server', async () => {
@@ -200,5 +201,21 @@ test('the renewal after a slow round ends only when a blocked path is reported',
   const reported = meshes[0]?.renew().then(() => views.flatMap(({ readings }) => readings));
   await clock.advance(5_000);
   expect(await reported).toContainEqual(expect.objectContaining({ server: 'g2', reach: 'unreachable' }));
+  for (const mesh of meshes) await mesh.stop();
+});
+
+test('a late probe wakes no agent, but a server that stays unreachable does', async () => {
+  const { clock, woken, result, meshes, tell } = run(8);
+  tell(rosterOf(8));
+  await clock.advance(20_000);
+  for (const mesh of meshes) mesh.slowDown();
+  woken.clear();
+  const late: ProbeResult[] = ['timeout'];
+  result.of = () => late.pop() ?? 'open';
+  await clock.advance(20_000);
+  expect([...late, ...woken]).toEqual([]);
+  result.of = (_, to) => (to === 'g2' ? 'timeout' : 'open');
+  await clock.advance(20_000);
+  expect(woken).toContain('g0');
   for (const mesh of meshes) await mesh.stop();
 });
