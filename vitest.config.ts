@@ -154,6 +154,7 @@ export default defineConfig({
         test: {
           name: 'fleet',
           include: filesOf('fleet'),
+          expect: computingLimits.expect,
           fileParallelism: false,
           testTimeout: 600_000,
           hookTimeout: 300_000,

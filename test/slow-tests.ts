@@ -46,8 +46,11 @@ export const slowTests = {
   prometheus: [['packaging/prometheus', 50, 'shard']],
   // Installs the development tools from the npm registry.
   npm: [['packaging/npm/main', 150, 'shard']],
-  // Simulated fleets on the real clock.
+  // Simulated fleets and groups of coordinators, on the real clock. At the low priority of unit tests, their leases would end.
   fleet: [
+    ['coordinator/link/nats-cluster', 45, 'shard'],
+    ['coordinator/standby/change-log', 25, 'shard'],
+    ['coordinator/standby/members/open-group', 150, 'shard'],
     ['fleet/remedies', 150, 'shard'],
     ['packaging/demo/main', 120, 'shard'],
   ],
