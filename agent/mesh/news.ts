@@ -103,6 +103,13 @@ export function createNews(random: () => number, isNeighbour: (server: ServerNam
   };
 }
 
+/** A suspicion is no fault yet: on a busy server, every late probe would wake a quiet agent for minutes. */
+export function showsNewFault({ isFull, readings }: ViewDraft): boolean {
+  const isFault = ({ reach, result, closed }: Reading): boolean =>
+    closed.length > 0 || (reach !== 'suspect' && result !== 'open');
+  return !isFull && readings.some(isFault);
+}
+
 function readingsOf(watched: readonly Watched[], now: number): Reading[] {
   return watched.map((each) => readingOf(each, now)).filter((reading) => reading !== null);
 }

@@ -12,6 +12,7 @@ import type { Origin } from '../link/origin.ts';
 import { type LinkEdges, subscribeTo } from '../link/subscribe.ts';
 import { createMesh } from './mesh.ts';
 import type { MeshAction } from './mesh-action.ts';
+import { showsNewFault } from './news.ts';
 import { quietTickMs, tickMs } from './pace.ts';
 import { probeHosts } from './probe-hosts.ts';
 import type { TcpProbe } from './tcp-probe.ts';
@@ -80,7 +81,7 @@ export function runMesh(edges: MeshEdges): RunningMesh {
         case 'view':
           say('view', subjects.view(server), { ...origin(), ...action.view });
           if (action.view.readings.some(isInTrouble)) edges.onTrouble();
-          if (!action.view.isFull && action.view.readings.some(isFault)) edges.onNews();
+          if (showsNewFault(action.view)) edges.onNews();
           break;
       }
     }
@@ -187,11 +188,6 @@ export function runMesh(edges: MeshEdges): RunningMesh {
 
 function isInTrouble({ reach, closed }: View['readings'][number]): boolean {
   return reach !== 'answers' || closed.length > 0;
-}
-
-/** A suspicion is none: on a busy server, every late probe would wake the agent for minutes. */
-function isFault({ reach, result, closed }: View['readings'][number]): boolean {
-  return closed.length > 0 || (reach !== 'suspect' && result !== 'open');
 }
 
 /** Returns a clock without backward jumps, which would extend every suspicion. */

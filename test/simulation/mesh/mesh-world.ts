@@ -2,6 +2,7 @@
 // views and requests use a bus with the same packet loss as the network.
 import { createMesh, type Mesh } from '../../../agent/mesh/mesh.ts';
 import type { MeshAction } from '../../../agent/mesh/mesh-action.ts';
+import { showsNewFault } from '../../../agent/mesh/news.ts';
 import { quietTickMs, tickMs } from '../../../agent/mesh/pace.ts';
 import { mergeView, type SeenView } from '../../../coordinator/core/cluster/seen-view.ts';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
@@ -148,7 +149,7 @@ export function createMeshWorld({ count, seed }: { count: number; seed: number |
       const merged = mergeView(views.get(server) ?? null, view, timeline.now());
       if (merged !== null) views.set(server, merged);
     });
-    if (!draft.isFull) act(server, meshOf(server).setSlow(false, timeline.now()));
+    if (showsNewFault(draft)) act(server, meshOf(server).setSlow(false, timeline.now()));
   }
 
   /** Leaves out the ticks that a quiet mesh does not need. The agent wakes at once when the quiet ends; this is up to one tick slower. */
