@@ -75,6 +75,11 @@ export function memberFilePath(stateDirectory: string): string {
   return join(groupDirectory(stateDirectory), 'member.json');
 }
 
+/** The path units would start the two programs again as long as the directory is in place. */
+export function howToStartEmpty(stateDirectory: string): string {
+  return `stop mortar-coordinator, move ${stateDirectory} away, stop mortar-etcd and mortar-nats, and start mortar-coordinator`;
+}
+
 /** Null on a host that is in no group. */
 export function readMemberFile(stateDirectory: string): MemberFile | null {
   const path = memberFilePath(stateDirectory);

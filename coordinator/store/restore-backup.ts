@@ -9,7 +9,7 @@ import { hourMs } from '../../shared/lib/time.ts';
 import type { PlanRecord } from '../../shared/model/plan/plan.ts';
 import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
 import type { BusMember } from '../core/pool/admit-member.ts';
-import { type MemberFile, memberFilePath, readMemberFile } from './group.ts';
+import { howToStartEmpty, type MemberFile, memberFilePath, readMemberFile } from './group.ts';
 import { intentsIn } from './intents.ts';
 import { journalIn } from './journal.ts';
 import { membershipIn } from './membership.ts';
@@ -92,8 +92,13 @@ export function restoreBackup(source: string, directory: string, now: number): R
   }
 }
 
-export function isGroupMember(directory: string): boolean {
-  return existsSync(memberFilePath(directory));
+/** A restore ends the whole group, which is no remedy for one damaged member. Throws MortarError('conflict'). */
+export function refuseGroupMember(directory: string): void {
+  if (!existsSync(memberFilePath(directory))) return;
+  throw new MortarError(
+    'conflict',
+    `this host is in a group of coordinators. To end the group and continue here, stop the others and add --alone. If they work, instead ${howToStartEmpty(directory)}; then remove this host and add it again (mortar coordinator)`,
+  );
 }
 
 /** The names that `restoreBackup` uses, which sort by time. */

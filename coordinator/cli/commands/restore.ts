@@ -3,7 +3,6 @@
 import { networkInterfaces } from 'node:os';
 import { resolve } from 'node:path';
 import { counted } from '../../../shared/lib/counted.ts';
-import { MortarError } from '../../../shared/lib/errors.ts';
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { isWithinNetwork, networkAround, parseNetwork } from '../../../shared/lib/ip-network.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
@@ -23,13 +22,9 @@ export function addRestoreCommand(program: MortarCommand): void {
     .addOption(jsonOption())
     .action(async (file: string, options: { stateDirectory: string; alone?: boolean; json?: boolean }) => {
       // Imported here because no other command needs a database.
-      const { isGroupMember, restoreBackup } = await import('../../store/restore-backup.ts');
+      const { refuseGroupMember, restoreBackup } = await import('../../store/restore-backup.ts');
       const directory = resolve(options.stateDirectory);
-      if (isGroupMember(directory) && options.alone !== true)
-        throw new MortarError(
-          'conflict',
-          'this host is in a group of coordinators. If the others work, remove it and add it again (mortar coordinator). To end the group and continue here as a single coordinator, stop the others and add --alone',
-        );
+      if (options.alone !== true) refuseGroupMember(directory);
       const unit = directory === ownDirectory ? await lookAtUnit() : null;
       if (unit === 'running') await tellSystemd(['stop']);
       let restored: Restored;

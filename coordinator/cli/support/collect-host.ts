@@ -10,12 +10,15 @@ import { examineMachine } from '../doctor/examine-machine.ts';
 import type { Collection } from './collect.ts';
 
 const journal = 'journalctl --output=short-iso --lines=5000';
-const units = ['mortar-coordinator', 'mortar-agent', 'mortar-privileged', 'mortar-s3', 'glusterd'];
+const units = [
+  ...['mortar-coordinator', 'mortar-etcd', 'mortar-nats'],
+  ...['mortar-agent', 'mortar-privileged', 'mortar-s3', 'glusterd'],
+];
 
 /** Commands by the file for their output. No shell reads them. */
 const commands: Readonly<Record<string, string>> = {
   'system.txt': 'cat /etc/os-release /proc/version /proc/uptime /proc/loadavg /proc/meminfo',
-  'packages.txt': 'dpkg-query --show mortar-* gluster* nats-server nfs-ganesha* python3-swift',
+  'packages.txt': 'dpkg-query --show mortar-* gluster* nats-server etcd-server nfs-ganesha* python3-swift',
   'units.txt': 'systemctl list-units --all mortar-* gluster* nfs-ganesha* *.mount',
   'mounts.txt': 'cat /proc/self/mountinfo',
   'addresses.txt': 'ip address',

@@ -4,7 +4,7 @@ import { errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { version } from '../../../shared/lib/version.ts';
 import { type JoinEndpoint, parseJoinToken } from '../../../shared/protocol/joining.ts';
-import type { Coordinator } from '../../store/group.ts';
+import { type Coordinator, howToStartEmpty } from '../../store/group.ts';
 import { prepareState } from '../../store/replace-state.ts';
 import { writeMember } from '../own-member.ts';
 import { downloadDatabases, greetPeer } from './database-copies.ts';
@@ -45,7 +45,7 @@ function refuseOwnCluster({ store, config }: GroupHost): void {
   if (servers.size === 0) return;
   throw new MortarError(
     'conflict',
-    `this coordinator manages ${counted(servers.size, 'server')}: run the command on the new host. If this is the new host, stop mortar-coordinator, move ${config.state_directory} away, and start it again`,
+    `this coordinator manages ${counted(servers.size, 'server')}: run the command on the new host. If this is the new host, ${howToStartEmpty(config.state_directory)}`,
   );
 }
 

@@ -7,7 +7,7 @@ import { shellWord } from '../../../shared/lib/shell-word.ts';
 import type { Log } from '../../../shared/runtime/log.ts';
 import type { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
 import type { CoordinatorConfig } from '../../config.ts';
-import { groupDirectory, memberFilePath, readMemberFile } from '../../store/group.ts';
+import { groupDirectory, howToStartEmpty, memberFilePath, readMemberFile } from '../../store/group.ts';
 import { openStore, type Store } from '../../store/open-store.ts';
 import { adoptState, preparedExtent, prepareState } from '../../store/replace-state.ts';
 import { runEtcd } from '../etcd-server.ts';
@@ -53,7 +53,7 @@ async function findMember(directory: string, { group }: Store): Promise<OwnMembe
   if (file?.identity === identity) return readMember(directory, file, group.coordinators);
   throw new MortarError(
     'store-unavailable',
-    `intents.db belongs to a group of coordinators, but ${memberFilePath(directory)} is missing or of another group. If the group works, move the state directory away and add this host again; otherwise run: mortar restore ${shellWord(directory)} --alone`,
+    `intents.db belongs to a group of coordinators, but ${memberFilePath(directory)} is missing or of another group. If the group works, ${howToStartEmpty(directory)}; then remove this host and add it again. Otherwise run: mortar restore ${shellWord(directory)} --alone`,
   );
 }
 

@@ -74,7 +74,9 @@ describeLab('three coordinators', () => {
   });
   beforeEach(({ onTestFailed }) =>
     onTestFailed(async () => {
-      for (const server of lab.servers.filter((each) => each.isRunning()))
+      const running = lab.servers.filter((each) => each.isRunning());
+      process.stdout.write(await running.at(-1)!.sh('mortar journal || true; mortar health || true'));
+      for (const server of running)
         process.stdout.write(await server.sh("journalctl -u 'mortar-*' | grep -v '\"caller\"' | tail -n 60"));
     }),
   );
@@ -174,6 +176,7 @@ describeLab('three coordinators', () => {
     const line = await first.sh('systemctl start etcd; mortar join-token create');
     await storage.sh(`${line.trim()} ${slots.map((slot) => `--slot ${slot}`).join(' ')}`);
     await awaitAnswer(first, 'volumes/films');
+    await first.sh(`mortar policy films --set limits.maxGrowthsPerDay=${slots.length}`);
     for (const host of hosts.slice(1))
       await host.sh(await first.sh('mortar coordinator token'), { timeoutMs: limitMs });
     await awaitGroup();
