@@ -37,7 +37,10 @@ const mostLogs = 24;
 export async function collectHost({ add, note }: Collection, config: string): Promise<void> {
   const [hasCoordinator, hasAgent] = [config, agentConfigPath].map((path) => existsSync(path));
   if (!hasCoordinator && !hasAgent)
-    return note('host', 'no coordinator or agent is installed here; for logs, run this on their hosts');
+    return note(
+      'host',
+      `no coordinator or agent is installed here; for logs, run this on their hosts. Not found: ${config}, ${agentConfigPath}`,
+    );
   if (process.getuid?.() !== 0) note('host', 'run this as root to include all logs');
   await Promise.all([
     // The settings and not the files, whose comments may have anything.
