@@ -11,7 +11,7 @@ export type Tier = 'main' | 'main+gate' | 'main+shard' | 'gate' | 'shard' | 'man
 type Row = readonly [name: string, seconds: number, tier: Tier];
 
 /** Raise it if slow-tests.test.ts finds that the gate takes too long. */
-export const shardCount = 14;
+export const shardCount = 17;
 
 export const slowTests = {
   unit: slowUnitTests,
