@@ -93,7 +93,7 @@ describe.skipIf(missingForBrowser() !== null)('an admin', { timeout: 5 * limitMs
 
   test('adds the blank disks that a full volume still lacks, and it grows', async () => {
     const added = await runMortar(['disk', 'add', 'gluster1:vdd', '--wait'], { url: fleet.socketUrl });
-    expect(added).toMatchObject({ code: 0 });
+    expect(added).toMatchObject({ code: 0, stderr: expect.stringMatching(/disk1 is ready\.\n$/) });
     expect((await fleet.get('/v1/slots?server=gluster1')).items.at(-1).disk.state).toBe('mounted');
     for (const server of fleet.servers) fleet.fillDisk(server, 'd2', 0.97);
     await fleet.send('PATCH', '/v1/volumes/archive/policy', { mode: 'off' });

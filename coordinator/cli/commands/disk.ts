@@ -6,6 +6,7 @@ import type { SlotView } from '../../api/views/slot-view.ts';
 import { confirmRisks } from '../confirm-risks.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import type { Run } from '../run.ts';
+import { printable } from '../table.ts';
 import { followDeclaration, newestFailures, renderDeclaration } from './apply.ts';
 import { addDiskList } from './disks.ts';
 
@@ -56,7 +57,10 @@ async function add(run: Run, words: string[], { mount, dryRun, wait }: AddOption
     () =>
       `${isShown ? '' : renderDeclaration(added)}Declared. If you keep a cluster.toml, update it: mortar export\n`,
   );
-  if (wait) await followDeclaration(run, before, () => findUnmounted(run, added));
+  if (!wait) return;
+  await followDeclaration(run, before, () => findUnmounted(run, added));
+  for (const { server, path } of added.slots)
+    run.terminal.complain(`The slot ${server}:${printable(path)} is ready.\n`);
 }
 
 function readDisk(word: string): { server: string; device: string } {

@@ -27,7 +27,10 @@ export function addVolumesCommand(parent: MortarCommand, word = 'volumes'): void
     .listCommand(`${word} [volume]`, 'List volumes, or show one in detail')
     .watchAction(async (run, name: string | undefined) => {
       if (name === undefined) return await run.showAll('/v1/volumes', volumeList);
-      run.show(await run.client.get<VolumeView>(`/v1/volumes/${encodeURIComponent(name)}`), renderVolume);
+      run.show(
+        await run.client.get<VolumeView>(`/v1/volumes/${encodeURIComponent(name)}`),
+        renderWithOptions,
+      );
     });
 }
 
@@ -95,26 +98,27 @@ export function renderVolume(volume: VolumeView, width: number | null, isWide: b
     decision === null ? '' : `${renderDecision(decision)}${adviceFor(volume)}`,
     subvolumes,
     bricks,
-    renderAccess(volume),
     decision === null ? '' : renderCandidates(decision.candidates, isWide),
+    renderAccess(volume),
   ];
   return parts.filter((part) => part !== '').join('\n');
 }
 
-function renderAccess({ mountCommand, clients = [], areClientsKnown, options }: VolumeView): string {
-  const section = (title: string, lines: readonly string[]): string =>
-    `${title}:${lines.length === 0 ? ' none' : ''}\n${lines.map((line) => `  ${printable(line)}\n`).join('')}`;
+function renderWithOptions(volume: VolumeView, width: number | null, isWide: boolean): string {
+  const options = Object.entries(volume.options).map(([option, value]) => `${option} = ${value}`);
+  return renderVolume(volume, width, isWide) + section('Options', options.sort());
+}
+
+function section(title: string, lines: readonly string[]): string {
+  return `${title}:${lines.length === 0 ? ' none' : ''}\n${lines.map((line) => `  ${printable(line)}\n`).join('')}`;
+}
+
+function renderAccess({ mountCommand, clients = [], areClientsKnown }: VolumeView): string {
   return [
     mountCommand === undefined ? '' : unbroken(section('To mount it', [mountCommand])),
     section(
       areClientsKnown ? 'Clients' : 'Known clients',
       clients.map(({ name, mounts }) => [name, ...mounts].join('  ')),
-    ),
-    section(
-      'Options',
-      Object.entries(options)
-        .map(([option, value]) => `${option} = ${value}`)
-        .sort(),
     ),
   ].join('');
 }

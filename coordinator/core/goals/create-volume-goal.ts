@@ -38,7 +38,8 @@ export const createVolumeGoal: GoalRule<'create-volume'> = {
     const declared = requested ?? declaredVolume(state, name);
     if (declared === undefined) return { notFound: `no volume ${name} is declared` };
     if (exists(cluster, name)) {
-      return answerWithoutPlan({ volume: name, kind: 'nothing-to-do', what: `there is a volume ${name}` });
+      const kind = requested ? 'blocked' : 'nothing-to-do';
+      return answerWithoutPlan({ volume: name, kind, what: `there is a volume ${name} already` });
     }
     const refusal = requested && whyNotRequestable(state, name);
     if (refusal) return answerWithoutPlan({ volume: name, kind: 'blocked', what: refusal });

@@ -84,7 +84,7 @@ export function planCreation(
   const expectedBytes = Math.ceil(sizeBytes / sets.length / shape.dataBricks);
   const reasons = [
     `${goal.volume} is ${goal.requested ? 'requested' : 'declared'} as ${describeDeclared(goal)}`,
-    `${counted(sets.length, 'subvolume')} of ${describeVolumeType(goal)} have ${formatBytes(after.freeBytes)} for files`,
+    `${counted(sets.length, 'subvolume')} of ${describeVolumeType(goal)} will have ${formatBytes(after.freeBytes)} for files`,
   ];
   const { reservePercent } = reserveFor(
     volume.volume,

@@ -5,6 +5,7 @@ import type { FormerBrick } from '../../../shared/model/plan/volume-steps.ts';
 import { bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import { closedDeletionGates, closedStopGates, findUses } from '../gates/stop-gates.ts';
 import { whyBrickVersionsDiffer } from '../hazards/mixed-versions.ts';
+import { noSpace } from '../placement/brick-set.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkSteps } from '../plans/check-steps.ts';
 import type { GoalRule, PlanFor, Preview, RecordFor } from '../plans/goal-rule.ts';
@@ -70,7 +71,8 @@ function previewChange(context: VolumeContext, { kind, volume: name }: PlanReque
   const server = bricksOf(volume).find(({ isUp }) => isUp === true)?.server?.name ?? serverFor(volume);
   if (server === undefined || reasons.length > 0)
     return answerWithoutPlan({ volume: name, kind: 'blocked', what: `cannot ${what}`, reasons });
-  const notes = { reasons: [reason(name)], before: spaceNow(volume) };
+  const before = spaceNow(volume);
+  const notes = { reasons: [reason(name)], before, after: kind === 'delete-volume' ? noSpace : before };
   const plan = proposedBefore(state, writePlan(state, cluster, goal, steps({ server, ...of }), notes));
   return answerWithPlan(plan, `Mortar can ${what}`, `cannot ${what}`, [], checkChange(plan, cluster));
 }

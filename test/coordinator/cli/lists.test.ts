@@ -225,6 +225,7 @@ test('describe has all that concerns a volume', async () => {
   for (const title of ['Findings', 'Mounts', 'Policy', 'Volume options', 'Last events'])
     expect(stdout).toContain(`\n\n${title}\n`);
   expect(stdout).toMatch(/^mode +off$/m);
+  expect(stdout).not.toContain('Options:');
 });
 
 test('a period limits the journal', async () => {
