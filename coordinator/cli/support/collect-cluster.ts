@@ -6,7 +6,7 @@ import type { Collection } from './collect.ts';
 /** Paths below /v1. */
 const views = [
   ...['cluster', 'cluster/declared', 'cluster/diff', 'capacity', 'maintenance', 'mesh'],
-  ...['mutes', 'notifications', 'heals', 'risks', 'iostat'],
+  ...['mutes', 'notifications', 'heals', 'risks', 'iostat', 'coordinators'],
 ];
 const lists = ['findings', 'journal', 'disks', 'slots', 'bricks', 'mounts', 'shares', 'snapshots'];
 /** Further lists, with the paths below each of their first items. */
