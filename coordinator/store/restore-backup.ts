@@ -40,9 +40,15 @@ export interface Restored {
 /**
  * Restores the backup `source` into the state directory `directory`; `now` is ms since 1970. `source` may also be the whole state directory
  * of a coordinator, which continues normally if it was stopped recently. Throws MortarError without changing anything: `bad-input` if it is
- * not a usable backup, `not-found` if the directory does not exist, `conflict` while a coordinator uses it.
+ * not a usable backup, `not-found` if the directory does not exist, `conflict` while a coordinator uses it, or if `source` is of a group and
+ * `endsGroup` is not set.
  */
-export function restoreBackup(source: string, directory: string, now: number): Restored {
+export function restoreBackup(
+  source: string,
+  directory: string,
+  now: number,
+  { endsGroup = false }: { endsGroup?: boolean } = {},
+): Restored {
   if (!existsSync(directory)) {
     throw new MortarError(
       'not-found',
@@ -64,6 +70,12 @@ export function restoreBackup(source: string, directory: string, now: number): R
     const file = isWhole ? join(source, 'intents.db') : source;
     const member = readMemberFile(directory) ?? (isWhole ? readMemberFile(source) : null);
     const restored = stage(file, staged.intents, { now, isRecent, retired: retiredIn(intents), member });
+    // On the reinstalled host of a member, this would make a working group set its newer state aside.
+    if (restored.isOfGroup && !endsGroup)
+      throw new MortarError(
+        'conflict',
+        `${source} belongs to a group of coordinators. To end the group and continue here, stop the others and add --alone. If they work, instead add this host to them (mortar coordinator)`,
+      );
     const { uid, gid } = statSync(directory);
     const names = isRecent ? (['intents', 'cache'] as const) : (['intents'] as const);
     for (const name of names) {
@@ -85,7 +97,7 @@ export function restoreBackup(source: string, directory: string, now: number): R
     renameSync(staged.intents, intents);
     syncNow(directory);
     forgetOldest(directory);
-    const { hasCertificate: _, ...counts } = restored;
+    const { hasCertificate: _, isOfGroup: __, ...counts } = restored;
     return { ...counts, replaced };
   } finally {
     removeStaged();
@@ -171,7 +183,7 @@ function stage(
     retired,
     member,
   }: { now: number; isRecent: boolean; retired: BusMember[]; member: MemberFile | null },
-): Omit<Restored, 'replaced'> & { hasCertificate: boolean } {
+): Omit<Restored, 'replaced'> & { hasCertificate: boolean; isOfGroup: boolean } {
   try {
     copyDatabase(file, staged);
   } catch (error) {
@@ -184,8 +196,9 @@ function stage(
     return closing(database, () => {
       const intents = intentsIn(database, journalIn(database));
       const { intent, plans, policies, sharing } = intents.load();
+      const isOfGroup = intents.knownSecret('group') !== null;
       // A member of a group may lack the newest changes, however recently it ran.
-      const isCurrent = isRecent && intents.knownSecret('group') === null;
+      const isCurrent = isRecent && !isOfGroup;
       const freezeReason = `restored from a backup (${file}): look at policies, plans and what is declared (mortar diff), then mortar thaw`;
       const message = isCurrent ? `moved here from ${file}` : `restored from ${file} and frozen`;
       intents.save({
@@ -205,6 +218,7 @@ function stage(
         policies: policies.size,
         revokedTokens,
         isFrozen: !isCurrent,
+        isOfGroup,
         hasCertificate: intents.knownSecret('certificate') !== null,
         address: place === null ? null : JSON.parse(place).host,
       };

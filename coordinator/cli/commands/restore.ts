@@ -18,18 +18,19 @@ export function addRestoreCommand(program: MortarCommand): void {
     .command('restore <file>')
     .description('Restore a backup or a state directory on this host')
     .option('--state-directory <path>', 'Value of state_directory in coordinator.toml', ownDirectory)
-    .option('--alone', 'End the group of coordinators that this host is in')
+    .option('--alone', 'End the group of coordinators of this host or backup')
     .addOption(jsonOption())
     .action(async (file: string, options: { stateDirectory: string; alone?: boolean; json?: boolean }) => {
       // Imported here because no other command needs a database.
       const { refuseGroupMember, restoreBackup } = await import('../../store/restore-backup.ts');
       const directory = resolve(options.stateDirectory);
-      if (options.alone !== true) refuseGroupMember(directory);
+      const endsGroup = options.alone === true;
+      if (!endsGroup) refuseGroupMember(directory);
       const unit = directory === ownDirectory ? await lookAtUnit() : null;
       if (unit === 'running') await tellSystemd(['stop']);
       let restored: Restored;
       try {
-        restored = restoreBackup(resolve(file), directory, Date.now());
+        restored = restoreBackup(resolve(file), directory, Date.now(), { endsGroup });
       } catch (error) {
         if (unit === 'running') await tellSystemd(['start']);
         throw error;

@@ -1,0 +1,32 @@
+// The backup of a group, on a host that has lost its own state.
+import { mkdirSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { openStore } from '../../../../coordinator/store/open-store.ts';
+import { generateSigningKeys } from '../../../../shared/protocol/signing.ts';
+import { runMortar } from '../../cli/run-mortar.ts';
+import { inNewStateDirectory, recordingLog, sampleEntry } from '../../store/samples.ts';
+
+const { log } = recordingLog();
+
+test('a restore on a reinstalled host ends the group only with --alone', async () => {
+  await inNewStateDirectory(async (directory) => {
+    const member = openStore({ directory, log });
+    member.signingKeys(generateSigningKeys);
+    const authority = { certificatePem: 'certificate', keyPem: 'key' };
+    member.group.save({ identity: 'the group', authority, coordinators: [] }, sampleEntry(1, 1));
+    const { file } = await member.backUp(1);
+    member.close();
+    const empty = join(directory, 'reinstalled');
+    mkdirSync(empty);
+    const restore = (...words: string[]) => runMortar(['restore', ...words, '--state-directory', empty]);
+
+    for (const source of [file, directory]) expect((await restore(source)).stderr).toContain('--alone');
+    expect(readdirSync(empty)).toEqual([]);
+
+    expect((await restore(file, '--alone')).stdout).toContain('The cluster is frozen');
+    const single = openStore({ directory: empty, log });
+    expect([single.group.load(), single.group.hasEnded('the group')]).toEqual([null, true]);
+    single.close();
+  });
+});
