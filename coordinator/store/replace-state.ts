@@ -6,7 +6,6 @@ import { cacheMigrations, intentsMigrations } from './migrations.ts';
 import { closing, databaseFiles, openDatabase, syncNow } from './open-database.ts';
 
 export const databaseNames = ['intents.db', 'cache.db'] as const;
-export type DatabaseName = (typeof databaseNames)[number];
 
 /** What is set aside. */
 const extents = {
@@ -56,6 +55,12 @@ export function acceptCopies(incoming: string): void {
 
 export function preparedExtent(directory: string): Extent | null {
   return (['all', 'databases'] as const).find((extent) => existsSync(stagePath(directory, extent))) ?? null;
+}
+
+/** Deletes a prepared state, which is empty or the copy of another coordinator's. */
+export function discardPrepared(directory: string): void {
+  for (const stage of ['all', 'databases', 'moving'] as const)
+    rmSync(stagePath(directory, stage), { recursive: true, force: true });
 }
 
 /** Call it before the store is opened. Returns the directory with the previous state; null if nothing was prepared. */

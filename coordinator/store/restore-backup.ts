@@ -15,6 +15,7 @@ import { journalIn } from './journal.ts';
 import { membershipIn } from './membership.ts';
 import { cacheMigrations, intentsMigrations } from './migrations.ts';
 import { closing, databaseFiles, isDamage, isInUse, openDatabase, syncNow } from './open-database.ts';
+import { discardPrepared } from './replace-state.ts';
 import type { StoreChange } from './store.ts';
 import { forgetLog } from './writes.ts';
 
@@ -87,6 +88,8 @@ export function restoreBackup(
     const replaced = existsSync(intents) ? `${intents}${ending}` : null;
     // The backup contains the certificate by which servers recognize the coordinator; the next start writes it from there.
     const others = [restored.hasCertificate ? ['tls'] : [], isRecent ? databaseFiles('cache.db') : []].flat();
+    // It would replace the restored state at the next start.
+    discardPrepared(directory);
     // The old database is moved first, and the restored one is put in place last. A crash in between leaves no database, which prevents a
     // coordinator from starting, and never a database with the log of another.
     for (const name of [...databaseFiles('intents.db'), ...others]) {

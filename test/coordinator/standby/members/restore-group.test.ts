@@ -3,6 +3,7 @@ import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../coordinator/store/open-store.ts';
+import { adoptState, prepareState } from '../../../../coordinator/store/replace-state.ts';
 import { generateSigningKeys } from '../../../../shared/protocol/signing.ts';
 import { runMortar } from '../../cli/run-mortar.ts';
 import { inNewStateDirectory, recordingLog, sampleEntry } from '../../store/samples.ts';
@@ -24,7 +25,9 @@ test('a restore on a reinstalled host ends the group only with --alone', async (
     for (const source of [file, directory]) expect((await restore(source)).stderr).toContain('--alone');
     expect(readdirSync(empty)).toEqual([]);
 
+    await prepareState(empty, 'all');
     expect((await restore(file, '--alone')).stdout).toContain('The cluster is frozen');
+    expect(adoptState(empty, 2)).toBeNull();
     const single = openStore({ directory: empty, log });
     expect([single.group.load(), single.group.hasEnded('the group')]).toEqual([null, true]);
     single.close();
