@@ -25,7 +25,8 @@ function describeFailing(server: ClusterServer, disk: SeenDisk): Finding {
     smart?.detail ? `: ${smart.detail}` : '',
     volumes.length === 0 ? '' : `. Affected volumes: ${listed(volumes)}`,
   ].join('');
-  const as = volumes.length === 0 ? 'without-bricks' : undefined;
+  const isUnused = volumes.length === 0 && server.state.report.sections.bricks.kind === 'seen';
+  const as = isUnused ? 'without-bricks' : undefined;
   return makeFinding('disk-failing', `${server.name}:${device}`, sentence, {
     as,
     SERVER: server.name,
