@@ -24,6 +24,8 @@ async function serve(answer: (path: string) => string, headers = {}, status = 20
 /** What to type for an argument, and for options that are required. Other arguments accept `films`. */
 const samples: Record<string, readonly string[]> = {
   brick: ['gluster1:/bricks/b1'],
+  disk: ['gluster1:/dev/sdb'],
+  'option=value': ['features.shard=on'],
   size: ['1GiB'],
   target: ['root@backup1::films'],
 };
@@ -51,7 +53,10 @@ test('no command mistakes its answer for one of a coordinator', async () => {
     () => '{"status":"ok","findings":[],"items":[{"metadata":{"name":"a"}}],"next":null}',
   );
   expect(calls.length).toBeGreaterThan(60);
-  for (const call of calls)
+  // A bug report is written in any case.
+  const bundle = await runMortar(['support-bundle', `${declaration}.tar.gz`], { url });
+  expect(bundle.stdout).toContain(`${url} is not a coordinator`);
+  for (const call of calls.filter(([name]) => name !== 'support-bundle'))
     expect([call, await runMortar(call, { url })]).toEqual([
       call,
       {

@@ -122,11 +122,6 @@ test.each([
     /line 1, column 1: name must be a host name in lower case \(found "gluster_1": "_" is not possible there\)/,
   ],
   ['a zone that begins with a slash', `zone = "/dc1"\n${nats}`, /line 1, column 1: zone must be names/],
-  [
-    'a tag with a comma',
-    `tags = ["a,b"]\n${nats}`,
-    /line 1, column 9: tags\[0\] must be a word without a comma/,
-  ],
   ['an unknown level', `log_level = "loud"\n${nats}`, /line 1, column 1: log_level/],
   [
     'an unknown key of a disk',
@@ -136,4 +131,8 @@ test.each([
   ['a bus without servers', '[nats]\nservers = []\n', /nats\.servers/],
 ])('%s is told with its line', (_, text, message) => {
   expect(() => read(text)).toThrow(message);
+});
+
+test('tags may be separated by commas', () => {
+  expect(read(`tags = ["a,b"]\n${nats}`).tags).toEqual(['a', 'b']);
 });
