@@ -97,7 +97,8 @@ describe.skipIf(missingForBrowser() !== null)('the page', () => {
       });
       afterAll(() => tab?.page.context().close());
 
-      test.each(screensFor(look))('shows %s', async (name, { address, heading }) => {
+      // axe-core needs about a minute for the reference of the API on a busy machine.
+      test.each(screensFor(look))('shows %s', { timeout: 180_000 }, async (name, { address, heading }) => {
         const { page, complaints } = tab;
         await page.goto(`${served.url}/${address}`);
         // Only the light look reloads each screen, because axe-core must then be loaded again.
