@@ -9,7 +9,7 @@ import type { Store } from '../store/open-store.ts';
 import { type ApiOptions, buildApi } from './build-api.ts';
 import { recogniseByToken, recogniseLocal } from './callers.ts';
 import type { DashboardFile } from './dashboard-files.ts';
-import { type ApiGroup, openGroup } from './group/open-group.ts';
+import { type ApiGroup, openForwarding } from './group/open-forwarding.ts';
 import { listen, listenOnSocket } from './listen.ts';
 import { allowPlainOnLoopback, listenOnLoopback } from './loopback.ts';
 import { followCertificate, type PortCertificate, portCertificate, portUrl } from './port-certificate.ts';
@@ -52,7 +52,8 @@ export async function openApi(config: CoordinatorConfig['http'], edges: ApiEdges
   };
   const shared = { coordination, log, access, exposeProcess };
   const anonymous = config.anonymous ?? null;
-  const optionsAt = edges.group === undefined ? () => shared : await openGroup(edges.group, shared, edges);
+  const optionsAt =
+    edges.group === undefined ? () => shared : await openForwarding(edges.group, shared, edges);
 
   const local = buildApi({
     ...optionsAt({ kind: 'socket', anonymous, port }),

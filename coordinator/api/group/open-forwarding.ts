@@ -20,7 +20,7 @@ export interface ApiGroup extends GroupEdges {
 type SharedOptions = Pick<ApiOptions, 'coordination' | 'log' | 'access' | 'exposeProcess' | 'forwarding'>;
 
 /** Returns the options for the socket and the port, instead of those of a `single` coordinator. Throws as `listen` does. */
-export async function openGroup(
+export async function openForwarding(
   group: ApiGroup,
   single: SharedOptions,
   { clock, stack }: { readonly clock: Clock; readonly stack: ReleaseStack },
