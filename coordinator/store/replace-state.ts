@@ -1,7 +1,7 @@
 // Replaces the state of a running coordinator: the new one is prepared beside it, and takes effect at the next start. The old one is set aside
 // as a directory that `mortar restore` accepts. The name of the prepared directory says how far this got, so a crash anywhere only delays it.
 import { existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { cacheMigrations, intentsMigrations } from './migrations.ts';
 import { closing, databaseFiles, openDatabase, syncNow } from './open-database.ts';
 
@@ -13,6 +13,10 @@ const extents = {
   all: [...databaseNames.flatMap(databaseFiles), 'coordinator.pub', 'tls', 'nats', 'group', 'backups'],
 };
 export type Extent = keyof typeof extents;
+
+/** Each is as large as the current state, and a member gets another one whenever it was offline for long. */
+const keptAside = 10;
+const asideName = /^replaced-\d{4}-\d\d-\d\dT[\d-]{12}Z$/;
 
 function stagePath(directory: string, stage: Extent | 'partial' | 'moving'): string {
   return join(directory, `incoming.${stage}`);
@@ -80,7 +84,14 @@ export function adoptState(directory: string, now: number): string | null {
   if (!existsSync(previous)) return null;
   const aside = join(directory, `replaced-${new Date(now).toISOString().replaceAll(/[:.]/g, '-')}`);
   renameSync(previous, aside);
+  forgetOldest(directory, basename(aside));
   return aside;
+}
+
+/** `newest` stays even if the clock was wrong. */
+function forgetOldest(directory: string, newest: string): void {
+  const older = readdirSync(directory).filter((name) => asideName.test(name) && name !== newest);
+  for (const name of older.sort().slice(0, 1 - keptAside)) rmSync(join(directory, name), { recursive: true });
 }
 
 function moveAll(names: readonly string[], from: string, to: string): void {

@@ -51,3 +51,13 @@ test('a damaged copy replaces nothing', async () => {
   expect(adoptState(directory, 0)).toBeNull();
   expect(filesIn(directory)).toEqual({ 'intents.db': 'old' });
 });
+
+test('ten previous states are kept, the last one even after a jump of the clock, and any that was renamed', async () => {
+  const directory = directoryWith({ 'replaced-1970-mine/intents.db': 'mine' });
+  for (const now of [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 0]) {
+    writeFileSync(join(directory, 'intents.db'), `${now}`);
+    await prepareState(directory, 'databases');
+    adoptState(directory, now);
+  }
+  expect(Object.values(filesIn(directory)).sort().join(' ')).toBe('0 10 11 3 4 5 6 7 8 9 mine');
+});
