@@ -7,7 +7,7 @@ import { type Static, type TSchema, Type } from 'typebox';
 import { keepLast } from '../../shared/lib/memoize.ts';
 import { Nullable, OneOf } from '../../shared/model/schema.ts';
 import type { JournalEntry } from './store.ts';
-import { readerOf } from './stored-json.ts';
+import { readerOf, rowReaderOf } from './stored-json.ts';
 
 const Port = Type.Integer({ minimum: 1, maximum: 65_535 });
 
@@ -80,10 +80,12 @@ export function howToStartEmpty(stateDirectory: string): string {
   return `stop mortar-coordinator, move ${stateDirectory} away, stop mortar-etcd and mortar-nats, and start mortar-coordinator`;
 }
 
-/** Null on a host that is in no group. */
+/** Null on a host that is in no group. A damaged file counts as missing, so that it prevents no restore. */
 export function readMemberFile(stateDirectory: string): MemberFile | null {
   const path = memberFilePath(stateDirectory);
-  return existsSync(path) ? readerOf(MemberFile)(readFileSync(path, 'utf8'), path) : null;
+  if (!existsSync(path)) return null;
+  const row = rowReaderOf(MemberFile)(readFileSync(path, 'utf8'));
+  return 'value' in row ? row.value : null;
 }
 
 type Read = (name: string) => string | null;

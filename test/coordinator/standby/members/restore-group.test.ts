@@ -1,5 +1,5 @@
 // The backup of a group, on a host that has lost its own state.
-import { mkdirSync, readdirSync } from 'node:fs';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../coordinator/store/open-store.ts';
@@ -10,7 +10,7 @@ import { inNewStateDirectory, recordingLog, sampleEntry } from '../../store/samp
 
 const { log } = recordingLog();
 
-test('a restore on a reinstalled host ends the group only with --alone', async () => {
+test('a restore on a reinstalled host ends the group only with --alone, even beside a damaged member file', async () => {
   await inNewStateDirectory(async (directory) => {
     const member = openStore({ directory, log });
     member.signingKeys(generateSigningKeys);
@@ -25,6 +25,8 @@ test('a restore on a reinstalled host ends the group only with --alone', async (
     for (const source of [file, directory]) expect((await restore(source)).stderr).toContain('--alone');
     expect(readdirSync(empty)).toEqual([]);
 
+    mkdirSync(join(empty, 'group'));
+    writeFileSync(join(empty, 'group/member.json'), '{"identi');
     await prepareState(empty, 'all');
     expect((await restore(file, '--alone')).stdout).toContain('The cluster is frozen');
     expect(adoptState(empty, 2)).toBeNull();
