@@ -1,8 +1,8 @@
 // The programs that must outlive the coordinator in a group. It has no right to control units, so it writes a script for each: mortar-etcd and
 // mortar-nats run theirs for as long as it exists. They have the coordinator's user, which can therefore send them signals.
 import { mkdir, readFile, rm } from 'node:fs/promises';
-import { join } from 'node:path';
-import { systemCodeOf } from '../../shared/lib/errors.ts';
+import { join, resolve } from 'node:path';
+import { MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
 import { shellWord } from '../../shared/lib/shell-word.ts';
 import { delay } from '../../shared/runtime/delay.ts';
 import { unlessMissing, writeFileDurably } from '../../shared/runtime/files.ts';
@@ -12,6 +12,8 @@ import { groupDirectory } from '../store/group.ts';
 export const groupPrograms = ['etcd', 'nats'] as const;
 export type GroupProgram = (typeof groupPrograms)[number];
 
+/** The units look for their scripts only below this directory. */
+const watchedDirectory = '/var/lib/mortar-coordinator';
 const endLimitMs = 10_000;
 const lookEveryMs = 50;
 
@@ -19,6 +21,19 @@ const lookEveryMs = 50;
 export function programFiles(stateDirectory: string, program: GroupProgram): { script: string; pid: string } {
   const stem = join(groupDirectory(stateDirectory), program);
   return { script: `${stem}.sh`, pid: `${stem}.pid` };
+}
+
+/** Throws MortarError('conflict') if the units on the host `name` would find no script. `ofUnit` is systemd's STATE_DIRECTORY. */
+export function requireWatchedDirectory(
+  stateDirectory: string,
+  ofUnit: string | undefined,
+  name: string,
+): void {
+  if (!ofUnit?.split(':').includes(watchedDirectory) || resolve(stateDirectory) === watchedDirectory) return;
+  throw new MortarError(
+    'conflict',
+    `several coordinators need the default state_directory: on ${name}, stop mortar-coordinator, move or mount ${stateDirectory} to ${watchedDirectory}, and remove the key from coordinator.toml`,
+  );
 }
 
 /** Has `command` run from now on, and restarts the program if it ran with another one. Does not wait for its start. */

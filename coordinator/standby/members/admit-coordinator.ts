@@ -15,7 +15,7 @@ import { etcdMembers } from './etcd-members.ts';
 import { type GroupHost, groupEntry, ownPlace, requireFitHost } from './group-host.ts';
 import type { Candidate, JoinAnswer } from './group-questions.ts';
 import { keepTrying } from './keep-trying.ts';
-import { isValidFor, whyNotAdded } from './member-rules.ts';
+import { isValidFor, whyNotAdded, whyNotAddedYet } from './member-rules.ts';
 import { closeGroupDirectory } from './open-state.ts';
 
 /** A further token ends the oldest unused one. */
@@ -52,20 +52,15 @@ export async function admitCoordinator(
       'the token has expired, is used, or is not one for a coordinator; to create one: mortar coordinator token',
     );
   const voters = member?.coordinators().filter(({ status }) => status !== 'joining') ?? [ownPlace(host)];
-  const refusal = whyNotAdded(candidate, { voters, seen, settings: host.settings() });
+  const refusal = whyNotAdded(candidate, { voters, settings: host.settings() });
   if (refusal !== null) throw new MortarError('conflict', refusal);
-  const busy = store.group
-    .coordinators()
-    .find(({ name, status }) => status !== 'member' && name !== place.name);
-  if (busy !== undefined)
-    return {
-      kind: 'later',
-      why: `${busy.name} is still ${busy.status}: wait for it, or run: mortar coordinator remove ${busy.name}`,
-    };
+  const isOther = ({ name }: CoordinatorPlace): boolean => name !== place.name;
+  const why = whyNotAddedYet(store.group.coordinators().filter(isOther), seen);
+  if (why !== null) return { kind: 'later', why };
 
   if (member !== null) await etcdMembers(etcdAccess(host.config, member.tls)).addLearner(etcdPeerUrl(place));
   const group = member === null ? await foundGroup(host, place) : present(store.group.load(), 'the group');
-  const others = group.coordinators.filter(({ name }) => name !== place.name);
+  const others = group.coordinators.filter(isOther);
   const credentials = await credentialsFor(place, { ...group, coordinators: others });
   const usedBy = { name: place.name, host: place.host };
   store.group.saveTokens(
@@ -102,7 +97,6 @@ async function foundGroup(host: GroupHost, learner: CoordinatorPlace): Promise<G
   return { ...empty, coordinators: [own.self] };
 }
 
-/** The key is not stored here, so no member can pass for another. */
 async function credentialsFor(
   place: CoordinatorPlace,
   { identity, authority, coordinators }: Group,

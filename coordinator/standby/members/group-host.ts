@@ -13,6 +13,7 @@ import type { JournalEntry } from '../../store/store.ts';
 import { rowReaderOf } from '../../store/stored-json.ts';
 import type { CommonSettings } from '../common-settings.ts';
 import { requireEtcd } from '../etcd-server.ts';
+import { requireWatchedDirectory } from '../group-programs.ts';
 import type { OwnMember } from '../own-member.ts';
 
 export interface GroupHost {
@@ -48,6 +49,7 @@ export async function requireFitHost(host: GroupHost): Promise<void> {
       `${place.name} at ${place.host} cannot be a member: ${row.problem}; set group.name or join.address`,
     );
   if (member !== null) return;
+  requireWatchedDirectory(config.state_directory, process.env.STATE_DIRECTORY, place.name);
   for (const key of ['port', 'route_port', 'etcd_port', 'etcd_client_port'] as const) {
     const port = config.group[key];
     const server = createServer((socket) => socket.destroy());

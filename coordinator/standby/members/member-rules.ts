@@ -20,11 +20,7 @@ export function isValidFor(
 /** `voters` are the coordinators that have joined, and `settings` those of their leader. */
 export function whyNotAdded(
   candidate: Omit<Candidate, 'secret'>,
-  {
-    voters,
-    seen,
-    settings,
-  }: { voters: readonly CoordinatorPlace[]; seen: readonly GroupMember[]; settings: CommonSettings },
+  { voters, settings }: { voters: readonly CoordinatorPlace[]; settings: CommonSettings },
 ): string | null {
   const { name, host, etcdPort } = candidate.place;
   const same = voters.find(
@@ -40,7 +36,15 @@ export function whyNotAdded(
   const differing = differingSettings(settings, candidate.settings);
   if (differing.length > 0)
     return `coordinator.toml of ${name} differs from that of the leader in ${differing.join(' and ')}: copy these settings and the files that they name, then restart mortar-coordinator on ${name}`;
-  const offline = voters.find((each) => seen.some((one) => one.name === each.name && one.isOnline === false));
+  return null;
+}
+
+/** Reasons that may pass within seconds: a coordinator that has just joined counts as offline until it has written to etcd. */
+export function whyNotAddedYet(others: readonly Coordinator[], seen: readonly GroupMember[]): string | null {
+  const busy = others.find(({ status }) => status !== 'member');
+  if (busy !== undefined)
+    return `${busy.name} is still ${busy.status}: wait for it, or run: mortar coordinator remove ${busy.name}`;
+  const offline = others.find((each) => seen.some((one) => one.name === each.name && one.isOnline === false));
   if (offline === undefined) return null;
   return `the coordinator ${offline.name} is offline: start it, or first run: mortar coordinator remove ${offline.name}`;
 }

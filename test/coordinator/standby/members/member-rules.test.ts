@@ -3,10 +3,12 @@ import { expect, test } from 'vitest';
 import { CoordinatorConfig } from '../../../../coordinator/config.ts';
 import { commonSettings } from '../../../../coordinator/standby/common-settings.ts';
 import { requireEtcd } from '../../../../coordinator/standby/etcd-server.ts';
+import { requireWatchedDirectory } from '../../../../coordinator/standby/group-programs.ts';
 import { describeMembers } from '../../../../coordinator/standby/group-rules.ts';
 import {
   isValidFor,
   whyNotAdded,
+  whyNotAddedYet,
   whyNotRemoved,
 } from '../../../../coordinator/standby/members/member-rules.ts';
 import type { Coordinator } from '../../../../coordinator/store/group.ts';
@@ -41,12 +43,22 @@ test.each([
   ['already a coordinator b', 'AB', { place: member('b') }],
   ['already a coordinator b', 'AB', { place: { ...member('b'), name: 'z' } }],
   ['cannot reach each other', 'AB', { place: { ...member('z'), host: '127.0.0.1' } }],
-  ['mortar coordinator remove c', 'ABc', {}],
+  ['allowed', 'ABc', {}],
   ['at most 7', 'ABCDEFG', {}],
 ])('adding: "%s" in %s (case %#)', (expected, letters, changes) => {
   expect(
     whyNotAdded({ place: member('z'), version, settings, ...changes }, groupOf(letters)) ?? 'allowed',
   ).toContain(expected);
+});
+
+test.each([
+  ['AB', 'member', 'now'],
+  ['Ab', 'member', 'b is offline'],
+  ['AB', 'joining', 'b is still joining'],
+  ['Ab', 'leaving', 'b is still leaving'],
+] as const)('an addition to %s, where b is %s, waits: "%s"', (letters, status, expected) => {
+  const others = [member('a'), { ...member('b'), status }];
+  expect(whyNotAddedYet(others, groupOf(letters).seen) ?? 'now').toContain(expected);
 });
 
 test.each([
@@ -71,6 +83,13 @@ test('a host without etcd is told the package', async () => {
   await expect(requireEtcd(configOf('group.etcd_binary = "/none"'), 'b')).rejects.toThrow(
     'b has no /none: install the package etcd-server',
   );
+});
+
+test('under the packaged unit, a member needs the default state directory', () => {
+  const usual = configOf('').state_directory;
+  expect(() => requireWatchedDirectory('/srv/mortar', usual, 'b')).toThrow('default state_directory: on b');
+  expect(() => requireWatchedDirectory(`${usual}/`, usual, 'b')).not.toThrow();
+  expect(() => requireWatchedDirectory('/srv/mortar', undefined, 'b')).not.toThrow();
 });
 
 test('settings that differ from those of the leader later are named', () => {
