@@ -9,6 +9,11 @@ export const shownFigures: readonly ShownFigure[] = [
   ['expansion with a killed coordinator', 'chaos', 'growth, coordinator: until whole'],
   ['expansion with a power cut', 'chaos', 'growth, power cut: until whole'],
   ['replacement with a power cut', 'chaos', 'replace, power cut: until whole'],
+  [
+    'takeover by a standby',
+    'failover',
+    'until a write after a power cut, of the leader, whose etcd also leads',
+  ],
   ['needless expansions', 'forecast', 'beside a threshold of 20% free, needless expansions'],
   [
     'full disks despite a day of warning',
