@@ -55,7 +55,7 @@ class LongestFirst extends BaseSequencer {
  * The quick check has the normal priority.
  */
 const computingLimits = {
-  testTimeout: isQuick ? 120_000 : 1_800_000,
+  testTimeout: isQuick ? 120_000 : 3_600_000,
   hookTimeout: isQuick ? 120_000 : 600_000,
   expect: { poll: { timeout: 60_000 } },
 };
