@@ -71,8 +71,13 @@ export function groupDirectory(stateDirectory: string): string {
   return join(stateDirectory, 'group');
 }
 
-export function memberFilePath(stateDirectory: string): string {
-  return join(groupDirectory(stateDirectory), 'member.json');
+/** Where the files of the last group of this host are kept. */
+export function endedGroupDirectory(stateDirectory: string): string {
+  return `${groupDirectory(stateDirectory)}.ended`;
+}
+
+export function memberFilePath(stateDirectory: string, directoryIn = groupDirectory): string {
+  return join(directoryIn(stateDirectory), 'member.json');
 }
 
 /** The path units would start the two programs again as long as the directory is in place. */
@@ -81,8 +86,8 @@ export function howToStartEmpty(stateDirectory: string): string {
 }
 
 /** Null on a host that is in no group. A damaged file counts as missing, so that it prevents no restore. */
-export function readMemberFile(stateDirectory: string): MemberFile | null {
-  const path = memberFilePath(stateDirectory);
+export function readMemberFile(stateDirectory: string, directoryIn = groupDirectory): MemberFile | null {
+  const path = memberFilePath(stateDirectory, directoryIn);
   if (!existsSync(path)) return null;
   const row = rowReaderOf(MemberFile)(readFileSync(path, 'utf8'));
   return 'value' in row ? row.value : null;
@@ -111,6 +116,7 @@ export function groupIn(read: Read, write: Write) {
     tokens: (): readonly GroupToken[] => tokens() ?? [],
     saveTokens: (all: readonly GroupToken[], entry?: JournalEntry): void =>
       write('group-tokens', JSON.stringify(all), entry),
+    ended: (): readonly string[] => ended() ?? [],
     /** `id` is the identity of a group, or the fingerprint of a coordinator. Hosts that were offline at its end ask for it. */
     hasEnded: (id: string): boolean => ended()?.includes(id) ?? false,
     noteEnd: (id: string): void =>
@@ -118,19 +124,25 @@ export function groupIn(read: Read, write: Write) {
   };
 }
 
+function writeIn(database: Database): Write {
+  return (name, value) =>
+    void database.prepare('INSERT OR REPLACE INTO meta (key, value) VALUES (?, ?)').run(name, value);
+}
+
+/** Its writes bypass the shared log. */
+export function storedGroupIn(database: Database): ReturnType<typeof groupIn> {
+  const get = database.prepare<[string], string>('SELECT value FROM meta WHERE key = ?').pluck();
+  return groupIn((name) => get.get(name) ?? null, writeIn(database));
+}
+
 /** Ends the group in `database`, and that of `member`. Servers then use the address of `member`, or else of the oldest coordinator. */
 export function forgetGroup(database: Database, member: MemberFile | null): void {
-  const get = database.prepare<[string], string>('SELECT value FROM meta WHERE key = ?').pluck();
-  const put = database.prepare<[string, string]>('INSERT OR REPLACE INTO meta (key, value) VALUES (?, ?)');
-  const stored = groupIn(
-    (name) => get.get(name) ?? null,
-    (name, value) => void put.run(name, value),
-  );
+  const stored = storedGroupIn(database);
   for (const each of [stored.load(), member]) if (each !== null) stored.noteEnd(each.identity);
   const remaining = member?.self ?? stored.coordinators()[0];
   if (remaining !== undefined) {
     const { host, joinPort, natsPort } = remaining;
-    put.run('place', JSON.stringify({ host, joinPort, natsPort, isMoved: true }));
+    writeIn(database)('place', JSON.stringify({ host, joinPort, natsPort, isMoved: true }));
   }
   database.exec("DELETE FROM meta WHERE key IN ('group', 'group-tokens')");
 }

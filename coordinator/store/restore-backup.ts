@@ -9,10 +9,17 @@ import { hourMs } from '../../shared/lib/time.ts';
 import type { PlanRecord } from '../../shared/model/plan/plan.ts';
 import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
 import type { BusMember } from '../core/pool/admit-member.ts';
-import { howToStartEmpty, type MemberFile, memberFilePath, readMemberFile } from './group.ts';
+import {
+  endedGroupDirectory,
+  howToStartEmpty,
+  type MemberFile,
+  memberFilePath,
+  readMemberFile,
+  storedGroupIn,
+} from './group.ts';
 import { intentsIn } from './intents.ts';
 import { journalIn } from './journal.ts';
-import { membershipIn } from './membership.ts';
+import { endedIn, retiredIn } from './lasting-ends.ts';
 import { cacheMigrations, intentsMigrations } from './migrations.ts';
 import { closing, databaseFiles, isDamage, isInUse, openDatabase, syncNow } from './open-database.ts';
 import { discardPrepared } from './replace-state.ts';
@@ -70,7 +77,9 @@ export function restoreBackup(
     const isRecent = isWhole && stageCache(join(source, 'cache.db'), staged.cache, now);
     const file = isWhole ? join(source, 'intents.db') : source;
     const member = readMemberFile(directory) ?? (isWhole ? readMemberFile(source) : null);
-    const restored = stage(file, staged.intents, { now, isRecent, retired: retiredIn(intents), member });
+    const former = readMemberFile(directory, endedGroupDirectory);
+    const [retired, ended] = [retiredIn(intents), endedIn(intents, endsGroup)];
+    const restored = stage(file, staged.intents, { now, isRecent, retired, ended, member, former });
     // On the reinstalled host of a member, this would make a working group set its newer state aside.
     if (restored.isOfGroup && !endsGroup)
       throw new MortarError(
@@ -136,19 +145,6 @@ function refuseWhileInUse(intents: string): void {
   }
 }
 
-/** The members that were removed from the bus, if the replaced database is still readable. An older backup must not admit them again. */
-function retiredIn(intents: string): BusMember[] {
-  if (!existsSync(intents)) return [];
-  try {
-    const { members } = closing(new BetterSqlite(intents), (database) => membershipIn(database).load());
-    return members.filter(({ retiredAt }) => retiredAt !== null);
-  } catch (error) {
-    // Damaged, or older than the members table.
-    if (error instanceof BetterSqlite.SqliteError) return [];
-    throw error;
-  }
-}
-
 /** Copies a database and its write-ahead log, which remains if a coordinator was killed. */
 function copyDatabase(file: string, staged: string): void {
   copyFileSync(file, staged);
@@ -173,6 +169,16 @@ function stageCache(file: string, staged: string, now: number): boolean {
   });
 }
 
+interface Circumstances {
+  readonly now: number;
+  readonly isRecent: boolean;
+  readonly retired: BusMember[];
+  readonly ended: readonly string[];
+  /** This host in its present group, and in the last one that ended. */
+  readonly member: MemberFile | null;
+  readonly former: MemberFile | null;
+}
+
 /**
  * Prepares a copy of the backup at `staged`, checked and upgraded. If it is not current, it is frozen, its tokens are removed, and members
  * that were `retired` since are marked as such.
@@ -180,12 +186,7 @@ function stageCache(file: string, staged: string, now: number): boolean {
 function stage(
   file: string,
   staged: string,
-  {
-    now,
-    isRecent,
-    retired,
-    member,
-  }: { now: number; isRecent: boolean; retired: BusMember[]; member: MemberFile | null },
+  { now, isRecent, retired, ended, member, former }: Circumstances,
 ): Omit<Restored, 'replaced'> & { hasCertificate: boolean; isOfGroup: boolean } {
   try {
     copyDatabase(file, staged);
@@ -210,8 +211,9 @@ function stage(
         membership: { tokens: [], members: retired },
         journal: [{ at: now, plan: null, event: 'restored', message }],
       });
+      ended.forEach(storedGroupIn(database).noteEnd);
       // The log of its group has continued since.
-      forgetLog(database, member);
+      forgetLog(database, member ?? (isOfGroup ? former : null));
       const place = intents.knownSecret('place');
       const open = [...plans.values()].filter(({ endedAt }) => endedAt === null);
       const revokedTokens = isCurrent ? 0 : revokeTokens(database);

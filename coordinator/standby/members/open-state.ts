@@ -7,7 +7,13 @@ import { shellWord } from '../../../shared/lib/shell-word.ts';
 import type { Log } from '../../../shared/runtime/log.ts';
 import type { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
 import type { CoordinatorConfig } from '../../config.ts';
-import { groupDirectory, howToStartEmpty, memberFilePath, readMemberFile } from '../../store/group.ts';
+import {
+  endedGroupDirectory,
+  groupDirectory,
+  howToStartEmpty,
+  memberFilePath,
+  readMemberFile,
+} from '../../store/group.ts';
 import { openStore, type Store } from '../../store/open-store.ts';
 import { adoptState, preparedExtent, prepareState } from '../../store/replace-state.ts';
 import { runEtcd } from '../etcd-server.ts';
@@ -62,6 +68,6 @@ export async function closeGroupDirectory(stateDirectory: string): Promise<void>
   const directory = groupDirectory(stateDirectory);
   if (!existsSync(directory)) return;
   await endGroupPrograms(stateDirectory);
-  await rm(`${directory}.ended`, { recursive: true, force: true });
-  await rename(directory, `${directory}.ended`);
+  await rm(endedGroupDirectory(stateDirectory), { recursive: true, force: true });
+  await rename(directory, endedGroupDirectory(stateDirectory));
 }
