@@ -3,6 +3,7 @@
 import { existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { cacheMigrations, intentsMigrations } from './migrations.ts';
+import { notificationsIn, type StoredNotifications } from './notifications.ts';
 import { closing, databaseFiles, openDatabase, syncNow } from './open-database.ts';
 
 export const databaseNames = ['intents.db', 'cache.db'] as const;
@@ -48,13 +49,21 @@ export function acceptCopies(incoming: string): void {
     ...{ path: join(incoming, 'intents.db'), synchronous: 'FULL', migrations: intentsMigrations },
     whenNewer: 'remove this coordinator',
   }).close();
-  const cache = openDatabase({
-    path: join(incoming, 'cache.db'),
+  // These are the notifications of that coordinator about itself.
+  closing(openCache(incoming), (cache) => cache.exec('DELETE FROM told; DELETE FROM deliveries'));
+}
+
+/** Adds the notifications of this coordinator about itself to accepted copies, so that it still sends them, and their end. */
+export function carryNotifications(incoming: string, { told, deliveries }: StoredNotifications): void {
+  closing(openCache(incoming), (cache) => notificationsIn(cache).save({ told, put: deliveries }));
+}
+
+function openCache(directory: string): ReturnType<typeof openDatabase> {
+  return openDatabase({
+    path: join(directory, 'cache.db'),
     synchronous: 'FULL',
     migrations: cacheMigrations,
   });
-  // These are the notifications of that coordinator about itself.
-  closing(cache, () => cache.exec('DELETE FROM told; DELETE FROM deliveries'));
 }
 
 export function preparedExtent(directory: string): Extent | null {

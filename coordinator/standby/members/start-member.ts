@@ -5,7 +5,7 @@ import { minuteMs } from '../../../shared/lib/time.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
 import type { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
 import type { Leadership } from '../../loop/leadership.ts';
-import { prepareState } from '../../store/replace-state.ts';
+import { carryNotifications, prepareState } from '../../store/replace-state.ts';
 import { openEtcdLog } from '../etcd-log.ts';
 import { etcdAccess } from '../etcd-server.ts';
 import type { OwnMember } from '../own-member.ts';
@@ -71,9 +71,10 @@ export async function startMember(
         'not-found',
         `the address of ${leader} is unknown: remove this coordinator and add it again`,
       );
-    await prepareState(config.state_directory, 'databases', (incoming) =>
-      downloadDatabases(source, tls, incoming),
-    );
+    await prepareState(config.state_directory, 'databases', async (incoming) => {
+      await downloadDatabases(source, tls, incoming);
+      carryNotifications(incoming, store.localNotifications.loadNotifications());
+    });
     restart(`it continues with a copy of the databases of ${source.name}`);
   }
 

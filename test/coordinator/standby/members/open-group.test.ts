@@ -174,9 +174,17 @@ test('another one takes over, and the old leader fetches a copy if etcd no longe
   });
   const missed = inStore(old, (store) => store.sharedLog.position()!.applied + 2);
   await call('kv/deleterange', keyRange(keys.entries, entryKey(missed + 1)), 60_000);
+  const alert = { event: 'finding', severity: 'critical', code: 'no-majority', subject: old.name } as const;
+  const news = { ...alert, sentence: 'cut off', remedy: null, at: Date.now(), place: '' };
+  const told = [{ id: 'its own alert', news, goneAt: null }];
+  inStore(old, (store) => store.localNotifications.saveNotifications({ told }));
   await old.powerOn();
   await isSeen(leader, old, 'current');
   expect(asideOf(old)).toHaveLength(before + 1);
+  await old.powerOff();
+  const kept = inStore(old, (store) => store.localNotifications.loadNotifications());
+  expect(kept.told.map(({ id }) => id)).toContain('its own alert');
+  await old.powerOn();
 });
 
 test('a survivor continues alone with the history, and the returning majority gives way', async () => {
