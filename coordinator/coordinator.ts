@@ -19,6 +19,7 @@ import { createActivation } from './loop/activate.ts';
 import { createCoordination } from './loop/create-coordination.ts';
 import { createDailyBackup } from './loop/daily-backup.ts';
 import { createFindingTracker } from './loop/finding-tracker.ts';
+import { watchFollower } from './loop/follower-warning.ts';
 import { createGroupNotifier } from './loop/group-notifier.ts';
 import { createInterning } from './loop/intern-reports.ts';
 import type { Leadership } from './loop/leadership.ts';
@@ -237,6 +238,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
       // First, so the lease is given up last.
       leadership?.start(stack, {
         onLead: () => takeOver(stack),
+        warning: watchFollower(edges, () => activation.latest()?.findings ?? [], stack),
         onChange() {
           term.noteGroup(leadership.group());
           activation.activate();

@@ -33,7 +33,7 @@ export function createFindingJournal({
   clock: Clock;
   /** Returns null before the first conclusions. */
   look: () => Snapshot | null;
-  /** Since when this coordinator is in charge, ms since 1970. */
+  /** Since when no other coordinator records findings, ms since 1970. */
   beganAt: () => number;
 }): () => void {
   let told: ToldMatters = new Map();

@@ -13,6 +13,8 @@ import type { JournalEntry } from '../store/store.ts';
 
 /** More than operators can keep track of. */
 const mostMutes = 1_000;
+/** A group has these while it stops and again while it starts, so each start gives them a new grace period. */
+const partOfRestart: readonly FindingCode[] = ['no-majority', 'standby-missing'];
 
 /** What to mute: all findings with the code, or only the one about `subject`. */
 export interface MuteRequest extends Pick<Mute, 'code' | 'subject' | 'reason'> {
@@ -31,7 +33,8 @@ export function createFindingTracker({
   clock: Clock;
   mutes: readonly Mute[];
 }) {
-  let known: KnownFindings = new Map(store.loadFindings().map((one) => [findingId(one), one]));
+  const lasting = store.loadFindings().filter(({ code }) => !partOfRestart.includes(code));
+  let known: KnownFindings = new Map(lasting.map((one) => [findingId(one), one]));
   let saved = known;
   let { mutes } = start;
 

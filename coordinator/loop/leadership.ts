@@ -7,6 +7,8 @@ export interface LeadershipEvents {
   onLead(): void;
   /** The group has changed. */
   onChange(): void;
+  /** Asked while another coordinator leads: a problem of this one that does not prevent a takeover. */
+  warning(): string | null;
 }
 
 export interface Leadership {

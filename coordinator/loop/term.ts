@@ -16,10 +16,11 @@ export function createTerm(clock: Clock) {
   let steadySince = watchClock(clock);
   let lostAt = 0;
   let online = 0;
+  let isFollowing = false;
   const isRecent = (limitMs: number): boolean => lostAt > 0 && Math.abs(clock.now() - lostAt) < limitMs;
 
   return {
-    /** The start of the process, or the takeover. All times are ms since 1970. */
+    /** The start of the process, or the end of the previous leader. All times are ms since 1970. */
     beganAt: (): number => beganAt,
     steadySince: (): number => steadySince(),
     /** When a coordinator was last lost; 0 if none was. */
@@ -27,9 +28,11 @@ export function createTerm(clock: Clock) {
     /** Whether all agents have had the time to reconnect since then. */
     isSettled: (): boolean => !isRecent(reconnectMs),
     begin(): void {
-      [beganAt, lostAt, steadySince] = [clock.now(), clock.now(), watchClock(clock)];
+      [lostAt, steadySince] = [clock.now(), watchClock(clock)];
     },
-    noteGroup({ members }: CoordinatorGroup): void {
+    noteGroup({ self, leader, members }: CoordinatorGroup): void {
+      if (isFollowing) beganAt = clock.now();
+      isFollowing = leader !== null && leader !== self;
       const before = online;
       online = members.filter(({ isOnline }) => isOnline).length;
       if (online < before && !isRecent(betweenLossesMs)) lostAt = clock.now();

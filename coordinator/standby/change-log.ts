@@ -17,6 +17,7 @@ export interface Progress {
   readonly applied: number;
   /** Why it cannot apply the next entry; null if it can. */
   readonly problem: string | null;
+  readonly warning?: string;
   readonly settings?: CommonSettings | undefined;
 }
 

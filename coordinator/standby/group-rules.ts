@@ -24,7 +24,7 @@ export function describeMembers(state: LogState | null, names: readonly string[]
     const known = state?.members.get(name);
     if (state === null || known === undefined)
       return { name, isOnline: state === null ? null : false, lag: null, version: null, problem: null };
-    const { isOnline, applied, version, problem } = known;
+    const { isOnline, applied, version, problem, warning } = known;
     const leader = state.members.get(state.leader ?? name);
     // Another version may have other defaults.
     const otherSettings =
@@ -35,6 +35,7 @@ export function describeMembers(state: LogState | null, names: readonly string[]
       lag: name === state.leader ? 0 : Math.max(0, state.head - applied),
       version,
       problem,
+      ...(warning !== undefined && { warning }),
       ...(otherSettings.length > 0 && { otherSettings }),
     };
   });

@@ -80,13 +80,14 @@ export function createReplica(edges: ReplicaEdges): Leadership {
     events.onChange();
   }
 
-  function announce(problem: string | null): Promise<void> {
+  function announce(problem: string | null, warning: string | null = null): Promise<void> {
     const { applied } = position();
     return changeLog.announce({
       version,
       format: newestFormat,
       applied,
       problem,
+      ...(warning !== null && { warning }),
       settings: edges.settings?.(),
     });
   }
@@ -119,7 +120,7 @@ export function createReplica(edges: ReplicaEdges): Leadership {
 
   async function follow(state: LogState, events: LeadershipEvents): Promise<void> {
     const problem = await catchUp(state);
-    await announce(problem);
+    await announce(problem, group.leader === null ? null : events.warning());
     vacantSince = state.leader === null ? (vacantSince ?? clock.elapsed()) : null;
     if (problem !== null || vacantSince === null || !names().includes(name) || edges.isLeaving?.()) return;
     if (hasOlderCandidate(state, newestFormat) && clock.elapsed() - vacantSince < leaseMs) return;

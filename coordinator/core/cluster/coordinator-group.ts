@@ -9,6 +9,8 @@ export interface GroupMember {
   readonly version: string | null;
   /** Why it cannot apply changes; null if it can. */
   readonly problem: string | null;
+  /** A problem of a follower that does not prevent a takeover. */
+  readonly warning?: string;
   /** The settings that must be those of the leader, but are not. */
   readonly otherSettings?: readonly string[];
 }

@@ -24,13 +24,15 @@ function findTooFew({ members }: CoordinatorGroup): Finding[] {
   return [makeFinding('standby-missing', 'coordinators', sentence, { as: 'too-few' })];
 }
 
-function findMissing({ name, isOnline, problem, otherSettings }: GroupMember): Finding[] {
-  if (isOnline === false) return [makeFinding('standby-missing', name, `the coordinator ${name} is offline`)];
-  if (problem === null) {
-    if (otherSettings === undefined) return [];
-    const sentence = `coordinator.toml of ${name} differs from that of the leader in ${otherSettings.join(' and ')}`;
-    return [makeFinding('standby-missing', name, sentence, { as: 'settings' })];
+function findMissing({ name, isOnline, problem, warning, otherSettings }: GroupMember): Finding[] {
+  const found = (sentence: string, as?: string): Finding[] => [
+    makeFinding('standby-missing', name, sentence, { as }),
+  ];
+  if (isOnline === false) return found(`the coordinator ${name} is offline`);
+  if (problem !== null) return found(`the coordinator ${name} cannot take over: ${problem}`, 'stuck');
+  if (otherSettings !== undefined) {
+    const sections = otherSettings.join(' and ');
+    return found(`coordinator.toml of ${name} differs from that of the leader in ${sections}`, 'settings');
   }
-  const sentence = `the coordinator ${name} cannot take over: ${problem}`;
-  return [makeFinding('standby-missing', name, sentence, { as: 'stuck' })];
+  return warning === undefined ? [] : found(`the standby ${name} has a problem: ${warning}`, 'warning');
 }

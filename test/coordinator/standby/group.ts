@@ -21,6 +21,10 @@ import { createManualClock } from '../../support/runtime/manual-clock.ts';
 import { createMemoryLog } from '../../support/standby/memory-log.ts';
 
 const names = ['a', 'b', 'c'];
+const authority = {
+  ...openAuthority,
+  coordinators: () => names.map((host) => ({ host, joinPort: 7481, natsPort: 7482 })),
+};
 
 /** `a` leads. */
 export async function startGroup(cluster: ClusterSpec) {
@@ -77,14 +81,15 @@ export async function startGroup(cluster: ClusterSpec) {
           throw error;
         },
       });
-      const { coordination, setTargets, start } = createCoordinator({
+      const { coordination, setTargets, setCertificate, start } = createCoordinator({
         ...{ bus, clock: own, log, store, leadership, dropped: createDroppedMessages(log, clock.now) },
-        ...{ authority: openAuthority, onActivated() {}, onFailure: exit },
+        ...{ authority, onActivated() {}, onFailure: exit },
       });
       const stack = new ReleaseStack();
       setTargets([target]);
       void start(stack);
-      return { coordination, leadership, group: leadership.group, kill, stop: () => stack.release() };
+      const stop = () => stack.release();
+      return { coordination, leadership, group: leadership.group, bus, setCertificate, kill, stop };
     }
 
     const host = {

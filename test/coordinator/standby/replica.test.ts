@@ -100,6 +100,43 @@ test('a takeover delivers the queued alerts once, and none about agents that are
   expect(chat.news).toEqual([...calm.chat.news, 'finding standby-missing a']);
 });
 
+test('the leader reports a standby that does not hear it, and one with a problem on its host', async () => {
+  const { a, b, c, pass } = await start();
+  const warnings = () => foundBy(a).filter((sentence) => sentence.startsWith('the standby'));
+  await pass(minuteMs);
+  expect(warnings()).toEqual([]);
+  await b.bus.close();
+  c.setCertificate(null);
+  await pass(minuteMs);
+  expect(warnings()).toEqual([
+    expect.stringContaining('b has a problem: it does not hear the leader'),
+    expect.stringContaining('c has a problem: the certificate of the API'),
+  ]);
+});
+
+test('a group that is stopped and started sends no alert about its majority', async () => {
+  const { a, b, c, chat, clock, pass } = await start();
+  c.faults.isCutOff = true;
+  for (const host of [a, b]) await host.stop();
+  await pass(4_000);
+  await c.stop();
+  await clock.advance(hourMs);
+  c.restart();
+  await pass(20_000);
+  expect(chat.news).toEqual([]);
+});
+
+test('a finding that begins while no coordinator leads gets into the journal', async () => {
+  const { a, b, c, silent, pass } = await start();
+  for (const host of [a, b]) host.kill();
+  c.faults.isCutOff = true;
+  silent.add('gluster1');
+  await pass(4 * minuteMs);
+  c.faults.isCutOff = false;
+  await pass(minuteMs);
+  expect(JSON.stringify(c.store.journal({ limit: 100 }))).toContain('"server":"gluster1"');
+});
+
 test('a coordinator that has missed too much asks for a copy, and never leads without it', async () => {
   const { a, b, c, pass } = await start();
   c.kill();

@@ -50,6 +50,13 @@ export const aboutCoordinator = {
         cause: 'After a takeover, it would notify other targets, or use another disk provider or bus.',
         remedy: 'Give all coordinators the same settings, and restart those that you have changed.',
       },
+      warning: {
+        cause: 'It can take over, but would have this problem as the leader.',
+        remedy:
+          'Fix the problem on that host. For NATS, open port 7485 (group.route_port) between all coordinators.',
+        on: 'SUBJECT',
+        command: 'journalctl -u mortar-nats -u mortar-coordinator',
+      },
       stuck: {
         cause:
           'Its disk is full or fails, its version is too old, or it needs a copy of the leader’s database.',
