@@ -88,7 +88,8 @@ export function createCoordinator(edges: CoordinatorEdges) {
     confirmLead: leadership && store.sharedLog.confirmLead,
     answer: (outcome) => orEnd(handlers.outcome)(outcome),
   });
-  const takeEpoch = () => store.takeEpoch(highestEpoch(reports) + 1);
+  const takeEpoch = () =>
+    store.takeEpoch(highestEpoch(reports) + 1, leadership && term.entry(leadership.group()));
   let epoch = isLeading() ? orNull(takeEpoch) : null;
   const live = createLiveState({
     ...intents,

@@ -1,9 +1,12 @@
 // The time since a coordinator is in charge. A takeover counts as a restart on another machine: stored times are from another clock, and the
 // agents that were connected to a failed coordinator need a moment to reach the next one.
+
+import { formatDuration } from '../../shared/lib/duration.ts';
 import { minuteMs } from '../../shared/lib/time.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { CoordinatorGroup } from '../core/cluster/coordinator-group.ts';
 import { reconnectMs } from '../core/cluster/own-condition.ts';
+import type { JournalEntry } from '../store/store.ts';
 import { watchClock } from './watch-clock.ts';
 
 /** A coordinator that fails again and again must not hold back all alerts. */
@@ -29,6 +32,18 @@ export function createTerm(clock: Clock) {
     isSettled: (): boolean => !isRecent(reconnectMs),
     begin(): void {
       [lostAt, steadySince] = [clock.now(), watchClock(clock)];
+    },
+    /** The journal's entry about the takeover. */
+    entry({ self }: CoordinatorGroup): JournalEntry {
+      const at = clock.now();
+      const gap =
+        at - beganAt < reconnectMs ? '' : `, after ${formatDuration(at - beganAt)} without a known leader`;
+      return {
+        at,
+        plan: null,
+        event: 'coordinators-set',
+        message: `the coordinator ${self} took over${gap}`,
+      };
     },
     noteGroup({ self, leader, members }: CoordinatorGroup): void {
       if (isFollowing) beganAt = clock.now();

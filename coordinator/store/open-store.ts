@@ -160,9 +160,9 @@ export function openStore({ directory, log }: StoreOptions) {
     /** The epoch of the newest leader. */
     lastEpoch: (): number => Number(intents.knownSecret('epoch')),
     /** Takes an epoch that is higher than any before, and at least `atLeast`. */
-    takeEpoch(atLeast: number): number {
+    takeEpoch(atLeast: number, entry?: JournalEntry): number {
       const epoch = intents.nextEpoch(atLeast);
-      commit({ kind: 'set', name: 'epoch', value: String(epoch) });
+      commit({ kind: 'set', name: 'epoch', value: String(epoch), ...(entry && { entry }) });
       return epoch;
     },
     /** Stores the outcome of an order until its plan ends, together with its journal entry. */

@@ -36,9 +36,9 @@ export function gateStore(
   }
   return {
     ...store,
-    takeEpoch: (atLeast) =>
+    takeEpoch: (atLeast, entry) =>
       write('a new epoch', () => {
-        const epoch = store.takeEpoch(atLeast);
+        const epoch = store.takeEpoch(atLeast, entry);
         watcher?.epochTaken(epoch);
         return epoch;
       }),

@@ -126,7 +126,7 @@ test('a group that is stopped and started sends no alert about its majority', as
   expect(chat.news).toEqual([]);
 });
 
-test('a finding that begins while no coordinator leads gets into the journal', async () => {
+test('the journal shows a time without a leader, and the findings that began in it', async () => {
   const { a, b, c, silent, pass } = await start();
   for (const host of [a, b]) host.kill();
   c.faults.isCutOff = true;
@@ -134,7 +134,14 @@ test('a finding that begins while no coordinator leads gets into the journal', a
   await pass(4 * minuteMs);
   c.faults.isCutOff = false;
   await pass(minuteMs);
-  expect(JSON.stringify(c.store.journal({ limit: 100 }))).toContain('"server":"gluster1"');
+  const { items } = c.store.journal({ limit: 100, from: null });
+  expect(items.map(({ server }) => server)).toContain('gluster1');
+  expect(items.map(({ message }) => message)).toEqual(
+    expect.arrayContaining([
+      'the coordinator a took over',
+      expect.stringMatching(/c took over, after [34]m/),
+    ]),
+  );
 });
 
 test('a coordinator that has missed too much asks for a copy, and never leads without it', async () => {
