@@ -114,9 +114,7 @@ export function createClient(address: string, settings: Credentials = {}, limitM
     });
     if (!isKnown) throw foreign(base, answered);
     if (answered.follower !== undefined)
-      settings.warnOfNoLeader?.(
-        `no leader answers; this is what ${answered.follower} knows, which may be out of date`,
-      );
+      settings.warnOfNoLeader?.(`no leader answers; the data of ${answered.follower} may be out of date`);
     return value as T;
   }
 

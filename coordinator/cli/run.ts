@@ -17,6 +17,8 @@ export interface Run {
   /** Has the options that the user typed. */
   readonly command: Command;
   readonly client: Client;
+  /** Gives no warning while the group has no leader. */
+  clientForRestarts(): Client;
   /** With `-o wide`, it has no limit on the width, as if the output was not a terminal. */
   readonly terminal: Terminal;
   /** Writes `value` in the wanted format, as a text from `render` by default. `isWide` says whether `-o wide` requests all details. */
@@ -115,10 +117,13 @@ export async function openRun(
     isStrict,
     optionOf: (field) => optionOf(command, field),
   };
-  const client = typeof url === 'string' ? createClient(url, settings) : createGroupClient(url, settings);
+  const connect = (chosen: Credentials): Client =>
+    typeof url === 'string' ? createClient(url, chosen) : createGroupClient(url, chosen);
+  const client = connect(settings);
   const run: Run = {
     command,
     client,
+    clientForRestarts: () => connect({ ...settings, warnOfNoLeader() {} }),
     terminal: sheet,
     show(value, render) {
       refuseListOptions(options);

@@ -121,7 +121,7 @@ export function refuseGroupMember(directory: string): void {
   if (!existsSync(memberFilePath(directory))) return;
   throw new MortarError(
     'conflict',
-    `this host is in a group of coordinators. To end the group and continue here, stop the others and add --alone. If they work, instead ${howToStartEmpty(directory)}; then remove this host and add it again (mortar coordinator)`,
+    `this host is in a group of coordinators.\nTo end the group and continue here, stop the others and add --alone.\nIf they work, instead ${howToStartEmpty(directory)}.\nThen remove this host and add it again (mortar coordinator)`,
   );
 }
 

@@ -9,12 +9,16 @@ import { Count } from '../views/page.ts';
 
 export function addBackupRoutes(api: Api, coordination: Coordination): void {
   const routes = routesOf(api, 'cluster');
+  function view(backup: Backup): BackupView {
+    const { group } = coordination.snapshot().state.own;
+    return { ...viewBackup(backup), ...(group && { coordinator: group.self }) };
+  }
 
   routes.get('/v1/backups', {
     operationId: 'listBackups',
     summary: 'List the backups on the coordinator host, newest first; at most 30',
     response: { 200: Type.Object({ items: Type.Array(BackupView) }) },
-    handler: () => ({ items: coordination.backups().map(viewBackup) }),
+    handler: () => ({ items: coordination.backups().map(view) }),
   });
 
   routes.post('/v1/backups', {
@@ -25,7 +29,7 @@ export function addBackupRoutes(api: Api, coordination: Coordination): void {
     async handler(request, reply) {
       const backup = await coordination.backUp(askerOf(request));
       void reply.code(201);
-      return viewBackup(backup);
+      return view(backup);
     },
   });
 }
@@ -36,6 +40,7 @@ export const BackupView = Type.Object({
   sizeBytes: Count,
   /** Start time. Later changes may be missing from the backup. */
   at: Count,
+  coordinator: Type.Optional(Type.String({ description: 'In a group: the member that has the file.' })),
 });
 export type BackupView = Static<typeof BackupView>;
 

@@ -9,6 +9,7 @@ export function addBackupCommand(program: MortarCommand): void {
   });
 }
 
-function describeBackup({ file, sizeBytes }: BackupView): string {
-  return `${file} (${size(sizeBytes)})\nIt contains the signing key: copy it to a safe place. To restore it: mortar restore FILE\n`;
+function describeBackup({ file, sizeBytes, coordinator }: BackupView): string {
+  const [where, flag] = coordinator === undefined ? ['', ''] : [` on ${coordinator}`, ' --alone'];
+  return `${file} (${size(sizeBytes)})${where}\nIt contains the signing key: copy it to a safe place. To restore it: mortar restore FILE${flag}\n`;
 }

@@ -40,7 +40,7 @@ export function addCoordinatorCommands(program: MortarCommand): void {
         .within(joinLimitMs)
         .send<CoordinatorView>('POST', '/v1/coordinators/join', body);
       const listed = await awaitList(
-        run.client,
+        run.clientForRestarts(),
         (items) => items.some((each) => each.id === id && each.status === 'member'),
         `${name} is still joining, and the cluster works without it. Check the firewall, and here and on the leader: ${logs}`,
       );
@@ -53,7 +53,7 @@ export function addCoordinatorCommands(program: MortarCommand): void {
       const path = `/v1/coordinators/${encodeURIComponent(typed)}`;
       const { id, name } = await run.client.send<CoordinatorView>('DELETE', path, {});
       await awaitList(
-        run.client,
+        run.clientForRestarts(),
         // The last one still has to restart as a single coordinator.
         (items) => items.length !== 1 && items.every((each) => each.id !== id),
         `the removal of ${name} has begun, but its end is not confirmed. On another coordinator host, see mortar coordinator list, and: ${logs}`,

@@ -164,7 +164,7 @@ test('without a leader, reads say so and changes are refused; the audit log gets
   ]);
   expect([(await ask(b, 'GET /readyz')).status, (await ask(b, 'GET /livez')).status]).toEqual([503, 200]);
   expect((await runMortar(['status'], { url: b.socket })).stderr).toMatch(
-    /^.*no leader answers; this is what b knows.*\n$/,
+    /^.*no leader answers; the data of b .*\n$/,
   );
   const ended = expect(text(await open(b, 'GET /v1/events', { token }))).rejects.toThrow();
   b.faults.isCutOff = false;
@@ -259,7 +259,7 @@ test('a context with several addresses works as long as one coordinator does', a
   await pass(takeoverMs);
   expect(await run('freeze')).toMatchObject({ code: 0, stderr: '' });
   await b.closeApi();
-  expect(await run('volumes')).toMatchObject({ code: 0, stderr: expect.stringContaining('what c knows') });
+  expect(await run('volumes')).toMatchObject({ code: 0, stderr: expect.stringContaining('the data of c') });
   await c.closeApi();
   expect((await run('volumes')).stderr.match(/(?<=coordinator at )[^;]+/g)).toEqual([a.url, b.url, c.url]);
 });
