@@ -92,6 +92,8 @@ export function createCoordination(edges: {
       const missing: string[] = [];
       if (!edges.isConnected()) missing.push('the bus is not connected');
       if (activation.latest() === null) missing.push('nothing has been decided yet');
+      if (live.view().servers.size === 0 && store.group.hasLeft())
+        missing.push('this coordinator was removed from its group, and no server has joined it since');
       return missing;
     },
     /** Offline servers receive the new key with their next order. */

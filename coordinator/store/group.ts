@@ -116,6 +116,9 @@ export function groupIn(read: Read, write: Write) {
     tokens: (): readonly GroupToken[] => tokens() ?? [],
     saveTokens: (all: readonly GroupToken[], entry?: JournalEntry): void =>
       write('group-tokens', JSON.stringify(all), entry),
+    /** Whether this state began when its host was removed from a group. */
+    hasLeft: (): boolean => read('group-left') !== null,
+    noteLeaving: (entry: JournalEntry): void => write('group-left', String(entry.at), entry),
     ended: (): readonly string[] => ended() ?? [],
     /** `id` is the identity of a group, or the fingerprint of a coordinator. Hosts that were offline at its end ask for it. */
     hasEnded: (id: string): boolean => ended()?.includes(id) ?? false,

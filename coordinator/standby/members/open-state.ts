@@ -39,7 +39,7 @@ export async function openState(
   if (member !== null && (await isRemoved(member, store))) {
     log.warn({}, 'this coordinator was removed from its group, and starts without a cluster');
     store.close();
-    await prepareState(directory, 'all');
+    await prepareRemoval(directory, log);
     return openState(config, log, stack);
   }
   if (member === null || member.coordinators().length === 1) {
@@ -50,6 +50,19 @@ export async function openState(
   if (store.sharedLog.position() === null) store.sharedLog.begin(member.identity);
   await runEtcd(config, member);
   return { store, member };
+}
+
+/** Prepares an empty state that knows of the removal, because contexts and load balancers may still list this host. */
+export function prepareRemoval(directory: string, log: Log): Promise<void> {
+  return prepareState(directory, 'all', async (incoming) => {
+    const store = openStore({ directory: incoming, log });
+    const message = 'this coordinator was removed from its group';
+    try {
+      store.group.noteLeaving({ at: Date.now(), plan: null, event: 'coordinators-set', message });
+    } finally {
+      store.close();
+    }
+  });
 }
 
 async function findMember(directory: string, { group }: Store): Promise<OwnMember | null> {

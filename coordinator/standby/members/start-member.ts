@@ -14,6 +14,7 @@ import { downloadDatabases } from './database-copies.ts';
 import { etcdMembers } from './etcd-members.ts';
 import type { GroupHost } from './group-host.ts';
 import { isRemoved } from './group-questions.ts';
+import { prepareRemoval } from './open-state.ts';
 import { settleMembers } from './settle-members.ts';
 
 export interface MemberEdges {
@@ -89,7 +90,7 @@ export async function startMember(
     if (leadership.group().members.every(({ isOnline }) => isOnline) || !(await isRemoved(member, store)))
       return;
     await inTurn(async () => {
-      await prepareState(config.state_directory, 'all');
+      await prepareRemoval(config.state_directory, log);
       restart('it was removed from its group');
     });
   }

@@ -1,6 +1,7 @@
 // A group of real coordinators on the loopback, each with its etcd and nats-server. It does the work of systemd: it restarts a coordinator that
 // exits, and runs the scripts of mortar-etcd and mortar-nats while they exist. The logs of a host are in its directory.
 import { type ChildProcess, spawn } from 'node:child_process';
+import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { closeSync, existsSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -26,13 +27,15 @@ export interface GroupOptions extends Pick<CoordinatorOptions, 'directory' | 'pr
 export type GroupHost = Awaited<ReturnType<typeof createHost>>;
 
 const superviseEveryMs = 250;
+let nextPort = randomInt(25_000, 32_000);
 
 /** Returns a host that is off. It starts as a single coordinator. */
 export async function createHost(name: string, { address = '127.0.0.1', ...options }: GroupOptions) {
   const directory = join(options.directory, name);
   const stateDirectory = join(directory, 'state');
   const ports = { nats: 0, join: 0, http: 0, peer: 0, route: 0, etcd: 0, etcdClient: 0 };
-  for (const key of Object.keys(ports) as (keyof typeof ports)[]) ports[key] = await freePort();
+  // Below the ports of outgoing connections, which could take one while its program is down.
+  for (const key of Object.keys(ports) as (keyof typeof ports)[]) ports[key] = await freePort(nextPort++);
   const coordinator = createCoordinatorProcess({
     ...{ directory, program: options.program, joinPort: ports.join, httpPort: ports.http },
     nats: { host: address, port: ports.nats },

@@ -135,7 +135,9 @@ test('an interrupted addition leaves a working cluster and can be repeated, but 
 
   await expect(add(c, token)).rejects.toThrow('is used');
   expect(await add(b, token)).toContain('Add a third one');
-  expect(await add(c, await tokenOf(b))).toContain('3 members');
+  const joined = await runMortar(['coordinator', 'join', await tokenOf(b)], { url: c.url });
+  expect(joined).toMatchObject({ stdout: expect.stringContaining('3 members'), stderr: '' });
+  expect(await c.until('a backup', () => mortar(c, 'backup'))).toMatch(/ on [abc]\n.*FILE --alone/);
   expect(asideOf(b)).toHaveLength(1);
   expect(fileOf(c, 'tls/certificate.pem')).toBe(fileOf(a, 'tls/certificate.pem'));
   await expect(mortar(a, 'move', '127.0.0.2')).rejects.toThrow('is not moved');
@@ -214,4 +216,7 @@ test('a dead host and then the leader are removed, which leaves a single coordin
   expect(await namesAt(last, '/v1/tokens')).toEqual(['third']);
   for (const removed of [b, leader]) expect(await namesAt(removed, '/v1/tokens')).toEqual([]);
   await change(last, 'fourth');
+  await last.until('readiness', () => last.has('/readyz'));
+  for (const removed of [b, leader])
+    expect((await removed.send('GET', '/readyz')).body.reasons.join()).toContain('was removed');
 });
