@@ -1,9 +1,9 @@
 // Deletes the directory of a brick whose volume was deleted. The volume's ID on it is the permission. That is removed only after all files,
 // so an interrupted purge continues, and a directory with other data never matches.
-import { join, relative } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { isWithin, type MountTable } from '../../../shared/lib/mount-table.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
-import { readFirstNames, unlessMissing } from '../../../shared/runtime/files.ts';
+import { readFirstNames, syncPath, unlessMissing } from '../../../shared/runtime/files.ts';
 import { readStore } from '../read-store.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { runInUnit } from '../run-in-unit.ts';
@@ -55,7 +55,9 @@ export const purgeBrick: Verb<'purge-brick'> = {
       if (!ok)
         return { kind: 'busy', message: `${path} is not empty yet; another purge continues with the rest` };
     }
-    if (!keepsDirectory(step, mounts, edges)) await edges.filesystem.rmdir(path);
+    const isKept = keepsDirectory(step, mounts, edges);
+    if (!isKept) await edges.filesystem.rmdir(path);
+    await syncPath(edges.filesystem, isKept ? path : dirname(path));
     return { kind: 'applied', message: `purged ${path}` };
   },
 };
