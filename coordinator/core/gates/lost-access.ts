@@ -18,7 +18,7 @@ import { membersAmong } from '../cluster/members.ts';
 import { listBricks, listed, listNames } from '../cluster/wording.ts';
 import { missesBrick } from '../pool/mesh/probed-network.ts';
 import { relevantEvidence } from '../pool/mesh/relevant-evidence.ts';
-import { blockedToBrick } from '../pool/mesh/unreachable-pairs.ts';
+import { blockedToBrick, suspectingBrick } from '../pool/mesh/unreachable-pairs.ts';
 import { doubtsOf, offlineMembers, type PoolMember, poolWith } from '../pool/pool.ts';
 import { type LostQuorum, lostQuorum, needsServerQuorum } from '../pool/server-quorum.ts';
 import { whyTlsFails } from '../pool/tls.ts';
@@ -147,6 +147,7 @@ function hostsWithout(cluster: Cluster, volume: ClusterVolume, member: ClusterBr
     : [];
   return [
     ...blockedToBrick(cluster, member).map(({ from }) => from),
+    ...suspectingBrick(cluster, member),
     ...peers.map(({ name }) => name),
     ...clientsWithout(cluster, volume, member),
   ];

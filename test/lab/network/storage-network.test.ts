@@ -74,10 +74,10 @@ describeLab('a pool by bare addresses, whose firewall admits only the storage ne
         `must not go offline now:\n.*(gluster1 cannot reach ${server(3).host}:|1 of 3 bricks would be up)`,
       ),
     );
-    expect(await mortar.get('/v1/volumes/vm')).toMatchObject({
-      bricksUp: { up: 2 },
-      condition: { kind: 'degraded' },
-    });
+    // The brick counts as down only when both partners have confirmed the failure.
+    await expect
+      .poll(() => mortar.get('/v1/volumes/vm'), { timeout: 30_000 })
+      .toMatchObject({ bricksUp: { up: 2 }, condition: { kind: 'degraded' } });
     await server(3).healNetwork();
     await untilHealthy();
   });

@@ -8,7 +8,7 @@ import type { HostName, ServerName } from '../../../../shared/model/names.ts';
 import type { Cluster, ClusterBrick, ClusterServer } from '../../cluster/cluster.ts';
 import { probedHost, type SeenView } from '../../cluster/seen-view.ts';
 import { listed, listNames } from '../../cluster/wording.ts';
-import { isCurrent } from './evidence.ts';
+import { gatherEvidence, isCurrent } from './evidence.ts';
 import { closedPorts } from './find-closed-bricks.ts';
 import { unwatchedPeers } from './probed-network.ts';
 import { relevantEvidence } from './relevant-evidence.ts';
@@ -46,6 +46,17 @@ export function blockedToBrick(cluster: Cluster, { server, seen }: ClusterBrick)
   return allUnreachable(cluster).filter(
     ({ to, port }) => to === server?.name && (port === glusterdPort || port === seen?.port),
   );
+}
+
+/**
+ * The servers that suspect the server of a brick, once a connection from or to it is known to be blocked. After a split, each agent
+ * confirms its suspicion at another time. A suspicion alone is often only a late probe.
+ */
+export function suspectingBrick(cluster: Cluster, { server }: ClusterBrick): ServerName[] {
+  if (server === null || !allUnreachable(cluster).some(({ from, to }) => [from, to].includes(server.name)))
+    return [];
+  const witnesses = gatherEvidence(cluster).about.get(server.name) ?? [];
+  return witnesses.filter(({ reading }) => reading.reach === 'suspect').map(({ observer }) => observer);
 }
 
 /** Cached, because it reads all bricks of the cluster, and the gates of each volume ask for it. */

@@ -88,6 +88,18 @@ describe('blocked connections', () => {
     ]);
   });
 
+  test.each([
+    ['gluster3 gluster1', lost('gluster3, gluster1 and gluster4', 'gluster1:/bricks/b1/films and gluster3')],
+    ['gluster2 gluster3', lost('gluster1 and gluster4', 'gluster3')],
+    ['none', []],
+  ])('suspicions count after the first confirmed failure: %s', (confirmed, obstacles) => {
+    const reading: ChangeReading = (from, to) => {
+      if (`${from} ${to}` === confirmed) return unreachable();
+      return (from === 'gluster3') === (to === 'gluster3') ? {} : { reach: 'suspect', result: 'timeout' };
+    };
+    expect(obstaclesWith(reading)).toEqual(obstacles);
+  });
+
   test('enough bricks can still be reached', () => {
     expect(obstaclesWith(cutOff('gluster3'), replicaOn(1, 2, 3, 4))).toEqual([]);
   });
