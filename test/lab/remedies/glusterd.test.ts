@@ -36,10 +36,11 @@ for (const distribution of triedDistributions()) {
         )
         .toBe('3\n');
       await patient().sh(unmount('/mnt/new'));
-      await mortar.until('no finding about peers, bricks or daemons', async () => {
+      const remaining = async () => {
         const { findings } = await readHealth(mortar);
-        return !findings.keys().some((name) => /^(peer|volume|brick|glusterd|df|\w+-daemon)-/.test(name));
-      });
+        return [...findings].filter(([name]) => /^(peer|volume|brick|glusterd|df|\w+-daemon)-/.test(name));
+      };
+      await expect.poll(remaining, { timeout: 120_000, interval: 1_000 }).toEqual([]);
     }
 
     beforeAll(async () => {

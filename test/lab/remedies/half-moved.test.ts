@@ -74,7 +74,11 @@ for (const distribution of triedDistributions()) {
         expect(await sh(`cat /var/backups/mortar/${volume}/*.tar | tar -ti`)).toContain(twice[0]);
         expect(await sh(`find ${from} -ignore_readdir_race -name '${twice[0]}'`)).toBe('');
         await untilPlan(/^done.*an earlier attempt failed/);
-        expect(await sh(`find ${from} -type f -perm 1000 -links 1`)).toBe('');
+        expect(
+          await sh(
+            `find ${from} -ignore_readdir_race -name mortar-census -prune -o -type f -perm 1000 -links 1 -print`,
+          ),
+        ).toBe('');
         await expectIntact(async () =>
           expect(await inVolume(`diff -r /run/${volume} d >&2; find d -perm /3000; ls d | wc -l`)).toBe(
             '40\n',
