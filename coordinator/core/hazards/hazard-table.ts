@@ -24,6 +24,7 @@ import { modeForced } from './mode-forced.ts';
 import { movesLimited } from './moves-limited.ts';
 import { newFilesUnreadable } from './new-files-unreadable.ts';
 import { originalDiskNeeded } from './original-disk-needed.ts';
+import { ownersReverted } from './owners-reverted.ts';
 import { quotasUnsafe } from './quotas-unsafe.ts';
 import { rebalanceDeletesFiles } from './rebalance-deletes-files.ts';
 import { restoreRevertsBricks } from './restore-reverts-bricks.ts';
@@ -66,6 +67,7 @@ export const hazardTable: readonly Hazard[] = [
   directoriesUnlisted,
   newFilesUnreadable,
   lookupsHang,
+  ownersReverted,
   snapshotsFillPool,
   restoreRevertsBricks,
   originalDiskNeeded,
