@@ -83,10 +83,10 @@ export function skimYaml(text: string): Places {
     scanner.items(']', () => {
       const { offset } = scanner;
       const branch = outline.addEntry(list, offset);
-      scanner.match(questionMark);
+      const isExplicit = scanner.match(questionMark) !== '';
       const value = readValue(branch, inBrackets);
       scanner.skipBlank();
-      if (scanner.take(':')) {
+      if (scanner.take(':') || isExplicit) {
         const pair: Table = { branch, own: [], merged: [] };
         readField(pair, value, offset, inBrackets);
         values.push(finish(pair));

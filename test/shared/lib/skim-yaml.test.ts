@@ -20,12 +20,22 @@ function expectFollowed(start: string): void {
   expect(missing, text).toEqual([]);
 }
 
+/** In some styles, the library writes invalid YAML or another structure: for an empty list, or for "-\na" and "?\na" in brackets. */
+function isReadBack(written: string, value: unknown): boolean {
+  try {
+    return JSON.stringify(pathsIn(parse(written, { logLevel: 'error' }))) === JSON.stringify(pathsIn(value));
+  } catch {
+    return false;
+  }
+}
+
 test.each([
   '%YAML 1.2\n--- # a: b\na:\n- b: 1\n  c:\n  - - d\n-\n- e\nf:',
   `a: |+ # b: c\n  ${deep}\n\n  # "\n  d: '\ne:\n  - >2-\n     ${deep}\n  - |\n  - f`,
   `a: it's ${deep}\n  ${deep}\n  - "b\n  # c: ${deep}\nd: http://e#f # g: h`,
   `"a: b" : "\\"\n  ${deep}\\\\"\n'c': '''\n  ${deep}\\'`,
   'a: [b: 1, {c, "d":2, e: , f:g: h}, # ]\n  i\n  j, ? k : l,\n]',
+  'a: [? b, ?\n\n  c\n]',
   'a: &a # b: c\n  !!map\n  &k b: !!seq &l\n  - 1\nc: *a\n*k : [*l, &e , !<tag:yaml.org,2002:str> d]',
   '? a\n: - b\n? c\n? |-\n  d\n: e: f',
 ])('%j is followed to its end', (text) => {
@@ -44,6 +54,7 @@ test('so is any value in any style', () => {
   fc.assert(
     fc.property(values, styles, (a, style) => {
       const written = stringify({ a, again: a }, { ...style, defaultKeyType: 'PLAIN', lineWidth: 30 });
+      fc.pre(isReadBack(written, { a, again: a }));
       expectFollowed(`first:\n${written.replace(/^/gm, '  ')}`);
     }),
   );
