@@ -79,6 +79,11 @@ for (const distribution of distributions) {
       // These disks fill in less than the ten minutes between two rounds of the self-heal daemon.
       await mortar.lab.server(1).sh('gluster volume set films cluster.heal-timeout 5');
       await untilReported(mortar, 'films', 3);
+      // Without a hold time, the last report of the previous test's full disk would expand the empty volume.
+      await mortar.until('films to be reported as empty', async () => {
+        const { space } = await mortar.get('/v1/volumes/films');
+        return space.usedBytes < space.sizeBytes / 4;
+      });
       await allowBricks('films', 9);
       const clients = await mountMixedClients(servers.slice(0, 2), 'films');
       // Clients learn only once a second that a brick is nearly full, so the rates fit the size of these disks.
