@@ -18,13 +18,15 @@ import { membersAmong } from '../cluster/members.ts';
 import { listBricks, listed, listNames } from '../cluster/wording.ts';
 import { missesBrick } from '../pool/mesh/probed-network.ts';
 import { relevantEvidence } from '../pool/mesh/relevant-evidence.ts';
-import { blockedToBrick, suspectingBrick } from '../pool/mesh/unreachable-pairs.ts';
+import { blockedToBrick, serversSuspecting } from '../pool/mesh/unreachable-pairs.ts';
 import { doubtsOf, offlineMembers, type PoolMember, poolWith } from '../pool/pool.ts';
 import { type LostQuorum, lostQuorum, needsServerQuorum } from '../pool/server-quorum.ts';
 import { whyTlsFails } from '../pool/tls.ts';
 import { uuidOf } from '../pool/unclaimed-peers.ts';
 import { toleratedLosses } from '../redundancy/brick-in-set.ts';
 import { neededBricks } from '../redundancy/needed-bricks.ts';
+
+const mostCauses = 5;
 
 /** A subvolume with bricks on the server; `up` are its bricks that are up elsewhere. */
 export interface SharedSet {
@@ -116,9 +118,14 @@ export function whyCutOff(cluster: Cluster, server: ClusterServer, shared: Share
       ),
   );
   if (dependent.length === 0) return whyUnavailable(withoutCutOff(shared));
-  const missed = up.filter((member) => dependent.some((host) => isBlocked(host, member)));
+  const byMissed = Map.groupBy(dependent.toSorted(), (host) =>
+    listBricks(up.filter((member) => isBlocked(host, member))),
+  );
+  const causes = [...byMissed]
+    .slice(0, mostCauses)
+    .map(([missed, alike]) => `${listed(alike)} cannot reach ${missed}`);
   return [
-    `clients would lose access to subvolume ${set.index + 1} of ${volume.volume.name}: ${listed(dependent)} cannot reach ${listBricks(missed)}`,
+    `clients would lose access to subvolume ${set.index + 1} of ${volume.volume.name}: ${causes.join('; ')}`,
   ];
 }
 
@@ -147,7 +154,7 @@ function hostsWithout(cluster: Cluster, volume: ClusterVolume, member: ClusterBr
     : [];
   return [
     ...blockedToBrick(cluster, member).map(({ from }) => from),
-    ...suspectingBrick(cluster, member),
+    ...(member.server === null ? [] : serversSuspecting(cluster, member.server.name)),
     ...peers.map(({ name }) => name),
     ...clientsWithout(cluster, volume, member),
   ];

@@ -43,21 +43,35 @@ export function describeUnreachable(pairs: readonly UnreachablePair[]): string[]
 
 /** The blocked connections to a brick, or to the glusterd that tells clients its port. */
 export function blockedToBrick(cluster: Cluster, { server, seen }: ClusterBrick): UnreachablePair[] {
-  return allUnreachable(cluster).filter(
-    ({ to, port }) => to === server?.name && (port === glusterdPort || port === seen?.port),
-  );
+  const pairs = (server && unreachableByTarget(cluster).get(server.name)) ?? [];
+  return pairs.filter(({ port }) => port === glusterdPort || port === seen?.port);
 }
 
 /**
- * The servers that suspect the server of a brick, once a connection from or to it is known to be blocked. After a split, each agent
- * confirms its suspicion at another time. A suspicion alone is often only a late probe.
+ * The servers that suspect `server`, once a connection from or to it is known to be blocked. After a split, each agent confirms its
+ * suspicion at another time. A suspicion alone is often only a late probe.
  */
-export function suspectingBrick(cluster: Cluster, { server }: ClusterBrick): ServerName[] {
-  if (server === null || !allUnreachable(cluster).some(({ from, to }) => [from, to].includes(server.name)))
-    return [];
-  const witnesses = gatherEvidence(cluster).about.get(server.name) ?? [];
+export function serversSuspecting(cluster: Cluster, server: ServerName): ServerName[] {
+  if (!blockedServers(cluster).has(server)) return [];
+  // `relevantEvidence` may lack the views that have only suspicions.
+  const witnesses = gatherEvidence(cluster).about.get(server) ?? [];
   return witnesses.filter(({ reading }) => reading.reach === 'suspect').map(({ observer }) => observer);
 }
+
+/** The targets of confirmed failures, and their observers if the target answers others. A dead server says nothing about its observers. */
+const blockedServers = memoize((cluster: Cluster): ReadonlySet<ServerName> => {
+  const names = [...(relevantEvidence(cluster)?.about ?? [])].flatMap(([target, witnesses]) => {
+    const { unreachable, answers } = Object.groupBy(witnesses, ({ reading }) => reading.reach);
+    if (unreachable === undefined) return [];
+    return answers === undefined ? [target] : [target, ...unreachable.map(({ observer }) => observer)];
+  });
+  return new Set(names);
+});
+
+const unreachableByTarget = memoize(
+  (cluster: Cluster): ReadonlyMap<ServerName, UnreachablePair[]> =>
+    Map.groupBy(allUnreachable(cluster), ({ to }) => to),
+);
 
 /** Cached, because it reads all bricks of the cluster, and the gates of each volume ask for it. */
 const allUnreachable = memoize((cluster: Cluster): readonly UnreachablePair[] => {

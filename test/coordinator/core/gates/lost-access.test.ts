@@ -89,7 +89,11 @@ describe('blocked connections', () => {
   });
 
   test.each([
-    ['gluster3 gluster1', lost('gluster3, gluster1 and gluster4', 'gluster1:/bricks/b1/films and gluster3')],
+    [
+      'gluster3 gluster1',
+      [`${lost('gluster1 and gluster4', 'gluster3')}; gluster3 cannot reach gluster1:/bricks/b1/films`],
+    ],
+    ['gluster4 gluster3', lost('gluster1 and gluster4', 'gluster3')],
     ['gluster2 gluster3', lost('gluster1 and gluster4', 'gluster3')],
     ['none', []],
   ])('suspicions count after the first confirmed failure: %s', (confirmed, obstacles) => {
@@ -98,6 +102,15 @@ describe('blocked connections', () => {
       return (from === 'gluster3') === (to === 'gluster3') ? {} : { reach: 'suspect', result: 'timeout' };
     };
     expect(obstaclesWith(reading)).toEqual(obstacles);
+  });
+
+  test('a late probe does not count because another server is dead', () => {
+    const reading: ChangeReading = (from, to) => {
+      if (from === 'gluster4') return null;
+      if (to === 'gluster4') return unreachable();
+      return from === 'gluster1' && to === 'gluster3' ? { reach: 'suspect', result: 'timeout' } : {};
+    };
+    expect(obstaclesWith(reading)).toEqual([]);
   });
 
   test('enough bricks can still be reached', () => {
