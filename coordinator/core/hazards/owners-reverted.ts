@@ -5,9 +5,10 @@ import type { Hazard } from './hazard.ts';
 
 export const ownersReverted: Hazard = {
   id: 'owners-reverted',
-  trigger: 'With several subvolumes, a directory is looked up while another client creates it.',
+  trigger:
+    'With several subvolumes, a directory is looked up while another client or an expansion creates it.',
   harm: 'A chown or chmod at that moment can be undone.',
   response: 'Does not detect this.',
-  advice: 'Create directories as their owner, with their final mode.',
+  advice: 'Create directories as their owner, with their final mode. Avoid changing them in an expansion.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },
 };
