@@ -6,6 +6,7 @@ import { allowListOutdated } from './allow-list-outdated.ts';
 import { appendsRepeated } from './appends-repeated.ts';
 import { bricksHalfAdded } from './bricks-half-added.ts';
 import { bricksNeedNames } from './bricks-need-names.ts';
+import { callsFailBriefly } from './calls-fail-briefly.ts';
 import { clientsStranded } from './clients-stranded.ts';
 import { deletedOpenFiles } from './deleted-open-files.ts';
 import { directoriesMissing } from './directories-missing.ts';
@@ -68,6 +69,7 @@ export const hazardTable: readonly Hazard[] = [
   newFilesUnreadable,
   lookupsHang,
   ownersReverted,
+  callsFailBriefly,
   snapshotsFillPool,
   restoreRevertsBricks,
   originalDiskNeeded,

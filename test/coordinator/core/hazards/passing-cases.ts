@@ -87,5 +87,6 @@ export const passingCases: Record<string, HazardCase> = {
   'directories on new bricks': { of: 'directories-unlisted', appears: {} },
   'racing creates on a full subvolume': { of: 'new-files-unreadable', appears: {} },
   'a lookup that races with a chown': { of: 'owners-reverted', appears: {} },
+  'a call during an add-brick': { of: 'calls-fail-briefly', appears: {} },
   'a lookup that races with a create': { of: 'lookups-hang', appears: {} },
 };
