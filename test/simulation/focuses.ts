@@ -82,6 +82,13 @@ export const focuses = {
   'full-database': { ...growth, faults: ['fail-coordinator-disk'], faultEveryMs: 20_000 },
   rearranging,
   standby,
+  'standby-moves': {
+    ...rearranging,
+    pool: { servers: [3, 4] },
+    coordinators: 3,
+    faults: standby.faults,
+    faultEveryMs: 10_000,
+  },
   ...drills,
 } as const satisfies Record<string, Focus>;
 
