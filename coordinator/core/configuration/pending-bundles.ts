@@ -46,9 +46,7 @@ export function pendingBundles(
     });
 }
 
-/**
- * Whether the newest report of `server` shows that it has applied `configuration`. Agents that do not report this have never applied one.
- */
+/** Whether the report shows that its server has applied the configuration. */
 export function hasTaken({ sections }: Report, { generation, hash }: ServerConfiguration): boolean {
   const taken = seen(sections.configuration);
   return taken !== null && taken.generation === generation && taken.hash === hash;
