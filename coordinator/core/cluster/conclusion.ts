@@ -37,3 +37,9 @@ export interface GrowthConclusion extends Crossings {
   /** When the decision may change without a new report; null if it cannot. */
   readonly wakeAt: number | null;
 }
+
+/** What prevents a change of the volume, unless it has a finding of its own, as a reached limit does. */
+export function whyHeldBack({ decision, limits, whyProposalWaits }: GrowthConclusion): string | undefined {
+  if (decision.kind !== 'blocked') return whyProposalWaits;
+  return limits.length === 0 ? decision.reasons[0] : undefined;
+}

@@ -1,10 +1,12 @@
 // Decides about the space of all volumes, and adopts the plans. A pool makes one change at a time and may have too few slots for all, so the
 // most urgent volume is decided first.
 
+import { isSameJson } from '../../../shared/lib/same-json.ts';
 import { volumeOf } from '../../../shared/model/plan/goal.ts';
 import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { GrowthConclusion } from '../cluster/conclusion.ts';
+import { type GrowthConclusion, whyHeldBack } from '../cluster/conclusion.ts';
+import { membersAmong } from '../cluster/members.ts';
 import { openPlansFor, plansFor, withRecords } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import {
@@ -65,7 +67,8 @@ export function decideVolumes(state: State, cluster: Cluster, mostTurns?: number
 
 function tasksOf(state: State, cluster: Cluster, volumes: Cluster['volumes']): VolumeTask[] {
   const running = runningPlans(state).map(({ plan }) => plan.id);
-  const common = [state.intent, state.declaration?.changedAt ?? null, running];
+  const online = membersAmong(cluster.servers).map(({ name }) => name);
+  const common = [state.intent, state.declaration?.changedAt ?? null, running, online.join()];
   return volumes.map((volume) => taskOf(askAbout(state, cluster, volume, cluster.now), common));
 }
 
@@ -114,8 +117,9 @@ function uncheckedProposal(
 }
 
 /** The conclusion about a volume between its turns. It changes no plan, and names none that has ended or was not saved. */
-function repeatLast({ key, question, alone }: VolumeTask): GrowthConclusion {
-  const last = question.state.volumeTurns?.get(key)?.result;
+function repeatLast(task: VolumeTask): GrowthConclusion {
+  const { question, alone } = task;
+  const last = lastConclusion(task);
   if (alone !== null)
     return last === undefined ? alone : { ...alone, whyProposalWaits: last.whyProposalWaits };
   const sentence = `${describeCrossing(question)}; it is planned after other volumes`;
@@ -125,6 +129,13 @@ function repeatLast({ key, question, alone }: VolumeTask): GrowthConclusion {
   if (last === undefined || !isValid) return queued;
   const { decision, limits, isRebalanceUseful, whyProposalWaits, wakeAt } = last;
   return { ...queued, decision, limits, isRebalanceUseful, whyProposalWaits, wakeAt };
+}
+
+/** Undefined before the first turn, and if it names an obstacle that may have ended since. */
+function lastConclusion({ key, inputs, question }: VolumeTask): GrowthConclusion | undefined {
+  const turn = question.state.volumeTurns?.get(key);
+  if (turn?.result === undefined) return undefined;
+  return whyHeldBack(turn.result) === undefined || isSameJson(turn.inputs, inputs) ? turn.result : undefined;
 }
 
 /**

@@ -7,7 +7,7 @@ import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
 import { isSharded } from '../../../shared/model/volume/volume.ts';
 import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
-import type { GrowthConclusion } from '../cluster/conclusion.ts';
+import { type GrowthConclusion, whyHeldBack } from '../cluster/conclusion.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
@@ -117,12 +117,6 @@ function findFull(
   const needsNothing = isSeen ? decision?.kind === 'nothing-to-do' : hasEnough;
   if (crossed === undefined || (needsNothing && !hasEmptierSubvolume(lastKnown))) return [];
   return found('volume-low-on-space', crossed.words, crossed.by);
-}
-
-/** What prevents a change of the volume, unless it has a finding of its own, as a reached limit does. */
-function whyHeldBack({ decision, limits, whyProposalWaits }: GrowthConclusion): string | undefined {
-  if (decision.kind !== 'blocked') return whyProposalWaits;
-  return limits.length === 0 ? decision.reasons[0] : undefined;
 }
 
 /** The advice for a volume whose current plan `id` gives it space, or null. */

@@ -22,11 +22,11 @@ import { bricksOn } from '../../../support/plans/replacement-cases.ts';
 const bricksDown = bricksOn('gluster1', { isUp: false });
 
 /** Returns a function that activates the core `afterMs` after the start. Each volume has a disk of its own, and one disk is free. */
-function createLoop(disks: Record<string, DiskSpec>, policies: StateSpec['policies'] = {}) {
+function createLoop(disks: Record<string, DiskSpec>, policies: StateSpec['policies'] = {}, peers = {}) {
   const forEach = <V>(make: (name: string) => V) =>
     Object.fromEntries(Object.keys(disks).map((name) => [name, make(name)]));
   const cluster = {
-    servers: { gluster1: { ...disks, spare: {} } },
+    servers: { gluster1: { ...disks, spare: {} }, ...peers },
     volumes: forEach((name) => ({ kind: 'distribute' as const, bricks: [`gluster1:${name}/${name}`] })),
   };
   const all = forEach((name) => ({ ...autoPolicy, ...policies[name] }));
@@ -104,6 +104,17 @@ test('many waiting volumes are decided again in turns of ten', () => {
   times(3, () => activate(0, bricksDown));
   const blocked = times(3, (at) => activate(at).decisions.filter(({ kind }) => kind === 'blocked').length);
   expect(blocked).toEqual([15, 5, 0]);
+});
+
+test.each<[string, StateSpec]>([
+  ['a server is back', { silentMs: { gluster2: 60_000 } }],
+  ['a freeze has ended', { rest: { intent: { ...defaultClusterIntent, isFrozen: true } } }],
+])('no volume shows its old obstacle after %s', (_, obstacle) => {
+  const activate = createLoop(many, inMode('plan'), { gluster2: {} });
+  const heldBack = (spec?: StateSpec) =>
+    activate(0, spec).findings.filter(({ sentence }) => sentence.includes('cannot be changed now')).length;
+  expect(times(3, () => heldBack(obstacle)).at(-1)).toBe(25);
+  expect(heldBack()).toBe(0);
 });
 
 test('an emergency is expanded at the first activation after its obstacle has ended', () => {
