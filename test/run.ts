@@ -18,7 +18,8 @@ async function prepare(): Promise<void> {
   if (noBrowser !== null) say(`tests of the dashboard cannot run: ${noBrowser}`);
   const noLab = missingForLab();
   // If the installation fails, only the tests that need the programs fail.
-  if (noLab === null) await installTools(say, buildTools).catch((error) => say(describeError(error)));
+  const tools = { ...buildTools, setfattr: 'attr' };
+  if (noLab === null) await installTools(say, tools).catch((error) => say(describeError(error)));
   else say(`tests on real servers cannot run: ${noLab}`);
 }
 
