@@ -4,7 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { wantsAllCases } from './test/lab/machinery/shortcuts.ts';
 import type { Project } from './test/slow-tests.ts';
+import { createResultsReporter } from './test/support/results/results-reporter.ts';
 import { typeboxBundle } from './test/support/runner/bundle-typebox.ts';
 import { createJsonReporter } from './test/support/runner/json-reporter.ts';
 import { listTests } from './test/support/runner/list-tests.ts';
@@ -64,6 +66,7 @@ const computingLimits = {
 const computingWorkers = isQuick ? 2 : 3;
 
 const typeboxLoader = new URL('test/support/runner/load-typebox.ts', import.meta.url);
+const programHider = new URL('test/support/programs/hide-programs.ts', import.meta.url);
 const labBundles = 'test/lab/machinery/cluster/bundles.ts';
 
 /** The limits are longer than any wait in a lab, so that the wait says what did not come. */
@@ -76,6 +79,8 @@ const labSettings = {
 export default defineConfig({
   test: {
     env,
+    // Each project inherits this, and adds its own.
+    globalSetup: ['test/support/programs/provide-programs.ts'],
     // Node loads the sources itself, as for users. Vite's runner would transform them, and call a getter at each use of an import.
     experimental: { viteModuleRunner: false, nodeLoader: false },
     sequence: { sequencer: LongestFirst },
@@ -83,10 +88,12 @@ export default defineConfig({
       reportFile === undefined
         ? ['default']
         : [
-            'minimal',
             createProgressReporter((line) => process.stdout.write(`${line}\n`)),
             strayErrorReporter,
-            ...(isQuick ? [] : [createSecondsReporter(part)]),
+            ...(isQuick || wantsAllCases() ? [] : [createSecondsReporter(part)]),
+            ...(part === 'main'
+              ? []
+              : [createResultsReporter(import.meta.dirname, part === 'all' && wantsAllCases())]),
             createJsonReporter(reportFile),
           ],
     // Projects of one group need the same number of workers. Each sets its own, because the default depends on the cores.
@@ -97,13 +104,17 @@ export default defineConfig({
           // Half of the work of these files would be to load the same modules again for each of them.
           isolate: false,
           // With few random cases, the optimising compiler costs more than it saves. A larger young heap is collected less often.
-          execArgv: ['--min-semi-space-size=64', ...(part === 'main' ? ['--no-turbofan'] : [])],
+          execArgv: [
+            '--min-semi-space-size=64',
+            `--import=${programHider}`,
+            ...(part === 'main' ? ['--no-turbofan'] : []),
+          ],
           env: {
             TMPDIR: scratchDirectory(),
             NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --import=${typeboxLoader}`,
             MORTAR_TYPEBOX: typeboxBundle,
           },
-          globalSetup: 'test/support/runner/bundle-typebox.ts',
+          globalSetup: ['test/support/runner/bundle-typebox.ts', 'test/support/programs/link-programs.ts'],
           maxWorkers: computingWorkers,
           include: ['test/**/*.test.ts'],
           exclude: tests.filter(({ project }) => project !== 'unit').map(({ path }) => path),
@@ -147,6 +158,15 @@ export default defineConfig({
           fileParallelism: false,
           testTimeout: 600_000,
           hookTimeout: 1_800_000,
+          sequence: { groupOrder: 2 },
+        },
+      },
+      {
+        test: {
+          name: 'python',
+          include: filesOf('python'),
+          fileParallelism: false,
+          testTimeout: 600_000,
           sequence: { groupOrder: 2 },
         },
       },
@@ -219,6 +239,15 @@ export default defineConfig({
           ...labSettings,
           fileParallelism: false,
           sequence: { groupOrder: 4 },
+        },
+      },
+      {
+        test: {
+          name: 'lab-virtual',
+          include: filesOf('lab-virtual'),
+          ...labSettings,
+          fileParallelism: false,
+          sequence: { groupOrder: 6 },
         },
       },
     ],

@@ -1,41 +1,39 @@
-// npm test, test:gate, test:rest and test:all: run.ts main|gate|rest|all [--shard N | FILTER …]. With a filter, which goes to vitest as it
-// is, all tests of the files that it names run, whatever their tier. Exits with 2 if the arguments are invalid.
-
-import { buildTools } from '../packaging/packages/debhelper.ts';
-import { describeError } from '../shared/lib/errors.ts';
-import { missingForBrowser } from './browser/open-browser.ts';
-import { installTools, missingForLab } from './lab/machinery/host/requirements.ts';
+// npm test, test:gate, test:owed and test:all: run.ts main|gate|owed|all [--list | FILTER …]. `--list` names the files and runs nothing.
+import { join } from 'node:path';
+import { missingForLab } from './lab/machinery/host/requirements.ts';
+import { providePrograms } from './support/programs/provide-programs.ts';
+import { readHistory } from './support/results/owed-tests.ts';
 import { checkFigures } from './support/runner/check-figures.ts';
-import { type ChosenRun, chooseRun, readCommit } from './support/runner/choose-run.ts';
 import { listTests } from './support/runner/list-tests.ts';
-import { planRun } from './support/runner/plan-run.ts';
-import { runChecks } from './support/runner/run-checks.ts';
+import { describeFiles, describeOwed, planFiltered, planRun } from './support/runner/plan-run.ts';
+import { listenForStop, runChecks } from './support/runner/run-checks.ts';
+import { isSuite, owedTests, type Suite, selectTests } from './support/runner/select-tests.ts';
 
+const root = join(import.meta.dirname, '..');
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
-async function prepare(): Promise<void> {
-  const noBrowser = missingForBrowser();
-  if (noBrowser !== null) say(`tests of the dashboard cannot run: ${noBrowser}`);
-  const noLab = missingForLab();
-  // If the installation fails, only the tests that need the programs fail.
-  const tools = { ...buildTools, setfattr: 'attr' };
-  if (noLab === null) await installTools(say, tools).catch((error) => say(describeError(error)));
-  else say(`tests on real servers cannot run: ${noLab}`);
+async function runSuite(suite: Suite, isListed: boolean): Promise<number> {
+  const files = listTests();
+  const history = readHistory(root);
+  const chosen = selectTests(files, suite, history);
+  if (isListed || suite !== 'main') describeFiles(chosen, history).forEach(say);
+  if (isListed) return 0;
+  // A signal must not leave a package half installed.
+  const signal = listenForStop();
+  const { runnable, skipped } = await providePrograms(chosen);
+  const stages = planRun(runnable, suite, missingForLab() === null);
+  if (suite === 'main') return runChecks(stages, { skipped, signal });
+  const conclude = async (): Promise<string[]> => [
+    ...(suite === 'all' && !signal.aborted ? await checkFigures(signal) : []),
+    describeOwed(owedTests(files, readHistory(root))),
+  ];
+  return runChecks(stages, { skipped, signal, conclude, isLong: true });
 }
 
-function readArguments(): ChosenRun {
-  try {
-    return chooseRun(process.argv.slice(2), process.env.MORTAR_SHARD, readCommit());
-  } catch (error) {
-    process.stderr.write(`${describeError(error)}\n`);
-    process.exit(2);
-  }
-}
-
-const { stages, hasBenches, opening, closing } = planRun(
-  listTests(),
-  readArguments(),
-  missingForLab() === null,
-);
-for (const line of opening) say(line);
-process.exitCode = await runChecks(stages, { prepare, closing, ...(hasBenches && { warn: checkFigures }) });
+const [suite = '', ...words] = process.argv.slice(2);
+if (!isSuite(suite)) throw new Error(`invalid suite "${suite}": use main, gate, owed or all`);
+if (suite === 'all') process.env.MORTAR_LAB_ALL = '1';
+const isListed = words.join() === '--list';
+process.exitCode = await (words.length === 0 || isListed
+  ? runSuite(suite, isListed)
+  : runChecks(planFiltered(words)));

@@ -24,7 +24,7 @@ async function startCi(script: string, args: readonly string[] = []) {
   const env = { PATH: `${directory}:${process.env.PATH}` };
   return spawn('sh', [join(import.meta.dirname, '../.ci/run'), ...args], {
     env,
-    stdio: ['ignore', 'pipe', 'inherit'],
+    stdio: ['ignore', 'pipe', 'ignore'],
   });
 }
 
@@ -38,9 +38,10 @@ test.each([
   expect([output, exitCode]).toEqual(['test\nrun test:gate\n', code]);
 });
 
-test.each([[['--shard', '3']], [['--shard=3']]])('CI passes %j on', async (args) => {
-  const run = await startCi('echo "$* $MORTAR_SHARD"', args);
-  expect(await text(run.stdout)).toBe('test 3\nrun test:gate 3\n');
+test('CI refuses arguments, and runs nothing', async () => {
+  const run = await startCi('echo "$*"', ['--shard', '3']);
+  const [output, [exitCode]] = await Promise.all([text(run.stdout), once(run, 'exit')]);
+  expect([output, exitCode]).toEqual(['', 2]);
 });
 
 test('after SIGTERM, CI ends the running part, waits for it and starts no other', async () => {

@@ -1,167 +1,67 @@
 // Every slow test file, by its project in vitest.config.ts. A name is the path below test/ without ".test.ts". The seconds are those of
-// all cases, beside other tests on two cores. `npm run test:seconds` renews them from the last runs.
+// all cases, beside other tests on two cores. `npm run test:record` renews them from the last runs.
+import { slowLabTests } from './slow-lab-tests.ts';
 import { slowUnitTests } from './slow-unit-tests.ts';
 
 /**
- * `main` runs in `npm test`, `gate` in every `.ci/run`, `shard` in the `.ci/run` of some commits, and `manual` only by its own command.
- * With `main+`, `npm test` runs some of the cases.
+ * `main` runs in `npm test`, and `gate` in every `.ci/run`. `turn` runs there if it is owed or has waited longest. `long` can be owed too,
+ * but never fits into the gate. `manual` has its own command. With `main+`, `npm test` runs some of the cases.
  */
-export type Tier = 'main' | 'main+gate' | 'main+shard' | 'gate' | 'shard' | 'manual';
+export type Tier = 'main' | 'main+gate' | 'main+turn' | 'gate' | 'turn' | 'long' | 'manual';
 
-type Row = readonly [name: string, seconds: number, tier: Tier];
+/**
+ * `covers` has parts of paths, separated by spaces. After a change of a file whose path contains one, the test is owed. Name the sources
+ * whose faults this test is the likeliest to find, not all that it runs. Unless the tier is `main`, there must be some.
+ */
+export type Row = readonly [name: string, seconds: number, tier: Tier, covers?: string];
 
-/** Raise it if slow-tests.test.ts finds that the gate takes too long. */
-export const shardCount = 17;
-
+// biome-ignore format: one row per line
 export const slowTests = {
   unit: slowUnitTests,
   simulation: [
-    ['simulation/proof/configuration', 40, 'shard'],
-    ['simulation/proof/declared', 40, 'shard'],
-    ['simulation/proof/focuses', 200, 'shard'],
-    ['simulation/proof/killed-programs', 200, 'shard'],
-    ['simulation/proof/mesh', 40, 'shard'],
-    ['simulation/proof/mutations', 80, 'shard'],
-    ['simulation/proof/power-cuts', 60, 'shard'],
-    ['simulation/proof/seeds', 240, 'main+gate'],
-    ['simulation/proof/seeds-to-260', 260, 'shard'],
-    ['simulation/proof/seeds-to-400', 260, 'shard'],
+    ['simulation/proof/configuration', 40, 'turn', 'core/configuration/ privileged/configuration/'],
+    ['simulation/proof/declared', 40, 'turn', 'core/declared/ model/declared/'],
+    ['simulation/proof/focuses', 200, 'turn', 'core/execution/ core/goals/ core/gates/'],
+    ['simulation/proof/killed-programs', 200, 'turn', 'core/execution/ privileged/orders/ coordinator/store/'],
+    ['simulation/proof/mesh', 40, 'turn', 'mesh/'],
+    ['simulation/proof/mutations', 80, 'turn', 'test/simulation/'],
+    ['simulation/proof/power-cuts', 60, 'turn', 'privileged/verbs/ privileged/orders/'],
+    ['simulation/proof/seeds', 240, 'main+gate', 'coordinator/core/ coordinator/loop/ shared/model/ shared/protocol/'],
+    ['simulation/proof/seeds-to-260', 260, 'turn', 'core/decisions/ core/plans/'],
+    ['simulation/proof/seeds-to-400', 260, 'turn', 'core/decisions/ core/plans/'],
   ],
   browser: [
-    ['browser/act', 50, 'shard'],
-    ['browser/fleet', 60, 'shard'],
-    ['browser/manage', 120, 'shard'],
-    ['browser/heals', 15, 'shard'],
-    ['browser/repair', 20, 'shard'],
-    ['browser/risks', 20, 'shard'],
-    ['browser/screens', 180, 'main+shard'],
-    ['browser/settings', 40, 'shard'],
-    ['browser/snapshots', 20, 'shard'],
-    ['browser/take-pictures', 60, 'shard'],
-    ['browser/performance', 15, 'shard'],
-    ['browser/usage', 15, 'shard'],
-    ['browser/use', 50, 'shard'],
+    ['browser/act', 50, 'turn', 'components/plans/ components/findings/ components/forms/'],
+    ['browser/fleet', 60, 'turn', 'dashboard/client/ dashboard/frame/ bundle-dashboard'],
+    ['browser/manage', 120, 'turn', 'components/volumes/ components/servers/'],
+    ['browser/heals', 15, 'turn', 'heals.ts'],
+    ['browser/repair', 20, 'turn', 'components/findings/ routes/repair'],
+    ['browser/risks', 20, 'turn', 'components/plans/ routes/risks'],
+    ['browser/screens', 180, 'turn', 'coordinator/dashboard/ api/views/'],
+    ['browser/settings', 40, 'turn', 'components/cluster/ components/shares/ coordinator/notify/'],
+    ['browser/snapshots', 20, 'turn', 'snapshots.ts'],
+    ['browser/take-pictures', 60, 'turn', 'documentation/pictures/'],
+    ['browser/performance', 15, 'turn', 'components/load/ observe/load/'],
+    ['browser/usage', 15, 'turn', 'usage.ts'],
+    ['browser/use', 50, 'turn', 'dashboard/client/ dashboard/frame/'],
   ],
   // Downloads Prometheus (20 MB).
-  prometheus: [['packaging/prometheus', 50, 'shard']],
-  // Installs the development tools from the npm registry.
-  npm: [['packaging/npm/main', 150, 'shard']],
+  prometheus: [['packaging/prometheus', 50, 'turn', 'packaging/prometheus/ metrics meters']],
+  // These build packages. The first installs the development tools from the npm registry.
+  npm: [
+    ['packaging/npm/main', 150, 'turn', 'packaging/npm/ packaging/bundle packaging/bootstrap package.json package-lock.json'],
+    ['packaging/packages/printed-paths', 30, 'gate', 'packaging/packages/ packaging/debian'],
+  ],
+  python: [['python', 30, 'gate', '.py']],
   // Simulated fleets and groups of coordinators, on the real clock. At the low priority of unit tests, their leases would end.
   fleet: [
-    ['coordinator/link/nats-cluster', 45, 'shard'],
-    ['coordinator/standby/change-log', 25, 'shard'],
-    ['coordinator/standby/members/open-group', 150, 'shard'],
-    ['fleet/remedies', 150, 'shard'],
-    ['packaging/demo/main', 120, 'shard'],
+    ['coordinator/link/nats-cluster', 45, 'turn', 'coordinator/link/ nats-bus'],
+    ['coordinator/standby/change-log', 25, 'gate', 'coordinator/standby/'],
+    ['coordinator/standby/members/open-group', 150, 'turn', 'coordinator/standby/ api/group/'],
+    ['fleet/remedies', 150, 'turn', 'space-findings core/growth/'],
+    ['packaging/demo/main', 120, 'turn', 'packaging/demo/ test/fleet/'],
   ],
-  // The way of a new user on real servers.
-  'main-path': [['lab/installation/installed-cluster', 240, 'main']],
-  // The first run also installs OpenStack, which takes half an hour.
-  openstack: [['lab/disks/openstack', 600, 'manual']],
-  lab: [
-    ['lab/clients/aws-clients', 80, 'shard'],
-    ['lab/clients/client-mounts', 260, 'shard'],
-    ['lab/clients/gateway-firewall', 150, 'shard'],
-    ['lab/clients/nfs', 380, 'shard'],
-    ['lab/clients/s3', 380, 'shard'],
-    ['lab/clients/shares', 113, 'shard'],
-    ['lab/clients/stranded-clients', 55, 'shard'],
-    ['lab/clients/web-servers', 101, 'shard'],
-    ['lab/disks/declared-disks', 90, 'shard'],
-    ['lab/disks/disk-provider', 209, 'shard'],
-    ['lab/disks/grow-filesystem', 90, 'shard'],
-    ['lab/disks/late-disks', 150, 'shard'],
-    ['lab/expansion/blank-disk-growth', 56, 'shard'],
-    ['lab/expansion/brick-ports', 20, 'shard'],
-    ['lab/expansion/busy-clients', 275, 'shard'],
-    ['lab/expansion/full-volume', 14, 'shard'],
-    ['lab/expansion/growth', 400, 'gate'],
-    ['lab/expansion/half-added', 69, 'shard'],
-    ['lab/expansion/hand-made-volumes', 73, 'shard'],
-    ['lab/expansion/harmless-expansion', 600, 'gate'],
-    ['lab/expansion/hidden-space', 70, 'shard'],
-    ['lab/expansion/many-directories', 200, 'shard'],
-    ['lab/expansion/permissions', 126, 'shard'],
-    ['lab/expansion/special-files', 203, 'shard'],
-    ['lab/expansion/zones', 112, 'shard'],
-    ['lab/health/hanging-volumes', 89, 'shard'],
-    ['lab/health/quotas', 33, 'shard'],
-    ['lab/health/tampering', 120, 'shard'],
-    ['lab/health/usage', 150, 'shard'],
-    ['lab/installation/adoption', 43, 'shard'],
-    ['lab/installation/another-machine', 140, 'shard'],
-    ['lab/installation/bare-servers', 75, 'shard'],
-    ['lab/installation/dispersed-upgrade', 90, 'shard'],
-    ['lab/installation/gluster-upgrade', 15, 'shard'],
-    ['lab/installation/joining', 90, 'shard'],
-    ['lab/installation/layouts', 900, 'shard'],
-    ['lab/installation/packages', 330, 'shard'],
-    ['lab/installation/root-disks', 300, 'shard'],
-    ['lab/installation/week', 600, 'shard'],
-    ['lab/moves/appends', 90, 'shard'],
-    ['lab/moves/hard-links', 48, 'shard'],
-    ['lab/moves/moved-files', 90, 'shard'],
-    ['lab/moves/old-copies', 90, 'shard'],
-    ['lab/moves/rebalance', 380, 'shard'],
-    ['lab/moves/shrink', 252, 'gate'],
-    ['lab/moves/unsafe-options', 66, 'shard'],
-    ['lab/moves/verified', 240, 'shard'],
-    ['lab/network/configuration', 220, 'shard'],
-    ['lab/network/firewall', 130, 'shard'],
-    ['lab/network/geo-replication', 420, 'shard'],
-    ['lab/network/ipv6', 340, 'shard'],
-    ['lab/network/gluster-tls', 134, 'shard'],
-    ['lab/network/mesh', 200, 'shard'],
-    ['lab/network/storage-network', 240, 'shard'],
-    ['lab/remedies/bad-copies', 400, 'shard'],
-    ['lab/remedies/half-moved', 199, 'shard'],
-    ['lab/remedies/move-states', 150, 'shard'],
-    ['lab/repairs/missing-copies', 90, 'shard'],
-    ['lab/repairs/replace-brick', 420, 'gate'],
-    ['lab/repairs/retire', 362, 'shard'],
-    ['lab/repairs/root-bricks', 300, 'shard'],
-    ['lab/resilience/chaos', 194, 'shard'],
-    ['lab/resilience/histories', 206, 'shard'],
-    ['lab/self-tests/compare-views', 1, 'shard'],
-    ['lab/self-tests/gluster-contract', 260, 'shard'],
-    ['lab/self-tests/judge-refusal', 1, 'shard'],
-    ['lab/self-tests/process-identity', 1, 'shard'],
-    ['lab/self-tests/requirements', 1, 'shard'],
-    ['lab/self-tests/write-history', 1, 'shard'],
-  ],
-  // These mostly wait for timers, so they run in addition to the other labs.
-  'lab-waiting': [
-    ['lab/clients/slow-mount', 220, 'shard'],
-    ['lab/remedies/pending-heals', 300, 'shard'],
-    ['lab/remedies/dead-disks', 700, 'shard'],
-    ['lab/remedies/glusterd', 240, 'shard'],
-    ['lab/remedies/third-bricks', 150, 'shard'],
-    ['lab/remedies/processes', 260, 'shard'],
-    ['lab/remedies/settings', 300, 'shard'],
-    ['lab/remedies/remedies', 560, 'shard'],
-    ['lab/remedies/split-brain', 360, 'shard'],
-    ['lab/repairs/busy-dispersed', 220, 'shard'],
-    ['lab/repairs/maintenance', 350, 'shard'],
-  ],
-  // These use the pool of shared-pool.ts.
-  'lab-shared': [
-    ['lab/health/agent', 120, 'shard'],
-    ['lab/health/space', 80, 'shard'],
-    ['lab/resilience/recovery', 100, 'shard'],
-  ],
-  // These run without other labs. They kill labs and look at the remains, print times, or wait for mounts that time out on busy disks.
-  'lab-alone': [
-    // A virtual machine starves other labs, and alone it is too slow for the gate.
-    ['lab/disks/own-kernel', 360, 'manual'],
-    ['lab/disks/snapshots', 330, 'manual'],
-    ['lab/disks/thin-pools', 600, 'manual'],
-    ['lab/disks/format-disk', 150, 'gate'],
-    ['lab/resilience/standby', 450, 'shard'],
-    ['lab/resilience/storm', 90, 'shard'],
-    ['lab/self-tests/lab', 100, 'shard'],
-    ['lab/self-tests/leftovers', 40, 'shard'],
-    ['lab/self-tests/unrecorded', 20, 'shard'],
-  ],
+  ...slowLabTests,
 } satisfies Record<string, readonly Row[]>;
 
 export type Project = keyof typeof slowTests;

@@ -14,7 +14,7 @@ const cached = join(import.meta.dirname, '../../.cache/debian/debhelper');
 const maxBuffer = 16 * 1024 * 1024;
 
 /** The programs that must be installed, with their Debian packages. */
-export const buildTools: Readonly<Record<string, string>> = {
+const buildTools: Readonly<Record<string, string>> = {
   'dpkg-buildpackage': 'dpkg-dev',
   make: 'make',
   man: 'man-db',

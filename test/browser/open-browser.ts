@@ -1,8 +1,7 @@
 // Debian's Chromium, without a window, and the visits that tests make with it.
 import { existsSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
-import { installPackages } from '../lab/machinery/host/install-packages.ts';
-import { hasTool } from '../lab/machinery/host/requirements.ts';
+import { installPrograms, whyNoInstallation } from '../support/programs/install-programs.ts';
 import type { ServedPage } from './serve-page.ts';
 
 /** The first needs less CPU time, and is installed if both are missing. */
@@ -10,16 +9,14 @@ const programs = ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'] as co
 
 /** Why there can be no browser here, in one sentence; null when there can. */
 export function missingForBrowser(): string | null {
-  const canInstall = process.getuid?.() === 0 && hasTool('apt-get');
-  if (programs.some(existsSync) || canInstall) return null;
+  if (programs.some(existsSync) || whyNoInstallation() === null) return null;
   return 'Chromium is missing; on Debian, run "apt-get install chromium" as root';
 }
 
 /** Starts Chromium, and installs it first where it is missing. */
 export async function openBrowser(): Promise<Browser> {
   const found = programs.find(existsSync);
-  // Fonts come with it only with recommended packages.
-  if (found === undefined) await installPackages(['chromium-headless-shell', 'fonts-dejavu-core']);
+  if (found === undefined) await installPrograms(['browser'], () => {});
   // Loaded late, because `missingForBrowser` does not need it.
   const { chromium } = await import('playwright-core');
   // Its own sandbox refuses to run as root, and it sees nothing here but Mortar's page.

@@ -6,7 +6,6 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { buildState, onServer } from '../support/clusters/cluster-builder.ts';
 import { failed } from '../support/reports/section-changes.ts';
-import { testPart } from '../support/runner/test-part.ts';
 import { findBarriers } from './find-barriers.ts';
 import { missingForBrowser, openBrowser, type Visit, type Visitor, visit } from './open-browser.ts';
 import { buildPage, type ServedPage, servePage } from './serve-page.ts';
@@ -48,15 +47,6 @@ const visitors: Record<string, Visitor> = {
   wide: { width: 1920 },
 };
 
-/** `npm test` shows these in the light scheme; `test:rest` shows the others. */
-const mainScreens = ['overview', 'findings', 'volumes', 'volume', 'servers', 'plan'];
-
-function screensFor(look: string) {
-  const isMain = (name: string) => look === 'light' && mainScreens.includes(name);
-  const part = testPart();
-  return Object.entries(screens).filter(([name]) => part === 'all' || isMain(name) === (part === 'main'));
-}
-
 describe.skipIf(missingForBrowser() !== null)('the page', () => {
   let served: ServedPage;
   let browser: Browser;
@@ -84,21 +74,22 @@ describe.skipIf(missingForBrowser() !== null)('the page', () => {
     expect(complaints).toEqual([]);
   });
 
-  describe.each(Object.entries(visitors).filter(([look]) => screensFor(look).length > 0))(
-    '%s',
-    (look, visitor) => {
-      let tab: Visit;
-      beforeAll(async () => {
-        tab = await visit(browser, served, '', visitor);
-      });
-      afterEach(async () => {
-        tab.complaints.length = 0;
-        await tab.page.mouse.move(0, 0);
-      });
-      afterAll(() => tab?.page.context().close());
+  describe.each(Object.entries(visitors))('%s', (look, visitor) => {
+    let tab: Visit;
+    beforeAll(async () => {
+      tab = await visit(browser, served, '', visitor);
+    });
+    afterEach(async () => {
+      tab.complaints.length = 0;
+      await tab.page.mouse.move(0, 0);
+    });
+    afterAll(() => tab?.page.context().close());
 
-      // axe-core needs about a minute for the reference of the API on a busy machine.
-      test.each(screensFor(look))('shows %s', { timeout: 180_000 }, async (name, { address, heading }) => {
+    // axe-core needs about a minute for the reference of the API on a busy machine.
+    test.each(Object.entries(screens))(
+      'shows %s',
+      { timeout: 180_000 },
+      async (name, { address, heading }) => {
         const { page, complaints } = tab;
         await page.goto(`${served.url}/${address}`);
         // Only the light look reloads each screen, because axe-core must then be loaded again.
@@ -114,9 +105,9 @@ describe.skipIf(missingForBrowser() !== null)('the page', () => {
         expect(await findBarriers(page)).toEqual([]);
         // The colours of a button do not depend on the width of the window.
         if (visitor.width === undefined) expect(await findUnreadable(page)).toEqual([]);
-      });
-    },
-  );
+      },
+    );
+  });
 });
 
 const buttons = 'main button:enabled, main a.button';

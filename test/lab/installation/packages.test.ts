@@ -6,9 +6,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { writeAptIndex } from '../../../packaging/packages/apt-index.ts';
 import { buildPrograms, buildRuntime } from '../../../packaging/packages/build-packages.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
-import { installPackages } from '../machinery/host/install-packages.ts';
 import { distributions } from '../machinery/host/lab-record.ts';
-import { hasTool } from '../machinery/host/requirements.ts';
 import { mustRun, runCommand } from '../machinery/host/run-command.ts';
 import { createLab, type Lab } from '../machinery/lab.ts';
 import type { Server } from '../machinery/servers/server.ts';
@@ -22,7 +20,6 @@ const units = ['mortar-coordinator', 'mortar-agent', 'mortar-privileged'];
 const mostExposed = { 'mortar-coordinator': 15, 'mortar-agent': 15, 'mortar-privileged': 41 };
 
 async function writeSignedIndex(packages: string) {
-  if (!hasTool('gpg') || !hasTool('gpg-agent')) await installPackages(['gpg', 'gpg-agent']);
   const home = mkdtempSync(join(packages, 'keys-'));
   vi.stubEnv('GNUPGHOME', home);
   await mustRun([
@@ -62,7 +59,6 @@ describeLab('the packages', () => {
   });
 
   test('lintian has nothing against them but what is asked for here', async () => {
-    if (!hasTool('lintian')) await installPackages(['lintian']);
     const files = ['old', '.'].flatMap((directory) => globSync(join(packages, directory, '*.deb')));
     expect(files).toHaveLength(programs.length + 1);
     // They are built without compression above, which takes a fifth of the time.

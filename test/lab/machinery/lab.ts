@@ -2,6 +2,7 @@
 // `stop` removes everything, and so does the end of the process. After a SIGKILL, the next start does.
 import { assert, present } from '../../../shared/lib/assert.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { installPrograms } from '../../support/programs/install-programs.ts';
 import { formPool, startGluster } from './cluster/gluster-pool.ts';
 import { hostAddress } from './host/addresses.ts';
 import { clearAtExit, forgetAtExit } from './host/clear-at-exit.ts';
@@ -21,7 +22,7 @@ import {
 import { clearLeftovers } from './host/leftovers.ts';
 import { allocateSubnet, bridgedSubnets, createBridges, machineAddresses } from './host/network.ts';
 import { identifyProcess } from './host/process-identity.ts';
-import { installTools, missingForLab } from './host/requirements.ts';
+import { missingForLab } from './host/requirements.ts';
 import { defaultLayout, type Layout } from './layout.ts';
 import { provideImage } from './servers/image.ts';
 import { labVariable } from './servers/running-servers.ts';
@@ -125,7 +126,7 @@ async function claim(options: LabOptions): Promise<LabRecord> {
   );
   const missing = missingForLab();
   if (missing !== null) throw new MortarError('unsupported', missing);
-  await installTools(say);
+  await installPrograms(['lab'], say);
   const image = await provideImage(distribution, say);
   if (virtualMachines > 0) await provideGuestImage(distribution, say);
   return withFileLock(labsLock(), () => {

@@ -2,7 +2,7 @@
 import { type Distribution, distributions } from './host/lab-record.ts';
 import { wantsAllCases } from './shortcuts.ts';
 
-/** Returns all of them with MORTAR_LAB_ALL=1 in the environment, otherwise only the first, to keep `npm run test:all` within half an hour. */
+/** Returns all of them with MORTAR_LAB_ALL=1, which `npm run test:all` sets; otherwise only the first. */
 export function triedDistributions(): readonly Distribution[] {
   return wantsAllCases() ? distributions : distributions.slice(0, 1);
 }

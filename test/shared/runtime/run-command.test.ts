@@ -1,8 +1,10 @@
 // With real programs: how they end, and that no process is left behind.
+
 import { spawn } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { describe, expect, test } from 'vitest';
 import { type Command, runCommand } from '../../../shared/runtime/run-command.ts';
+import { confinePath } from '../../support/programs/confine-path.ts';
 
 const run = (script: string, options: Partial<Command> = {}) =>
   runCommand({ file: 'sh', args: ['-c', script], timeoutMs: 10_000, maxOutputBytes: 65_536, ...options });
@@ -70,7 +72,9 @@ describe('runCommand', () => {
     const { stdout } = await run('env; pwd', { env: { EXTRA: '1' } });
     delete process.env.MORTAR_TEST_SECRET;
     expect(stdout).toContain('LC_ALL=C\n');
-    expect(stdout).toContain('PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin\n');
+    expect(stdout).toContain(
+      `PATH=${confinePath('/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin')}\n`,
+    );
     expect(stdout).toContain('EXTRA=1\n');
     expect(stdout).not.toContain('MORTAR_TEST_SECRET');
     expect(stdout.endsWith('\n/\n')).toBe(true);

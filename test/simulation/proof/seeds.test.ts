@@ -1,7 +1,7 @@
 // Runs the real Mortar in the worlds of every landing. It must keep all laws, and carry out every kind of step under a fault.
 import { expect, test } from 'vitest';
 import { testPart } from '../../support/runner/test-part.ts';
-import { countOrders, formatOrderCounts } from '../order-counts.ts';
+import { countOrders } from '../order-counts.ts';
 import { gateSeeds } from '../seed-lists.ts';
 import { expectLawsKept } from './expect-laws-kept.ts';
 
@@ -15,7 +15,6 @@ test(`${seeds.length} seeds keep all laws, and order every kind of step under a 
     expect(plans.failed, drill).toBe(0);
   }
   const counts = countOrders(runs);
-  process.stdout.write(`${formatOrderCounts(counts)}\n`);
   expect(counts.filter(({ hit }) => hit === 0)).toEqual([]);
   const random = runs.filter(({ focus }) => focus === undefined);
   expect(random.filter(({ plans }) => plans.done > 0).length).toBeGreaterThan(random.length / 3);

@@ -1,4 +1,4 @@
-// Sets the number of random cases of a test: a fifth in `npm test`, all in `npm run test:rest`.
+// Sets the number of random cases of a test: a fifth in `npm test`, all in the gate.
 import { expect } from 'vitest';
 import { testPart } from '../runner/test-part.ts';
 

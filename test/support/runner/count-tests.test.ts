@@ -1,6 +1,14 @@
 // One row for each way in which a run can fail without a failed test.
 import { expect, test } from 'vitest';
-import { addCounts, countTests, describeCounts, describeFailures, type VitestRun } from './count-tests.ts';
+import {
+  addCounts,
+  countSkipped,
+  countTests,
+  describeCounts,
+  describeFailedFiles,
+  describeFailures,
+  type VitestRun,
+} from './count-tests.ts';
 
 type Report = NonNullable<VitestRun['report']>;
 
@@ -105,6 +113,18 @@ test('a test that passed at its second attempt is listed with its first error, a
   expect(describeCounts(countTests({ exitCode: 0, report: { testResults } }, false))).toBe(
     '0 passed, 1 failed',
   );
+});
+
+test('the short summary names each failed file once, and what no reporter has printed', () => {
+  const failures = ['types', 'test/a.test.ts: one: wrong', 'test/a.test.ts: two: wrong', 'damaged data: f'];
+  const counts = addCounts([{ ...addCounts([]), failures }, countSkipped(['test/b.test.ts'], true)]);
+  expect(describeFailedFiles(counts)).toEqual([
+    'failed: types',
+    'failed: test/a.test.ts',
+    'failed: damaged data: f',
+    'failed: test/b.test.ts: skipped',
+  ]);
+  expect(describeCounts(countSkipped(['test/b.test.ts'], false))).toBe('0 passed, 0 failed, 1 skipped');
 });
 
 test('counts add up', () => {

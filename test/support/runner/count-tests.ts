@@ -40,6 +40,12 @@ export function countTests(
   return { ...counts, failures: [`vitest: ${reason}, exit code ${exitCode ?? 'none'}`] };
 }
 
+/** Returns the counts of files that lack a program. With `isStrict`, they have failed. */
+export function countSkipped(paths: readonly string[], isStrict: boolean): Counts {
+  const failures = isStrict ? paths.map((path) => `${path}: skipped`) : [];
+  return { passed: 0, skipped: paths.length - failures.length, failures, repeated: [] };
+}
+
 /** Returns the sum of several counts. */
 export function addCounts(all: readonly Counts[]): Counts {
   const sum = (pick: (counts: Counts) => number): number => all.reduce((total, one) => total + pick(one), 0);
@@ -54,6 +60,12 @@ export function addCounts(all: readonly Counts[]): Counts {
 /** Returns a line for each failure, those of files that ran once more first. */
 export function describeFailures({ failures, repeated }: Counts): string[] {
   return [...repeated.map((line) => `repeated after: ${line}`), ...failures.map((line) => `failed: ${line}`)];
+}
+
+/** Returns a line for each file whose failures were printed when they happened, and for each other failure. */
+export function describeFailedFiles({ failures }: Counts): string[] {
+  const shortened = failures.map((line) => line.replace(/(?<=^test\/\S+\.test\.ts): (?!skipped$).*/, ''));
+  return [...new Set(shortened)].map((line) => `failed: ${line}`);
 }
 
 /** Returns one line with the files that needed a repeat. */

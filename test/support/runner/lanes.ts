@@ -14,7 +14,7 @@ export interface Lane {
 export const lanesByStage: readonly (readonly Lane[])[] = [
   [
     { projects: ['unit', 'simulation'], width: 2, isComputing: true },
-    { projects: ['prometheus', 'npm', 'fleet'], width: 1 },
+    { projects: ['prometheus', 'npm', 'python', 'fleet'], width: 1 },
     // In sequence: a lab adds an address to the machine, and Chromium then aborts its requests with ERR_NETWORK_CHANGED.
     { projects: ['browser', 'main-path', 'lab-alone'], width: 1 },
   ],
@@ -22,14 +22,11 @@ export const lanesByStage: readonly (readonly Lane[])[] = [
     { projects: ['lab'], width: 4, isBatch: true },
     { projects: ['lab-waiting', 'lab-shared'], width: 1, isBatch: true },
   ],
+  [{ projects: ['lab-virtual'], width: 1 }],
 ];
 
 export function filesIn({ projects }: Lane, files: readonly TestFile[]): TestFile[] {
   return files.filter(({ project }) => projects.includes(project));
-}
-
-export function sumSeconds(files: readonly TestFile[]): number {
-  return files.reduce((sum, { seconds }) => sum + seconds, 0);
 }
 
 /** Returns the usual duration of a run of `files`, which are in the order of their start. */

@@ -1,7 +1,7 @@
 // Joins the test files on disk with the table of slow tests.
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Project, slowTests, type Tier } from '../../slow-tests.ts';
+import { type Project, type Row, slowTests, type Tier } from '../../slow-tests.ts';
 
 export interface TestFile {
   /** Relative to the root. */
@@ -9,11 +9,19 @@ export interface TestFile {
   readonly project: Project;
   readonly seconds: number;
   readonly tier: Tier;
+  /** Parts of the paths of the sources that it covers. */
+  readonly covers: readonly string[];
 }
 
 /** The rows of the table. The path of a folder ends in a slash. */
 export const slowRows: readonly TestFile[] = Object.entries(slowTests).flatMap(([project, rows]) =>
-  rows.map(([name, seconds, tier]) => ({ path: pathOf(name), project: project as Project, seconds, tier })),
+  rows.map(([name, seconds, tier, covers]: Row) => ({
+    path: pathOf(name),
+    project: project as Project,
+    seconds,
+    tier,
+    covers: covers?.split(/\s+/) ?? [],
+  })),
 );
 
 export function pathOf(name: string): string {
@@ -41,5 +49,5 @@ export function listTests(root: string = join(import.meta.dirname, '../../..')):
 
 function withoutRow(path: string): TestFile {
   const project = slowFolders.find(([folder]) => path.startsWith(folder))?.[1] ?? 'unit';
-  return { path, project, seconds: quickSeconds, tier: project === 'unit' ? 'main' : 'shard' };
+  return { path, project, seconds: quickSeconds, tier: project === 'unit' ? 'main' : 'turn', covers: [] };
 }

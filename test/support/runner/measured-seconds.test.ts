@@ -14,7 +14,7 @@ test('a file is measured with its hooks, unless it failed, was skipped or ran in
     good: "beforeAll(() => new Promise((end) => setTimeout(end, 120))); test('t', () => {})",
     failed: "test('t', () => expect(1).toBe(2))",
     skipped: "test.skip('t', () => {})",
-    'browser/screens': "test('t', () => {})",
+    'coordinator/core/growth/size-growth': "test('t', () => {})",
   };
   for (const [name, code] of Object.entries(files)) {
     mkdirSync(dirname(join(cwd, pathOf(name))), { recursive: true });

@@ -1,15 +1,16 @@
-// The common part of `npm test`, `npm run test:rest` and `npm run check`: types, lint, and vitest for some of its projects. CPU-bound tests
+// The common part of `npm test`, `npm run test:gate` and `npm run check`: types, lint, and vitest for some of its projects. CPU-bound tests
 // run in parallel with tests that wait for servers.
 import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { delimiter, dirname, join } from 'node:path';
 import { findNatsServer } from '../../../packaging/nats-server.ts';
-import { describeError } from '../../../shared/lib/errors.ts';
 import {
   addCounts,
   type Counts,
+  countSkipped,
   countTests,
   describeCounts,
+  describeFailedFiles,
   describeFailures,
   describeRepeated,
   type VitestRun,
@@ -27,33 +28,30 @@ export interface Stage {
   readonly tests: readonly VitestOptions[];
 }
 
-interface Hooks {
-  /** Runs first. A signal does not interrupt it, so that no package stays half installed. */
-  readonly prepare?: () => Promise<void>;
-  /** Runs last, and returns warnings. */
-  readonly warn?: (signal: AbortSignal) => Promise<readonly string[]>;
-  /** Lines to print before the failures. */
-  readonly closing?: readonly string[];
+interface Options {
+  /** Files that cannot run on this machine. Each counts as one test. */
+  readonly skipped?: readonly string[];
+  /** Runs last, and returns lines to print before the failures. */
+  readonly conclude?: () => Promise<readonly string[]>;
+  /** Lists the failures again at the end, because they are far up in a long output. */
+  readonly isLong?: boolean;
+  readonly signal?: AbortSignal;
 }
 
 const stopped: Counts = { passed: 0, skipped: 0, failures: ['a signal stopped the run'], repeated: [] };
 
 /**
- * Runs the stages in sequence. Prints the slowest files, what `warn` returns, the failures, the repeated files and the counts. Returns the exit
+ * Runs the stages in sequence. Prints the slowest files, what `conclude` returns, the failed and repeated files, and the counts. Returns the exit
  * code: 0, or 1 if anything failed. After Ctrl-C or SIGTERM, no further tests start, and the run has failed.
  */
 export async function runChecks(
   stages: readonly Stage[],
-  { prepare, warn, closing = [] }: Hooks = {},
+  { skipped = [], conclude, isLong = false, signal = listenForStop() }: Options = {},
 ): Promise<number> {
   const end = endWithRun();
   const tools: Counts[] = [];
   const runs: VitestRun[] = [];
-  const stopping = new AbortController();
-  const { signal } = stopping;
-  for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => stopping.abort());
-  await prepare?.();
-  if (!signal.aborted) await offerNatsServer();
+  await offerNatsServer();
   for (const { sources, tests } of stages) {
     if (signal.aborted) break;
     const [checked, tested] = await Promise.all([
@@ -63,27 +61,39 @@ export async function runChecks(
     tools.push(...checked);
     runs.push(...tested);
   }
-  const warnings = signal.aborted || warn === undefined ? [] : await warn(signal);
+  const conclusion = (await conclude?.()) ?? [];
   await end();
 
-  for (const line of [...describeSlowest(runs), ...warnings, ...closing]) say(line);
+  for (const line of [...describeSlowest(runs), ...conclusion]) say(line);
   const isStrict = process.env.MORTAR_REQUIRE_LAB === '1';
   const tests = runs.map((run) => countTests(run, isStrict));
-  const counts = addCounts([...tools, ...tests, ...(signal.aborted ? [stopped] : [])]);
+  const counts = addCounts([
+    ...tools,
+    ...tests,
+    countSkipped(skipped, isStrict),
+    ...(signal.aborted ? [stopped] : []),
+  ]);
   const all = await addEarlier(counts);
-  for (const line of [...describeFailures(all), describeRepeated(all), describeCounts(all)]) say(line);
+  const failures = isLong ? describeFailures(all) : describeFailedFiles(all);
+  for (const line of [...failures, describeRepeated(all), describeCounts(all)]) say(line);
   return counts.failures.length === 0 ? 0 : 1;
 }
 
-/** Adds a nats-server to PATH. Without one, the tests that need it fail with a message. */
-async function offerNatsServer(): Promise<void> {
-  try {
-    const program = await findNatsServer();
-    process.env.PATH += delimiter + dirname(program);
-  } catch (error) {
-    say(`nats-server: ${describeError(error)}`);
-  }
+/** From now on, Ctrl-C and SIGTERM only abort the returned signal. */
+export function listenForStop(): AbortSignal {
+  const stopping = new AbortController();
+  for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => stopping.abort());
+  return stopping.signal;
 }
+
+/** Adds a nats-server to PATH, if there is one. */
+async function offerNatsServer(): Promise<void> {
+  const program = await findNatsServer().catch(() => null);
+  if (program !== null) process.env.PATH += delimiter + dirname(program);
+}
+
+/** Each further checker repeats most of the work, and takes as much memory again. */
+const oneChecker = ['--checkers', '1'];
 
 /** The next run checks only the types of what has changed, in an eighth of the time. */
 const knownTypes = ['--incremental', '--tsBuildInfoFile', '.cache/types'];
@@ -92,7 +102,11 @@ async function checkSources(sources: 'all' | readonly string[], signal: AbortSig
   // Biome reads everything if it gets no path. None of its rules in use depends on other files.
   const paths = sources === 'all' ? ['.'] : ['--files-ignore-unknown=true', 'biome.json', ...sources];
   return Promise.all([
-    runTool('types', ['typescript/bin/tsc', '--noEmit', ...knownTypes, '--project', '.'], signal),
+    runTool(
+      'types',
+      ['typescript/bin/tsc', '--noEmit', ...oneChecker, ...knownTypes, '--project', '.'],
+      signal,
+    ),
     runTool('lint', ['@biomejs/biome/bin/biome', 'ci', '--colors=off', ...paths], signal),
   ]);
 }

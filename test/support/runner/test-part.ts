@@ -1,4 +1,4 @@
-// Selects the part of the tests to run: `npm test` runs `main`, `test:gate` and `test:rest` the remaining ones, and a run of selected
+// Selects the part of the tests to run: `npm test` runs `main`, `test:gate` and `test:owed` the remaining ones, and a run of selected
 // files all of them.
 
 export type TestPart = 'main' | 'rest' | 'all';

@@ -3,11 +3,10 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { beforeAll, onTestFinished } from 'vitest';
+import { onTestFinished } from 'vitest';
 import type { SaveEdges } from '../../../../agent/privileged/entries/save-copy.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { describeLab } from '../../../lab/machinery/describe-lab.ts';
-import { installTools } from '../../../lab/machinery/host/requirements.ts';
 
 /** The text of the name `$odd`. */
 export const oddName = `-a 'b"\\012\\377\\134n*`;
@@ -32,10 +31,7 @@ export interface ScratchBrick {
 }
 
 export function describeWithAttributes(name: string, body: () => void): void {
-  describeLab(name, () => {
-    beforeAll(() => installTools(() => {}, { getfattr: 'attr' }), 600_000);
-    body();
-  });
+  describeLab(name, body);
 }
 
 export function scratchBrick(setup: string): ScratchBrick {

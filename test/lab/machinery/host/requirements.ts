@@ -1,27 +1,10 @@
-// Checks the requirements of a lab on this machine. Missing Debian packages are installed; anything else is reported in one sentence.
-import { accessSync, constants, existsSync, readFileSync, statfsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { withFileLock } from './file-lock.ts';
-import { installPackages } from './install-packages.ts';
+// Checks the requirements of a lab on this machine. Missing Debian packages can be installed; anything else is reported in one sentence.
+import { existsSync, readFileSync, statfsSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { missingPackages, whyNoInstallation } from '../../../support/programs/install-programs.ts';
 import { labRoot } from './lab-record.ts';
-import { runCommandSync, toolPath } from './run-command.ts';
+import { runCommandSync } from './run-command.ts';
 
-/** Programs with their Debian packages. */
-type Tools = Readonly<Record<string, string>>;
-
-/** What a lab runs on the machine itself. */
-const tools: Tools = {
-  'systemd-nspawn': 'systemd-container',
-  mmdebstrap: 'mmdebstrap',
-  ip: 'iproute2',
-  nsenter: 'util-linux',
-  unshare: 'util-linux',
-  setpriv: 'util-linux',
-  chrt: 'util-linux',
-  flock: 'util-linux',
-  losetup: 'mount',
-  'mkfs.ext4': 'e2fsprogs',
-};
 /** Kernel filesystems that servers mount, built in or as modules. */
 const filesystems = ['overlay', 'xfs', 'fuse'];
 /** CAP_SYS_ADMIN (capabilities(7)), without which root cannot mount anything, as in most containers. */
@@ -40,10 +23,9 @@ export function missingForLab(
   if (asker.uid !== 0) return `the lab needs root, and this runs as user ${asker.uid}`;
   if (!hasCapability(capSysAdmin))
     return 'the lab needs the right to mount (CAP_SYS_ADMIN), which root lacks in this container';
-  const lacking = missingTools(tools);
-  if (lacking.length > 0 && !hasTool('apt-get')) {
-    return `the lab needs ${lacking.join(', ')}, and there is no apt-get to install it with`;
-  }
+  const lacking = missingPackages(['lab']);
+  const obstacle = whyNoInstallation();
+  if (lacking.length > 0 && obstacle !== null) return `the lab needs ${lacking.join(', ')}, and ${obstacle}`;
   const unknown = filesystems.filter((filesystem) => !canMount(filesystem));
   if (unknown.length > 0) return `the lab needs a kernel with ${unknown.join(', ')}`;
   if (!existsSync('/dev/fuse')) return 'the lab needs /dev/fuse, which is not there';
@@ -53,35 +35,6 @@ export function missingForLab(
     return `the lab needs a real file system under ${labRoot()}, not an overlay; set MORTAR_LAB_ROOT to a directory on one`;
   }
   return null;
-}
-
-/** Installs the missing tools from Debian's packages, only once for parallel runs. Throws `command-failed` with the output of apt. */
-export async function installTools(say: (line: string) => void, needed = tools): Promise<void> {
-  if (missingTools(needed).length === 0) return;
-  await withFileLock(join(labRoot(), 'tools.lock'), () => installMissing(say, needed));
-}
-
-async function installMissing(say: (line: string) => void, needed: Tools): Promise<void> {
-  const missing = missingTools(needed);
-  if (missing.length === 0) return;
-  const wanted = [...new Set(missing.map((tool) => needed[tool] ?? tool)), 'debian-archive-keyring'];
-  say(`installing ${wanted.join(', ')}`);
-  await installPackages(wanted);
-}
-
-function missingTools(needed: Tools): string[] {
-  return Object.keys(needed).filter((tool) => !hasTool(tool));
-}
-
-export function hasTool(tool: string): boolean {
-  return toolPath.split(':').some((directory) => {
-    try {
-      accessSync(join(directory, tool), constants.X_OK);
-      return true;
-    } catch {
-      return false;
-    }
-  });
 }
 
 function hasCapability(number: bigint): boolean {

@@ -29,7 +29,7 @@ export async function provideImage(distribution: Distribution, say: (line: strin
     say(`building the ${distribution} base image in ${image} (once, about a minute)`);
     const building = `${image}.building`;
     mkdirSync(building);
-    await installDebian(distribution, building);
+    await installDebian(distribution, building, packages);
     await finishImage(building);
     renameSync(building, image);
     return image;
@@ -46,14 +46,13 @@ async function finishImage(tree: string): Promise<void> {
  * mmdebstrap needs less than half the CPU time of debootstrap. It runs in its own namespaces, so its children and its mounts of /proc and
  * /sys in the tree end with it.
  */
-async function installDebian(distribution: Distribution, tree: string): Promise<void> {
+export async function installDebian(
+  distribution: Distribution,
+  tree: string,
+  names: readonly string[],
+): Promise<void> {
   const mirrors = [...new Set([await configuredMirror(), 'http://deb.debian.org/debian'])];
-  const options = [
-    '--mode=root',
-    '--format=directory',
-    '--variant=minbase',
-    `--include=${packages.join(',')}`,
-  ];
+  const options = ['--mode=root', '--format=directory', '--variant=minbase', `--include=${names.join(',')}`];
   // Killed together with this process; the next run builds in the same place.
   const own = [
     'setpriv',

@@ -3,15 +3,13 @@ import { existsSync, globSync, mkdirSync, renameSync, rmSync, writeFileSync } fr
 import { dirname, join } from 'node:path';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import { sha256Hex } from '../../../../shared/lib/hash.ts';
+import { installPrograms } from '../../../support/programs/install-programs.ts';
 import { withFileLock } from '../host/file-lock.ts';
 import { type Distribution, labRoot } from '../host/lab-record.ts';
-import { installTools } from '../host/requirements.ts';
 import { mustRun } from '../host/run-command.ts';
 import { imagePath } from '../servers/image.ts';
 import { downloadPackages, provideOptional } from '../servers/optional-packages.ts';
 import { buildScript, guestFiles, guestPackages, kernelPackages } from './guest-recipe.ts';
-
-const tools = { 'qemu-system-x86_64': 'qemu-system-x86', ssh: 'openssh-client', socat: 'socat' };
 
 /** Returns the directory of the image. If it is missing, builds it and removes older ones; servers have their own copies. */
 export async function provideGuestImage(
@@ -20,7 +18,7 @@ export async function provideGuestImage(
 ): Promise<string> {
   if (process.arch !== 'x64')
     throw new MortarError('unsupported', `virtual machines need an x64 machine, and this is ${process.arch}`);
-  await installTools(say, tools);
+  await installPrograms(['virtualMachine'], say);
   const layers = `${(await provideOptional(distribution, guestPackages)).host}:${imagePath(distribution)}`;
   const prefix = join(labRoot(), 'images', `guest-${distribution}`);
   const image = `${prefix}-${sha256Hex(JSON.stringify([layers, kernelPackages, guestFiles, buildScript])).slice(0, 8)}`;

@@ -1,0 +1,79 @@
+// Every program that the tests run on this machine, by its Debian package. Missing ones are installed before the first test, and unit tests
+// find no others. A package without a program names one of its files.
+import type { Project } from './slow-tests.ts';
+
+export const programs = {
+  unit: {
+    acl: 'getfacl setfacl',
+    attr: 'getfattr setfattr',
+    bash: 'bash',
+    coreutils: `basename base64 cat chmod chown cp cut date dd dirname du echo env false head id ln ls md5sum mkdir mkfifo mknod mktemp mv
+      nice od printf readlink realpath rm rmdir seq sha256sum sleep sort stat sync tail tee test timeout touch tr true truncate uname uniq wc yes`,
+    dash: 'sh',
+    diffutils: 'cmp diff',
+    e2fsprogs: 'mkfs.ext4',
+    findutils: 'find xargs',
+    git: 'git',
+    grep: 'grep',
+    gzip: 'gzip',
+    mawk: 'awk',
+    mount: 'losetup mount umount',
+    openssl: 'openssl',
+    'perl-base': 'perl',
+    python3: 'python3',
+    sed: 'sed',
+    systemd: 'systemd-escape',
+    tar: 'tar',
+    'util-linux': 'blkid fallocate findmnt flock ionice mkswap partx prlimit setpriv setsid unshare wipefs',
+  },
+  lab: {
+    'debian-archive-keyring': '/usr/share/keyrings/debian-archive-keyring.gpg',
+    e2fsprogs: 'mkfs.ext4',
+    iproute2: 'ip',
+    mmdebstrap: 'mmdebstrap',
+    mount: 'losetup',
+    'systemd-container': 'systemd-nspawn',
+    'util-linux': 'chrt flock nsenter setpriv unshare',
+  },
+  virtualMachine: { 'openssh-client': 'ssh', 'qemu-system-x86': 'qemu-system-x86_64', socat: 'socat' },
+  browser: {
+    'chromium-headless-shell': 'chromium-headless-shell',
+    'fonts-dejavu-core': '/usr/share/fonts/truetype/dejavu/DejaVuSans.ttf',
+  },
+  packages: {
+    'dpkg-dev': 'dpkg-buildpackage',
+    gpg: 'gpg',
+    'gpg-agent': 'gpg-agent',
+    lintian: 'lintian',
+    make: 'make',
+    'man-db': 'man',
+  },
+  python: { mypy: 'mypy' },
+} satisfies Record<string, Record<string, string>>;
+
+export type Use = keyof typeof programs;
+
+export const usesOf: Readonly<Record<Project, readonly Use[]>> = {
+  unit: ['unit'],
+  simulation: [],
+  browser: ['browser'],
+  prometheus: [],
+  npm: ['packages'],
+  python: ['python'],
+  fleet: ['unit'],
+  'main-path': ['lab'],
+  openstack: ['lab'],
+  lab: ['lab', 'packages'],
+  'lab-waiting': ['lab', 'packages'],
+  'lab-shared': ['lab'],
+  'lab-alone': ['lab', 'packages'],
+  'lab-virtual': ['lab', 'virtualMachine'],
+};
+
+/**
+ * The files that are skipped if a package is missing and cannot be installed, by the start of their name below test/. Tests that ask for
+ * a lab, a browser or loop devices skip themselves. nats-server is not installed, but unpacked into the cache.
+ */
+export const skippedWithout: Readonly<Record<string, readonly string[]>> = {
+  mypy: ['python'],
+};
