@@ -91,9 +91,7 @@ export default defineConfig({
             createProgressReporter((line) => process.stdout.write(`${line}\n`)),
             strayErrorReporter,
             ...(isQuick || wantsAllCases() ? [] : [createSecondsReporter(part)]),
-            ...(part === 'main'
-              ? []
-              : [createResultsReporter(import.meta.dirname, part === 'all' && wantsAllCases())]),
+            ...(part === 'main' ? [] : [createResultsReporter(import.meta.dirname, wantsAllCases())]),
             createJsonReporter(reportFile),
           ],
     // Projects of one group need the same number of workers. Each sets its own, because the default depends on the cores.

@@ -52,7 +52,7 @@ test('each source is covered by a slow file that runs without a special command'
 
 test('each file that waits for its turn fits into the gate', () => {
   const fits = (next: TestFile) =>
-    estimateSeconds(files.filter((file) => file === next || file.tier.endsWith('gate'))) <= gateSeconds;
+    estimateSeconds(files.filter((file) => file === next || file.tier === 'gate')) <= gateSeconds;
   expect(pathsOf(files.filter((file) => file.tier.endsWith('turn') && !fits(file))), 'split these').toEqual(
     [],
   );

@@ -5,9 +5,9 @@ import { slowUnitTests } from './slow-unit-tests.ts';
 
 /**
  * `main` runs in `npm test`, and `gate` in every `.ci/run`. `turn` runs there if it is owed or has waited longest. `long` can be owed too,
- * but never fits into the gate. `manual` has its own command. With `main+`, `npm test` runs some of the cases.
+ * but never fits into the gate. `manual` has its own command. With `main+turn`, `npm test` runs some of the cases.
  */
-export type Tier = 'main' | 'main+gate' | 'main+turn' | 'gate' | 'turn' | 'long' | 'manual';
+export type Tier = 'main' | 'main+turn' | 'gate' | 'turn' | 'long' | 'manual';
 
 /**
  * `covers` has parts of paths, separated by spaces. After a change of a file whose path contains one, the test is owed. Name the sources
@@ -26,7 +26,7 @@ export const slowTests = {
     ['simulation/proof/mesh', 40, 'turn', 'mesh/'],
     ['simulation/proof/mutations', 80, 'turn', 'test/simulation/'],
     ['simulation/proof/power-cuts', 60, 'turn', 'privileged/verbs/ privileged/orders/'],
-    ['simulation/proof/seeds', 240, 'main+gate', 'coordinator/core/ coordinator/loop/ shared/model/ shared/protocol/'],
+    ['simulation/proof/seeds', 260, 'gate', 'coordinator/core/ coordinator/loop/ shared/model/ shared/protocol/'],
     ['simulation/proof/seeds-to-260', 260, 'turn', 'core/decisions/ core/plans/'],
     ['simulation/proof/seeds-to-400', 260, 'turn', 'core/decisions/ core/plans/'],
   ],

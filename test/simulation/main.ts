@@ -101,7 +101,7 @@ async function runMany(): Promise<void> {
 }
 
 function chosenSeeds(): Seed[] {
-  if (values.gate) return gateSeeds.all;
+  if (values.gate) return gateSeeds;
   const [from, focus] = [wholeNumber('from', values.from), chosenFocus()];
   const seeds = seedsFrom(from, wholeNumber('seeds', values.seeds), focus);
   return focus === undefined ? [...drillSeeds(from, 1), ...seeds] : seeds;

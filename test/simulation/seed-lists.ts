@@ -16,8 +16,5 @@ export function drillSeeds(from: number, count: number): Seed[] {
   return drillNames.flatMap((name) => seedsFrom(from, count, name));
 }
 
-const main = [...seedsFrom(1, 10), ...drillSeeds(1, 1)];
-const rest = [...seedsFrom(11, 110), ...drillSeeds(2, 5)];
-
-/** By the part of the tests. Each has all drills, and so orders every kind of step. */
-export const gateSeeds = { main, rest, all: [...main, ...rest] };
+/** The drills order every kind of step. */
+export const gateSeeds = [...seedsFrom(1, 120), ...drillSeeds(1, 6)];

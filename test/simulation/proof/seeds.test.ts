@@ -1,14 +1,11 @@
 // Runs the real Mortar in the worlds of every landing. It must keep all laws, and carry out every kind of step under a fault.
 import { expect, test } from 'vitest';
-import { testPart } from '../../support/runner/test-part.ts';
 import { countOrders } from '../order-counts.ts';
 import { gateSeeds } from '../seed-lists.ts';
 import { expectLawsKept } from './expect-laws-kept.ts';
 
-const seeds = gateSeeds[testPart()];
-
-test(`${seeds.length} seeds keep all laws, and order every kind of step under a fault`, async () => {
-  const runs = await expectLawsKept(seeds);
+test(`${gateSeeds.length} seeds keep all laws, and order every kind of step under a fault`, async () => {
+  const runs = await expectLawsKept(gateSeeds);
   for (const { seed, focus, scenario, hit, plans } of runs.filter((run) => run.focus !== undefined)) {
     const drill = `npm run simulate -- --seed ${seed} --focus ${focus} --trace`;
     expect(hit.toSorted(), drill).toEqual(scenario.targets?.toSorted());

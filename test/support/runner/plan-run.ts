@@ -5,15 +5,12 @@ import type { TestFile } from './list-tests.ts';
 import type { Stage } from './run-checks.ts';
 import type { VitestOptions } from './run-vitest.ts';
 import type { Suite } from './select-tests.ts';
-import type { TestPart } from './test-part.ts';
-
-const partOf: Readonly<Record<Suite, TestPart>> = { main: 'main', gate: 'rest', owed: 'rest', all: 'all' };
 
 /** `canBatch` tells whether the machine has chrt. */
 export function planRun(files: readonly TestFile[], suite: Suite, canBatch: boolean): Stage[] {
-  const part = partOf[suite];
+  const part = suite === 'main' ? 'main' : 'all';
   return lanesByStage.map((lanes, at) => ({
-    ...(at === 0 && part !== 'rest' && { sources: 'all' }),
+    ...(at === 0 && (suite === 'main' || suite === 'all') && { sources: 'all' }),
     tests: lanes.flatMap((lane): VitestOptions[] => {
       const { projects, isComputing = false, isBatch = false } = lane;
       const paths = filesIn(lane, files).map(({ path }) => path);

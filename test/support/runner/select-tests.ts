@@ -7,8 +7,7 @@ import type { TestFile } from './list-tests.ts';
 /** The usual duration of the gate after `npm test`. */
 export const gateSeconds = 22 * 60;
 
-const inMain: readonly Tier[] = ['main', 'main+gate', 'main+turn'];
-const inEachGate: readonly Tier[] = ['gate', 'main+gate'];
+const inMain: readonly Tier[] = ['main', 'main+turn'];
 const inTurn: readonly Tier[] = ['turn', 'main+turn'];
 
 /** Each takes the files with the longest first, and keeps that order. */
@@ -30,12 +29,12 @@ export function selectTests(files: readonly TestFile[], suite: Suite, history: H
 }
 
 export function owedTests(files: readonly TestFile[], history: History): TestFile[] {
-  return ofTiers(files, [...inEachGate, ...inTurn, 'long']).filter((file) => whyOwed(file, history) !== null);
+  return ofTiers(files, ['gate', ...inTurn, 'long']).filter((file) => whyOwed(file, history) !== null);
 }
 
 /** A file that does not fit is left out, and later ones may fill the gap. */
 function fillGate(files: readonly TestFile[], history: History): TestFile[] {
-  let chosen = ofTiers(files, inEachGate);
+  let chosen = ofTiers(files, ['gate']);
   for (const next of byUrgency(ofTiers(files, inTurn), history)) {
     const more = files.filter((file) => file === next || chosen.includes(file));
     if (estimateSeconds(more) <= gateSeconds) chosen = more;
