@@ -7,10 +7,11 @@ export const programs = {
     acl: 'getfacl setfacl',
     attr: 'getfattr setfattr',
     bash: 'bash',
-    coreutils: `basename base64 cat chmod chown cp cut date dd dirname du echo env false head id ln ls md5sum mkdir mkfifo mknod mktemp mv
-      nice od printf readlink realpath rm rmdir seq sha256sum sleep sort stat sync tail tee test timeout touch tr true truncate uname uniq wc yes`,
+    coreutils: `base64 basename cat chgrp chmod chown cp cut date dd dirname du echo env false head id install ln ls md5sum mkdir mkfifo mktemp
+      mv od printf readlink rm rmdir seq sha256sum shuf sleep sort stat sync tail tee timeout touch tr true truncate uname wc yes`,
     dash: 'sh',
     diffutils: 'cmp diff',
+    dpkg: 'dpkg',
     e2fsprogs: 'mkfs.ext4',
     findutils: 'find xargs',
     git: 'git',
@@ -22,9 +23,9 @@ export const programs = {
     'perl-base': 'perl',
     python3: 'python3',
     sed: 'sed',
-    systemd: 'systemd-escape',
+    systemd: 'systemctl systemd-escape systemd-notify timedatectl',
     tar: 'tar',
-    'util-linux': 'blkid fallocate findmnt flock ionice mkswap partx prlimit setpriv setsid unshare wipefs',
+    'util-linux': 'addpart blkid chrt flock mkswap nsenter prlimit setpriv setsid unshare wipefs',
   },
   lab: {
     'debian-archive-keyring': '/usr/share/keyrings/debian-archive-keyring.gpg',
@@ -75,5 +76,8 @@ export const usesOf: Readonly<Record<Project, readonly Use[]>> = {
  * a lab, a browser or loop devices skip themselves. nats-server is not installed, but unpacked into the cache.
  */
 export const skippedWithout: Readonly<Record<string, readonly string[]>> = {
+  attr: ['agent/privileged/verbs/purge-brick'],
+  git: ['packaging/packages/build-suffix', 'support/runner/plan-run'],
   mypy: ['python'],
+  'nats-server': ['coordinator/link/nats-server'],
 };
