@@ -4,10 +4,19 @@ import base64
 import hashlib
 import zlib
 from functools import cached_property, partial
+from typing import Callable, Protocol
 
 MIRRORED = bytes(int(f'{byte:08b}'[::-1], 2) for byte in range(256))
 # So many bytes stay in the cache of the CPU while they are folded.
 PIECE = 2**17
+
+
+class Checksum(Protocol):
+    def update(self, data: bytes | bytearray, /) -> None:
+        ...
+
+    def digest(self) -> bytes:
+        ...
 
 
 def multiply(large: int, small: int) -> int:
@@ -65,7 +74,7 @@ class Crc:
         self.polynomial = polynomial
         self.value = 0
 
-    def update(self, data: bytes) -> None:
+    def update(self, data: bytes | bytearray) -> None:
         width = self.polynomial.width
         ones = 2**width - 1
         for start in range(0, len(data), PIECE):
@@ -83,7 +92,7 @@ class Crc:
 
 
 class ZlibCrc(Crc):
-    def update(self, data: bytes) -> None:
+    def update(self, data: bytes | bytearray) -> None:
         self.value = value_of(zlib.crc32(data, int.from_bytes(self.digest(), 'big')).to_bytes(4, 'big'))
 
 
@@ -97,7 +106,7 @@ def in_base64(digest: bytes) -> str:
 
 PREFIX = 'x-amz-checksum-'
 # By the name of their header.
-CHECKSUMS = {
+CHECKSUMS: dict[str, Callable[[], Checksum]] = {
     f'{PREFIX}crc32': partial(ZlibCrc, Polynomial(0x1_04C11DB7)),
     f'{PREFIX}crc32c': partial(Crc, Polynomial(0x1_1EDC6F41)),
     f'{PREFIX}crc64nvme': partial(Crc, Polynomial(0x1_AD93D23594C93659)),

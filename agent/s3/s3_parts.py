@@ -1,12 +1,15 @@
 # The checksums that are stored with objects and parts, and their comparison with those that complete a multipart upload.
 import base64
-from typing import Callable
+from typing import TYPE_CHECKING, Callable
 
 from swift.common.middleware.s3api.etree import fromstring, tostring
 from swift.common.middleware.s3api.s3response import BadDigest, InvalidPart, InvalidRequest, S3NotImplemented, S3Response
 from swift.common.utils import closing_if_possible
 
 from s3_checksums import CHECKSUMS, PREFIX, Crc, in_base64
+
+if TYPE_CHECKING:
+    from swift.common.middleware.s3api.etree import _Element
 
 # Has the name of the checksum, its value, and the size that it covers.
 STORED = 'X-Object-Sysmeta-S3api-Mortar-Checksum'
@@ -80,7 +83,7 @@ def check_completion(xml: bytes, claims: dict[str, str], size: str | None, fetch
     return plain
 
 
-def take_checksums(part) -> dict[str, str]:
+def take_checksums(part: '_Element') -> dict[str, str]:
     elements = [each for each in part.iterchildren('*') if each.tag.startswith('Checksum')]
     for each in elements:
         part.remove(each)

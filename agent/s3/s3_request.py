@@ -5,7 +5,7 @@ import io
 import re
 from contextlib import contextmanager
 from functools import lru_cache
-from typing import Callable, Iterator
+from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator, MutableMapping
 
 from swift.common import swob
 from swift.common.middleware.s3api import s3api, s3request
@@ -25,6 +25,14 @@ CHECKSUM_NAME = re.compile(f'{PREFIX}(?!(algorithm|mode|type)$)', re.IGNORECASE)
 SWIFT_HEADERS = ('x-copy-from', 'x-copy-from-account', 'x-object-manifest', 'x-static-large-object')
 SIGNED_HEADERS = ('x-amz-copy-source', 'x-amz-acl')
 
+App = Callable[..., Iterable[bytes]]
+
+# The real base class depends on the request, so `extend_requests` adds it.
+if TYPE_CHECKING:
+    SwiftRequest = s3request.S3Request
+else:
+    SwiftRequest = object
+
 
 def extend_requests(secret_of: Callable[[str], str | None]) -> None:
     """Makes Swift use CurrentRequest. `secret_of` returns the secret of an access key."""
@@ -36,8 +44,10 @@ def extend_requests(secret_of: Callable[[str], str | None]) -> None:
     s3api.get_request_class = lambda *arguments: extend(s3request.get_request_class(*arguments))
 
 
-class CurrentRequest:
-    def __init__(self, env: dict, app: Callable, conf: Config) -> None:
+class CurrentRequest(SwiftRequest):
+    secret_of: Callable[[str], str | None]
+
+    def __init__(self, env: dict[str, Any], app: App, conf: Config) -> None:
         self.swift = app
         self.is_v4 = isinstance(self, s3request.SigV4Mixin)
         self.payload_hash: str | None = None
@@ -126,9 +136,10 @@ class CurrentRequest:
         text = super()._canonical_request()
         if self.payload_hash is None or (self._is_query_auth and not self.is_signed('x-amz-content-sha256')):
             return text
-        return text.removesuffix(UNSIGNED.encode()) + swob.wsgi_to_bytes(self.payload_hash)
+        payload_hash: bytes = swob.wsgi_to_bytes(self.payload_hash)
+        return text.removesuffix(UNSIGNED.encode()) + payload_hash
 
-    def _copy_source_headers(self) -> swob.HeaderEnvironProxy:
+    def _copy_source_headers(self) -> MutableMapping[str, str]:
         """The AWS CLI copies only if the ETag matches. For an object in parts, Swift would compare another one than it has shown."""
         headers = super()._copy_source_headers()
         for name in ('if-match', 'if-none-match'):
@@ -145,6 +156,7 @@ class CurrentRequest:
         return self.method == 'PUT' and bool(self.claims) and 'x-amz-copy-source' not in self.headers
 
     def store_checksum(self, footers: dict[str, str]) -> None:
+        assert self.input is not None
         [(name, value)] = self.claims.items()
         footers[STORED] = f'{name} {value} {self.input.size}'
 
@@ -157,7 +169,7 @@ class CurrentRequest:
             if self.input and self.input.refusal is not None:
                 raise self.input.refusal
 
-    def get_response(self, app: Callable, method: str | None = None, *arguments, **options) -> answers.S3Response:
+    def get_response(self, app: App, method: str | None = None, *arguments: Any, **options: Any) -> answers.S3Response:
         """Swift names a method for its own requests, and none for that of the client."""
         with self.reading():
             response = super().get_response(app, method, *arguments, **options)

@@ -181,12 +181,12 @@ function eachText(judge: (text: string) => string | null): Rule['find'] {
       .flatMap(([path, text]) => line(path, judge(text)));
 }
 
-/** Folders and scripts; the names of other files are fixed by convention (README.md, LICENSE). */
+/** Folders and scripts; the names of other files are fixed by convention (README.md, LICENSE), and the path of a Python stub by its module. */
 function eachName(isBad: (name: string) => boolean): Rule['find'] {
   const namesIn = (path: string): string[] =>
     path.split('/').filter((name, at, all) => at < all.length - 1 || /\.(tsx?|sh)$/.test(name));
   return ({ texts }) =>
-    [...texts.keys()].filter((path) => !path.startsWith('.') && namesIn(path).some(isBad));
+    [...texts.keys()].filter((path) => !/^\.|\.pyi$/.test(path) && namesIn(path).some(isBad));
 }
 
 function line(path: string, judgement: string | null): string[] {
