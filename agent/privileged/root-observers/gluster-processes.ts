@@ -55,9 +55,13 @@ export async function isQuotaDaemonUp(edges: ProcessEdges): Promise<boolean | nu
  * shows all volumes as served once the daemon was restarted for one of them.
  */
 export async function isHealDaemonUp(volume: string, edges: ProcessEdges): Promise<boolean | null> {
+  return (await findHealDaemon(volume, edges)) !== null || downOrUnknown(`shd/${volume}`, edges);
+}
+
+/** The PID of the self-heal daemon that glusterd knows for `volume`; null if it does not run. */
+export async function findHealDaemon(volume: string, edges: ProcessEdges): Promise<number | null> {
   const found = await readProcess(`shd/${volume}/${volume}-shd.pid`, edges);
-  if (found !== null) return wordAfter(found.words, '--process-name') === 'glustershd';
-  return downOrUnknown(`shd/${volume}`, edges);
+  return found !== null && wordAfter(found.words, '--process-name') === 'glustershd' ? found.pid : null;
 }
 
 /** glusterd deletes the pid file of a daemon that it stops or cannot restart, but keeps the directory. */
@@ -91,22 +95,28 @@ export async function findRebalanceProcess(
  */
 async function readProcess(
   pidFile: string,
-  { filesystem, runDirectory, procDirectory }: ProcessEdges,
+  edges: ProcessEdges,
 ): Promise<{ pid: number; words: string[] } | null> {
-  const text = await readOrEmpty(filesystem, resolve(runDirectory, pidFile));
+  const text = await readOrEmpty(edges.filesystem, resolve(edges.runDirectory, pidFile));
   if (!/^[1-9][0-9]{0,9}\s*$/.test(text)) return null;
   const pid = Number(text);
-  const commandLine = await readOrEmpty(filesystem, join(procDirectory, `${pid}`, 'cmdline'));
-  return { pid, words: commandLine.split('\0') };
+  return { pid, words: await readCommandLine(pid, edges) };
 }
 
-function wordAfter(words: readonly string[], option: string): string | undefined {
+export async function readCommandLine(
+  pid: number,
+  { filesystem, procDirectory }: ProcessEdges,
+): Promise<string[]> {
+  return (await readOrEmpty(filesystem, join(procDirectory, `${pid}`, 'cmdline'))).split('\0');
+}
+
+export function wordAfter(words: readonly string[], option: string): string | undefined {
   const at = words.indexOf(option);
   return at < 0 ? undefined : words[at + 1];
 }
 
 /** Returns '' if the file does not exist or its process ended between two reads. Other errors are thrown. */
-async function readOrEmpty(filesystem: Filesystem, path: string): Promise<string> {
+export async function readOrEmpty(filesystem: Filesystem, path: string): Promise<string> {
   try {
     return (await readTextOrNull(filesystem, path, maxBytes)) ?? '';
   } catch (error) {

@@ -4,10 +4,12 @@ import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import type { RestartGlusterd } from '../../../shared/model/plan/glusterd-steps.ts';
 import { changeLines, type LineChange, readStoreOf, saveFromStore } from '../glusterd/change-store.ts';
 import { withoutGlusterd } from '../glusterd/glusterd-unit.ts';
+import { endHealDaemons, listHealDaemons } from '../glusterd/heal-daemons.ts';
 import { acceptedState, blamePeerFiles, readPeerFiles } from '../glusterd/peer-files.ts';
 import { findWrongPorts, ownBricks } from '../glusterd/stored-ports.ts';
 import type { Store } from '../read-store.ts';
 import { runInUnit } from '../run-in-unit.ts';
+import { restoreHealDaemon } from './restore-heal-daemon.ts';
 import { type Applied, refused, type Verb } from './verb.ts';
 
 /** As after an upgrade, glusterd writes the files that configure its bricks, and ends. They read these when it is back. */
@@ -34,6 +36,8 @@ export const restartGlusterd: Verb<'restart-glusterd'> = {
     await saveFromStore([...files, ...volumes.map((name) => `vols/${name}`)], edges);
     try {
       await withoutGlusterd(async () => {
+        // glusterd would replace only the one that it knows.
+        await endHealDaemons(await listHealDaemons(store.uuid, edges), edges);
         // glusterd may have started a brick meanwhile.
         const ports = await findWrongPorts(store, edges);
         await changeLines([...ports, ...volumeChanges(step, store), ...peers], edges);
@@ -44,7 +48,9 @@ export const restartGlusterd: Verb<'restart-glusterd'> = {
       if (!(error instanceof MortarError)) throw error;
       return { kind: 'failed', message: describeError(error) };
     }
-    return { kind: 'begun', message: 'restarted glusterd' };
+    // A copy replaces the daemon again, and is followed by another restart.
+    const note = step.copied.length > 0 ? '' : await restoreHealDaemon(edges);
+    return { kind: 'begun', message: `restarted glusterd${note}` };
   },
 };
 

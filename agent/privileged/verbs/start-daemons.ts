@@ -1,9 +1,10 @@
 // Starts self-heal and quota daemons. Only `volume start force` does that, for one volume at a time. It would also start a stopped volume, and
 // a brick that an operator has stopped because it is outdated. An order can be minutes old, so both are checked right before the command.
 import { MortarError } from '../../../shared/lib/errors.ts';
-import type { VolumeName } from '../../../shared/model/names.ts';
-import type { StepOf } from '../../../shared/model/plan/step.ts';
+import type { VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
+import { endLostHealDaemon } from '../glusterd/heal-daemons.ts';
+import type { StoredVolume } from '../read-store.ts';
 import { type Applied, applyChange, refused, type StepEdges } from './verb.ts';
 import { type OfVolume, volumeOfStep } from './volume-of-step.ts';
 
@@ -14,16 +15,17 @@ export const connectMs = 4_000;
 
 /** Continues after a volume that cannot be started. The result is `unknown` if a command may still be running, and null if none was due. */
 export async function startDaemons(
-  { daemonsToStart = [] }: StepOf<'heal'>,
+  { daemonsToStart = [] }: { readonly daemonsToStart?: readonly OfVolume[] },
   edges: StepEdges,
 ): Promise<Applied | null> {
   const { clock } = edges;
   const endsAt = clock.elapsed() + limitMs;
   const started: VolumeName[] = [];
   let firstFailure: string | null = null;
-  for (const wanted of daemonsToStart) {
+  const queue = [...daemonsToStart];
+  for (const wanted of queue) {
     if (clock.elapsed() > endsAt) break;
-    const result = await startIfNeeded(wanted, endsAt, edges);
+    const result = await startIfNeeded(wanted, queue, endsAt, edges);
     if (result === null) continue;
     if (result.kind === 'unknown') return result;
     if (result.kind !== 'applied') {
@@ -39,9 +41,20 @@ export async function startDaemons(
   return said.length === 0 ? null : { kind: 'begun', message: said.join('; ') };
 }
 
-async function startIfNeeded(wanted: OfVolume, endsAt: number, edges: StepEdges): Promise<Applied | null> {
+export function toStart({ name, id }: StoredVolume): OfVolume {
+  return { volume: name as VolumeName, volumeId: id as VolumeId };
+}
+
+/** Adds the volumes to `queue` that lose their daemon by this start. */
+async function startIfNeeded(
+  wanted: OfVolume,
+  queue: OfVolume[],
+  endsAt: number,
+  edges: StepEdges,
+): Promise<Applied | null> {
   try {
     if (!(await lacksOnlyDaemons(wanted, edges)) || edges.clock.elapsed() > endsAt) return null;
+    queue.push(...(await endLostHealDaemon(wanted.volume, edges)).map(toStart));
   } catch (error) {
     // A volume that is locked or cannot be read must not prevent the heal.
     if (error instanceof MortarError) return refused(error.message);

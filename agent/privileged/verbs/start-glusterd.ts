@@ -8,6 +8,7 @@ import {
   glusterdUnit,
   isGlusterd,
 } from '../glusterd/glusterd-unit.ts';
+import { restoreHealDaemon } from './restore-heal-daemon.ts';
 import type { Applied, Verb } from './verb.ts';
 
 export const startGlusterd: Verb<'start-glusterd'> = {
@@ -24,7 +25,10 @@ export const startGlusterd: Verb<'start-glusterd'> = {
       const answer = await edges.gluster.change(['system::', 'uuid', 'get']);
       if (answer.kind !== 'accepted')
         return { kind: 'busy', message: `it has no UUID yet: ${answer.message}` };
-      return { kind: 'applied', message: `enabled and started ${glusterdUnit}` };
+      return {
+        kind: 'applied',
+        message: `enabled and started ${glusterdUnit}${await restoreHealDaemon(edges)}`,
+      };
     }
     return { kind: 'failed', message: describeFailedStart(result) };
   },

@@ -5,8 +5,9 @@ import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { UpkeepStep } from '../../../shared/model/plan/upkeep-steps.ts';
 import { targetSpec } from '../../../shared/model/report/replication.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
+import { endLostHealDaemon } from '../glusterd/heal-daemons.ts';
 import { readSession } from '../replication/read-worker.ts';
-import { connectMs } from './start-daemons.ts';
+import { connectMs, startDaemons, toStart } from './start-daemons.ts';
 import { type Applied, problemOfChange, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';
 
@@ -42,12 +43,14 @@ async function forceStart({ volume, bricks }: StepOf<'force-start'>, edges: Step
   );
   if (other !== undefined)
     return refused(`${other.host}:${other.path} would start too, but is not in the plan`);
+  const alsoServed = await endLostHealDaemon(volume, edges);
   const result = await request(
     ['start', volume, 'force'],
     `started the stopped processes of ${volume}`,
     edges,
   );
   await wait(edges.clock, connectMs);
+  await startDaemons({ daemonsToStart: alsoServed.map(toStart) }, edges);
   return result;
 }
 

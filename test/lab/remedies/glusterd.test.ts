@@ -9,11 +9,13 @@ import { describeLab } from '../machinery/describe-lab.ts';
 import { readHealth } from '../machinery/operator/follow-remedy.ts';
 import { unmount } from '../machinery/servers/unmount.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
+import { withRetries } from '../machinery/wait.ts';
 import { type MortarLab, startMortarLab } from '../mortar.ts';
 import { runRepair } from './run-repair.ts';
 import { mebibyte, store } from './trouble.ts';
 
 const saved = '/var/backups/mortar/glusterd';
+const healPidFile = (volume: string) => `/run/gluster/shd/${volume}/${volume}-shd.pid`;
 
 for (const distribution of triedDistributions()) {
   describeLab(`the repair of glusterd on ${distribution}`, () => {
@@ -24,6 +26,21 @@ for (const distribution of triedDistributions()) {
       patient().sh(`${stopGlusterd}; cd ${store}; ${script}; systemctl start glusterd || true`);
     const repair = (...words: string[]) =>
       whileWriting(client(), '/mnt/films', () => runRepair(mortar, words));
+
+    /** As after two launches at once: the daemon runs and has the socket, but the pid file names a process that has ended. */
+    async function loseHealDaemon(): Promise<void> {
+      const file = healPidFile('films');
+      await patient().sh(withRetries('[ $(grep -las "shd/film[s]" /proc/[0-9]*/cmdline | wc -l) = 1 ]'));
+      await patient().sh(`rm ${file}; sh -c 'echo $$' >${file}`);
+    }
+
+    /** The daemon is the one that glusterd knows and reaches. */
+    async function expectHealing(...volumes: string[]): Promise<void> {
+      for (const volume of volumes) {
+        expect(await patient().sh(`cat /proc/$(cat ${healPidFile(volume)})/cmdline`)).toContain('glustershd');
+        await patient().sh(withRetries(`gluster volume heal ${volume}`));
+      }
+    }
 
     /** A new client asks the repaired glusterd for the volume and the ports of its bricks. */
     async function expectServed(): Promise<void> {
@@ -76,7 +93,7 @@ for (const distribution of triedDistributions()) {
       await expectServed();
     });
 
-    test('counts bricks again without stopping them, also those without a copy', async () => {
+    test('counts bricks again without stopping them, also those without a copy, and replaces a lost daemon', async () => {
       await client().sh('gluster volume create wide gluster3:/bricks/b1/wide gluster3:/bricks/b2/wide');
       await client().sh('gluster volume start wide');
       await damage('rm -r vols/wide');
@@ -86,9 +103,11 @@ for (const distribution of triedDistributions()) {
       const mount = mountCommand(client(), 'wide', '/mnt/wide');
       await client().sh(`mkdir /mnt/wide; ${mount}; echo kept >/mnt/wide/file`);
       const { sizeBytes } = await spaceOf(client(), '/mnt/wide');
+      await loseHealDaemon();
       await whileWriting(client(), '/mnt/wide', () =>
         runRepair(mortar, ['df-too-small', 'gluster3:/bricks/b1/wide']),
       );
+      await expectHealing('films');
       await expectServed();
       await client().sh(`${unmount('/mnt/wide')}; ${mount}`);
       expect((await spaceOf(client(), '/mnt/wide')).sizeBytes / sizeBytes).toBeCloseTo(2);
@@ -98,6 +117,7 @@ for (const distribution of triedDistributions()) {
     test('replaces a configuration that differs, and saves it', async () => {
       await damage('echo performance.readdir-ahead=on >>vols/films/info');
       expect(await repair('volume-diverged', 'films')).toMatch(/performance.readdir-ahead +on +-/);
+      await expectHealing('films');
       expect(await patient().sh('gluster volume info films')).not.toContain('readdir-ahead');
       expect(
         await patient().sh(`for each in ${saved}/films.*.tar; do tar -xOf $each films/info; done`),
@@ -110,7 +130,17 @@ for (const distribution of triedDistributions()) {
       await client().sh('gluster volume quota films limit-usage / 300MB');
       await damage('echo performance.read-ahead=on >>vols/films/info');
       await repair('peer-disconnected', 'gluster3');
+      await expectHealing('films');
       expect(await patient().sh('gluster volume quota films list')).toContain('300.0MB');
+      await expectServed();
+    });
+
+    test('replaces a self-heal daemon that glusterd has lost, also for its other volumes', async () => {
+      await makeVolume(mortar.lab.servers, { name: 'songs', shape: 'replica 3', slot: '/bricks/b2' });
+      await patient().sh(withRetries(`cmp ${healPidFile('films')} ${healPidFile('songs')}`));
+      await loseHealDaemon();
+      await repair('heal-daemon-down', 'films');
+      await expectHealing('films', 'songs');
       await expectServed();
     });
   });

@@ -2,13 +2,21 @@
 import type { HostName, PeerUuid } from '../../../../shared/model/names.ts';
 import type { RestartGlusterd, RestorePeers } from '../../../../shared/model/plan/glusterd-steps.ts';
 import { isHost } from '../../../../shared/model/plan/goal.ts';
-import { brickSpec, bricksOf, type Cluster, type ClusterServer, serverNamed } from '../../cluster/cluster.ts';
+import {
+  brickSpec,
+  bricksOf,
+  type Cluster,
+  type ClusterServer,
+  type ClusterVolume,
+  serverNamed,
+} from '../../cluster/cluster.ts';
 import { listed } from '../../cluster/wording.ts';
 import { describeFullStores, isStoreFull } from '../../gates/glusterd-store.ts';
 import { closedRestartGates, interruptedSets } from '../../gates/restart-gates.ts';
 import { brickHostsOf } from '../../pool/gluster-hosts.ts';
 import { type PoolMember, poolWith } from '../../pool/pool.ts';
 import { uuidOf } from '../../pool/unclaimed-peers.ts';
+import { bricksWithoutDaemon, describeDaemonsDown, needsHealDaemon } from '../../redundancy/heal-daemons.ts';
 import type { Repair } from './repair.ts';
 import { draftForVolume, proofInVolume } from './volume-parts.ts';
 
@@ -79,12 +87,21 @@ export const recountBricks: Repair = {
     };
   }),
 
-  whyNotEnded: proofInVolume((volume, { goal }) =>
+  whyNotEnded: proofInVolume((volume, { goal, steps }) =>
     bricksOf(volume).some(({ brick, isUp }) => isUp && brickSpec(brick) === goal.subject)
-      ? null
+      ? whyNotHealing([volume], steps[0]?.server)
       : `${goal.subject} is not up`,
   ),
 };
+
+/** A restart of glusterd on `server` also replaces its self-heal daemon. */
+export function whyNotHealing(volumes: readonly ClusterVolume[], server: string | undefined): string | null {
+  for (const whole of volumes.filter(({ volume }) => needsHealDaemon(volume))) {
+    const without = bricksWithoutDaemon(whole).filter((member) => member.server?.name === server);
+    if (without.length > 0) return describeDaemonsDown(whole.volume, without);
+  }
+  return null;
+}
 
 export function plainRestart({ name }: ClusterServer, uuid: PeerUuid): RestartGlusterd {
   return { kind: 'restart-glusterd', server: name, uuid, copied: [], recounted: [] };

@@ -16,7 +16,7 @@ import { closedRestartGates, volumesIn, whyPoolUnknown } from '../../gates/resta
 import { describeDisconnected } from '../../pool/disconnected.ts';
 import { configurationFor, configurationsIn, groupAlike, oddOneOf } from '../../pool/divergence.ts';
 import { type PoolMember, poolOf, poolWith } from '../../pool/pool.ts';
-import { noteOnBricks, plainRestart } from './glusterd-repairs.ts';
+import { noteOnBricks, plainRestart, whyNotHealing } from './glusterd-repairs.ts';
 import type { Draft, NoDraft, Repair, RepairContext } from './repair.ts';
 
 type Pool = readonly PoolMember[];
@@ -53,7 +53,12 @@ export const rejoinPool: Repair = {
     const pool = poolWith(cluster, step.uuid);
     const [diverged] = divergedIn(cluster, pool);
     const difference = diverged && `the servers have different configurations of ${diverged.volume.name}`;
-    return whyPoolUnknown(pool) ?? describeDisconnected(pool)[0] ?? difference ?? null;
+    return (
+      whyPoolUnknown(pool) ??
+      describeDisconnected(pool)[0] ??
+      difference ??
+      whyNotHealing(volumesIn(cluster, pool), step.server)
+    );
   },
 };
 

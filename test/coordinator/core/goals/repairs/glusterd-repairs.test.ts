@@ -1,6 +1,10 @@
 // Which glusterd a repair starts or restarts, and when it must not.
 import { describe, expect, test } from 'vitest';
+import { recountBricks } from '../../../../../coordinator/core/goals/repairs/glusterd-repairs.ts';
+import { rejoinPool } from '../../../../../coordinator/core/goals/repairs/rejoin-pool.ts';
+import type { PlanFor } from '../../../../../coordinator/core/plans/goal-rule.ts';
 import { reconcile } from '../../../../../coordinator/core/reconcile.ts';
+import { viewCluster } from '../../../../../coordinator/core/view/view-cluster.ts';
 import { hasBadPeerFiles, withSectionCodes } from '../../../../../shared/model/failure-codes.ts';
 import type { Gluster } from '../../../../../shared/model/report/gluster.ts';
 import type { Report } from '../../../../../shared/model/report/report.ts';
@@ -174,3 +178,18 @@ test.each([
     words,
   );
 });
+
+test.each([
+  ['volume-diverged', 'vol1', rejoinPool, volumes('gluster2', () => ({ checksum: 1 }))],
+  ['df-too-small', 'gluster2:/bricks/b1/vol1-1', recountBricks, bricks('gluster2', { sharers: 2 })],
+] as const)(
+  'the repair of %s ends only with the self-heal daemon of its server',
+  (code, subject, repair, fault) => {
+    const plan = previewRepair(stateOf(three, fault), code, subject).plan as PlanFor<'repair'>;
+    const reasons = ['gluster1', 'gluster2'].map((server) => {
+      const state = stateOf(three, bricks(server, { isHealDaemonDown: true }));
+      return repair.whyNotEnded(plan, viewCluster(state, morning), state);
+    });
+    expect(reasons).toEqual([null, 'the self-heal daemon of vol1 is down on gluster2']);
+  },
+);
