@@ -19,7 +19,7 @@ const programs = {
     [ ! -e "$brick/../on-mount" ] || (cd "$brick"; sh ../on-mount)
     case "$*" in *--aux-gfid-mount*)
       ln -sfn .glusterfs/00/00 "$brick/.gfid"; client=$brick/.meta/graphs/active/a-client-0
-      mkdir -p "$client"; echo 'connected = 1' >"$client/private"
+      mkdir -p "$client"; echo protocol/client >"$client/type"; echo 'connected = 1' >"$client/private"
     esac
     mount --bind "$brick" "$mount"`,
   // A client shows the gfid under other names.
