@@ -5,22 +5,13 @@ import type { FindingCode } from '../../../shared/model/findings/finding.ts';
 import type { BrickName } from '../../../shared/model/plan/goal.ts';
 import type { Balance } from '../../../shared/model/plan/plan.ts';
 import type { RiskCode } from '../../../shared/model/plan/risk.ts';
-import type { Step, StepKind } from '../../../shared/model/plan/step.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 
-/** The steps that change the bricks of a volume or the places of its files, and the operation that each one is. */
-export const operationOfStep = {
-  'add-brick': 'add',
-  'fix-layout': 'layout',
-  rebalance: 'move',
-  'remove-brick-start': 'remove',
-  'remove-brick-commit': 'commit',
-  'replace-brick': 'replace',
-} as const satisfies Partial<Record<StepKind, string>>;
-
-export type Operation = (typeof operationOfStep)[keyof typeof operationOfStep];
-export const allOperations: readonly Operation[] = Object.values(operationOfStep);
+/** The changes to the bricks of a volume or to the places of its files. plans/harm-table.ts has those of each step. */
+export const allOperations = ['add', 'layout', 'move', 'remove', 'commit', 'replace'] as const;
+export type Operation = (typeof allOperations)[number];
 
 /** The fill of subvolumes before and after files move. */
 export type Spread = Omit<Balance, 'expectedMs'>;

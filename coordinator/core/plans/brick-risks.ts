@@ -1,9 +1,9 @@
 // The risks of detaching a server or restarting its glusterd, and of bricks on different types of filesystems.
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { includesBrick, placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
-import { isAdding, newBricksOf } from '../../../shared/model/plan/new-bricks.ts';
+import { newBricksOf } from '../../../shared/model/plan/new-bricks.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
-import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { bricksOf, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
@@ -12,27 +12,27 @@ import { listed } from '../cluster/wording.ts';
 
 type BrickStep = StepOf<'add-brick' | 'add-copies' | 'replace-brick' | 'remove-brick-start'>;
 
-export function brickRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
-  return steps.flatMap((step) => {
-    if (step.kind === 'detach-peer') return detachRisks(step, cluster);
-    if (step.kind === 'restart-glusterd') return riskOf('clients-stranded', warnOfRestart(step));
-    if (!isBrickStep(step)) return [];
-    return [
-      ...riskOf('mixed-filesystems', warnOfMixedTypes(step, cluster)),
-      ...riskOf('snapshots-ended', warnOfThickBrick(step, cluster)),
-    ];
-  });
+export function mixedTypeRisks(steps: readonly BrickStep[], cluster: Cluster): Risk[] {
+  return steps.flatMap((step) => riskOf('mixed-filesystems', warnOfMixedTypes(step, cluster)));
 }
 
-function isBrickStep(step: Step): step is BrickStep {
-  return (isAdding(step) && step.kind !== 'create-volume') || step.kind === 'remove-brick-start';
+export function thickBrickRisks(steps: readonly BrickStep[], cluster: Cluster): Risk[] {
+  return steps.flatMap((step) => riskOf('snapshots-ended', warnOfThickBrick(step, cluster)));
+}
+
+export function restartRisks(steps: readonly StepOf<'restart-glusterd'>[]): Risk[] {
+  return steps.flatMap((step) => riskOf('clients-stranded', warnOfRestart(step)));
+}
+
+export function detachRisks(steps: readonly StepOf<'detach-peer'>[], cluster: Cluster): Risk[] {
+  return steps.flatMap((step) => risksOfDetach(step, cluster));
 }
 
 function warnOfRestart({ server }: StepOf<'restart-glusterd'>): string {
   return `clients that use the glusterd of ${server} may not return to it: after this plan, remount those that mortar health reports as stranded`;
 }
 
-function detachRisks({ name }: StepOf<'detach-peer'>, cluster: Cluster): Risk[] {
+function risksOfDetach({ name }: StepOf<'detach-peer'>, cluster: Cluster): Risk[] {
   const ofClients = `clients that stay connected to the glusterd of ${name} miss later changes of their volumes: after this plan, keep ${name} turned off, or run systemctl disable --now glusterd on it`;
   const mounts = seen(serverNamed(cluster, name)?.state.report.sections.mounts) ?? [];
   const places = listed(mounts.map(({ mountPoint }) => mountPoint));
@@ -46,7 +46,7 @@ function detachRisks({ name }: StepOf<'detach-peer'>, cluster: Cluster): Risk[] 
 /** Only a replacement may leave the thin pools. */
 function warnOfThickBrick(step: BrickStep, cluster: Cluster): string | null {
   const volume = volumeById(cluster, step.volumeId);
-  if (step.kind === 'add-brick' || volume === undefined || !areThin(bricksOf(volume))) return null;
+  if (volume === undefined || !areThin(bricksOf(volume))) return null;
   const thick = newBricksOf(step)
     .map(placeOf)
     .find(({ host, path }) => slotAt(cluster, host, slotPathOf(path))?.filesystem?.thinPool === undefined);

@@ -2,41 +2,36 @@
 
 import type { Plan } from '../../../shared/model/plan/plan.ts';
 import type { Risk } from '../../../shared/model/plan/risk.ts';
-import type { Step } from '../../../shared/model/plan/step.ts';
+import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { effectsIn } from '../hazards/assess.ts';
 import { hazardTable } from '../hazards/hazard-table.ts';
-import { accessRisks } from './access-risks.ts';
-import { brickRisks } from './brick-risks.ts';
 import { movesFiles } from './check-move.ts';
-import { copyRisks } from './copy-risks.ts';
-import { diskRisks } from './disk-risks.ts';
-import { endingRisks } from './ending-risks.ts';
-import { replacementRisks } from './replacement-risks.ts';
-import { startRisks } from './start-risks.ts';
+import { findStakes } from './find-stakes.ts';
+import { harmTable } from './harm-table.ts';
 import { assessSteps } from './step-hazards.ts';
-import { unverifiedRisks } from './verified-moves.ts';
 
-type RiskFinder = (steps: readonly Step[], cluster: Cluster, state: State) => Risk[];
+const kinds = Object.keys(harmTable) as StepKind[];
 
-/** In the order in which risks are shown. */
-const finders: readonly RiskFinder[] = [
-  replacementRisks,
-  (steps, cluster, state) => assessSteps(steps, { state, cluster }).risks(),
-  unverifiedRisks,
-  accessRisks,
-  brickRisks,
-  diskRisks,
-  startRisks,
-  copyRisks,
-  endingRisks,
-];
-
-/** The risks of running `steps` now, each once. */
+/** The risks of running `steps` now, each once. Losses come first. */
 export function findRisks(steps: readonly Step[], cluster: Cluster, state: State): Risk[] {
-  const risks = finders.flatMap((find) => find(steps, cluster, state));
-  return [...new Map(risks.map((risk) => [risk.sentence, risk])).values()];
+  const risks = [
+    ...findStakes(steps, cluster, state).flatMap(({ losses }) => losses),
+    ...kinds.flatMap((kind) => risksOfKind(kind, steps, cluster, state)),
+    ...assessSteps(steps, { state, cluster }).risks(),
+  ];
+  return [...new Map(risks.map(({ code, sentence }) => [sentence, { code, sentence }])).values()];
+}
+
+function risksOfKind<K extends StepKind>(
+  kind: K,
+  steps: readonly Step[],
+  cluster: Cluster,
+  state: State,
+): Risk[] {
+  const own = steps.filter((step): step is StepOf<K> => step.kind === kind);
+  return own.length === 0 ? [] : harmTable[kind].risks.flatMap((find) => find(own, cluster, state, steps));
 }
 
 /** The risks that `plan`, which has not started, has now. Only its placement knew whether the heal fits, so that risk is kept. */

@@ -1,6 +1,6 @@
 // The risks of replacing a brick that depend on its subvolume. They close no gate, because a missing copy is worse.
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
-import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { hasOnlyCopies, mayStart, startsFullHeal, whyNotCompared } from '../gates/heal-backlog.ts';
@@ -10,9 +10,8 @@ import { hasAllFiles, holdsUnderHalf } from '../redundancy/unfilled-bricks.ts';
 
 type ReplaceBrick = StepOf<'replace-brick'>;
 
-export function replacementRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
-  const replacements = steps.filter((step) => step.kind === 'replace-brick');
-  return replacements.flatMap((step) => {
+export function replacementRisks(steps: readonly ReplaceBrick[], cluster: Cluster): Risk[] {
+  return steps.flatMap((step) => {
     const volume = volumeById(cluster, step.volumeId);
     const found = volume && findBrick(volume, step.old);
     if (volume === undefined || found === undefined) return [];

@@ -1,14 +1,12 @@
 // The risk of starting bricks. The reports do not show why a brick has stopped, and an operator may have stopped it on purpose.
 import type { Risk } from '../../../shared/model/plan/risk.ts';
-import type { Step } from '../../../shared/model/plan/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster, volumeById } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
 
-export function startRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
+export function startRisks(steps: readonly StepOf<'force-start'>[], cluster: Cluster): Risk[] {
   const copies = steps.flatMap((step) =>
-    step.kind === 'force-start' && volumeById(cluster, step.volumeId)?.volume.kind === 'replicate'
-      ? step.bricks
-      : [],
+    volumeById(cluster, step.volumeId)?.volume.kind === 'replicate' ? step.bricks : [],
   );
   if (copies.length === 0) return [];
   const sentence = `if you have stopped ${listed(copies.map(brickSpec))} after a power failure, a start lets clients read outdated copies again: use mortar replace-brick instead`;

@@ -2,23 +2,18 @@
 
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Risk } from '../../../shared/model/plan/risk.ts';
-import type { Step, StepKind } from '../../../shared/model/plan/step.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { volumeById } from '../cluster/cluster.ts';
 import { assess, effectsIn } from '../hazards/assess.ts';
-import { type Operation, operationOfStep, type Situation, setsOption } from '../hazards/hazard.ts';
+import { type Operation, type Situation, setsOption } from '../hazards/hazard.ts';
 import { hazardTable } from '../hazards/hazard-table.ts';
+import { harmTable } from './harm-table.ts';
 
 type World = Pick<Situation, 'state' | 'cluster' | 'isOrdering'>;
 
-const operations: Partial<Record<StepKind, Operation | Operation[]>> = {
-  ...operationOfStep,
-  // The command is add-brick, and the new bricks are then restarted and healed like replaced ones.
-  'add-copies': ['add', 'replace'],
-};
-
 function operationsIn(steps: readonly Step[]): Operation[] {
-  return steps.flatMap(({ kind }) => operations[kind] ?? []);
+  return steps.flatMap(({ kind }) => harmTable[kind].operations);
 }
 
 /** Assesses each volume that `steps` change for the operations among them. */

@@ -6,7 +6,7 @@ import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { listNames } from '../cluster/wording.ts';
 import { poolOf } from '../pool/pool.ts';
-import { isOfCensus, movesFiles } from './check-move.ts';
+import { isOfCensus } from './check-move.ts';
 
 /** The steps before and after a move; both lists are empty if it cannot be verified. */
 export function censusSteps(
@@ -30,8 +30,13 @@ function whyUnverifiable(cluster: Cluster, volume: ClusterVolume): string | null
   return options['changelog.changelog-dir'] === undefined ? null : 'reset changelog.changelog-dir';
 }
 
-export function unverifiedRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
-  return steps.filter(movesFiles).flatMap(({ volume: name, volumeId }) => {
+export function unverifiedRisks(
+  moves: readonly StepOf<'rebalance' | 'remove-brick-start'>[],
+  cluster: Cluster,
+  _: unknown,
+  steps: readonly Step[],
+): Risk[] {
+  return moves.flatMap(({ volume: name, volumeId }) => {
     if (steps.some((step) => isOfCensus(step) && step.volumeId === volumeId)) return [];
     const volume = volumeById(cluster, volumeId);
     const remedy = volume && whyUnverifiable(cluster, volume);

@@ -8,8 +8,8 @@ import {
 } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { applies } from '../../../../coordinator/core/hazards/assess.ts';
-import { operationOfStep } from '../../../../coordinator/core/hazards/hazard.ts';
 import { hazardTable } from '../../../../coordinator/core/hazards/hazard-table.ts';
+import { harmTable } from '../../../../coordinator/core/plans/harm-table.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
@@ -112,7 +112,7 @@ function expectOrdered(name: PlanName, { of, appears, warns }: HazardCase): void
     runUntil(
       pool,
       spec,
-      steps.findLastIndex(({ kind }) => kind in operationOfStep),
+      steps.findLastIndex(({ kind }) => harmTable[kind].operations.length > 0),
       60,
     ),
   ).toBe(true);
@@ -141,7 +141,10 @@ describe.each(hazardTable)('the cases of $id', (hazard) => {
   });
 
   test('cover each operation that it holds back or warns of', () => {
-    for (const [step, operation] of Object.entries(operationOfStep)) {
+    // add-copies combines two operations, and has cases of its own.
+    for (const [step, { operations }] of Object.entries(harmTable)) {
+      const [operation, other] = operations;
+      if (operation === undefined || other !== undefined) continue;
       const kinds = hazard.effects[operation].map(({ kind }) => kind);
       if (kinds.includes('refuse') || kinds.includes('wait'))
         expect(cases.flatMap(({ holds }) => stepsIn(holds))).toContain(step);

@@ -1,0 +1,132 @@
+// What each kind of step can destroy, its other risks, and its operations in the table of hazards. The compiler demands a row for each kind.
+import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
+import { accessRisks } from './access-risks.ts';
+import { detachRisks, mixedTypeRisks, restartRisks, thickBrickRisks } from './brick-risks.ts';
+import { copyRisks } from './copy-risks.ts';
+import { formatRisks, removalStakes } from './disk-risks.ts';
+import { purgeStakes, snapshotStakes, stopRisks } from './ending-risks.ts';
+import { replacementRisks } from './replacement-risks.ts';
+import { startRisks } from './start-risks.ts';
+import type { StepHarm } from './step-harm.ts';
+import { unverifiedRisks } from './verified-moves.ts';
+
+const harmless = { destroys: null, risks: [], operations: [] } as const;
+
+/** Risks are shown in the order of the rows. */
+export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
+  // Bricks
+  'replace-brick': {
+    destroys: { what: 'the copies on the old brick', stakes: () => [] },
+    risks: [replacementRisks, mixedTypeRisks, thickBrickRisks],
+    operations: ['replace'],
+  },
+  'add-brick': { destroys: null, risks: [mixedTypeRisks], operations: ['add'] },
+  // The command is add-brick, and the new bricks are then restarted and healed like replaced ones.
+  'add-copies': { destroys: null, risks: [mixedTypeRisks, thickBrickRisks], operations: ['add', 'replace'] },
+  'fix-layout': { destroys: null, risks: [], operations: ['layout'] },
+  rebalance: { destroys: null, risks: [unverifiedRisks], operations: ['move'] },
+  'remove-brick-start': { destroys: null, risks: [unverifiedRisks, mixedTypeRisks], operations: ['remove'] },
+  'remove-brick-commit': {
+    destroys: { what: 'the files that are left on the leaving bricks', stakes: () => [] },
+    risks: [],
+    operations: ['commit'],
+  },
+  'force-start': { destroys: null, risks: [startRisks], operations: [] },
+  'make-brick-directory': harmless,
+  heal: harmless,
+  'request-heal': harmless,
+  'check-emptied': harmless,
+  'remove-brick-stop': harmless,
+  'rebalance-stop': harmless,
+  'set-throttle': harmless,
+  'record-files': harmless,
+  'verify-files': harmless,
+  'take-census': harmless,
+  'mark-directories': harmless,
+
+  // Files
+  'discard-copies': {
+    destroys: { what: 'the losing copies of files', stakes: () => [] },
+    risks: [copyRisks],
+    operations: [],
+  },
+  'repair-files': {
+    destroys: { what: 'bad copies, and old copies of moved files', stakes: () => [] },
+    risks: [],
+    operations: [],
+  },
+  'save-copies': harmless,
+  'heal-entries': harmless,
+
+  // Disks
+  'format-disk': {
+    destroys: { what: 'the content of the disk', stakes: () => [] },
+    risks: [formatRisks],
+    operations: [],
+  },
+  'release-disk': {
+    destroys: { what: 'the access to the content of the disk', stakes: () => [] },
+    risks: [],
+    operations: [],
+  },
+  'provide-disk': {
+    destroys: { what: 'a disk that is removed', stakes: removalStakes },
+    risks: [],
+    operations: [],
+  },
+  'mount-disk': harmless,
+  'grow-filesystem': harmless,
+  'reclaim-space': harmless,
+  'trim-thin-pool': harmless,
+  'extend-thin-pool': harmless,
+
+  // The pool
+  'restart-glusterd': {
+    destroys: { what: 'the configuration of volumes on the server', stakes: () => [] },
+    risks: [restartRisks],
+    operations: [],
+  },
+  'restore-peers': {
+    destroys: { what: 'damaged peer files', stakes: () => [] },
+    risks: [],
+    operations: [],
+  },
+  'detach-peer': { destroys: null, risks: [detachRisks], operations: [] },
+  'start-glusterd': harmless,
+  'probe-peer': harmless,
+
+  // Volumes
+  'set-option': { destroys: null, risks: [accessRisks], operations: [] },
+  'stop-volume': { destroys: null, risks: [stopRisks], operations: [] },
+  'delete-volume': {
+    destroys: { what: 'the configuration of the volume', stakes: () => [] },
+    risks: [],
+    operations: [],
+  },
+  'purge-brick': {
+    destroys: { what: 'the files of a deleted volume', stakes: purgeStakes },
+    risks: [],
+    operations: [],
+  },
+  'set-share': {
+    destroys: { what: 'the files of a deleted share', stakes: () => [] },
+    risks: [],
+    operations: [],
+  },
+  'delete-snapshot': {
+    destroys: { what: 'the files of the snapshot', stakes: snapshotStakes },
+    risks: [],
+    operations: [],
+  },
+  'create-snapshot': harmless,
+  'create-volume': harmless,
+  'start-volume': harmless,
+  'set-quota': harmless,
+  'create-session': harmless,
+  'start-session': harmless,
+  'change-session': harmless,
+};
+
+export function harmOf<K extends StepKind>({ kind }: StepOf<K> & Step): StepHarm<K> {
+  return harmTable[kind] as StepHarm<K>;
+}
