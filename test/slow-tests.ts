@@ -134,6 +134,7 @@ export const slowTests = {
     ['lab/clients/slow-mount', 220, 'shard'],
     ['lab/remedies/pending-heals', 300, 'shard'],
     ['lab/remedies/dead-disks', 700, 'shard'],
+    ['lab/remedies/damaged-disks', 240, 'shard'],
     ['lab/remedies/glusterd', 240, 'shard'],
     ['lab/remedies/third-bricks', 150, 'shard'],
     ['lab/remedies/processes', 260, 'shard'],

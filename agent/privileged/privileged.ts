@@ -12,6 +12,7 @@ import { createFirewallPart } from './configuration/firewall/firewall-part.ts';
 import { createHostsFile } from './configuration/hosts-file.ts';
 import { startConfigurationReconciler } from './configuration/reconciler.ts';
 import { createDirectoryGuard } from './directories/directory-guard.ts';
+import { withDeadDisks } from './disks/dead-disks.ts';
 import { type DiskEdges, disksOf } from './disks/disk-edges.ts';
 import { createLateBrickStarter } from './disks/late-bricks.ts';
 import { watchLateDisks } from './disks/late-disks.ts';
@@ -121,7 +122,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const gluster = createGlusterCli({ ...host, command: edges.glusterCommand, workDirectory: scratch });
     const slots = () => withDeclared(config.slots, reconciler.slots());
     const declared = () => disksOf(slots());
-    const disks = { ...edges.disks, ...host, declared };
+    const disks = withDeadDisks({ ...edges.disks, ...host, declared });
     const readPublicKey = createKeyring(filesystem, config.publicKeyPath, stateDirectory);
     const tickets = createTickets(clock, filesystem.randomName);
     const directories = createDirectoryGuard(host, gluster);

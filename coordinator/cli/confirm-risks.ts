@@ -1,6 +1,9 @@
 // Asks before a change cuts off clients or deletes a snapshot. A script cannot answer, so its command is the consent.
+
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { Risk, RiskCode } from '../../shared/model/plan/risk.ts';
+import { unrequestedLosses } from '../../shared/model/plan/stake.ts';
+import type { PlanSummary } from '../api/views/plan-view.ts';
 import { renderRisks } from './render-risks.ts';
 import type { Run } from './run.ts';
 
@@ -11,6 +14,8 @@ interface Preview {
 }
 
 const askedRisks: readonly RiskCode[] = ['clients-cut-off', 'clients-unknown', 'snapshot-deleted'];
+
+const notConfirmed = 'not confirmed: nothing was changed';
 
 export const yesHelp = 'Do not ask before connected clients are cut off';
 
@@ -28,6 +33,25 @@ export async function confirmRisks(
   const preview = await look();
   if (!preview?.risks?.some(({ code }) => asked.includes(code))) return undefined;
   terminal.complain(renderRisks(preview.risks));
-  if (/^y(es)?$/i.test((await terminal.ask('Continue? [y/N] ')).trim())) return preview.hash;
-  throw new MortarError('conflict', 'not confirmed: nothing was changed');
+  if (await isConfirmed(terminal)) return preview.hash;
+  throw new MortarError('conflict', notConfirmed);
+}
+
+/** Returns the hash for an approval that has named none. A loss that the request has not named needs a yes, or else that hash. */
+export async function chooseLosses(
+  { terminal }: Run,
+  { id, hash, status, stakes }: PlanSummary,
+): Promise<string> {
+  const losses = status === 'proposed' ? unrequestedLosses(stakes) : [];
+  if (losses.length === 0) return hash;
+  terminal.complain(renderRisks(losses));
+  if (await isConfirmed(terminal)) return hash;
+  throw new MortarError(
+    'conflict',
+    `${notConfirmed}\nTo accept the loss: mortar plan approve ${id} --hash ${hash}`,
+  );
+}
+
+async function isConfirmed(terminal: Run['terminal']): Promise<boolean> {
+  return /^y(es)?$/i.test((await terminal.ask?.('Continue? [y/N] '))?.trim() ?? '');
 }

@@ -1,5 +1,6 @@
 // What the coordinator has heard: the newest report, beat and view of each server. It only accepts messages and rejects those that are older
 // than its data. The core draws all conclusions.
+
 import type { View } from '../../shared/model/mesh/view.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import type { Beat, Report } from '../../shared/model/report/report.ts';
@@ -9,6 +10,7 @@ import { mergeView, type SeenView } from '../core/cluster/seen-view.ts';
 import { returnWindowMs, type State } from '../core/cluster/state.ts';
 import type { StoredReport } from '../store/store.ts';
 import { createInterning, internBeat } from './intern-reports.ts';
+import { withLastKnown } from './last-known.ts';
 import { createResizes } from './resized-filesystems.ts';
 
 /** The number of earlier runs remembered for each server, so a late message is not mistaken for a new run. */
@@ -95,7 +97,7 @@ export function createHeardState(start: HeardBefore) {
       recalled.delete(report.server);
       servers.set(report.server, {
         name: report.server,
-        report: share(report, known?.report),
+        report: share(withLastKnown(report, known?.report), known?.report),
         reportAt: now,
         beat: isSameRun ? resizes.afterReport(known, report) : null,
         beatAt: isSameRun ? known.beatAt : null,

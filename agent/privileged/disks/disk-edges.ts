@@ -13,6 +13,14 @@ export interface DeclaredDisk extends DiskDeclaration {
   mountPoint: AbsolutePath;
 }
 
+/** A disk whose filesystem has failed or vanished. */
+export interface DeadDisk {
+  readonly mountPoint: string;
+  readonly uuid: string | null;
+  /** The devices that it was on. Empty once its bricks are replaced, because new disks then take over these names. */
+  readonly devices: readonly { readonly device: string; readonly serial: string | null }[];
+}
+
 export interface DiskEdges
   extends Pick<
     HostEdges,
@@ -20,6 +28,8 @@ export interface DiskEdges
   > {
   /** Returns all disks that are currently declared. */
   declared(): readonly DeclaredDisk[];
+  /** Returns the disks of bricks that have died; none if it is missing. */
+  dead?(): Promise<readonly DeadDisk[]>;
   devices: Devices;
   sysDirectory: string;
   /** Directory with udev's data about each device. */

@@ -1,11 +1,12 @@
 // Decides whether a disk may be formatted, for both the report and the formatting itself. A disk is blank if it can be read, has neither a
-// signature nor encrypted data, is not in use, mounted or in fstab, and its serial number and size match the declaration. A format started
+// signature nor encrypted data, is not in use, mounted, in fstab or a dead disk, and its serial number and size match the declaration. A format started
 // by Mortar is recognised by the UUID in its .mount unit. Any other disk is refused with the reason.
 
 import { formatBytes, formatSizes } from '../../../shared/lib/bytes.ts';
 import { hasSerial } from '../../../shared/lib/serial-number.ts';
 import { leastDiskBytes } from '../../../shared/model/report/disk.ts';
 import { readFirstNames, unlessMissing } from '../../../shared/runtime/files.ts';
+import { whyDeadDisk } from './dead-disks.ts';
 import type { Devices } from './devices.ts';
 import type { DeclaredDisk, DiskEdges } from './disk-edges.ts';
 import { type BlockDevice, findBlockDevice } from './find-block-device.ts';
@@ -99,7 +100,9 @@ async function judgeContent(
   if (signatures.length === 0) {
     if (device.partitions.length > 0)
       return refused(`the kernel still knows partitions of ${device.path}, though no table is found on it`);
-    const why = await whyNotUnsigned(device, edges.devices);
+    const why =
+      (await whyNotUnsigned(device, edges.devices)) ??
+      (await whyDeadDisk(device, await edges.dead?.(), edges.devices));
     return why === null ? { kind: 'blank', device } : refused(`${device.path} is not blank: ${why}`);
   }
   const foreign = refused(`${device.path} is not blank: it has ${describeSignatures(signatures)}`);

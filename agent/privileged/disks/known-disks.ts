@@ -1,9 +1,11 @@
 // Remembers the disk under each brick. A disk that has failed or vanished no longer tells its serial number, and one that was mounted by
 // hand leaves no trace after a reboot.
+
 import { join } from 'node:path';
 import { type Static, Type } from 'typebox';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import { Compile } from '../../../shared/model/compile.ts';
+import { LastKnown } from '../../../shared/model/report/brick.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import { parseOrExplain } from '../../../shared/protocol/valid-json.ts';
 import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
@@ -24,6 +26,10 @@ const KnownDisk = Type.Object({
   options: Nullable(Type.Array(Type.String())),
   /** Stays set when the failed disk is unmounted. */
   hasFailed: Type.Optional(Type.Boolean()),
+  /** The devices below an array or a logical volume. */
+  disks: Type.Optional(Type.Array(Type.Object({ device: Type.String(), serial: Nullable(Type.String()) }))),
+  /** By path. */
+  bricks: Type.Optional(Type.Record(Type.String(), LastKnown)),
 });
 export type KnownDisk = Static<typeof KnownDisk>;
 
@@ -60,11 +66,20 @@ export async function readListedDisks(edges: DiskEdges): Promise<KnownDisk[]> {
 /** Describes the disk of `mount`, as far as it still answers. */
 export async function identifyDisk(mount: Mount, edges: DiskEdges): Promise<KnownDisk> {
   const { mountPoint, source: device, type, root } = mount;
-  const [disk, ...others] = (await readDeviceStack(device, edges)).disks;
-  const serial = others.length === 0 ? (disk?.serials[0] ?? null) : null;
+  const stack = (await readDeviceStack(device, edges)).disks;
+  const disks = stack.flatMap((disk) => (disk ? { device: disk.path, serial: disk.serials[0] ?? null } : []));
+  const serial = stack.length === 1 ? (disks[0]?.serial ?? null) : null;
   const uuid = await readUuid(device, edges);
   const options = [...new Set([...mount.options, ...mount.superOptions])];
-  return { mountPoint, device, serial, uuid, type, options: root === '/' && uuid !== null ? options : null };
+  return {
+    mountPoint,
+    device,
+    serial,
+    uuid,
+    type,
+    disks,
+    options: root === '/' && uuid !== null ? options : null,
+  };
 }
 
 /** Returns the source from which `disk` can be mounted now; null if its filesystem is gone. */

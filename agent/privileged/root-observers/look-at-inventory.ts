@@ -1,12 +1,14 @@
 // Lists all disks of the server and their contents, as a basis for declaring them. An unused disk is read once, and again only after the
 // kernel has counted a write, so sleeping disks are not woken up.
+
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import { mostHolders, type SeenDisk } from '../../../shared/model/report/disk.ts';
 import { readTextFile } from '../../../shared/runtime/files.ts';
 import { mapAtMost } from '../../../shared/runtime/map-at-most.ts';
 import type { OneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
-import type { DiskEdges } from '../disks/disk-edges.ts';
+import { whyDeadDisk } from '../disks/dead-disks.ts';
+import type { DeadDisk, DiskEdges } from '../disks/disk-edges.ts';
 import { type BlockDevice, wholeDisks } from '../disks/find-block-device.ts';
 import { describeSignatures, readSignatures, whyNotUnsigned } from '../disks/read-signatures.ts';
 import { readUses, type Uses, whySeenInUse } from '../disks/why-in-use.ts';
@@ -25,7 +27,12 @@ type Content = Pick<SeenDisk, 'isBlank' | 'sentence'>;
 export function createInventory(edges: DiskEdges, oneAtATime: OneAtATime): () => Promise<SeenDisk[]> {
   const known = new Map<string, { sign: string; content: Content }>();
 
-  async function contentOf(device: BlockDevice, uses: Uses, hasLink: boolean): Promise<Content> {
+  async function contentOf(
+    device: BlockDevice,
+    uses: Uses,
+    hasLink: boolean,
+    dead: readonly DeadDisk[] | undefined,
+  ): Promise<Content> {
     const { number, path } = device;
     const why = whySeenInUse(device, null, uses);
     if (why !== null) return { isBlank: false, sentence: why };
@@ -33,13 +40,14 @@ export function createInventory(edges: DiskEdges, oneAtATime: OneAtATime): () =>
     if (device.name.startsWith('dm-') && !hasLink)
       return { isBlank: null, sentence: `${path} is not read: it has no name in ${edges.byIdDirectory}` };
     const writes = await writesOf(device, edges);
-    const sign = JSON.stringify([device, writes]);
+    const sign = JSON.stringify([device, writes, dead]);
     const before = known.get(number);
     if (writes !== null && before?.sign === sign) return before.content;
     try {
       const why = await oneAtATime.run(`the inventory of ${path}`, diskLimitMs, async () => {
         const found = describeSignatures(await readSignatures(path, edges.runCommand));
-        return found === '' ? whyNotUnsigned(device, edges.devices) : `it has ${found}`;
+        if (found !== '') return `it has ${found}`;
+        return (await whyNotUnsigned(device, edges.devices)) ?? whyDeadDisk(device, dead, edges.devices);
       });
       const content = judge(device, why);
       known.set(number, { sign, content });
@@ -56,9 +64,10 @@ export function createInventory(edges: DiskEdges, oneAtATime: OneAtATime): () =>
     for (const number of known.keys()) if (!numbers.has(number)) known.delete(number);
     const links = await linksByNumber(edges);
     const uses = await readUses(edges);
+    const dead = await edges.dead?.();
     return mapAtMost(maxAtOnce, disks, async (device): Promise<SeenDisk> => {
       const own = new Set([device.number, ...device.partitions.map(({ number }) => number)]);
-      const { isBlank, sentence } = await contentOf(device, uses, links.has(device.number));
+      const { isBlank, sentence } = await contentOf(device, uses, links.has(device.number), dead);
       const holders = [...new Set([device, ...device.partitions].flatMap((each) => each.holders))]
         .slice(0, mostHolders)
         .map((name) => `/dev/${name}` as AbsolutePath);

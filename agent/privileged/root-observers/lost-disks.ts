@@ -1,12 +1,12 @@
-// Finds out what has happened to the disks of bricks that do not work. A working disk is only identified, once.
+// Finds out what has happened to the disks of bricks that do not work. A working disk is identified once, and what its bricks hold is noted.
 import { isWithin, type MountTable } from '../../../shared/lib/mount-table.ts';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
-import { isSameJson } from '../../../shared/lib/same-json.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
-import type { Brick } from '../../../shared/model/report/brick.ts';
-import { type LostDisk, vacancyPath } from '../../../shared/model/report/lost-disk.ts';
+import { type Brick, isRead, lastKnownOf } from '../../../shared/model/report/brick.ts';
+import { isDead, type LostDisk, vacancyPath } from '../../../shared/model/report/lost-disk.ts';
 import { warnOfFailure } from '../../../shared/runtime/failures.ts';
 import { mapAtMost } from '../../../shared/runtime/map-at-most.ts';
+import { rememberDead } from '../disks/dead-disks.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
 import { isForcedReadOnly, judgeFilesystem } from '../disks/judge-filesystem.ts';
 import {
@@ -17,6 +17,7 @@ import {
   readListedDisks,
   writeKnownDisks,
 } from '../disks/known-disks.ts';
+import { findOtherData } from '../disks/other-data.ts';
 import type { HostEdges } from '../host-edges.ts';
 
 export type LostDiskEdges = DiskEdges & Pick<HostEdges, 'log' | 'oneAtATime' | 'stateDirectory'>;
@@ -26,7 +27,7 @@ const maxAtOnce = 4;
 /** A dead disk answers at once. One that hangs has a finding of its own. */
 const limitMs = 3_000;
 
-/** Returns a function that takes the bricks of each look, and sets `lostDisk`. Its errors are only logged. */
+/** Returns a function that takes the bricks of each look, and sets `lostDisk` and `lastKnown`. Its errors are only logged. */
 export function watchLostDisks(edges: LostDiskEdges): (bricks: Brick[]) => Promise<Brick[]> {
   const warn = warnOfFailure(edges.log, 'cannot check the disks of the bricks');
   /** All by mount point. */
@@ -41,9 +42,30 @@ export function watchLostDisks(edges: LostDiskEdges): (bricks: Brick[]) => Promi
 
   async function identify(mount: Mount): Promise<void> {
     const { mountPoint, id } = mount;
-    known.set(mountPoint, await inTime(mountPoint, () => identifyDisk(mount, edges)));
+    const disk = await inTime(mountPoint, () => identifyDisk(mount, edges));
+    known.set(mountPoint, { ...known.get(mountPoint), ...disk, hasFailed: false });
     identifiedMounts.set(mountPoint, id);
     await edges.filesystem.rm(vacancyPath(mountPoint, edges.unitDirectory), { force: true });
+  }
+
+  async function noteContent(mount: Mount, bricks: readonly Brick[]): Promise<void> {
+    const { mountPoint } = mount;
+    const disk = known.get(mountPoint);
+    if (disk === undefined) return;
+    const search = () =>
+      findOtherData(
+        mount,
+        bricks.map(({ path }) => path),
+        edges.filesystem,
+      );
+    const otherData = await inTime(mountPoint, search).catch(() => undefined);
+    const noted = bricks.flatMap((brick) => {
+      const facts = lastKnownOf(brick);
+      return facts === undefined
+        ? []
+        : [[brick.path, { ...facts, ...(otherData && { otherData }) }] as const];
+    });
+    known.set(mountPoint, { ...disk, bricks: { ...disk.bricks, ...Object.fromEntries(noted) } });
   }
 
   async function examineMounted(mount: Mount): Promise<LostDisk | undefined> {
@@ -54,7 +76,7 @@ export function watchLostDisks(edges: LostDiskEdges): (bricks: Brick[]) => Promi
       return undefined;
     }
     const disk = before?.device === mount.source ? before : await identifyDisk(mount, edges);
-    known.set(mount.mountPoint, { ...disk, hasFailed: state === 'failed' });
+    known.set(mount.mountPoint, { ...before, ...disk, hasFailed: state === 'failed' });
     return describe(disk, state);
   }
 
@@ -84,14 +106,20 @@ export function watchLostDisks(edges: LostDiskEdges): (bricks: Brick[]) => Promi
   }
 
   async function save(bricks: readonly Brick[]): Promise<void> {
-    const used = new Set<string | null>(bricks.map(({ mountPoint }) => mountPoint));
-    for (const mountPoint of known.keys()) {
-      if (used.has(mountPoint) || bricks.some(({ path }) => isWithin(path, mountPoint))) continue;
+    for (const [mountPoint, disk] of known) {
+      const own = bricks.filter(
+        (brick) => brick.mountPoint === mountPoint || isWithin(brick.path, mountPoint),
+      );
+      const noted = Object.entries(disk.bricks ?? {}).filter(([path]) =>
+        own.some((brick) => brick.path === path),
+      );
+      known.set(mountPoint, { ...disk, bricks: Object.fromEntries(noted) });
+      if (own.length > 0) continue;
       known.delete(mountPoint);
       identifiedMounts.delete(mountPoint);
     }
     const disks = [...known.values()];
-    if (!isSameJson(disks, stored)) await writeKnownDisks(disks, edges);
+    if (outlineOf(disks) !== outlineOf(stored)) await writeKnownDisks(disks, edges);
     stored = disks;
   }
 
@@ -106,15 +134,27 @@ export function watchLostDisks(edges: LostDiskEdges): (bricks: Brick[]) => Promi
       .filter((mount) => mount !== null)
       .filter(({ mountPoint, id }) => mountPoint !== '/' && identifiedMounts.get(mountPoint) !== id);
     await Promise.all(fresh.slice(0, maxAtOnce).map((mount) => identify(mount).catch(warn)));
+    await mapAtMost(maxAtOnce, [...byMount], async ([mount, own]) => mount && noteContent(mount, own));
     const found = await examine(byMount.get(null) ?? [], mounts);
+    const dead = [...known.values()].filter(({ mountPoint }) => isDead(lost.get(mountPoint)));
+    if (dead.length > 0) await rememberDead(dead, edges).catch(warn);
     await save(bricks).catch(warn);
     return bricks.map((brick) => {
       const lostDisk = found.get(brick);
-      return lostDisk === undefined ? brick : { ...brick, lostDisk };
+      const marked = lostDisk === undefined ? brick : { ...brick, lostDisk };
+      const lastKnown = isRead(marked)
+        ? undefined
+        : known.get(lostDisk?.mountPoint ?? brick.mountPoint ?? '')?.bricks?.[brick.path];
+      return lastKnown === undefined ? marked : { ...marked, lastKnown };
     });
   }
 
   return async (bricks) => (await mark(bricks).catch(warn)) ?? bricks;
+}
+
+/** Under a writer the numbers change with each look, so the file is written only when one of them has doubled, halved or left zero. */
+function outlineOf(disks: readonly KnownDisk[] | undefined): string {
+  return JSON.stringify(disks, (_, value) => (typeof value === 'number' ? Math.clz32(value) : value));
 }
 
 /** Null unless the brick was just read from there. */
@@ -123,8 +163,8 @@ function workingMountOf(
   mounts: MountTable,
 ): Mount | null {
   // `volume start force` also marks an empty directory below an unmounted disk.
-  const isRead = hasVolumeId === true && (isUp === true || pendingHeals !== null);
-  const mount = isRead && mountPoint !== null ? mounts.mountAt(mountPoint) : null;
+  const isWorking = hasVolumeId === true && (isUp === true || pendingHeals !== null);
+  const mount = isWorking && mountPoint !== null ? mounts.mountAt(mountPoint) : null;
   return mount === null || isForcedReadOnly(mount, mounts) ? null : mount;
 }
 

@@ -18,7 +18,7 @@ import type { JournalPage } from '../../store/store.ts';
 import { JournalView, viewJournal } from './journal-view.ts';
 import { Amount, Count } from './page.ts';
 
-const { id, hash, writtenAt, reasons, risks, candidates, before, after, copysets, scatterWidth } =
+const { id, hash, writtenAt, reasons, risks, stakes, candidates, before, after, copysets, scatterWidth } =
   Plan.properties;
 const { status, approvedBy, startedAt, endedAt, message } = PlanRecord.properties;
 
@@ -32,7 +32,7 @@ const summary = {
   /** The finding that it repairs. Missing for other goals. */
   finding: Type.Optional(FindingName),
   status,
-  /** Identifies the content for an approval: the same steps for the same goal have the same hash. */
+  /** Identifies the content for an approval: the same steps and losses for the same goal have the same hash. */
   hash,
   writtenAt,
   approvedBy,
@@ -44,6 +44,8 @@ const summary = {
   reasons,
   /** The harm that the plan can do: as of now for a proposal, else as of its approval. Older coordinators do not send it. */
   risks,
+  /** What its steps destroy, the copies that remain, and the losses. */
+  stakes,
   before,
   after,
   copysets,
@@ -131,6 +133,7 @@ export function summarizePlan({ plan, steps, ...record }: PlanRecord, { state, c
     writtenAt: plan.writtenAt,
     reasons: plan.reasons,
     risks: record.status === 'proposed' ? currentRisks(plan, cluster, state) : recordedRisks(plan),
+    ...(plan.stakes && { stakes: plan.stakes }),
     before: plan.before,
     after: plan.after,
     copysets: plan.copysets,

@@ -1,5 +1,7 @@
 // `mortar plan show|approve|pause|resume|cancel|wait ID`: shows a plan or changes its state. Without one of these words, it is `mortar plans`.
+
 import type { PlanSummary } from '../../api/views/plan-view.ts';
+import { chooseLosses } from '../confirm-risks.ts';
 import { fold } from '../fold.ts';
 import { followPlan } from '../follow-plan.ts';
 import type { MortarCommand } from '../mortar-command.ts';
@@ -22,7 +24,7 @@ export function addPlanCommand(program: MortarCommand): void {
   withWait(plan.apiCommand('approve <plan>', 'Approve a plan'))
     .option('--hash <hash>', 'Approve only if the plan has this hash')
     .apiAction(async (run, id: string, options: { hash?: string }) => {
-      const hash = options.hash ?? (await run.client.get<PlanSummary>(planPath(id))).hash;
+      const hash = options.hash ?? (await chooseLosses(run, await run.client.get<PlanSummary>(planPath(id))));
       await change(run, id, 'approve', { hash });
     });
 

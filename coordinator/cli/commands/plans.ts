@@ -1,4 +1,5 @@
 // `mortar plans [ID]`: lists the plans, or shows one with its events.
+
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { planStatuses, planWords } from '../../../shared/model/plan/plan-statuses.ts';
@@ -7,6 +8,7 @@ import { type List, shareField } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { renderDetails } from '../render-guidance.ts';
 import { renderRisks } from '../render-risks.ts';
+import { renderStakes } from '../render-stakes.ts';
 import type { Run } from '../run.ts';
 import { printable, renderTable } from '../table.ts';
 import { gauge, ordinal, size } from '../wording.ts';
@@ -145,7 +147,7 @@ function renderPlan(plan: PlanView, width: number | null): string {
   const balance = plan.balance == null ? '' : `${renderBalance(plan.balance, width)}\n`;
   const tables = [...renderDetails(plan.details, width), steps].join('\n');
   const lines = (texts: readonly string[]): string => texts.map((text) => `${printable(text)}\n`).join('');
-  return `${lines(head)}${renderRisks(plan.risks)}${lines(approval)}\n${balance}${tables}\n${renderJournal(plan, width)}`;
+  return `${lines(head)}${renderStakes(plan.stakes)}${renderRisks(plan.risks)}${lines(approval)}\n${balance}${tables}\n${renderJournal(plan, width)}`;
 }
 
 function renderJournal({ id, journal, writtenAt }: PlanView, width: number | null): string {

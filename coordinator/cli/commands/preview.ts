@@ -1,4 +1,5 @@
 // Shows the preview of a plan: the decision, the plan, then the slots considered. All goals share it.
+
 import { Option } from 'commander';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
 import type { Verdict } from '../../../shared/model/policy/decision.ts';
@@ -9,6 +10,7 @@ import { followPlan } from '../follow-plan.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { renderChoices, renderDetails } from '../render-guidance.ts';
 import { renderRisks } from '../render-risks.ts';
+import { renderStakes } from '../render-stakes.ts';
 import { printable } from '../table.ts';
 import { describeSharing, ordinal } from '../wording.ts';
 import { renderBalance } from './balance.ts';
@@ -74,6 +76,7 @@ export function renderPreview(preview: PreviewView, width: number | null, isWide
     renderCandidates(decision.candidates, isWide),
     ...renderDetails(guidance?.details, width),
     proposed === null ? renderChoices(guidance?.choices) : '',
+    renderStakes(plan?.stakes),
     renderRisks(plan?.risks),
   ];
   if (proposed !== null) {

@@ -11,6 +11,7 @@ import { namesOpenFiles } from '../execution/protect-clients.ts';
 import { goalRuleOf, whyObsolete } from '../goals/goal-rules.ts';
 import { changePlan, type PlanChange } from '../plans/change-plan.ts';
 import { findRisks } from '../plans/find-risks.ts';
+import { whyStakesChanged } from '../plans/find-stakes.ts';
 import { type PolicyOf, policiesOf } from '../plans/policy-of.ts';
 import { assessSteps } from '../plans/step-hazards.ts';
 import { describeViolation, type Violation } from '../plans/violation.ts';
@@ -45,7 +46,7 @@ export function whyNotStarted(state: State, cluster: Cluster, record: PlanRecord
     goalRuleOf(record.plan.goal).whyNotNow(state, cluster, record) ??
     (violation && describeViolation(violation)) ??
     hazards.waits()[0] ??
-    null
+    whyStakesChanged(record.plan, cluster, state)
   );
 }
 

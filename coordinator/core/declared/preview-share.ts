@@ -1,18 +1,17 @@
 // Previews a change to a share: its steps, and the clients that it cuts off. Requesting the change is the consent for exactly these clients.
+
 import { present } from '../../../shared/lib/assert.ts';
-import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { mostCutOff } from '../../../shared/model/declared/cut-off.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
-import type { Share } from '../../../shared/model/share/share.ts';
 import type { ShareIntents } from '../../../shared/model/share/share-intents.ts';
-import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
-import { shareUseOf } from '../cluster/share-use.ts';
+import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { shareSteps } from '../goals/set-shares-goal.ts';
 import { accessRisks, cutOffBy } from '../plans/access-risks.ts';
+import { describeShareDeletion } from '../plans/ending-stakes.ts';
 import { changeShares, type Refusal, type ShareChange } from './change-shares.ts';
 import { gatewayRisks } from './gateway-risks.ts';
 import { whyMayExist } from './why-may-exist.ts';
@@ -66,12 +65,10 @@ export function previewShare(state: State, cluster: Cluster, change: ShareChange
     sharing: { shares, changes: { ...changes, cutOff } },
     allow,
     steps,
-    risks: [...ofClients, ...riskOf('files-deleted', deletesFiles ? describeDeletion(name, real) : null)],
+    risks: [
+      ...ofClients,
+      ...riskOf('files-deleted', deletesFiles ? describeShareDeletion(name, real) : null),
+    ],
     hash: sha256Hex(canonicalJson([change, allow, ofClients])),
   };
-}
-
-function describeDeletion(name: Share['name'], real: ClusterVolume | undefined): string {
-  const usedBytes = real && shareUseOf(real, name)?.usedBytes;
-  return `all files of ${name}${usedBytes == null ? '' : ` (${formatBytes(usedBytes)})`} are deleted, and cannot be restored`;
 }

@@ -51,7 +51,11 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
   if (busyUntil !== null) return { record, orders: [], wakeAt: busyUntil };
   let current = isStopping ? withQuiet(record, now) : record;
   const paused = whyPaused(state, record);
-  const isRemoval = record.plan.steps.some(({ kind }) => kind === 'remove-brick-start');
+  const ofPlan = {
+    plan: record.plan,
+    isRemoval: record.plan.steps.some(({ kind }) => kind === 'remove-brick-start'),
+    isUnattended: record.approvedBy === 'policy',
+  };
   for (const [index, planned] of stepsOf(record).entries()) {
     const stored = current.steps[index];
     if (index < first || stored === undefined || stored.status === 'done') continue;
@@ -62,7 +66,7 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
     const isLimitLowered = hasLoweredLimit(current);
     const next =
       waitForNews(state, cluster, current, { step, progress }) ??
-      nextTransition({ state, cluster, step, progress, now, isRemoval, isLimitLowered, plan: record.plan });
+      nextTransition({ state, cluster, step, progress, now, isLimitLowered, ...ofPlan });
     const { transition, stalled } =
       hold === null
         ? withTimeout(failInEmergency(state, cluster, step, progress) ?? next, { state, progress, now })

@@ -15,6 +15,7 @@ import { assessSteps } from '../plans/step-hazards.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
 import { nextFollowUp } from './follow-up.ts';
 import type { ObservedStep, StepInput } from './observed-step.ts';
+import { recheckStakes } from './recheck-stakes.ts';
 import { whyCheckFails } from './repeat-checks.ts';
 import { afterFailure, longestRestMs } from './retry-and-timeout.ts';
 import { failed, type StepObservation, type Transition } from './step-rule.ts';
@@ -119,7 +120,7 @@ function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
   const unconsented = whyNotConsented([step], cluster, state, plan?.goal);
   if (unconsented !== null && plan?.goal.kind !== 'create-volume')
     return { kind: 'fail', sentence: unconsented };
-  return waitForWindow(seen) ?? { kind: 'order' };
+  return recheckStakes(seen) ?? waitForWindow(seen) ?? { kind: 'order' };
 }
 
 /** Asks what the approval has asked, which can be days old: hazards, gates and checks. */

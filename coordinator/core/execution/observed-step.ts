@@ -20,6 +20,8 @@ export interface StepInput<K extends StepKind> {
   readonly isRemoval?: boolean;
   /** The plan of the step, if its checks are to be repeated. */
   readonly plan?: Plan;
+  /** Whether a policy has started the plan. */
+  readonly isUnattended?: boolean;
 }
 
 export interface ObservedStep<K extends StepKind> extends StepInput<K> {

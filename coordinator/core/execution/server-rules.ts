@@ -1,12 +1,15 @@
 // The rules of steps that concern one server alone: its disks, its directories and its glusterd. Their commands are cheap to repeat and
 // continue where they were interrupted, so the outcome of a command finishes the step.
+
 import { slotPathOf } from '../../../shared/model/plan/goal.ts';
 import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { type Cluster, filesystemAt, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
+import { whyFormerDisk } from '../cluster/former-disks.ts';
 import { thinPoolNamed } from '../cluster/thin-pools.ts';
-import { closedRestartGates } from '../gates/restart-gates.ts';
+import { closedRestartGates, closedRetryGates } from '../gates/restart-gates.ts';
 import { whyDiskNeeded } from '../gates/unused-disk.ts';
+import { poolWith } from '../pool/pool.ts';
 import { failed, ownServer, type StepRule, unknown } from './step-rule.ts';
 
 /** A rule of this kind. `observe` is called only while the server is online; without it, only the outcome shows the effect. */
@@ -39,7 +42,13 @@ function whyPoolMissing(
 /** glusterd runs and starts at boot. systemd allows the unit 90 s, the command 100 s. */
 export const startGlusterdRule = serverRule<'start-glusterd'>({ limitMs: 130_000 });
 
-export const restorePeersRule = serverRule<'restore-peers'>({ limitMs: 60_000 });
+export const restorePeersRule = serverRule<'restore-peers'>({
+  limitMs: 60_000,
+  whyNotYet: ({ server, uuid, peers }, cluster) =>
+    peers.length > 0 && poolWith(cluster, uuid).every((member) => member.uuid === uuid)
+      ? `no running glusterd has ${server} as a peer`
+      : null,
+});
 
 export const restartGlusterdRule = serverRule<'restart-glusterd'>({
   /** The stop and the start may take 100 s each, and the work between them a minute. */
@@ -49,7 +58,7 @@ export const restartGlusterdRule = serverRule<'restart-glusterd'>({
     const section = serverNamed(cluster, step.server)?.state.report.sections.gluster;
     // An interrupted order can leave glusterd stopped, and only the next one starts it.
     const isStopped = section?.kind === 'failed' && section.code === 'command-failed';
-    return isStopped ? null : (closedRestartGates(step, cluster)[0] ?? null);
+    return (isStopped ? closedRetryGates : closedRestartGates)(step, cluster)[0] ?? null;
   },
 });
 
@@ -104,6 +113,7 @@ export const makeBrickDirectoryRule = serverRule<'make-brick-directory'>({
 export const formatDiskRule = serverRule<'format-disk'>({
   /** Partitioning, formatting and mounting take seconds; each program is killed after 100 s. */
   limitMs: 360_000,
+  whyAbandoned: (step, cluster) => whyFormerDisk(cluster, step),
 
   observe(step, cluster) {
     // A disk's slot is its own mount point.

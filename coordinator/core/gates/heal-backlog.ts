@@ -111,7 +111,12 @@ export function hasOnlyCopies(kind: VolumeKind, member: ClusterBrick): boolean {
 
 /** The same for a brick that has stopped serving in any way. */
 export function hasUndeliveredData(kind: VolumeKind, member: ClusterBrick): boolean {
-  return healsOf(member) > (kind === 'disperse' ? marksInFlight : 0);
+  return isBacklog(kind, healsOf(member));
+}
+
+/** Whether that many marks on a brick that has stopped are more than those of files in flight. */
+export function isBacklog(kind: VolumeKind, marks: number): boolean {
+  return marks > (kind === 'disperse' ? marksInFlight : 0);
 }
 
 /** Why equal numbers of marks on `bricks` of one set do not show that they have the same data; null if all were counted. */

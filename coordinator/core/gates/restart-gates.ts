@@ -8,7 +8,7 @@ import { configurationFor, configurationsIn, groupAlike } from '../pool/divergen
 import { type PoolMember, poolWith } from '../pool/pool.ts';
 import { needsServerQuorum } from '../pool/server-quorum.ts';
 import { describeFullStores, isStoreFull } from './glusterd-store.ts';
-import { type SharedSet, setsOn } from './lost-access.ts';
+import { type SharedSet, setsOn, whyUnavailable } from './lost-access.ts';
 import { closedOutageGates, whyRebalancing } from './outage-gates.ts';
 
 /** The sentences of all closed gates; empty if the step may run. */
@@ -28,6 +28,26 @@ export function closedRestartGates(step: RestartGlusterd, cluster: Cluster): str
     ...closedOutageGates(cluster, server, interruptedSets(step, cluster, server)),
   ];
   return [...new Set(sentences)];
+}
+
+/** The same while its glusterd is stopped. The others must be known and agree, and have the bricks that take over from its own. */
+export function closedRetryGates(step: RestartGlusterd, cluster: Cluster): string[] {
+  const others = poolWith(cluster, step.uuid).filter(({ uuid }) => uuid !== step.uuid);
+  const server = serverNamed(cluster, step.server);
+  const unknown = whyPoolUnknown(others);
+  if (server === undefined || unknown !== null) return [unknown ?? `no recent data from ${step.server}`];
+  if (others.length === 0 && step.copied.length > 0)
+    return [`no running glusterd has ${step.server} as a peer`];
+  const volumes = volumesIn(cluster, others);
+  const sets = interruptedSets(step, cluster, server).filter(({ volume }) =>
+    step.copied.some((each) => each.volume === volume.volume.name),
+  );
+  return [
+    ...others.flatMap(describeInterruptedMoves),
+    ...volumes.flatMap(({ volume }) => whyNotAsPlanned(step, others, volume.name) ?? []),
+    ...volumes.flatMap((volume) => whyRebalancing(cluster, volume)),
+    ...sets.flatMap(whyUnavailable),
+  ];
 }
 
 /** Why the members cannot be compared, in one sentence; null if they can. */
@@ -77,11 +97,15 @@ function whyMemberUnready({ name, server }: PoolMember, restarting: ClusterServe
     ...(gluster.tlsProblems ?? []).flatMap(({ isOfGlusterd, isUsable, sentence }) =>
       isOfGlusterd && !isUsable ? `glusterd on ${name} could not connect again: ${sentence}` : [],
     ),
-    ...(gluster.interruptedMoves ?? []).map(
-      ({ path }) =>
-        `${name}:${path} may have half-moved files, and a restart of glusterd can resume their move`,
-    ),
+    ...describeInterruptedMoves({ name, server }),
   ];
+}
+
+function describeInterruptedMoves({ name, server }: Pick<PoolMember, 'name' | 'server'>): string[] {
+  return (server?.gluster?.interruptedMoves ?? []).map(
+    ({ path }) =>
+      `${name}:${path} may have half-moved files, and a restart of glusterd can resume their move`,
+  );
 }
 
 function whyNotAsPlanned(

@@ -10,7 +10,7 @@ import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import type { Target } from '../plans/plan-request.ts';
 import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
-import { validProposal } from '../plans/stored-plans.ts';
+import { completeProposal } from '../plans/stored-plans.ts';
 import { writePlan } from '../plans/write-plan.ts';
 import { type BrickInSet, findBrick } from '../redundancy/brick-in-set.ts';
 import { checkReplacement } from './check-replace-step.ts';
@@ -49,7 +49,7 @@ export const replaceBrickGoal: GoalRule<'replace-brick'> = {
       whyPlaceLost(open, { ...context, found }) === null;
     const space = { before: spaceWith(cluster, [volume], []), after: spaceWith(cluster, [volume], steps) };
     const plan =
-      validProposal(state, goal, holds) ??
+      completeProposal(state, cluster, goal, holds) ??
       writePlan(state, cluster, goal, steps, { ...space, reasons, risks, placement });
     const may = `${spec} can be replaced`;
     return answerWithPlan(

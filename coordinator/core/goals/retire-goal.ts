@@ -20,7 +20,7 @@ import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { leavingBricks } from '../plans/exchanges.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import { policiesOf } from '../plans/policy-of.ts';
-import { validProposal } from '../plans/stored-plans.ts';
+import { completeProposal } from '../plans/stored-plans.ts';
 import { knownNames } from '../pool/known-names.ts';
 import { deadMembers, poolWith } from '../pool/pool.ts';
 import { findBrick, isNeededWhileAlive } from '../redundancy/brick-in-set.ts';
@@ -50,7 +50,7 @@ export const retireGoal: GoalRule<'retire'> = {
     }
     const check = (plan: PlanFor<'retire'>) => checkRetirement(plan, cluster, policiesOf(state));
     const plan =
-      validProposal(state, goal, (open) => check(open).length === 0) ??
+      completeProposal(state, cluster, goal, (open) => check(open).length === 0) ??
       planRetirement(state, cluster, goal, moves, remover);
     return answerWithPlan(plan, `${name} can be retired`, `${what} now`, gates, check(plan));
   },

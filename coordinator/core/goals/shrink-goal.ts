@@ -14,7 +14,7 @@ import { removalSteps } from '../plans/move-steps.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { sessionNote } from '../plans/session-steps.ts';
 import { settingNotes } from '../plans/step-hazards.ts';
-import { validProposal } from '../plans/stored-plans.ts';
+import { completeProposal } from '../plans/stored-plans.ts';
 import { serverFor, writePlan } from '../plans/write-plan.ts';
 import { checkShrink } from './check-shrink.ts';
 import { checkOfVolume, gateInputOf, obstacleOfVolume, previewOfVolume } from './rule-parts.ts';
@@ -36,7 +36,7 @@ export const shrinkGoal: GoalRule<'shrink'> = {
       return answerWithoutPlan({ volume: name, ...refused, reasons: gates });
     }
     const plan =
-      validProposal(state, goal, (open) => checkShrink(open, context).length === 0) ??
+      completeProposal(state, context.cluster, goal, (open) => checkShrink(open, context).length === 0) ??
       planShrink(context, goal, leaving);
     const may = `${what} can be removed`;
     return answerWithPlan(plan, may, `${what} cannot be removed now`, gates, checkShrink(plan, context));

@@ -1,7 +1,9 @@
 // One finding for each dead disk with bricks. What its slot and its bricks report are consequences (suspects.ts).
+
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { describeDevice } from '../../../shared/model/report/lost-disk.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { isStillAttached } from '../cluster/former-disks.ts';
 import { type DiskWithBricks, lostDisks } from '../cluster/lost-disks.ts';
 import { listed } from '../cluster/wording.ts';
 import { makeFinding } from './make-finding.ts';
@@ -18,12 +20,16 @@ const stateWords = {
   unmounted: superseded,
 } as const;
 
-function describeDead({ subject, server, lost, bricks }: DiskWithBricks): Finding {
+function describeDead(dead: DiskWithBricks): Finding {
+  const { subject, server, lost, bricks } = dead;
+  const state = isStillAttached(dead)
+    ? 'is attached, but its filesystem is damaged or locked'
+    : stateWords[lost?.state ?? 'unmounted'];
   const volumes = [...new Set(bricks.map(({ volume }) => volume.volume))];
   const single = volumes.filter(({ kind }) => kind === 'distribute').map(({ name }) => name);
   const disk = lost === undefined ? 'the disk' : `the disk ${describeDevice(lost)}`;
   const sentence = [
-    `${disk} of ${subject} ${stateWords[lost?.state ?? 'unmounted']}`,
+    `${disk} of ${subject} ${state}`,
     `Affected volumes: ${listed(volumes.map(({ name }) => name))}`,
     ...(single.length === 0 ? [] : [`It has the only copy of files of ${listed(single)}`]),
   ].join('. ');

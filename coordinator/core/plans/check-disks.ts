@@ -7,6 +7,7 @@ import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import type { DiskState } from '../../../shared/model/report/disk.ts';
 import { brickSpec, type Cluster, filesystemAt, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
+import { whyFormerDisk } from '../cluster/former-disks.ts';
 import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
 
@@ -76,6 +77,8 @@ export function checkDisk(
   const [brick] = slot.bricks;
   // A disk that has lost its mount may contain bricks. Mounting it restores them, but a new filesystem would replace them.
   if (disk.state === 'unmounted' && states.includes(disk.state)) return found;
+  const former = whyFormerDisk(cluster, { server, device, serial });
+  if (former !== null) no(former);
   if (brick !== undefined) no(`the brick ${brick.path} of ${brick.volume} belongs on the disk of ${where}`);
   const owner = serverNamed(cluster, server);
   const unknown = owner && whyVolumesUnknown(cluster, owner);

@@ -1,6 +1,5 @@
-// The risks of stopping a volume, of purging the bricks of a deleted one, and of deleting a snapshot.
+// The risks of stopping a volume.
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
-import type { Stake } from '../../../shared/model/plan/stake.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { areClientsKnown } from '../clients/lost-clients.ts';
 import { usersOf } from '../clients/volume-users.ts';
@@ -8,19 +7,6 @@ import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { sharesIn } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { listNames } from '../cluster/wording.ts';
-
-export function purgeStakes({ server, path, volume }: StepOf<'purge-brick'>): Stake[] {
-  const name = `${server}:${path}`;
-  const sentence = `all files of the deleted volume ${volume} are lost for good`;
-  const losses = [{ code: 'files-deleted', sentence, name, files: null, bytes: null } as const];
-  return [{ subject: name, survivors: [], writers: [], losses }];
-}
-
-export function snapshotStakes({ snapshot: name }: StepOf<'delete-snapshot'>): Stake[] {
-  const sentence = `${name} will be deleted: files that exist only in it are lost, and its mounts stop working`;
-  const losses = [{ code: 'snapshot-deleted', sentence, name, files: null, bytes: null } as const];
-  return [{ subject: name, survivors: [], writers: [], losses }];
-}
 
 export function stopRisks(
   steps: readonly StepOf<'stop-volume'>[],

@@ -1,11 +1,15 @@
 // What each kind of step can destroy, its other risks, and its operations in the table of hazards. The compiler demands a row for each kind.
+
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import { accessRisks } from './access-risks.ts';
-import { detachRisks, mixedTypeRisks, restartRisks, thickBrickRisks } from './brick-risks.ts';
+import { detachRisks, fullHealRisks, mixedTypeRisks, restartRisks, thickBrickRisks } from './brick-risks.ts';
+import { commitStakes, replacementStakes } from './brick-stakes.ts';
 import { copyRisks } from './copy-risks.ts';
-import { formatRisks, removalStakes } from './disk-risks.ts';
-import { purgeStakes, snapshotStakes, stopRisks } from './ending-risks.ts';
-import { replacementRisks } from './replacement-risks.ts';
+import { formatRisks } from './disk-risks.ts';
+import { formatStakes, releaseStakes, removalStakes } from './disk-stakes.ts';
+import { stopRisks } from './ending-risks.ts';
+import { deletionStakes, purgeStakes, shareStakes, snapshotStakes } from './ending-stakes.ts';
+import { peerStakes, restartStakes } from './glusterd-stakes.ts';
 import { startRisks } from './start-risks.ts';
 import type { StepHarm } from './step-harm.ts';
 import { unverifiedRisks } from './verified-moves.ts';
@@ -16,8 +20,8 @@ const harmless = { destroys: null, risks: [], operations: [] } as const;
 export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   // Bricks
   'replace-brick': {
-    destroys: { what: 'the copies on the old brick', stakes: () => [] },
-    risks: [replacementRisks, mixedTypeRisks, thickBrickRisks],
+    destroys: { what: 'the copies on the old brick', stakes: replacementStakes },
+    risks: [fullHealRisks, mixedTypeRisks, thickBrickRisks],
     operations: ['replace'],
   },
   'add-brick': { destroys: null, risks: [mixedTypeRisks], operations: ['add'] },
@@ -27,7 +31,7 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   rebalance: { destroys: null, risks: [unverifiedRisks], operations: ['move'] },
   'remove-brick-start': { destroys: null, risks: [unverifiedRisks, mixedTypeRisks], operations: ['remove'] },
   'remove-brick-commit': {
-    destroys: { what: 'the files that are left on the leaving bricks', stakes: () => [] },
+    destroys: { what: 'the files that are left on the leaving bricks', stakes: commitStakes },
     risks: [],
     operations: ['commit'],
   },
@@ -60,12 +64,12 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
 
   // Disks
   'format-disk': {
-    destroys: { what: 'the content of the disk', stakes: () => [] },
+    destroys: { what: 'the content of the disk', stakes: formatStakes },
     risks: [formatRisks],
     operations: [],
   },
   'release-disk': {
-    destroys: { what: 'the access to the content of the disk', stakes: () => [] },
+    destroys: { what: 'the access to the content of the disk', stakes: releaseStakes },
     risks: [],
     operations: [],
   },
@@ -82,12 +86,12 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
 
   // The pool
   'restart-glusterd': {
-    destroys: { what: 'the configuration of volumes on the server', stakes: () => [] },
+    destroys: { what: 'the configuration of volumes on the server', stakes: restartStakes },
     risks: [restartRisks],
     operations: [],
   },
   'restore-peers': {
-    destroys: { what: 'damaged peer files', stakes: () => [] },
+    destroys: { what: 'damaged peer files', stakes: peerStakes },
     risks: [],
     operations: [],
   },
@@ -99,7 +103,7 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   'set-option': { destroys: null, risks: [accessRisks], operations: [] },
   'stop-volume': { destroys: null, risks: [stopRisks], operations: [] },
   'delete-volume': {
-    destroys: { what: 'the configuration of the volume', stakes: () => [] },
+    destroys: { what: 'the configuration of the volume', stakes: deletionStakes },
     risks: [],
     operations: [],
   },
@@ -109,7 +113,7 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
     operations: [],
   },
   'set-share': {
-    destroys: { what: 'the files of a deleted share', stakes: () => [] },
+    destroys: { what: 'the files of a deleted share', stakes: shareStakes },
     risks: [],
     operations: [],
   },

@@ -1,9 +1,12 @@
-// Hashes the part of a plan that an operator approves: its goal and its steps, not when and why it was written.
+// Hashes the part of a plan that an operator approves: its goal, its steps and the losses that were not requested, not when and why it was
+// written.
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
+import { unrequestedLosses } from '../../../shared/model/plan/stake.ts';
 
 /** SHA-256 in hex over what a plan does. */
-export function hashPlan({ goal, steps }: Pick<Plan, 'goal' | 'steps'>): string {
-  return sha256Hex(canonicalJson({ goal, steps }));
+export function hashPlan({ goal, steps, stakes }: Pick<Plan, 'goal' | 'steps' | 'stakes'>): string {
+  const losses = unrequestedLosses(stakes).map(({ code, name }) => [code, name]);
+  return sha256Hex(canonicalJson({ goal, steps, ...(losses.length > 0 && { losses }) }));
 }

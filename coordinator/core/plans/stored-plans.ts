@@ -1,11 +1,14 @@
 // Finds stored plans that are not over: those in progress, and proposals. Only the newest proposal for a goal waits for approval.
+
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Goal } from '../../../shared/model/plan/goal.ts';
 import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
+import { differencesFrom, whyStakesChanged } from './find-stakes.ts';
 import type { PlanWith } from './goal-rule.ts';
 
 /**
@@ -55,6 +58,16 @@ export function validProposal<G extends Goal>(
   return open !== undefined && holds(open) ? open : undefined;
 }
 
+/** The same for a goal whose steps destroy something: the proposal must also show all that is at stake now. */
+export function completeProposal<G extends Goal>(
+  state: State,
+  cluster: Cluster,
+  goal: G,
+  holds: (plan: PlanWith<G>) => boolean,
+): PlanWith<G> | undefined {
+  return validProposal(state, goal, (open) => holds(open) && whyStakesChanged(open, cluster, state) === null);
+}
+
 /** The newest of `records` that waits for approval, or undefined. */
 export function newestOpen<R extends PlanRecord>(records: readonly R[]): R | undefined {
   return records
@@ -62,9 +75,11 @@ export function newestOpen<R extends PlanRecord>(records: readonly R[]): R | und
     .sort((a, b) => b.plan.writtenAt - a.plan.writtenAt || compareText(b.plan.id, a.plan.id))[0];
 }
 
-/** The open proposal that does the same as `plan`; else `plan`. */
+/** The open proposal that does the same as `plan`, and shows all that is at stake; else `plan`. */
 export function proposedBefore<G extends Goal>(state: State, plan: PlanWith<G>): PlanWith<G> {
-  return validProposal(state, plan.goal, ({ hash }) => hash === plan.hash) ?? plan;
+  const isSame = (open: Plan): boolean =>
+    open.hash === plan.hash && differencesFrom(open, plan.stakes ?? []).length === 0;
+  return validProposal(state, plan.goal, isSame) ?? plan;
 }
 
 /** All plans in progress, including paused ones, sorted by start time, then by id. */

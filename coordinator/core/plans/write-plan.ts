@@ -20,7 +20,9 @@ import { copysetsOf, scatterWidthOf } from '../placement/copysets.ts';
 import { brickHost } from '../pool/brick-host.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { findRisks } from './find-risks.ts';
+import { findStakes } from './find-stakes.ts';
 import type { PlanWith } from './goal-rule.ts';
+import { harmOf } from './harm-table.ts';
 import { hashPlan } from './hash-plan.ts';
 import { moveSteps } from './move-steps.ts';
 import type { VolumeContext, VolumeInCluster } from './policy-of.ts';
@@ -75,12 +77,17 @@ export function writePlan<G extends Goal>(
   { reasons, risks = [], before = noSpace, after = before, placement }: PlanNotes,
 ): PlanWith<G> {
   const unchanged = (value: number) => ({ before: value, after: value });
+  const isDestructive = steps.some((step) => harmOf(step).destroys !== null);
+  const content = {
+    goal,
+    steps: [...steps],
+    ...(isDestructive && { stakes: findStakes(steps, cluster, state) }),
+  };
   return {
     id: freeId(goal, cluster.now, state.plans),
-    goal,
+    ...content,
     writtenAt: cluster.now,
-    hash: hashPlan({ goal, steps: [...steps] }),
-    steps: [...steps],
+    hash: hashPlan(content),
     reasons: [
       ...reasons,
       ...rootNotes(steps),

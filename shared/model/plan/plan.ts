@@ -9,6 +9,7 @@ import { RefusalCode } from './order.ts';
 import { planStatuses } from './plan-statuses.ts';
 import { Details } from './repair.ts';
 import { Risk } from './risk.ts';
+import { Stake } from './stake.ts';
 import { Step } from './step.ts';
 import { Verification } from './verification.ts';
 
@@ -63,13 +64,15 @@ export const Plan = Type.Object({
   id: PlanId,
   goal: Goal,
   writtenAt: Milliseconds,
-  /** SHA-256 of goal and steps. Equal steps for the same goal have the same hash. */
+  /** SHA-256 of goal, steps and the names of losses that were not requested. */
   hash: Type.String({ pattern: '^[0-9a-f]{64}$', 'x-kind': 'hash' }),
   steps: Type.Array(Step, { minItems: 1, maxItems: mostSteps }),
   /** The trigger, the size and the choice, one sentence each. */
   reasons: Type.Array(Type.String()),
   /** The harm that the plan can do. Not part of the hash. Missing in plans of older versions. */
   risks: Type.Optional(Type.Array(Risk)),
+  /** What its steps destroy, as shown when it was written. Missing without such steps, and in plans of older versions. */
+  stakes: Type.Optional(Type.Array(Stake)),
   /** All slots in a preview. A stored plan has the chosen ones and the first hundred others. */
   candidates: Type.Array(Candidate),
   before: Space,

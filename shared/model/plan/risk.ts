@@ -33,6 +33,8 @@ export const riskCodes = [
   'mounts-unwatched',
   'disk-formatted',
   'disk-deleted',
+  'disk-released',
+  'only-copy-lost',
   'files-deleted',
   'snapshot-deleted',
   'snapshots-fill-pool',

@@ -1,7 +1,7 @@
 // A stake answers "what exists only here?" for one thing that a step destroys. An approval covers these answers, and no worse ones.
 import { type Static, Type } from 'typebox';
 import { Nullable } from '../schema.ts';
-import { Risk } from './risk.ts';
+import { Risk, type RiskCode } from './risk.ts';
 
 /** Null if it is unknown. An approval then covers any amount. */
 const Amount = Nullable(Type.Number({ minimum: 0 }));
@@ -16,9 +16,21 @@ export const Loss = Type.Object({
 });
 export type Loss = Static<typeof Loss>;
 
+/** Returns a list with one loss, or an empty list if `sentence` is null. */
+export function lossOf(
+  code: RiskCode,
+  name: string,
+  sentence: string | null,
+  files: number | null = null,
+): Loss[] {
+  return sentence === null ? [] : [{ code, sentence, name, files, bytes: null }];
+}
+
 export const Stake = Type.Object({
   /** What is destroyed or given up, such as `gluster1:/bricks/b1`. */
   subject: Type.String(),
+  /** About how many files and directories it has, if a later plan needs that number. */
+  files: Type.Optional(Type.Number({ minimum: 0 })),
   /** The copies that remain. */
   survivors: Type.Array(Type.String()),
   /** The clients and programs that have it open. */
@@ -26,3 +38,19 @@ export const Stake = Type.Object({
   losses: Type.Array(Loss),
 });
 export type Stake = Static<typeof Stake>;
+
+/** These are what the request asks for, and the steps name them. Any other loss is chosen by a hash that includes its name. */
+const requested: readonly RiskCode[] = [
+  'copies-discarded',
+  'disk-deleted',
+  'files-deleted',
+  'snapshot-deleted',
+];
+
+export function isRequested({ code }: Risk): boolean {
+  return requested.includes(code);
+}
+
+export function unrequestedLosses(stakes: readonly Stake[] = []): Loss[] {
+  return stakes.flatMap(({ losses }) => losses.filter((loss) => !isRequested(loss)));
+}

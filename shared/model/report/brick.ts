@@ -40,6 +40,8 @@ export type BrickQuota = Static<typeof BrickQuota>;
 export const BrickShare = Type.Object({ name: Type.String({ maxLength: 255 }), ...BrickQuota.properties });
 export type BrickShare = Static<typeof BrickShare>;
 
+export const mostOtherData = 5;
+
 /** Agents stop counting deleted files here. */
 export const mostDeletedFiles = 1_000;
 
@@ -49,6 +51,16 @@ const DeletedFiles = Type.Object({
   bytes: Type.Integer({ minimum: 0 }),
 });
 export type DeletedFiles = Static<typeof DeletedFiles>;
+
+/** What was last read from a brick that no longer answers. */
+export const LastKnown = Type.Object({
+  pendingHeals: Type.Integer({ minimum: 0 }),
+  /** Estimated, with the directories. Null if they were not counted. */
+  files: Nullable(Type.Integer({ minimum: 0 })),
+  /** Some of the paths on its disk that belong to no brick. Missing if that is unknown. */
+  otherData: Type.Optional(Type.Array(Type.String({ maxLength: 4096 }), { maxItems: mostOtherData })),
+});
+export type LastKnown = Static<typeof LastKnown>;
 
 export const Brick = Type.Object({
   volume: VolumeName,
@@ -65,6 +77,8 @@ export const Brick = Type.Object({
   missingDisk: Type.Optional(AbsolutePath),
   /** Missing if its disk works, if that is unknown, and in reports of older agents. */
   lostDisk: Type.Optional(LostDisk),
+  /** Only while it cannot be read. The coordinator adds it to the reports of older agents. */
+  lastKnown: Type.Optional(LastKnown),
   /** Whether trusted.glusterfs.volume-id on `path` matches the volume. Null if the attribute is unreadable. */
   hasVolumeId: Nullable(Type.Boolean()),
   /** Entries in .glusterfs/indices/xattrop: the pending heals from this brick. Null if unknown. */
@@ -136,4 +150,17 @@ export const heldSteps: readonly number[] = [1, 4, 16, 64, 256];
 /** The number of files and directories on a brick, estimated from `held`. */
 export function estimateFiles(held: readonly number[]): number {
   return (held.at(-1) ?? 0) * (256 / (heldSteps[held.length - 1] ?? 256));
+}
+
+/** Whether the report of a brick shows its own content, and not that of an empty directory in its place. */
+export function isRead({ pendingHeals, lostDisk, isBlank }: Brick): boolean {
+  return pendingHeals != null && lostDisk === undefined && isBlank !== true;
+}
+
+/** The newest facts about the content of a brick; undefined if it was never read. */
+export function lastKnownOf(brick: Brick): LastKnown | undefined {
+  const { pendingHeals, held, lastKnown } = brick;
+  return isRead(brick)
+    ? { pendingHeals: pendingHeals ?? 0, files: held ? estimateFiles(held) : null }
+    : lastKnown;
 }

@@ -1,6 +1,8 @@
 // The disk of a brick that cannot reach its files, as its server last knew it.
+
 import { type Static, Type } from 'typebox';
 import { mountUnitName } from '../../lib/mount-unit-name.ts';
+import { hasSerial, shortSerialOf } from '../../lib/serial-number.ts';
 import { AbsolutePath } from '../names.ts';
 import { Nullable, OneOf, otherwise } from '../schema.ts';
 
@@ -31,4 +33,27 @@ export function describeDevice({ device, serial }: Pick<LostDisk, 'device' | 'se
 /** The file that says that the dead disk of `mountPoint` was released. It lies beside the mount units, where both processes can see it. */
 export function vacancyPath(mountPoint: string, unitDirectory = '/etc/systemd/system'): string {
   return `${unitDirectory}/${mountUnitName(mountPoint)}.vacant`;
+}
+
+/** A whole disk: all its paths and serial numbers. */
+export interface DiskIdentity {
+  readonly paths: readonly string[];
+  readonly serials: readonly string[];
+}
+
+/** Whether `disk` may be the one that was known as `last`. Only serial numbers tell two disks of the same name apart. */
+export function mayBeSameDisk(last: Pick<LostDisk, 'device' | 'serial'>, disk: DiskIdentity): boolean {
+  const { device, serial } = last;
+  if (serial !== null && disk.serials.length > 0)
+    return hasSerial(disk.serials.map(shortSerialOf), shortSerialOf(serial));
+  return disk.paths.some(
+    (path) =>
+      device.startsWith(path) &&
+      (/\d$/.test(path) ? /^((p|-part)\d+)?$/ : /^((-part)?\d+)?$/).test(device.slice(path.length)),
+  );
+}
+
+/** Why `device` is not formatted, however blank it looks. */
+export function describeSameDisk(device: string, mountPoint: string): string {
+  return `${device} may be the damaged or locked disk of the bricks on ${mountPoint}: unlock it, or repair its filesystem with xfs_repair or e2fsck. If it is a new disk, format and mount it yourself as another slot`;
 }

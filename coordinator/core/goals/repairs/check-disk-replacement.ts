@@ -1,8 +1,10 @@
 // Checks the replacement of a dead disk: only that disk is released, only blank disks are formatted, and only its bricks are replaced.
+
 import { isSameBrick } from '../../../../shared/model/plan/goal.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster } from '../../cluster/cluster.ts';
 import { slotAt } from '../../cluster/cluster-index.ts';
+import { whyFormerDisk } from '../../cluster/former-disks.ts';
 import { type DiskWithBricks, lostDisks } from '../../cluster/lost-disks.ts';
 import { findDisk } from '../../cluster/server-disks.ts';
 import { checkDisk } from '../../plans/check-disks.ts';
@@ -43,6 +45,8 @@ function checkSuccessor(step: FormatDisk, { server }: DiskWithBricks, cluster: C
     isDeclared && declared.state === 'blank' ? { ...declared, isBlank: true } : findDisk(server, step);
   const isMeant =
     found?.isBlank === true && found.sizeBytes === step.sizeBytes && (isDeclared || step.isUndeclared);
+  const former = whyFormerDisk(cluster, step);
+  if (former !== null) return [broken(4, former)];
   return brokenIf(
     !isMeant,
     4,

@@ -1,10 +1,13 @@
 // Finds the blank disk that takes the place of a dead one, and shows the cluster as it will be once a disk is formatted.
+
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
+import type { SeenDisk } from '../../../../shared/model/report/disk.ts';
 import { isBlankDisk } from '../../../../shared/model/report/slot.ts';
 import { filesystemToBe } from '../../cluster/blank-disk.ts';
 import type { Cluster, ClusterSlot } from '../../cluster/cluster.ts';
 import { slotAt } from '../../cluster/cluster-index.ts';
+import { whyFormerDisk } from '../../cluster/former-disks.ts';
 import type { DiskWithBricks } from '../../cluster/lost-disks.ts';
 import { findDisk, freeDisks } from '../../cluster/server-disks.ts';
 import { listed } from '../../cluster/wording.ts';
@@ -12,7 +15,7 @@ import { formatStep } from '../../plans/write-plan.ts';
 
 export type FormatDisk = StepOf<'format-disk'>;
 
-/** The step for a blank disk that is declared for the mount point of `disk`; null if there is none. */
+/** The step for a blank disk that is declared for the mount point of `disk`; null if there is none, or if it may be `disk` itself. */
 export function declaredSuccessor(
   { server, mountPoint }: DiskWithBricks,
   cluster: Cluster,
@@ -20,7 +23,16 @@ export function declaredSuccessor(
   const slot = slotAt(cluster, server.name, mountPoint)?.slot;
   if (slot?.disk == null || slot.disk.state === 'mounted') return null;
   // While the dead disk holds the mount point, only the inventory tells whether the declared one is blank.
-  return isBlankDisk(slot) || findDisk(server, slot.disk)?.isBlank ? formatStep(server.name, slot) : null;
+  const isBlank = isBlankDisk(slot) || findDisk(server, slot.disk)?.isBlank;
+  const step = isBlank ? formatStep(server.name, slot) : null;
+  return step === null || whyFormerDisk(cluster, step) !== null ? null : step;
+}
+
+/** The blank disks that an operator may name for the place of `disk`. */
+export function possibleSuccessors({ server }: DiskWithBricks, cluster: Cluster): SeenDisk[] {
+  return freeDisks(server, cluster).filter(
+    ({ device }) => whyFormerDisk(cluster, { server: server.name, device, serial: null }) === null,
+  );
 }
 
 /** The step for the disk that an operator has named, or why it cannot be used. */
@@ -34,11 +46,13 @@ export function namedSuccessor(
   if (slot === undefined)
     return { refusal: `${subject} is not a slot: first add ${mountPoint} to the slots of ${server.name}` };
   const found = findDisk(server, { device, serial: null });
-  const free = freeDisks(server, cluster);
+  const free = possibleSuccessors(disk, cluster);
   if (found === undefined) {
     const blank = listed(free.map((each) => each.device)) || 'none';
     return { refusal: `${server.name} has no disk ${device}; blank there: ${blank}` };
   }
+  const former = whyFormerDisk(cluster, { server: server.name, device, serial: null });
+  if (former !== null) return { refusal: former };
   if (found.isBlank !== true) return { refusal: `Mortar formats only blank disks, and ${found.sentence}` };
   if (slot.disk !== undefined) {
     const declared = declaredSuccessor(disk, cluster);

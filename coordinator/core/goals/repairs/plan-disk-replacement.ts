@@ -1,28 +1,35 @@
 // Writes the steps that replace a dead disk: each of its bricks is replaced and healed before the next. A new disk in its place is formatted
 // first. With spare slots, the dead disk is released last, because it may still be readable.
 import { whyNoPlaceForBricks } from '../../../../shared/model/declared/mount-rules.ts';
-import type { Step } from '../../../../shared/model/plan/step.ts';
+import type { Step, StepOf } from '../../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster } from '../../cluster/cluster.ts';
+import { isStillAttached } from '../../cluster/former-disks.ts';
 import { type BrickOfDisk, type DiskWithBricks, lostDisks } from '../../cluster/lost-disks.ts';
-import { freeDisks } from '../../cluster/server-disks.ts';
 import type { State } from '../../cluster/state.ts';
 import { closedReplacementGates } from '../../gates/replacement-gates.ts';
 import { whyUnsupported } from '../../gates/unsupported-volume.ts';
 import type { Reservation } from '../../placement/placement-request.ts';
+import { releaseStakes } from '../../plans/disk-stakes.ts';
 import type { Target } from '../../plans/plan-request.ts';
-import { contextOf } from '../../plans/policy-of.ts';
+import { contextOf, policyOf } from '../../plans/policy-of.ts';
 import { findBrick, sourceOf } from '../../redundancy/brick-in-set.ts';
 import { planReplacement, type Replacement } from '../plan-replacement.ts';
 import { candidatesOf, type RetiringBrick, takenBeside, takenBy } from '../plan-retirement.ts';
 import { spaceWith } from '../space-with.ts';
-import { afterFormat, declaredSuccessor, type FormatDisk, namedSuccessor } from './new-disk.ts';
+import {
+  afterFormat,
+  declaredSuccessor,
+  type FormatDisk,
+  namedSuccessor,
+  possibleSuccessors,
+} from './new-disk.ts';
 import type { Draft, NoDraft, RepairContext } from './repair.ts';
 
 export function planDiskReplacement(context: RepairContext): Draft | NoDraft {
   const { cluster, finding, choices } = context;
   const disk = lostDisks(cluster).get(finding.subject);
   if (!disk?.isDead) return { refusal: `${finding.subject} is no longer reported as dead` };
-  const offers = { device: freeDisks(disk.server, cluster).map(({ device }) => device) };
+  const offers = { device: possibleSuccessors(disk, cluster).map(({ device }) => device) };
   const { device, onto } = choices;
   const isInPlace = onto === undefined || (onto.server === disk.server.name && onto.slot === disk.mountPoint);
   if (!isInPlace && device !== undefined) return { refusal: 'use either --device or --onto', offers };
@@ -63,19 +70,24 @@ function draftWith(
   const candidates = candidatesOf(moves);
   const last = placed.at(-1);
   if (last === undefined) {
-    const hint = `For a new disk in ${server}, declare it for ${mountPoint}, or name it with --device`;
+    const hint = isStillAttached(disk)
+      ? 'The old disk is still attached, and is never formatted: unlock it, or repair its filesystem with xfs_repair. Otherwise offer another slot'
+      : `For a new disk in ${server}, declare it for ${mountPoint}, or name it with --device`;
     return {
       refusal: [...left.slice(0, 3), ...(successor === null && moves.length > 0 ? [hint] : [])].join('. '),
       candidates,
     };
   }
   const moving = placed.flatMap(({ steps }) => steps ?? []);
-  const release: Step = { kind: 'release-disk', server, mountPoint };
-  const isReleased = left.length === 0 && whyNoPlaceForBricks(mountPoint) === null;
+  const release = { kind: 'release-disk', server, mountPoint } as const;
   const volumes = [...new Set(placed.map(({ volume }) => volume))];
+  const isFree = successor === null && left.length === 0 && whyNoPlaceForBricks(mountPoint) === null;
+  const isKept = isFree && isLeftToOperator(release, moving, context);
   return {
     steps:
-      successor === null ? [...moving, ...(isReleased ? [release] : [])] : [release, successor, ...moving],
+      successor === null
+        ? [...moving, ...(isFree && !isKept ? [release] : [])]
+        : [release, successor, ...moving],
     reasons: [
       ...(successor === null
         ? []
@@ -84,6 +96,11 @@ function draftWith(
           ]),
       ...new Set(placed.flatMap(({ reasons }) => reasons.slice(1))),
       ...left,
+      ...(isKept
+        ? [
+            `the old disk is not released, because it may only be locked or have other data: if it is dead, remove ${mountPoint} from /etc/fstab of ${server}, or disable its mount unit, before the next boot`,
+          ]
+        : []),
       ...volumes
         .filter(({ volume, subvolumes }) => volume.rebalance.taskId !== null && subvolumes.length > 1)
         .map(
@@ -97,6 +114,24 @@ function draftWith(
     after: spaceWith(formatted, volumes, moving),
     placement: { ...last.placement, candidates },
   };
+}
+
+/** A plan that may start by policy restores the copies, and leaves out a release that needs a choice. */
+function isLeftToOperator(
+  release: StepOf<'release-disk'>,
+  steps: readonly Step[],
+  { state, cluster, choices }: RepairContext,
+): boolean {
+  const isAutomatic = steps.every((step) => {
+    if (step.kind !== 'replace-brick') return true;
+    const { mode, replace } = policyOf(state, step.volume);
+    return mode !== 'off' && replace.auto === 'on';
+  });
+  return (
+    isAutomatic &&
+    choices.onto === undefined &&
+    releaseStakes(release, { cluster, state, steps }).some(({ losses }) => losses.length > 0)
+  );
 }
 
 /** Why no slot would help the brick; null if one would. Such a brick must not hold back the others. */

@@ -15,7 +15,7 @@ import { checkSteps } from '../../plans/check-steps.ts';
 import type { GoalRule, PlanFor, Preview, RecordFor } from '../../plans/goal-rule.ts';
 import { type PolicyOf, policiesOf } from '../../plans/policy-of.ts';
 import { assessSteps } from '../../plans/step-hazards.ts';
-import { runningPlans, validProposal } from '../../plans/stored-plans.ts';
+import { completeProposal, runningPlans } from '../../plans/stored-plans.ts';
 import type { Violation } from '../../plans/violation.ts';
 import { writePlan } from '../../plans/write-plan.ts';
 import { describeAbsence, findCause, whyNeedless } from './find-cause.ts';
@@ -66,7 +66,7 @@ function answerWithDraft(repair: Repair, draft: Draft, context: RepairContext): 
   const passesPlans = repair.passesPlans === true;
   const goal: GoalOf<'repair'> = { kind: 'repair', code, subject, choices, volumes, passesPlans };
   const notes = { ...draft, reasons: [sentence, ...(draft.reasons ?? [])] };
-  const plan = validProposal(state, goal, (open) => holds(open, repair, draft, context)) ?? {
+  const plan = completeProposal(state, cluster, goal, (open) => holds(open, repair, draft, context)) ?? {
     ...writePlan(state, cluster, goal, draft.steps, notes),
     ...(draft.details && { details: [...draft.details] }),
   };

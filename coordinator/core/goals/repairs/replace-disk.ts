@@ -64,7 +64,7 @@ function outlineOf(steps: readonly Step[]): string[] {
   });
 }
 
-/** Any doubt about the remaining copies is a risk (plans/replacement-risks.ts) or closes a gate. */
+/** Any doubt about the remaining copies is a loss (plans/brick-stakes.ts) or closes a gate. */
 function mayStart(plan: PlanFor<'repair'>, context: RepairContext): boolean {
   const { state, cluster } = context;
   const isDue = plan.goal.volumes.every(({ volume }) => {

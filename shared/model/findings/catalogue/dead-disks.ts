@@ -2,7 +2,7 @@
 import { byRepair, type FindingKind } from './finding-kind.ts';
 
 const cause =
-  'The disk, its cable or its controller has failed, its filesystem is damaged, or it was removed or is not attached yet.';
+  'The disk, its cable or its controller has failed, its filesystem is damaged or locked, or it was removed or is not attached yet.';
 
 const predicted = 'The disk is damaged, worn out or overheated, and predicts its own failure.';
 
@@ -16,13 +16,13 @@ export const aboutDeadDisks = {
     severity: 'critical',
     cause,
     remedy:
-      'Check dmesg on SERVER. If the disk is healthy, repair its filesystem and mount it again. Otherwise replace it with a spare slot, or with a new disk in its place: declare that disk for the same mount point, or name it with --device. Keep the old disk until the heal is done.',
+      'Check dmesg on SERVER. If the disk is healthy, unlock it or repair its filesystem (xfs_repair, e2fsck), and mount it again. Do not format it, even if it looks blank. Otherwise replace it with a spare slot, or with a new disk in its place: declare that disk for the same mount point, or name it with --device. Keep the old disk until the heal is done.',
     ...byRepair,
     cases: {
       'without-copies': {
         cause,
         remedy:
-          'Keep the disk: no other brick has its files. Check dmesg on SERVER, and reconnect the disk or copy it with ddrescue. Then repair the filesystem and mount it again. If that fails, restore the files from a backup.',
+          'Keep the disk: no other brick has its files. Check dmesg on SERVER, and reconnect the disk or copy it with ddrescue. Then repair the filesystem (xfs_repair, e2fsck) and mount it again. If that fails, restore the files from a backup.',
       },
     },
   },

@@ -74,6 +74,16 @@ describe('glusterd-down', () => {
     ]);
   });
 
+  test('does not retry with the peers of a pool that has changed', () => {
+    const record = approveRepair(stateOf(three, damaged), preview(three, damaged));
+    const steps = record.steps.map((step, index) => ({ ...step, attempts: index === 0 ? 1 : 0 }));
+    const plans = new Map([[record.plan.id, { ...record, steps }]]);
+    const retry = (cluster: ClusterSpec) => reconcile({ ...stateOf(cluster, damaged), plans }, morning);
+    expect(retry(three).orders).toHaveLength(1);
+    for (const changed of [two, replica(alikeServers(4, data))])
+      expect(retry(changed)).toMatchObject({ orders: [], plans: [{ status: 'failed' }] });
+  });
+
   test.each([
     ['first start that of another server', down('gluster1')],
     ['contains no UUID', onServer('gluster2', () => ({ bricks: failed('bad-output', 'contains no UUID') }))],
@@ -147,6 +157,21 @@ describe('volume-diverged', () => {
     const orders = (...changes: Change[]) =>
       reconcile({ ...stateOf(three, ...changes), plans }, morning).orders;
     expect([orders(differs).length, orders(differs, change).length]).toEqual([1, 0]);
+  });
+
+  test.each<[string, Change]>([
+    ['a lost quorum', bricks('gluster1', { isUp: false })],
+    ['a rebalance', moving],
+    ['half-moved files', interrupted],
+    ['an unknown peer', down('gluster3')],
+    ['another configuration', volumes('gluster3', () => ({ checksum: 2 }))],
+  ])('does not retry on a stopped glusterd with %s', (_, change) => {
+    const record = approveRepair(stateOf(three, differs), preview(three, [differs]));
+    const steps = record.steps.map((step, index) => ({ ...step, attempts: index === 0 ? 1 : 0 }));
+    const plans = new Map([[record.plan.id, { ...record, steps }]]);
+    const orders = (...changes: Change[]) =>
+      reconcile({ ...stateOf(three, down('gluster2'), ...changes), plans }, morning).orders;
+    expect([orders().length, orders(change).length]).toEqual([1, 0]);
   });
 });
 

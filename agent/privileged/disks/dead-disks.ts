@@ -1,0 +1,82 @@
+// Keeps dead disks from counting as blank. A damaged first sector hides the signature of a filesystem that xfs_repair could restore. While
+// its bricks are in their volumes, such a disk is known by its serial number or name. The UUID in its other blocks also shows it later.
+import { join } from 'node:path';
+import { Type } from 'typebox';
+import { Compile } from '../../../shared/model/compile.ts';
+import { describeSameDisk, mayBeSameDisk } from '../../../shared/model/report/lost-disk.ts';
+import { parseOrExplain } from '../../../shared/protocol/valid-json.ts';
+import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
+import type { HostEdges } from '../host-edges.ts';
+import type { Devices } from './devices.ts';
+import type { DeadDisk, DiskEdges } from './disk-edges.ts';
+import type { BlockDevice } from './find-block-device.ts';
+import { type KnownDisk, readKnownDisks } from './known-disks.ts';
+
+type StoreEdges = Pick<HostEdges, 'filesystem' | 'stateDirectory'>;
+
+const validator = Compile(Type.Array(Type.Object({ mountPoint: Type.String(), uuid: Type.String() })));
+const fileName = 'dead-disks.json';
+const mostRemembered = 64;
+const maxBytes = 1024 ** 2;
+/** XFS has its UUID in each block of metadata. Partitions and logical volumes begin at 1 MiB. */
+const searchedMebibytes = 4;
+
+/** Returns `edges` with `dead`. Any disk of bricks that is not mounted counts, so no disk has to be read, which could hang. */
+export function withDeadDisks<E extends DiskEdges & StoreEdges>(edges: E): E {
+  async function dead(): Promise<DeadDisk[]> {
+    const mounts = await edges.readMounts();
+    const absent = (await readKnownDisks(edges)).filter(
+      ({ mountPoint }) => mounts.mountAt(mountPoint) === null,
+    );
+    return [
+      ...absent.map(({ mountPoint, uuid, device, serial, disks = [] }) => ({
+        mountPoint,
+        uuid,
+        devices: [{ device, serial }, ...disks],
+      })),
+      ...(await readRemembered(edges)).map((disk) => ({ ...disk, devices: [] })),
+    ];
+  }
+  return { ...edges, dead };
+}
+
+/** Remembers the filesystems of `disks` beyond the replacement of their bricks. */
+export async function rememberDead(disks: readonly KnownDisk[], edges: StoreEdges): Promise<void> {
+  const before = await readRemembered(edges);
+  const added = disks.flatMap(({ mountPoint, uuid }) =>
+    uuid === null || before.some((disk) => disk.uuid === uuid) ? [] : { mountPoint, uuid },
+  );
+  if (added.length === 0) return;
+  const text = JSON.stringify([...before, ...added].slice(-mostRemembered));
+  await writeFileDurably(edges.filesystem, join(edges.stateDirectory, fileName), text, { mode: 0o600 });
+}
+
+/** Returns why a disk without signatures is not blank, as a part of a sentence; null if it is none of `dead`. */
+export async function whyDeadDisk(
+  { path, serials }: BlockDevice,
+  dead: readonly DeadDisk[] | undefined,
+  devices: Devices,
+): Promise<string | null> {
+  if (dead === undefined || dead.length === 0) return null;
+  const start = await devices.read(path, 0, searchedMebibytes * 1024 ** 2);
+  const same = dead.find(
+    (disk) =>
+      disk.devices.some((last) => mayBeSameDisk(last, { paths: [path], serials })) || hasUuid(start, disk),
+  );
+  if (same === undefined) return null;
+  return same.devices.length > 0
+    ? describeSameDisk('it', same.mountPoint)
+    : `it has the damaged filesystem that was mounted on ${same.mountPoint}, which xfs_repair may restore; if its data is no longer needed: dd if=/dev/zero of=${path} bs=1M count=${searchedMebibytes}`;
+}
+
+function hasUuid(bytes: Buffer, { uuid }: DeadDisk): boolean {
+  const wanted = Buffer.from(uuid?.replaceAll('-', '') ?? '', 'hex');
+  return wanted.length === 16 && bytes.includes(wanted);
+}
+
+/** A damaged file counts as empty. */
+async function readRemembered({ filesystem, stateDirectory }: StoreEdges) {
+  const text = await readTextOrNull(filesystem, join(stateDirectory, fileName), maxBytes);
+  const parsed = parseOrExplain('disks', validator, text ?? '[]');
+  return parsed.ok ? parsed.value : [];
+}
