@@ -58,7 +58,9 @@ export function watchLostDisks(edges: LostDiskEdges): (bricks: Brick[]) => Promi
         bricks.map(({ path }) => path),
         edges.filesystem,
       );
-    const otherData = await inTime(mountPoint, search).catch(() => undefined);
+    const otherData = await inTime(mountPoint, search).catch(
+      () => Object.values(disk.bricks ?? {})[0]?.otherData,
+    );
     const noted = bricks.flatMap((brick) => {
       const facts = lastKnownOf(brick);
       return facts === undefined

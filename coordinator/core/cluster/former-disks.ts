@@ -1,5 +1,5 @@
 // Recognises the disks that bricks have lost. With a damaged first sector they look blank, although xfs_repair would bring back all files.
-import { describeSameDisk, isDead, mayBeSameDisk } from '../../../shared/model/report/lost-disk.ts';
+import { describeSameDisk, mayBeSameDisk } from '../../../shared/model/report/lost-disk.ts';
 import { type Cluster, serverNamed } from './cluster.ts';
 import { type DiskWithBricks, lostDisks } from './lost-disks.ts';
 import { disksOf, findDisk } from './server-disks.ts';
@@ -10,7 +10,7 @@ interface DiskOfServer {
   readonly serial: string | null;
 }
 
-/** Why the disk must not be formatted, in one sentence; null if no dead disk with bricks may be this one. */
+/** Why the disk must not be formatted, in one sentence; null if no lost disk of bricks may be this one. */
 export function whyFormerDisk(cluster: Cluster, wanted: DiskOfServer): string | null {
   const server = serverNamed(cluster, wanted.server);
   const seen = server && findDisk(server, wanted);
@@ -22,7 +22,7 @@ export function whyFormerDisk(cluster: Cluster, wanted: DiskOfServer): string | 
     .values()
     .find(
       ({ server: { name }, lost }) =>
-        name === wanted.server && lost !== undefined && isDead(lost) && mayBeSameDisk(lost, identity),
+        name === wanted.server && lost !== undefined && mayBeSameDisk(lost, identity),
     );
   return same === undefined ? null : describeSameDisk(wanted.device, same.mountPoint);
 }

@@ -120,7 +120,9 @@ function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
   const unconsented = whyNotConsented([step], cluster, state, plan?.goal);
   if (unconsented !== null && plan?.goal.kind !== 'create-volume')
     return { kind: 'fail', sentence: unconsented };
-  return recheckStakes(seen) ?? waitForWindow(seen) ?? { kind: 'order' };
+  const worse = recheckStakes(seen);
+  if (worse !== null) return worse;
+  return waitForWindow(seen) ?? { kind: 'order' };
 }
 
 /** Asks what the approval has asked, which can be days old: hazards, gates and checks. */

@@ -1,4 +1,5 @@
 // "What exists only here?": the answers for bricks, volumes and snapshots, and what follows when an answer changes.
+
 import { describe, expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { approvePlan, startPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
@@ -17,6 +18,7 @@ import {
   morning,
   type StateSpec,
 } from '../../../support/clusters/cluster-builder.ts';
+import { reportingLost } from '../../../support/clusters/lost-disks.ts';
 import { snapshotFrom, stateWithSnapshots } from '../../../support/clusters/volume-snapshots.ts';
 import { withDeleted } from '../../../support/plans/deleted-volume.ts';
 import { removalApproved } from '../../../support/plans/removal-in-flight.ts';
@@ -139,7 +141,8 @@ describe('a replacement', () => {
   });
 
   test('waits with a doubt about the other bricks, and ends only if that lasts', () => {
-    const ahead = bricksOn('gluster1', { pendingHeals: 9, lingeringHeals: 9 });
+    const marked = bricksOn('gluster1', { pendingHeals: 9, lingeringHeals: 9 }).change!;
+    const ahead: StateSpec = { change: (report) => marked(reportingLost('failed')(report)) };
     const [passing, lasting] = [started(), started()];
     for (const pool of [passing, lasting]) expect(run(pool, 4, ahead).status).toBe('running');
     run(passing, 1);

@@ -69,6 +69,12 @@ test.each<[string, string | null, string, string[], boolean]>([
 describe.each<[string, ClusterSpec, Partial<LostDisk>, RepairChoices]>([
   ['declared in its place', declared, { serial: 'gluster3-b1' }, {}],
   ['declared in its place, after a failure', declared, { serial: 'gluster3-b1', state: 'failed' }, {}],
+  [
+    'declared in its place, with an unknown filesystem',
+    declared,
+    { serial: 'gluster3-b1', state: 'unmounted' },
+    {},
+  ],
   ['named', withLostDisk({}), { serial: 'WD-2' }, { device: newDevice }],
   [
     'named, and was known only by its name',
