@@ -40,9 +40,9 @@ export async function confirmRisks(
 /** Returns the hash for an approval that has named none. A loss that the request has not named needs a yes, or else that hash. */
 export async function chooseLosses(
   { terminal }: Run,
-  { id, hash, status, stakes }: PlanSummary,
+  { id, hash, goal, status, stakes }: PlanSummary,
 ): Promise<string> {
-  const losses = status === 'proposed' ? unrequestedLosses(stakes) : [];
+  const losses = status === 'proposed' ? unrequestedLosses(goal, stakes) : [];
   if (losses.length === 0) return hash;
   terminal.complain(renderRisks(losses));
   if (await isConfirmed(terminal)) return hash;

@@ -2,7 +2,7 @@
 // is a difference: a retry finds less to lose than the first attempt.
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
-import { isRequested, type Loss, type Stake } from '../../../shared/model/plan/stake.ts';
+import { type Loss, type Stake, unrequestedLosses } from '../../../shared/model/plan/stake.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
@@ -27,9 +27,8 @@ export interface Difference {
 export function differencesFrom(plan: Plan, stakes: readonly Stake[]): Difference[] {
   // The releases before recorded only risks.
   if (plan.stakes === undefined)
-    return stakes
-      .flatMap(({ losses }) => losses)
-      .filter((loss) => !isRequested(loss) && !plan.risks?.some(({ code }) => code === loss.code))
+    return unrequestedLosses(plan.goal.kind, stakes)
+      .filter((loss) => !plan.risks?.some(({ code }) => code === loss.code))
       .map((loss) => ({ sentence: loss.sentence, loss }));
   const shown = bySubject(plan.stakes);
   return [...bySubject(stakes).values()].flatMap((stake) => compare(stake, shown.get(stake.subject)));

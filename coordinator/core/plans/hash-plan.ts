@@ -7,6 +7,6 @@ import { unrequestedLosses } from '../../../shared/model/plan/stake.ts';
 
 /** SHA-256 in hex over what a plan does. */
 export function hashPlan({ goal, steps, stakes }: Pick<Plan, 'goal' | 'steps' | 'stakes'>): string {
-  const losses = unrequestedLosses(stakes).map(({ code, name }) => [code, name]);
+  const losses = unrequestedLosses(goal.kind, stakes).map(({ code, name }) => [code, name]);
   return sha256Hex(canonicalJson({ goal, steps, ...(losses.length > 0 && { losses }) }));
 }

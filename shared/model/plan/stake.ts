@@ -1,6 +1,8 @@
 // A stake answers "what exists only here?" for one thing that a step destroys. An approval covers these answers, and no worse ones.
+
 import { type Static, Type } from 'typebox';
 import { Nullable } from '../schema.ts';
+import type { GoalKind } from './goal.ts';
 import { Risk, type RiskCode } from './risk.ts';
 
 /** Null if it is unknown. An approval then covers any amount. */
@@ -39,18 +41,15 @@ export const Stake = Type.Object({
 });
 export type Stake = Static<typeof Stake>;
 
-/** These are what the request asks for, and the steps name them. Any other loss is chosen by a hash that includes its name. */
-const requested: readonly RiskCode[] = [
-  'copies-discarded',
-  'disk-deleted',
-  'files-deleted',
-  'snapshot-deleted',
-];
+/** The loss that a goal asks for, and that its steps name. Any other one is chosen by a hash that includes its name. */
+const requested: { readonly [K in GoalKind]?: RiskCode } = {
+  'purge-volume': 'files-deleted',
+  'set-shares': 'files-deleted',
+  'change-disk': 'disk-deleted',
+  'delete-snapshot': 'snapshot-deleted',
+  repair: 'copies-discarded',
+};
 
-export function isRequested({ code }: Risk): boolean {
-  return requested.includes(code);
-}
-
-export function unrequestedLosses(stakes: readonly Stake[] = []): Loss[] {
-  return stakes.flatMap(({ losses }) => losses.filter((loss) => !isRequested(loss)));
+export function unrequestedLosses(goal: GoalKind, stakes: readonly Stake[] = []): Loss[] {
+  return stakes.flatMap(({ losses }) => losses.filter(({ code }) => code !== requested[goal]));
 }

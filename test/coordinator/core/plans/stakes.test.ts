@@ -5,12 +5,14 @@ import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { approvePlan, startPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { differencesFrom, findStakes } from '../../../../coordinator/core/plans/find-stakes.ts';
+import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
+import type { Goal } from '../../../../shared/model/plan/goal.ts';
 import type { Plan, PlanRecord } from '../../../../shared/model/plan/plan.ts';
-import type { Loss, Stake } from '../../../../shared/model/plan/stake.ts';
+import { type Loss, lossOf, type Stake } from '../../../../shared/model/plan/stake.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
 import {
   alikeServers,
@@ -223,5 +225,16 @@ test('a removal of bricks loses nothing, unless they are not searched', () => {
   expect(plan.stakes).toMatchObject([{ survivors: ['the other subvolumes of vol1'], losses: [] }]);
   expect(findStakes(unsearched, viewCluster(state, morning), state)).toMatchObject([
     { losses: [{ code: 'only-copy-lost' }] },
+  ]);
+});
+
+test('deleted files are part of the hash, unless the goal asks for that', () => {
+  const stakes = [
+    { subject: 'x', survivors: [], writers: [], losses: lossOf('files-deleted', '/a', 'a is lost') },
+  ];
+  const isHashed = (goal: Goal) => hashPlan({ goal, steps: [], stakes }) !== hashPlan({ goal, steps: [] });
+  expect([isHashed({ kind: 'repair' } as Goal), isHashed({ kind: 'purge-volume' } as Goal)]).toEqual([
+    true,
+    false,
   ]);
 });
