@@ -78,22 +78,20 @@ export function writePlan<G extends Goal>(
 ): PlanWith<G> {
   const unchanged = (value: number) => ({ before: value, after: value });
   const isDestructive = steps.some((step) => harmOf(step).destroys !== null);
-  const content = {
-    goal,
-    steps: [...steps],
-    ...(isDestructive && { stakes: findStakes(steps, cluster, state) }),
-  };
+  const atStake = isDestructive && { stakes: findStakes(steps, cluster, state) };
   return {
     id: freeId(goal, cluster.now, state.plans),
-    ...content,
+    goal,
     writtenAt: cluster.now,
-    hash: hashPlan(content),
+    hash: hashPlan({ goal, steps: [...steps], ...atStake }),
+    steps: [...steps],
     reasons: [
       ...reasons,
       ...rootNotes(steps),
       ...quotaNote(cluster, goal, Math.max(before.sizeBytes, after.sizeBytes)),
     ],
     risks: [...risks, ...findRisks(steps, cluster, state)],
+    ...atStake,
     candidates: placement?.candidates ?? [],
     before,
     after,
