@@ -14,12 +14,12 @@ import { assessSteps } from './step-hazards.ts';
 
 const kinds = Object.keys(harmTable) as StepKind[];
 
-/** The risks of running `steps` now, each once. Losses come first. */
+/** The risks of running `steps` now, each once. Losses come first, then hazards. */
 export function findRisks(steps: readonly Step[], cluster: Cluster, state: State): Risk[] {
   const risks = [
     ...findStakes(steps, cluster, state).flatMap(({ losses }) => losses),
-    ...kinds.flatMap((kind) => risksOfKind(kind, steps, cluster, state)),
     ...assessSteps(steps, { state, cluster }).risks(),
+    ...kinds.flatMap((kind) => risksOfKind(kind, steps, cluster, state)),
   ];
   return [...new Map(risks.map(({ code, sentence }) => [sentence, { code, sentence }])).values()];
 }
