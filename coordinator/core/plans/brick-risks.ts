@@ -1,38 +1,44 @@
-// The risks of detaching a server or restarting its glusterd, and of bricks on different types of filesystems.
+// The risks of detaching a server or restarting its glusterd, and of new bricks.
+
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { includesBrick, placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
-import { isAdding, newBricksOf } from '../../../shared/model/plan/new-bricks.ts';
+import { newBricksOf } from '../../../shared/model/plan/new-bricks.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
-import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { bricksOf, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { areThin } from '../cluster/thin-pools.ts';
 import { listed } from '../cluster/wording.ts';
+import { startsFullHeal } from '../gates/heal-backlog.ts';
 
 type BrickStep = StepOf<'add-brick' | 'add-copies' | 'replace-brick' | 'remove-brick-start'>;
 
-export function brickRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
-  return steps.flatMap((step) => {
-    if (step.kind === 'detach-peer') return detachRisks(step, cluster);
-    if (step.kind === 'restart-glusterd') return riskOf('clients-stranded', warnOfRestart(step));
-    if (!isBrickStep(step)) return [];
-    return [
-      ...riskOf('mixed-filesystems', warnOfMixedTypes(step, cluster)),
-      ...riskOf('snapshots-ended', warnOfThickBrick(step, cluster)),
-    ];
-  });
+export function mixedTypeRisks(steps: readonly BrickStep[], cluster: Cluster): Risk[] {
+  return steps.flatMap((step) => riskOf('mixed-filesystems', warnOfMixedTypes(step, cluster)));
 }
 
-function isBrickStep(step: Step): step is BrickStep {
-  return (isAdding(step) && step.kind !== 'create-volume') || step.kind === 'remove-brick-start';
+export function thickBrickRisks(steps: readonly BrickStep[], cluster: Cluster): Risk[] {
+  return steps.flatMap((step) => riskOf('snapshots-ended', warnOfThickBrick(step, cluster)));
+}
+
+export function fullHealRisks(steps: readonly StepOf<'replace-brick'>[], cluster: Cluster): Risk[] {
+  return steps.flatMap((step) => riskOf('heal-overwrites', warnOfFullHeal(step, cluster)));
+}
+
+export function restartRisks(steps: readonly StepOf<'restart-glusterd'>[]): Risk[] {
+  return steps.flatMap((step) => riskOf('clients-stranded', warnOfRestart(step)));
+}
+
+export function detachRisks(steps: readonly StepOf<'detach-peer'>[], cluster: Cluster): Risk[] {
+  return steps.flatMap((step) => risksOfDetach(step, cluster));
 }
 
 function warnOfRestart({ server }: StepOf<'restart-glusterd'>): string {
   return `clients that use the glusterd of ${server} may not return to it: after this plan, remount those that mortar health reports as stranded`;
 }
 
-function detachRisks({ name }: StepOf<'detach-peer'>, cluster: Cluster): Risk[] {
+function risksOfDetach({ name }: StepOf<'detach-peer'>, cluster: Cluster): Risk[] {
   const ofClients = `clients that stay connected to the glusterd of ${name} miss later changes of their volumes: after this plan, keep ${name} turned off, or run systemctl disable --now glusterd on it`;
   const mounts = seen(serverNamed(cluster, name)?.state.report.sections.mounts) ?? [];
   const places = listed(mounts.map(({ mountPoint }) => mountPoint));
@@ -46,7 +52,7 @@ function detachRisks({ name }: StepOf<'detach-peer'>, cluster: Cluster): Risk[] 
 /** Only a replacement may leave the thin pools. */
 function warnOfThickBrick(step: BrickStep, cluster: Cluster): string | null {
   const volume = volumeById(cluster, step.volumeId);
-  if (step.kind === 'add-brick' || volume === undefined || !areThin(bricksOf(volume))) return null;
+  if (volume === undefined || !areThin(bricksOf(volume))) return null;
   const thick = newBricksOf(step)
     .map(placeOf)
     .find(({ host, path }) => slotAt(cluster, host, slotPathOf(path))?.filesystem?.thinPool === undefined);
@@ -70,4 +76,11 @@ function warnOfMixedTypes(step: BrickStep, cluster: Cluster): string | null {
   return types.length < 2
     ? null
     : `${step.volume} uses ${listed(types)} during this plan, which have different limits for files and attributes: first read "Filesystems" in /usr/share/doc/mortar-cli/guide/risks.md on the coordinator host`;
+}
+
+/** Only a warning, because replacements must keep working during an upgrade. */
+function warnOfFullHeal({ server, volumeId }: StepOf<'replace-brick'>, cluster: Cluster): string | null {
+  if (volumeById(cluster, volumeId)?.volume.kind !== 'replicate' || !startsFullHeal(cluster, server))
+    return null;
+  return `upgrade mortar-agent on ${server} first: its version may start a full heal, which can overwrite good copies with outdated ones`;
 }

@@ -1,6 +1,6 @@
-// The risks of stopping a volume, and of purging the bricks of a deleted one.
+// The risks of stopping a volume.
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
-import type { Step } from '../../../shared/model/plan/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { areClientsKnown } from '../clients/lost-clients.ts';
 import { usersOf } from '../clients/volume-users.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
@@ -8,12 +8,13 @@ import { sharesIn } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { listNames } from '../cluster/wording.ts';
 
-export function endingRisks(steps: readonly Step[], cluster: Cluster, { shares }: State): Risk[] {
+export function stopRisks(
+  steps: readonly StepOf<'stop-volume'>[],
+  cluster: Cluster,
+  { shares }: State,
+): Risk[] {
   return steps.flatMap((step) => {
-    if (step.kind === 'purge-brick')
-      return riskOf('files-deleted', `all files of the deleted volume ${step.volume} are lost for good`);
-    const volume =
-      step.kind === 'stop-volume' && !step.mustBeUnused ? volumeById(cluster, step.volumeId) : undefined;
+    const volume = step.mustBeUnused ? undefined : volumeById(cluster, step.volumeId);
     if (volume?.volume.status !== 'started') return [];
     const { name } = volume.volume;
     const users = [

@@ -20,7 +20,9 @@ import { copysetsOf, scatterWidthOf } from '../placement/copysets.ts';
 import { brickHost } from '../pool/brick-host.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { findRisks } from './find-risks.ts';
+import { findStakes } from './find-stakes.ts';
 import type { PlanWith } from './goal-rule.ts';
+import { harmOf } from './harm-table.ts';
 import { hashPlan } from './hash-plan.ts';
 import { moveSteps } from './move-steps.ts';
 import type { VolumeContext, VolumeInCluster } from './policy-of.ts';
@@ -75,11 +77,13 @@ export function writePlan<G extends Goal>(
   { reasons, risks = [], before = noSpace, after = before, placement }: PlanNotes,
 ): PlanWith<G> {
   const unchanged = (value: number) => ({ before: value, after: value });
+  const isDestructive = steps.some((step) => harmOf(step).destroys !== null);
+  const atStake = isDestructive && { stakes: findStakes(steps, cluster, state) };
   return {
     id: freeId(goal, cluster.now, state.plans),
     goal,
     writtenAt: cluster.now,
-    hash: hashPlan({ goal, steps: [...steps] }),
+    hash: hashPlan({ goal, steps: [...steps], ...atStake }),
     steps: [...steps],
     reasons: [
       ...reasons,
@@ -87,6 +91,7 @@ export function writePlan<G extends Goal>(
       ...quotaNote(cluster, goal, Math.max(before.sizeBytes, after.sizeBytes)),
     ],
     risks: [...risks, ...findRisks(steps, cluster, state)],
+    ...atStake,
     candidates: placement?.candidates ?? [],
     before,
     after,
