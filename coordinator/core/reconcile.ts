@@ -72,7 +72,7 @@ export function reconcile(state: State, now: number): Reconciliation {
     findings: collectFindings(current, cluster, conclusions, waiting),
     decisions: conclusions.map((conclusion) => conclusion.decision),
     chores,
-    ordersToSend: [...ordersToSend(current, now), ...choresToSend(current, now)],
+    ordersToSend: [...ordersToSend(current, now), ...choresToSend(current, now, cluster)],
     configurations: configurations.filter((each) => state.configurations.get(each.server) !== each),
     bundles: pendingBundles(state, cluster, configurations, behind),
     behindSince: behind,

@@ -25,3 +25,24 @@ test.skipIf(missingForBrowser() !== null)(
     await page.getByRole('heading', { level: 1, name: 'delete the snapshot last-week of vol1' }).waitFor();
   },
 );
+
+test.skipIf(missingForBrowser() !== null)(
+  'a policy that expires snapshots names them, and asks',
+  { timeout: 300_000 },
+  async () => {
+    const served = await servePage(stateWithSnapshots([snapshotFrom(1), snapshotFrom(0)]), await buildPage());
+    onTestFinished(() => served.close());
+    const browser = await openBrowser();
+    onTestFinished(() => browser.close());
+    const { page } = await visit(browser, served, '#/policy/vol1', { width: 1400, scheme: 'light' });
+    await page.locator('summary', { hasText: 'Snapshots' }).click();
+    await page.getByLabel('Snapshots to keep').fill('1');
+    await page.keyboard.press('Tab');
+    expect(await page.getByRole('note', { name: 'Risks' }).textContent()).toContain('expires 1 of the 2');
+    await page.getByRole('button', { name: 'Save changes' }).click();
+    await page.getByText('Let these snapshots expire?').waitFor();
+    const saved = page.waitForResponse((response) => response.request().method() === 'PATCH');
+    await page.getByRole('button', { name: 'Save changes' }).click();
+    expect(await (await saved).json()).toMatchObject({ policy: { snapshots: { keep: 1 } } });
+  },
+);

@@ -2,8 +2,8 @@
 import { isGlusterWord } from '../../../shared/model/volume/volume-snapshot.ts';
 import { scheduledDescription } from '../gluster/parse-store.ts';
 import { readSnapshot } from '../read-snapshots.ts';
-import { refused, type Verb } from './verb.ts';
-import { changeVolume } from './volume-of-step.ts';
+import { applyChange, refused, type Verb } from './verb.ts';
+import { changeVolume, volumeOfStep } from './volume-of-step.ts';
 
 export const createSnapshot: Verb<'create-snapshot'> = {
   async isDone({ snapshot, volume, isScheduled }, edges) {
@@ -28,7 +28,15 @@ export const deleteSnapshot: Verb<'delete-snapshot'> = {
     const { snapshot, volume } = step;
     if (isGlusterWord(snapshot))
       return refused(`gluster would not read "${snapshot}" as the name of a snapshot`);
-    const message = `deleted the snapshot ${snapshot} of ${volume}`;
-    return changeVolume(step, ['snapshot', 'delete', snapshot], message, edges);
+    const found = await volumeOfStep(step, edges);
+    if (!found.ok) return refused(found.sentence);
+    // This comes last, because glusterd can take seconds to answer, and deletes active snapshots too.
+    if (step.unlessActive && (await readSnapshot(snapshot, edges))?.snapshot.isActive)
+      return refused(`the snapshot ${snapshot} is active`);
+    return applyChange(
+      ['snapshot', 'delete', snapshot],
+      `deleted the snapshot ${snapshot} of ${volume}`,
+      edges,
+    );
   },
 };

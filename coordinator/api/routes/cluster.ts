@@ -8,9 +8,11 @@ import { changedPolicy, PolicyChange } from '../../../shared/model/policy/policy
 import { changedSettings } from '../../../shared/model/policy/policy-settings.ts';
 import { Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
+import { ExpiryQuery, requireExpiryConfirmed } from '../confirm-expiry.ts';
 import { refuseUnknownPlaces } from '../known-names.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
+import { risksOfPolicy } from '../views/policy-preview-view.ts';
 import { PolicyWarning, viewWarning } from '../views/policy-warning.ts';
 
 /** Accepts a response unchanged. `changedAt`, `maintenance` and `warning` are ignored. */
@@ -36,7 +38,11 @@ export function addClusterRoutes(api: Api, coordination: Coordination): void {
   const routes = routesOf(api, 'cluster');
   const present = () => coordination.snapshot().state.intent;
 
-  function set(request: FastifyRequest, reply: FastifyReply, wanted: ClusterRequest): ClusterIntent {
+  function set(
+    request: FastifyRequest<{ Querystring: ExpiryQuery }>,
+    reply: FastifyReply,
+    wanted: ClusterRequest,
+  ): ClusterIntent {
     requireVersion(request, present());
     refuseUnknownPlaces(request, coordination.snapshot(), {
       before: present().defaults,
@@ -44,6 +50,7 @@ export function addClusterRoutes(api: Api, coordination: Coordination): void {
     });
     const problems = policyProblems(wanted.defaults);
     if (problems.length > 0) throw new MortarError('bad-input', `defaults: ${problems.join('; ')}`);
+    requireExpiryConfirmed(request.query, risksOfPolicy(coordination.snapshot(), null, wanted.defaults));
     const { defaults, isFrozen, freezeReason } = present();
     const after = coordination.setCluster(wanted, askerOf(request));
     request.changes = changedSettings({ defaults, isFrozen, freezeReason }, wanted);
@@ -61,6 +68,7 @@ export function addClusterRoutes(api: Api, coordination: Coordination): void {
     operationId: 'changeCluster',
     summary:
       'Change only the given settings, for example the freeze. When this returns, a freeze applies to all orders that are not sent yet',
+    querystring: ExpiryQuery,
     headers: versionHeaders,
     body: ClusterChange,
     response: { 200: ChangedCluster },
@@ -85,6 +93,7 @@ export function addClusterRoutes(api: Api, coordination: Coordination): void {
     operationId: 'setCluster',
     summary:
       'Replace all settings. Missing policy settings get their defaults. To change single settings, use PATCH',
+    querystring: ExpiryQuery,
     headers: versionHeaders,
     body: ClusterBody,
     response: { 200: ChangedCluster },

@@ -8,6 +8,7 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { inputLimits } from '../../../shared/lib/input-limits.ts';
 import { declarationProblems } from '../../../shared/model/declared/declaration-problems.ts';
 import { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import type { Risk } from '../../../shared/model/plan/risk.ts';
 import { Strict } from '../../../shared/model/schema.ts';
 import {
   type ClusterToml,
@@ -18,7 +19,10 @@ import {
 import { ConfigError } from '../../../shared/runtime/config-file.ts';
 import { keyAt } from '../../../shared/runtime/config-problems.ts';
 import { parseSettings } from '../../../shared/runtime/input/parse-settings.ts';
+import { expiryRisks } from '../../core/chores/snapshot-retention.ts';
+import { declaredPolicies } from '../../core/declared/declared-policies.ts';
 import type { Coordination } from '../../loop/coordination.ts';
+import { ExpiryQuery, requireExpiryConfirmed } from '../confirm-expiry.ts';
 import { RefusedError } from '../errors.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
@@ -61,6 +65,13 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination): void
     return { cluster: declaration?.cluster ?? null, changedAt: declaration?.changedAt ?? null };
   }
 
+  function risksOfDeclared(declared: DeclaredCluster): Risk[] {
+    const { state, cluster } = coordination.snapshot();
+    const { policies } = declaredPolicies(state, declared);
+    const changed = policies.map(({ volume, policy }) => [volume, policy] as const);
+    return expiryRisks(state, { ...state, policies: new Map([...state.policies, ...changed]) }, cluster);
+  }
+
   routes.get('/v1/cluster/declared', {
     operationId: 'getDeclaredCluster',
     summary: 'Get the declared cluster',
@@ -72,6 +83,7 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination): void
     operationId: 'declareCluster',
     summary:
       'Declare the cluster. Hosts and mounts to remove must be listed in `remove`. Missing settings get their defaults',
+    querystring: ExpiryQuery,
     headers: versionHeaders,
     body: Body,
     response: { 200: DeclarationPreviewView },
@@ -80,6 +92,8 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination): void
     handler(request, reply) {
       requireVersion(request, present());
       const wanted = checked(request.body);
+      // The hash of a preview covers its risks.
+      if (wanted.shown === undefined) requireExpiryConfirmed(request.query, risksOfDeclared(wanted.cluster));
       const answer = coordination.declare(wanted, askerOf(request));
       if (answer.refusals.length > 0) {
         const reasons = answer.refusals.map(({ pointer, sentence }) =>

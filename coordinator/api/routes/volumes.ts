@@ -13,11 +13,13 @@ import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import { noSuchVolume } from '../../core/cluster/unknown-names.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
+import { ExpiryQuery, requireExpiryConfirmed } from '../confirm-expiry.ts';
 import { refuseUnknownPlaces } from '../known-names.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 import { firstFullAt } from '../views/forecast-view.ts';
 import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, passes, searchText } from '../views/page.ts';
+import { risksOfPolicy } from '../views/policy-preview-view.ts';
 import { PolicyWarning, viewWarning } from '../views/policy-warning.ts';
 import {
   decisionOn,
@@ -93,6 +95,7 @@ export function addVolumeRoutes(api: Api, coordination: Coordination): void {
     summary:
       'Change only the given settings of the policy; null means "none". The change is saved when this returns',
     params,
+    querystring: ExpiryQuery,
     headers: versionHeaders,
     body: PolicyChange,
     response: { 200: ChangedPolicy },
@@ -107,6 +110,7 @@ export function addVolumeRoutes(api: Api, coordination: Coordination): void {
     summary:
       'Replace the whole policy. Missing settings get their defaults. The change is saved when this returns. To change single settings, use PATCH',
     params,
+    querystring: ExpiryQuery,
     headers: versionHeaders,
     body: PolicyChange,
     response: { 200: ChangedPolicy },
@@ -119,7 +123,7 @@ export function addVolumeRoutes(api: Api, coordination: Coordination): void {
   }
 
   function setPolicy(
-    request: FastifyRequest<{ Params: { name: VolumeName } }>,
+    request: FastifyRequest<{ Params: { name: VolumeName }; Querystring: ExpiryQuery }>,
     reply: FastifyReply,
     policy: Policy,
   ): PolicyView {
@@ -128,6 +132,7 @@ export function addVolumeRoutes(api: Api, coordination: Coordination): void {
     refuseUnknownPlaces(request, coordination.snapshot(), { before: before.policy, after: policy });
     const problems = policyProblems(policy);
     if (problems.length > 0) throw new MortarError('bad-input', problems.join('; '));
+    requireExpiryConfirmed(request.query, risksOfPolicy(coordination.snapshot(), before.volume, policy));
     coordination.setPolicy(before.volume, policy, askerOf(request));
     request.changes = changedSettings(before.policy, policy);
     const after = withVersion(reply, { volume: before.volume, policy, isDefault: false });

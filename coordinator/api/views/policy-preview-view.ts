@@ -1,11 +1,13 @@
 // The settings of a policy for a form, and the effect of changed settings on the decisions about volumes, PURE.
 import { type Static, Type } from 'typebox';
 import { VolumeName } from '../../../shared/model/names.ts';
-import { policyProblems } from '../../../shared/model/policy/policy.ts';
+import { Risk } from '../../../shared/model/plan/risk.ts';
+import { type Policy, policyProblems } from '../../../shared/model/policy/policy.ts';
 import { changeIn, PolicyChange } from '../../../shared/model/policy/policy-change.ts';
 import { readPolicyTable } from '../../../shared/model/policy/policy-table.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { decisionKinds } from '../../../shared/model/volume/volume-words.ts';
+import { expiryRisks } from '../../core/chores/snapshot-retention.ts';
 import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import type { State } from '../../core/cluster/state.ts';
 import { decideGrowth } from '../../core/decisions/decide-growth.ts';
@@ -45,6 +47,7 @@ export const PolicyPreviewView = Type.Object({
   /** The number of volumes with this policy. */
   volumes: Count,
   ...PolicyWarning,
+  risks: Type.Optional(Type.Array(Risk, { description: 'Saving then needs `expireSnapshots=true`.' })),
 });
 export type PolicyPreviewView = Static<typeof PolicyPreviewView>;
 
@@ -78,10 +81,7 @@ export async function previewPolicy(
   const affected = cluster.volumes.filter(({ volume: { name } }) =>
     volume === null ? !state.policies.has(name) : name === volume,
   );
-  const changed: State =
-    volume === null
-      ? { ...state, intent: { ...state.intent, defaults: policy } }
-      : { ...state, policies: new Map(state.policies).set(volume, policy) };
+  const changed = withPolicy(state, volume, policy);
   const decide = (from: State, of: ClusterVolume) => decideGrowth(from, cluster, of, false).decision;
   const effects: PolicyPreviewView['effects'] = [];
   for (const each of problems.length > 0 ? [] : affected.slice(0, mostVolumes)) {
@@ -91,11 +91,28 @@ export async function previewPolicy(
     effects.push({ volume: name, before, after: kind, sentence });
     await pause();
   }
+  const risks = problems.length > 0 ? [] : risksOfPolicy(snapshot, volume, policy);
   return {
     change: problems.length > 0 ? null : changeIn(present, texts),
     problems,
     effects,
     volumes: affected.length,
     ...(problems.length === 0 && viewWarning(policy, volume)),
+    ...(risks.length > 0 && { risks }),
   };
+}
+
+/** The risks of setting the policy of `volume`, or the default policy if that is null. */
+export function risksOfPolicy(
+  { state, cluster }: Snapshot,
+  volume: VolumeName | null,
+  policy: Policy,
+): Risk[] {
+  return expiryRisks(state, withPolicy(state, volume, policy), cluster);
+}
+
+function withPolicy(state: State, volume: VolumeName | null, policy: Policy): State {
+  return volume === null
+    ? { ...state, intent: { ...state.intent, defaults: policy } }
+    : { ...state, policies: new Map(state.policies).set(volume, policy) };
 }

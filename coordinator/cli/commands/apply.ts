@@ -9,7 +9,7 @@ import type { DifferencesView } from '../../api/views/configuration-view.ts';
 import type { DeclarationPreviewView, ExportView } from '../../api/views/declaration-view.ts';
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
 import type { Page } from '../client.ts';
-import { confirmRisks, yesHelp } from '../confirm-risks.ts';
+import { confirmRisks, expiryQuery } from '../confirm-risks.ts';
 import { unbroken } from '../fold.ts';
 import { follow } from '../follow.ts';
 import { describeProgress } from '../follow-plan.ts';
@@ -26,6 +26,7 @@ interface ApplyOptions {
   dryRun?: boolean;
   remove: string[];
   wait?: true;
+  yes?: true;
 }
 
 export function addApplyCommands(program: MortarCommand): void {
@@ -35,7 +36,7 @@ export function addApplyCommands(program: MortarCommand): void {
     .option('--dry-run', 'Show changes without applying them; exit with 2 if any')
     .option('--remove <name...>', 'Confirm removals, such as web1 or web1:/mnt/films', [])
     .option('--shown <hash>', 'Apply only if the result matches this dry-run hash')
-    .option('--yes', yesHelp)
+    .option('--yes', 'Do not ask before clients are cut off or snapshots expire')
     .addOption(
       new Option('--wait', 'Wait until the cluster is as declared, and show the progress').conflicts(
         'dryRun',
@@ -78,7 +79,7 @@ Exit codes: 0 OK, 1 error or refusal, 2 (with --dry-run) changes to apply.`;
 /** Longer than the longest delay between two attempts of an agent. */
 const mostIdleMs = 10 * minuteMs;
 
-async function apply(run: Run, { file, dryRun, remove, wait }: ApplyOptions): Promise<void> {
+async function apply(run: Run, { file, dryRun, remove, wait, yes }: ApplyOptions): Promise<void> {
   // Imported here because its schemas take longer to load than most commands to run.
   const { policyTagsOf, readClusterToml } = await import('../cluster-toml.ts');
   const { cluster, warning, refuse } = await readClusterToml(file);
@@ -99,11 +100,9 @@ async function apply(run: Run, { file, dryRun, remove, wait }: ApplyOptions): Pr
   if (dryRun !== true) {
     // The preview above binds only if the user has confirmed it, because any running plan can outdate it. The API repeats its checks.
     const wanted = { ...body, shown: await confirmRisks(run, async () => preview) };
+    const path = `/v1/cluster/declared${yes === true ? expiryQuery(preview.risks) : ''}`;
     const before = wait === true ? await newestFailures(run) : [];
-    run.show(
-      await run.client.send<DeclarationPreviewView>('PUT', '/v1/cluster/declared', wanted),
-      renderDeclaration,
-    );
+    run.show(await run.client.send<DeclarationPreviewView>('PUT', path, wanted), renderDeclaration);
     if (wait === true) await followDeclaration(run, before);
   } else if (preview.changes.length + preview.work.length > 0) run.terminal.exitWith(2);
 }

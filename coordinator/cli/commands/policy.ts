@@ -7,7 +7,9 @@ import type { ClusterIntent } from '../../../shared/model/policy/cluster-intent.
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { PolicyChange } from '../../../shared/model/policy/policy-change.ts';
 import { settingsOf } from '../../../shared/model/policy/policy-settings.ts';
+import type { PolicyPreviewView } from '../../api/views/policy-preview-view.ts';
 import type { PolicyView } from '../../api/views/volume-view.ts';
+import { confirmPolicy } from '../confirm-risks.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import type { Run } from '../run.ts';
 import { renderTable } from '../table.ts';
@@ -21,6 +23,7 @@ export function addPolicyCommand(program: MortarCommand): void {
     .option('--set <key=value...>', 'Change settings, such as mode=auto holdSeconds=5m')
     .option('--explain', 'Explain each setting and its default')
     .option('--file <file>', 'Replace the whole policy: TOML, JSON or YAML ("-": stdin)')
+    .option('--yes', 'Do not ask before existing snapshots expire')
     .apiAction(async (run, volume: string | undefined, options: Options) => {
       const reasons = options.explain === true ? `\n${await explanations()}` : '';
       if (volume === undefined) {
@@ -56,7 +59,8 @@ async function workOnVolume(run: Run, volume: string, options: Options): Promise
   const present = await run.client.get<PolicyView>(path);
   const change = await wantedChange(present.policy, options);
   if (change === null) return present;
-  const changed = await run.client.send<PolicyView>('PATCH', path, change);
+  const query = await confirmChange(run, volume, change);
+  const changed = await run.client.send<PolicyView>('PATCH', path + query, change);
   await warnOfUnknownTags(run, tagsIn(changed.policy), () => tagsIn(present.policy));
   return changed;
 }
@@ -66,7 +70,8 @@ async function workOnDefaults(run: Run, options: Options): Promise<ClusterIntent
   const present = await run.client.get<ClusterIntent>(path);
   const defaults = await wantedChange(present.defaults, options);
   if (defaults === null) return present;
-  const changed = await run.client.send<ClusterIntent>('PATCH', path, { defaults }).catch((error) => {
+  const query = await confirmChange(run, null, defaults);
+  const changed = await run.client.send<ClusterIntent>('PATCH', path + query, { defaults }).catch((error) => {
     if (!(error instanceof MortarError)) throw error;
     // The user has typed `level.freePercent`, not `defaults.level.freePercent`.
     const message = error.message.replaceAll(/(^|; )defaults(\.|: )/g, '$1');
@@ -74,6 +79,14 @@ async function workOnDefaults(run: Run, options: Options): Promise<ClusterIntent
   });
   await warnOfUnknownTags(run, tagsIn(changed.defaults), () => tagsIn(present.defaults));
   return changed;
+}
+
+/** Returns the query with which `change` is saved. The schedule and the mode decide which snapshots expire, and a mode can need limits. */
+async function confirmChange(run: Run, volume: string | null, change: PolicyChange): Promise<string> {
+  if (change.snapshots === undefined && change.mode === undefined) return '';
+  const settings = settingsOf(change).filter(([key]) => /^(mode$|snapshots\.|limits\.)/.test(key));
+  const body = { volume, settings: Object.fromEntries(settings) };
+  return confirmPolicy(run, () => run.client.send<PolicyPreviewView>('POST', '/v1/policy-preview', body));
 }
 
 /** Returns null if the options change nothing. */

@@ -17,10 +17,11 @@ import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { quietServers } from '../cluster/quiet-servers.ts';
 import type { State } from '../cluster/state.ts';
 import { policyOf } from '../plans/policy-of.ts';
+import { viewCluster } from '../view/view-cluster.ts';
 import { dueMarks } from './mark-directories.ts';
 import { dueReclaims, withFreeSpace } from './reclaim-space.ts';
 import { duePoolChores } from './relieve-thin-pools.ts';
-import { dueSnapshots } from './schedule-snapshots.ts';
+import { dueSnapshots, isReprieved } from './schedule-snapshots.ts';
 import { dueCensusTasks } from './take-census.ts';
 
 /** The chores of `state` that still matter, with those that are ordered now. */
@@ -71,13 +72,14 @@ function orderOf(step: ChoreStep, epoch: number, now: number): Chore['order'] {
 }
 
 /** The orders of chores to send at `now`. One that is no longer allowed is withdrawn. */
-export function choresToSend(state: State, now: number): Order[] {
+export function choresToSend(state: State, now: number, cluster: Cluster = viewCluster(state, now)): Order[] {
   return [...(state.chores?.values() ?? [])]
     .filter((chore) => isPending(chore, now))
     .map(({ order }) => {
       const isAllowed =
         !state.intent.isFrozen &&
         (order.step.kind === 'take-census' || policyOf(state, order.step.volume).mode !== 'off');
-      return isAllowed ? order : { ...order, isWithdrawn: true };
+      const isDue = order.step.kind !== 'delete-snapshot' || !isReprieved(state, cluster, order.step);
+      return isAllowed && isDue ? order : { ...order, isWithdrawn: true };
     });
 }

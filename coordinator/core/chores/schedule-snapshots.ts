@@ -1,7 +1,8 @@
-// Takes the snapshots that policies ask for, and deletes the oldest of these. Time is divided into intervals since 1970, and a snapshot is
-// named after its interval. So the schedule needs no memory: an order that is repeated after a crash finds its snapshot.
+// Takes the snapshots that policies ask for, and deletes the oldest of these unless they are active. A snapshot is named after its interval,
+// so the schedule needs no memory: an order that is repeated after a crash finds its snapshot.
 import { isSameJson } from '../../../shared/lib/same-json.ts';
-import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { VolumeSnapshot } from '../../../shared/model/volume/volume-snapshot.ts';
 import {
   type Chore,
@@ -11,15 +12,13 @@ import {
   subjectOf,
   usualRestMs,
 } from '../cluster/chore.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { describeUnknownSnapshots, snapshotNameAt, snapshotsOf } from '../cluster/volume-snapshots.ts';
+import { describeUnknownSnapshots, type KnownSnapshots, snapshotsOf } from '../cluster/volume-snapshots.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { whyNoSnapshot, whySnapshotsUnchangeable } from '../gates/snapshot-gates.ts';
 import { policyOf } from '../plans/policy-of.ts';
-
-/** An active snapshot may be mounted, so it is kept this much longer. Not for ever, because GlusterFS can activate all of them. */
-const readingMs = dayMs;
+import { type Schedule, scheduleOf } from './snapshot-retention.ts';
 
 /** At most one step, because each one locks LVM on all servers of its volume. */
 export function dueSnapshots(state: State, cluster: Cluster, chores: Chores): ChoreStep[] {
@@ -49,26 +48,42 @@ export function whyScheduleBehind(state: State, cluster: Cluster, volume: Cluste
 /** What is missing now; null if that is unknown. An old snapshot only expires when enough newer ones exist. */
 function stepsOfSchedule(state: State, volume: ClusterVolume, now: number): ChoreStep[] | null {
   const { name, id } = volume.volume;
-  const { intervalSeconds, keep } = policyOf(state, name).snapshots;
-  if (intervalSeconds === null) return [];
-  const known = snapshotsOf(volume);
+  if (policyOf(state, name).snapshots.intervalSeconds === null) return [];
+  const known = knownSchedule(state, volume, now);
   if (known === null) return null;
-  const intervalMs = intervalSeconds * 1000;
-  const start = now - (now % intervalMs);
-  const snapshot = snapshotNameAt(`scheduled-${name}`, start);
-  const own = known.snapshots.filter(({ isScheduled }) => isScheduled);
-  const isInUse = ({ isActive, createdAt }: VolumeSnapshot): boolean =>
-    isActive && now - createdAt < keep * intervalMs + readingMs;
-  // If a clock was set back, the current one is not the last.
-  const expired = own.slice(0, -keep).filter((each) => each.name !== snapshot && !isInUse(each));
   const of = { server: known.server, volume: name, volumeId: id };
-  const deletions = expired.map(
-    (each): ChoreStep => ({ kind: 'delete-snapshot', ...of, snapshot: each.name, snapshotId: each.id }),
+  const deletions = known.expired.flatMap((each): ChoreStep[] =>
+    each.isActive
+      ? []
+      : [{ kind: 'delete-snapshot', ...of, snapshot: each.name, snapshotId: each.id, unlessActive: true }],
   );
   const steps = nextDeletion(deletions, state.chores, now);
-  if (!own.some((each) => each.name === snapshot))
-    steps.push({ kind: 'create-snapshot', ...of, snapshot, isScheduled: true });
+  if (known.missing !== null)
+    steps.push({ kind: 'create-snapshot', ...of, snapshot: known.missing, isScheduled: true });
   return steps;
+}
+
+/** Null if the volume has no schedule, or its snapshots are unknown. */
+function knownSchedule(state: State, volume: ClusterVolume, now: number): (Schedule & KnownSnapshots) | null {
+  const { name } = volume.volume;
+  const policy = policyOf(state, name);
+  const known = policy.snapshots.intervalSeconds === null ? null : snapshotsOf(volume);
+  const schedule = known && scheduleOf(name, policy, known.snapshots, now);
+  return schedule && { ...schedule, ...known };
+}
+
+/** The expired snapshots that stay because they may be mounted, oldest first. */
+export function keptActive(state: State, volume: ClusterVolume, now: number): VolumeSnapshot[] {
+  return knownSchedule(state, volume, now)?.expired.filter(({ isActive }) => isActive) ?? [];
+}
+
+/** Whether an ordered deletion is no longer due, because the snapshot was activated or the policy keeps it now. */
+export function isReprieved(state: State, cluster: Cluster, step: StepOf<'delete-snapshot'>): boolean {
+  const volume = volumeById(cluster, step.volumeId);
+  const known = volume && knownSchedule(state, volume, cluster.now);
+  if (!known) return true;
+  const snapshot = known.own.find(({ id }) => id === step.snapshotId);
+  return snapshot !== undefined && (snapshot.isActive || !known.expired.includes(snapshot));
 }
 
 /** The oldest, or the one after a failed one: a snapshot that cannot be deleted must not let the others fill the pool. */

@@ -1,9 +1,10 @@
-// All harm that applying a declaration can do: clients that are cut off, disks that are formatted, and files that move without approval.
+// All harm that applying a declaration can do: clients that are cut off, disks that are formatted, snapshots that expire, and files that move without approval.
 import { present } from '../../../shared/lib/assert.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { warningOfMoves } from '../../../shared/model/policy/unattended-moves.ts';
+import { expiryRisks } from '../chores/snapshot-retention.ts';
 import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { findRisks } from '../plans/find-risks.ts';
@@ -37,6 +38,7 @@ export function declarationRisks(
     ...gatewayRisks(before, after, cluster),
     ...findRisks(steps, cluster, after),
     ...disks.flatMap((sentence) => riskOf('disk-formatted', sentence)),
+    ...expiryRisks(before, after, cluster),
     ...policyRisks(before, after, declared, cluster),
   ];
 }

@@ -35,6 +35,7 @@ export const riskCodes = [
   'disk-deleted',
   'files-deleted',
   'snapshot-deleted',
+  'snapshots-expired',
   'snapshots-fill-pool',
   'restore-reverts-bricks',
   'moves-unattended',

@@ -20,4 +20,6 @@ export const DeleteSnapshot = Type.Object({
   snapshot: Type.String({ pattern: '^[A-Za-z0-9_][A-Za-z0-9_.-]{0,254}$' }),
   /** A later snapshot with the same name is not deleted. */
   snapshotId: SnapshotId,
+  /** Set by the schedule, because an active snapshot may be mounted. */
+  unlessActive: Type.Optional(Type.Literal(true)),
 });

@@ -3,11 +3,11 @@ import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { readSnapshots } from '../../../agent/privileged/read-snapshots.ts';
 import { runStep } from '../../../agent/privileged/verbs/run-step.ts';
 import type { StepEdges } from '../../../agent/privileged/verbs/verb.ts';
-import type { StepOf } from '../../../shared/model/plan/step.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { systemClock } from '../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
 
@@ -78,4 +78,22 @@ test.each([
     snapshotId,
   } as StepOf<'delete-snapshot'>;
   expect(await runStep(step, edges)).toMatchObject({ kind });
+});
+
+test.each([
+  ['the schedule keeps', { unlessActive: true }, 'refused', 0],
+  ['an operator deletes', {}, 'done', 1],
+])('%s a snapshot that is activated at the last moment', async (_, choice, kind, commands) => {
+  await store('a');
+  const step = { kind: 'delete-snapshot', volume: 'films', volumeId: id, snapshot: 'a', snapshotId: id };
+  const gluster = {
+    readVolume: () => store('a', { volumeStatus: 1 }).then(() => ({ id })),
+    change: vi.fn(async () => {
+      await rm(join(edges.storeDirectory, 'snaps/a'), { recursive: true });
+      return { kind: 'accepted' };
+    }),
+  };
+  const result = await runStep({ ...step, ...choice } as Step, { ...edges, gluster } as unknown as StepEdges);
+  expect(result).toMatchObject({ kind });
+  expect(gluster.change).toHaveBeenCalledTimes(commands);
 });

@@ -48,7 +48,7 @@ for (const distribution of triedDistributions()) {
       await eventually(() => command(line)).toContain(words);
     }
     const schedule = (interval: string) =>
-      command(`policy films --set snapshots.intervalSeconds=${interval} --set snapshots.keep=1`);
+      command(`policy films --set snapshots.intervalSeconds=${interval} --set snapshots.keep=1 --yes`);
     const listed = async (): Promise<SnapshotView[]> => JSON.parse(await command('snapshots --json')).items;
     const inGluster = async (): Promise<string[]> =>
       (await server.sh('gluster snapshot list')).trim().split('\n');
@@ -97,8 +97,17 @@ for (const distribution of triedDistributions()) {
       expect(await inGluster()).toEqual(['manual', first.name]);
     });
 
-    test('the schedule continues when there is space, and deletes only its own', async () => {
-      await server.sh('lvremove --yes vg/other');
+    test('the schedule continues when there is space, and keeps an expired one that is mounted', async () => {
+      await server.sh([...first.reading.open, 'lvremove --yes vg/other'].join('\n'));
+      await eventually(findings).toContain('snapshot-still-active films');
+      // The schedule has passed it over once a newer one is gone.
+      const { name } = present((await listed())[0], 'the second snapshot');
+      await eventually(inGluster).not.toContain(name);
+      await expectIntact(() => server.sh(`cmp /opt/film ${first.reading.directory}/film`));
+    });
+
+    test('it deletes that one after its deactivation, and only its own', async () => {
+      await server.sh(first.reading.close.join('\n'));
       await eventually(() => command('snapshots -o name')).not.toContain(first.name);
       await schedule('none');
       expect(await inGluster()).toEqual(

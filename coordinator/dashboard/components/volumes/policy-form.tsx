@@ -11,6 +11,7 @@ import { linkTo } from '../../client/route.ts';
 import { DecisionBadge } from '../elements/state-badges.tsx';
 import { Refusals } from '../elements/text.tsx';
 import { Action } from '../forms/action.tsx';
+import { Risks } from '../plans/risks.tsx';
 import { PolicyField } from './policy-field.tsx';
 import { policyGroups } from './policy-labels.ts';
 
@@ -50,6 +51,8 @@ export function PolicyForm({ volume, policy, settings }: Props) {
   }
 
   const wanted = preview === null || preview instanceof Refusal ? null : preview.change;
+  const risks = preview === null || preview instanceof Refusal ? undefined : preview.risks;
+  const path = volume === null ? '/v1/cluster' : `/v1/volumes/${encodeURIComponent(volume)}/policy`;
   return (
     <form class="policy" onSubmit={(event) => event.preventDefault()}>
       {policyGroups.map(({ title, labels }, index) => (
@@ -77,13 +80,19 @@ export function PolicyForm({ volume, policy, settings }: Props) {
         <div class="policy-end">
           <PolicyEffect preview={preview} />
           {'warning' in preview && <p class="notice warning">Warning: {preview.warning}</p>}
+          <Risks of={risks} />
           <p class="actions">
             {wanted !== null && (
               <Action
                 method="PATCH"
-                path={volume === null ? '/v1/cluster' : `/v1/volumes/${encodeURIComponent(volume)}/policy`}
                 body={volume === null ? { defaults: wanted } : wanted}
-                weight="main"
+                {...(risks === undefined
+                  ? { path, weight: 'main' }
+                  : {
+                      path: `${path}?expireSnapshots=true`,
+                      weight: 'grave',
+                      question: 'Let these snapshots expire?',
+                    })}
                 onDone={reset}
               >
                 Save changes
@@ -119,7 +128,9 @@ function PolicyEffect({ preview }: { preview: PolicyPreviewView | Refusal }) {
   if (preview instanceof Refusal || problems.length > 0) return <Refusals of={problems} />;
   const different = preview.effects.filter(({ before, after }) => before !== after);
   if (different.length === 0)
-    return <p>No immediate effect ({counted(preview.volumes, 'volume')} with this policy).</p>;
+    return preview.risks ? null : (
+      <p>No immediate effect ({counted(preview.volumes, 'volume')} with this policy).</p>
+    );
   return (
     <ul class="effects" aria-label="Effect of the changes">
       {different.slice(0, shownAtOnce).map(({ volume, before, after, sentence }) => (

@@ -1,5 +1,5 @@
 // Findings about the snapshots of volumes.
-import { minuteMs } from '../../../lib/time.ts';
+import { dayMs, minuteMs } from '../../../lib/time.ts';
 import type { FindingKind } from './finding-kind.ts';
 
 export const aboutSnapshots = {
@@ -13,5 +13,15 @@ export const aboutSnapshots = {
       'Remove the obstacle; the schedule then continues. If the volume needs no snapshots, turn it off.',
     command: 'mortar policy VOLUME --set snapshots.intervalSeconds=none',
     actions: ['edit-policy'],
+  },
+  'snapshot-still-active': {
+    severity: 'warning',
+    // A restore of files from the oldest snapshot may take that long.
+    graceMs: dayMs,
+    cause:
+      'The schedule deletes no active snapshot, because it may be mounted. It keeps taking space in its thin pools.',
+    remedy:
+      'If GlusterFS activates all new snapshots, run "gluster snapshot config activate-on-create disable". Unmount the snapshot and deactivate it; the schedule then deletes it.',
+    command: 'gluster snapshot deactivate NAME',
   },
 } as const satisfies Record<string, FindingKind>;

@@ -57,10 +57,38 @@ test.each<[string, VolumeSnapshot[], string[]]>([
   ['a manual one stays, whatever its name', [from(2, { isScheduled: false }), ...kept], []],
   ['a manual one does not count', [...kept, from(0, { name: 'z', isScheduled: false })], []],
   ['an active one is passed over', [from(3, { isActive: true }), from(2), ...kept], [deletion(2)]],
-  ['an active one is deleted a day late', [from(27, { isActive: true }), ...kept], [deletion(27)]],
+  ['an active one stays, however old', [from(9000, { isActive: true }), ...kept], []],
   ['the current one stays after the clock was set back', [from(0), from(-5), from(-6)], []],
 ])('%s', (_, snapshots, sent) => {
   expect(activate(snapshots)).toMatchObject({ sent, overdue: undefined });
+});
+
+test('active ones are reported once they have expired', () => {
+  const reported = (...hoursAgo: number[]) =>
+    activate(hoursAgo.map((each) => from(each, { isActive: true }))).findings.filter(
+      ({ code }) => code === 'snapshot-still-active',
+    );
+  expect(reported(1, 0)).toEqual([]);
+  expect(reported(3, 2, 1, 0)).toMatchObject([
+    { subject: 'vol1', sentence: expect.stringContaining('2 expired snapshots of vol1') },
+  ]);
+  expect(reported(3, 1, 0)[0]?.remedy).toContain(`snapshot deactivate ${from(3).name}`);
+});
+
+test.each<[string, VolumeSnapshot, SnapshotSpec, boolean | undefined]>([
+  ['stands while nothing changes', from(2), {}, undefined],
+  ['is withdrawn if the snapshot is activated', from(2, { isActive: true }), {}, true],
+  [
+    'is withdrawn if the policy keeps more',
+    from(2),
+    { policies: { vol1: { snapshots: { intervalSeconds: 3600, keep: 3 } } } },
+    true,
+  ],
+])('the order of a deletion %s', (_, oldest, spec, isWithdrawn) => {
+  const { chores = new Map() } = activate([from(2), ...kept]);
+  const [order] = activate([oldest, ...kept], { ...spec, rest: { chores } }).ordersToSend;
+  expect(order?.step).toMatchObject({ snapshot: oldest.name, unlessActive: true });
+  expect(order?.isWithdrawn).toBe(isWithdrawn);
 });
 
 test('a schedule that is turned off deletes nothing', () => {

@@ -1,5 +1,5 @@
 // What the finding about snapshots follows from.
-import { stateWithSnapshots } from '../../../support/clusters/volume-snapshots.ts';
+import { snapshotFrom, stateWithSnapshots } from '../../../support/clusters/volume-snapshots.ts';
 import { type findingCases, found } from './finding-cases.ts';
 
 export const snapshotCases: typeof findingCases = [
@@ -14,6 +14,24 @@ export const snapshotCases: typeof findingCases = [
         'snapshots-overdue',
         'vol1',
         'the snapshots of vol1 are behind their schedule: its policy has mode=off',
+      ],
+    ],
+  ],
+  [
+    'an expired snapshot that is active',
+    () =>
+      found(
+        stateWithSnapshots([
+          snapshotFrom(2, { name: 'old', isActive: true }),
+          snapshotFrom(1),
+          snapshotFrom(0),
+        ]),
+      ).filter(([code]) => code !== 'two-copies'),
+    [
+      [
+        'snapshot-still-active',
+        'vol1',
+        '1 expired snapshot of vol1 is active, and therefore not deleted: old',
       ],
     ],
   ],
