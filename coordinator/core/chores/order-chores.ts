@@ -1,4 +1,4 @@
-// Orders the chores that are due (cluster/chore.ts), one at a time in each lane of a server. A freeze stops them, and so does `mode=off` for its volume.
+// Orders the chores that are due (cluster/chore.ts), one at a time in each lane of a server. unasked-table.ts says what stops each kind.
 
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
@@ -22,7 +22,25 @@ import { dueMarks } from './mark-directories.ts';
 import { dueReclaims, withFreeSpace } from './reclaim-space.ts';
 import { duePoolChores } from './relieve-thin-pools.ts';
 import { dueSnapshots, isReprieved } from './schedule-snapshots.ts';
+import { whyStopped } from './stops.ts';
 import { dueCensusTasks } from './take-census.ts';
+import { unaskedTable } from './unasked-table.ts';
+
+interface Finder {
+  readonly kinds: readonly ChoreStep['kind'][];
+  due(state: State, cluster: Cluster, chores: Chores): ChoreStep[];
+}
+
+/** The most urgent first. Kinds that take turns share one. */
+const finders: readonly Finder[] = [
+  { kinds: ['trim-thin-pool', 'extend-thin-pool'], due: duePoolChores },
+  { kinds: ['reclaim-space'], due: dueReclaims },
+  { kinds: ['take-census'], due: dueCensusTasks },
+  { kinds: ['mark-directories'], due: dueMarks },
+  { kinds: ['create-snapshot', 'delete-snapshot'], due: dueSnapshots },
+];
+const gated = finders.filter(({ kinds }) => kinds.some((kind) => unaskedTable[kind].isGated));
+const ungated = finders.filter((finder) => !gated.includes(finder));
 
 /** The chores of `state` that still matter, with those that are ordered now. */
 export function orderChores(state: State, cluster: Cluster): Chores {
@@ -33,16 +51,10 @@ export function orderChores(state: State, cluster: Cluster): Chores {
     const isOvertaken = chore.outcome === null && chore.order.epoch !== state.epoch;
     if (ageMs >= 0 && ageMs < dayMs && !isOvertaken) chores.set(subject, withFreeSpace(chore, cluster));
   }
-  if (state.intent.isFrozen) return chores;
   const busy = new Set(
     [...chores.values()].flatMap((chore) => (isPending(chore, now) ? laneOn(chore.order.step) : [])),
   );
-  for (const step of [
-    ...duePoolChores(state, cluster, chores),
-    ...dueReclaims(state, cluster, chores),
-    ...dueCensusTasks(state, cluster, chores),
-    ...(quietServers(cluster).length > 0 ? [] : gatedChores(state, cluster, chores)),
-  ]) {
+  for (const step of dueAmong(quietServers(cluster).length > 0 ? ungated : finders, state, cluster, chores)) {
     const ticket = serverNamed(cluster, step.server)?.state.report.ticket;
     if (ticket === undefined || busy.has(laneOn(step))) continue;
     busy.add(laneOn(step));
@@ -57,8 +69,15 @@ export function orderChores(state: State, cluster: Cluster): Chores {
 
 /** The due chores that pass gates, and so wait until no server is quiet. */
 export function gatedChores(state: State, cluster: Cluster, chores: Chores): ChoreStep[] {
-  if (state.intent.isFrozen) return [];
-  return [...dueMarks(state, cluster, chores), ...dueSnapshots(state, cluster, chores)];
+  return dueAmong(gated, state, cluster, chores);
+}
+
+function dueAmong(among: readonly Finder[], state: State, cluster: Cluster, chores: Chores): ChoreStep[] {
+  return among.flatMap(({ due }) => due(state, cluster, chores)).filter((step) => isAllowed(state, step));
+}
+
+function isAllowed(state: State, { kind, volume }: ChoreStep): boolean {
+  return whyStopped(kind, state, policyOf(state, volume)) === null;
 }
 
 function laneOn(step: ChoreStep): string {
@@ -76,10 +95,7 @@ export function choresToSend(state: State, now: number, cluster: Cluster = viewC
   return [...(state.chores?.values() ?? [])]
     .filter((chore) => isPending(chore, now))
     .map(({ order }) => {
-      const isAllowed =
-        !state.intent.isFrozen &&
-        (order.step.kind === 'take-census' || policyOf(state, order.step.volume).mode !== 'off');
       const isDue = order.step.kind !== 'delete-snapshot' || !isReprieved(state, cluster, order.step);
-      return isAllowed && isDue ? order : { ...order, isWithdrawn: true };
+      return isDue && isAllowed(state, order.step) ? order : { ...order, isWithdrawn: true };
     });
 }

@@ -1,10 +1,9 @@
 // Decides when to free the blocks that XFS allocates ahead of growing files. A few appends can make a brick look full, and then writes fail
 // or the volume is expanded for nothing.
-import { hourMs } from '../../../shared/lib/time.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { answering, type Filesystem } from '../../../shared/model/report/filesystem.ts';
 import { seen } from '../../../shared/model/report/section.ts';
-import { type Chore, type ChoreStep, type Chores, subjectOf, usualRestMs } from '../cluster/chore.ts';
+import { type Chore, type ChoreStep, type Chores, subjectOf } from '../cluster/chore.ts';
 import {
   bricksOf,
   type Cluster,
@@ -16,9 +15,9 @@ import { ageOf } from '../cluster/server-clock.ts';
 import type { State } from '../cluster/state.ts';
 import type { CrossedVolume, Wait } from '../growth/hold-and-cooldown.ts';
 import { policyOf } from '../plans/policy-of.ts';
+import { unaskedTable } from './unasked-table.ts';
 
-/** The least time between two orders for a filesystem. Preallocation prevents fragmentation, so it is not freed more often than needed. */
-const restMs = { usual: usualRestMs, nearlyFull: 10_000, afterFailure: hourMs };
+const { rests } = unaskedTable['reclaim-space'];
 /** Below this, GlusterFS diverts new files from a brick by default. */
 const nearlyFullPercent = 10;
 /** A filesystem that has lost less of its size since the last order has nothing to give back. */
@@ -33,7 +32,6 @@ const wayMs = 200;
 export function dueReclaims(state: State, cluster: Cluster, chores: Chores): ChoreStep[] {
   return cluster.volumes.flatMap((volume) => {
     const policy = policyOf(state, volume.volume.name);
-    if (policy.mode === 'off') return [];
     const crossed = state.crossedSince.has(volume.volume.name) ? volume.fullest : null;
     return volume.subvolumes
       .filter(
@@ -79,11 +77,10 @@ function isDue(last: Chore | undefined, { freeBytes, sizeBytes }: Filesystem, no
   if (last === undefined) return true;
   const { order, outcome, streak, mostFreeBytes = 0 } = last;
   const ageMs = now - (outcome?.endedAt ?? order.issuedAt);
-  if (outcome?.kind !== 'done')
-    return ageMs >= (outcome?.kind === 'failed' ? restMs.afterFailure : restMs.usual);
+  if (outcome?.kind !== 'done') return ageMs >= (outcome?.kind === 'failed' ? rests.failed : rests.usual);
   const isNearlyFull = 100 * freeBytes < nearlyFullPercent * sizeBytes;
   return (
-    ageMs >= (isNearlyFull ? restMs.nearlyFull * (streak + 1) : restMs.usual) &&
+    ageMs >= (isNearlyFull ? rests.nearlyFull * (streak + 1) : rests.usual) &&
     mostFreeBytes - freeBytes >= leastLossShare * sizeBytes
   );
 }

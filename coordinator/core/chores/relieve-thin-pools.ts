@@ -1,6 +1,6 @@
 // Decides when a thin pool is trimmed, and then extended. A full pool loses data, so neither waits for a plan, a gate, a cooldown or a
 // maintenance window.
-import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
 import { aimPercentOf, type Policy } from '../../../shared/model/policy/policy.ts';
 import { isSilent } from '../../../shared/model/report/filesystem.ts';
 import {
@@ -33,11 +33,14 @@ import {
   wishesOf,
 } from '../growth/pool-extension.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
+import { isAllowedBy } from './stops.ts';
+import { unaskedTable } from './unasked-table.ts';
 
 /** How long a trim delays the next remedy at most, and how long the report of its effect may take. */
 const trimWaitMs = { longest: 30_000, forReport: 3_000 };
 /** The rest before an extension is ordered again. It grows with each repetition, up to a minute. */
-const retryMs = 5_000;
+const retryMs = unaskedTable['extend-thin-pool'].rests.unfinished;
+const trimRests = unaskedTable['trim-thin-pool'].rests;
 
 export function duePoolChores(state: State, cluster: Cluster, chores: Chores): ChoreStep[] {
   const { now } = cluster;
@@ -84,13 +87,13 @@ export function isAutomatic(
   { policy }: Pick<ExtensionWish, 'policy'>,
   { pool }: Pick<PoolInUse, 'pool'>,
 ): boolean {
-  return policy.mode === 'auto' && allowsPool(policy, pool.name);
+  return isAllowedBy('extend-thin-pool', policy) && allowsPool(policy, pool.name);
 }
 
 function wishesFor(state: State, cluster: Cluster, use: PoolInUse): ExtensionWish[] {
   return wishesOf(state, use).flatMap((wish) => {
     const { policy } = wish;
-    if (policy.mode === 'off') return [];
+    if (!isAllowedBy('trim-thin-pool', policy)) return [];
     const volume = volumeById(cluster, wish.volume.id);
     if (volume === undefined || !state.crossedSince.has(wish.volume.name)) return wish;
     const level = judgeTrigger({ state, volume, policy }, cluster.now);
@@ -128,7 +131,7 @@ function dueTrim(
   if (pool.mode !== 'writable' || pool.fill === null) return [];
   const isDataLow =
     percentFree(pool.fill.data) < thinThresholds.data || wishes.some(({ isForVolume }) => isForVolume);
-  const restMs = isNearlyFull(pool) ? usualRestMs : hourMs;
+  const restMs = isNearlyFull(pool) ? trimRests.nearlyFull : trimRests.usual;
   if (!isDataLow || (last !== undefined && now - last.order.issuedAt < restMs)) return [];
   const mountPoints = wishes.flatMap(({ filesystem }) =>
     isSilent(filesystem) || filesystem.isReadOnly ? [] : filesystem.mountPoint,

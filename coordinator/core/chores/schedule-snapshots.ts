@@ -1,17 +1,9 @@
 // Takes the snapshots that policies ask for, and deletes the oldest of these unless they are active. A snapshot is named after its interval,
 // so the schedule needs no memory: an order that is repeated after a crash finds its snapshot.
 import { isSameJson } from '../../../shared/lib/same-json.ts';
-import { minuteMs } from '../../../shared/lib/time.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { VolumeSnapshot } from '../../../shared/model/volume/volume-snapshot.ts';
-import {
-  type Chore,
-  type ChoreStep,
-  type Chores,
-  isPending,
-  subjectOf,
-  usualRestMs,
-} from '../cluster/chore.ts';
+import { type Chore, type ChoreStep, type Chores, isPending, subjectOf } from '../cluster/chore.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { describeUnknownSnapshots, type KnownSnapshots, snapshotsOf } from '../cluster/volume-snapshots.ts';
@@ -19,6 +11,8 @@ import { ongoing } from '../execution/concurrent-plans.ts';
 import { whyNoSnapshot, whySnapshotsUnchangeable } from '../gates/snapshot-gates.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { type Schedule, scheduleOf } from './snapshot-retention.ts';
+import { whyStopped } from './stops.ts';
+import { unaskedTable } from './unasked-table.ts';
 
 /** At most one step, because each one locks LVM on all servers of its volume. */
 export function dueSnapshots(state: State, cluster: Cluster, chores: Chores): ChoreStep[] {
@@ -97,9 +91,8 @@ function nextDeletion(deletions: readonly ChoreStep[], chores: Chores | undefine
 }
 
 function whyHeld(state: State, cluster: Cluster, volume: ClusterVolume, { kind }: ChoreStep): string | null {
-  if (policyOf(state, volume.volume.name).mode === 'off') return 'its policy has mode=off';
-  if (state.intent.isFrozen) return 'the cluster is frozen';
-  if (state.intent.maintenance !== undefined) return 'a server is in maintenance';
+  const stop = whyStopped(kind, state, policyOf(state, volume.volume.name));
+  if (stop !== null) return stop;
   if (kind === 'delete-snapshot') return whySnapshotsUnchangeable(volume);
   const why = whyNoSnapshot(volume);
   const [record] = why === null ? ongoing(state, cluster, volume).running : [];
@@ -117,8 +110,9 @@ function lastTry(chores: Chores, step: ChoreStep): Chore | undefined {
   return isSameJson(last?.order.step, step) ? last : undefined;
 }
 
-/** After a success, only the report is missing. */
 function isResting(last: Chore | undefined, now: number): boolean {
   if (last === undefined) return false;
-  return now - last.order.issuedAt < (last.outcome?.kind === 'busy' ? minuteMs : usualRestMs);
+  const { rests } =
+    unaskedTable[last.order.step.kind === 'delete-snapshot' ? 'delete-snapshot' : 'create-snapshot'];
+  return now - last.order.issuedAt < (last.outcome?.kind === 'busy' ? rests.busy : rests.usual);
 }

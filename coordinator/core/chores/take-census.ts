@@ -11,11 +11,12 @@ import { whyPaused } from '../execution/pause-plan.ts';
 import { isOfCensus } from '../plans/check-move.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { censusIdOf, openCensusOf } from '../plans/verified-moves.ts';
+import { unaskedTable } from './unasked-table.ts';
 
 type Task = StepOf<'take-census'>;
 
 /** A task that no report shows by then is ordered again. */
-const restMs = 30_000;
+const restMs = unaskedTable['take-census'].rests.unfinished;
 
 export function dueCensusTasks(state: State, cluster: Cluster, chores: Chores): Task[] {
   const { now } = cluster;

@@ -1,4 +1,4 @@
-// A chore is an order without a plan. It holds back no plan and needs no approval, because it changes neither the pool nor a file. Only the
+// A chore is an order without a plan. It holds back no plan and needs no approval, for the reasons in chores/unasked-table.ts. Only the
 // journal stores it: after a restart, the coordinator orders again what is due.
 
 import { minuteMs } from '../../../shared/lib/time.ts';

@@ -1,7 +1,10 @@
 // Gives a volume more space on bricks: by growing the filesystems under them, or by new ones. The plan is proposed, or runs automatically if
 // the policy allows it.
 
-import type { Space } from '../../../shared/model/plan/plan.ts';
+import type { Plan, Space } from '../../../shared/model/plan/plan.ts';
+import type { Risk } from '../../../shared/model/plan/risk.ts';
+import { isAllowedBy } from '../chores/stops.ts';
+import { unaskedTable } from '../chores/unasked-table.ts';
 import { mayLoseOpenFiles } from '../execution/protect-clients.ts';
 import { type Wait, waitAfterLast, waitForWindow } from '../growth/hold-and-cooldown.ts';
 import { offerBlankDisks } from '../growth/offer-blank-disks.ts';
@@ -10,6 +13,7 @@ import { type NoGrowth, type PlannedGrowth, planGrowth, planInPlace } from '../g
 import type { Growth } from '../growth/size-growth.ts';
 import { whyOpenFilesLost } from '../hazards/deleted-open-files.ts';
 import { awaitedServers, describeAwaited, isSlotAwaited } from '../placement/awaited-servers.ts';
+import { findRisks } from '../plans/find-risks.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';
 import { bricksToAdd } from '../plans/plan-validity.ts';
 import { newestOpen } from '../plans/stored-plans.ts';
@@ -88,7 +92,7 @@ function whetherFilesOpen(question: Question, { plan }: PlannedGrowth): Answer |
   const { state, volume, policy, now } = question;
   const { name } = volume.volume;
   const why = policy.mode === 'auto' && bricksToAdd(plan).length > 0 ? whyOpenFilesLost(volume) : null;
-  if (why === null || mayLoseOpenFiles(state, volume, now)) return null;
+  if (why === null || mayLoseOpenFiles(state, volume, now) || riskToApprove(question, plan)) return null;
   const until = `The expansion waits until they are closed, or less than ${policy.emergency.freePercent}% of the volume is free`;
   return {
     kind: 'waiting',
@@ -138,10 +142,20 @@ function answerNoGrowth(wanted: Growth, growth: NoGrowth): Answer {
 
 function answerGrowth(question: Question, { plan, limits, changed }: PlannedGrowth): Answer {
   const crossing = describeCrossing(question);
-  const isAuto = question.policy.mode === 'auto';
+  const isAllowed = isAllowedBy('expand', question.policy);
+  const risk = isAllowed ? riskToApprove(question, plan) : undefined;
+  const isAuto = isAllowed && risk === undefined;
+  const because = risk === undefined ? '' : ` because of the risk ${risk.code}`;
   const sentence = isAuto
     ? `${crossing}: ${plan.id} expands it`
-    : `${crossing}; the plan to expand it is pending approval: ${plan.id}`;
+    : `${crossing}; the plan to expand it is pending approval${because}: ${plan.id}`;
   const { reasons, candidates } = plan;
-  return { kind: isAuto ? 'growing' : 'proposed', sentence, reasons, candidates, plan, limits, changed };
+  const kind = isAuto ? 'growing' : 'proposed';
+  return { kind, sentence, reasons, candidates, plan, needsApproval: !isAuto, limits, changed };
+}
+
+/** The first risk that no policy accepts. Those that a proposal has recorded may be outdated. */
+function riskToApprove({ state, cluster }: Question, { steps }: Plan): Risk | undefined {
+  const codes: readonly string[] = unaskedTable.expand.needsApproval;
+  return findRisks(steps, cluster, state).find(({ code }) => codes.includes(code));
 }

@@ -1,6 +1,8 @@
 // Decides whether the disk provider creates or enlarges disks for a volume that needs space and has no free slot. The mode of the volume's
 // policy applies as for bricks: `auto` runs the plan, `plan` proposes it.
+
 import { atTime, hourMs } from '../../../shared/lib/time.ts';
+import { isAllowedBy } from '../chores/stops.ts';
 import { lastDiskFailure, plansOfKind, refusalsAmong } from '../growth/past-growths.ts';
 import { planDisks, planEnlargement } from '../growth/plan-disks.ts';
 import type { Growth } from '../growth/size-growth.ts';
@@ -41,7 +43,7 @@ export function decideDisks(growth: Growth, noRoom: Answer): Answer {
       endsAt,
     );
   }
-  const isAuto = policy.mode === 'auto';
+  const isAuto = isAllowedBy('expand', policy);
   const [verb, what] = isEnlarging ? ['enlarge', 'its disks'] : ['create', 'disks for it'];
   const deed = isAuto ? `${verb}s ${what}` : `would ${verb} ${what} and is pending approval`;
   const sentence = `${noSlot}: ${plan.id} ${deed}`;
@@ -57,7 +59,7 @@ export function decideEnlargement(growth: Growth): Answer | null {
   const { plan } = found;
   const [refusal] = refusalsAmong(plansOfKind(state, volume.volume, 'add-disks'), cluster.now);
   if (refusal?.plan.hash === plan.hash && state.plans.get(plan.id)?.status !== 'proposed') return null;
-  const isAuto = policy.mode === 'auto';
+  const isAuto = isAllowedBy('expand', policy);
   const sentence = isAuto
     ? `${trigger}: ${plan.id} enlarges the disks of that subvolume`
     : `${trigger}; the plan to enlarge the disks of that subvolume is pending approval: ${plan.id}`;

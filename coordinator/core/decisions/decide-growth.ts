@@ -3,6 +3,7 @@
 
 import { counted } from '../../../shared/lib/counted.ts';
 import { policyObstacles } from '../../../shared/model/policy/policy.ts';
+import { isAllowedBy } from '../chores/stops.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
@@ -73,7 +74,7 @@ export function conclude(question: VolumeQuestion, answer: Answer): GrowthConclu
       plan: answer.plan?.id ?? answer.runningPlan ?? openProposal(state, volume.volume)?.plan.id ?? null,
     },
     plan: answer.plan ?? null,
-    isAuto: policy.mode === 'auto' && answer.needsApproval !== true,
+    isAuto: isAllowedBy('expand', policy) && answer.needsApproval !== true,
     changed: answer.changed ?? null,
     limits: answer.limits ?? [],
     isRebalanceUseful: answer.isRebalanceUseful ?? false,

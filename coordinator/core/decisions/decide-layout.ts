@@ -1,5 +1,6 @@
 // Completes a growth whose rebalance has failed. The next rebalance can be days away, or need a repair first. Without a new layout, the
 // directories that it has not reached keep filling the old bricks until then.
+import { isAllowedBy } from '../chores/stops.ts';
 import { planRebalance } from '../goals/plan-rebalance.ts';
 import { checkRebalance } from '../goals/rebalance-goal.ts';
 import { growthWithoutLayout } from '../growth/past-rebalances.ts';
@@ -30,7 +31,7 @@ export function whetherLayoutFixed(question: Question): Answer | null {
   const plan = proposedBefore(state, planRebalance(question, goal, [crossing, why]));
   const [violation] = checkRebalance(plan, question).map(describeViolation);
   if (violation !== undefined) return blocked(question, 'its layout cannot be fixed', [violation]);
-  const isAuto = policy.mode === 'auto';
+  const isAuto = isAllowedBy('expand', policy);
   return {
     kind: isAuto ? 'changing' : 'proposed',
     sentence: isAuto

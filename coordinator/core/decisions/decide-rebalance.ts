@@ -1,6 +1,7 @@
 // Moves files off a subvolume that needs space while others have some. The plan is proposed, or runs automatically if the policy allows it.
 
 import { balanceWindowOf, type Policy } from '../../../shared/model/policy/policy.ts';
+import { isAllowedBy } from '../chores/stops.ts';
 import { isRetirement } from '../execution/concurrent-plans.ts';
 import { closedHealGate } from '../gates/volume-gates.ts';
 import { planRebalance } from '../goals/plan-rebalance.ts';
@@ -26,7 +27,7 @@ export function decideRebalance(question: Question, alternatives: readonly strin
   const { state, cluster, volume, policy, crossings, now } = question;
   const { name, id } = volume.volume;
   const crossing = describeCrossing(question);
-  const isAuto = policy.mode === 'auto' && policy.balance.mode === 'auto';
+  const isAuto = isAllowedBy('rebalance', policy);
   const open = openRebalance(state, volume.volume)?.plan;
   const wait =
     (hasGrownSinceRebalance(state, volume) ? null : waitAfterLast('rebalance', question)) ??

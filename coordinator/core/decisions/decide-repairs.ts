@@ -1,8 +1,9 @@
 // Proposes or starts the repairs that need no request. Mortar does not insist: after an operator has cancelled such a plan, or after it has
 // failed, the finding is left to operators for a day.
-import { dayMs } from '../../../shared/lib/time.ts';
+
 import { repairsFinding } from '../../../shared/model/plan/goal.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan/plan.ts';
+import { unaskedTable } from '../chores/unasked-table.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { type LastTurns, takeTurns } from '../cluster/take-turns.ts';
@@ -50,5 +51,5 @@ function decideRepair(context: RepairContext, wish: 'propose' | 'start'): PlanRe
 function settles({ status, askedBy, cancelledBy, endedAt }: PlanRecord, now: number): boolean {
   if (status === 'proposed') return askedBy != null;
   if (status === 'done' || (status === 'cancelled' && cancelledBy == null)) return false;
-  return isUnderWay(status) || Math.abs(now - (endedAt ?? 0)) < dayMs;
+  return isUnderWay(status) || Math.abs(now - (endedAt ?? 0)) < unaskedTable['replace-disk'].rests.failed;
 }

@@ -1,10 +1,10 @@
 // Restores cluster.min-free-disk and the changelog after a plan that has failed to do so, for example because a server was offline for too
 // long. This is a plan of its own, which needs no approval: the approved plan contained the step.
 
-import { dayMs } from '../../../shared/lib/time.ts';
 import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
 import { changelogOption } from '../../../shared/model/volume/changelog.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
+import { unaskedTable } from '../chores/unasked-table.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { asDeclared } from '../cluster/declared-options.ts';
 import { plansFor } from '../cluster/plan-index.ts';
@@ -56,7 +56,9 @@ function leftChangelog(state: State, whole: ClusterVolume, now: number): Leftove
 
 function isResting({ plan, endedAt }: PlanRecord, now: number): boolean {
   const agoMs = now - (endedAt ?? 0);
-  return plan.goal.kind === 'set-options' && agoMs >= 0 && agoMs < dayMs;
+  return (
+    plan.goal.kind === 'set-options' && agoMs >= 0 && agoMs < unaskedTable['restore-option'].rests.failed
+  );
 }
 
 /** Null if an operator has set the limit, or if restoring it has failed within the last day. */

@@ -13,6 +13,7 @@ import { whyNoInodesToBalance } from '../gates/inode-room.ts';
 import { closedGrowthGates, closedHealGate } from '../gates/volume-gates.ts';
 import { assess } from '../hazards/assess.ts';
 import { shapeOf } from '../placement/brick-set.ts';
+import type { Placement } from '../placement/place-bricks.ts';
 import { type PlacementInput, rulesOf } from '../placement/placement-request.ts';
 import { reservationsFor } from '../placement/reservations.ts';
 import { checkGrowth } from '../plans/check-growth.ts';
@@ -31,7 +32,7 @@ import { crossedLevels } from './level.ts';
 import { openProposal } from './past-growths.ts';
 import { describeTarget, freePercentOf, type Growth, sizeGrowth } from './size-growth.ts';
 import { whyBricksAddNothing } from './weigh-quota.ts';
-import { type ReserveEffect, weighReserve } from './weigh-reserve.ts';
+import { type ReserveEffect, setsReserve, weighReserve } from './weigh-reserve.ts';
 
 export type GrowthPlan = PlannedGrowth | NoGrowth;
 
@@ -80,6 +81,7 @@ export function planGrowth(wanted: Growth): GrowthPlan {
   const { placement, limits } = sizeGrowth(growth, input);
   const changed =
     whyNoLongerHolds(proposal, input, policy, placement.sets.length) ??
+    whyReserveNeedless(proposal.plan, volume, placement) ??
     (proposal.status === 'cancelled'
       ? null
       : (assessSteps(proposal.plan.steps, { state, cluster }).refusals()[0] ?? null));
@@ -89,6 +91,16 @@ export function planGrowth(wanted: Growth): GrowthPlan {
   return proposal.status === 'cancelled'
     ? planBricks({ ...growth, proposal: undefined }, null)
     : planBricks(growth, changed);
+}
+
+function whyReserveNeedless(
+  { steps }: PlanFor<'grow'>,
+  volume: ClusterVolume,
+  { sets }: Placement,
+): string | null {
+  const isNeedless =
+    steps.some((step) => 'reservePercent' in step) && !sets.some((set) => setsReserve(volume, set));
+  return isNeedless && sets.length > 0 ? 'the expansion no longer needs a higher storage.reserve' : null;
 }
 
 /** What a growth that would start now has to wait for: closed gates and hazards. */

@@ -1,5 +1,6 @@
 // Decides how many whole subvolumes a growth adds: at least one, and enough to reach the policy's target and to last for the lead time of
 // its forecast, within the limits and the available slots.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { atTime, dayMs } from '../../../shared/lib/time.ts';
@@ -14,6 +15,7 @@ import type { VolumeContext } from '../plans/policy-of.ts';
 import { fillRateOf, lastsForLeadTime } from './fill-rate.ts';
 import { startsWithinDay } from './past-growths.ts';
 import { coversShares } from './promised-space.ts';
+import { setsReserve } from './weigh-reserve.ts';
 
 /**
  * The maximum number of bricks in one plan. An order with 640 bricks stays well below the limit of 256 KiB; the next plan adds the rest.
@@ -57,13 +59,18 @@ export function sizeGrowth(growth: Growth, input: PlacementInput): GrowthSize {
   const withinBricks =
     maxBricks === null ? Number.MAX_SAFE_INTEGER : Math.floor((maxBricks - bricks.length) / members);
   const mostByBricks = daily === null ? Math.max(0, withinBricks) : 0;
-  const placement = placeSubvolumes({
-    ...input,
-    count: Math.min(mostByBricks, Math.max(1, Math.floor(mostBricks / members))),
-    mostBytes: maxSizeBytes === null ? Number.POSITIVE_INFINITY : maxSizeBytes - before.sizeBytes,
-    isEnough: (added) => isEnough(addSpace(before, added)),
-    whyLeft: (slot) => whyTooLarge(slot, growth),
-  });
+  const place = (count: number): Placement =>
+    placeSubvolumes({
+      ...input,
+      count,
+      mostBytes: maxSizeBytes === null ? Number.POSITIVE_INFINITY : maxSizeBytes - before.sizeBytes,
+      isEnough: (added) => isEnough(addSpace(before, added)),
+      whyLeft: (slot) => whyTooLarge(slot, growth),
+    });
+  const whole = place(Math.min(mostByBricks, Math.max(1, Math.floor(mostBricks / members))));
+  // A new reserve needs an approval, for which the subvolumes on disks must not wait.
+  const onDisks = policy.mode === 'auto' ? whole.sets.findIndex((set) => setsReserve(volume, set)) : -1;
+  const placement = onDisks > 0 ? place(onDisks) : whole;
   const limits = daily === null ? [] : [daily.sentence];
   const after = addSpace(before, placement.added);
   const isShort = placement.sets.length === 0 || !isEnough(after);

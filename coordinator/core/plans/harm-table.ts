@@ -6,6 +6,7 @@ import { copyRisks } from './copy-risks.ts';
 import { formatRisks, removalStakes } from './disk-risks.ts';
 import { purgeStakes, snapshotStakes, stopRisks } from './ending-risks.ts';
 import { replacementRisks } from './replacement-risks.ts';
+import { reserveRisks } from './reserve-risks.ts';
 import { startRisks } from './start-risks.ts';
 import type { StepHarm } from './step-harm.ts';
 import { unverifiedRisks } from './verified-moves.ts';
@@ -17,12 +18,16 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   // Bricks
   'replace-brick': {
     destroys: { what: 'the copies on the old brick', stakes: () => [] },
-    risks: [replacementRisks, mixedTypeRisks, thickBrickRisks],
+    risks: [replacementRisks, mixedTypeRisks, thickBrickRisks, reserveRisks],
     operations: ['replace'],
   },
-  'add-brick': { destroys: null, risks: [mixedTypeRisks], operations: ['add'] },
+  'add-brick': { destroys: null, risks: [mixedTypeRisks, reserveRisks], operations: ['add'] },
   // The command is add-brick, and the new bricks are then restarted and healed like replaced ones.
-  'add-copies': { destroys: null, risks: [mixedTypeRisks, thickBrickRisks], operations: ['add', 'replace'] },
+  'add-copies': {
+    destroys: null,
+    risks: [mixedTypeRisks, thickBrickRisks, reserveRisks],
+    operations: ['add', 'replace'],
+  },
   'fix-layout': { destroys: null, risks: [], operations: ['layout'] },
   rebalance: { destroys: null, risks: [unverifiedRisks], operations: ['move'] },
   'remove-brick-start': { destroys: null, risks: [unverifiedRisks, mixedTypeRisks], operations: ['remove'] },
@@ -96,7 +101,7 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   'probe-peer': harmless,
 
   // Volumes
-  'set-option': { destroys: null, risks: [accessRisks], operations: [] },
+  'set-option': { destroys: null, risks: [accessRisks, reserveRisks], operations: [] },
   'stop-volume': { destroys: null, risks: [stopRisks], operations: [] },
   'delete-volume': {
     destroys: { what: 'the configuration of the volume', stakes: () => [] },

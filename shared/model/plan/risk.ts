@@ -18,6 +18,7 @@ export const riskCodes = [
   'deleted-open-files',
   'mixed-filesystems',
   'snapshots-ended',
+  'reserve-raised',
   'mixed-versions',
   'locks-lost',
   'unhealed-data-lost',

@@ -70,4 +70,36 @@ describeLab('bricks on root filesystems', () => {
     );
     await succeeds('health');
   });
+
+  test('take no space from the disks of a volume in mode auto until an operator approves', async () => {
+    const { servers } = mortar.lab;
+    for (const server of servers) await server.sh('rm /opt/system');
+    const bricks = servers.map(({ host }) => `${host}:/bricks/b1/tight`).join(' ');
+    await first.sh(`gluster --mode=script volume create tight replica 3 ${bricks}; gluster volume start tight
+      mkdir /mnt/tight; mount -t glusterfs ${first.host}:/tight /mnt/tight
+      fallocate -l $(( $(stat -f -c '(%a - %b * 15 / 100) * %S' /mnt/tight) )) /mnt/tight/film`);
+    await untilReported(mortar, 'tight', 3);
+    await succeeds('policy', 'tight', '--set', 'mode=auto', 'limits.maxBricks=6', 'holdSeconds=0');
+    const newestPlan = (): Promise<string> =>
+      mortar.until(
+        'a plan for tight',
+        async () => (await mortar.get('/v1/volumes/tight')).decision.plan ?? false,
+      );
+    const { status, risks } = await mortar.get(`/v1/plans/${await newestPlan()}`);
+    expect([status, risks]).toEqual([
+      'proposed',
+      expect.arrayContaining([expect.objectContaining({ code: 'reserve-raised' })]),
+    ]);
+    // More than the new reserve would leave.
+    const { sizeBytes, freeBytes } = await spaceOf(first, '/mnt/tight');
+    expect(freeBytes / sizeBytes).toBeGreaterThan(0.12);
+    await first.sh('dd if=/dev/zero of=/mnt/tight/log bs=1M count=48 conv=fsync; rm /mnt/tight/log');
+    expect(await first.sh('gluster volume info tight')).not.toContain('storage.reserve');
+
+    // While the log filled the bricks, the reserve was impossible, so the proposal may be a new one.
+    await carryOut(mortar, '/v1/volumes/tight/plans', { goal: 'grow' });
+    expect(await first.sh('gluster volume info tight')).toMatch(
+      /\/srv\/offered\/tight.*storage\.reserve: 10\n/s,
+    );
+  });
 });

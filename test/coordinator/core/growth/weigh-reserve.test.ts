@@ -1,17 +1,25 @@
 // The reserve of an expansion onto a root slot: what it costs, and when it is left for later.
 import { expect, test } from 'vitest';
-import { alikeServers, autoPolicy, GiB } from '../../../support/clusters/cluster-builder.ts';
+import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
+import { alikeServers, autoPolicy, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
 import { onRoots } from '../../../support/clusters/root-disks.ts';
-import { createPool, runToEnd } from '../../../support/plans/simulated-pool.ts';
+import { activate, createPool, runToEnd, stateOf } from '../../../support/plans/simulated-pool.ts';
 
-/** Expands a volume on `disk` of two servers onto the root of a third, automatically. */
+/** Expands a volume on `disk` of two servers onto the root of a third, in mode auto. A proposal is approved. */
 function expand(disk: string, freePercent: number, reserve: string | null = null) {
   const bricks = [`gluster1:${disk}/v`, `gluster2:${disk}/v`];
   const pool = createPool({
     servers: { ...alikeServers(2, { [disk]: { freePercent } }), gluster3: { root: { freePercent: 95 } } },
     volumes: { vol1: { kind: 'distribute', members: 1, bricks, reserve } },
   });
-  const { status, plan } = runToEnd(pool, { change: onRoots(), policies: { vol1: autoPolicy } });
+  const spec = { change: onRoots(), policies: { vol1: autoPolicy } };
+  for (; pool.memory.plans.size === 0 && pool.now < morning + 600_000; pool.now += 60_000)
+    activate(pool, spec);
+  for (const { plan } of pool.memory.plans.values()) {
+    const change = approvePlan(stateOf(pool, spec), { ...plan, who: 'ann' }, pool.now);
+    if (change.ok) pool.memory = { ...pool.memory, plans: new Map([[plan.id, change.record]]) };
+  }
+  const { status, plan } = runToEnd(pool, spec);
   expect(status).toBe('done');
   return {
     ...plan,

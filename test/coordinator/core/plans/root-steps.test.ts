@@ -149,7 +149,7 @@ test.each([
   [1_000, 3],
   [120_000, 6],
 ])('if a forced add-brick waits for %i ms, directories are checked %i times', (waitMs, count) => {
-  const pool = createPool(clusterOf(alikeServers(3, { b1: low, root: {} }), 'b1'));
+  const pool = createPool(clusterOf(alikeServers(3, { b1: low, root: {} }), 'b1', { reserve: '10' }));
   const spec = { change: onRoots(), policies: { vol1: autoPolicy } };
   for (let turn = 0; turn < 10 && pool.orders.length === 0; turn += 1) activate(pool, spec);
   activate(pool, { ...spec, silentMs: { gluster3: 60_000 } });
@@ -161,7 +161,7 @@ test.each([
 test.each([1, 2])(
   'a lost forced order is repeated in epoch %i only after its end and new checks',
   (epoch) => {
-    const pool = createPool(clusterOf(alikeServers(3, { b1: low, root: {} }), 'b1'));
+    const pool = createPool(clusterOf(alikeServers(3, { b1: low, root: {} }), 'b1', { reserve: '10' }));
     const spec = { change: onRoots(), policies: { vol1: autoPolicy } };
     pool.interfere = () => (pool.orders.length === 4 ? 'lost' : undefined);
     for (let turn = 0; turn < 10; turn += 1) activate(pool, spec);

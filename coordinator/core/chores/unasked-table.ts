@@ -1,0 +1,209 @@
+// Everything that Mortar changes on servers without a request. Chores take their rests and stops from here, plans their consent, and the guide its
+// list. test/coordinator/core/chores/law-15.test.ts demands a trial of each row.
+import { dayMs, hourMs, minuteMs } from '../../../shared/lib/time.ts';
+import type { RiskCode } from '../../../shared/model/plan/risk.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import { type ChoreStep, usualRestMs } from '../cluster/chore.ts';
+
+export type Stop = 'freeze' | 'maintenance' | 'mode=off' | 'mode=plan';
+
+/** The least times between two runs for one subject, in ms. */
+export interface Rests {
+  readonly usual?: number;
+  readonly nearlyFull?: number;
+  readonly busy?: number;
+  readonly unfinished?: number;
+  readonly failed?: number;
+}
+
+/** The texts are cells of the guide. */
+export interface Unasked {
+  /** `chore`: an order without a plan. `plan`: a plan without an approval. `agent`: work of an agent without an order. */
+  readonly by: 'chore' | 'plan' | 'agent';
+  readonly what: string;
+  readonly when: string;
+  /** A text if the policy sets them, or the process that does the work. */
+  readonly rests: Rests | string;
+  /** For plans, the gates enforce the freeze and the maintenance. */
+  readonly stoppedBy: readonly Stop[];
+  /** The setting without which it does not happen. None of them is a default. */
+  readonly needs?: { readonly setting: string; isSet(policy: Policy): boolean };
+  /** A plan with one of these is only proposed. */
+  readonly needsApproval?: readonly RiskCode[];
+  /** Whether a chore passes gates, and so waits until no server is quiet. */
+  readonly isGated?: true;
+  /** Why it keeps law 15. */
+  readonly harmless: string;
+}
+
+const unlessOff = ['freeze', 'maintenance', 'mode=off'] as const;
+const unlessAuto = [...unlessOff, 'mode=plan'] as const;
+const schedule = {
+  setting: 'snapshots.intervalSeconds',
+  isSet: ({ snapshots }: Policy) => snapshots.intervalSeconds !== null,
+};
+/** After a success, only the report is missing. */
+const snapshotRests = { usual: usualRestMs, busy: minuteMs };
+
+const rows = {
+  'reclaim-space': {
+    by: 'chore',
+    what: 'Free preallocated space',
+    when: 'An XFS brick is low',
+    // Preallocation prevents fragmentation, so it is not freed more often than needed.
+    rests: { usual: usualRestMs, nearlyFull: 10_000, failed: hourMs },
+    stoppedBy: ['freeze', 'mode=off'],
+    harmless: 'Frees only unwritten blocks',
+  },
+  'trim-thin-pool': {
+    by: 'chore',
+    what: 'Trim filesystems',
+    when: 'Their thin pool is low',
+    rests: { usual: hourMs, nearlyFull: usualRestMs },
+    stoppedBy: ['freeze', 'mode=off'],
+    harmless: 'Discards only unused blocks',
+  },
+  'extend-thin-pool': {
+    by: 'chore',
+    what: 'Extend a thin pool',
+    when: 'It is low',
+    rests: { unfinished: 5_000 },
+    stoppedBy: ['freeze', 'mode=off', 'mode=plan'],
+    needs: { setting: 'thinPools.allow', isSet: ({ thinPools }) => thinPools.allow.length > 0 },
+    harmless: 'Only adds space',
+  },
+  'mark-directories': {
+    by: 'chore',
+    what: 'Mark directories',
+    when: 'A volume has one subvolume',
+    rests: { usual: dayMs, unfinished: usualRestMs, failed: hourMs },
+    stoppedBy: unlessAuto,
+    isGated: true,
+    harmless: 'Sets only an internal attribute',
+  },
+  'create-snapshot': {
+    by: 'chore',
+    what: 'Create a snapshot',
+    when: 'An interval begins',
+    rests: snapshotRests,
+    stoppedBy: unlessOff,
+    needs: schedule,
+    isGated: true,
+    harmless: 'Never in a low pool',
+  },
+  'delete-snapshot': {
+    by: 'chore',
+    what: 'Delete a scheduled snapshot',
+    when: 'Enough newer ones exist',
+    rests: snapshotRests,
+    stoppedBy: unlessOff,
+    needs: schedule,
+    isGated: true,
+    harmless: 'Never an active one',
+  },
+  'take-census': {
+    by: 'chore',
+    what: 'List files',
+    when: 'Files move',
+    rests: { unfinished: 30_000 },
+    stoppedBy: ['freeze'],
+    harmless: 'Only reads them',
+  },
+
+  expand: {
+    by: 'plan',
+    what: 'Expand a volume',
+    when: 'It is low',
+    rests: '`cooldownSeconds`',
+    stoppedBy: unlessAuto,
+    needsApproval: ['reserve-raised'],
+    harmless: 'Moves files only [if you allow it](#moves-without-approval)',
+  },
+  rebalance: {
+    by: 'plan',
+    what: 'Rebalance',
+    when: 'A subvolume is low',
+    rests: '`balance.intervalSeconds`',
+    stoppedBy: unlessAuto,
+    needs: { setting: 'balance.mode=auto', isSet: ({ balance }) => balance.mode === 'auto' },
+    harmless: '**It [can damage files](risks.md#hazards)**',
+  },
+  'replace-disk': {
+    by: 'plan',
+    what: 'Replace a dead disk',
+    when: 'A spare exists',
+    rests: { failed: dayMs },
+    stoppedBy: unlessOff,
+    needs: { setting: 'replace.auto=on', isSet: ({ replace }) => replace.auto === 'on' },
+    harmless: 'Only from complete copies',
+  },
+  'renew-task': {
+    by: 'plan',
+    what: 'Fix the layout',
+    when: 'That has caused `get-state-fails`',
+    rests: { failed: dayMs },
+    stoppedBy: ['freeze', 'maintenance'],
+    harmless: 'Only without risks',
+  },
+  'restore-option': {
+    by: 'plan',
+    what: 'Restore an option',
+    when: 'A failed plan has left it',
+    rests: { failed: dayMs },
+    stoppedBy: ['freeze', 'maintenance'],
+    harmless: 'That plan had the step',
+  },
+  'keep-declared': {
+    by: 'plan',
+    what: 'Restore what is declared',
+    when: 'The cluster differs, unless `drift` allows it',
+    rests: 'until `mortar apply` if failed',
+    stoppedBy: ['freeze', 'maintenance'],
+    harmless: 'Asks before it cuts off clients',
+  },
+
+  'keep-configuration': {
+    by: 'agent',
+    what: 'Restore hosts, firewall and mounts',
+    when: 'They were edited, unless `drift` allows it',
+    rests: '1m',
+    stoppedBy: [],
+    harmless: 'Only its own entries',
+  },
+  remount: {
+    by: 'agent',
+    what: 'Remount',
+    when: 'A client has ended, or hung for 150s',
+    rests: '5s to 5m',
+    stoppedBy: [],
+    harmless: 'Only its own dead mounts',
+  },
+  'restart-gateway': {
+    by: 'agent',
+    what: 'Restart NFS or S3',
+    when: 'It has ended, or lacks a layout',
+    rests: '5s or more',
+    stoppedBy: [],
+    harmless: 'Its clients get errors already',
+  },
+  'mount-late-disk': {
+    by: 'agent',
+    what: 'Mount a disk, start its bricks',
+    when: 'It appears up to an hour late',
+    rests: '5s to 5m',
+    stoppedBy: [],
+    harmless: 'Not what you have stopped',
+  },
+  'restore-directories': {
+    by: 'agent',
+    what: 'Restore permissions',
+    when: 'An expansion has reset them',
+    rests: '10s',
+    stoppedBy: [],
+    harmless: '[Keeps the changes of clients](risks.md#permissions)',
+  },
+} as const satisfies Record<string, Unasked> & Record<ChoreStep['kind'], Unasked & { by: 'chore' }>;
+
+export type UnaskedId = keyof typeof rows;
+
+export const unaskedTable: { readonly [K in UnaskedId]: (typeof rows)[K] & Unasked } = rows;

@@ -1,0 +1,187 @@
+// For each chore and plan of the table of unasked work, a cluster in which it is due, and those in which it would do harm.
+import type { State } from '../../../../coordinator/core/cluster/state.ts';
+import type { VolumeName } from '../../../../shared/model/names.ts';
+import type { RiskCode } from '../../../../shared/model/plan/risk.ts';
+import type { StepKind } from '../../../../shared/model/plan/step.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
+import { changelogOption, ownChangelogValue } from '../../../../shared/model/volume/changelog.ts';
+import {
+  buildState,
+  type ClusterSpec,
+  morning,
+  type PolicyChange,
+  type StateSpec,
+  type VolumeSpec,
+} from '../../../support/clusters/cluster-builder.ts';
+import { withConnected } from '../../../support/clusters/connected-clients.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { lostSubject, reportingLost, withLostDisk } from '../../../support/clusters/lost-disks.ts';
+import { onRoots } from '../../../support/clusters/root-disks.ts';
+import { type PoolSpec, withThinPools } from '../../../support/clusters/thin-pools.ts';
+import { onVolumes, snapshotFrom } from '../../../support/clusters/volume-snapshots.ts';
+import { cluster, uneven } from '../../../support/plans/decided-growth.ts';
+import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
+import { bricksOn } from '../../../support/plans/replacement-cases.ts';
+import { gluster } from '../../../support/reports/section-changes.ts';
+
+/** `spec` has the time, the policies and the memory of the coordinator. */
+export type Scene = (spec: StateSpec) => State;
+
+export interface Trial {
+  /** The step by which the work is recognised. */
+  readonly step: StepKind;
+  /** What an operator sets beside mode=auto to allow it. */
+  readonly consent?: PolicyChange;
+  /** The harm that this consent covers. */
+  readonly accepts?: readonly RiskCode[] | 'moves';
+  readonly due: Scene;
+  readonly harmful?: Readonly<Record<string, Scene>>;
+}
+
+type Change = (report: Report) => Report;
+
+function scene(of: ClusterSpec, ...changes: Change[]): Scene {
+  const change: Change = (report) =>
+    changes.reduce((changed, each) => each(changed), {
+      ...report,
+      doesChores: true,
+      ticket: 'a'.repeat(16),
+    } as Report);
+  return (spec) => buildState(of, { ...spec, change });
+}
+
+function thin(pool: PoolSpec, ...changes: Change[]): Scene {
+  return (spec) => withThinPools(scene(cluster(60), ...changes)(spec), pool);
+}
+
+function withVolume(of: ClusterSpec, change: Partial<VolumeSpec>): ClusterSpec {
+  return { ...of, volumes: { vol1: { ...of.volumes.vol1!, ...change } } };
+}
+
+function inGluster(change: Parameters<typeof gluster>[0]): Change {
+  return (report) => ({ ...report, sections: { ...report.sections, ...gluster(change)(report.sections) } });
+}
+
+const bricks = (server: string, change: Parameters<typeof bricksOn>[1]): Change =>
+  bricksOn(server, change).change!;
+const hourly = { snapshots: { intervalSeconds: 3600, keep: 1 } };
+const snapshots = (isActive: boolean) =>
+  onVolumes(() => ({ snapshots: [snapshotFrom(900, { isActive }), snapshotFrom(0)] }));
+const noSnapshots = onVolumes(() => ({ snapshots: [] }));
+const lost = reportingLost('failed');
+const lostOne = (disks?: Parameters<typeof withLostDisk>[0], change = {}) =>
+  withVolume(withLostDisk(disks), change);
+
+const leftCensus = inGluster(({ volumes: [volume] }) => ({
+  censuses: volume!.bricks.slice(0, 1).map(({ path }) => ({
+    ...{ id: 'old', volume: volume!.name, volumeId: volume!.id, path, key: 'a'.repeat(32) },
+    ...{ done: [], running: null, problem: null, comparison: null },
+  })),
+}));
+
+function afterDeadDisk(...changes: Change[]): Scene {
+  const rebalance = { taskId: 'a', status: 'completed', failures: 0, skipped: 0, isReset: true } as const;
+  const failing = inGluster(() => ({ stateProblem: 'Failed to get daemon state' }));
+  return (spec) => {
+    const before = scene(lostOne(), lost)({});
+    const record = approveRepair(before, previewRepair(before, 'disk-failed', lostSubject));
+    const state = scene(withVolume(uneven(60, 60), { rebalance }), failing, ...changes)(spec);
+    const done = { ...record, status: 'done', endedAt: morning } as const;
+    return { ...state, plans: new Map(state.plans).set(record.plan.id, done) };
+  };
+}
+
+function declared(volume: object, clients: readonly string[] = []): Scene {
+  const volumes = [
+    { name: 'vol1' as VolumeName, type: 'replica 2', subvolumes: 1, tags: [], options: {}, ...volume },
+  ];
+  const { change, rest } = declaring({ ...declare({ gluster1: '10.0.0.1', gluster2: '10.0.0.2' }), volumes });
+  return (spec) =>
+    withConnected(scene(cluster(60), change!)({ ...spec, rest: { ...rest, ...spec.rest } }), clients);
+}
+
+export const coordinatorTrials = {
+  'reclaim-space': {
+    step: 'reclaim-space',
+    due: scene(cluster(15, {})),
+  },
+  'trim-thin-pool': {
+    step: 'trim-thin-pool',
+    due: thin({ freeGiB: 8 }),
+    harmful: {
+      'a full pool, on which it can shut a filesystem down': thin({ freeGiB: 0, mode: 'out-of-space' }),
+    },
+  },
+  'extend-thin-pool': {
+    step: 'extend-thin-pool',
+    consent: { thinPools: { allow: ['vg/pool'], maxSizeBytes: null } },
+    due: thin({ freeGiB: 2 }),
+    harmful: { 'another pool': thin({ freeGiB: 2, name: 'vg/other' }) },
+  },
+  'mark-directories': {
+    step: 'mark-directories',
+    due: scene(cluster(90)),
+    harmful: { 'a brick that is down': scene(cluster(90), bricks('gluster2', { isUp: false })) },
+  },
+  'create-snapshot': {
+    step: 'create-snapshot',
+    consent: hourly,
+    due: thin({ freeGiB: 40 }, noSnapshots),
+    harmful: { 'a low pool': thin({ freeGiB: 40, metadataFreeMiB: 20 }, noSnapshots) },
+  },
+  'delete-snapshot': {
+    step: 'delete-snapshot',
+    consent: hourly,
+    accepts: ['snapshot-deleted'],
+    due: thin({ freeGiB: 40 }, snapshots(false)),
+    harmful: { 'an active snapshot': thin({ freeGiB: 40 }, snapshots(true)) },
+  },
+  'take-census': { step: 'take-census', due: scene(uneven(60, 60), leftCensus) },
+  expand: {
+    step: 'add-brick',
+    due: scene(cluster(15)),
+    harmful: {
+      'a reserve for a root slot': scene(withVolume(cluster(15, { root: {} }), { reserve: null }), onRoots()),
+      'a deleted file that is open': scene(
+        cluster(15),
+        bricks('gluster1', { deletedFiles: { count: 1, bytes: 1 } }),
+      ),
+    },
+  },
+  rebalance: {
+    step: 'rebalance',
+    consent: { balance: { mode: 'auto', minDifferencePercent: 10, intervalSeconds: 604_800, window: null } },
+    accepts: 'moves',
+    due: scene(uneven(8, 90, { isMounted: false })),
+  },
+  'replace-disk': {
+    step: 'replace-brick',
+    consent: { replace: { auto: 'on', holdSeconds: 20 } },
+    accepts: ['locks-lost'],
+    due: scene(lostOne(), lost),
+    harmful: {
+      'an incomplete copy': scene(
+        lostOne(),
+        lost,
+        bricks('gluster1', { pendingHeals: 9, lingeringHeals: 9 }),
+      ),
+      'a reserve for a root slot': scene(lostOne({ root: {} }, { reserve: null }), lost, onRoots()),
+    },
+  },
+  'renew-task': { step: 'fix-layout', due: afterDeadDisk() },
+  'restore-option': {
+    step: 'set-option',
+    due: scene(withVolume(cluster(60), { options: { [changelogOption]: ownChangelogValue } })),
+    harmful: {
+      'the changelog of an operator': scene(
+        withVolume(cluster(60), { options: { [changelogOption]: 'on' } }),
+      ),
+    },
+  },
+  'keep-declared': {
+    step: 'set-option',
+    due: declared({ options: { 'auth.reject': '10.0.5.7' } }),
+    harmful: { 'a connected client': declared({ options: { 'auth.reject': '10.0.5.7' } }, ['10.0.5.7']) },
+  },
+} satisfies Record<string, Trial>;
