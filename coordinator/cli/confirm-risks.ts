@@ -2,6 +2,8 @@
 // policy that expires snapshots, which its command does not name: the API refuses that without `--yes`.
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { Risk, RiskCode } from '../../shared/model/plan/risk.ts';
+import { unrequestedLosses } from '../../shared/model/plan/stake.ts';
+import type { PlanSummary } from '../api/views/plan-view.ts';
 import { renderRisks } from './render-risks.ts';
 import type { Run } from './run.ts';
 
@@ -23,6 +25,8 @@ export function expiryQuery(risks: readonly Risk[] = []): string {
   return risks.some(({ code }) => code === 'snapshots-expired') ? '?expireSnapshots=true' : '';
 }
 
+const notConfirmed = 'not confirmed: nothing was changed';
+
 export const yesHelp = 'Do not ask before connected clients are cut off';
 
 /**
@@ -39,8 +43,23 @@ export async function confirmRisks(
   const preview = await look();
   if (!preview?.risks?.some(({ code }) => asked.includes(code))) return undefined;
   terminal.complain(renderRisks(preview.risks));
-  requireYes(await terminal.ask(question));
-  return preview.hash;
+  if (await isConfirmed(terminal)) return preview.hash;
+  throw new MortarError('conflict', notConfirmed);
+}
+
+/** Returns the hash for an approval that has named none. A loss that the request has not named needs a yes, or else that hash. */
+export async function chooseLosses(
+  { terminal }: Run,
+  { id, hash, status, stakes }: PlanSummary,
+): Promise<string> {
+  const losses = status === 'proposed' ? unrequestedLosses(stakes) : [];
+  if (losses.length === 0) return hash;
+  terminal.complain(renderRisks(losses));
+  if (await isConfirmed(terminal)) return hash;
+  throw new MortarError(
+    'conflict',
+    `${notConfirmed}\nTo accept the loss: mortar plan approve ${id} --hash ${hash}`,
+  );
 }
 
 /** Shows the risks of a policy, and returns the query with which it is saved. Throws MortarError('conflict') if the answer is no. */
@@ -53,13 +72,10 @@ export async function confirmPolicy(
   const { risks = [] } = await look();
   if (risks.length === 0) return '';
   terminal.complain(renderRisks(risks));
-  if (yes !== true) requireYes(await terminal.ask?.(question));
+  if (yes !== true && !(await isConfirmed(terminal))) throw new MortarError('conflict', notConfirmed);
   return expiryQuery(risks);
 }
 
-const question = 'Continue? [y/N] ';
-
-function requireYes(answer = ''): void {
-  if (!/^y(es)?$/i.test(answer.trim()))
-    throw new MortarError('conflict', 'not confirmed: nothing was changed');
+async function isConfirmed(terminal: Run['terminal']): Promise<boolean> {
+  return /^y(es)?$/i.test((await terminal.ask?.('Continue? [y/N] '))?.trim() ?? '');
 }
