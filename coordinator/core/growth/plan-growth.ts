@@ -30,9 +30,9 @@ import { growInPlace, isRestOfCancelled } from './grow-in-place.ts';
 import { whyLittleGain } from './judge-balance.ts';
 import { crossedLevels } from './level.ts';
 import { openProposal } from './past-growths.ts';
-import { describeTarget, freePercentOf, type Growth, sizeGrowth } from './size-growth.ts';
+import { describeTarget, freePercentOf, type Growth, setsReserve, sizeGrowth } from './size-growth.ts';
 import { whyBricksAddNothing } from './weigh-quota.ts';
-import { type ReserveEffect, setsReserve, weighReserve } from './weigh-reserve.ts';
+import { type ReserveEffect, weighReserve } from './weigh-reserve.ts';
 
 export type GrowthPlan = PlannedGrowth | NoGrowth;
 

@@ -6,16 +6,16 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { atTime, dayMs } from '../../../shared/lib/time.ts';
 import type { Space } from '../../../shared/model/plan/plan.ts';
 import { aimPercentOf, type Policy } from '../../../shared/model/policy/policy.ts';
-import type { ClusterSlot } from '../cluster/cluster.ts';
-import { addSpace, shapeOf } from '../placement/brick-set.ts';
+import type { ClusterSlot, ClusterVolume } from '../cluster/cluster.ts';
+import { addSpace, type BrickSet, shapeOf } from '../placement/brick-set.ts';
 import { type Placement, placeSubvolumes } from '../placement/place-bricks.ts';
 import type { PlacementInput } from '../placement/placement-request.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
+import { reserveForAdded } from '../plans/root-steps.ts';
 import { fillRateOf, lastsForLeadTime } from './fill-rate.ts';
 import { startsWithinDay } from './past-growths.ts';
 import { coversShares } from './promised-space.ts';
-import { setsReserve } from './weigh-reserve.ts';
 
 /**
  * The maximum number of bricks in one plan. An order with 640 bricks stays well below the limit of 256 KiB; the next plan adds the rest.
@@ -82,6 +82,11 @@ export function sizeGrowth(growth: Growth, input: PlacementInput): GrowthSize {
     limits.push(sizeLimit(name, after.sizeBytes + placement.beyond.sizeBytes, policy));
   }
   return { placement, limits, limitEndsAt: daily?.endsAt ?? null };
+}
+
+/** Whether adding `set` to the volume gives it a new reserve. */
+export function setsReserve(whole: ClusterVolume, { bricks }: BrickSet): boolean {
+  return reserveForAdded(whole, bricks).reservePercent !== undefined;
 }
 
 /** Why the slot was left out if one subvolume of its size already exceeds the limit; else null. */

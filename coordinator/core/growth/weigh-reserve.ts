@@ -6,7 +6,7 @@ import type { ClusterVolume } from '../cluster/cluster.ts';
 import { freeFor, reserveOption } from '../cluster/root-reserve.ts';
 import { fullestOf, spaceOf, viewSubvolume } from '../cluster/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
-import { addSpace, type BrickSet } from '../placement/brick-set.ts';
+import { addSpace } from '../placement/brick-set.ts';
 import type { Placement } from '../placement/place-bricks.ts';
 import { reserveFor, reserveForAdded } from '../plans/root-steps.ts';
 import type { Growth } from './size-growth.ts';
@@ -33,11 +33,6 @@ export function weighReserve({ volume: whole, before }: Growth, { sets, added }:
   const freeBytes = frees.reduce((sum, free) => sum + free, 0) * dataBricksPerSubvolume(volume);
   const harm = `the new ${reserveOption} lowers the free space of the fullest subvolume from ${inPercent(whole.fullest?.freePercent ?? 0)} to ${inPercent(fullest?.freePercent ?? 0)}: writes to its files fail when that is used up`;
   return { reserved, after: addSpace(space ?? before, { ...added, freeBytes }), notes: [...notes, harm] };
-}
-
-/** Whether adding `set` to the volume gives it a new reserve. */
-export function setsReserve(whole: ClusterVolume, { bricks }: BrickSet): boolean {
-  return reserveForAdded(whole, bricks).reservePercent !== undefined;
 }
 
 function withReserve(whole: ClusterVolume, percent: number): ClusterVolume {
