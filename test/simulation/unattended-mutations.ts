@@ -28,9 +28,9 @@ export const unattendedMutations: readonly Mutation[] = [
   },
   {
     name: 'directories are marked in every mode',
-    file: 'coordinator/core/chores/mark-directories.ts',
-    find: "policy.mode === 'auto' &&",
-    replace: '',
+    file: 'coordinator/core/chores/unasked-table.ts',
+    find: 'stoppedBy: unlessAuto,\n    isGated',
+    replace: 'stoppedBy: unlessOff,\n    isGated',
     laws: ['chores'],
     foundBy: { seed: 1, focus: 'enlargement' },
   },
