@@ -1,5 +1,5 @@
-// Asks before a change cuts off clients or deletes a snapshot. A script cannot answer, so its command is the consent.
-
+// Asks before a change cuts off clients or deletes a snapshot. A script cannot answer, so its command is the consent. The exception is a
+// policy that expires snapshots, which its command does not name: the API refuses that without `--yes`.
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { Risk, RiskCode } from '../../shared/model/plan/risk.ts';
 import { unrequestedLosses } from '../../shared/model/plan/stake.ts';
@@ -13,7 +13,17 @@ interface Preview {
   readonly hash: string;
 }
 
-const askedRisks: readonly RiskCode[] = ['clients-cut-off', 'clients-unknown', 'snapshot-deleted'];
+const askedRisks: readonly RiskCode[] = [
+  'clients-cut-off',
+  'clients-unknown',
+  'snapshot-deleted',
+  'snapshots-expired',
+];
+
+/** The query that confirms expired snapshots if `risks` name some. Older coordinators know neither. */
+export function expiryQuery(risks: readonly Risk[] = []): string {
+  return risks.some(({ code }) => code === 'snapshots-expired') ? '?expireSnapshots=true' : '';
+}
 
 const notConfirmed = 'not confirmed: nothing was changed';
 
@@ -50,6 +60,20 @@ export async function chooseLosses(
     'conflict',
     `${notConfirmed}\nTo accept the loss: mortar plan approve ${id} --hash ${hash}`,
   );
+}
+
+/** Shows the risks of a policy, and returns the query with which it is saved. Throws MortarError('conflict') if the answer is no. */
+export async function confirmPolicy(
+  { command, terminal }: Run,
+  look: () => Promise<Pick<Preview, 'risks'>>,
+): Promise<string> {
+  const { yes } = command.opts<{ yes?: true }>();
+  if (yes !== true && terminal.ask === undefined) return '';
+  const { risks = [] } = await look();
+  if (risks.length === 0) return '';
+  terminal.complain(renderRisks(risks));
+  if (yes !== true && !(await isConfirmed(terminal))) throw new MortarError('conflict', notConfirmed);
+  return expiryQuery(risks);
 }
 
 async function isConfirmed(terminal: Run['terminal']): Promise<boolean> {
