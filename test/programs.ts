@@ -49,7 +49,7 @@ export const programs = {
     make: 'make',
     'man-db': 'man',
   },
-  python: { mypy: 'mypy' },
+  python: { flake8: 'flake8', mypy: 'mypy' },
 } satisfies Record<string, Record<string, string>>;
 
 export type Use = keyof typeof programs;
@@ -77,6 +77,7 @@ export const usesOf: Readonly<Record<Project, readonly Use[]>> = {
  */
 export const skippedWithout: Readonly<Record<string, readonly string[]>> = {
   attr: ['agent/privileged/verbs/purge-brick'],
+  flake8: ['python'],
   git: ['packaging/packages/build-suffix', 'support/runner/plan-run'],
   mypy: ['python'],
   'nats-server': ['coordinator/link/nats-server'],
