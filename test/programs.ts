@@ -25,7 +25,7 @@ export const programs = {
     sed: 'sed',
     systemd: 'systemctl systemd-escape systemd-notify timedatectl',
     tar: 'tar',
-    'util-linux': 'addpart blkid chrt flock mkswap nsenter prlimit setpriv setsid unshare wipefs',
+    'util-linux': 'addpart blkid chrt flock mkswap mountpoint nsenter prlimit setpriv setsid unshare wipefs',
   },
   lab: {
     'debian-archive-keyring': '/usr/share/keyrings/debian-archive-keyring.gpg',
