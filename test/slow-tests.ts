@@ -140,6 +140,8 @@ export const slowTests = {
     ['lab/remedies/settings', 300, 'shard'],
     ['lab/remedies/remedies', 560, 'shard'],
     ['lab/remedies/split-brain', 360, 'shard'],
+    ['lab/remedies/whole-files', 400, 'shard'],
+    ['lab/remedies/only-copies', 300, 'shard'],
     ['lab/repairs/busy-dispersed', 220, 'shard'],
     ['lab/repairs/maintenance', 350, 'shard'],
   ],

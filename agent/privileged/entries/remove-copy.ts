@@ -1,21 +1,33 @@
 // Deletes a bad copy from a brick, after saving it. If its link in .glusterfs or another of its names stayed, a heal would link to the bad
 // content again. The given name is deleted last, so a step that was killed finds the rest.
-import { lstat, realpath, rmdir, stat, unlink } from 'node:fs/promises';
+import { lstat, rmdir, stat, unlink } from 'node:fs/promises';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { syncPath, unlessMissing } from '../../../shared/runtime/files.ts';
+import { syncPath } from '../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
-import { listFileLinks, listProcessesNamed, readFileLink } from '../root-observers/open-files.ts';
 import { gfidIn, readAttributes } from './entry-attributes.ts';
 import { gfidLink, pathOfDirectory, pathsOfFile } from './gfid-paths.ts';
+import { expectClosed } from './open-clients.ts';
 import { forEachChild, isSameInode, type OpenEntry, placeOf, withEntry } from './open-entry.ts';
 import { changedMeanwhile, contentVersion, type SavedCopy, type SaveEdges, saveCopy } from './save-copy.ts';
 
+export interface RemoveEdges extends SaveEdges {
+  /** Throws unless the copy that must remain is still there. It runs after the saving, because that can take minutes. */
+  expectKept?(saved: SavedCopy): Promise<void>;
+}
+
+/** What precedes every loss of content. When it resolves, the copy is saved, closed and not the last. Throws as `saveCopy` does. */
+export async function releaseCopy(entry: OpenEntry, folder: string, edges: RemoveEdges): Promise<SavedCopy> {
+  const saved = await saveCopy(entry, folder, edges);
+  await edges.expectKept?.(saved);
+  await expectClosed(entry, edges.runCommand);
+  return saved;
+}
+
 /** For wrong content: deletes a file with all its names, or a directory as `removeName` does. Throws as `saveCopy` does. */
-export async function removeCopy(entry: OpenEntry, folder: string, edges: SaveEdges): Promise<SavedCopy> {
+export async function removeCopy(entry: OpenEntry, folder: string, edges: RemoveEdges): Promise<SavedCopy> {
   if (entry.stats.isDirectory()) return removeName(entry, folder, edges);
   const others = await otherNames(entry, edges);
-  const saved = await saveCopy(entry, folder, edges);
-  await expectClosed(entry, saved);
+  const saved = await releaseCopy(entry, folder, edges);
   // Until the last name is gone, a lookup can create the others again.
   for (const path of [...others, entry.path, ...others]) await unlinkIfSame(path, entry, saved);
   if ((await stat(entry.pinned)).nlink > 0) throw changedMeanwhile(entry);
@@ -23,11 +35,10 @@ export async function removeCopy(entry: OpenEntry, folder: string, edges: SaveEd
 }
 
 /** For a wrong name: deletes it with all that is below it. Files that have other names keep them. Throws as `saveCopy` does. */
-export async function removeName(entry: OpenEntry, folder: string, edges: SaveEdges): Promise<SavedCopy> {
+export async function removeName(entry: OpenEntry, folder: string, edges: RemoveEdges): Promise<SavedCopy> {
   if (entry.stats.isDirectory() && /^\.(glusterfs(\/.*)?)?$/.test(entry.path))
     throw new MortarError('order-refused', `the brick ${entry.root} needs its directory "${entry.path}"`);
-  const saved = await saveCopy(entry, folder, edges);
-  await expectClosed(entry, saved);
+  const saved = await releaseCopy(entry, folder, edges);
   await removeTree(entry, saved, edges);
   return saved;
 }
@@ -46,20 +57,6 @@ async function otherNames(file: OpenEntry, { runCommand }: SaveEdges): Promise<s
     'order-refused',
     `${file.path} has hard links that GlusterFS has not recorded (inode ${file.stats.ino} in ${file.root})`,
   );
-}
-
-/** The brick would confirm writes to the deleted copy, and its healed successor would silently miss them. */
-async function expectClosed(entry: OpenEntry, { versions }: SavedCopy): Promise<void> {
-  const root = await realpath(entry.root);
-  for (const pid of listProcessesNamed('/proc', 'glusterfsd')) {
-    for (const link of listFileLinks('/proc', pid)) {
-      // The disk of another brick may hang.
-      if (!readFileLink(link)?.startsWith(`${root}/`)) continue;
-      const stats = await unlessMissing(stat(link, { bigint: true }));
-      if (stats?.isFile() && (isSameInode(stats, entry.stats) || versions.has(contentVersion(stats))))
-        throw new MortarError('conflict', `a client has ${entry.path} open; stop the programs that use it`);
-    }
-  }
 }
 
 async function removeTree(entry: OpenEntry, saved: SavedCopy, edges: SaveEdges): Promise<void> {

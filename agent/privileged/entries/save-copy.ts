@@ -12,18 +12,28 @@ import {
   keptFreeBytes,
   mostSavedBytes,
   mostSavedEntries,
+  type SavedGroup,
+  type SavedNote,
+  type SavedShards,
   savedRoot,
 } from '../../../shared/model/plan/saved-copies.ts';
+import { shardAt } from '../../../shared/model/report/file-parts.ts';
 import { isThere, sweepUnfinished, syncPath, writeFileDurably } from '../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
 import { onOneLine, type RunCommand } from '../../../shared/runtime/run-command.ts';
-import { readAttributes } from './entry-attributes.ts';
+import { type EntryAttributes, readAttributes } from './entry-attributes.ts';
+import { isFragment, isLinkFile, realSizeOf, shardedSizeOf, typeOf } from './entry-parts.ts';
+import { pathsOfFile } from './gfid-paths.ts';
 import { forEachChild, type OpenEntry, withEntry } from './open-entry.ts';
 
 export interface SaveEdges {
   readonly runCommand: RunCommand;
   /** Replaces /var/backups/mortar. */
   readonly savedRoot?: string;
+  /** The storage.reserve of the volume, which copies on the filesystem of its brick must not use up. */
+  readonly reserve?: string | undefined;
+  /** What the brick alone does not show of the entry. */
+  readonly origin?: { readonly isArbiter: boolean; readonly group?: SavedGroup };
 }
 
 export interface SavedCopy {
@@ -51,15 +61,32 @@ export async function saveCopy(entry: OpenEntry, folder: string, edges: SaveEdge
   const archive = `${stem}.tar`;
   if (!(await isThere(systemFilesystem, archive))) await writeArchive(entry, found, archive, edges);
   // This also syncs the name of the archive.
-  await writeNote(entry, stem, edges);
+  await writeNote(entry, stem, entry.stats.isDirectory() ? { sizeBytes: found.sizeBytes } : {}, edges);
   return { archive, versions: found.versions };
 }
 
 /** The same for a repair that only changes owner, mode or attributes. Returns the path of the JSON file that has them. */
 export async function saveAttributes(entry: OpenEntry, folder: string, edges: SaveEdges): Promise<string> {
-  const stem = await stemFor(entry, stateOf(entry.stats), folder, edges);
-  await expectRoom(entry, dirname(stem), 0);
-  return writeNote(entry, stem, edges);
+  const stem = await stemFor(entry, `attributes ${stateOf(entry.stats)}`, folder, edges);
+  await expectRoom(entry, dirname(stem), 0, edges);
+  return writeNote(entry, stem, { holds: 'attributes' }, edges);
+}
+
+/** Records which shards of a file the brick with the root `top` had, so that a restore can tell a hole from a missing archive. */
+export async function saveShardList(
+  top: OpenEntry,
+  list: Pick<SavedNote, 'volumePath' | 'sizeBytes'> & { readonly shards: SavedShards },
+  folder: string,
+  edges: SaveEdges,
+): Promise<string> {
+  const stem = await stemFor(top, JSON.stringify(list), folder, edges);
+  await expectRoom(top, dirname(stem), 0, edges);
+  return writeNote(top, stem, { ...list, type: 'file', holds: 'shard-list' }, edges);
+}
+
+/** The `contentVersion` of `entry` and of all that it contains. Throws as `saveCopy` does. */
+export async function versionsIn(entry: OpenEntry): Promise<ReadonlySet<string>> {
+  return entry.stats.isDirectory() ? (await survey(entry)).versions : new Set([contentVersion(entry.stats)]);
 }
 
 /** Differs after a write, but not after the removal of another hard link. */
@@ -111,13 +138,20 @@ async function stemFor(entry: OpenEntry, state: string, folder: string, edges: S
   await sweepUnfinished(systemFilesystem, directory);
   const source = join(entry.root, entry.path);
   const label = basename(source).replace(/^[.-]|[^\w.-]+/g, '_');
-  return join(directory, `${label.slice(0, 64)}.${sha256Hex(`${source} ${state}`).slice(0, 16)}`);
+  const hash = sha256Hex(`${source} ${state}${edges.origin?.group?.id ?? ''}`);
+  return join(directory, `${label.slice(0, 64)}.${hash.slice(0, 16)}`);
 }
 
 /** Returns the bytes that may be written. */
-async function expectRoom(entry: OpenEntry, directory: string, sizeBytes: number): Promise<number> {
+async function expectRoom(
+  entry: OpenEntry,
+  directory: string,
+  sizeBytes: number,
+  edges: SaveEdges,
+): Promise<number> {
   const { bavail, blocks, bsize } = await statfs(directory);
-  const keptBytes = keptFreeBytes(blocks * bsize);
+  const isOnBrick = (await stat(directory, { bigint: true })).dev === entry.stats.dev;
+  const keptBytes = keptFreeBytes(blocks * bsize, isOnBrick ? edges.reserve : undefined);
   const roomBytes = bavail * bsize - keptBytes;
   if (sizeBytes < roomBytes) return roomBytes;
   throw refusal(
@@ -132,7 +166,7 @@ async function writeArchive(
   archive: string,
   edges: SaveEdges,
 ): Promise<void> {
-  const roomBytes = await expectRoom(entry, dirname(archive), found.sizeBytes);
+  const roomBytes = await expectRoom(entry, dirname(archive), found.sizeBytes, edges);
   const temporary = join(dirname(archive), `.${systemFilesystem.randomName()}.tmp`);
   try {
     // The kernel enforces the limit, because a compressed or growing file needs more than was counted. tar follows no link.
@@ -161,19 +195,47 @@ async function writeArchive(
   }
 }
 
-async function writeNote(entry: OpenEntry, stem: string, { runCommand }: SaveEdges): Promise<string> {
-  const { uid, gid, mode, mtime } = entry.stats;
-  const note = {
-    path: join(entry.root, entry.path),
-    owner: `${uid}:${gid}`,
-    mode: (mode & 0o7777n).toString(8),
-    modified: mtime,
-    attributes: await readAttributes(entry, runCommand),
+async function writeNote(
+  entry: OpenEntry,
+  stem: string,
+  known: Partial<SavedNote>,
+  { runCommand, origin }: SaveEdges,
+): Promise<string> {
+  const { stats, root } = entry;
+  const attributes = await readAttributes(entry, runCommand);
+  const [volumePath = null] = entry.path.startsWith('.glusterfs/')
+    ? await pathsOfFile(root, attributes)
+    : [entry.path];
+  const note: SavedNote = {
+    path: join(root, entry.path),
+    owner: `${stats.uid}:${stats.gid}`,
+    mode: (stats.mode & 0o7777n).toString(8),
+    modified: stats.mtime.toISOString(),
+    attributes,
+    savedAt: new Date().toISOString(),
+    volumePath,
+    type: typeOf(stats),
+    sizeBytes: realSizeOf({ stats, attributes }),
+    holds:
+      origin?.isArbiter && 'trusted.gfid' in attributes ? 'nothing' : partIn(stats, attributes, volumePath),
+    ...(origin?.group && { group: origin.group }),
+    ...known,
   };
   const path = `${stem}.json`;
   if (await isThere(systemFilesystem, path)) await syncPath(systemFilesystem, dirname(path));
   else await writeFileDurably(systemFilesystem, path, `${JSON.stringify(note, null, 2)}\n`, { mode: 0o600 });
   return path;
+}
+
+function partIn(
+  stats: BigIntStats,
+  attributes: EntryAttributes,
+  path: string | null,
+): NonNullable<SavedNote['holds']> {
+  if (isLinkFile({ stats, attributes })) return 'nothing';
+  if (isFragment({ stats, attributes })) return 'fragment';
+  if (shardAt(path) !== null) return 'shard';
+  return shardedSizeOf({ stats, attributes }) === null ? 'content' : 'first-shard';
 }
 
 function refusal({ root, path }: OpenEntry, why: string): MortarError {

@@ -3,11 +3,16 @@
 import { unlink } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { counted } from '../../../shared/lib/counted.ts';
-import type { DamagedFile } from '../../../shared/model/report/damaged-files.ts';
+import { describeError, errorCodeOf } from '../../../shared/lib/errors.ts';
+import type { LostEntry } from '../../../shared/model/plan/repair-files.ts';
+import { type DamagedFile, namedSigns } from '../../../shared/model/report/damaged-files.ts';
 import { gfidIn, readAttributes } from '../entries/entry-attributes.ts';
 import { gfidLink, pathOfDirectory, pathsOfFile } from '../entries/gfid-paths.ts';
+import { expectClosed } from '../entries/open-clients.ts';
 import { forEachChild, isSameInode, type OpenEntry, placeOf, withEntry } from '../entries/open-entry.ts';
 import { removeCopy } from '../entries/remove-copy.ts';
+import { partnersOf, subvolumesIn } from '../gluster/parse-client-graph.ts';
+import { countTree } from '../heals/count-tree.ts';
 import { quarantine } from '../root-observers/read-quarantine.ts';
 import type { Applied } from '../verbs/verb.ts';
 import { judgeEntry, type LinkState } from '../walk/judge-entry.ts';
@@ -21,14 +26,17 @@ import {
   leave,
   namesOf,
   tryEach,
+  type WholeWork,
   withCopy,
 } from './file-work.ts';
+import { type MountWork, withMounted, withMounts } from './fresh-mounts.ts';
 import { partsAt } from './volume-graph.ts';
 
 type Sign = DamagedFile['sign'];
+type Judged = Pick<BrickCopy, 'root' | 'path' | 'stats' | 'attributes'>;
 
 /** With these signs, a file may not belong to the volume at all. */
-const maybeStray: readonly Sign[] = ['foreign', 'replaced', 'removed'];
+const maybeStray: readonly Sign[] = [...namedSigns, 'removed'];
 
 export async function checkCopies(work: FileWork): Promise<Applied> {
   const { results, problems } = await tryEach(work.step.files, async (file) => {
@@ -42,28 +50,80 @@ export async function checkCopies(work: FileWork): Promise<Applied> {
   return conclude(`found good copies of ${counted(results.length, 'file')}`, problems);
 }
 
-export async function discardCopies(work: FileWork): Promise<Applied> {
+export async function discardCopies(work: WholeWork): Promise<Applied> {
   const { step } = work;
   // A duplicate goes before its original, whose link in .glusterfs it could otherwise take over.
   const files = step.files.toSorted((a, b) => Number(b.sign === 'replaced') - Number(a.sign === 'replaced'));
-  const { results, problems } = await tryEach(files, async (file) => {
-    const saved = await withCopy(file, work, async (copy) => {
-      if ((await signOf(copy, work)) !== file.sign) return null;
-      const [name = copy.path] = isLinkPath(copy.path) ? await pathsOfFile(copy.root, copy.attributes) : [];
-      await expectNoSource(copy, file.sign, work);
-      if (copy.stats.isDirectory()) await expectAllForeign(copy, work);
-      return `${name} as ${(await removeCopy(copy, step.volume, work)).archive}`;
-    });
-    // The brick only deletes the entry of a file that it has in memory.
-    if (file.sign === 'corrupt')
-      await withEntry(step.path, `${quarantine}/${file.gfid}`, (entry) => unlink(placeOf(entry)));
-    return saved;
-  });
+  const open = await findOpen(work);
+  if (open !== null) return { kind: 'busy', message: open };
+  const { results, problems } = await withMounts(work, (mounted) =>
+    tryEach(files, (file) => discard(file, mounted)),
+  );
   const { kind, message } = conclude(`deleted ${counted(results.length, 'file')}`, problems);
   return { kind, message: [message, ...results].join('; saved ') };
 }
 
-async function signOf(copy: BrickCopy, { hasTimes }: FileWork): Promise<Sign | null> {
+/** Nothing is deleted before the step can end, because the heal only follows then. */
+async function findOpen(work: FileWork): Promise<string | null> {
+  for (const file of work.step.files) {
+    try {
+      await withCopy(file, work, (copy) => expectClosed(copy, work.runCommand));
+    } catch (error) {
+      // The discard reports all other problems.
+      if (errorCodeOf(error) === 'conflict') return describeError(error);
+    }
+  }
+  return null;
+}
+
+async function discard(file: DamagedFile, work: WholeWork & MountWork): Promise<string | null> {
+  const { step } = work;
+  const saved = await withCopy(file, work, async (copy) => {
+    if ((await signOf(copy, work)) !== file.sign) return null;
+    const [name = copy.path] = isLinkPath(copy.path) ? await pathsOfFile(copy.root, copy.attributes) : [];
+    await expectNoSource(copy, file.sign, work);
+    if (copy.stats.isDirectory()) await expectAllForeign(copy, work);
+    const lost = step.lost?.find(({ path }) => path === file.path);
+    const expectKept = () => (lost ? expectNoMore(copy, lost, work) : expectOtherCopies(copy, file, work));
+    return `${name} as ${(await removeCopy(copy, step.volume, { ...work, expectKept })).archive}`;
+  });
+  // The brick only deletes the entry of a file that it has in memory.
+  if (file.sign === 'corrupt')
+    await withEntry(step.path, `${quarantine}/${file.gfid}`, (entry) => unlink(placeOf(entry)));
+  return saved;
+}
+
+async function expectNoMore(copy: BrickCopy, lost: LostEntry, { runCommand }: FileWork): Promise<void> {
+  const now = copy.stats.isDirectory()
+    ? await countTree(copy.root, copy.path, runCommand)
+    : { files: lost.files, bytes: Number(copy.stats.size) };
+  if (now === null || now.files > lost.files || now.bytes > lost.bytes)
+    leave('it has grown since the preview');
+}
+
+/** The other bricks of the set must have it, or another subvolume its name. A directory of the same name says nothing about the files. */
+async function expectOtherCopies(
+  copy: BrickCopy,
+  { sign }: DamagedFile,
+  work: WholeWork & MountWork,
+): Promise<void> {
+  const { graph, step } = work;
+  const own = partsAt(graph, step.position);
+  const isByName = namedSigns.includes(sign);
+  const place = isByName ? { path: copy.path } : { path: null, gfid: gfidIn(copy.attributes) };
+  const has = async (part: string) => (await withMounted(part, place, work, () => true)) === true;
+  if (!copy.stats.isDirectory()) {
+    const answers: boolean[] = [];
+    for (const { client, isArbiter } of partnersOf(graph, own))
+      if (!isArbiter) answers.push(await has(client));
+    if (answers.length > 0 && answers.every(Boolean)) return;
+    for (const set of isByName ? subvolumesIn(graph) : [])
+      if (set !== own.subvolume && (await has(set))) return;
+  }
+  leave('this may be its only copy; run mortar repair again');
+}
+
+export async function signOf(copy: Judged, { hasTimes }: FileWork): Promise<Sign | null> {
   const { stats, attributes } = copy;
   if ('trusted.bit-rot.bad-file' in attributes) return 'corrupt';
   const inode = {
@@ -77,7 +137,7 @@ async function signOf(copy: BrickCopy, { hasTimes }: FileWork): Promise<Sign | n
   return asLink ?? judgeEntry({ ...inode, place: 'names', identity }, hasTimes);
 }
 
-async function linkOf(copy: BrickCopy, gfid: string): Promise<LinkState> {
+async function linkOf(copy: Judged, gfid: string): Promise<LinkState> {
   const state = await withEntry<LinkState>(copy.root, gfidLink(gfid), async ({ stats }) => {
     const isSame = copy.stats.isDirectory()
       ? (await pathOfDirectory(copy.root, gfid)) === copy.path
@@ -101,7 +161,7 @@ async function expectNoSource(copy: BrickCopy, sign: Sign, work: FileWork): Prom
 }
 
 /** The other bricks have the files of a moved directory under paths that the heal would not look up. */
-async function expectAllForeign(entry: OpenEntry, work: FileWork): Promise<void> {
+export async function expectAllForeign(entry: OpenEntry, work: FileWork): Promise<void> {
   if (gfidIn(await readAttributes(entry, work.runCommand)) !== null)
     leave(`${entry.path} was moved or copied from another place of the brick; undo that`);
   await forEachChild(entry, (child) => expectAllForeign(child, work));

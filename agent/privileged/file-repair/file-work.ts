@@ -2,20 +2,29 @@
 import { basename, dirname } from 'node:path';
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
 import type { RepairFiles } from '../../../shared/model/plan/repair-files.ts';
 import type { DamagedFile } from '../../../shared/model/report/damaged-files.ts';
+import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { type EntryAttributes, gfidIn, readAttributes } from '../entries/entry-attributes.ts';
 import { gfidLink, pathsOfFile } from '../entries/gfid-paths.ts';
 import { isSameInode, type OpenEntry, withEntry } from '../entries/open-entry.ts';
 import type { SaveEdges } from '../entries/save-copy.ts';
-import type { Applied } from '../verbs/verb.ts';
+import type { Applied, StepEdges } from '../verbs/verb.ts';
 import { isLinkPath } from '../walk/walk-tree.ts';
-import type { GraphEdges } from './volume-graph.ts';
+import type { MountEdges } from './fresh-mounts.ts';
+import type { GraphEdges, WholeGraph } from './volume-graph.ts';
 
 export interface FileWork extends SaveEdges, GraphEdges {
   readonly step: RepairFiles;
   /** As for `judgeEntry`. */
   readonly hasTimes: boolean;
+}
+
+/** For the stages that also look at other bricks. */
+export interface WholeWork extends FileWork, MountEdges {
+  readonly graph: WholeGraph;
+  readonly isDispersed: boolean;
 }
 
 export interface BrickCopy extends OpenEntry {
@@ -81,6 +90,19 @@ export async function nameInParent(path: string, work: FileWork): Promise<string
 }
 
 /** Whether a counter of pending heals is set. */
-export function isPending({ attributes }: BrickCopy, name: string): boolean {
+export function isPending({ attributes }: Pick<BrickCopy, 'attributes'>, name: string): boolean {
   return /[^0]/.test(attributes[name] ?? '');
+}
+
+/** An order has eleven minutes. */
+const limitMs = 10 * minuteMs;
+
+/** Starts no program that could outlast the order. */
+export function withinLimit({ clock, runCommand }: Pick<StepEdges, 'clock' | 'runCommand'>): RunCommand {
+  const endsAt = clock.elapsed() + limitMs;
+  return async (command) => {
+    if (clock.elapsed() + command.timeoutMs > endsAt)
+      throw new MortarError('command-timed-out', 'the step has too little time left; repeat the repair');
+    return runCommand(command);
+  };
 }

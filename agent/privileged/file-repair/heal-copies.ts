@@ -5,8 +5,23 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { rootGfid } from '../../../shared/model/entry-names.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
+import { gfidIn } from '../entries/entry-attributes.ts';
+import { isFragment } from '../entries/entry-parts.ts';
+import type { GraphBrick } from '../gluster/parse-client-graph.ts';
 import { type Applied, problemOfChange, type StepEdges } from '../verbs/verb.ts';
-import { type FileWork, isPending, nameInParent, namesOf, withCopy } from './file-work.ts';
+import {
+  type BrickCopy,
+  conclude,
+  type FileWork,
+  isPending,
+  leave,
+  nameInParent,
+  namesOf,
+  type WholeWork,
+  withCopy,
+} from './file-work.ts';
+import { type MountWork, withMounted, withMounts } from './fresh-mounts.ts';
+import { expectSame, findDoubles, proveFiles } from './prove-files.ts';
 import { partsAt, runOnPart } from './volume-graph.ts';
 
 /** The coordinator repeats the order twelve times, which is enough for the largest file that can be saved. */
@@ -17,12 +32,13 @@ const pauseMs = 2_000;
 const lookUp = `stat -- "$0" >/dev/null 2>&1; getfattr -h -n trusted.ec.heal -- "$0" >/dev/null 2>&1; echo`;
 const printSize = `stat -c %s -- "$0" 2>/dev/null || echo missing`;
 
-export async function healCopies(work: FileWork & StepEdges): Promise<Applied> {
+export async function healCopies(work: WholeWork & StepEdges): Promise<Applied> {
   const { step, clock } = work;
-  const { client, subvolume } = partsAt(work.graph, present(step.partner, 'a partner').position);
+  const healed = partsAt(work.graph, present(step.partner, 'a partner').position);
+  const { client, subvolume } = healed;
   const names = new Set<string>();
   for (const file of step.files)
-    for (const name of (await withCopy(file, work, namesOf)) ?? []) names.add(name);
+    for (const name of (await withCopy(file, work, namesToHeal)) ?? []) names.add(name);
   let paths = [...names];
   const endsAt = clock.elapsed() + patienceMs;
   while (paths.length > 0) {
@@ -35,7 +51,43 @@ export async function healCopies(work: FileWork & StepEdges): Promise<Applied> {
     if (paths.length > 0 && clock.elapsed() > endsAt)
       return { kind: 'busy', message: problem?.message ?? `not healed yet: ${paths.join(', ')}` };
   }
-  return { kind: 'begun', message: `healed ${counted(names.size, 'file')}` };
+  const others = step.files.map(({ path }) => path).filter((path) => !names.has(path));
+  const wrong = await withMounts(work, async (mounted) => [
+    ...(await proveCopies([...names], [healed], mounted)),
+    ...(await findDoubles(others, mounted)),
+  ]);
+  return conclude(`healed ${counted(names.size, 'file')}`, wrong);
+}
+
+/** As `proveFiles`: a new mount and each of `bricks` must show what the brick of the step has at `paths`. */
+export function proveCopies(
+  paths: readonly string[],
+  bricks: readonly GraphBrick[],
+  work: WholeWork & MountWork,
+): Promise<string[]> {
+  const judge = (path: string) => async (seen: BrickCopy) => {
+    const isHere = await withCopy({ path }, work, async (own) => {
+      await expectSame(own, seen, 'a new mount');
+      for (const { client, spec, isArbiter } of bricks) {
+        const isThere = await withMounted(client, { path }, work, async (copy) => {
+          if (!isArbiter) await expectSame(own, copy, spec);
+          return true;
+        });
+        if (!isThere) leave(`${spec} lacks it`);
+      }
+      return true;
+    });
+    if (!isHere) leave('it has just been deleted');
+  };
+  return proveFiles(
+    paths.map((path) => ({ path, gfid: null, judge: judge(path) })),
+    work,
+  );
+}
+
+/** A lookup would bring a foreign file of this brick into the volume. */
+async function namesToHeal(copy: BrickCopy): Promise<string[]> {
+  return gfidIn(copy.attributes) === null ? [] : namesOf(copy);
 }
 
 function withParents(path: string): string[] {
@@ -53,8 +105,7 @@ async function findUnhealed(paths: readonly string[], client: string, work: File
   const unhealed: string[] = [];
   for (const [at, path] of paths.entries()) {
     const isUnhealed = await withCopy({ path }, work, (copy) => {
-      const isFragment = 'trusted.ec.size' in copy.attributes;
-      if (isFragment) return sizes[at] !== `${copy.stats.size}`;
+      if (isFragment(copy)) return sizes[at] !== `${copy.stats.size}`;
       return sizes[at] === 'missing' || isPending(copy, `trusted.afr.${client}`);
     });
     if (isUnhealed) unhealed.push(path);

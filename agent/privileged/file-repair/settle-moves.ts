@@ -1,6 +1,7 @@
 // Ends interrupted moves as GlusterFS would have, through a mount of the old subvolume. So all its bricks change together, and none can heal
 // the old copy back.
 import { counted } from '../../../shared/lib/counted.ts';
+import { releaseCopy } from '../entries/remove-copy.ts';
 import { saveAttributes, saveCopy } from '../entries/save-copy.ts';
 import type { Applied } from '../verbs/verb.ts';
 import { identityIn, kindOfMode } from '../walk/parse-entries.ts';
@@ -71,7 +72,7 @@ export async function settleMoves(work: FileWork): Promise<Applied> {
     const old = parseCopy(line) ?? leave('its subvolume does not show it');
     const verdict = judgeMove(old, copiesOf(file.gfid), copiesOf(file.name));
     if (typeof verdict === 'object') leave(`${verdict.doubt}, so compare the copies`);
-    const save = verdict === 'keep' ? saveAttributes : saveCopy;
+    const save = verdict === 'keep' ? saveAttributes : releaseCopy;
     const saved = await withCopy<unknown>({ path: file.path }, work, (copy) => save(copy, step.volume, work));
     const [result] = saved === null ? [] : await runOnPart(own, changes[verdict], [[file.name, line]], work);
     return result === 'done' ? verdict : leave('it has just changed; stop the programs that use it');

@@ -5,6 +5,8 @@ import { inOctal, pathBytes } from '../../../shared/lib/path-text.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { readTextFile } from '../../../shared/runtime/files.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import { type ClientGraph, isGraphOf, parseGraph } from '../gluster/parse-client-graph.ts';
+import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { runInUnit } from '../run-in-unit.ts';
 
@@ -12,6 +14,10 @@ export interface VolumeGraph {
   readonly path: string;
   /** The names of the parts for each brick, in the order of the volume. On a distributed volume, both are the same. */
   readonly bricks: readonly { readonly client: string; readonly subvolume: string }[];
+}
+
+export interface WholeGraph extends ClientGraph {
+  readonly path: string;
 }
 
 export interface GraphEdges {
@@ -30,37 +36,57 @@ export const graphWriter = `
   BEGIN { RS = "" }
   { text[$2] = $0; children[$2] = listAfter("\\n    subvolumes ") }`;
 
-/** The volfile contains a password. With the PID of a rebalance, geo-replication does not repeat the deletion of an old copy. */
-const script = `
-  set -e; export LC_ALL=C; graph=$1 part=$2 writer=$3 each=$4 top=/run/mortar-part
+/** Defines `unconnected MOUNT`, which prints the bricks that it has not reached. The name of a translator does not show its type. */
+export const listUnconnected = `
+unconnected() {
+  for type in $(grep -lsx protocol/client "$1"/.meta/graphs/active/*/type || echo unknown/type); do
+    client=$(dirname "$type")
+    grep -qs '^snapd-' "$client/options/remote-subvolume" || grep -qsx 'connected = 1' "$client/private" || echo "$client"
+  done
+}`;
+
+export const partMount = '/run/mortar-part/mount';
+export const partLog = '/var/log/glusterfs/mortar-repair.log';
+
+/** Mounts a part on `partMount`. Its arguments are those of `mountArguments`. The volfile contains a password. */
+export const mountScript = `${listUnconnected}
+  set -e; export LC_ALL=C; graph=$1 part=$2 writer=$3 options=$4 top=$(dirname ${partMount})
   fail() { echo "$1" >&2; exit 1; }
   mkdir -p $top; mount -t tmpfs -o mode=700,size=8m tmpfs $top; cd $top; mkdir mount
   awk -v part="$part" "$writer" "$graph"
-  glusterfs -f $top/part.vol -l /var/log/glusterfs/mortar-repair.log --aux-gfid-mount --acl --client-pid=-3 \\
+  glusterfs -f $top/part.vol -l ${partLog} --aux-gfid-mount --acl $options \\
     --attribute-timeout=0 --entry-timeout=0 $top/mount </dev/null >&2 && mountpoint -q mount || fail "it cannot be mounted"
   for attempt in $(seq 50) last; do
     [ $attempt != last ] || fail "a brick does not respond"
-    [ -n "$(grep -Lx 'connected = 1' mount/.meta/graphs/active/*-client-*/private 2>&1)" ] || break
+    [ -n "$(unconnected mount)" ] || break
     sleep 0.2
-  done
-  cd mount/.gfid
-  while read -r line; do printf "$line"; done | xargs -0 -r -n 2 sh -c "$each"`;
+  done`;
 
+export function mountArguments({ path }: VolumeGraph, part: string, options: readonly string[]): string[] {
+  return [path, part, `${graphWriter}\nEND { write(part, "part.vol") }`, options.join(' ')];
+}
+
+const script = `${mountScript}
+  cd mount/.gfid
+  while read -r line; do printf "$line"; done | xargs -0 -r -n 2 sh -c "$5"`;
+
+/** Throws MortarError('bad-output') unless the graph has exactly the bricks of `expected`, in the same sets. */
 export async function readGraph(
   volume: string,
   { filesystem, storeDirectory }: Pick<HostEdges, 'filesystem' | 'storeDirectory'>,
-): Promise<VolumeGraph> {
+  expected?: VolumeInfo,
+): Promise<WholeGraph> {
   const path = `${storeDirectory}/vols/${volume}/trusted-${volume}.tcp-fuse.vol`;
-  const text = await readTextFile(filesystem, path, { maxBytes: 8 * 1024 * 1024 });
-  const parents = text.matchAll(/^volume (\S+)\n(?: +(?:type|option) .*\n)* +subvolumes (.+)/gm);
-  const children = new Map(parents.map(([, name, list]) => [name, list?.split(' ')]));
-  const bricks = (children.get(`${volume}-dht`) ?? []).flatMap((subvolume) =>
-    (children.get(subvolume) ?? [subvolume]).map((client) => ({ client, subvolume })),
-  );
-  return { path, bricks };
+  const graph = { path, ...parseGraph(await readTextFile(filesystem, path, { maxBytes: 8 * 1024 * 1024 })) };
+  if (expected !== undefined && !isGraphOf(graph, expected))
+    throw new MortarError('bad-output', `${path} does not have the bricks of ${volume}`);
+  return graph;
 }
 
-export function partsAt({ path, bricks }: VolumeGraph, position: number): VolumeGraph['bricks'][number] {
+export function partsAt<Parts>(
+  { path, bricks }: { path: string; bricks: readonly Parts[] },
+  position: number,
+): Parts {
   const parts = bricks[position];
   if (parts === undefined) throw new MortarError('bad-output', `${path} lacks brick ${position + 1}`);
   return parts;
@@ -80,7 +106,8 @@ export async function runOnPart(
   const input = entries
     .map(([entry, argument = '']) => `${inOctal(pathBytes(`${entry}\0${argument}\0`))}\n`)
     .join('');
-  const args = [graph.path, part, `${graphWriter}\nEND { write(part, "part.vol") }`, each];
+  // With the PID of a rebalance, geo-replication does not repeat the deletion of an old copy.
+  const args = [...mountArguments(graph, part, ['--client-pid=-3']), each];
   const { ok, stdout, said } = await runInUnit(
     { script, args, timeoutMs: 5 * minuteMs, maxOutputBytes: 1024 * 1024 },
     (command) => runCommand({ ...command, input }),

@@ -4,8 +4,10 @@ import { join } from 'node:path';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
+import type { Tree } from '../../../shared/model/report/file-parts.ts';
 import {
   type BrickInquiry,
+  charactersPerPath,
   entryKey,
   HealEntry,
   type HealInquiry,
@@ -17,6 +19,7 @@ import type { HostEdges } from '../host-edges.ts';
 import type { HealMarks } from '../root-observers/heal-marks.ts';
 import { readBlameKeys } from './blames.ts';
 import { createBrickReader } from './brick-reader.ts';
+import { countTree } from './count-tree.ts';
 import { type InspectedEntry, inspectEntries } from './inspect-entries.ts';
 import { healIndex, sampleEntries } from './sample-entries.ts';
 
@@ -38,8 +41,12 @@ interface Result {
   readonly round: number;
   readonly tookMs: number;
   readonly counts: readonly HealInspection['earlier'][];
+  readonly trees: Trees;
   readonly heals: HealInspection;
 }
+
+/** By path. `until` is a time of `clock.elapsed`. */
+type Trees = ReadonlyMap<string, { readonly tree: Tree | null; readonly until: number }>;
 
 /** Then the next brick has its turn. A late result still counts, or an overloaded server would never answer. */
 const brickLimitMs = 25_000;
@@ -48,6 +55,8 @@ const keptMs = 90_000;
 /** After a longer inspection, the next sample is smaller. */
 const slowMs = 10_000;
 const trendMs = 5 * minuteMs;
+/** A directory is counted again after this many times the time that it took. */
+const treeRest = 50;
 
 export function createHealInspector(edges: InspectorEdges): HealInspector {
   const { clock, log, oneAtATime } = edges;
@@ -94,7 +103,7 @@ export function createHealInspector(edges: InspectorEdges): HealInspector {
 
 async function inspectBrick(
   { volume, pid, count }: KnownBrick,
-  { path, sampleSize, asked }: BrickInquiry,
+  { path, sampleSize, asked, counted = [] }: BrickInquiry,
   last: Result | undefined,
   edges: InspectorEdges,
 ): Promise<Result> {
@@ -116,11 +125,23 @@ async function inspectBrick(
     keys,
   );
 
+  const directories = counted.filter((wanted) =>
+    found.some((each) => each.path === wanted && (each.atPath ?? each.foreign)?.type === 'directory'),
+  );
+  const trees = await countTrees(path, directories, last?.trees, edges);
+
   const entries: HealEntry[] = [];
-  for (const entry of found) {
+  let room = 2 * sampleSize * charactersPerPath;
+  for (const { names, ...entry } of found) {
+    const tree = trees.get(entry.path ?? '')?.tree;
+    const parts = { ...(names && { names }), ...(tree !== undefined && { tree }) };
+    const { length } = JSON.stringify(parts);
+    const fits = length <= room;
+    if (fits) room -= length;
     const isMarked = await isThere(edges.filesystem, join(path, healIndex, entry.gfid));
     entries.push({
       ...entry,
+      ...(fits && parts),
       isSampled: sampled.has(entryKey(entry)),
       markedSince: isMarked ? markedSince(entry.gfid) : null,
       sameSince: sameSince(entry, before.get(entryKey(entry)), edges.clock.now()),
@@ -131,7 +152,26 @@ async function inspectBrick(
   // A path that is too long must not invalidate the section of all bricks.
   const valid = entries.filter((entry) => Compile(HealEntry).Check(entry));
   const tookMs = edges.clock.now() - startedAt;
-  return { pid, round, tookMs, counts, heals: { startedAt, earlier: counts[0] ?? current, entries: valid } };
+  const heals = { startedAt, earlier: counts[0] ?? current, entries: valid };
+  return { pid, round, tookMs, counts, trees, heals };
+}
+
+/** What does not fit into half of `slowMs` follows in the next rounds. */
+async function countTrees(
+  brick: string,
+  paths: readonly string[],
+  last: Trees | undefined,
+  { clock, runCommand }: InspectorEdges,
+): Promise<Trees> {
+  const trees = new Map([...(last ?? [])].filter(([path]) => paths.includes(path)));
+  const endsAt = clock.elapsed() + slowMs / 2;
+  for (const path of paths) {
+    const beganAt = clock.elapsed();
+    if (beganAt > endsAt || beganAt < (trees.get(path)?.until ?? 0)) continue;
+    const tree = await countTree(brick, path, runCommand);
+    trees.set(path, { tree, until: beganAt + treeRest * (clock.elapsed() - beganAt) });
+  }
+  return trees;
 }
 
 function sameSince(

@@ -1,8 +1,14 @@
 // Reads what one brick has of some entries: the copy with their gfid, the one at their path, and whom these and their directory blame.
-import type { BigIntStats } from 'node:fs';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
-import type { Copy, EntryName, HealEntry } from '../../../shared/model/report/heal-entries.ts';
+import {
+  type Copy,
+  type EntryName,
+  type HealEntry,
+  mostNames,
+} from '../../../shared/model/report/heal-entries.ts';
 import { gfidIn } from '../entries/entry-attributes.ts';
+import { isLinkFile, shardedSizeOf, typeOf } from '../entries/entry-parts.ts';
+import { pathsOfFile } from '../entries/gfid-paths.ts';
 import { type BlameKeys, blamesIn } from './blames.ts';
 import type { BrickReader, ReadEntry } from './brick-reader.ts';
 import { parentsOf } from './sample-entries.ts';
@@ -22,19 +28,33 @@ export async function inspectEntries(
   const copies = new Map<string | null | undefined, Copy | null>(
     [...byPath].map(([path, entry]) => [path, copyOf(gfidIn(entry.attributes), entry, keys)]),
   );
-  return names.map(({ gfid, path }) => {
+  const inspected: InspectedEntry[] = [];
+  for (const { gfid, path } of names) {
     const parents = parentsOf({ gfid, path });
     const parent = copies.get(parents.at(-1));
     const atPath = copies.get(path) ?? null;
-    return {
+    const copy = atPath?.gfid === gfid ? atPath : copyOf(gfid, byGfid.get(gfid), keys);
+    const found = path === null ? undefined : byPath.get(path);
+    const named = path === null || (copy?.nameCount ?? 0) > 1 ? byGfid.get(gfid) : undefined;
+    inspected.push({
       gfid,
       path,
-      copy: atPath?.gfid === gfid ? atPath : copyOf(gfid, byGfid.get(gfid), keys),
+      copy,
       atPath,
       parent: parent ? { gfid: parent.gfid, blames: parent.blames.names } : null,
       isBelowHeal: parents.some((above) => (copies.get(above)?.blames.names.length ?? 0) > 0),
-    };
-  });
+      ...(named && { names: await firstNames(reader.root, named) }),
+      ...(found &&
+        !atPath && { foreign: { type: typeOf(found.stats), sizeBytes: Number(found.stats.size) } }),
+    });
+  }
+  return inspected;
+}
+
+/** A file can have thousands of hard links. */
+function firstNames(root: string, { attributes }: ReadEntry): Promise<string[]> {
+  const names = Object.entries(attributes).filter(([name]) => name.startsWith('trusted.gfid2path.'));
+  return pathsOfFile(root, Object.fromEntries(names.slice(0, mostNames)));
 }
 
 function copyOf(gfid: string | null, entry: ReadEntry | undefined, keys: BlameKeys): Copy | null {
@@ -43,6 +63,7 @@ function copyOf(gfid: string | null, entry: ReadEntry | undefined, keys: BlameKe
   const ofClients = Object.entries(attributes).filter(
     ([name]) => !/^(trusted\.|security\.selinux$)/.test(name),
   );
+  const sharded = shardedSizeOf(entry);
   return {
     gfid,
     type: typeOf(stats),
@@ -54,11 +75,9 @@ function copyOf(gfid: string | null, entry: ReadEntry | undefined, keys: BlameKe
     attributesHash: sha256Hex(ofClients.sort().join()).slice(0, 16),
     isNameless: path.startsWith('.glusterfs/') && stats.nlink === 1n,
     blames: blamesIn(attributes, keys),
+    // One link is that of its gfid.
+    nameCount: stats.isDirectory() ? 1 : Number(stats.nlink) - 1,
+    ...(isLinkFile(entry) && { isLinkFile: true }),
+    ...(sharded && { sharded }),
   };
-}
-
-function typeOf(stats: BigIntStats): Copy['type'] {
-  if (stats.isFile()) return 'file';
-  if (stats.isDirectory()) return 'directory';
-  return stats.isSymbolicLink() ? 'symlink' : 'special';
 }

@@ -1,26 +1,18 @@
-// Has GlusterFS heal entries now. An index heal only creates a missing file if its directory is marked, but a lookup by name always does.
-import { pathBytes } from '../../../shared/lib/path-text.ts';
+// Has GlusterFS heal entries now, and proves the result. An index heal only creates a missing file if its directory is marked, but a lookup
+// by name always does.
+import { counted } from '../../../shared/lib/counted.ts';
+import type { ChosenFile } from '../../../shared/model/plan/copy-steps.ts';
+import { shardAt } from '../../../shared/model/report/file-parts.ts';
+import { realSizeOf } from '../entries/entry-parts.ts';
+import { type BrickCopy, leave, tryEach, withinLimit } from '../file-repair/file-work.ts';
+import { hasGfid, type MountWork, withMounted, withMounts } from '../file-repair/fresh-mounts.ts';
+import { expectSame, proveFiles } from '../file-repair/prove-files.ts';
+import { readGraph } from '../file-repair/volume-graph.ts';
 import { problemOfChange, refused, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';
-import { runVolumeScript } from './volume-script.ts';
 
-/** Each name is looked up in its directory, and only while that is in the mount: a client can replace a directory by a link. */
-const script = `
-enter
-await_bricks
-perl -e '
-  ($top, @paths) = @ARGV;
-  $device = (stat $top)[0];
-  for $path (@paths) {
-    chdir $top or die "the mount has ended\\n";
-    for $name (split "/", pack "H*", $path) {
-      lstat $name and -d _ and chdir $name and (stat ".")[0] == $device or last;
-    }
-  }' $top $input`;
-
-/** An argument can have 128 KiB, and a path 8 KiB of hexadecimal digits. */
-const pathsPerMount = 15;
-const timeoutMs = 45_000;
+/** A mount shows the time of the client that wrote, and a brick that of its server. */
+const clockErrorMs = 2_000;
 
 export const healEntries: Verb<'heal-entries'> = {
   isDone: () => Promise.resolve(false),
@@ -28,16 +20,46 @@ export const healEntries: Verb<'heal-entries'> = {
   async apply(step, edges) {
     const found = await volumeOfStep(step, edges);
     if (!found.ok) return refused(found.sentence);
-    const paths = step.paths.map((path) => Buffer.from(pathBytes(path)).toString('hex'));
-    let problem: string | null = null;
-    while (paths.length > 0 && problem === null) {
-      const input = paths.splice(0, pathsPerMount).join(' ');
-      ({ problem } = await runVolumeScript(found.volume, { script, input, timeoutMs }, edges.runCommand));
-    }
+    const { chosen = [] } = step;
+    const graph = await readGraph(step.volume, edges, found.volume);
+    const mountable = { ...edges, runCommand: withinLimit(edges), graph };
+    const lookups = await withMounts(mountable, (work) =>
+      tryEach(
+        step.paths.map((path) => ({ path })),
+        (entry) => withMounted(shardAt(entry.path) ? graph.distribute : graph.top, entry, work, () => null),
+      ),
+    );
     const unstarted = await problemOfChange(['volume', 'heal', step.volume], edges);
     if (unstarted?.kind === 'busy') return unstarted;
+    const wrong = await withMounts(mountable, (work) =>
+      proveFiles(
+        chosen.map((file) => ({ ...file, judge: (seen) => expectChosen(file, seen, work) })),
+        work,
+      ),
+    );
+    // A heal that is under way can still put it right.
+    if (wrong.length > 0) return { kind: 'busy', message: `not repaired: ${wrong.join('; ')}` };
+    const proof =
+      chosen.length > 0 ? [`a new mount shows ${counted(chosen.length, 'entry', 'entries')} as chosen`] : [];
     // The request also fails if a brick of another subvolume is down. Only the reports show whether the entries can heal.
-    const problems = [problem ?? [], unstarted?.message ?? []].flat();
-    return { kind: 'begun', message: [`requested the heal of ${step.volume}`, ...problems].join('; ') };
+    const problems = [...lookups.problems, unstarted?.message ?? []].flat();
+    return {
+      kind: 'begun',
+      message: [`requested the heal of ${step.volume}`, ...proof, ...problems].join('; '),
+    };
   },
 };
+
+async function expectChosen(file: ChosenFile, seen: BrickCopy, work: MountWork): Promise<void> {
+  const { gfid, brick, shown } = file;
+  const client =
+    work.graph.bricks.find(({ spec }) => spec === brick)?.client ?? leave(`${brick} has left the volume`);
+  const isKept = await withMounted(client, file, work, async (kept) => {
+    if (hasGfid(kept, gfid)) await expectSame(kept, seen, 'a new mount');
+    return hasGfid(kept, gfid);
+  });
+  if (!isKept) leave(`${brick} no longer has the chosen copy`);
+  const isWritten = shown !== null && Number(seen.stats.mtimeMs) > shown.modifiedAt + clockErrorMs;
+  if (shown !== null && !isWritten && realSizeOf(seen) !== shown.sizeBytes)
+    leave(`it has ${realSizeOf(seen)} B, but the chosen copy had ${shown.sizeBytes} B`);
+}

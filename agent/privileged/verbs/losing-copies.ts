@@ -2,117 +2,178 @@
 // nothing. The winning copy is never touched, and each change follows a durable copy, so these verbs can be killed at any line.
 import { join } from 'node:path';
 import { counted } from '../../../shared/lib/counted.ts';
-import { MortarError } from '../../../shared/lib/errors.ts';
 import type { LosingCopy } from '../../../shared/model/plan/copy-steps.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { describeEntry } from '../../../shared/model/report/heal-entries.ts';
 import { gfidIn, readAttributes, writeAttribute } from '../entries/entry-attributes.ts';
 import { gfidLink } from '../entries/gfid-paths.ts';
+import { expectClosed } from '../entries/open-clients.ts';
 import { type OpenEntry, withEntry } from '../entries/open-entry.ts';
-import { removeName } from '../entries/remove-copy.ts';
+import { type RemoveEdges, releaseCopy, removeName } from '../entries/remove-copy.ts';
 import { saveAttributes, saveCopy } from '../entries/save-copy.ts';
-import { readBlameKeys, withoutBlame } from '../heals/blames.ts';
+import { withinLimit } from '../file-repair/file-work.ts';
+import { type MountWork, withMounts } from '../file-repair/fresh-mounts.ts';
+import { Difference, expectKept } from '../file-repair/kept-copy.ts';
+import { removeShards, saveShards } from '../file-repair/shards.ts';
+import { partsAt, readGraph } from '../file-repair/volume-graph.ts';
+import { type GraphBrick, subvolumesIn } from '../gluster/parse-client-graph.ts';
+import { withoutBlame } from '../heals/blames.ts';
+import { countTree } from '../heals/count-tree.ts';
 import { healIndex } from '../heals/sample-entries.ts';
 import { expectBrick } from '../root-observers/read-brick-attributes.ts';
-import type { StepEdges, Verb } from './verb.ts';
+import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
+import { volumeOfStep } from './volume-of-step.ts';
 
 type CopyStep = StepOf<'save-copies' | 'discard-copies'>;
 
-export const saveCopies: Verb<'save-copies'> = {
-  isDone: () => Promise.resolve(false),
-
-  async apply(step, edges) {
-    await expectBrick(step, edges.runCommand);
-    const saved: string[] = [];
-    for (const copy of step.copies) {
-      const isThere = await withCopy(step, copy, edges, async (entry) => {
-        expectAsShown(entry, copy);
-        saved.push(await save(entry, copy, step, edges));
-      });
-      if (!isThere && copy.loses.kind !== 'remains') throw hasChanged(copy);
-    }
-    const others = saved.length > 1 ? ` and ${saved.length - 1} more` : '';
-    return { kind: 'begun', message: `saved ${saved[0] ?? 'nothing, because only marks are left'}${others}` };
-  },
-};
-
-export const discardCopies: Verb<'discard-copies'> = {
-  isDone: () => Promise.resolve(false),
-
-  async apply(step, edges) {
-    await expectBrick(step, edges.runCommand);
-    for (const copy of step.copies) {
-      await withCopy(step, copy, edges, (entry) => discard(entry, copy, step, edges));
-      // Last, so that the entry is still reported after a crash.
-      if (copy.loses.kind === 'remains')
-        await edges.filesystem.rm(join(step.path, healIndex, copy.gfid), { force: true });
-    }
-    return { kind: 'begun', message: `discarded ${counted(step.copies.length, 'copy', 'copies')}` };
-  },
-};
-
-/** Returns whether the copy exists. After a discard, a heal may already have put the winner under its name. */
-async function withCopy(
-  { path: brick }: CopyStep,
-  { gfid, path, loses }: LosingCopy,
-  { runCommand }: StepEdges,
-  use: (entry: OpenEntry) => Promise<void>,
-): Promise<boolean> {
-  const useAt = (place: string): Promise<boolean | null> =>
-    withEntry(brick, place, async (entry) => {
-      const isLinkOfFile = place !== path && entry.stats.isFile();
-      if (!isLinkOfFile && gfidIn(await readAttributes(entry, runCommand)) !== gfid) return false;
-      await use(entry);
-      return true;
-    });
-  if (path !== null && (await useAt(path))) return true;
-  return loses.kind !== 'name' && (await useAt(gfidLink(gfid))) === true;
+interface CopyWork extends Pick<StepEdges, 'filesystem'>, MountWork {
+  readonly step: CopyStep;
+  /** Null in plans of earlier versions. */
+  readonly own: GraphBrick | null;
 }
 
-async function save(
-  entry: OpenEntry,
-  { loses }: LosingCopy,
-  { volume }: CopyStep,
-  edges: StepEdges,
-): Promise<string> {
-  if (loses.kind === 'content' && !loses.aspects.includes('data'))
-    return saveAttributes(entry, volume, edges);
-  return (await saveCopy(entry, volume, edges)).archive;
-}
-
-async function discard(entry: OpenEntry, copy: LosingCopy, step: CopyStep, edges: StepEdges): Promise<void> {
-  const { loses } = copy;
-  if (loses.kind !== 'content') {
-    expectAsShown(entry, copy);
-    await removeName(entry, step.volume, edges);
-    return;
+export const saveCopies: Verb<'save-copies'> = copyVerb(async (work) => {
+  const saved: string[] = [];
+  for (const copy of work.step.copies) {
+    const path = await save(copy, work);
+    if (path !== null) saved.push(path);
   }
-  const [key] =
-    [...(await readBlameKeys(step.volume, edges))].find(([, brick]) => brick === loses.winner) ?? [];
-  if (key === undefined)
-    throw new MortarError('order-refused', `${loses.winner} is not a brick of ${step.volume}`);
-  const blame = (await readAttributes(entry, edges.runCommand))[key] ?? '';
+  const others = saved.length > 1 ? ` and ${saved.length - 1} more` : '';
+  return `saved ${saved[0] ?? 'nothing, because only marks are left'}${others}`;
+});
+
+export const discardCopies: Verb<'discard-copies'> = copyVerb(async (work) => {
+  const { path, copies } = work.step;
+  for (const copy of copies) {
+    if (copy.loses.kind === 'shards') await removeShards(copy.gfid, work.step, edgesFor(copy, work));
+    else await withCopy(copy, work, (entry) => discard(entry, copy, work));
+    // Last, so that the entry is still reported after a crash.
+    if (copy.loses.kind === 'remains')
+      await work.filesystem.rm(join(path, healIndex, copy.gfid), { force: true });
+  }
+  return `discarded ${counted(copies.length, 'copy', 'copies')}`;
+});
+
+/** `act` begins when no client has one of the copies open, and returns the message of the outcome. */
+function copyVerb<K extends CopyStep['kind']>(act: (work: CopyWork) => Promise<string>): Verb<K> {
+  async function apply(step: CopyStep, edges: StepEdges): Promise<Applied> {
+    const found = await volumeOfStep(step, edges);
+    if (!found.ok) return refused(found.sentence);
+    await expectBrick(step, edges.runCommand);
+    const graph = await readGraph(step.volume, edges, found.volume);
+    const own = step.position === undefined ? null : partsAt(graph, step.position);
+    const reserve = found.volume.options['storage.reserve'];
+    try {
+      if (own?.spec.endsWith(`:${step.path}`) === false)
+        throw new Difference(`the bricks of ${step.volume} have changed`);
+      return await withMounts(
+        { ...edges, runCommand: withinLimit(edges), step, graph, own, reserve },
+        async (work) => {
+          for (const copy of step.copies.filter(needsClosing))
+            await withCopy(copy, work, (entry) => expectClosed(entry, work.runCommand));
+          return { kind: 'begun', message: await act(work) };
+        },
+      );
+    } catch (error) {
+      if (error instanceof Difference) return { kind: 'failed', message: error.message };
+      throw error;
+    }
+  }
+  return { isDone: () => Promise.resolve(false), apply: apply as Verb<K>['apply'] };
+}
+
+function needsClosing({ loses }: LosingCopy): boolean {
+  return loses.kind !== 'shards' && !isOfMetadata(loses);
+}
+
+function isOfMetadata(loses: LosingCopy['loses']): boolean {
+  return loses.kind === 'content' && !loses.aspects.includes('data');
+}
+
+/** Null if the copy does not exist. After a discard, a heal may already have put the winner under its name. */
+async function withCopy<T>(
+  { gfid, path, loses }: LosingCopy,
+  { step, runCommand }: CopyWork,
+  use: (entry: OpenEntry) => Promise<T>,
+): Promise<T | null> {
+  const places = [...(path === null ? [] : [path]), ...(loses.kind === 'name' ? [] : [gfidLink(gfid)])];
+  for (const place of places) {
+    const used = await withEntry(step.path, place, async (entry) => {
+      const isLinkOfFile = place !== path && entry.stats.isFile();
+      const isIt = isLinkOfFile || gfidIn(await readAttributes(entry, runCommand)) === gfid;
+      return isIt ? { result: await use(entry) } : null;
+    });
+    if (used !== null) return used.result;
+  }
+  return null;
+}
+
+function edgesFor({ group: id }: LosingCopy, work: CopyWork): CopyWork & RemoveEdges {
+  const { own, graph } = work;
+  if (own === null) return work;
+  const sets = subvolumesIn(graph);
+  const group = id && { id, subvolume: sets.indexOf(own.subvolume), subvolumes: sets.length };
+  return { ...work, origin: { isArbiter: own.isArbiter, ...(group && { group }) } };
+}
+
+async function save(copy: LosingCopy, work: CopyWork): Promise<string | null> {
+  const { loses } = copy;
+  const { volume } = work.step;
+  const edges = edgesFor(copy, work);
+  if (loses.kind === 'shards') return saveShards({ ...copy, ...loses }, work.step, edges);
+  const saved = await withCopy(copy, work, async (entry) => {
+    if (!(await isAsShown(entry, copy, work))) throw hasChanged(copy);
+    return isOfMetadata(loses)
+      ? saveAttributes(entry, volume, edges)
+      : (await saveCopy(entry, volume, edges)).archive;
+  });
+  if (saved === null && loses.kind !== 'remains') throw hasChanged(copy);
+  return saved;
+}
+
+async function discard(entry: OpenEntry, copy: LosingCopy, work: CopyWork): Promise<void> {
+  const { loses } = copy;
+  const { step, graph, own, runCommand } = work;
+  const edges = edgesFor(copy, work);
+  const proving = { ...edges, expectKept: () => expectKept(copy, own, work) };
+  if (loses.kind === 'name' || loses.kind === 'remains') {
+    if (!(await isAsShown(entry, copy, work))) throw hasChanged(copy);
+    await removeName(entry, step.volume, loses.kind === 'name' ? proving : edges);
+  }
+  if (loses.kind !== 'content') return;
+  const winner = graph.bricks.find(({ spec }) => spec === loses.winner);
+  if (winner === undefined) throw new Difference(`${loses.winner} has left ${step.volume}`);
+  const key = `trusted.afr.${winner.client}`;
+  const blame = (await readAttributes(entry, runCommand))[key] ?? '';
   const rest = withoutBlame(blame, loses.aspects);
   // Clients cannot write to a file in split-brain. So after a change it has a source again, and its counters are in use.
-  if (rest === blame || !isAsShown(entry, copy)) return;
-  await save(entry, copy, step, edges);
-  await writeAttribute(entry, key, rest, edges.runCommand);
+  if (rest === blame || !(await isAsShown(entry, copy, work))) return;
+  if (isOfMetadata(loses)) {
+    await saveAttributes(entry, step.volume, edges);
+    await proving.expectKept();
+  } else await releaseCopy(entry, step.volume, proving);
+  await writeAttribute(entry, key, rest, runCommand);
 }
 
-function isAsShown({ stats }: OpenEntry, { shown, loses }: LosingCopy): boolean {
+async function isAsShown(
+  entry: OpenEntry,
+  { shown, loses, tree }: LosingCopy,
+  work: CopyWork,
+): Promise<boolean> {
+  const { stats } = entry;
   if (loses.kind === 'remains' && (shown === null || stats.nlink !== 1n)) return false;
+  if (tree !== undefined) {
+    const now = await countTree(entry.root, entry.path, work.runCommand);
+    // An interrupted discard has left a part.
+    return (
+      now !== null && now.files <= tree.files && now.bytes <= tree.bytes && now.newestAt <= tree.newestAt
+    );
+  }
   return (
     shown === null || (Number(stats.size) === shown.sizeBytes && Number(stats.mtimeMs) === shown.modifiedAt)
   );
 }
 
-function expectAsShown(entry: OpenEntry, copy: LosingCopy): void {
-  if (!isAsShown(entry, copy)) throw hasChanged(copy);
-}
-
-function hasChanged(copy: LosingCopy): MortarError {
-  return new MortarError(
-    'order-refused',
-    `${describeEntry(copy)} has changed since the preview: run mortar repair again`,
-  );
+function hasChanged(copy: LosingCopy): Difference {
+  return new Difference(`${describeEntry(copy)} has changed`);
 }

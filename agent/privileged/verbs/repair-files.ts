@@ -1,27 +1,26 @@
 // Carries out one stage of a repair of files on a brick of this server. Each stage reads the files again, so it can be repeated.
-import { MortarError } from '../../../shared/lib/errors.ts';
-import { minuteMs } from '../../../shared/lib/time.ts';
 import type { RepairFiles } from '../../../shared/model/plan/repair-files.ts';
 import { isOptionOn } from '../../../shared/model/volume/volume.ts';
-import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import { gfidIn } from '../entries/entry-attributes.ts';
+import { adoptFiles } from '../file-repair/adopt-files.ts';
 import { checkCopies, discardCopies } from '../file-repair/bad-copies.ts';
-import type { FileWork } from '../file-repair/file-work.ts';
+import { conclude, namesOf, type WholeWork, withCopy, withinLimit } from '../file-repair/file-work.ts';
+import { withMounts } from '../file-repair/fresh-mounts.ts';
 import { healCopies } from '../file-repair/heal-copies.ts';
+import { expectReadable, findDoubles, proveFiles } from '../file-repair/prove-files.ts';
 import { saveFragments, settleMoves } from '../file-repair/settle-moves.ts';
 import { readGraph } from '../file-repair/volume-graph.ts';
 import { expectBrick } from '../root-observers/read-brick-attributes.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeToRearrange } from './volume-of-step.ts';
 
-/** An order has eleven minutes. */
-const limitMs = 10 * minuteMs;
-
-const stages: Record<RepairFiles['stage'], (work: FileWork & StepEdges) => Promise<Applied>> = {
+const stages: Record<RepairFiles['stage'], (work: WholeWork & StepEdges) => Promise<Applied>> = {
   check: checkCopies,
   discard: discardCopies,
   heal: healCopies,
   save: saveFragments,
-  settle: settleMoves,
+  settle: settleAndProve,
+  adopt: adoptFiles,
 };
 
 export const repairFiles: Verb<'repair-files'> = {
@@ -35,18 +34,32 @@ export const repairFiles: Verb<'repair-files'> = {
     if ([step, step.partner ?? step].some(({ position, path }) => volume.bricks[position]?.path !== path))
       return refused(`the bricks of ${volume.name} have changed`);
     await expectBrick(step, runCommand);
-    const graph = await readGraph(volume.name, edges);
+    const graph = await readGraph(volume.name, edges, volume);
     const hasTimes = isOptionOn(volume, 'features.ctime', true);
-    return stages[step.stage]({ ...edges, runCommand, step, graph, hasTimes });
+    const origin = { isArbiter: volume.bricks[step.position]?.isArbiter === true };
+    const reserve = volume.options['storage.reserve'];
+    const isDispersed = volume.disperseCount > 0;
+    return stages[step.stage]({ ...edges, runCommand, step, graph, hasTimes, isDispersed, origin, reserve });
   },
 };
 
-/** Starts no program that could outlast the order. */
-function withinLimit({ clock, runCommand }: StepEdges): RunCommand {
-  const endsAt = clock.elapsed() + limitMs;
-  return async (command) => {
-    if (clock.elapsed() + command.timeoutMs > endsAt)
-      throw new MortarError('command-timed-out', 'the step has too little time left; repeat the repair');
-    return runCommand(command);
-  };
+/** A client may have renamed a file while it had two copies, so the old name need not remain. */
+async function settleAndProve(work: WholeWork): Promise<Applied> {
+  const gfids: string[] = [];
+  const names: string[] = [];
+  for (const file of work.step.files)
+    await withCopy(file, work, async (copy) => {
+      gfids.push(...[gfidIn(copy.attributes) ?? []].flat());
+      names.push(...(await namesOf(copy)));
+    });
+  const settled = await settleMoves(work);
+  if (settled.kind !== 'begun') return settled;
+  const wrong = await withMounts(work, async (mounted) => [
+    ...(await findDoubles([...new Set([...names, ...work.step.files.map(({ path }) => path)])], mounted)),
+    ...(await proveFiles(
+      gfids.map((gfid) => ({ path: null, gfid, judge: expectReadable })),
+      mounted,
+    )),
+  ]);
+  return conclude(settled.message, wrong);
 }

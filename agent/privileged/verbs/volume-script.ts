@@ -1,6 +1,7 @@
 // Runs a shell script that reads a brick of a volume on this server, and changes the volume through a mount.
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { onOneLine, type RunCommand } from '../../../shared/runtime/run-command.ts';
+import { listUnconnected } from '../file-repair/volume-graph.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { runInUnit } from '../run-in-unit.ts';
 
@@ -9,7 +10,7 @@ import { runInUnit } from '../run-in-unit.ts';
  * also starts if the bricks refuse it, so the inode of the root is checked. With `--no-root-squash` they treat it as a program of GlusterFS,
  * which may also write to a full or read-only volume.
  */
-const prelude = `
+const prelude = `${listUnconnected}
 export LC_ALL=C
 volume=$1 id=$2 input=$3 top=/run/mortar-volume
 shift 3
@@ -24,14 +25,14 @@ enter() {
 }
 await_bricks() {
   for attempt in $(seq 50); do
-    missed=$(grep -Lx 'connected = 1' .meta/graphs/active/*-client-*/private 2>&1)
+    missed=$(unconnected .)
     [ -n "$missed" ] || break
     sleep 0.2
   done
 }`;
 
 /** Clients can replace a directory by a link to one of this server at any time, so the server's own disks are read-only. */
-const properties = [
+export const readOnlyHost: readonly string[] = [
   'ProtectSystem=strict',
   'PrivateTmp=yes',
   'ProtectHome=read-only',
@@ -60,7 +61,7 @@ export async function runVolumeScript(
 ): Promise<{ problem: string | null }> {
   const args = argumentsOf(volume, input);
   const { ok, said, durationMs } = await runInUnit(
-    { script: `${prelude}\n${script}`, args, timeoutMs, maxOutputBytes, properties },
+    { script: `${prelude}\n${script}`, args, timeoutMs, maxOutputBytes, properties: readOnlyHost },
     runCommand,
   );
   const why = durationMs >= timeoutMs ? `this took more than ${timeoutMs / 1_000} s` : said;

@@ -1,13 +1,119 @@
-// The risk of choosing among the copies of a file.
+// What the repairs of files put at stake. It follows from the steps alone, because their agents refuse copies that differ from them.
+import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { counted } from '../../../shared/lib/counted.ts';
+import type { LosingCopy } from '../../../shared/model/plan/copy-steps.ts';
+import type { LostEntry } from '../../../shared/model/plan/repair-files.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
-import type { Step } from '../../../shared/model/plan/step.ts';
+import type { Loss, Stake } from '../../../shared/model/plan/stake.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import { shardAt } from '../../../shared/model/report/file-parts.ts';
+import { describeEntry } from '../../../shared/model/report/heal-entries.ts';
+import { bricksOf, type Cluster, volumeById } from '../cluster/cluster.ts';
+import { listed } from '../cluster/wording.ts';
 
-const sentence =
-  'changes that only the discarded copies have disappear from the volume, for a directory with all its files; they remain in the saved copies';
+type Discard = StepOf<'discard-copies'>;
+type Context = { readonly cluster: Cluster; readonly steps: readonly Step[] };
 
-export function copyRisks(steps: readonly Step[]): Risk[] {
-  const isChoosing = steps.some(
-    (step) => step.kind === 'discard-copies' && step.copies.some(({ loses }) => loses.kind !== 'remains'),
+const mostNamed = 3;
+
+export function discardStakes(step: Discard, context: Context): Stake[] {
+  const survivors = step.copies.flatMap(
+    ({ kept, loses }) => kept?.brick ?? (loses.kind === 'content' ? loses.winner : []),
   );
-  return riskOf('copies-discarded', isChoosing ? sentence : null);
+  const leaving = step.copies.filter(({ tree }) => tree?.files);
+  const losses = [
+    ...leaving.map((copy) => lossOf(wholeTree(copy, context))),
+    ...changesLost(
+      discardsIn(context.steps).flatMap(({ copies }) => copies.filter(isChosenAgainst).map(describeEntry)),
+      'the discarded copies',
+    ).filter(() => step.copies.some(isChosenAgainst)),
+  ];
+  return [
+    { subject: `${step.server}:${step.path}`, survivors: [...new Set(survivors)], writers: [], losses },
+  ];
+}
+
+export function repairStakes({
+  stage,
+  server,
+  path,
+  partner,
+  files,
+  lost = [],
+}: StepOf<'repair-files'>): Stake[] {
+  if (stage !== 'discard' && stage !== 'settle') return [];
+  const subject = `${server}:${path}`;
+  const leaving = lost.filter((entry) => entry.files > 0);
+  const replaced = files.filter((file) => !leaving.some((entry) => entry.path === file.path));
+  const losses = [
+    ...leaving.map((entry) => lossOf({ ...entry, path: `/${entry.path}` })),
+    ...changesLost(
+      replaced.map((file) => file.path),
+      stage === 'settle' ? `the old copies on ${subject}` : `the copies on ${subject}`,
+    ),
+  ];
+  const survivors =
+    partner === undefined || replaced.length === 0 ? [] : [`${partner.server}:${partner.path}`];
+  return [{ subject, survivors, writers: [], losses }];
+}
+
+/** No repair can undo these heals, and nothing records them. */
+export function mixtureRisks(
+  own: readonly Discard[],
+  _: Cluster,
+  __: unknown,
+  steps: readonly Step[],
+): Risk[] {
+  const groups = own.flatMap(({ copies }) =>
+    copies.flatMap(({ group, loses, path }) =>
+      loses.kind === 'content' || shardAt(path) ? (group ?? []) : [],
+    ),
+  );
+  const saved = steps.flatMap((step) => (step.kind === 'save-copies' ? step.copies : []));
+  const files = saved.filter(({ loses, group }) => loses.kind === 'shards' && groups.includes(group ?? ''));
+  const names = [...new Set(files.map(describeEntry))];
+  const sentence = `${firstOf(names)} can be a mixture that neither side ever had: GlusterFS has already healed the shards that only one side wrote, also into the copy that is saved. Check the content before you use it, or restore a backup`;
+  return riskOf('shards-mixed', names.length > 0 ? sentence : null);
+}
+
+function isChosenAgainst({ loses }: LosingCopy): boolean {
+  return loses.kind === 'content' || loses.kind === 'name';
+}
+
+function discardsIn(steps: readonly Step[]): Discard[] {
+  return steps.filter((step) => step.kind === 'discard-copies');
+}
+
+/** Each subvolume has a part of a directory, and all its bricks have the same. */
+function wholeTree(copy: LosingCopy, { cluster, steps }: Context): LostEntry & { examples: string[] } {
+  const trees = discardsIn(steps).flatMap(({ volumeId, position = 0, copies }) => {
+    const volume = volumeById(cluster, volumeId);
+    const member = volume && bricksOf(volume)[position];
+    const set = volume?.subvolumes.find(({ bricks }) => bricks.some((each) => each === member));
+    return copies.flatMap(({ gfid, tree }) => (gfid === copy.gfid && tree ? { ...tree, set } : []));
+  });
+  const sets = [...Map.groupBy(trees, ({ set }) => set).values()];
+  const sum = (key: 'files' | 'bytes'): number =>
+    sets.reduce((total, set) => total + Math.max(...set.map((tree) => tree[key])), 0);
+  const examples = [...new Set(trees.flatMap((tree) => tree.examples))].sort().map((path) => `/${path}`);
+  return { path: describeEntry(copy), files: sum('files'), bytes: sum('bytes'), examples };
+}
+
+function lossOf({ path, files, bytes, examples = [] }: LostEntry & { examples?: readonly string[] }): Loss {
+  const such = examples.length > 0 ? `, such as ${listed(examples.slice(0, mostNamed))}` : '';
+  const sentence = `${path} leaves the volume with ${counted(files, 'file')} (${formatBytes(bytes)})${such}; only the saved copy remains`;
+  return { code: 'files-deleted', sentence, name: path, files, bytes };
+}
+
+function changesLost(paths: readonly string[], where: string): Loss[] {
+  const names = [...new Set(paths)];
+  const sentence = `changes of ${firstOf(names)} that only ${where} have disappear from the volume; they remain in the saved copies`;
+  return names.length === 0
+    ? []
+    : [{ code: 'copies-discarded', sentence, name: where, files: names.length, bytes: null }];
+}
+
+function firstOf(names: readonly string[]): string {
+  const more = names.length > mostNamed ? [`${names.length - mostNamed} more`] : [];
+  return listed([...names.slice(0, mostNamed), ...more]);
 }

@@ -2,7 +2,7 @@
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import { accessRisks } from './access-risks.ts';
 import { detachRisks, mixedTypeRisks, restartRisks, thickBrickRisks } from './brick-risks.ts';
-import { copyRisks } from './copy-risks.ts';
+import { discardStakes, mixtureRisks, repairStakes } from './copy-risks.ts';
 import { formatRisks, removalStakes } from './disk-risks.ts';
 import { purgeStakes, snapshotStakes, stopRisks } from './ending-risks.ts';
 import { replacementRisks } from './replacement-risks.ts';
@@ -46,12 +46,12 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
 
   // Files
   'discard-copies': {
-    destroys: { what: 'the losing copies of files', stakes: () => [] },
-    risks: [copyRisks],
+    destroys: { what: 'the losing copies of files', stakes: discardStakes },
+    risks: [mixtureRisks],
     operations: [],
   },
   'repair-files': {
-    destroys: { what: 'bad copies, and old copies of moved files', stakes: () => [] },
+    destroys: { what: 'bad copies, and old copies of moved files', stakes: repairStakes },
     risks: [],
     operations: [],
   },

@@ -2,8 +2,9 @@
 // other bricks, so saving is a step of its own.
 import { type Static, Type } from 'typebox';
 import { counted } from '../../lib/counted.ts';
-import { EntryPath } from '../entry-names.ts';
+import { EntryPath, Gfid } from '../entry-names.ts';
 import { AbsolutePath, ServerName, VolumeId, VolumeName } from '../names.ts';
+import { ShardedSize, Tree } from '../report/file-parts.ts';
 import { EntryName } from '../report/heal-entries.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { describeSavedPlace } from './saved-copies.ts';
@@ -11,24 +12,48 @@ import { describeSavedPlace } from './saved-copies.ts';
 /** As many as the coordinator follows in one set. */
 export const mostEntriesPerPlan = 128;
 
+/** HOST:PATH */
+const BrickSpec = Type.String({ maxLength: 4400 });
+
 const Loss = Type.Union([
-  /** The copy stops blaming the brick `winner` (HOST:PATH), and so a heal overwrites it. */
+  /** The copy stops blaming the brick `winner`, and so a heal overwrites it. */
   Type.Object({
     kind: Type.Literal('content'),
-    winner: Type.String({ maxLength: 4400 }),
+    winner: BrickSpec,
     aspects: Type.Array(OneOf(['data', 'metadata'] as const), { minItems: 1, maxItems: 2 }),
   }),
   /** Its name is deleted, with all that is below it. */
   Type.Object({ kind: Type.Literal('name') }),
   /** It has no name. Its remains in .glusterfs are deleted. */
   Type.Object({ kind: Type.Literal('remains') }),
+  /** All shards of the file on this brick. They are only deleted when no brick has the file any more. */
+  Type.Object({ kind: Type.Literal('shards'), ...ShardedSize.properties }),
+  /** It is only saved, as the first shard of a file that loses others. */
+  Type.Object({ kind: Type.Literal('nothing') }),
 ]);
+
+/** The copy that must remain, as the operator has seen it. */
+const KeptCopy = Type.Object({
+  brick: BrickSpec,
+  gfid: Gfid,
+  /** On the brick. Null for a directory. */
+  sizeBytes: Nullable(Type.Number()),
+  /** Whether it blames the losing brick. Without that mark, no heal would follow the discard. */
+  blamesLoser: Type.Boolean(),
+});
+export type KeptCopy = Static<typeof KeptCopy>;
 
 const LosingCopy = Type.Object({
   ...EntryName.properties,
   /** What the operator has seen. Null for a directory, whose names a heal can still merge, and for a mark without a file. */
   shown: Nullable(Type.Object({ sizeBytes: Type.Number(), modifiedAt: Type.Number() })),
   loses: Loss,
+  /** Plans of earlier versions have none of the following. */
+  kept: Type.Optional(KeptCopy),
+  /** What leaves the volume with a directory. */
+  tree: Type.Optional(Tree),
+  /** The same for all parts of one file. */
+  group: Type.Optional(Type.String({ pattern: '^[0-9a-f]{16}$' })),
 });
 export type LosingCopy = Static<typeof LosingCopy>;
 
@@ -36,23 +61,37 @@ const forVolume = { server: ServerName, volume: VolumeName, volumeId: VolumeId }
 const onBrick = {
   ...forVolume,
   path: AbsolutePath,
+  /** Counts the bricks of the volume from 0. Missing in plans of earlier versions. */
+  position: Type.Optional(Type.Integer({ minimum: 0 })),
   copies: Type.Array(LosingCopy, { minItems: 1, maxItems: mostEntriesPerPlan }),
 };
 
 export const SaveCopies = Type.Object({ kind: Type.Literal('save-copies'), ...onBrick });
 export const DiscardCopies = Type.Object({ kind: Type.Literal('discard-copies'), ...onBrick });
 
-/** Looks up `paths` through a mount, which creates them on the bricks that lack them, and starts an index heal. */
+/** A fresh mount must list `path` once, and show what `brick` has with this gfid. */
+const ChosenFile = Type.Object({
+  ...EntryName.properties,
+  brick: BrickSpec,
+  /** The size that the operator has chosen. It may only differ after a write that is later than `modifiedAt`. */
+  shown: Nullable(Type.Object({ sizeBytes: Type.Number(), modifiedAt: Type.Number() })),
+});
+export type ChosenFile = Static<typeof ChosenFile>;
+
+/** Looks up `paths` through a mount, which creates them on the bricks that lack them, starts an index heal, and proves the result. */
 export const HealEntries = Type.Object({
   kind: Type.Literal('heal-entries'),
   ...forVolume,
   paths: Type.Array(EntryPath, { maxItems: mostEntriesPerPlan }),
+  /** Older agents ignore it. */
+  chosen: Type.Optional(Type.Array(ChosenFile, { maxItems: mostEntriesPerPlan })),
 });
 
 export function describeCopyStep(
   step: Static<typeof SaveCopies> | Static<typeof DiscardCopies> | Static<typeof HealEntries>,
 ): string {
-  if (step.kind === 'heal-entries') return `heal the repaired entries of ${step.volume}`;
+  if (step.kind === 'heal-entries')
+    return `heal the repaired entries of ${step.volume}${step.chosen?.length ? ', and read them through a new mount' : ''}`;
   const copies = `${counted(step.copies.length, 'copy', 'copies')} on ${step.server}:${step.path}`;
   return step.kind === 'save-copies'
     ? `save ${copies} in ${step.server}:${describeSavedPlace(step.volume)}`

@@ -1,24 +1,36 @@
 // The work of one brick in a repair of files. A bad copy takes `check` on the other bricks, `discard` on its own, and `heal` on another.
-// A half-moved file takes `settle` on one brick, after `save` on the others if they have different fragments.
+// A half-moved file takes `settle` on one brick, after `save` on the others if they have different fragments. A file that only
+// one brick has takes `adopt` there.
 import { type Static, Type } from 'typebox';
 import { counted } from '../../lib/counted.ts';
+import { EntryPath } from '../entry-names.ts';
 import { AbsolutePath, ServerName, VolumeId, VolumeName } from '../names.ts';
-import { DamagedFiles } from '../report/damaged-files.ts';
+import { DamagedFiles, mostDamagedFiles } from '../report/damaged-files.ts';
 import { OneOf } from '../schema.ts';
 import { describeSavedPlace } from './saved-copies.ts';
 
 /** `position` counts the bricks of the volume from 0. */
 const brick = { server: ServerName, path: AbsolutePath, position: Type.Integer({ minimum: 0 }) };
 
+/** An entry that is deleted although no other brick has its content. Remains without a name count as no file. */
+const LostEntry = Type.Object({
+  path: EntryPath,
+  files: Type.Integer({ minimum: 0 }),
+  bytes: Type.Number({ minimum: 0 }),
+});
+export type LostEntry = Static<typeof LostEntry>;
+
 export const RepairFiles = Type.Object({
   kind: Type.Literal('repair-files'),
-  stage: OneOf(['check', 'discard', 'heal', 'save', 'settle'] as const),
+  stage: OneOf(['check', 'discard', 'heal', 'save', 'settle', 'adopt'] as const),
   volume: VolumeName,
   volumeId: VolumeId,
   ...brick,
   /** For `discard` the brick that heals, and for `heal` the one that is healed. */
   partner: Type.Optional(Type.Object(brick)),
   files: DamagedFiles,
+  /** For all other files, a discard needs another brick that has them. */
+  lost: Type.Optional(Type.Array(LostEntry, { maxItems: mostDamagedFiles })),
   /** Whether the finding may have more files than these. */
   isPartial: Type.Boolean(),
 });
@@ -38,6 +50,7 @@ export function describeRepairFiles({ stage, server, path, volume, files }: Repa
     check: `check the copies of ${what} on ${brick}`,
     discard: `delete ${what} from ${brick}, after saving to ${place}`,
     heal: `heal the deleted files that ${brick} has`,
+    adopt: `bring ${what} of ${brick} into the volume, and verify the copies`,
     save: `save the fragments of ${what} on ${brick} to ${place}`,
     settle: `end the move of ${what} on ${brick}: keep an only copy, and delete an old one after saving it to ${place}`,
   }[stage];

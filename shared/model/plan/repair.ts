@@ -11,6 +11,13 @@ export const RepairChoices = Strict({
   paths: Type.Optional(
     Type.Array(Type.String(text), { minItems: 1, maxItems: 100, description: 'Only these files' }),
   ),
+  discard: Type.Optional(
+    Type.Array(Type.String(text), {
+      minItems: 1,
+      maxItems: 100,
+      description: 'Files and directories that may leave the volume',
+    }),
+  ),
   onto: Type.Optional(Strict({ server: ServerName, slot: Type.Optional(AbsolutePath) })),
   device: Type.Optional(AbsolutePath),
   add: Type.Optional(OneOf(['arbiter', 'copy'] as const, { description: 'The kind of the new bricks' })),

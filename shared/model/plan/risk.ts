@@ -27,6 +27,7 @@ export const riskCodes = [
   'outdated-copies',
   'copies-not-compared',
   'copies-discarded',
+  'shards-mixed',
   'clients-stranded',
   'clients-cut-off',
   'clients-unknown',

@@ -1,7 +1,7 @@
 // The choices of a repair as people type them, in the command and on the page. It loads no schema, so the command starts quickly.
 import { parseBytes } from '../../lib/bytes.ts';
 
-export const choiceNames = ['keep', 'paths', 'onto', 'device', 'add', 'sizeBytes'] as const;
+export const choiceNames = ['keep', 'paths', 'discard', 'onto', 'device', 'add', 'sizeBytes'] as const;
 
 interface TypedChoice {
   readonly option: string;
@@ -18,6 +18,12 @@ export const typedChoices: { readonly [K in (typeof choiceNames)[number]]: Typed
     option: 'path',
     value: 'path',
     label: 'Only this file',
+    read: (text, before = []) => [before, text].flat(),
+  },
+  discard: {
+    option: 'discard',
+    value: 'path',
+    label: 'Let this leave the volume',
     read: (text, before = []) => [before, text].flat(),
   },
   onto: { option: 'onto', value: 'server[:slot]', label: 'Place for new bricks', read: placeIn },

@@ -30,6 +30,9 @@ const DamagedFile = Type.Object({
 });
 export type DamagedFile = Static<typeof DamagedFile>;
 
+/** With these signs, the gfid does not show which file of the volume belongs under the name. */
+export const namedSigns: readonly DamagedFile['sign'][] = ['foreign', 'replaced', 'unlinked'];
+
 /** In reports, it is missing if there are none, and with older agents. */
 export const DamagedFiles = Type.Array(DamagedFile, { maxItems: mostDamagedFiles });
 

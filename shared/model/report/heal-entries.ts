@@ -4,6 +4,7 @@ import { type Static, Type } from 'typebox';
 import { EntryPath, Gfid } from '../entry-names.ts';
 import { AbsolutePath } from '../names.ts';
 import { inPlace, Nullable, OneOf } from '../schema.ts';
+import { ShardedSize, Tree } from './file-parts.ts';
 
 /** The marks that a server samples at a time, on all its bricks together. */
 export const mostSampled = 64;
@@ -19,9 +20,13 @@ const Blamed = Type.Array(Type.String({ maxLength: 4400 }), { maxItems: 64, ...i
 export const EntryName = Type.Object({ gfid: Gfid, path: Nullable(EntryPath) });
 export type EntryName = Static<typeof EntryName>;
 
+const EntryType = OneOf(['file', 'directory', 'symlink', 'special'] as const);
+export const mostNames = 4;
+
 export const Copy = Type.Object({
   gfid: Gfid,
-  type: OneOf(['file', 'directory', 'symlink', 'special'] as const),
+  type: EntryType,
+  /** On the brick. */
   sizeBytes: Type.Number({ minimum: 0 }),
   modifiedAt: Type.Number(),
   uid: Count,
@@ -32,6 +37,11 @@ export const Copy = Type.Object({
   /** Whether it only exists in .glusterfs. */
   isNameless: Type.Boolean(),
   blames: Type.Object({ data: Blamed, metadata: Blamed, names: Blamed }),
+  /** Its hard links on this brick. Older agents report neither this nor the following. */
+  nameCount: Type.Optional(Count),
+  /** Set if it only points to the subvolume that has the file. */
+  isLinkFile: Type.Optional(Type.Boolean()),
+  sharded: Type.Optional(ShardedSize),
 });
 export type Copy = Static<typeof Copy>;
 
@@ -49,6 +59,12 @@ export const HealEntry = Type.Object({
   isBelowHeal: Type.Boolean(),
   /** Since when each inspection has found the same identity and blames, for `copy`, and for `atPath` and `parent`. */
   sameSince: Type.Object({ copy: Count, path: Count }),
+  /** The first paths of the copy, if it has several, or was asked for without one. */
+  names: Type.Optional(Type.Array(EntryPath, { maxItems: mostNames })),
+  /** What is at the path without a gfid. */
+  foreign: Type.Optional(Type.Object({ type: EntryType, sizeBytes: Type.Number({ minimum: 0 }) })),
+  /** Of a directory at one of the `counted` paths. Null if it has too many entries or sharded files. */
+  tree: Type.Optional(Nullable(Tree)),
 });
 export type HealEntry = Static<typeof HealEntry>;
 
@@ -64,6 +80,8 @@ const BrickInquiry = Type.Object({
   path: AbsolutePath,
   sampleSize: Type.Integer({ minimum: 0, maximum: mostSampled }),
   asked: Type.Array(EntryName, { maxItems: askedPerSampled * mostSampled }),
+  /** The paths among them whose directories a repair could remove. */
+  counted: Type.Optional(Type.Array(EntryPath, { maxItems: askedPerSampled * mostSampled })),
 });
 export type BrickInquiry = Static<typeof BrickInquiry>;
 
@@ -84,7 +102,7 @@ export function describeEntry({ gfid, path }: EntryName): string {
 }
 
 /** The average length of paths at which a full list still fits into its message. */
-const charactersPerPath = 400;
+export const charactersPerPath = 400;
 
 /** The first `most` different entries, or fewer if their paths are very long. */
 export function firstEntries<T extends EntryName>(entries: readonly T[], most: number): T[] {

@@ -81,11 +81,16 @@ for (const distribution of triedDistributions()) {
           `cd ${path}/d; echo mine >direct; ln -s /etc out; cp -a edited copied; echo edited >new; mv new edited
           echo appended >>${changed}; rm -r removed gone; find ../.glusterfs -samefile unlinked -delete`,
         );
+        const words = [
+          'brick-tampered',
+          brick,
+          ...['direct', 'out', 'copied'].flatMap((name) => ['--discard', `d/${name}`]),
+        ];
         await mortar.until('all files to be found', async () => {
-          const { stdout } = await runMortar(['repair', 'brick-tampered', brick], { url: mortar.url });
+          const { stdout } = await runMortar(['repair', ...words], { url: mortar.url });
           return stdout.includes('delete 10 files');
         });
-        expect(await runRepair(mortar, ['brick-tampered', brick])).toContain(`d/it's "a"\\012b`);
+        expect(await runRepair(mortar, words)).toContain(`d/it's "a"\\012b`);
         for (const text of ['mine', 'edited', 'appended']) expect(await saved()).toContain(text);
       });
 

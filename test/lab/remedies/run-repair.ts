@@ -8,26 +8,39 @@ import type { MortarLab } from '../mortar.ts';
 export async function runRepair(
   mortar: MortarLab,
   words: readonly string[],
-  findsWithinMs = 120_000,
+  findsWithinMs?: number,
 ): Promise<string> {
-  const { url } = mortar;
-  const succeed = async (line: readonly string[]): Promise<string> => {
-    const { code, stdout, stderr } = await runMortar([...line], { url });
-    if (code !== 0) throw new MortarError('command-failed', `mortar ${line.join(' ')}: ${stdout}${stderr}`);
-    return stdout;
-  };
+  const { preview, id } = await startRepair(mortar, words, findsWithinMs);
+  await expectDone(mortar, id);
+  return preview;
+}
+
+/** Only approves the plan. */
+export function startRepair(
+  mortar: MortarLab,
+  words: readonly string[],
+  findsWithinMs = 120_000,
+): Promise<{ preview: string; id: string }> {
   // Servers report one after the other, so the fault may look different at the approval.
-  const { preview, id } = await mortar.until(
+  return mortar.until(
     `the repair of ${words.join(' ')}`,
     async () => {
-      const preview = await succeed(['repair', ...words]);
+      const preview = await succeed(mortar, ['repair', ...words]);
       const [, id = '', hash = ''] = /mortar plan approve (\S+) --hash (\S+)/.exec(preview) ?? [];
-      await succeed(['plan', 'approve', id, '--hash', hash]);
+      await succeed(mortar, ['plan', 'approve', id, '--hash', hash]);
       return { preview, id };
     },
     findsWithinMs,
   );
-  const { code } = await runMortar(['wait', id], { url });
-  expect(code, await succeed(['plan', 'show', id])).toBe(0);
-  return preview;
+}
+
+export async function expectDone(mortar: MortarLab, id: string): Promise<void> {
+  const { code } = await runMortar(['wait', id], { url: mortar.url });
+  expect(code, await succeed(mortar, ['plan', 'show', id])).toBe(0);
+}
+
+async function succeed({ url }: MortarLab, line: readonly string[]): Promise<string> {
+  const { code, stdout, stderr } = await runMortar([...line], { url });
+  if (code !== 0) throw new MortarError('command-failed', `mortar ${line.join(' ')}: ${stdout}${stderr}`);
+  return stdout;
 }

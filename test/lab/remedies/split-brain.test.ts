@@ -35,6 +35,8 @@ const conflicts = {
   '/mixed': 'type-split',
 };
 
+const leaving = ['--discard', '/tree', '--discard', '/mixed'];
+
 describeLab('split-brain', () => {
   let mortar: MortarLab;
   const on = (server: number, script: string): Promise<string> =>
@@ -143,7 +145,7 @@ describeLab('split-brain', () => {
       ${kill}; ls /bricks/b1/pair/tree | wc -l`;
     const [left, preview] = await Promise.all([
       on(1, kills),
-      runRepair(mortar, ['split-brain', 'pair', '--keep', 'gluster2']),
+      runRepair(mortar, ['split-brain', 'pair', '--keep', 'gluster2', ...leaving]),
     ]);
     expect(Number(left)).toBeGreaterThan(2);
     expect(preview).toContain('gluster1:/var/backups/mortar/pair');
@@ -158,14 +160,14 @@ describeLab('split-brain', () => {
   }, 900_000);
 
   test('ends on replica 3 with the copies of the minority', async () => {
-    await runRepair(mortar, ['split-brain', 'three', '--keep', 'gluster1:/bricks/b1/three']);
+    await runRepair(mortar, ['split-brain', 'three', '--keep', 'gluster1:/bricks/b1/three', ...leaving]);
     await expectKept('three', 1);
   }, 600_000);
 
   test('ends with an arbiter, first for one file', async () => {
     await runRepair(mortar, ['split-brain', 'judged', '--keep', 'gluster1', '--path', `/up/${oddText}`]);
     expect(Object.keys(await splitOf('judged'))).toHaveLength(Object.keys(conflicts).length - 1);
-    await runRepair(mortar, ['split-brain', 'judged', '--keep', 'gluster1']);
+    await runRepair(mortar, ['split-brain', 'judged', '--keep', 'gluster1', ...leaving]);
     await expectKept('judged', 1);
     expect(await ask('findings')).not.toContain('split-brain ');
   }, 600_000);
@@ -184,7 +186,11 @@ describeLab('split-brain', () => {
       `cd /mnt/spread; ls || true; mkdir tree; for n in $(seq 20); do echo ${side} >tree/$n; done`;
     await Promise.all([1, 2].map((side) => on(side, fill(side))));
     await setRoutes('del');
-    await runRepair(mortar, ['split-brain', 'spread', '--keep', 'gluster2:/bricks/b1/spread-a'], 240_000);
+    await runRepair(
+      mortar,
+      ['split-brain', 'spread', '--keep', 'gluster2:/bricks/b1/spread-a', '--discard', '/tree'],
+      240_000,
+    );
     await poll(() => ask('heals', 'spread')).toBe('No pending heals.\n');
     await expectIntact(async () => {
       expect(await on(1, 'cat /mnt/spread/tree/* /bricks/b1/spread-?/tree/*')).toBe('2\n'.repeat(40));

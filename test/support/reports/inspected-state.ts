@@ -24,7 +24,7 @@ export function entry(
   const since = morning - 60_000;
   const copy: Copy | null = found && {
     ...{ gfid, type: 'file', sizeBytes: 10, modifiedAt: since, uid: 33, gid: 34, mode: 0o644 },
-    ...{ attributesHash: '', isNameless: false },
+    ...{ attributesHash: '', isNameless: false, nameCount: 1 },
     blames: { data: data.map(brickOn), metadata: metadata.map(brickOn), names: [] },
     ...found,
   };

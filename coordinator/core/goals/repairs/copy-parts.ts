@@ -3,7 +3,11 @@ import { compareText } from '../../../../shared/lib/compare-text.ts';
 import { pathBytes, pathText } from '../../../../shared/lib/path-text.ts';
 import { isSameJson } from '../../../../shared/lib/same-json.ts';
 import { atTime } from '../../../../shared/lib/time.ts';
-import { type LosingCopy, mostEntriesPerPlan } from '../../../../shared/model/plan/copy-steps.ts';
+import {
+  type ChosenFile,
+  type LosingCopy,
+  mostEntriesPerPlan,
+} from '../../../../shared/model/plan/copy-steps.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
 import {
   type Copy,
@@ -22,10 +26,19 @@ import { waitingEntries } from '../../redundancy/heals/waiting-entries.ts';
 import type { Draft, NoDraft, Repair, RepairContext } from './repair.ts';
 import { draftForVolume, proofInVolume, type VolumeRepairContext } from './volume-parts.ts';
 
-/** What a plan does about one entry. */
+export interface Loser {
+  readonly member: ClusterBrick;
+  readonly copy: LosingCopy;
+}
+
+/** What a plan does about one file. */
 export interface Settlement extends EntryName {
-  readonly losers: readonly { readonly member: ClusterBrick; readonly copy: LosingCopy }[];
-  readonly needsLookup: boolean;
+  readonly losers: readonly Loser[];
+  /** The parts that complete the saved copy, and stay in the volume. */
+  readonly alsoSaved: readonly Loser[];
+  /** The names that a brick will lack. */
+  readonly lookups: readonly string[];
+  readonly chosen: readonly ChosenFile[];
 }
 
 export function copyRepair(
@@ -45,18 +58,26 @@ export function copyRepair(
   };
 }
 
-/** The entries at or below the `paths` that an operator has typed, or all. A text is the refusal of a path without any. */
+/** As `describeEntry` shows the path that an operator has typed. */
+export function typedPath(typed: string): string {
+  return pathText(pathBytes(typed)).replace(/^(?!\/|<gfid:)/, '/');
+}
+
+/** The entries that are at or below the `paths` that an operator has typed, or have a part there, or all. A text is the refusal of a path without any. */
 export function selectEntries<T extends EntryName>(
   entries: readonly T[],
   paths: readonly string[] | undefined,
+  partsOf: (entry: T) => readonly EntryName[] = () => [],
 ): readonly T[] | string {
   if (paths === undefined) return entries;
   const selected = new Set<T>();
   for (const typed of paths) {
-    const wanted = pathText(pathBytes(typed)).replace(/^(?!\/|<gfid:)/, '/');
+    const wanted = typedPath(typed);
     const isDirectory = wanted.endsWith('/') && wanted !== '/';
     const found = entries.filter((entry) =>
-      isDirectory ? describeEntry(entry).startsWith(wanted) : describeEntry(entry) === wanted,
+      [entry, ...partsOf(entry)]
+        .map(describeEntry)
+        .some((path) => (isDirectory ? path.startsWith(wanted) : path === wanted)),
     );
     if (found.length === 0)
       return `the finding has no entry ${wanted}; use a path as "mortar heals" shows it, or a directory with a final "/"`;
@@ -70,28 +91,59 @@ export function batchOf<T extends EntryName>(entries: readonly T[]): T[] {
   return firstEntries(entries, mostEntriesPerPlan).sort((a, b) => compareText(entryKey(a), entryKey(b)));
 }
 
-/** `total` counts the entries of the finding. */
+/** The first files whose parts all fit into the steps. */
+export function fitIntoPlan<T extends Settlement>(settlements: readonly T[]): T[] {
+  const loads = new Map<unknown, number>();
+  return settlements.filter(({ losers, alsoSaved, lookups, chosen }) => {
+    // The lists of the last step count like one more brick.
+    const keys = [
+      ...[...losers, ...alsoSaved].map(({ member }) => member),
+      ...lookups.map(() => 'lookups'),
+      ...chosen.map(() => 'chosen'),
+    ];
+    const sums = [...Map.groupBy(keys, (key) => key)].map(
+      ([key, { length }]) => [key, (loads.get(key) ?? 0) + length] as const,
+    );
+    const fits = sums.every(([, sum]) => sum <= mostEntriesPerPlan);
+    if (fits) for (const [key, sum] of sums) loads.set(key, sum);
+    return fits;
+  });
+}
+
+/** `total` counts the files of the finding. */
 export function draftSettlements(
   { volume, on }: VolumeRepairContext,
   settlements: readonly Settlement[],
   total: number,
 ): Draft {
-  const losers = Map.groupBy(
-    settlements.flatMap((each) => each.losers),
-    ({ member }) => member,
+  const placesOf = (parts: readonly Loser[]) =>
+    bricksOf(volume).flatMap((member, position) => {
+      const copies = parts.filter((part) => part.member === member).map(({ copy }) => copy);
+      return copies.length > 0 && member.server
+        ? [{ ...on, server: member.server.name, path: member.brick.path, position, copies }]
+        : [];
+    });
+  const isOfShards = ({ copy }: Loser): boolean => copy.loses.kind === 'shards';
+  const losers = settlements.flatMap((each) => each.losers);
+  const saved = [...losers, ...settlements.flatMap(({ alsoSaved }) => alsoSaved)].filter(
+    (part) => !(isOfShards(part) && part.member.brick.isArbiter),
   );
-  const places = bricksOf(volume).flatMap((member) => {
-    const copies = losers.get(member)?.map(({ copy }) => copy);
-    return copies && member.server
-      ? [{ ...on, server: member.server.name, path: member.brick.path, copies }]
-      : [];
-  });
-  const paths = settlements.flatMap(({ path, needsLookup }) => (needsLookup && path !== null ? [path] : []));
-  const server = bricksOf(volume).find(inspectionOf)?.server?.name ?? on.server;
+  // Shards follow when no brick has their file any more.
+  const places = [
+    ...placesOf(losers.filter((part) => !isOfShards(part))),
+    ...placesOf(losers.filter(isOfShards)),
+  ];
+  const server = places[0]?.server ?? bricksOf(volume).find(inspectionOf)?.server?.name ?? on.server;
   const steps: Step[] = [
-    ...places.map((place) => ({ kind: 'save-copies' as const, ...place })),
+    ...placesOf(saved).map((place) => ({ kind: 'save-copies' as const, ...place })),
     ...places.map((place) => ({ kind: 'discard-copies' as const, ...place })),
-    { kind: 'heal-entries', ...on, server: places[0]?.server ?? server, paths },
+    {
+      kind: 'heal-entries',
+      ...on,
+      server,
+      paths: settlements.flatMap(({ lookups }) => lookups),
+      chosen: settlements.flatMap(({ chosen }) => chosen),
+    },
   ];
   const part = `this plan repairs ${settlements.length} of ${total} entries; repeat the repair for the others`;
   return {
@@ -117,9 +169,9 @@ export const copyColumns: readonly string[] = ['Type', 'Size', 'Modified', 'Owne
 
 export function copyCells(copy: Copy | null): string[] {
   if (copy === null) return copyColumns.map(() => '-');
-  const { type, sizeBytes, modifiedAt, uid, gid, mode } = copy;
+  const { type, sizeBytes, sharded, modifiedAt, uid, gid, mode } = copy;
   // Rounded sizes would hide most differences.
-  const size = type === 'directory' ? '-' : `${sizeBytes} B`;
+  const size = type === 'directory' ? '-' : `${sharded?.sizeBytes ?? sizeBytes} B`;
   return [type, size, atTime(modifiedAt), `${uid}:${gid}`, mode.toString(8).padStart(4, '0')];
 }
 
@@ -131,7 +183,8 @@ function holds(plan: PlanFor<'repair'>, context: RepairContext, draft: Repair['d
 
 function pathsIn({ steps }: PlanFor<'repair'>): string[] {
   const paths = steps.flatMap((step) => {
-    if (step.kind === 'discard-copies') return step.copies.map(describeEntry);
+    if (step.kind === 'discard-copies')
+      return step.copies.filter(({ loses }) => loses.kind !== 'shards').map(describeEntry);
     return step.kind === 'heal-entries' ? step.paths.map((path) => `/${path}`) : [];
   });
   return [...new Set(paths)];

@@ -1,7 +1,9 @@
 // The repairs of tampered, corrupt and half-moved files. A plan names its files, so it never deletes one that was found after the preview.
 
 import { present } from '../../../../shared/lib/assert.ts';
+import { counted } from '../../../../shared/lib/counted.ts';
 import { pathBytes, pathText } from '../../../../shared/lib/path-text.ts';
+import type { ChoiceName, Details } from '../../../../shared/model/plan/repair.ts';
 import { healAfter, type RepairFiles } from '../../../../shared/model/plan/repair-files.ts';
 import { type DamagedFile, mostDamagedFiles } from '../../../../shared/model/report/damaged-files.ts';
 import type { Volume } from '../../../../shared/model/volume/volume.ts';
@@ -11,6 +13,8 @@ import { listBricks, listed } from '../../cluster/wording.ts';
 import { closedFileGates } from '../../gates/file-repair-gates.ts';
 import { interruptedMoveOf } from '../../hazards/files-half-moved.ts';
 import type { PlanFor } from '../../plans/goal-rule.ts';
+import { topOf } from '../../redundancy/heals/related-entries.ts';
+import { type Fate, fateOf } from './file-fates.ts';
 import type { Draft, NoDraft, Repair } from './repair.ts';
 import { draftForVolume, proofInVolume, type VolumeRepairContext } from './volume-parts.ts';
 
@@ -20,12 +24,12 @@ type ListFiles = (
   volume: Volume,
 ) => { files: readonly DamagedFile[]; hasMore: boolean } | null;
 
-interface Case extends Pick<VolumeRepairContext, 'cluster' | 'volume'> {
+interface Case extends Pick<VolumeRepairContext, 'cluster' | 'volume' | 'choices'> {
   readonly member: ClusterBrick;
   /** The other bricks of its subvolume that have data. */
   readonly others: readonly ClusterBrick[];
   readonly files: readonly DamagedFile[];
-  stepOn(member: ClusterBrick, stage: RepairFiles['stage']): RepairFiles;
+  stepOn(member: ClusterBrick, stage: RepairFiles['stage'], files?: readonly DamagedFile[]): RepairFiles;
 }
 
 type WriteSteps = (found: Case) => Draft | NoDraft;
@@ -53,28 +57,37 @@ const listHalfMoved: ListFiles = (member, volume) => {
 };
 
 export const healTampered: Repair = fileRepair(
-  'Restore the files from the other bricks',
+  'Restore the files, or bring them into the volume',
   listTampered,
   replaceCopies,
+  ['paths', 'discard'],
 );
 export const healCorrupt: Repair = fileRepair('Heal the corrupt files', listCorrupt, replaceCopies);
 export const settleHalfMoved: Repair = fileRepair('Keep one copy of each file', listHalfMoved, endMoves);
 
-function fileRepair(summary: string, list: ListFiles, write: WriteSteps): Repair {
+function fileRepair(
+  summary: string,
+  list: ListFiles,
+  write: WriteSteps,
+  choices: readonly ChoiceName[] = ['paths'],
+): Repair {
   return {
     summary,
-    choices: ['paths'],
+    choices,
     steps: ['repair-files'],
     // Moves wait for half-moved files, and replacements for corrupt ones.
     passesPlans: true,
     draft: draftForVolume((context) => draftFor(context, list, write)),
-    isPartial: (plan) => stepOf(plan)?.isPartial === true,
+    isPartial: (plan) => stepsOf(plan).some(({ isPartial }) => isPartial),
     whyNotEnded: proofInVolume(({ volume }, plan, cluster) => {
       const { subject } = plan.goal;
       const member = brickBySpec(cluster, subject)?.member;
       const reported = member?.server?.isFresh ? list(member, volume) : null;
       if (reported === null) return `no recent data about the files of ${subject}`;
-      const left = commonPaths(reported.files, stepOf(plan)?.files);
+      const left = commonPaths(
+        reported.files,
+        stepsOf(plan).flatMap(({ files }) => files),
+      );
       return left.length === 0 ? null : `${subject} still reports ${listed(left)}`;
     }),
   };
@@ -87,8 +100,10 @@ function draftFor(context: VolumeRepairContext, list: ListFiles, write: WriteSte
   if (member === undefined || !reported?.files.length)
     return { refusal: `the agent of ${on.server} does not list the files; upgrade it` };
   const paths = reported.files.map(({ path }) => path);
-  const wanted = choices.paths?.map((path) => pathText(pathBytes(path.replace(/^\//, '')))) ?? paths;
-  const unknown = wanted.filter((path) => !paths.includes(path));
+  const wanted = choices.paths?.map(relativePath) ?? paths;
+  const unknown = [...wanted, ...(choices.discard ?? []).map(relativePath)].filter(
+    (path) => !paths.includes(path),
+  );
   if (unknown.length > 0)
     return { refusal: `${finding.subject} does not report ${listed(unknown)}`, offers: { paths } };
   const set = volume.subvolumes.find(({ bricks }) => bricks.includes(member))?.bricks ?? [];
@@ -96,45 +111,113 @@ function draftFor(context: VolumeRepairContext, list: ListFiles, write: WriteSte
   if (unreported.length > 0)
     return { refusal: `no agent reports from the server of ${listBricks(unreported)}` };
 
-  const files = reported.files.filter(({ path }) => wanted.includes(path));
-  const isPartial = reported.hasMore || files.length < paths.length;
+  // The files in a foreign directory share its fate.
+  const tops = reported.files.map((file) => topOf(file, reported.files));
+  const files = [...new Set(tops.filter((_, at) => wanted.includes(paths[at] ?? '')))];
+  const isPartial = reported.hasMore || files.length < new Set(tops).size;
   const written = write({
     cluster,
     volume,
+    choices,
     member,
     others: set.filter((each) => each !== member && !each.brick.isArbiter),
     files,
-    stepOn: (brick, stage) => ({
+    stepOn: (brick, stage, some = files) => ({
       kind: 'repair-files',
       stage,
       ...on,
       ...placeOf(brick, volume),
-      files,
+      files: [...some],
       isPartial,
     }),
   });
+  const table = {
+    title: 'Files',
+    columns: ['Path', 'Sign'],
+    rows: files.map(({ path, sign }) => [path, sign]),
+  };
+  const [first = table, ...rest] = written.details ?? [];
   const title = reported.hasMore ? 'Files (repeat the repair for the rest)' : 'Files';
-  const details = [{ title, columns: ['Path', 'Sign'], rows: files.map(({ path, sign }) => [path, sign]) }];
-  return { ...written, details, offers: { paths } };
+  return { ...written, details: [{ ...first, title }, ...rest], offers: { ...written.offers, paths } };
 }
 
-function replaceCopies({ cluster, volume, member, others, files, stepOn }: Case): Draft | NoDraft {
-  const [source] = others;
-  if (source === undefined)
-    return { refusal: `${volume.volume.name} has no other copy of the files; ${guide}` };
-  for (const { brick, seen } of others) {
-    const both = commonPaths(files, [...(seen?.walk?.damaged ?? []), ...(seen?.corruptFiles ?? [])]);
-    if (both.length > 0)
-      return {
-        refusal: `${brickSpec(brick)} also reports ${listed(both)}; select other files with --path, or ${guide}`,
-      };
+const mostSkipped = 10;
+
+function replaceCopies({ cluster, volume, choices, member, others, files, stepOn }: Case): Draft | NoDraft {
+  const leaving = (choices.discard ?? []).map(relativePath);
+  const fates = files.map((file) => fateOf(file, member, volume, leaving.includes(file.path)));
+  const filesTo = (...kinds: Fate['kind'][]) =>
+    fates.flatMap(({ kind, file }) => (kinds.includes(kind) ? file : []));
+  const [deleted, adopted] = [filesTo('heal', 'lose'), filesTo('adopt')];
+  const skipped = fates.flatMap((fate) =>
+    fate.kind === 'skip' ? `${fate.file.path} is skipped: ${fate.why}` : [],
+  );
+  const discard = fates.flatMap((fate) =>
+    fate.kind === 'adopt' || 'mayLeave' in fate ? fate.file.path : [],
+  );
+  const hints = { details: showFates(fates), offers: { discard } };
+  if (deleted.length + adopted.length === 0)
+    return { ...hints, refusal: skipped[0] ?? 'no file is selected' };
+  const steps: RepairFiles[] = [];
+  if (deleted.length > 0) {
+    const [source] = others;
+    if (source === undefined)
+      return { ...hints, refusal: `${volume.volume.name} has no other copy of the files; ${guide}` };
+    const healed = filesTo('heal');
+    for (const { brick, seen } of others) {
+      const both = commonPaths(healed, [...(seen?.walk?.damaged ?? []), ...(seen?.corruptFiles ?? [])]);
+      if (both.length > 0)
+        return {
+          ...hints,
+          refusal: `${brickSpec(brick)} also reports ${listed(both)}; select other files with --path, or ${guide}`,
+        };
+    }
+    const lost = fates.flatMap((fate) => (fate.kind === 'lose' ? fate.lost : []));
+    const step = {
+      ...stepOn(member, 'discard', deleted),
+      partner: placeOf(source, volume),
+      ...(lost.length > 0 && { lost }),
+    };
+    const checked = healed.length > 0 ? others : [];
+    steps.push(...checked.map((other) => stepOn(other, 'check', healed)), step, healAfter(step));
   }
-  const discard = { ...stepOn(member, 'discard'), partner: placeOf(source, volume) };
+  if (adopted.length > 0) steps.push(stepOn(member, 'adopt', adopted));
+  const only = `only ${brickSpec(member.brick)} has ${listed(adopted.slice(0, 3).map(({ path }) => path))}${adopted.length > 3 ? ' and others' : ''}`;
   return {
-    steps: [...others.map((other) => stepOn(other, 'check')), discard, healAfter(discard)],
-    reasons: [`what was written directly to ${brickSpec(member.brick)} will only be in the saved copies`],
+    ...hints,
+    steps: skipped.length > 0 ? steps.map((step) => ({ ...step, isPartial: true })) : steps,
+    reasons: [
+      ...(adopted.length > 0 ? [`${only}; all clients will see them`] : []),
+      ...skipped.slice(0, mostSkipped),
+    ],
     obstacles: closedFileGates(cluster, volume, 'discard'),
   };
+}
+
+const fateWords: Record<Fate['kind'], string> = {
+  heal: 'save, and replace with the copy of the other bricks',
+  adopt: 'only copy: bring into the volume',
+  lose: 'only copy: save and delete',
+  skip: 'skip',
+};
+
+function showFates(fates: readonly Fate[]): Details[] {
+  const rows = fates.map(({ file, size, examples, kind }) => {
+    const files = size && examples ? ` in ${counted(size.files, 'file')}` : '';
+    return [file.path, file.sign, size ? `${size.bytes} B${files}` : '-', fateWords[kind]];
+  });
+  const leaving = fates.flatMap(({ kind, size, examples = [] }) => {
+    const more = (size?.files ?? 0) - examples.length;
+    return kind === 'lose' && examples.length > 0
+      ? [...examples, ...(more > 0 ? [`and ${more} more`] : [])]
+      : [];
+  });
+  return [
+    { title: 'Files', columns: ['Path', 'Sign', 'Size', 'Repair'], rows },
+    ...(leaving.length > 0
+      ? [{ title: 'Files in deleted directories', columns: ['Path'], rows: leaving.map((path) => [path]) }]
+      : []),
+  ];
 }
 
 function endMoves({ cluster, volume, member, others, stepOn }: Case): Draft {
@@ -152,8 +235,12 @@ function placeOf(member: ClusterBrick, volume: ClusterVolume): NonNullable<Repai
   return { server: name, path: member.brick.path, position: bricksOf(volume).indexOf(member) };
 }
 
-function stepOf({ steps }: PlanFor<'repair'>): RepairFiles | undefined {
-  return steps.find((step) => step.kind === 'repair-files');
+function stepsOf({ steps }: PlanFor<'repair'>): RepairFiles[] {
+  return steps.filter((step) => step.kind === 'repair-files');
+}
+
+function relativePath(typed: string): string {
+  return pathText(pathBytes(typed.replace(/^\/|\/$/g, '')));
 }
 
 function commonPaths(files: readonly DamagedFile[], others: readonly DamagedFile[] = []): string[] {

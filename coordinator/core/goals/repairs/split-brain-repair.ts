@@ -1,101 +1,161 @@
 // Ends a split-brain with the copies that an operator has chosen. Without a choice it only shows them.
+import { counted } from '../../../../shared/lib/counted.ts';
 import type { Details } from '../../../../shared/model/plan/repair.ts';
+import { shardAt } from '../../../../shared/model/report/file-parts.ts';
 import { describeEntry } from '../../../../shared/model/report/heal-entries.ts';
-import { healReasons, isNameSplit } from '../../../../shared/model/report/heal-reasons.ts';
-import { brickSpec, bricksOf, type ClusterVolume } from '../../cluster/cluster.ts';
-import { chooseCopy, isCalled, keepRules, type Rival, rivalsOf } from '../../redundancy/heals/choose-copy.ts';
-import { answersAbout } from '../../redundancy/heals/compared-entries.ts';
-import { type FaultyEntry, splitEntries } from '../../redundancy/heals/faulty-entries.ts';
-import { lacksSource } from '../../redundancy/heals/find-fault.ts';
+import { healReasons } from '../../../../shared/model/report/heal-reasons.ts';
+import { brickSpec, bricksOf } from '../../cluster/cluster.ts';
+import { listed } from '../../cluster/wording.ts';
+import {
+  contentOf,
+  haveOneTime,
+  isCalled,
+  keepRules,
+  type Rival,
+} from '../../redundancy/heals/choose-copy.ts';
+import { type Conflict, type SplitFile, splitFiles } from '../../redundancy/heals/split-files.ts';
 import {
   batchOf,
   copyCells,
   copyColumns,
   copyRepair,
   draftSettlements,
-  losingCopy,
+  fitIntoPlan,
   type Settlement,
   selectEntries,
+  typedPath,
 } from './copy-parts.ts';
 import type { Draft, NoDraft, Repair } from './repair.ts';
+import { settleFile } from './settle-file.ts';
 import type { VolumeRepairContext } from './volume-parts.ts';
 
-interface Conflict extends FaultyEntry {
-  readonly rivals: readonly Rival[];
-}
-
 export const resolveSplitBrain: Repair = copyRepair(
-  { summary: 'Keep one copy, and save the others', choices: ['keep', 'paths'] },
+  { summary: 'Keep one copy, and save the others', choices: ['keep', 'paths', 'discard'] },
   draft,
 );
 
+const mostSkipped = 10;
+
 function draft(context: VolumeRepairContext): Draft | NoDraft {
   const { volume } = context;
-  const { keep, paths } = context.choices;
-  const all = splitEntries(volume);
-  const selected = selectEntries(all, paths);
-  if (typeof selected === 'string') return { refusal: selected };
-  const conflicts = selected.map((entry): Conflict => ({ ...entry, rivals: rivalsOf(volume, entry) }));
-  const bricks = conflicts.flatMap(({ rivals }) =>
-    rivals.flatMap(({ member, objection }) => (objection === null ? brickSpec(member.brick) : [])),
+  const { keep, paths, discard = [] } = context.choices;
+  const all = splitFiles(volume);
+  const files = selectEntries(all, paths, ({ conflicts }) => conflicts);
+  if (typeof files === 'string') return { refusal: files };
+  const rivals = files.flatMap(rivalsIn);
+  const bricks = rivals.flatMap(({ member, objection }) =>
+    objection === null ? brickSpec(member.brick) : [],
   );
-  const offers = { keep: [...new Set(bricks), ...keepRules] };
+  const directories = files
+    .filter((file) => rivalsIn(file).some(({ tree }) => tree?.files))
+    .map(describeEntry);
+  const offers = { keep: [...new Set(bricks), ...keepRules], discard: directories };
   const refuse = (refusal: string): NoDraft => ({
     refusal,
     offers,
-    details: batchOf(conflicts).map((each) => showCopies(each, null)),
+    details: batchOf(files).flatMap((file) => showFile(file, null)),
   });
   if (keep === undefined) return refuse('choose the copy to keep');
-  if (!keepRules.includes(keep) && !bricksOf(volume).some((member) => isCalled(member, keep)))
+  const isKnown = (name: string): boolean => bricksOf(volume).some((member) => isCalled(member, name));
+  const isWhole = keepRules.includes(keep) || bricksOf(volume).some(({ brick }) => brickSpec(brick) === keep);
+  const unknown = isWhole ? undefined : keep.split(',').find((name) => !isKnown(name));
+  if (unknown !== undefined)
     return refuse(
-      `"${keep}" is not a brick or server of ${volume.volume.name}, nor one of ${keepRules.join(', ')}`,
+      `"${unknown}" is not a brick or server of ${volume.volume.name}, nor one of ${keepRules.join(', ')}`,
     );
+  const leaving = discard.map((path) => typedPath(path).replace(/(?<=.)\/$/, ''));
+  const stray = leaving.find((path) => !all.some((file) => describeEntry(file) === path));
+  if (stray !== undefined) return refuse(`--discard names ${stray}, which is not in split-brain`);
 
   const skipped: string[] = [];
-  const decided: (Conflict & Settlement)[] = [];
-  for (const conflict of conflicts) {
-    const winner = chooseCopy(volume, conflict, conflict.rivals, keep);
-    if (typeof winner === 'string') skipped.push(`${describeEntry(conflict)} is skipped: ${winner}`);
-    else decided.push({ ...conflict, ...settle(volume, conflict, winner) });
+  const decided: (SplitFile & Settlement)[] = [];
+  for (const file of files) {
+    const settled = settleFile(volume, file, keep, leaving.includes(describeEntry(file)));
+    if (typeof settled === 'string') skipped.push(`${describeEntry(file)} is skipped: ${settled}`);
+    else decided.push({ ...file, ...settled });
   }
-  if (decided.length === 0) return refuse(skipped[0] ?? 'no entry is in split-brain');
-  const batch = batchOf(decided);
+  const batch = fitIntoPlan(batchOf(decided));
+  if (batch.length === 0)
+    return refuse(
+      skipped[0] ??
+        (decided.length > 0 ? 'the file has too many parts for a plan' : 'no entry is in split-brain'),
+    );
   const { reasons = [], ...rest } = draftSettlements(context, batch, all.length);
-  const details = batch.map((each) => showCopies(each, each.losers));
-  return { ...rest, offers, details, reasons: [...reasons, ...skipped.slice(0, mostSkipped)] };
+  const old = new Set(
+    rivals.flatMap(({ nameCount, member }) => (nameCount === undefined ? member.brick.host : [])),
+  );
+  const unproved =
+    old.size > 0 ? [`the agents of ${listed([...old])} are too old to prove the result; upgrade them`] : [];
+  const details = batch.flatMap((file) => showFile(file, file.losers));
+  return { ...rest, offers, details, reasons: [...reasons, ...unproved, ...skipped.slice(0, mostSkipped)] };
 }
 
-const mostSkipped = 10;
-
-function settle(
-  { subvolumes }: ClusterVolume,
-  conflict: Conflict,
-  winner: Rival,
-): Pick<Settlement, 'losers' | 'needsLookup'> {
-  const isOfName = isNameSplit(conflict.fault);
-  const answers = answersAbout(conflict, subvolumes[conflict.subvolume]?.bricks ?? []);
-  // Changes that are not in conflict stay: the loser of a dispute about the mode may have the only new content.
-  const aspects = (['data', 'metadata'] as const).filter((aspect) =>
-    aspect === 'data' ? conflict.fault === 'data-split' : lacksSource(answers, aspect),
-  );
-  const loses = isOfName
-    ? { kind: 'name' as const }
-    : { kind: 'content' as const, winner: brickSpec(winner.member.brick), aspects };
-  const losers = conflict.rivals
-    .filter((rival) => (isOfName ? rival.gfid !== winner.gfid : rival !== winner))
-    .map((rival) => ({ member: rival.member, copy: losingCopy(conflict, rival, loses) }));
-  return { losers, needsLookup: isOfName };
+function rivalsIn({ conflicts }: SplitFile): Rival[] {
+  return conflicts.flatMap(({ rivals }) => rivals);
 }
 
 /** `losers` is null before the choice. */
-function showCopies(conflict: Conflict, losers: Settlement['losers'] | null): Details {
-  const fateOf = ({ member, objection }: Rival): string => {
-    if (losers === null) return objection === null ? 'possible' : `no: ${objection}`;
-    return losers.some((loser) => loser.member === member) ? 'no' : 'yes';
-  };
-  return {
-    title: `${describeEntry(conflict)} (${healReasons[conflict.fault]})`,
-    columns: ['Brick', ...copyColumns, 'Keep'],
-    rows: conflict.rivals.map((rival) => [brickSpec(rival.member.brick), ...copyCells(rival), fateOf(rival)]),
-  };
+function showFile(file: SplitFile, losers: Settlement['losers'] | null): Details[] {
+  return file.conflicts.flatMap((conflict) => {
+    const isLost = ({ member, gfid }: Rival): boolean =>
+      losers?.some(
+        (loser) => loser.member === member && loser.copy.gfid === gfid && loser.copy.path === conflict.path,
+      ) === true;
+    const fateOf = (rival: Rival): string => {
+      if (losers === null) return rival.objection === null ? 'possible' : `no: ${rival.objection}`;
+      return isLost(rival) ? 'no' : 'yes';
+    };
+    const doubt =
+      conflict.fault === 'data-split' && haveOneTime(conflict.rivals)
+        ? '; a heal may have copied the time'
+        : '';
+    const copies = {
+      title: `${titleOf(file, conflict)} (${healReasons[conflict.fault]}${doubt})`,
+      columns: ['Brick', ...copyColumns, 'Keep'],
+      rows: conflict.rivals.map((rival) => [
+        brickSpec(rival.member.brick),
+        ...cellsOf(rival, conflict),
+        fateOf(rival),
+      ]),
+    };
+    const shown = conflict.rivals.filter(
+      (rival) => !rival.member.brick.isArbiter && (losers === null || isLost(rival)),
+    );
+    const title =
+      losers === null
+        ? `Files in ${describeEntry(file)}`
+        : `Files that leave the volume with ${describeEntry(file)}`;
+    const rows = shown.flatMap(({ member, tree }) => {
+      const more =
+        tree && tree.files > tree.examples.length ? [`and ${tree.files - tree.examples.length} more`] : [];
+      return [...(tree?.examples.map((path) => `/${path}`) ?? []), ...more].map((path) => [
+        brickSpec(member.brick),
+        path,
+      ]);
+    });
+    return [copies, ...(rows.length > 0 ? [{ title, columns: ['Brick', 'Path'], rows }] : [])];
+  });
+}
+
+function titleOf(file: SplitFile, conflict: Conflict): string {
+  const shard = shardAt(conflict.path);
+  if (shard !== null && file.path !== conflict.path) {
+    const size = file.firstShards.find(({ copy }) => copy?.sharded)?.copy?.sharded?.sizeBytes;
+    return `${describeEntry(file)}${size === undefined ? '' : ` (${size} B)`}, shard ${shard.index}`;
+  }
+  const others = new Set(
+    conflict.rivals.flatMap(({ names = [] }) => names).filter((name) => name !== conflict.path),
+  );
+  return [describeEntry(conflict), ...[...others].map((name) => `also named /${name}`)].join(', ');
+}
+
+/** A link file shows the file that it leads to. */
+function cellsOf(rival: Rival, { rivals }: Conflict): string[] {
+  const { tree, isLinkFile } = rival;
+  const [type = '', size = '', ...rest] = copyCells(contentOf(rival, rivals));
+  return [
+    isLinkFile ? 'link file' : type,
+    tree ? `${tree.bytes} B in ${counted(tree.files, 'file')}` : size,
+    ...rest,
+  ];
 }

@@ -41,11 +41,18 @@ function draft(context: VolumeRepairContext): Draft | NoDraft {
 }
 
 function settle(entry: StuckEntry): Settlement {
-  if (entry.fault === 'not-created') return { ...entry, losers: [], needsLookup: true };
-  const losers = entry.answers
+  const { gfid, path, answers } = entry;
+  const nothing = { gfid, path, losers: [], alsoSaved: [], lookups: [], chosen: [] };
+  if (entry.fault === 'not-created') {
+    const holders = answers.filter(({ copy, member }) => copy && !copy.isLinkFile && !member.brick.isArbiter);
+    const holder = holders.find(isMarked) ?? holders[0];
+    const chosen = holder ? [{ gfid, path, brick: brickSpec(holder.member.brick), shown: null }] : [];
+    return { ...nothing, lookups: path === null ? [] : [path], chosen };
+  }
+  const losers = answers
     .filter((answer) => answer.copy !== null || isMarked(answer))
     .map(({ member, copy }) => ({ member, copy: losingCopy(entry, copy, { kind: 'remains' }) }));
-  return { ...entry, losers, needsLookup: false };
+  return { ...nothing, losers };
 }
 
 function showCopies(entry: StuckEntry): Details {

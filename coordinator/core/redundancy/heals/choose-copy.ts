@@ -5,42 +5,85 @@ import { isNameSplit } from '../../../../shared/model/report/heal-reasons.ts';
 import { isSameValue } from '../../../../shared/model/volume/volume-options.ts';
 import { brickSpec, type ClusterBrick, type ClusterVolume } from '../../cluster/cluster.ts';
 import { type Answer, answersAbout } from './compared-entries.ts';
-import { type FaultyEntry, spansVolume } from './faulty-entries.ts';
+import type { FaultyEntry } from './faulty-entries.ts';
 import { sourcesOfName } from './find-fault.ts';
 
-export interface Rival extends Copy {
+export interface Rival extends Copy, Pick<Answer, 'names' | 'tree'> {
   readonly member: ClusterBrick;
+  /** The index of its subvolume. */
+  readonly subvolume: number;
+  /** False if its own set agrees on it. It then shares the fate of the copies with its gfid. */
+  readonly isDisputed: boolean;
   /** Why it cannot be kept; null if it can. */
   readonly objection: string | null;
 }
 
-const measures: ReadonlyMap<string, (copy: Copy) => number> = new Map([
-  // The clocks of different servers are no more exact than the seconds that are shown.
-  ['newest', ({ modifiedAt }: Copy) => Math.floor(modifiedAt / 1_000)],
-  ['largest', ({ sizeBytes }: Copy) => sizeBytes],
+interface Measure {
+  of(copy: Copy): number;
+  /** Smaller differences are a tie. */
+  readonly least: number;
+}
+
+/** The clocks of different servers are no more exact. A heal of metadata also copies a time, and not exactly. */
+const leastTimeMs = 1_000;
+
+const measures: ReadonlyMap<string, Measure> = new Map<string, Measure>([
+  ['newest', { of: ({ modifiedAt }) => modifiedAt, least: leastTimeMs }],
+  ['largest', { of: ({ sizeBytes }) => sizeBytes, least: 1 }],
 ]);
 export const keepRules: readonly string[] = [...measures.keys()];
 
+/** For a name, these are its entries on all subvolumes. */
 export function rivalsOf(volume: ClusterVolume, entry: FaultyEntry): Rival[] {
-  const sets = spansVolume(volume, entry)
-    ? volume.subvolumes
-    : volume.subvolumes.slice(entry.subvolume, entry.subvolume + 1);
-  const answers = sets.map(({ bricks }) => answersAbout(entry, bricks));
   const isOfName = isNameSplit(entry.fault);
+  const sets = volume.subvolumes
+    .filter(({ index }) => isOfName || index === entry.subvolume)
+    .map(({ index, bricks }) => ({ index, bricks, answers: answersAbout(entry, bricks) }));
+  const found = sets.flatMap(({ index, answers }) => {
+    const isDisputed = !isOfName || new Set(answers.flatMap(({ atPath }) => atPath?.gfid ?? [])).size > 1;
+    return answers.flatMap(({ member, names, tree, ...answer }) => {
+      const copy = isOfName ? answer.atPath : answer.copy;
+      const parts = {
+        ...(names && answer.gfid === copy?.gfid && { names }),
+        ...(tree !== undefined && { tree }),
+      };
+      return copy === null
+        ? []
+        : [{ ...copy, ...parts, member, subvolume: index, isDisputed, objection: null }];
+    });
+  });
 
-  function whyNotKept({ gfid }: Copy, { brick }: ClusterBrick): string | null {
-    if (brick.isArbiter) return 'an arbiter has no content';
+  function whyNotKept(rival: Rival): string | null {
+    if (rival.member.brick.isArbiter) return 'an arbiter has no content';
     if (!isOfName) return null;
-    if (sets.some(({ bricks }, at) => answers[at]?.length !== bricks.length))
+    if (sets.some(({ bricks, answers }) => answers.length !== bricks.length))
       return 'not all subvolumes are compared yet';
-    const lacking = sets[answers.findIndex((ofSet) => wouldLose(gfid, ofSet))];
-    return lacking === undefined ? null : `subvolume ${lacking.index + 1} has no current copy of it`;
+    // Only a directory must be on all subvolumes.
+    const lacking = sets.find(
+      ({ answers }) =>
+        (rival.type === 'directory' || answers.some(({ atPath }) => atPath?.gfid === rival.gfid)) &&
+        wouldLose(rival.gfid, answers),
+    );
+    if (lacking !== undefined) return `subvolume ${lacking.index + 1} has no current copy of it`;
+    return contentOf(rival, found).isLinkFile ? 'it is a link to a file that no subvolume has' : null;
   }
 
-  return answers.flat().flatMap(({ member, ...answer }) => {
-    const copy = isOfName ? answer.atPath : answer.copy;
-    return copy === null ? [] : [{ ...copy, member, objection: whyNotKept(copy, member) }];
-  });
+  return found.map((rival) => ({ ...rival, objection: whyNotKept(rival) }));
+}
+
+/** The copy with the content of `rival`, which is another one for a link file. It is on the same server if possible. */
+export function contentOf(rival: Rival, rivals: readonly Rival[]): Rival {
+  if (!rival.isLinkFile) return rival;
+  const files = rivals.filter(
+    ({ gfid, isLinkFile, member }) => gfid === rival.gfid && !isLinkFile && !member.brick.isArbiter,
+  );
+  // A copy that blames another has what that one lacks.
+  const current = files.filter(
+    ({ member }) => !files.some(({ blames }) => blames.data.includes(brickSpec(member.brick))),
+  );
+  return (
+    current.find(({ member }) => member.server === rival.member.server) ?? current[0] ?? files[0] ?? rival
+  );
 }
 
 /** Once the other copies are gone, a heal deletes a name that only outdated bricks have. */
@@ -52,11 +95,14 @@ function wouldLose(gfid: string, answers: readonly Answer[]): boolean {
   );
 }
 
-export function isCalled({ brick, server }: ClusterBrick, name: string): boolean {
-  return name === brickSpec(brick) || name === brick.host || name === server?.name;
+/** `keep` is a brick or a server, or several with commas between them. */
+export function isCalled({ brick, server }: ClusterBrick, keep: string): boolean {
+  return [keep, ...keep.split(',')].some(
+    (name) => name === brickSpec(brick) || name === brick.host || name === server?.name,
+  );
 }
 
-/** The copy that `keep` selects, which is a rule, a brick or a server. Otherwise the reason why it selects none. */
+/** The copy that `keep` selects, which is a rule or as for `isCalled`. Otherwise the reason why it selects none. */
 export function chooseCopy(
   volume: ClusterVolume,
   entry: FaultyEntry,
@@ -64,12 +110,12 @@ export function chooseCopy(
   keep: string,
 ): Rival | string {
   const measure = measures.get(keep);
-  const why = measure === undefined ? null : whyNoRule(volume, entry);
+  const why = measure === undefined ? null : whyNoRule(volume, entry, rivals);
   if (why !== null) return `${why}, so choose a brick`;
+  const called = rivals.filter(({ member }) => isCalled(member, keep));
+  const disputed = called.filter(({ isDisputed }) => isDisputed);
   const named =
-    measure === undefined
-      ? rivals.filter(({ member }) => isCalled(member, keep))
-      : leadersBy(measure, entry, rivals);
+    measure === undefined ? (disputed.length > 0 ? disputed : called) : leadersBy(measure, entry, rivals);
   const [first, ...others] = named.filter(({ objection }) => objection === null);
   if (first === undefined) return named[0]?.objection ?? `${keep} has no copy of it`;
   const differs = (other: Rival): boolean =>
@@ -77,28 +123,39 @@ export function chooseCopy(
   return others.some(differs) ? `"${keep}" applies to several copies, so choose a brick` : first;
 }
 
-function whyNoRule(volume: ClusterVolume, entry: FaultyEntry): string | null {
-  if (isSameValue('features.shard', volume.volume.options['features.shard'] ?? 'off', 'on'))
-    return 'a rule could mix the shards of different copies';
+export function isSharded({ volume }: ClusterVolume): boolean {
+  return isSameValue('features.shard', volume.options['features.shard'] ?? 'off', 'on');
+}
+
+function whyNoRule(volume: ClusterVolume, entry: FaultyEntry, rivals: readonly Rival[]): string | null {
+  if (isSharded(volume)) return 'a rule could mix the shards of different copies';
   if (entry.fault === 'metadata-split') return 'time and size do not show which owner or mode is right';
-  return entry.fault === 'type-split' || spansVolume(volume, entry)
+  return entry.fault === 'type-split' || rivals.some(({ type }) => type === 'directory')
     ? 'rules only compare files of one type'
     : null;
 }
 
-function leadersBy(
-  measure: (copy: Copy) => number,
-  { fault }: FaultyEntry,
-  rivals: readonly Rival[],
-): Rival[] {
+function leadersBy({ of, least }: Measure, { fault }: FaultyEntry, rivals: readonly Rival[]): Rival[] {
   const possible = rivals.filter(({ objection }) => objection === null);
   // A third copy that blames no other has no changes of its own. On a new brick it is empty, yet the newest.
   const changed = possible.filter((rival) => rival.blames.data.length > 0);
   const compared = fault === 'data-split' && changed.length > 1 ? changed : possible;
+  const measure = (rival: Rival): number => of(contentOf(rival, rivals));
   const best = Math.max(...compared.map(measure));
-  return compared.filter((rival) => measure(rival) === best);
+  return compared.filter((rival) => best - measure(rival) < least);
 }
 
-function blames(one: Rival, other: Rival): boolean {
+/** Whether copies with different content have the same time, which then says nothing about their last writes. */
+export function haveOneTime(rivals: readonly Rival[]): boolean {
+  const changed = rivals.filter(({ blames }) => blames.data.length > 0);
+  return changed.some((one) =>
+    changed.some(
+      (other) =>
+        one !== other && blames(one, other) && Math.abs(one.modifiedAt - other.modifiedAt) < leastTimeMs,
+    ),
+  );
+}
+
+export function blames(one: Rival, other: Rival): boolean {
   return [...one.blames.data, ...one.blames.metadata].includes(brickSpec(other.member.brick));
 }

@@ -1,8 +1,11 @@
 // A brick may only give up a copy while its set can replace it at once.
+import type { LosingCopy } from '../../../../shared/model/plan/copy-steps.ts';
+import { type Copy, describeEntry } from '../../../../shared/model/report/heal-entries.ts';
 import { isUnavailable } from '../../cluster/brick-port.ts';
-import type { ClusterBrick, ClusterVolume } from '../../cluster/cluster.ts';
+import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../../cluster/cluster.ts';
 import { listBricks } from '../../cluster/wording.ts';
 import { describeDaemonsDown, isHealingOff, lacksHealDaemon } from '../heal-daemons.ts';
+import { inspectionOf } from './compared-entries.ts';
 
 interface BrickPlace {
   readonly server: string;
@@ -20,6 +23,42 @@ export function whyCopiesNeeded(whole: ClusterVolume, place: BrickPlace): string
     return `self-heal is turned off. To turn it on: mortar repair heals-waiting ${volume.name}`;
   const idle = set.filter(lacksHealDaemon);
   return idle.length > 0 ? describeDaemonsDown(volume, idle) : null;
+}
+
+/** Why the approval of a discard no longer holds; null unless the reports show that. The agent looks at the bricks itself. */
+export function whyKeptIsLost(
+  volume: ClusterVolume,
+  { copies, ...place }: BrickPlace & { readonly copies: readonly LosingCopy[] },
+): string | null {
+  const own = setAt(volume, place).find(
+    ({ server, brick }) => server?.name === place.server && brick.path === place.path,
+  );
+  const lost = copies.find((copy) => {
+    const { kept, loses } = copy;
+    const keeper = bricksOf(volume).find(({ brick }) => brickSpec(brick) === kept?.brick);
+    if (own === undefined || kept === undefined) return false;
+    const [loser, winner] = [shownBy(own, copy), keeper && shownBy(keeper, copy)];
+    // After the discard, clients may change the file.
+    const isDue = loses.kind === 'content' ? blamedBy(loser).includes(kept.brick) : loser?.gfid === copy.gfid;
+    if (!isDue || winner === undefined) return false;
+    if (winner?.gfid !== kept.gfid || (kept.sizeBytes ?? winner.sizeBytes) !== winner.sizeBytes) return true;
+    return kept.blamesLoser && !blamedBy(winner).includes(brickSpec(own.brick));
+  });
+  return lost === undefined
+    ? null
+    : `the copy of ${describeEntry(lost)} that was to be kept on ${lost.kept?.brick} is gone or has changed since the preview: run mortar repair again`;
+}
+
+/** Undefined if the brick was not asked. */
+function shownBy(member: ClusterBrick, { gfid, path, loses }: LosingCopy): Copy | null | undefined {
+  const entries = inspectionOf(member)?.entries;
+  return loses.kind === 'name'
+    ? entries?.find((entry) => entry.path === path)?.atPath
+    : entries?.find((entry) => entry.gfid === gfid)?.copy;
+}
+
+function blamedBy(copy: Copy | null | undefined): string[] {
+  return copy ? [...copy.blames.data, ...copy.blames.metadata] : [];
 }
 
 export function setAt({ subvolumes }: ClusterVolume, place: BrickPlace): readonly ClusterBrick[] {

@@ -16,12 +16,12 @@ export interface FaultyEntry extends EntryName, FoundFault {
   readonly subvolume: number;
 }
 
-/** The disputed name of a directory counts once, however many subvolumes have it. */
+/** A disputed name counts once, however many subvolumes have it. */
 export function splitEntries(volume: ClusterVolume): FaultyEntry[] {
   const found = faultyEntries(volume).filter(({ fault, isProven }) => isProven && isSplitBrain(fault));
   return found.length < 2
     ? found
-    : firstOfEach(found, (entry) => (spansVolume(volume, entry) ? entry.path : entry));
+    : firstOfEach(found, (entry) => (isNameSplit(entry.fault) ? entry.path : entry));
 }
 
 export function stuckEntries(volume: ClusterVolume): FaultyEntry[] {
@@ -31,14 +31,6 @@ export function stuckEntries(volume: ClusterVolume): FaultyEntry[] {
 /** Including those that are not proven yet. */
 export function faultyEntries(volume: ClusterVolume): FaultyEntry[] {
   return volume.subvolumes.flatMap((set) => faultsOfSet(volume, set));
-}
-
-/** Whether one of the copies under a disputed name is a directory, which must have the same gfid in all subvolumes. */
-export function spansVolume({ subvolumes }: ClusterVolume, entry: FaultyEntry): boolean {
-  const bricks = subvolumes[entry.subvolume]?.bricks ?? [];
-  return (
-    isNameSplit(entry.fault) && answersAbout(entry, bricks).some(({ atPath }) => atPath?.type === 'directory')
-  );
 }
 
 /** Split-brain first and stale marks last, each by how long they are known. */

@@ -1,5 +1,5 @@
 // Decides what each server inspects next. All bricks of a set are asked about the samples of the others, so the few marks of one brick reveal
-// a split-brain behind any backlog of its partner. A cluster without pending heals gets no inquiries.
+// a split-brain behind any backlog of its partner. A cluster without pending heals or tampered files gets no inquiries.
 import type { ServerName } from '../../../../shared/model/names.ts';
 import {
   askedPerSampled,
@@ -11,7 +11,8 @@ import {
 } from '../../../../shared/model/report/heal-entries.ts';
 import type { Cluster, ClusterBrick, ClusterServer, ClusterVolume } from '../../cluster/cluster.ts';
 import { inspectionOf } from './compared-entries.ts';
-import { faultsOfSet, faultyEntries, spansVolume } from './faulty-entries.ts';
+import { faultsOfSet } from './faulty-entries.ts';
+import { relatedEntries } from './related-entries.ts';
 
 type Member = ClusterBrick & { readonly server: ClusterServer };
 
@@ -20,6 +21,7 @@ interface WaitingSet {
   /** Whether all its bricks can answer. */
   readonly isWhole: boolean;
   readonly suspects: readonly EntryName[];
+  readonly counted: ReadonlySet<string | null>;
 }
 
 export function writeInquiries({ volumes }: Cluster): Map<ServerName, HealInquiry> {
@@ -37,24 +39,30 @@ export function writeInquiries({ volumes }: Cluster): Map<ServerName, HealInquir
   for (const set of chosen) {
     const sampleSize = Math.floor(mostSampled / Math.max(1, ...set.members.map(loadOf)));
     const asked = set.isWhole ? entriesToAsk(set, sampleSize * askedPerSampled) : [];
+    const counted = [
+      ...new Set(asked.flatMap(({ path }) => (path !== null && set.counted.has(path) ? path : []))),
+    ];
     for (const { server, brick } of set.members)
-      inquiries.get(server.name)?.bricks.push({ path: brick.path, sampleSize, asked });
+      inquiries
+        .get(server.name)
+        ?.bricks.push({ path: brick.path, sampleSize, asked, ...(counted.length > 0 && { counted }) });
   }
   return inquiries;
 }
 
 function waitingSets(whole: ClusterVolume): WaitingSet[] {
   const { kind, status } = whole.volume;
-  if (kind === 'distribute' || status !== 'started') return [];
-  const directories = faultyEntries(whole).filter((entry) => spansVolume(whole, entry));
+  if (status !== 'started') return [];
+  const { asked, counted } = relatedEntries(whole);
+  if (kind === 'distribute' && asked.length === 0) return [];
   // A dispersed set also marks the files that are being written.
   const isWaiting = ({ seen }: ClusterBrick): boolean =>
     Boolean(kind === 'disperse' ? seen?.lingeringHeals && !seen.isOnlyBusy : seen?.pendingHeals);
   return whole.subvolumes.flatMap((set) => {
-    const suspects = [...directories, ...faultsOfSet(whole, set)];
+    const suspects = [...asked, ...faultsOfSet(whole, set)];
     if (suspects.length === 0 && !set.bricks.some(isWaiting)) return [];
     const members = set.bricks.filter(canAnswer);
-    return [{ members, suspects, isWhole: members.length === set.bricks.length }];
+    return [{ members, suspects, counted, isWhole: members.length === set.bricks.length }];
   });
 }
 

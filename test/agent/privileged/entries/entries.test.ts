@@ -165,6 +165,14 @@ describeWithAttributes('an entry of a brick', () => {
     expect(on.sh('find')).toBe(before);
   });
 
+  test('leaves the reserve of a brick on the same filesystem', async () => {
+    const on = scratchBrick('echo text >f');
+    const save = withEntry(on.brick, 'f', (entry) =>
+      saveCopy(entry, 'films', { ...on.edges, reserve: '100' }),
+    );
+    await expect(save).rejects.toThrow('would leave less than');
+  });
+
   test.each([
     ['head -c 950K /dev/zero >d/large', 'would leave less than'],
     ['cd d; touch $(seq 700)', 'too little free space'],

@@ -1,7 +1,7 @@
 // What keeps a bad copy from being deleted, on a real directory. lab/remedies/bad-copies.test.ts has the whole repair.
 import { expect, onTestFinished, test } from 'vitest';
 import { checkCopies, discardCopies } from '../../../../agent/privileged/file-repair/bad-copies.ts';
-import type { FileWork } from '../../../../agent/privileged/file-repair/file-work.ts';
+import type { WholeWork } from '../../../../agent/privileged/file-repair/file-work.ts';
 import type { RepairFiles } from '../../../../shared/model/plan/repair-files.ts';
 import type { DamagedFile } from '../../../../shared/model/report/damaged-files.ts';
 import { describeWithAttributes, type ScratchBrick, scratchBrick } from '../entries/scratch-brick.ts';
@@ -12,10 +12,21 @@ const good = 'mkdir d; adopt d 2; echo text >d/f; adopt d/f 3 2';
 const bad = `${good}; setfattr -n trusted.bit-rot.bad-file -v 1 d/f; install -D /dev/null .glusterfs/quarantine/${gfid}`;
 const blame = (client: string, path: string): string => `setfattr -n trusted.afr.${client} -v 0x01 ${path}`;
 
-function workOn({ brick, edges }: ScratchBrick, ...files: DamagedFile[]): FileWork {
-  const step = { volume: 'films', path: brick, position: 0, files } as RepairFiles;
-  const bricks = ['own', 'other'].map((client) => ({ client, subvolume: 'set' }));
-  return { ...edges, step, graph: { path: '', bricks }, hasTimes: true };
+/** The directory `other` beside the brick stands for its partner, which has the file with `gfid`. */
+function workOn({ brick, edges, sh }: ScratchBrick, ...files: DamagedFile[]): WholeWork {
+  sh(`[ -e ../other ] || install -D /dev/null ../other/.gfid/${gfid}`);
+  const lost = [{ path: 'stray', files: 1, bytes: 6 }];
+  const step = { volume: 'films', path: brick, position: 0, files, lost } as RepairFiles;
+  const bricks = ['own', 'other'].map((client) => ({ client, subvolume: 'set', spec: '', isArbiter: false }));
+  const graph = { path: '', top: '', distribute: '', bricks };
+  return {
+    ...edges,
+    step,
+    graph,
+    hasTimes: true,
+    isDispersed: false,
+    rootOf: async (part) => `${brick}/../${part}`,
+  };
 }
 
 describeWithAttributes('bad copies', () => {
@@ -41,6 +52,9 @@ describeWithAttributes('bad copies', () => {
     ['deleted 1 file;', good, corrupt],
     ['another brick may lack', `${bad}; ${blame('other', 'd/f')}`, corrupt],
     ['directory has a pending heal', `${bad}; ${blame('other', 'd')}`, corrupt],
+    ['may be its only copy', `${bad}; mkdir ../other`, corrupt],
+    ['may be its only copy', 'mkdir d; echo text >d/f', { sign: 'foreign', path: 'd/f' }],
+    ['may be its only copy', 'mkdir -p d ../other/d; echo text >d/f', { sign: 'foreign', path: 'd' }],
     ['was moved or copied', `${good}; mv d moved`, { sign: 'replaced', path: 'moved' }],
     ['new/f was moved', `${good}; mkdir new; mv d/f new`, { sign: 'foreign', path: 'new' }],
   ])('stay while others are deleted: %s', async (why, setup, file) => {
@@ -51,12 +65,23 @@ describeWithAttributes('bad copies', () => {
     expect(on.sh('cat */f')).toBe('text');
   });
 
+  test('stay if more would leave the volume than was approved', async () => {
+    const on = scratchBrick('mkdir stray; touch stray/a stray/b');
+    expect((await discardCopies(workOn(on, { sign: 'foreign', path: 'stray' }))).message).toContain(
+      'has grown',
+    );
+    expect(on.sh('echo stray/*')).toBe('stray/a stray/b');
+  });
+
   test('stay while a brick has them open', async () => {
     const on = scratchBrick(bad);
     const pid = on.sh(`cp /bin/sleep ../glusterfsd; ../glusterfsd 60 <d/f >/dev/null 2>&1 &
       until grep -q glusterfsd /proc/$!/comm; do :; done; echo $!`);
     onTestFinished(() => void process.kill(Number(pid)));
-    expect((await discardCopies(workOn(on, corrupt))).message).toContain('open; stop the programs');
+    expect(await discardCopies(workOn(on, corrupt))).toEqual({
+      kind: 'busy',
+      message: expect.stringContaining('open; stop the programs'),
+    });
     expect(on.sh('cat d/f')).toBe('text');
   });
 });

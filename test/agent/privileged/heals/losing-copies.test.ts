@@ -1,5 +1,5 @@
 // The verbs that give up copies, on a real directory.
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { runStep, type StepResult } from '../../../../agent/privileged/verbs/run-step.ts';
 import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
@@ -10,6 +10,8 @@ import { describeWithAttributes, oddName } from '../entries/scratch-brick.ts';
 import { markedBrick, partner } from './marked-brick.ts';
 
 const file = 'echo mine >"./$odd"; touch -d @1 "./$odd"; adopt "./$odd" 2; mark "./$odd" 2 3 4 0';
+const rival = `${file}; kept "$odd" 9`;
+const twin = `${file}; kept "$odd" 2`;
 const name: LosingCopy = {
   gfid: gfidOf(2),
   path: oddName,
@@ -19,6 +21,10 @@ const name: LosingCopy = {
 const content: LosingCopy = { ...name, loses: { kind: 'content', winner: partner, aspects: ['data'] } };
 const remains: LosingCopy = { ...name, path: null, loses: { kind: 'remains' } };
 const saved = 'cat ../saved/vol1/*.tar | tar -xiO | sort -u';
+
+const kept = { brick: partner, gfid: gfidOf(9), sizeBytes: 5, blamesLoser: false };
+const keptTwin = { ...kept, gfid: gfidOf(2), blamesLoser: true };
+const everything = 'find . -printf "%i %C@\\n"';
 
 function brickWith(setup: string, copy: LosingCopy) {
   const { place, edges, sh } = markedBrick(setup);
@@ -30,10 +36,10 @@ function brickWith(setup: string, copy: LosingCopy) {
       if (++count >= programs) throw new Error('killed');
       return result;
     };
-    return runStep({ kind, server: 'gluster1' as ServerName, ...place, copies: [copy] }, {
+    return runStep({ kind, server: 'gluster1' as ServerName, ...place, position: 0, copies: [copy] }, {
       ...edges,
       runCommand,
-    } as StepEdges);
+    } as unknown as StepEdges);
   }
   return { run, sh };
 }
@@ -42,16 +48,16 @@ describeWithAttributes('a losing copy', () => {
   test.each<[string, string, LosingCopy, string, string]>([
     [
       'content',
-      file,
-      content,
+      twin,
+      { ...content, kept: keptTwin },
       'getfattr -e hex -n trusted.afr.vol1-client-5 "./$odd" | grep -o "0x.*"',
       '0x000000000000000400000000',
     ],
-    ['a name', file, name, 'ls; ls .glusterfs/00/00', gfidOf(1)],
+    ['a name', rival, name, 'ls; ls .glusterfs/00/00', gfidOf(1)],
     ['remains', `${file}; rm "./$odd"`, remains, 'find . -type f', ''],
     [
       'a directory',
-      'mkdir d; adopt d 2; echo mine >d/a; adopt d/a 3 2; ln -s ../../outside d/out',
+      'mkdir d; adopt d 2; echo mine >d/a; adopt d/a 3 2; ln -s ../../outside d/out; kept d 9',
       { ...name, path: 'd', shown: null },
       'ls; cat ../outside/secret',
       'confidential',
@@ -81,13 +87,80 @@ describeWithAttributes('a losing copy', () => {
     ],
   ])('is left alone if %s', async (_, setup, copy) => {
     const { run, sh } = brickWith(setup, copy);
-    const everything = 'find .. -printf "%i %C@\\n"';
-    const before = sh(everything);
+    const all = `cd ..; ${everything}`;
+    const before = sh(all);
     expect(await run('save-copies')).toMatchObject({
-      kind: 'refused',
+      kind: 'failed',
       message: expect.stringContaining('has changed'),
     });
     await run('discard-copies');
+    expect(sh(all)).toBe(before);
+  });
+
+  const partnerDoes = (script: string): string => `; (cd ../vol1-client-5; ${script})`;
+
+  test.each<[string, string, LosingCopy]>([
+    ['is gone', file, { ...name, kept }],
+    ['is gone, in a plan of an earlier version', file, name],
+    ['is the same file, in a plan of an earlier version', twin, name],
+    ['is another file', `${file}; kept "$odd" 8`, { ...name, kept }],
+    ['was emptied', rival + partnerDoes(': >"./$odd"'), { ...name, kept }],
+    ['has lost its content', file, content],
+    [
+      'has given way',
+      twin + partnerDoes('setfattr -x trusted.afr.vol1-client-0 "./$odd"'),
+      { ...content, kept: keptTwin },
+    ],
+  ])('stays, and ends the plan, if the chosen copy %s', async (_, setup, copy) => {
+    const { run, sh } = brickWith(setup, copy);
+    const before = sh(everything);
+    expect(await run('discard-copies')).toMatchObject({
+      kind: 'failed',
+      message: expect.stringContaining('to be kept'),
+    });
     expect(sh(everything)).toBe(before);
+  });
+
+  test('keeps its content while a brick has it open', async () => {
+    const { run, sh } = brickWith(twin, content);
+    const pid = sh(`cp /bin/sleep ../glusterfsd; ../glusterfsd 60 <"./$odd" >/dev/null 2>&1 &
+      until grep -q glusterfsd /proc/$!/comm; do :; done; echo $!`);
+    onTestFinished(() => void process.kill(Number(pid)));
+    const before = sh(everything);
+    expect(await run('discard-copies')).toMatchObject({
+      kind: 'busy',
+      message: expect.stringContaining('open'),
+    });
+    expect(sh(everything)).toBe(before);
+  });
+
+  test('keeps a directory that has gained a file', async () => {
+    const tree = { files: 1, bytes: 100, newestAt: Date.now() + 60_000, examples: [], sharded: [] };
+    const { run, sh } = brickWith('mkdir d; adopt d 2; touch d/a d/b; kept d 9', {
+      ...name,
+      path: 'd',
+      shown: null,
+      tree,
+    });
+    expect(await run('discard-copies')).toMatchObject({ kind: 'failed' });
+    expect(sh('echo d/*')).toBe('d/a d/b');
+  });
+
+  test.each([
+    ['', `${gfidOf(3)}.1`],
+    ['touch ../vol1-dht/.gfid/$(gfid 2)', `${gfidOf(2)}.1 ${gfidOf(2)}.12 ${gfidOf(3)}.1`],
+  ])('has its shards listed, which only go after the file (%#)', async (more, left) => {
+    const shards = 'mkdir .shard; for name in $(gfid 2).{1,12} $(gfid 3).1; do echo mine >.shard/$name; done';
+    const loses = { kind: 'shards', sizeBytes: 99, blockBytes: 8 } as const;
+    const { run, sh } = brickWith(`${shards}; ${more}`, { ...name, loses, group: '0123456789abcdef' });
+    for (const kind of ['save-copies', 'discard-copies'] as const)
+      expect(await run(kind)).toMatchObject({ kind: 'done' });
+    expect([sh('ls .shard | xargs'), sh(saved)]).toEqual([left, 'mine']);
+    expect(JSON.parse(sh('cat $(grep -l shard-list ../saved/vol1/*.json)'))).toMatchObject({
+      volumePath: oddName,
+      sizeBytes: 99,
+      group: { id: '0123456789abcdef', subvolume: 0, subvolumes: 1 },
+      shards: { blockBytes: 8, archives: [{ index: 1 }, { index: 12 }] },
+    });
   });
 });

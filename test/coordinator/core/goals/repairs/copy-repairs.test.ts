@@ -1,5 +1,5 @@
 // Which copies the repairs of split-brain and stuck heals give up, and when they refuse.
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { State } from '../../../../../coordinator/core/cluster/state.ts';
 import { discardCopiesRule } from '../../../../../coordinator/core/execution/copy-rules.ts';
 import { withStep } from '../../../../../coordinator/core/execution/step-progress.ts';
@@ -7,6 +7,7 @@ import { resolveSplitBrain } from '../../../../../coordinator/core/goals/repairs
 import type { PlanFor, Preview } from '../../../../../coordinator/core/plans/goal-rule.ts';
 import { reconcile } from '../../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../../coordinator/core/view/view-cluster.ts';
+import type { PlanRecord } from '../../../../../shared/model/plan/plan.ts';
 import type { RepairChoices } from '../../../../../shared/model/plan/repair.ts';
 import type { StepOf } from '../../../../../shared/model/plan/step.ts';
 import type { HealEntry } from '../../../../../shared/model/report/heal-entries.ts';
@@ -36,8 +37,9 @@ const modes = inspectedState([
   entry({ metadata: [2] }),
   entry({ metadata: [1], data: [1] }, { mode: 0o600 }),
 ]);
+const emptyTree = { files: 0, bytes: 0, newestAt: 0, examples: [], sharded: [] };
 const directory = (gfid: number, ...parent: number[]): HealEntry =>
-  entry({ parent }, { gfid: gfidOf(gfid), type: 'directory' });
+  entry({ parent }, { gfid: gfidOf(gfid), type: 'directory' }, { tree: emptyTree });
 const spread = (...second: (HealEntry | HealEntry[])[]): State =>
   inspectedState([directory(2, 2), directory(3, 1), ...second], { members: 2 });
 
@@ -98,6 +100,16 @@ test.each<[string, State, RepairChoices]>([
   expect(() => approveRepair(state, preview(state, choices))).toThrow(sentence);
 });
 
+test('a time that a heal may have copied is marked, and decides nothing', () => {
+  const state = inspectedState([
+    entry({ data: [2] }, { modifiedAt: 4_999 }),
+    entry({ data: [1] }, { modifiedAt: 5_001 }),
+  ]);
+  const { plan, guidance } = preview(state, { keep: 'newest' });
+  expect(plan).toBeNull();
+  expect(guidance?.details[0]?.title).toContain('a heal may have copied the time');
+});
+
 test('never starts automatically', () => {
   expect(reconcile(withFindings(pair), morning)).toMatchObject({ plans: [], orders: [] });
 });
@@ -129,20 +141,38 @@ test('a plan outlasts new conflicts, but not a change of its copies', () => {
   expect(() => approveRepair(pair, shown)).toThrow('has changed');
 });
 
-test.each<[string, State]>([
-  ['the winner is lost', inspectedState([disputed[0], entry({}, null)])],
-  ['the other copy was chosen by hand', inspectedState([disputed[0], entry()])],
-  ['only other files are in conflict', withPaths(['b'])],
-])('saved copies are not discarded while %s', (_, changed) => {
+/** Activates a plan that has saved its copies, after `attempts` refused orders to discard them. */
+function afterSaving(state: State, attempts: number, record?: PlanRecord) {
   const approved = approveRepair(pair, preview(pair, { keep: 'gluster2' }));
   const saved = withStep(approved, 0, { status: 'done', attempts: 1, endedAt: morning });
-  const activate = (state: State, record = saved) =>
-    reconcile({ ...withFindings(state), plans: new Map([[record.plan.id, record]]) }, morning);
-  const { orders, plans } = activate(changed);
+  const current = record ?? withStep(saved, 1, { attempts, refusals: attempts });
+  return reconcile({ ...withFindings(state), plans: new Map([[current.plan.id, current]]) }, morning);
+}
+
+describe.each([0, 4])('after %i attempts to discard', (attempts) => {
+  test.each<[string, State]>([
+    ['the winner is lost', inspectedState([disputed[0], entry({}, null)])],
+    ['the winner was emptied', inspectedState([disputed[0], entry({ data: [1] }, { sizeBytes: 0 })])],
+    ['the other copy was chosen by hand', inspectedState([disputed[0], entry()])],
+  ])('the plan ends if %s', (_, changed) => {
+    const { orders, plans } = afterSaving(changed, attempts);
+    expect(orders.filter(({ step }) => step.kind === 'discard-copies')).toEqual([]);
+    expect(plans[0]).toMatchObject({
+      status: attempts === 0 ? 'failed' : 'stopping',
+      message: expect.stringContaining(`to be kept on ${brickOn(2)} is gone or has changed`),
+    });
+  });
+});
+
+test('saved copies are not discarded while only other files are in conflict', () => {
+  const changed = inspectedState(
+    [2, 1].map((blamed) => entry({ data: [blamed] }, {}, { path: 'b', gfid: gfidOf(3) })),
+  );
+  const { orders, plans } = afterSaving(changed, 0);
   expect(orders).toEqual([]);
   expect(plans[0]?.steps[1]).toMatchObject({ attempts: 0, message: expect.stringMatching(/^waiting: /) });
-  expect(activate(changed, plans[0]).plans).toEqual([]);
-  expect(activate(pair, plans[0]).orders).toMatchObject([{ step: { kind: 'discard-copies' } }]);
+  expect(afterSaving(changed, 0, plans[0]).plans).toEqual([]);
+  expect(afterSaving(pair, 0, plans[0]).orders).toMatchObject([{ step: { kind: 'discard-copies' } }]);
 });
 
 test('nothing is discarded while the winner is down', () => {

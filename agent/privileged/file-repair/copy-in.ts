@@ -1,0 +1,60 @@
+// Copies a foreign entry into the volume from its saved copy. The brick needs its name, so the copy waits in a directory beside it until the
+// original is deleted. An interrupted step finds it there.
+import { mkdir, rename, rmdir } from 'node:fs/promises';
+import { posix } from 'node:path';
+import { sha256Hex } from '../../../shared/lib/hash.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
+import { gfidIn, writeAttribute } from '../entries/entry-attributes.ts';
+import { placeOf } from '../entries/open-entry.ts';
+import { removeName } from '../entries/remove-copy.ts';
+import { runInUnit } from '../run-in-unit.ts';
+import { readOnlyHost } from '../verbs/volume-script.ts';
+import { expectAllForeign } from './bad-copies.ts';
+import { leave, type WholeWork, withCopy } from './file-work.ts';
+import { type MountWork, withMounted } from './fresh-mounts.ts';
+
+/** A unit runs it, because this process may not give files away. */
+const script = `
+  set -e; export LC_ALL=C; cd "$2"
+  tar --extract --file "$1" --numeric-owner --same-permissions --warning=no-timestamp --xattrs --xattrs-include='*' --xattrs-exclude='trusted.*'
+  tar --compare --file "$1" --numeric-owner >&2`;
+const inherited = 'system.posix_acl_default';
+
+export async function copyIn(path: string, work: WholeWork & MountWork): Promise<void> {
+  const { top } = work.graph;
+  const [parent, name] = [posix.dirname(path), posix.basename(path)];
+  const own = `.mortar-${sha256Hex(path).slice(0, 16)}`;
+  const waiting = posix.join(parent, own);
+
+  async function extract({ archive }: { archive: string }): Promise<void> {
+    await withMounted(top, { path: parent }, work, ({ pinned }) =>
+      mkdir(`${pinned}/${own}`, { recursive: true, mode: 0o700 }),
+    );
+    const result = await withMounted(top, { path: waiting }, work, async (directory) => {
+      const { stats, attributes, pinned } = directory;
+      if (!stats.isDirectory() || stats.uid !== 0n) leave(`${waiting} is in the way`);
+      if (inherited in attributes) await writeAttribute(directory, inherited, null, work.runCommand);
+      const limits = { timeoutMs: 5 * minuteMs, maxOutputBytes: 1024 * 1024 };
+      return runInUnit(
+        { script, args: [archive, pinned], properties: readOnlyHost, ...limits },
+        work.runCommand,
+      );
+    });
+    if (!result?.ok)
+      leave(`it cannot be copied to ${waiting}: ${result?.said || 'the volume does not respond'}`);
+  }
+
+  await withCopy({ path }, work, async (entry) => {
+    if (gfidIn(entry.attributes) !== null) return;
+    await expectAllForeign(entry, work);
+    await removeName(entry, work.step.volume, { ...work, expectKept: extract });
+  });
+  await withMounted(top, { path: waiting }, work, async (directory) => {
+    await withMounted(top, { path: `${waiting}/${name}` }, work, async (copy) => {
+      if (await withMounted(top, { path }, work, () => true))
+        leave(`its name is taken, so it stays in ${waiting}`);
+      await rename(placeOf(copy), placeOf({ ...directory, path }));
+    });
+    await rmdir(placeOf(directory));
+  });
+}

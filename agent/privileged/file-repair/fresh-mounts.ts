@@ -1,0 +1,110 @@
+// New mounts of a volume, or of one of its bricks, for the time of one step. This process has no network, so a unit holds each mount, and
+// it is used through /proc, with the same care as a brick. The unit ends by itself if this process is killed.
+import { randomUUID } from 'node:crypto';
+import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
+import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import { gfidIn, readAttributes } from '../entries/entry-attributes.ts';
+import { type OpenEntry, withEntry } from '../entries/open-entry.ts';
+import { readOnlyHost } from '../verbs/volume-script.ts';
+import type { BrickCopy } from './file-work.ts';
+import { mountArguments, mountScript, partLog, partMount, type WholeGraph } from './volume-graph.ts';
+
+export interface MountEdges {
+  readonly graph: WholeGraph;
+  readonly runCommand: RunCommand;
+  /** Replaces the real mounts. */
+  rootOf?(part: string): Promise<string>;
+}
+
+export interface MountWork extends MountEdges {
+  /** The directory that shows the translator `part`. Throws MortarError unless all its bricks respond. */
+  rootOf(part: string): Promise<string>;
+}
+
+/** As long as an order. */
+const lifeMs = 11 * minuteMs;
+const limits = { timeoutMs: minuteMs, maxOutputBytes: 64 * 1024 };
+
+/** Each part is mounted when it is first needed. */
+export async function withMounts<Edges extends MountEdges, T>(
+  edges: Edges,
+  use: (work: Edges & MountWork) => Promise<T>,
+): Promise<T> {
+  const { graph, runCommand } = edges;
+  const units: string[] = [];
+  const roots = new Map<string, Promise<string>>();
+
+  async function mount(part: string): Promise<string> {
+    const unit = `mortar-mount-${randomUUID()}.service`;
+    units.push(unit);
+    // A file that was put on a brick is rarely on the subvolume that its name selects.
+    const search = part === graph.distribute ? [`--xlator-option=${part}.lookup-optimize=off`] : [];
+    const settings = ['Type=forking', `RuntimeMaxSec=${lifeMs / 1_000}`, 'TimeoutStopSec=5', ...readOnlyHost];
+    await runCommand({
+      file: '/usr/bin/systemd-run',
+      args: [
+        ...['--quiet', '--collect', `--unit=${unit}`, ...settings.map((setting) => `--property=${setting}`)],
+        ...[
+          '/bin/sh',
+          '-c',
+          mountScript,
+          'sh',
+          ...mountArguments(graph, part, ['--no-root-squash', ...search]),
+        ],
+      ],
+      ...limits,
+    });
+    const args = ['show', '--value', '--property=MainPID', unit];
+    const pid = Number((await runCommand({ file: '/usr/bin/systemctl', args, ...limits })).stdout);
+    if (pid > 0) return `/proc/${pid}/root${partMount}`;
+    throw new MortarError(
+      'command-failed',
+      `cannot mount ${part}, or a brick does not respond; see ${partLog}`,
+    );
+  }
+
+  function rootOf(part: string): Promise<string> {
+    const root = roots.get(part) ?? mount(part);
+    roots.set(part, root);
+    return root;
+  }
+
+  try {
+    return await use({ ...edges, rootOf: edges.rootOf ?? rootOf });
+  } finally {
+    if (units.length > 0)
+      await runCommand({ file: '/usr/bin/systemctl', args: ['stop', '--no-block', ...units], ...limits });
+  }
+}
+
+/** As `withEntry`, in a part of the volume. Without a path, the entry is found by its gfid. */
+export async function withMounted<T>(
+  part: string,
+  { path, gfid }: { readonly path: string | null; readonly gfid?: string | null },
+  { rootOf, runCommand }: MountWork,
+  use: (copy: BrickCopy) => T | Promise<T>,
+): Promise<T | null> {
+  let isOpen = false;
+  try {
+    return await withEntry(await rootOf(part), path ?? `.gfid/${gfid}`, async (entry) => {
+      isOpen = true;
+      return use({ ...entry, attributes: await readAttributes(entry, runCommand) });
+    });
+  } catch (error) {
+    // A brick gives this answer for an unknown gfid.
+    if (!isOpen && systemCodeOf(error) === 'ESTALE') return null;
+    throw error;
+  }
+}
+
+/** A mount hides the attribute, but its inode number is the second half of the gfid. */
+export function hasGfid({ path, stats, attributes }: BrickCopy, gfid: string): boolean {
+  if (path === `.gfid/${gfid}`) return true;
+  const noted = gfidIn(attributes);
+  return noted === null ? inodeOf(stats) === gfid.replaceAll('-', '').slice(16) : noted === gfid;
+}
+
+function inodeOf({ ino }: OpenEntry['stats']): string {
+  return BigInt.asUintN(64, ino).toString(16).padStart(16, '0');
+}

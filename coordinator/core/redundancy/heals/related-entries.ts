@@ -1,0 +1,59 @@
+// The entries that all bricks of a volume are asked about, because a repair needs all parts of a file. A name can be on any subvolume, as a
+// directory, a file or a link file, and so can the file that a shard belongs to.
+import { type DamagedFile, namedSigns } from '../../../../shared/model/report/damaged-files.ts';
+import { shardAt } from '../../../../shared/model/report/file-parts.ts';
+import type { EntryName } from '../../../../shared/model/report/heal-entries.ts';
+import { isNameSplit, isSplitBrain } from '../../../../shared/model/report/heal-reasons.ts';
+import { bricksOf, type ClusterVolume } from '../../cluster/cluster.ts';
+import { type Answer, answersAbout, inspectionOf } from './compared-entries.ts';
+import { faultyEntries } from './faulty-entries.ts';
+
+/** For a question about a path alone. */
+const noGfid = '00000000-0000-0000-0000-000000000000';
+
+export interface RelatedEntries {
+  readonly asked: readonly EntryName[];
+  /** The paths whose directories a repair could remove. */
+  readonly counted: ReadonlySet<string | null>;
+}
+
+export function relatedEntries(volume: ClusterVolume): RelatedEntries {
+  const splits = faultyEntries(volume).filter(({ fault }) => isSplitBrain(fault));
+  const names = splits.filter(({ fault }) => isNameSplit(fault));
+  // Each subvolume has its own conflict about a directory.
+  const directories = splits.filter(({ fault }) => fault === 'metadata-split');
+  const files = splits.flatMap(({ path }): EntryName[] => {
+    const gfid = shardAt(path)?.gfid;
+    if (gfid === undefined) return [];
+    return [splits.find((each) => each.gfid === gfid) ?? { gfid, path: null }];
+  });
+  const strays = bricksOf(volume).flatMap(({ seen }) => {
+    const damaged = seen?.walk?.damaged ?? [];
+    return damaged.flatMap((file) => (topOf(file, damaged) === file ? (questionAbout(file) ?? []) : []));
+  });
+  return {
+    asked: [...names, ...directories, ...files, ...strays],
+    counted: new Set([...names, ...strays].map(({ path }) => path)),
+  };
+}
+
+/** What shows whether other bricks have a tampered file. Null if its sign means that they have. */
+export function questionAbout({ sign, path }: DamagedFile): EntryName | null {
+  if (namedSigns.includes(sign)) return { gfid: noGfid, path };
+  const gfid = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.exec(path)?.[0];
+  return sign === 'removed' && gfid !== undefined ? { gfid, path: null } : null;
+}
+
+/** The outermost foreign directory among `files` that contains `file`, or else `file`. They are sorted by path. */
+export function topOf(file: DamagedFile, files: readonly DamagedFile[]): DamagedFile {
+  return files.find(({ sign, path }) => sign === 'foreign' && file.path.startsWith(`${path}/`)) ?? file;
+}
+
+/** What each brick has with `gfid`, under whatever path it was asked. */
+export function answersByGfid(gfid: string, volume: ClusterVolume): Answer[] {
+  return bricksOf(volume).flatMap((member) => {
+    const entries = inspectionOf(member)?.entries.filter((entry) => entry.gfid === gfid) ?? [];
+    const entry = entries.find(({ path }) => path !== null) ?? entries[0];
+    return entry === undefined ? [] : answersAbout(entry, [member]);
+  });
+}
