@@ -34,6 +34,8 @@ export const riskCodes = [
   'mounts-unwatched',
   'disk-formatted',
   'disk-deleted',
+  'disk-released',
+  'only-copy-lost',
   'files-deleted',
   'snapshot-deleted',
   'snapshots-fill-pool',
