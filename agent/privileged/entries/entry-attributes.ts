@@ -8,10 +8,15 @@ export type EntryAttributes = Readonly<Record<string, string>>;
 
 /** A value can have 64 KiB, and a file has an attribute for each of its names. */
 const limits = { timeoutMs: 20_000, maxOutputBytes: 2 * 1024 * 1024 };
-const dumpOptions = ['--absolute-names', '-d', '-m', '-', '-e', 'hex'];
+const dumpOptions = ['--absolute-names', '-d', '-e', 'hex', '-m'];
 
-export async function readAttributes(entry: OpenEntry, runCommand: RunCommand): Promise<EntryAttributes> {
-  return parseLines(await run('getfattr', dumpOptions, [entry], runCommand));
+/** `pattern` selects their names; "-" is all. */
+export async function readAttributes(
+  entry: OpenEntry,
+  runCommand: RunCommand,
+  pattern = '-',
+): Promise<EntryAttributes> {
+  return parseLines(await run('getfattr', [...dumpOptions, pattern], [entry], runCommand));
 }
 
 /** The attributes of each of `entries`, with one program. */
@@ -20,7 +25,7 @@ export async function readAllAttributes(
   runCommand: RunCommand,
 ): Promise<EntryAttributes[]> {
   if (entries.length === 0) return [];
-  const blocks = (await run('getfattr', dumpOptions, entries, runCommand)).split('\n\n');
+  const blocks = (await run('getfattr', [...dumpOptions, '-'], entries, runCommand)).split('\n\n');
   const byHeading = new Map(blocks.map((block) => [block.split('\n', 1)[0], block]));
   return entries.map(({ pinned }) => parseLines(byHeading.get(`# file: ${pinned}`) ?? ''));
 }

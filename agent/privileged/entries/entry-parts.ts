@@ -35,6 +35,11 @@ export function realSizeOf(entry: Entry): number {
   return shardedSizeOf(entry)?.sizeBytes ?? numberIn(entry, 'trusted.ec.size') ?? Number(entry.stats.size);
 }
 
+/** The inode number that a mount shows: the second half of the gfid. */
+export function inodeInMount(gfid: string): bigint {
+  return BigInt(`0x${gfid.replaceAll('-', '').slice(16)}`);
+}
+
 /** The first 64 bits of an attribute. */
 function numberIn({ attributes }: Entry, name: string): number | null {
   const digits = /^[0-9a-f]{16}/.exec(attributes[name] ?? '')?.[0];

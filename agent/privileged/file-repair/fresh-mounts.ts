@@ -5,7 +5,8 @@ import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { gfidIn, readAttributes } from '../entries/entry-attributes.ts';
-import { type OpenEntry, withEntry } from '../entries/open-entry.ts';
+import { inodeInMount } from '../entries/entry-parts.ts';
+import { withEntry } from '../entries/open-entry.ts';
 import { readOnlyHost } from '../verbs/volume-script.ts';
 import type { BrickCopy } from './file-work.ts';
 import { mountArguments, mountScript, partLog, partMount, type WholeGraph } from './volume-graph.ts';
@@ -26,6 +27,10 @@ export interface MountWork extends MountEdges {
 const lifeMs = 11 * minuteMs;
 const limits = { timeoutMs: minuteMs, maxOutputBytes: 64 * 1024 };
 
+/** A mount lists some others that it refuses to read. */
+const neededAttributes =
+  '^(trusted\\.(gfid$|afr\\.|ec\\.size|glusterfs\\.(shard\\.|dht\\.linkto))|system\\.posix_acl_default)';
+
 /** Each part is mounted when it is first needed. */
 export async function withMounts<Edges extends MountEdges, T>(
   edges: Edges,
@@ -40,7 +45,13 @@ export async function withMounts<Edges extends MountEdges, T>(
     units.push(unit);
     // A file that was put on a brick is rarely on the subvolume that its name selects.
     const search = part === graph.distribute ? [`--xlator-option=${part}.lookup-optimize=off`] : [];
-    const settings = ['Type=forking', `RuntimeMaxSec=${lifeMs / 1_000}`, 'TimeoutStopSec=5', ...readOnlyHost];
+    const settings = [
+      'Type=forking',
+      'PrivateMounts=yes',
+      `RuntimeMaxSec=${lifeMs / 1_000}`,
+      'TimeoutStopSec=5',
+      ...readOnlyHost,
+    ];
     await runCommand({
       file: '/usr/bin/systemd-run',
       args: [
@@ -89,7 +100,7 @@ export async function withMounted<T>(
   try {
     return await withEntry(await rootOf(part), path ?? `.gfid/${gfid}`, async (entry) => {
       isOpen = true;
-      return use({ ...entry, attributes: await readAttributes(entry, runCommand) });
+      return use({ ...entry, attributes: await readAttributes(entry, runCommand, neededAttributes) });
     });
   } catch (error) {
     // A brick gives this answer for an unknown gfid.
@@ -98,13 +109,9 @@ export async function withMounted<T>(
   }
 }
 
-/** A mount hides the attribute, but its inode number is the second half of the gfid. */
+/** A mount hides the attribute. */
 export function hasGfid({ path, stats, attributes }: BrickCopy, gfid: string): boolean {
   if (path === `.gfid/${gfid}`) return true;
   const noted = gfidIn(attributes);
-  return noted === null ? inodeOf(stats) === gfid.replaceAll('-', '').slice(16) : noted === gfid;
-}
-
-function inodeOf({ ino }: OpenEntry['stats']): string {
-  return BigInt.asUintN(64, ino).toString(16).padStart(16, '0');
+  return noted === null ? BigInt.asUintN(64, stats.ino) === inodeInMount(gfid) : noted === gfid;
 }

@@ -7,6 +7,7 @@ import { shardDirectory } from '../../../shared/model/report/file-parts.ts';
 import { isFragment, realSizeOf, shardedSizeOf, typeOf } from '../entries/entry-parts.ts';
 import { type OpenEntry, placeOf, withEntry } from '../entries/open-entry.ts';
 import { contentVersion } from '../entries/save-copy.ts';
+import { isLinkPath } from '../walk/walk-tree.ts';
 import { type BrickCopy, leave, tryEach } from './file-work.ts';
 import { hasGfid, type MountWork, withMounted } from './fresh-mounts.ts';
 
@@ -125,5 +126,5 @@ function isShard(path: string | null): boolean {
 }
 
 function isListed(path: string | null): path is string {
-  return path !== null && path !== '.' && !isShard(path);
+  return path !== null && path !== '.' && !isShard(path) && !isLinkPath(path);
 }

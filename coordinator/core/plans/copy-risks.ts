@@ -17,6 +17,8 @@ type Context = { readonly cluster: Cluster; readonly steps: readonly Step[] };
 const mostNamed = 3;
 
 export function discardStakes(step: Discard, context: Context): Stake[] {
+  // Shards belong to the stake of their file.
+  if (step.copies.every(({ loses }) => loses.kind === 'shards')) return [];
   const survivors = step.copies.flatMap(
     ({ kept, loses }) => kept?.brick ?? (loses.kind === 'content' ? loses.winner : []),
   );

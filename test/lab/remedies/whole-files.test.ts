@@ -65,7 +65,7 @@ const cases: Record<string, SplitCase> = {
     preview: /10485760 B.*20971520 B/s,
   },
   'an image whose shards differ': {
-    before: 'fill old 18M | tee vm.img >/run/vm.img; own vm.img',
+    before: 'fill old 18M >vm.img; sync vm.img; own vm.img',
     apart: `put side$side 0 vm.img; put side$side 1 vm.img; put side$side $((2 + side)) vm.img
       fill old 18M >/run/vm.img; for shard in 0 1; do put side$side $shard /run/vm.img; done
       put side1 3 /run/vm.img; put side2 4 /run/vm.img; cp /run/vm.img vm-$side.img; own vm-$side.img`,
@@ -110,9 +110,9 @@ for (const distribution of triedDistributions()) {
         `${id} to match ${pattern}`,
         async () => {
           const { status, message, steps } = await mortar.get(`/v1/plans/${id}`);
-          expect(`${status} ${message} ${steps.map((step: { message: string }) => step.message)}`).toMatch(
-            pattern,
-          );
+          expect(
+            `${status} ${message} ${steps.map((step: { progress: { message: string } }) => step.progress.message)}`,
+          ).toMatch(pattern);
           return true;
         },
         90_000,
@@ -194,7 +194,7 @@ for (const distribution of triedDistributions()) {
         );
         const plan = await startRepair(mortar, words);
         plans.set(name, plan);
-        await untilPlan(plan.id, /the client gluster2 .*has log open/);
+        await untilPlan(plan.id, /the client gluster2 \(sleep with PID \d+\) has log open/);
         await on(2, `systemctl stop hold-${name}-log`);
       });
     }, 600_000);

@@ -6,7 +6,7 @@ import type { DamagedFile } from '../../../../shared/model/report/damaged-files.
 import type { Tree } from '../../../../shared/model/report/file-parts.ts';
 import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../../cluster/cluster.ts';
 import { answersAbout } from '../../redundancy/heals/compared-entries.ts';
-import { questionAbout } from '../../redundancy/heals/related-entries.ts';
+import { questionAbout, topOf } from '../../redundancy/heals/related-entries.ts';
 
 export type Fate = {
   readonly file: DamagedFile;
@@ -18,8 +18,44 @@ export type Fate = {
   | { readonly kind: 'skip'; readonly why: string; readonly mayLeave?: true }
 );
 
-/** `mayLeave`: whether the operator has named the file in `--discard`. */
-export function fateOf(file: DamagedFile, own: ClusterBrick, volume: ClusterVolume, mayLeave: boolean): Fate {
+/** `leaving` are the paths that the operator has named in `--discard`. */
+export function fatesOf(
+  files: readonly DamagedFile[],
+  own: ClusterBrick,
+  volume: ClusterVolume,
+  leaving: readonly string[],
+): Fate[] {
+  const fates = files.map((file) => fateOf(file, own, volume, leaving.includes(file.path)));
+  const first = volume.volume.kind === 'disperse' ? findEndangered(fates, own, volume) : undefined;
+  if (first === undefined) return fates;
+  const why = `its heal could delete ${first}, which must be repaired first or with it`;
+  return fates.map((fate) =>
+    fate.kind === 'heal' || fate.kind === 'lose' ? { file: fate.file, kind: 'skip', why } : fate,
+  );
+}
+
+/** The heal of a dispersed directory can delete the names that only one brick has. */
+function findEndangered(
+  fates: readonly Fate[],
+  own: ClusterBrick,
+  volume: ClusterVolume,
+): string | undefined {
+  if (own.seen?.walk?.hasMore && fates.some(({ kind }) => kind === 'adopt')) return 'other foreign files';
+  const set = volume.subvolumes.find(({ bricks }) => bricks.includes(own))?.bricks ?? [];
+  return set.flatMap((member) => {
+    const damaged = member.seen?.walk?.damaged ?? [];
+    const left = damaged.filter(
+      (file) =>
+        file.sign === 'foreign' &&
+        topOf(file, damaged) === file &&
+        !fates.some((fate) => fate.file === file && fate.kind !== 'skip') &&
+        fateOf(file, member, volume, false).kind !== 'heal',
+    );
+    return left.map(({ path }) => `${brickSpec(member.brick)}/${path}`);
+  })[0];
+}
+
+function fateOf(file: DamagedFile, own: ClusterBrick, volume: ClusterVolume, mayLeave: boolean): Fate {
   const question = questionAbout(file);
   if (question === null) return { file, kind: 'heal' };
   const answers = answersAbout(question, bricksOf(volume));

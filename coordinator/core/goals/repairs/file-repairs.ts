@@ -14,7 +14,7 @@ import { closedFileGates } from '../../gates/file-repair-gates.ts';
 import { interruptedMoveOf } from '../../hazards/files-half-moved.ts';
 import type { PlanFor } from '../../plans/goal-rule.ts';
 import { topOf } from '../../redundancy/heals/related-entries.ts';
-import { type Fate, fateOf } from './file-fates.ts';
+import { type Fate, fatesOf } from './file-fates.ts';
 import type { Draft, NoDraft, Repair } from './repair.ts';
 import { draftForVolume, proofInVolume, type VolumeRepairContext } from './volume-parts.ts';
 
@@ -145,7 +145,7 @@ const mostSkipped = 10;
 
 function replaceCopies({ cluster, volume, choices, member, others, files, stepOn }: Case): Draft | NoDraft {
   const leaving = (choices.discard ?? []).map(relativePath);
-  const fates = files.map((file) => fateOf(file, member, volume, leaving.includes(file.path)));
+  const fates = fatesOf(files, member, volume, leaving);
   const filesTo = (...kinds: Fate['kind'][]) =>
     fates.flatMap(({ kind, file }) => (kinds.includes(kind) ? file : []));
   const [deleted, adopted] = [filesTo('heal', 'lose'), filesTo('adopt')];
@@ -158,7 +158,8 @@ function replaceCopies({ cluster, volume, choices, member, others, files, stepOn
   const hints = { details: showFates(fates), offers: { discard } };
   if (deleted.length + adopted.length === 0)
     return { ...hints, refusal: skipped[0] ?? 'no file is selected' };
-  const steps: RepairFiles[] = [];
+  // First, because a heal can delete foreign files.
+  const steps = adopted.length > 0 ? [stepOn(member, 'adopt', adopted)] : [];
   if (deleted.length > 0) {
     const [source] = others;
     if (source === undefined)
@@ -181,15 +182,11 @@ function replaceCopies({ cluster, volume, choices, member, others, files, stepOn
     const checked = healed.length > 0 ? others : [];
     steps.push(...checked.map((other) => stepOn(other, 'check', healed)), step, healAfter(step));
   }
-  if (adopted.length > 0) steps.push(stepOn(member, 'adopt', adopted));
-  const only = `only ${brickSpec(member.brick)} has ${listed(adopted.slice(0, 3).map(({ path }) => path))}${adopted.length > 3 ? ' and others' : ''}`;
+  const only = `only ${brickSpec(member.brick)} has ${counted(adopted.length, 'entry', 'entries')} that this plan brings into the volume`;
   return {
     ...hints,
     steps: skipped.length > 0 ? steps.map((step) => ({ ...step, isPartial: true })) : steps,
-    reasons: [
-      ...(adopted.length > 0 ? [`${only}; all clients will see them`] : []),
-      ...skipped.slice(0, mostSkipped),
-    ],
+    reasons: [...(adopted.length > 0 ? [only] : []), ...skipped.slice(0, mostSkipped)],
     obstacles: closedFileGates(cluster, volume, 'discard'),
   };
 }

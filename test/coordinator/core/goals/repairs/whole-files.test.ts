@@ -198,6 +198,23 @@ describe('a tampered file', () => {
     expect(plan?.risks?.map(({ code }) => code)).toEqual(risks);
   });
 
+  test('is not healed on a dispersed volume while that could delete an only copy', () => {
+    const damaged = ['a', 'b'].map((path) => ({ sign: 'foreign' as const, path }));
+    const tampered = [{ kind: 'foreign' as const, count: 2, examples: ['a'] }];
+    const walk = { passedFrom: 0, entries: 1, hasMore: false, tampered, damaged };
+    const other = [good, { ...nowhere, path: 'b' }];
+    const state = inspectedState(
+      [other, other, [foreign, { ...foreign, path: 'b' }]],
+      { kind: 'disperse' },
+      { walk },
+    );
+    const draft = (choices: RepairChoices) => previewRepair(state, 'brick-tampered', brickOn(3), choices);
+    expect(draft({ paths: ['a'] }).decision.sentence).toContain(`could delete ${brickOn(3)}/b`);
+    expect(draft({}).plan?.steps).toMatchObject(
+      ['adopt', 'check', 'check', 'discard', 'heal'].map((stage) => ({ stage })),
+    );
+  });
+
   test.each<[string, Preview]>([
     ['not all bricks are compared', repair([], foreign)],
     ['needs an upgrade', repair([nowhere], nowhere)],
