@@ -65,6 +65,7 @@ const rounds: { readonly [K in SectionName]: 1 | 2 | 3 } = {
   nfsMounts: 2,
   thinPools: 2,
   unmounted: 2,
+  savedCopies: 2,
   addresses: 2,
   inventory: 2,
   firewall: 3,

@@ -59,6 +59,7 @@ const steadyParts: { [K in SectionName]: (value: SectionValue<K>) => unknown } =
   accounts: (value) => value,
   unmounted: (value) => value,
   nfsMounts: (value) => value,
+  savedCopies: ({ disk: _, ...steady }) => steady,
   // Beats do not have the fill of a pool, so each whole percent is worth a report.
   thinPools: (value) =>
     value.map(({ fill, ...steady }) => ({

@@ -48,6 +48,7 @@ export function observeServer(edges: ObserverEdges, look: Look, onSection: OnSec
     inventory: { limitMs: rootLimitMs, look: () => look('inventory') },
     mounts: { limitMs: rootLimitMs, look: () => look('mounts') },
     unmounted: { limitMs: rootLimitMs, look: () => look('unmounted') },
+    savedCopies: { limitMs: rootLimitMs, look: () => look('savedCopies') },
     names: observeNames(poolNames, resolver, oneAtATime),
     addresses: observeAddresses(resolver),
     nfsMounts: observeNfsMounts(mounts),

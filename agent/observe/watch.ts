@@ -33,6 +33,8 @@ const storeLimitMs = 1_000;
 /** A failing probe repeats every second, and printing the rules of a large firewall takes 100 ms. */
 const rulesRestMs = 5_000;
 
+const savingSteps: readonly StepKind[] = ['save-copies', 'discard-copies', 'repair-files'];
+
 /** The sections that an order may have changed. A needless look at Gluster would delay the order that follows a new directory. */
 export function sectionsChangedBy(step: StepKind, outcome: OutcomeKind): readonly SectionName[] {
   if (step === 'make-brick-directory' && outcome === 'done') return ['slots'];
@@ -40,7 +42,9 @@ export function sectionsChangedBy(step: StepKind, outcome: OutcomeKind): readonl
   if (step === 'take-census') return ['gluster'];
   // An expansion may follow, which depends on the deleted files of the bricks.
   if (step === 'reclaim-space') return ['filesystems', 'bricks'];
-  return ['gluster', 'slots', 'bricks', 'filesystems', 'ports'];
+  if (step === 'delete-saved') return ['savedCopies'];
+  const usual = ['gluster', 'slots', 'bricks', 'filesystems', 'ports'] as const;
+  return savingSteps.includes(step) ? [...usual, 'savedCopies'] : usual;
 }
 
 /**

@@ -1,5 +1,4 @@
 #!/usr/bin/env node
-// mortar-privileged, the only process that runs as root. Creates the real edges and passes them on. Usage: main.ts [--config FILE]
 import { glusterdStore } from '../../shared/model/report/gluster.ts';
 import { agentConfigPath } from '../../shared/protocol/agent-config.ts';
 import { systemClock } from '../../shared/runtime/clock.ts';
@@ -18,6 +17,8 @@ import { createProofOfLife, probeThreadPool } from './prove-alive.ts';
 import { createSocketOwners } from './root-observers/find-socket-owners.ts';
 import { createPortCounter } from './root-observers/free-brick-ports.ts';
 import { lookAtPorts } from './root-observers/look-at-ports.ts';
+// mortar-privileged, the only process that runs as root. Creates the real edges and passes them on. Usage: main.ts [--config FILE]
+import { restoreProgram, restoreWord } from './saved/restore-program.ts';
 import { createUnixSocket } from './socket/unix-socket.ts';
 
 const name = 'mortar-privileged';
@@ -26,6 +27,7 @@ const usage = `usage: mortar-privileged [--config FILE] | --help | --version
 The part of mortar-agent that runs as root: systemctl start mortar-privileged
 Default FILE: ${agentConfigPath}. For details: man 8 mortar-agent
 `;
+if (process.argv[2] === restoreWord) process.exit(await restoreProgram(process.argv[3] ?? ''));
 const configPath = configPathOf({ name, usage, configPath: agentConfigPath });
 // Brick directories get mode 0755, and only the owner may write to files created here.
 process.umask(0o022);

@@ -2,8 +2,10 @@
 // performs the actions in the table of verbs.
 
 import { join } from 'node:path';
+import { savedRoot } from '../../shared/model/plan/saved-copies.ts';
 import type { ListeningPort } from '../../shared/model/report/network.ts';
 import { withDeclared } from '../../shared/model/report/offered-slot.ts';
+import { statfs } from '../../shared/runtime/file-calls.ts';
 import { createOneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
 import { openCensusTaker } from './census/census-taker.ts';
@@ -54,6 +56,7 @@ import { createBrickSync } from './root-observers/sync-new-bricks.ts';
 import { watchTaskProcesses } from './root-observers/task-processes.ts';
 import { watchTls } from './root-observers/tls-problems.ts';
 import { createS3Part } from './s3/s3-part.ts';
+import { createSavedLister } from './saved/list-parts.ts';
 import type { Entrance } from './socket/unix-socket.ts';
 import { createSystemctl } from './systemctl.ts';
 import { startWalker } from './walk/start-walker.ts';
@@ -204,6 +207,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       inventory: shareLook('inventory', () => listDisks().then(withSmart), clock),
       disks: shareLook('disks', () => lookAtDisks(disks, host.oneAtATime), clock),
       rootUsage: rootMeter.look,
+      savedCopies: shareLook('saved copies', createSavedLister({ ...host, root: savedRoot, statfs }), clock),
       thinPools: shareLook('thin pools', () => lookAtThinPools(runCommand), clock),
       volumeGroups: shareLook('volume groups', () => lookAtVolumeGroups(runCommand), clock),
       epoch: async () => epochs.highest(),

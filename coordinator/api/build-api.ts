@@ -50,6 +50,7 @@ import { addPlanRoutes } from './routes/plans.ts';
 import { addPolicyPreviewRoutes } from './routes/policy-preview.ts';
 import { addRepairRoutes } from './routes/repairs.ts';
 import { addRiskRoutes } from './routes/risks.ts';
+import { addSavedRoutes } from './routes/saved.ts';
 import { addSearchRoutes } from './routes/search.ts';
 import { addServerRoutes } from './routes/servers.ts';
 import { addShareRoutes } from './routes/shares.ts';
@@ -89,6 +90,7 @@ const routes = [
   addMountRoutes,
   addRiskRoutes,
   addSnapshotRoutes,
+  addSavedRoutes,
   addVolumeLifeRoutes,
   addHealRoutes,
   addUsageRoutes,

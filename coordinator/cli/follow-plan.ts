@@ -7,16 +7,22 @@ import { printable } from './table.ts';
 import { ordinal } from './wording.ts';
 
 /** Shows the progress of the plan `id`, and the plan when it has ended. A proposed plan waits for its approval. */
-export async function followPlan(run: Run, id: string): Promise<void> {
+export async function followPlan(
+  run: Run,
+  id: string,
+  renderResult?: (plan: PlanView) => string,
+): Promise<void> {
   let plan: PlanView | undefined;
   await follow(run, async () => {
     plan = await run.client.get<PlanView>(planPath(id), { limit: 1 });
     return { ...describeProgress(plan), isOver: ['done', 'failed', 'cancelled'].includes(plan.status) };
   });
   if (plan === undefined) return;
+  // The result is in the journal, which the polls leave out.
+  const result = renderResult?.(await run.client.get<PlanView>(planPath(id), { limit: 500 })) ?? '';
   run.show(
     plan,
-    (ended) => planLine(ended) + (ended.message === null ? '' : `  ${printable(ended.message)}\n`),
+    (ended) => planLine(ended) + (ended.message === null ? '' : `  ${printable(ended.message)}\n`) + result,
   );
   if (plan.status !== 'done') run.terminal.exitWith(2);
 }

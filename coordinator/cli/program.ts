@@ -36,6 +36,7 @@ import { addRepairCommand } from './commands/repair.ts';
 import { addReplaceKeyCommand } from './commands/replace-key.ts';
 import { addRestoreCommand } from './commands/restore.ts';
 import { addRisksCommand } from './commands/risks.ts';
+import { addSavedCommand } from './commands/saved.ts';
 import { addServerChangeCommands } from './commands/server-changes.ts';
 import { addServersCommand } from './commands/servers.ts';
 import { addShareCommand } from './commands/share.ts';
@@ -120,6 +121,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
     addWaitCommand,
     addPolicyCommand,
     addRepairCommand,
+    addSavedCommand,
     addVolumeCommand,
     addVolumeChangeCommands,
     addServerChangeCommands,

@@ -18,7 +18,7 @@ export function isAllowed(role: AccessRole, needed: AccessRole): boolean {
   return accessRoles.indexOf(role) >= accessRoles.indexOf(needed);
 }
 
-/** Whether plans with this goal need the role admin and the typed name of their volume. */
+/** Whether plans with this goal need the role admin, and the typed name of their volume if they have one. */
 export function isDeletion(goal: string | undefined): boolean {
-  return goal === 'delete-volume' || goal === 'purge-volume';
+  return goal === 'delete-volume' || goal === 'purge-volume' || goal === 'delete-saved';
 }

@@ -16,6 +16,7 @@ import { HealInquiry } from '../model/report/heal-entries.ts';
 import { ListeningPort } from '../model/report/network.ts';
 import { mostSlots, OfferedSlot } from '../model/report/offered-slot.ts';
 import { mostNames } from '../model/report/report.ts';
+import { SavedParts } from '../model/report/saved-part.ts';
 import { GroupRoom, ThinPoolStatus } from '../model/report/thin-pool.ts';
 import { OneOf } from '../model/schema.ts';
 import { SignedBundle, SignedOrder } from './messages.ts';
@@ -33,6 +34,7 @@ export const lookValues = {
   /** All disks of the server. */
   inventory: Type.Array(SeenDisk),
   rootUsage: RootUsage,
+  savedCopies: SavedParts,
   /** By their names in the device mapper. */
   thinPools: Type.Array(Type.Object({ name: Type.String(), status: ThinPoolStatus })),
   volumeGroups: Type.Array(Type.Object({ name: Type.String(), room: GroupRoom })),

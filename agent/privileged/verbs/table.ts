@@ -27,6 +27,7 @@ import { repairFiles } from './repair-files.ts';
 import { replaceBrick } from './replace-brick.ts';
 import { restartGlusterd } from './restart-glusterd.ts';
 import { restorePeers } from './restore-peers.ts';
+import { savedVerbs } from './saved.ts';
 import { createSession, startSession } from './session.ts';
 import { setOption, setThrottle } from './set-option.ts';
 import { setShare } from './set-share.ts';
@@ -84,4 +85,5 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'extend-thin-pool': extendThinPool,
   'mark-directories': markDirectories,
   ...upkeepVerbs,
+  ...savedVerbs,
 };

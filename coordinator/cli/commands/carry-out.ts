@@ -1,6 +1,6 @@
 // For commands that act at once: creates their plan, approves it, and waits for its end.
 import { present } from '../../../shared/lib/assert.ts';
-import type { PreviewView } from '../../api/views/plan-view.ts';
+import type { PlanView, PreviewView } from '../../api/views/plan-view.ts';
 import { confirmRisks } from '../confirm-risks.ts';
 import { followPlan } from '../follow-plan.ts';
 import type { MortarCommand } from '../mortar-command.ts';
@@ -19,6 +19,7 @@ export async function carryOut(
   path: string,
   wanted: object,
   consent = toRisks,
+  renderResult?: (plan: PlanView) => string,
 ): Promise<void> {
   const run = await command.openRun();
   const preview = await run.client.send<PreviewView>('POST', path, wanted);
@@ -29,5 +30,5 @@ export async function carryOut(
   const { proposed } = await run.client.send<PreviewView>('POST', path, { ...wanted, propose: true });
   const { id, hash } = present(proposed, 'the created plan');
   await run.client.send('POST', `${planPath(id)}/approve`, { hash: confirmed ?? hash });
-  await followPlan(run, id);
+  await followPlan(run, id, renderResult);
 }

@@ -18,6 +18,7 @@ import {
   removeBrickStopRule,
 } from './remove-brick-rules.ts';
 import { repairFilesRule } from './repair-files-rule.ts';
+import { savedRules } from './saved-rules.ts';
 import {
   checkEmptiedRule,
   extendThinPoolRule,
@@ -74,6 +75,7 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'stop-volume': stopVolumeRule,
   'delete-volume': deleteVolumeRule,
   'purge-brick': purgeBrickRule,
+  ...savedRules,
   'set-option': setOptionRule,
   'set-share': setShareRule,
   'create-session': createSessionRule,

@@ -17,6 +17,7 @@ import { addDisksGoal } from './add-disks-goal.ts';
 import { changeDiskGoal } from './change-disk-goal.ts';
 import { changeOptionsGoal } from './change-options-goal.ts';
 import { createVolumeGoal } from './create-volume-goal.ts';
+import { deleteSavedGoal } from './delete-saved-goal.ts';
 import { formPoolGoal } from './form-pool-goal.ts';
 import { geoReplicateGoal } from './geo-replicate-goal.ts';
 import { growGoal } from './grow-goal.ts';
@@ -25,6 +26,7 @@ import { purgeVolumeGoal } from './purge-volume-goal.ts';
 import { rebalanceGoal } from './rebalance-goal.ts';
 import { repairGoal } from './repairs/repair-goal.ts';
 import { replaceBrickGoal } from './replace-brick-goal.ts';
+import { restoreSavedGoal } from './restore-saved-goal.ts';
 import { retireGoal } from './retire-goal.ts';
 import { setOptionsGoal } from './set-options-goal.ts';
 import { setSharesGoal } from './set-shares-goal.ts';
@@ -53,6 +55,8 @@ const goalRules: { readonly [K in GoalKind]: GoalRule<K> } = {
   'geo-replicate': geoReplicateGoal,
   'create-snapshot': createSnapshotGoal,
   'delete-snapshot': deleteSnapshotGoal,
+  'restore-saved': restoreSavedGoal,
+  'delete-saved': deleteSavedGoal,
   repair: repairGoal,
 };
 

@@ -19,6 +19,7 @@ import { silentDiskFindings } from './disk-findings.ts';
 import { findBlockedServices } from './gateway-findings.ts';
 import { makeFinding } from './make-finding.ts';
 import { mountFindings } from './mount-findings.ts';
+import { savedFindings } from './saved-findings.ts';
 
 export function reportFindings(cluster: Cluster): Finding[] {
   return onlineServers(cluster).flatMap(({ state, role }) => findIn(state.report, role));
@@ -28,6 +29,7 @@ const findIn = memoize((report: Report, role: Role): readonly Finding[] => [
   ...findFailedSections(report, role),
   ...silentDiskFindings(report),
   ...mountFindings(report),
+  ...savedFindings(report),
   ...findQuotaDaemonDown(report),
   ...findNoFreePort(report),
   ...findMissingIpv6(report, role),
@@ -75,6 +77,7 @@ const sectionWords: { readonly [K in SectionName]: string } = {
   unmounted: 'its fstab',
   nfsMounts: 'its NFS mounts',
   thinPools: 'its thin pools',
+  savedCopies: 'its saved copies',
 };
 
 function findFailedSections({ server, sections }: Report, role: Role): Finding[] {

@@ -55,6 +55,8 @@ const stepsFor: { readonly [K in GoalKind]: readonly StepKind[] } = {
   'geo-replicate': replicating,
   'create-snapshot': ['create-snapshot'],
   'delete-snapshot': ['delete-snapshot'],
+  'restore-saved': ['stage-saved', 'restore-saved', 'clear-restore'],
+  'delete-saved': ['delete-saved'],
   // Each repair names its own.
   repair: [],
 };

@@ -1,4 +1,5 @@
 // What each kind of step can destroy, its other risks, and its operations in the table of hazards. The compiler demands a row for each kind.
+
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import { accessRisks } from './access-risks.ts';
 import { detachRisks, mixedTypeRisks, restartRisks, thickBrickRisks } from './brick-risks.ts';
@@ -6,6 +7,7 @@ import { copyRisks } from './copy-risks.ts';
 import { formatRisks, removalStakes } from './disk-risks.ts';
 import { purgeStakes, snapshotStakes, stopRisks } from './ending-risks.ts';
 import { replacementRisks } from './replacement-risks.ts';
+import { deletionStakes, overwriteStakes, replacingRisks } from './saved-risks.ts';
 import { startRisks } from './start-risks.ts';
 import type { StepHarm } from './step-harm.ts';
 import { unverifiedRisks } from './verified-moves.ts';
@@ -55,6 +57,14 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
     risks: [],
     operations: [],
   },
+  'restore-saved': {
+    destroys: { what: 'the owner, mode and attributes of an entry', stakes: overwriteStakes },
+    risks: [replacingRisks],
+    operations: [],
+  },
+  'delete-saved': { destroys: { what: 'saved copies', stakes: deletionStakes }, risks: [], operations: [] },
+  'stage-saved': harmless,
+  'clear-restore': harmless,
   'save-copies': harmless,
   'heal-entries': harmless,
 

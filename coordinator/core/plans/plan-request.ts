@@ -73,6 +73,16 @@ export type PlanRequest =
       /** The server that logs in to the other cluster. Null: the one that created the session, or the first online one. */
       readonly from: ServerName | null;
     }
+  | {
+      readonly kind: 'restore-saved';
+      readonly copy: string;
+      /** Null: at its former path, or beside that. */
+      readonly to: string | null;
+      readonly isBeside: boolean;
+      readonly isReplacing: boolean;
+      readonly isPartial: boolean;
+    }
+  | { readonly kind: 'delete-saved'; readonly copies: readonly string[] }
   | ({ readonly kind: 'repair'; readonly choices: RepairChoices } & FindingName);
 
 export type PlanRequestOf<K extends GoalKind> = Extract<PlanRequest, { kind: K }>;

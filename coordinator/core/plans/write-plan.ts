@@ -63,6 +63,8 @@ const prefixes: { readonly [K in GoalKind]: string } = {
   'geo-replicate': 'replicate',
   'create-snapshot': 'snapshot',
   'delete-snapshot': 'snapshot',
+  'restore-saved': 'restore',
+  'delete-saved': 'delete-saved',
   repair: 'repair',
 };
 

@@ -121,6 +121,10 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'stop-volume':
     case 'delete-volume':
     case 'purge-brick':
+    case 'stage-saved':
+    case 'restore-saved':
+    case 'clear-restore':
+    case 'delete-saved':
     case 'save-copies':
     case 'discard-copies':
     case 'heal-entries':

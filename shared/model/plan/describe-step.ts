@@ -8,6 +8,7 @@ import { describeCopyStep } from './copy-steps.ts';
 import { describeGlusterdStep } from './glusterd-steps.ts';
 import type { BrickName } from './goal.ts';
 import { describeRepairFiles } from './repair-files.ts';
+import { describeSavedStep } from './saved-steps.ts';
 import { describeSession } from './session-steps.ts';
 import { describeSetShare } from './set-share.ts';
 import type { Step } from './step.ts';
@@ -100,6 +101,11 @@ export function describeStep(step: Step): string {
     case 'set-quota':
     case 'change-session':
       return describeUpkeep(step);
+    case 'stage-saved':
+    case 'restore-saved':
+    case 'clear-restore':
+    case 'delete-saved':
+      return describeSavedStep(step);
     case 'create-snapshot':
       return `create the snapshot ${step.snapshot} of ${step.volume}`;
     case 'delete-snapshot':

@@ -20,6 +20,7 @@ import { throttles } from '../volume/throttles.ts';
 import { SnapshotName } from '../volume/volume-snapshot.ts';
 import { describeVolumeType, volumeCounts } from '../volume/volume-type.ts';
 import { RepairChoices } from './repair.ts';
+import { savedGoals } from './saved-steps.ts';
 import { FormerBrick } from './volume-steps.ts';
 
 /** The name of a brick in Gluster. */
@@ -143,6 +144,7 @@ export const Goal = Type.Union([
   Type.Object({ kind: Type.Literal('geo-replicate'), ...OfVolume, target: ReplicaTarget }),
   Type.Object({ kind: Type.Literal('create-snapshot'), ...OfVolume, snapshot: SnapshotName }),
   Type.Object({ kind: Type.Literal('delete-snapshot'), ...OfVolume, snapshot: SnapshotName }),
+  ...savedGoals,
   /** Ends a finding. */
   Type.Object({
     kind: Type.Literal('repair'),
@@ -181,6 +183,8 @@ export const goalKinds = [
   'stop-volume',
   'delete-volume',
   'purge-volume',
+  'restore-saved',
+  'delete-saved',
 ] as const satisfies readonly GoalKind[];
 
 /** Returns the existing volumes that a plan for `goal` changes. */
@@ -198,6 +202,7 @@ export function volumesOf(goal: Goal): { readonly volume: VolumeName; readonly v
     case 'set-shares':
     case 'create-snapshot':
     case 'delete-snapshot':
+    case 'restore-saved':
     case 'geo-replicate':
       return [{ volume: goal.volume, volumeId: goal.volumeId }];
     case 'add-disks':
@@ -210,6 +215,7 @@ export function volumesOf(goal: Goal): { readonly volume: VolumeName; readonly v
     case 'change-disk':
     case 'create-volume':
     case 'purge-volume':
+    case 'delete-saved':
       return [];
   }
 }
@@ -263,6 +269,10 @@ export function describeGoal(goal: Goal): string {
       return `delete the snapshot ${goal.snapshot} of ${goal.volume}`;
     case 'geo-replicate':
       return `geo-replicate ${goal.volume} to ${targetSpec(goal.target)}`;
+    case 'restore-saved':
+      return `restore a saved copy as /${goal.destination} in ${goal.volume}`;
+    case 'delete-saved':
+      return `delete ${goal.copies.length === 1 ? 'a saved copy' : `${goal.copies.length} saved copies`}`;
     case 'repair':
       return `repair ${goal.code} of ${goal.subject}`;
   }

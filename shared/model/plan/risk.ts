@@ -35,6 +35,8 @@ export const riskCodes = [
   'disk-deleted',
   'files-deleted',
   'snapshot-deleted',
+  'saved-copy-deleted',
+  'file-replaced',
   'snapshots-fill-pool',
   'restore-reverts-bricks',
   'moves-unattended',

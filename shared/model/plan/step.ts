@@ -26,6 +26,7 @@ import { RestartGlusterd, RestorePeers } from './glusterd-steps.ts';
 import { BrickName, NewBrick } from './goal.ts';
 import { ProvideDisk } from './provided-disk.ts';
 import { RepairFiles } from './repair-files.ts';
+import { savedSteps } from './saved-steps.ts';
 import { CreateSession, StartSession } from './session-steps.ts';
 import { SetShare } from './set-share.ts';
 import { CreateSnapshot, DeleteSnapshot } from './snapshot-steps.ts';
@@ -285,6 +286,7 @@ export const Step = Type.Union([
   ExtendThinPool,
   MarkDirectories,
   ...upkeepSteps,
+  ...savedSteps,
   ...volumeSteps,
 ]);
 export type Step = Static<typeof Step>;

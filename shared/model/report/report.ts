@@ -1,5 +1,6 @@
 // A report contains all data of an agent and is sent after each change and every 30 s. A beat contains the frequently changing numbers and
 // is sent every second. Both have the ID of the agent's run and a sequence number, so late messages can be detected.
+
 import { type Static, Type } from 'typebox';
 import { ConfigurationState } from '../configuration/configuration-state.ts';
 import { AbsolutePath, ServerName, Zone } from '../names.ts';
@@ -17,6 +18,7 @@ import { Load } from './load.ts';
 import { ListeningPort, NameResolution } from './network.ts';
 import { mostNfsMounts, NfsMount } from './nfs-mount.ts';
 import { mostSlots } from './offered-slot.ts';
+import { SavedParts } from './saved-part.ts';
 import { Section } from './section.ts';
 import { mostTags, Slot } from './slot.ts';
 import { mostThinPools, ThinPool } from './thin-pool.ts';
@@ -44,6 +46,7 @@ export const sectionValues = {
   nfsMounts: Type.Array(NfsMount, { maxItems: mostNfsMounts }),
   unmounted: Type.Array(UnmountedLine, { maxItems: mostGlusterMounts }),
   thinPools: Type.Array(ThinPool, { maxItems: mostThinPools }),
+  savedCopies: SavedParts,
 } as const;
 export type SectionName = keyof typeof sectionValues;
 export type SectionValue<K extends SectionName> = Static<(typeof sectionValues)[K]>;
@@ -68,6 +71,7 @@ export const ReportedSections = Type.Object({
   nfsMounts: Type.Optional(Section(sectionValues.nfsMounts)),
   unmounted: Type.Optional(Section(sectionValues.unmounted)),
   thinPools: Type.Optional(Section(sectionValues.thinPools)),
+  savedCopies: Type.Optional(Section(sectionValues.savedCopies)),
 });
 export type ReportedSections = Static<typeof ReportedSections>;
 

@@ -8,6 +8,7 @@ export const idleLooks: { [N in Exclude<LookName, 'gluster' | 'bricks' | 'epoch'
   disks: [],
   mounts: [],
   unmounted: [],
+  savedCopies: { parts: [], unlisted: 0, storedBytes: 0, disk: null },
   inventory: [],
   thinPools: [],
   volumeGroups: [],

@@ -195,6 +195,7 @@ function sectionsOf(
     accounts: seen([]),
     unmounted: seen([]),
     nfsMounts: seen([]),
+    savedCopies: seen({ parts: [], unlisted: 0, storedBytes: 0, disk: null }),
     thinPools: seen([]),
   };
 }

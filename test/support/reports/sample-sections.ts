@@ -94,6 +94,7 @@ export function sampleSections(values: { [K in SectionName]?: SectionValue<K> })
     unmounted: sections.names as FailedSection,
     nfsMounts: sections.names as FailedSection,
     thinPools: sections.names as FailedSection,
+    savedCopies: sections.names as FailedSection,
     ...(Object.fromEntries(seen) as Record<string, Section<never>>),
   };
 }

@@ -17,6 +17,7 @@ const failing = (error: Error): Answers => {
     unmounted: fail,
     inventory: fail,
     rootUsage: fail,
+    savedCopies: fail,
     thinPools: fail,
     volumeGroups: fail,
   };

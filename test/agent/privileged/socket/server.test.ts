@@ -38,6 +38,7 @@ const workingLooks: Answers['looks'] = {
   ports: () => Promise.reject(new Error('no such file')),
   disks: async () => [],
   unmounted: async () => [],
+  savedCopies: async () => ({ parts: [], unlisted: 0, storedBytes: 0, disk: null }),
   inventory: async () => [],
   thinPools: async () => [],
   volumeGroups: async () => [],

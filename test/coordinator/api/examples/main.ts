@@ -22,6 +22,7 @@ import { withDeleted } from '../../../support/plans/deleted-volume.ts';
 import { loaded } from '../../../support/reports/loaded-state.ts';
 import { meshViews } from '../../../support/reports/mesh-views.ts';
 import { sampleMount } from '../../../support/reports/sample-mount.ts';
+import { savedPart, withSaved } from '../../../support/reports/saved-parts.ts';
 import { serveState } from '../served-state.ts';
 
 const names = ['gluster1', 'gluster2', 'gluster3', 'gluster4'];
@@ -30,6 +31,12 @@ const days = Array.from({ length: 14 * 24 }, (_, hour) => ({
   usedBytes: Math.round((85 - (14 * 24 - 1 - hour) / 24) * GiB),
   sizeBytes: 100 * GiB,
 }));
+const withCopy = withSaved({
+  gluster1: [],
+  gluster2: [savedPart('harbour.mkv')],
+  gluster3: [],
+  gluster4: [],
+});
 const state = buildState(
   {
     servers: alikeServers(4, { b1: { freePercent: 15 }, b2: {} }),
@@ -43,14 +50,15 @@ const state = buildState(
   },
   {
     policies: { films: { mode: 'plan' } },
-    change: onServer('gluster4', () => ({
-      mounts: { kind: 'seen', seenAt: morning, value: [sampleMount()] },
-      inventory: {
-        kind: 'seen',
-        seenAt: morning,
-        value: [seenDisk('sdd', { smart: { health: 'passed', detail: null } })],
-      },
-    })),
+    change: (report) =>
+      onServer('gluster4', () => ({
+        mounts: { kind: 'seen', seenAt: morning, value: [sampleMount()] },
+        inventory: {
+          kind: 'seen',
+          seenAt: morning,
+          value: [seenDisk('sdd', { smart: { health: 'passed', detail: null } })],
+        },
+      }))(withCopy(report)),
     rest: {
       views: meshViews(names, () => ({})),
       histories: new Map([
@@ -156,6 +164,9 @@ await ask('planPurge', 'POST /v1/deleted-volumes/drafts/plans', { goal: 'purge-v
 await ask('planServer', 'POST /v1/servers/gluster3/plans', { goal: 'retire' });
 await ask('listRepairs', 'GET /v1/repairs');
 await ask('planRepair', 'POST /v1/findings/reserve-off/plans', { subject: 'films' });
+const [copy] = (await ask('listSavedCopies', 'GET /v1/saved-copies')).items;
+await ask('planRestore', `POST /v1/saved-copies/${copy.id}/plans`, { beside: true });
+await ask('planSavedDeletion', 'POST /v1/saved-copies/plans', { ids: [copy.id] });
 await ask('approvePlan', `POST /v1/plans/${id}/approve`, { hash });
 await ask('pausePlan', `POST /v1/plans/${id}/pause`, {});
 await ask('resumePlan', `POST /v1/plans/${id}/resume`, {});

@@ -1,9 +1,11 @@
 // What each finding about the filesystems under bricks and under glusterd's own files follows from.
+
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { buildState, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
 import { reportingLost, withLostDisk } from '../../../support/clusters/lost-disks.ts';
 import { seenDisk } from '../../../support/clusters/seen-disks.ts';
+import { savedPart, withSaved } from '../../../support/reports/saved-parts.ts';
 import { clusterWith, type findingCases, found, seen, withChange } from './finding-cases.ts';
 
 /** What is found where the first disk of gluster2 is like this. */
@@ -33,6 +35,22 @@ const fullStore =
   'on gluster2 glusterd cannot save changes: the filesystem of /var/lib/glusterd is read-only or has less than 64 MiB or 1000 inodes free';
 
 export const diskCases: typeof findingCases = [
+  [
+    'saved copies that take a fifth of their filesystem',
+    () =>
+      found(
+        buildState(clusterWith(), {
+          change: withSaved({ gluster2: [savedPart('a', { storedBytes: 20 * 1024 ** 3 })] }),
+        }),
+      ),
+    [
+      [
+        'saved-copies-large',
+        'gluster2',
+        'saved copies take 20 GiB of 100 GiB in gluster2:/var/backups/mortar, which leaves 40 GiB for further repairs',
+      ],
+    ],
+  ],
   [
     'a disk that fails its SMART check, beside one with a few defects',
     () =>
