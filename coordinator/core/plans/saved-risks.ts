@@ -8,10 +8,7 @@ import { describeCopy, keyOf, savedCopies } from '../cluster/saved-copies.ts';
 import type { StakeContext } from './step-harm.ts';
 
 /** Nothing says whether the volume has the same content, so each copy counts as the only one. */
-export function deletionStakes(
-  { server, parts }: StepOf<'delete-saved'>,
-  { cluster }: StakeContext,
-): Stake[] {
+export function savedStakes({ server, parts }: StepOf<'delete-saved'>, { cluster }: StakeContext): Stake[] {
   const keys = new Set(parts.map((part) => keyOf({ ...part, server })));
   return savedCopies(cluster).flatMap((copy) => {
     const own = copy.parts.filter((part) => keys.has(keyOf(part)));
