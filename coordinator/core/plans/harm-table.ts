@@ -10,6 +10,7 @@ import { formatStakes, releaseStakes, removalStakes } from './disk-stakes.ts';
 import { stopRisks } from './ending-risks.ts';
 import { deletionStakes, purgeStakes, shareStakes, snapshotStakes } from './ending-stakes.ts';
 import { peerStakes, restartStakes } from './glusterd-stakes.ts';
+import { overwriteStakes, replacingRisks, savedStakes } from './saved-risks.ts';
 import { startRisks } from './start-risks.ts';
 import type { StepHarm } from './step-harm.ts';
 import { unverifiedRisks } from './verified-moves.ts';
@@ -59,6 +60,14 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
     risks: [],
     operations: [],
   },
+  'restore-saved': {
+    destroys: { what: 'the owner, mode and attributes of an entry', stakes: overwriteStakes },
+    risks: [replacingRisks],
+    operations: [],
+  },
+  'delete-saved': { destroys: { what: 'saved copies', stakes: savedStakes }, risks: [], operations: [] },
+  'stage-saved': harmless,
+  'clear-restore': harmless,
   'save-copies': harmless,
   'heal-entries': harmless,
 

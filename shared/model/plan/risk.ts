@@ -38,6 +38,8 @@ export const riskCodes = [
   'only-copy-lost',
   'files-deleted',
   'snapshot-deleted',
+  'saved-copy-deleted',
+  'file-replaced',
   'snapshots-fill-pool',
   'restore-reverts-bricks',
   'moves-unattended',

@@ -1,15 +1,18 @@
 // "What exists only here?": the answers for bricks, volumes and snapshots, and what follows when an answer changes.
+
 import { describe, expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { approvePlan, startPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { differencesFrom, findStakes } from '../../../../coordinator/core/plans/find-stakes.ts';
+import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
+import type { Goal } from '../../../../shared/model/plan/goal.ts';
 import type { Plan, PlanRecord } from '../../../../shared/model/plan/plan.ts';
-import type { Loss, Stake } from '../../../../shared/model/plan/stake.ts';
+import { type Loss, lossOf, type Stake } from '../../../../shared/model/plan/stake.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
 import {
   alikeServers,
@@ -17,6 +20,7 @@ import {
   morning,
   type StateSpec,
 } from '../../../support/clusters/cluster-builder.ts';
+import { reportingLost } from '../../../support/clusters/lost-disks.ts';
 import { snapshotFrom, stateWithSnapshots } from '../../../support/clusters/volume-snapshots.ts';
 import { withDeleted } from '../../../support/plans/deleted-volume.ts';
 import { removalApproved } from '../../../support/plans/removal-in-flight.ts';
@@ -139,7 +143,8 @@ describe('a replacement', () => {
   });
 
   test('waits with a doubt about the other bricks, and ends only if that lasts', () => {
-    const ahead = bricksOn('gluster1', { pendingHeals: 9, lingeringHeals: 9 });
+    const marked = bricksOn('gluster1', { pendingHeals: 9, lingeringHeals: 9 }).change!;
+    const ahead: StateSpec = { change: (report) => marked(reportingLost('failed')(report)) };
     const [passing, lasting] = [started(), started()];
     for (const pool of [passing, lasting]) expect(run(pool, 4, ahead).status).toBe('running');
     run(passing, 1);
@@ -220,5 +225,16 @@ test('a removal of bricks loses nothing, unless they are not searched', () => {
   expect(plan.stakes).toMatchObject([{ survivors: ['the other subvolumes of vol1'], losses: [] }]);
   expect(findStakes(unsearched, viewCluster(state, morning), state)).toMatchObject([
     { losses: [{ code: 'only-copy-lost' }] },
+  ]);
+});
+
+test('deleted files are part of the hash, unless the goal asks for that', () => {
+  const stakes = [
+    { subject: 'x', survivors: [], writers: [], losses: lossOf('files-deleted', '/a', 'a is lost') },
+  ];
+  const isHashed = (goal: Goal) => hashPlan({ goal, steps: [], stakes }) !== hashPlan({ goal, steps: [] });
+  expect([isHashed({ kind: 'repair' } as Goal), isHashed({ kind: 'purge-volume' } as Goal)]).toEqual([
+    true,
+    false,
   ]);
 });
