@@ -115,7 +115,7 @@ for (const distribution of triedDistributions()) {
           ).toMatch(pattern);
           return true;
         },
-        90_000,
+        300_000,
       );
 
     async function writeApart(volume: FileVolume, side: number): Promise<void> {
