@@ -12,8 +12,7 @@ import { isSameInode, type OpenEntry, withEntry } from '../entries/open-entry.ts
 import type { SaveEdges } from '../entries/save-copy.ts';
 import type { Applied, StepEdges } from '../verbs/verb.ts';
 import { isLinkPath } from '../walk/walk-tree.ts';
-import type { MountEdges } from './fresh-mounts.ts';
-import type { GraphEdges, WholeGraph } from './volume-graph.ts';
+import type { GraphEdges, MountEdges, WholeGraph } from './volume-graph.ts';
 
 export interface FileWork extends SaveEdges, GraphEdges {
   readonly step: RepairFiles;

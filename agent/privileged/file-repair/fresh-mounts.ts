@@ -1,22 +1,14 @@
 // New mounts of a volume, or of one of its bricks, for the time of one step. This process has no network, so a unit holds each mount, and
-// it is used through /proc, with the same care as a brick. The unit ends by itself if this process is killed.
+// it is used through /proc, with the same care as a brick. The unit ends automatically if this process is killed.
 import { randomUUID } from 'node:crypto';
 import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
-import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { gfidIn, readAttributes } from '../entries/entry-attributes.ts';
 import { inodeInMount } from '../entries/entry-parts.ts';
 import { withEntry } from '../entries/open-entry.ts';
 import { readOnlyHost } from '../verbs/volume-script.ts';
 import type { BrickCopy } from './file-work.ts';
-import { mountArguments, mountScript, partLog, partMount, type WholeGraph } from './volume-graph.ts';
-
-export interface MountEdges {
-  readonly graph: WholeGraph;
-  readonly runCommand: RunCommand;
-  /** Replaces the real mounts. */
-  rootOf?(part: string): Promise<string>;
-}
+import { type MountEdges, mountArguments, mountScript, partLog, partMount } from './volume-graph.ts';
 
 export interface MountWork extends MountEdges {
   /** The directory that shows the translator `part`. Throws MortarError unless all its bricks respond. */

@@ -38,11 +38,10 @@ export async function removeShards(
   work: SaveEdges & MountWork,
 ): Promise<void> {
   const shards = await shardsOf(gfid, brick);
-  if (
-    shards.length === 0 ||
-    (await withMounted(work.graph.distribute, { path: null, gfid }, work, () => true))
-  )
-    return;
+  if (shards.length === 0) return;
+  // A set would hide a copy that only one of its bricks has.
+  for (const { client } of work.graph.bricks)
+    if (await withMounted(client, { path: null, gfid }, work, () => true)) return;
   for (const { path } of shards) await withEntry(brick, path, (shard) => removeName(shard, volume, work));
 }
 

@@ -25,6 +25,13 @@ export interface GraphEdges {
   readonly runCommand: RunCommand;
 }
 
+export interface MountEdges {
+  readonly graph: WholeGraph;
+  readonly runCommand: RunCommand;
+  /** Replaces the real mounts. */
+  rootOf?(part: string): Promise<string>;
+}
+
 /** For awk: `write` creates a volfile from a paragraph that was read and all below it. GlusterFS ignores its own option `--volume-name`. */
 export const graphWriter = `
   function listAfter(key) { return match($0, key "[^\\n]*") ? substr($0, RSTART + length(key), RLENGTH - length(key)) : "" }

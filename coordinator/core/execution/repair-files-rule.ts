@@ -2,6 +2,7 @@
 // records that they are missing.
 import { healAfter } from '../../../shared/model/plan/repair-files.ts';
 import { closedFileGates } from '../gates/file-repair-gates.ts';
+import { whyPartnerIsDamaged } from '../redundancy/heals/copies-needed.ts';
 import { serverRule } from './server-rules.ts';
 import { type StepRule, volumeOfStep } from './step-rule.ts';
 
@@ -13,6 +14,11 @@ export const repairFilesRule: StepRule<'repair-files'> = serverRule({
     const volume = volumeOfStep(step, cluster);
     if (volume === undefined) return `no server knows ${step.volume}`;
     return closedFileGates(cluster, volume, step.stage)[0] ?? null;
+  },
+
+  whyAbandoned(step, cluster) {
+    const volume = step.stage === 'discard' ? volumeOfStep(step, cluster) : undefined;
+    return volume === undefined ? null : whyPartnerIsDamaged(volume, step);
   },
 
   stop: (step, _, done) =>

@@ -30,7 +30,9 @@ export function settleFile(
   for (const conflict of file.conflicts) {
     const winner = chooseCopy(volume, conflict, conflict.rivals, keep);
     if (typeof winner === 'string')
-      return file.conflicts.length > 1 ? `${winner} on subvolume ${conflict.subvolume + 1}` : winner;
+      return file.conflicts.length > 1
+        ? `${winner} on subvolume ${conflict.subvolume + 1}; --keep takes several bricks with commas`
+        : winner;
     const isOfName = isNameSplit(conflict.fault);
     const losers = conflict.rivals.filter((rival) =>
       isOfName ? rival.gfid !== winner.gfid : rival !== winner,

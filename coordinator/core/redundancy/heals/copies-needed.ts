@@ -1,5 +1,6 @@
 // A brick may only give up a copy while its set can replace it at once.
 import type { LosingCopy } from '../../../../shared/model/plan/copy-steps.ts';
+import type { RepairFiles } from '../../../../shared/model/plan/repair-files.ts';
 import { type Copy, describeEntry } from '../../../../shared/model/report/heal-entries.ts';
 import { isUnavailable } from '../../cluster/brick-port.ts';
 import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../../cluster/cluster.ts';
@@ -47,6 +48,20 @@ export function whyKeptIsLost(
   return lost === undefined
     ? null
     : `the copy of ${describeEntry(lost)} that was to be kept on ${lost.kept?.brick} is gone or has changed since the preview: run mortar repair again`;
+}
+
+/** The same for bad copies: another brick of the set now reports one of the files that it was to heal. */
+export function whyPartnerIsDamaged(volume: ClusterVolume, step: RepairFiles): string | null {
+  const own = bricksOf(volume)[step.position];
+  const healed = step.files.filter(({ path }) => !step.lost?.some((lost) => lost.path === path));
+  for (const member of setAt(volume, step)) {
+    if (member === own || member.brick.isArbiter) continue;
+    const damaged = [...(member.seen?.walk?.damaged ?? []), ...(member.seen?.corruptFiles ?? [])];
+    const both = healed.find(({ path }) => damaged.some((other) => other.path === path));
+    if (both !== undefined)
+      return `${brickSpec(member.brick)} now reports ${both.path} too, so no good copy may remain`;
+  }
+  return null;
 }
 
 /** Undefined if the brick was not asked. */

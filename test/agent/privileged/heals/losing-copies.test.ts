@@ -148,7 +148,7 @@ describeWithAttributes('a losing copy', () => {
 
   test.each([
     ['', `${gfidOf(3)}.1`],
-    ['touch ../vol1-dht/.gfid/$(gfid 2)', `${gfidOf(2)}.1 ${gfidOf(2)}.12 ${gfidOf(3)}.1`],
+    ['touch ../vol1-client-5/.gfid/$(gfid 2)', `${gfidOf(2)}.1 ${gfidOf(2)}.12 ${gfidOf(3)}.1`],
   ])('has its shards listed, which only go after the file (%#)', async (more, left) => {
     const shards = 'mkdir .shard; for name in $(gfid 2).{1,12} $(gfid 3).1; do echo mine >.shard/$name; done';
     const loses = { kind: 'shards', sizeBytes: 99, blockBytes: 8 } as const;

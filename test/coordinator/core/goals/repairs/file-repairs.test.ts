@@ -58,6 +58,18 @@ test.each([
   expect(ordered(pool)).toEqual(stages);
 });
 
+test('a plan ends if another copy is damaged after its check', () => {
+  const pool = approved();
+  run(pool, 2);
+  const ended = runToEnd(pool, { change: (report) => corruptOn('gluster1')(change(report)) });
+  expect(ended).toMatchObject({ status: 'failed', message: expect.stringContaining('no good copy') });
+  expect(ordered(pool)).toEqual(checks);
+});
+
+test('deleting a copy is a risk', () => {
+  expect([...approved().memory.plans.values()][0]?.plan.risks).toMatchObject([{ code: 'copies-discarded' }]);
+});
+
 test('old checks are repeated', () => {
   const pool = approved();
   run(pool, 2);
