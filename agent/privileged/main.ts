@@ -1,4 +1,5 @@
 #!/usr/bin/env node
+// mortar-privileged, the only process that runs as root. Creates the real edges and passes them on. Usage: main.ts [--config FILE]
 import { glusterdStore } from '../../shared/model/report/gluster.ts';
 import { agentConfigPath } from '../../shared/protocol/agent-config.ts';
 import { systemClock } from '../../shared/runtime/clock.ts';
@@ -17,7 +18,6 @@ import { createProofOfLife, probeThreadPool } from './prove-alive.ts';
 import { createSocketOwners } from './root-observers/find-socket-owners.ts';
 import { createPortCounter } from './root-observers/free-brick-ports.ts';
 import { lookAtPorts } from './root-observers/look-at-ports.ts';
-// mortar-privileged, the only process that runs as root. Creates the real edges and passes them on. Usage: main.ts [--config FILE]
 import { restoreProgram, restoreWord } from './saved/restore-program.ts';
 import { createUnixSocket } from './socket/unix-socket.ts';
 

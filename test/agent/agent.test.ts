@@ -101,7 +101,7 @@ test('while the privileged process is away it reports what it sees itself, and a
     sections: { slots: { kind: 'seen' }, gluster: { kind: 'failed', code: 'privileged-unavailable' } },
   });
   expect(statuses.at(-1)).toBe(
-    'beating; cannot collect gluster, bricks, ports, configuration, firewall, mounts, inventory, unmounted',
+    'beating; cannot collect gluster, bricks, ports, configuration, firewall, mounts, inventory, unmounted, savedCopies',
   );
   await clock.advance(60_000);
   expect(records.filter((record) => record.level === 'warn')).toHaveLength(8);

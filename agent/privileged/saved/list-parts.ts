@@ -16,8 +16,8 @@ export interface ListEdges extends Pick<HostEdges, 'filesystem' | 'clock'> {
 }
 
 const mostFolders = 2_000;
-/** Of too many parts, the newest are listed for restores, and this many of the oldest for deletions. */
-const oldestListed = 500;
+/** Long paths must not make a report too large to be sent. */
+const mostListedChars = 600_000;
 /** A second change within the resolution of a timestamp would go unnoticed. */
 const settledMs = 2_000;
 
@@ -44,10 +44,10 @@ export function createSavedLister({ filesystem, clock, root, statfs }: ListEdges
     const all = [...found.values()].flatMap(({ parts }) => withoutShards(parts));
     if (all.length === 0) return noSavedParts;
     const { blocks, bavail, bsize } = await statfs(root);
-    const unlisted = Math.max(0, all.length - mostSavedParts);
+    const parts = fitting(all.toSorted((a, b) => a.savedAt - b.savedAt));
     return {
-      parts: all.sort((a, b) => a.savedAt - b.savedAt).toSpliced(oldestListed, unlisted),
-      unlisted,
+      parts,
+      unlisted: all.length - parts.length,
       storedBytes: all.reduce((sum, { storedBytes }) => sum + storedBytes, 0),
       disk: { sizeBytes: blocks * bsize, freeBytes: bavail * bsize },
     };
@@ -66,4 +66,11 @@ function withoutShards(parts: StoredParts): SavedPart[] {
         part.storedBytes,
       ),
     }));
+}
+
+/** Of too many parts, the newest are listed for restores, and a quarter are the oldest, for deletions. */
+export function fitting(oldestFirst: readonly SavedPart[], most = mostSavedParts): SavedPart[] {
+  const parts = oldestFirst.toSpliced(Math.floor(most / 4), Math.max(0, oldestFirst.length - most));
+  const chars = parts.reduce((sum, part) => sum + JSON.stringify(part).length, 0);
+  return chars <= mostListedChars ? parts : fitting(oldestFirst, Math.floor(parts.length * 0.8));
 }

@@ -121,7 +121,7 @@ function inBlocks(length: number): number {
   return Math.ceil(length / blockBytes) * blockBytes;
 }
 
-/** The sum of all bytes, with spaces in the place of the sum itself. */
+/** The sum of all bytes, with spaces instead of the sum itself. */
 function checksumOf(header: string): number {
   const bytes = Buffer.from(`${header.slice(0, 148)}        ${header.slice(156)}`, 'latin1');
   return bytes.reduce((sum, byte) => sum + byte, 0);

@@ -144,9 +144,15 @@ function choose(main: PlacedPart, ranked: readonly PlacedPart[]): PlacedPart[] {
     holds === 'shard-list'
       ? main.holds !== 'attributes'
       : holds === 'content' && type === 'directory' && main.type === type;
+  // A brick that was not healed yet lists fewer shards, and the others would become holes.
+  const shardBytes = ({ holds, storedBytes }: PlacedPart): number =>
+    holds === 'shard-list' ? storedBytes : 0;
   const needed = ranked
     .filter((part) => part === main || isNeeded(part))
-    .sort((a, b) => Number(b.server === main.server) - Number(a.server === main.server));
+    .sort(
+      (a, b) =>
+        shardBytes(b) - shardBytes(a) || Number(b.server === main.server) - Number(a.server === main.server),
+    );
   const replicas = Map.groupBy(needed, (part) =>
     part.subvolume === null
       ? keyOf(part)

@@ -1,9 +1,8 @@
-// Mortar never deletes a saved copy by itself, so it tells when they take much space.
+// Mortar never deletes a saved copy automatically, so it tells when they take much space.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { keptFreeBytes, savedRoot } from '../../../shared/model/plan/saved-copies.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
-import { mostSavedParts } from '../../../shared/model/report/saved-part.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { makeFinding } from './make-finding.ts';
 
@@ -19,10 +18,7 @@ export function savedFindings({ server, sections }: Report): Finding[] {
   const share = storedBytes / disk.sizeBytes;
   const isLarge = share >= largeShare || (share >= noticeableShare && storedBytes > roomBytes);
   if (!isLarge && unlisted === 0) return [];
-  const many =
-    unlisted === 0
-      ? ''
-      : `, and only ${mostSavedParts} of their ${mostSavedParts + unlisted} parts are listed`;
+  const many = unlisted === 0 ? '' : `; they are too many to list, and ${unlisted} are left out`;
   const sentence = `saved copies take ${formatBytes(storedBytes)} of ${formatBytes(disk.sizeBytes)} in ${server}:${savedRoot}, which leaves ${formatBytes(roomBytes)} for further repairs${many}`;
   return [makeFinding('saved-copies-large', server, sentence)];
 }

@@ -1,4 +1,4 @@
-// What is lost if saved copies are deleted, or restored in the place of something else.
+// What is lost if saved copies are deleted, or replace something else.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';

@@ -148,6 +148,12 @@ test('a restore reads one data brick of each subvolume', () => {
   ]);
 });
 
+test('a restore reads the fullest list of shards of each subvolume', () => {
+  const list = (storedBytes: number) => [ofGroup(1, { holds: 'shard-list', storedBytes })];
+  const [copy] = copiesIn(stateOf({ 1: firstShards, 4: list(4_096), 5: list(GiB) }));
+  expect(copy?.chosen.map(({ server }) => server).sort()).toEqual(['gluster1', 'gluster1', 'gluster5']);
+});
+
 test.each(['stage-saved', 'restore-saved'])('a restore that fails in %s deletes its directory', (kind) => {
   const pool = createPool(cluster);
   const record = startPlan(recordOf(states.spread, restoring(states.spread)), 'ann', morning);

@@ -1,10 +1,7 @@
-// `mortar saved` on volumes whose two subvolumes are on different servers. The archives are made from real bricks, with the command and the
-// notes of the first release that saved copies.
+// `mortar saved` on volumes whose two subvolumes are on different servers.
 
-import { basename, dirname } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { SavedCopyView } from '../../../coordinator/api/views/saved-view.ts';
-import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeFreshly, expectRestored, findSaved, shellPath } from '../machinery/clients/saved-copies.ts';
@@ -12,9 +9,9 @@ import { setAcl } from '../machinery/clients/set-acl.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { type MortarLab, startMortarLab, untilReported } from '../mortar.ts';
+import { blockBytes, save, saveSharded } from './save-by-hand.ts';
 
 const oddText = String.raw`-a 'b" $x\012\377`;
-const blockBytes = 4 * 1024 ** 2;
 const grant = setAcl('u::6,u:1005:4,g::0,m::4,o::0');
 const inherit = setAcl('u::7,u:1009:7,g::5,m::7,o::5', 'default');
 
@@ -53,67 +50,6 @@ describeLab('saved copies', () => {
     const failed = (text: string) => ({ code: 2, said: expect.stringContaining(text) });
     const before: Record<string, string> = {};
 
-    /** Returns the name of the part, or null if the brick lacks `source`. */
-    async function save(
-      server: number,
-      volume: string,
-      source: string,
-      more: object = {},
-      hasArchive = true,
-    ): Promise<string | null> {
-      const name = `part.${sha256Hex(source + JSON.stringify(more)).slice(0, 16)}`;
-      const stem = `/var/backups/mortar/${volume}/${name}`;
-      const tar = `tar --create --file=${stem}.tar --sparse --numeric-owner --xattrs '--xattrs-include=*'`;
-      const [head = '', ...lines] = (
-        await on(
-          server,
-          `[ -e ${shellPath(source)} ] && [ ! -k ${shellPath(source)} ] || exit 0
-          mkdir -p -m 700 ${dirname(stem)}
-          ${hasArchive ? `LC_ALL=C ${tar} --directory=${dirname(source)} --no-unquote -- ${shellPath(basename(source))}` : ''}
-          stat -c '%u:%g %a' ${shellPath(source)}; getfattr --absolute-names -d -m - -e hex ${shellPath(source)}`,
-        )
-      ).split('\n');
-      if (head === '') return null;
-      const [owner, mode] = head.split(' ');
-      const attributes = Object.fromEntries(
-        lines.map((line) => line.split('=0x')).filter(({ length }) => length === 2),
-      );
-      const note = { path: source, owner, mode, modified: new Date(), attributes, ...more };
-      await mortar.lab.server(server).writeFile(`${stem}.json`, JSON.stringify(note));
-      return name;
-    }
-
-    /** With the notes that a repair writes for all blocks of a file. */
-    async function saveSharded(path: string, sizeBytes: number): Promise<void> {
-      const gfid = (
-        await on(1, `getfattr --only-values -n glusterfs.gfid.string /mnt/images/${path}`)
-      ).trim();
-      for (const server of [1, 2]) {
-        const brick = '/bricks/b1/images';
-        const of = {
-          volumePath: path,
-          type: 'file',
-          sizeBytes,
-          group: { id: 'a'.repeat(16), subvolume: server - 1, subvolumes: 2 },
-        };
-        await save(server, 'images', `${brick}/${path}`, { ...of, holds: 'first-shard' });
-        const archives = [];
-        for (const shard of (await on(server, `ls ${brick}/.shard`))
-          .split('\n')
-          .filter((each) => each.startsWith(gfid))) {
-          const name = await save(server, 'images', `${brick}/.shard/${shard}`, { ...of, holds: 'shard' });
-          archives.push({ index: Number(shard.split('.')[1]), archive: `${name}.tar` });
-        }
-        await save(
-          server,
-          'images',
-          `${brick}/.shard`,
-          { ...of, holds: 'shard-list', shards: { gfid, blockBytes, archives } },
-          false,
-        );
-      }
-    }
-
     beforeAll(async () => {
       mortar = await startMortarLab({
         name: `saved-${distribution}`,
@@ -147,12 +83,12 @@ describeLab('saved copies', () => {
       for (const path of ['tree', 'docs/secret', 'docs/modes', `docs/${oddText}`]) {
         before[path] = await seen(path);
         for (const server of [1, 2])
-          await save(server, 'spread', `/bricks/b1/spread/${path}`, {}, path !== 'docs/modes');
+          await save(on, server, 'spread', `/bricks/b1/spread/${path}`, {}, path !== 'docs/modes');
       }
       for (const server of [1, 2, 3])
-        for (const slot of [1, 2]) await save(server, 'judged', `/bricks/b${slot}/judged/tree`);
-      await saveSharded('vms/a.img', 64 * 1024 ** 2);
-      for (const server of [1, 2]) await save(server, 'images', '/bricks/b1/images/old.img');
+        for (const slot of [1, 2]) await save(on, server, 'judged', `/bricks/b${slot}/judged/tree`);
+      await saveSharded(on, 'vms/a.img', 64 * 1024 ** 2);
+      for (const server of [1, 2]) await save(on, server, 'images', '/bricks/b1/images/old.img');
       await untilReported(mortar, 'judged', 6);
       await mortar.until(
         'all parts to be listed',
@@ -255,6 +191,26 @@ describeLab('saved copies', () => {
       await expectIntact(() =>
         on(1, `cd /mnt/images; cmp part.img <(head -c ${blockBytes} old.img; head -c 5M /dev/zero)`),
       );
+    });
+
+    test('restores owners although root is squashed', async () => {
+      await mortar.lab.server(1).sh('gluster volume set spread server.root-squash on');
+      const result = await saved('restore', await idOf('docs/secret'), '--to', 'docs/squashed');
+      await mortar.lab.server(1).sh('gluster volume set spread server.root-squash off');
+      expect(result).toEqual(done);
+      await expectIntact(async () => expect(await seen('docs/squashed')).toBe(before['docs/secret']));
+    });
+
+    test('restores nothing beyond a quota', async () => {
+      const first = mortar.lab.server(1);
+      await on(1, 'mkdir /mnt/judged/small');
+      await first.sh('gluster volume quota judged enable', { timeoutMs: 120_000 });
+      await first.sh('gluster volume quota judged limit-usage /small 1KB');
+      const { id } = await findSaved(mortar, { volume: 'judged', path: 'tree' });
+      expect(await saved('restore', id, '--to', 'small/tree')).toEqual(failed('quota'));
+      await expect
+        .poll(() => on(1, 'cd /mnt/judged; ls -A . small | xargs'), { timeout: 10_000 })
+        .toBe('.: docs small tree small:\n');
     });
 
     test('restores nothing from a damaged archive', async () => {

@@ -31,10 +31,7 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   'save-copies': [],
   'discard-copies': [],
   'heal-entries': [],
-  'stage-saved': [],
-  'restore-saved': [],
-  'clear-restore': [],
-  'delete-saved': [],
+  ...{ 'stage-saved': [], 'restore-saved': [], 'clear-restore': [], 'delete-saved': [] },
   'make-brick-directory': [
     {
       name: 'make a directory and the one above it',

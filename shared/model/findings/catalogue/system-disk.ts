@@ -8,7 +8,7 @@ const tooFull = 'The volume is too full for a larger storage.reserve.';
 export const aboutSystemDisk = {
   'saved-copies-large': {
     severity: 'warning',
-    cause: 'Repairs save what they discard, and Mortar never deletes these copies by itself.',
+    cause: 'Repairs save what they discard, and Mortar never deletes these copies automatically.',
     remedy:
       'Delete those that you no longer need with mortar saved delete, or move /var/backups/mortar to a larger disk and leave a link. List them.',
     command: 'mortar saved',

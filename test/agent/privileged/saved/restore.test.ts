@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { withEntry } from '../../../../agent/privileged/entries/open-entry.ts';
 import { saveCopy } from '../../../../agent/privileged/entries/save-copy.ts';
-import { createSavedLister } from '../../../../agent/privileged/saved/list-parts.ts';
+import { createSavedLister, fitting } from '../../../../agent/privileged/saved/list-parts.ts';
 import { carryOut } from '../../../../agent/privileged/saved/restore-program.ts';
 import { deleteParts } from '../../../../agent/privileged/verbs/saved.ts';
 import type { ServerName, VolumeId, VolumeName } from '../../../../shared/model/names.ts';
@@ -12,6 +12,7 @@ import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { statfs } from '../../../../shared/runtime/file-calls.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
+import { savedPart } from '../../../support/reports/saved-parts.ts';
 import { describeWithAttributes, oddName, scratchBrick } from '../entries/scratch-brick.ts';
 
 const server = 'gluster1' as ServerName;
@@ -193,3 +194,16 @@ describeWithAttributes('the list of saved parts', () => {
 test('a long name is shortened for its ending', () => {
   expect(nameBeside(`a/${'ü'.repeat(127)}`, '.x')).toBe(`a/${'ü'.repeat(126)}\\303.x`);
 });
+
+test.each([10, 10_000])(
+  'of too many parts with paths of %i characters, the oldest and newest are listed',
+  (length) => {
+    const all = Array.from({ length: 3_000 }, (_, savedAt) =>
+      savedPart('a', { savedAt, source: 'x'.repeat(length) }),
+    );
+    const listed = fitting(all);
+    expect([listed[0]?.savedAt, listed.at(-1)?.savedAt]).toEqual([0, 2_999]);
+    expect(listed.length).toBeLessThanOrEqual(2_000);
+    expect(JSON.stringify(listed).length).toBeLessThan(610_000);
+  },
+);
