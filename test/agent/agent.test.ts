@@ -104,7 +104,7 @@ test('while the privileged process is away it reports what it sees itself, and a
     'beating; cannot collect gluster, bricks, ports, configuration, firewall, mounts, inventory, unmounted, savedCopies',
   );
   await clock.advance(60_000);
-  expect(records.filter((record) => record.level === 'warn')).toHaveLength(8);
+  expect(records.filter((record) => record.level === 'warn')).toHaveLength(9);
   root.isAway = false;
   await clock.advance(1_500);
   expect(reports.at(-1)).toMatchObject({ epoch: 3, sections: { gluster: { kind: 'seen' } } });
