@@ -10,7 +10,7 @@ import { ordinal } from './wording.ts';
 export async function followPlan(
   run: Run,
   id: string,
-  renderResult?: (plan: PlanView) => string,
+  { renderResult }: { readonly renderResult?: ((plan: PlanView) => string) | undefined } = {},
 ): Promise<void> {
   let plan: PlanView | undefined;
   await follow(run, async () => {

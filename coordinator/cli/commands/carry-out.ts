@@ -30,5 +30,5 @@ export async function carryOut(
   const { proposed } = await run.client.send<PreviewView>('POST', path, { ...wanted, propose: true });
   const { id, hash } = present(proposed, 'the created plan');
   await run.client.send('POST', `${planPath(id)}/approve`, { hash: confirmed ?? hash });
-  await followPlan(run, id, renderResult);
+  await followPlan(run, id, { renderResult });
 }

@@ -81,7 +81,7 @@ describe('a cluster with room to grow', () => {
 
   test.each([
     [['servers'], /^gluster4 +server +online +1s ago +10\.3 +3\/3 +0\/0 +0\/1 +-$/m, 5],
-    [['servers', 'gluster4'], /^filesystems +1s ago +-$/m, 29],
+    [['servers', 'gluster4'], /^filesystems +1s ago +-$/m, 30],
     [['volumes'], /^vol1 +replicate /m, 2],
     [['slots'], /^gluster4 +\/bricks\/b1( +unknown){2} +- +- +nothing is mounted at \/bricks\/b1 +-/m, 8],
     [['slots', '--server', 'gluster1'], /^gluster1 +\/bricks\/b2 +100 GiB +95 GiB +- +- +ok +\/\S+ +-$/m, 3],
