@@ -116,7 +116,7 @@ export const slowTests = {
     ['lab/remedies/bad-copies', 400, 'shard'],
     ['lab/remedies/half-moved', 199, 'shard'],
     ['lab/remedies/move-states', 150, 'shard'],
-    ['lab/remedies/saved-copies', 150, 'shard'],
+    ['lab/remedies/saved-copies', 200, 'shard'],
     ['lab/repairs/missing-copies', 90, 'shard'],
     ['lab/repairs/replace-brick', 420, 'gate'],
     ['lab/repairs/retire', 362, 'shard'],

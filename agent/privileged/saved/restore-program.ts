@@ -72,8 +72,7 @@ export async function restoreProgram(encoded: string): Promise<number> {
     process.stdout.write(await carryOut(step, places));
     return 0;
   } catch (error) {
-    // These paths would mean nothing to an operator.
-    process.stderr.write(describeError(error).replaceAll(/\/proc\/\d+\/fd\/\d+\/?/g, ''));
+    process.stderr.write(forOperators(describeError(error)));
     return 1;
   }
 }
@@ -81,4 +80,10 @@ export async function restoreProgram(encoded: string): Promise<number> {
 export function carryOut(step: RestoreStep, at: Places): Promise<string> {
   if (step.kind === 'stage-saved') return stageParts(step, at);
   return step.kind === 'restore-saved' ? restore(step, at) : clearWorkDirectory(step, at);
+}
+
+/** Node has no name for EDQUOT, and the paths of descriptors mean nothing outside of this process. */
+function forOperators(message: string): string {
+  if (/system error -122\b/.test(message)) return 'the restored files would exceed a quota';
+  return message.replaceAll(/\/proc\/\d+\/fd\/\d+\/?/g, '');
 }

@@ -27,6 +27,7 @@ function stop({ server, volume, volumeId, copy }: RestoreStep): Step {
 export const savedRules = {
   'stage-saved': serverRule<'stage-saved'>({ limitMs, whyNotYet, stop }),
   'restore-saved': serverRule<'restore-saved'>({ limitMs, whyNotYet, stop }),
-  'clear-restore': serverRule<'clear-restore'>({ limitMs, whyNotYet }),
+  // No report shows the directory, so none is awaited after a failure.
+  'clear-restore': serverRule<'clear-restore'>({ limitMs, whyNotYet, witnesses: () => [] }),
   'delete-saved': serverRule<'delete-saved'>({ limitMs }),
 };
