@@ -101,10 +101,10 @@ test('while the privileged process is away it reports what it sees itself, and a
     sections: { slots: { kind: 'seen' }, gluster: { kind: 'failed', code: 'privileged-unavailable' } },
   });
   expect(statuses.at(-1)).toBe(
-    'beating; cannot collect gluster, bricks, ports, configuration, firewall, mounts, inventory, unmounted',
+    'beating; cannot collect gluster, bricks, ports, configuration, firewall, mounts, inventory, unmounted, savedCopies',
   );
   await clock.advance(60_000);
-  expect(records.filter((record) => record.level === 'warn')).toHaveLength(8);
+  expect(records.filter((record) => record.level === 'warn')).toHaveLength(9);
   root.isAway = false;
   await clock.advance(1_500);
   expect(reports.at(-1)).toMatchObject({ epoch: 3, sections: { gluster: { kind: 'seen' } } });
