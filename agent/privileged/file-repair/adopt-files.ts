@@ -80,7 +80,8 @@ async function expectUnknown(path: string, work: Work & MountWork): Promise<void
 
 /** Stops at `endsAt`. */
 async function lookUpAll(top: string, endsAt: number, work: Work & MountWork): Promise<void> {
-  const root = await work.rootOf(work.graph.distribute);
+  // The set gives the gfid, because a lookup on all subvolumes can loop without one. That then creates the link file or the directories.
+  const parts = new Set([partsAt(work.graph, work.step.position).subvolume, work.graph.distribute]);
   let count = 0;
   for await (const entry of entriesFrom(top, work)) {
     if (work.clock.elapsed() > endsAt) return;
@@ -89,7 +90,9 @@ async function lookUpAll(top: string, endsAt: number, work: Work & MountWork): P
       leave(`${entry.path} was moved or copied with the attributes of another file; undo that`);
     count += 1;
     if (sign !== 'foreign' && count > mostCompared) continue;
-    if (!(await withEntry(root, entry.path, async () => true))) leave(`a mount does not find ${entry.path}`);
+    for (const part of parts)
+      if (!(await withEntry(await work.rootOf(part), entry.path, async () => true)))
+        leave(`a mount does not find ${entry.path}`);
   }
 }
 

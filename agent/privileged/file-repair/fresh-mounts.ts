@@ -15,8 +15,8 @@ export interface MountWork extends MountEdges {
   rootOf(part: string): Promise<string>;
 }
 
-/** As long as an order. */
-const lifeMs = 11 * minuteMs;
+/** A call that hangs ends with the mount, before the order does. */
+const lifeMs = 10 * minuteMs;
 const limits = { timeoutMs: minuteMs, maxOutputBytes: 64 * 1024 };
 
 /** A mount lists some others that it refuses to read. */
@@ -38,6 +38,7 @@ export async function withMounts<Edges extends MountEdges, T>(
     // A file that was put on a brick is rarely on the subvolume that its name selects.
     const search = part === graph.distribute ? [`--xlator-option=${part}.lookup-optimize=off`] : [];
     const settings = [
+      `Description=Mortar: mount of ${part} for a repair`,
       'Type=forking',
       'PrivateMounts=yes',
       `RuntimeMaxSec=${lifeMs / 1_000}`,

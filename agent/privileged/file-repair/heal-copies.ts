@@ -39,12 +39,14 @@ export async function healCopies(work: WholeWork & StepEdges): Promise<Applied> 
   const names = new Set<string>();
   for (const file of step.files)
     for (const name of (await withCopy(file, work, namesToHeal)) ?? []) names.add(name);
+  // With a quorum, a lookup does not create a name that only the arbiter lacks.
+  const withoutQuorum = healed.isArbiter ? [`--xlator-option=${subvolume}.quorum-type=none`] : [];
   let paths = [...names];
   const endsAt = clock.elapsed() + patienceMs;
   while (paths.length > 0) {
     // The directories may have been deleted with the files.
     const entries = await entriesAt([...new Set(paths.flatMap(withParents))], work);
-    await runOnPart(subvolume, lookUp, [[rootGfid], ...entries], work);
+    await runOnPart(subvolume, lookUp, [[rootGfid], ...entries], work, withoutQuorum);
     const problem = await problemOfChange(['volume', 'heal', step.volume], work);
     await wait(clock, pauseMs);
     paths = await findUnhealed(paths, client, work);

@@ -108,13 +108,14 @@ export async function runOnPart(
   each: string,
   entries: readonly (readonly [entry: string, argument?: string])[],
   { graph, runCommand }: GraphEdges,
+  options: readonly string[] = [],
 ): Promise<string[]> {
   if (entries.length === 0) return [];
   const input = entries
     .map(([entry, argument = '']) => `${inOctal(pathBytes(`${entry}\0${argument}\0`))}\n`)
     .join('');
   // With the PID of a rebalance, geo-replication does not repeat the deletion of an old copy.
-  const args = [...mountArguments(graph, part, ['--client-pid=-3']), each];
+  const args = [...mountArguments(graph, part, ['--client-pid=-3', ...options]), each];
   const { ok, stdout, said } = await runInUnit(
     { script, args, timeoutMs: 5 * minuteMs, maxOutputBytes: 1024 * 1024 },
     (command) => runCommand({ ...command, input }),

@@ -12,9 +12,9 @@ export interface FileVolume {
   readonly options?: string;
 }
 
-/** The first name looks like that of a translator, and parallel-readdir puts one above each set. */
+/** parallel-readdir puts a translator above each set. */
 export const replicatedVolumes: readonly FileVolume[] = [
-  { name: 'acme-client', shape: 'replica 2', servers: [1, 2] },
+  { name: 'pair', shape: 'replica 2', servers: [1, 2] },
   {
     name: 'three',
     shape: 'replica 3',
@@ -30,8 +30,9 @@ export const replicatedVolumes: readonly FileVolume[] = [
   },
 ];
 
+/** Its name looks like that of a translator. */
 export const dispersedVolume: FileVolume = {
-  name: 'coded',
+  name: 'acme-client',
   shape: 'disperse 3 redundancy 1',
   servers: [1, 2, 3],
 };

@@ -122,9 +122,8 @@ for (const distribution of triedDistributions()) {
       const { name } = volume;
       const scripts = casesOf(volume).map(([, { apart }]) => apart);
       await on(side, `side=${side}; cd /mnt/${name}; ls -lR >/dev/null 2>&1 || true\n${scripts.join('\n')}`);
-      if (name === 'acme-client') await on(side, `echo 1-side${side} >/mnt/${name}/last`);
-      if (side === 2)
-        for (const path of name === 'acme-client' ? ['log', 'last'] : ['log']) await hold(name, path);
+      if (name === 'pair') await on(side, `echo 1-side${side} >/mnt/${name}/last`);
+      if (side === 2) for (const path of name === 'pair' ? ['log', 'last'] : ['log']) await hold(name, path);
     }
 
     async function noteVersions(volume: FileVolume, side: number): Promise<void> {
@@ -170,15 +169,15 @@ for (const distribution of triedDistributions()) {
     }, 300_000);
 
     test('the last copy stays if the chosen one is deleted while the repair waits', async () => {
-      const { id } = await startRepair(mortar, [...keep('acme-client'), '--path', '/last']);
+      const { id } = await startRepair(mortar, [...keep('pair'), '--path', '/last']);
       await untilPlan(id, /has last open/);
       await on(
         1,
-        'for last in /bricks/b1/acme-client-?/last; do find $(dirname $last) -samefile $last -print0 >/run/names; xargs -0 rm </run/names; done',
+        'for last in /bricks/b1/pair-?/last; do find $(dirname $last) -samefile $last -print0 >/run/names; xargs -0 rm </run/names; done',
       );
-      await on(2, 'systemctl stop hold-acme-client-last');
+      await on(2, 'systemctl stop hold-pair-last');
       await untilPlan(id, /^failed .*to be kept on gluster1:\S+ is gone/);
-      await expectIntact(async () => expect(await on(2, 'cat /mnt/acme-client/last')).toBe('1-side2\n'));
+      await expectIntact(async () => expect(await on(2, 'cat /mnt/pair/last')).toBe('1-side2\n'));
     }, 300_000);
 
     test('a repair waits for a writer, and names its client', async () => {
