@@ -18,6 +18,7 @@ import { createProofOfLife, probeThreadPool } from './prove-alive.ts';
 import { createSocketOwners } from './root-observers/find-socket-owners.ts';
 import { createPortCounter } from './root-observers/free-brick-ports.ts';
 import { lookAtPorts } from './root-observers/look-at-ports.ts';
+import { restoreProgram, restoreWord } from './saved/restore-program.ts';
 import { createUnixSocket } from './socket/unix-socket.ts';
 
 const name = 'mortar-privileged';
@@ -26,6 +27,7 @@ const usage = `usage: mortar-privileged [--config FILE] | --help | --version
 The part of mortar-agent that runs as root: systemctl start mortar-privileged
 Default FILE: ${agentConfigPath}. For details: man 8 mortar-agent
 `;
+if (process.argv[2] === restoreWord) process.exit(await restoreProgram(process.argv[3] ?? ''));
 const configPath = configPathOf({ name, usage, configPath: agentConfigPath });
 // Brick directories get mode 0755, and only the owner may write to files created here.
 process.umask(0o022);

@@ -4,13 +4,14 @@ import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts'
 import { accessRisks } from './access-risks.ts';
 import { detachRisks, fullHealRisks, mixedTypeRisks, restartRisks, thickBrickRisks } from './brick-risks.ts';
 import { commitStakes, replacementStakes } from './brick-stakes.ts';
-import { copyRisks } from './copy-risks.ts';
+import { discardStakes, mixtureRisks, repairStakes } from './copy-risks.ts';
 import { formatRisks } from './disk-risks.ts';
 import { formatStakes, releaseStakes, removalStakes } from './disk-stakes.ts';
 import { stopRisks } from './ending-risks.ts';
 import { deletionStakes, purgeStakes, shareStakes, snapshotStakes } from './ending-stakes.ts';
 import { peerStakes, restartStakes } from './glusterd-stakes.ts';
 import { reserveRisks } from './reserve-risks.ts';
+import { overwriteStakes, replacingRisks, savedStakes } from './saved-risks.ts';
 import { startRisks } from './start-risks.ts';
 import type { StepHarm } from './step-harm.ts';
 import { unverifiedRisks } from './verified-moves.ts';
@@ -55,15 +56,23 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
 
   // Files
   'discard-copies': {
-    destroys: { what: 'the losing copies of files', stakes: () => [] },
-    risks: [copyRisks],
+    destroys: { what: 'the losing copies of files', stakes: discardStakes },
+    risks: [mixtureRisks],
     operations: [],
   },
   'repair-files': {
-    destroys: { what: 'bad copies, and old copies of moved files', stakes: () => [] },
+    destroys: { what: 'bad copies, and old copies of moved files', stakes: repairStakes },
     risks: [],
     operations: [],
   },
+  'restore-saved': {
+    destroys: { what: 'the owner, mode and attributes of an entry', stakes: overwriteStakes },
+    risks: [replacingRisks],
+    operations: [],
+  },
+  'delete-saved': { destroys: { what: 'saved copies', stakes: savedStakes }, risks: [], operations: [] },
+  'stage-saved': harmless,
+  'clear-restore': harmless,
   'save-copies': harmless,
   'heal-entries': harmless,
 

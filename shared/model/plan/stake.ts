@@ -47,6 +47,8 @@ const requested: { readonly [K in GoalKind]?: RiskCode } = {
   'set-shares': 'files-deleted',
   'change-disk': 'disk-deleted',
   'delete-snapshot': 'snapshot-deleted',
+  'delete-saved': 'saved-copy-deleted',
+  'restore-saved': 'file-replaced',
   repair: 'copies-discarded',
 };
 
