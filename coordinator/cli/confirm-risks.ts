@@ -2,7 +2,7 @@
 // policy that expires snapshots, which its command does not name: the API refuses that without `--yes`.
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { Risk, RiskCode } from '../../shared/model/plan/risk.ts';
-import { unrequestedLosses } from '../../shared/model/plan/stake.ts';
+import { unrequestedLosses } from '../../shared/model/plan/unrequested-losses.ts';
 import type { PlanSummary } from '../api/views/plan-view.ts';
 import { renderRisks } from './render-risks.ts';
 import type { Run } from './run.ts';

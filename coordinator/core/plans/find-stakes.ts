@@ -2,8 +2,9 @@
 // is a difference: a retry finds less to lose than the first attempt.
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
-import { type Loss, type Stake, unrequestedLosses } from '../../../shared/model/plan/stake.ts';
+import type { Loss, Stake } from '../../../shared/model/plan/stake.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
+import { unrequestedLosses } from '../../../shared/model/plan/unrequested-losses.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';

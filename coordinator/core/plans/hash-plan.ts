@@ -3,7 +3,7 @@
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
-import { unrequestedLosses } from '../../../shared/model/plan/stake.ts';
+import { unrequestedLosses } from '../../../shared/model/plan/unrequested-losses.ts';
 
 /** SHA-256 in hex over what a plan does. */
 export function hashPlan({ goal, steps, stakes }: Pick<Plan, 'goal' | 'steps' | 'stakes'>): string {

@@ -2,7 +2,6 @@
 
 import { type Static, Type } from 'typebox';
 import { Nullable } from '../schema.ts';
-import type { GoalKind } from './goal.ts';
 import { Risk, type RiskCode } from './risk.ts';
 
 /** Null if it is unknown. An approval then covers any amount. */
@@ -40,18 +39,3 @@ export const Stake = Type.Object({
   losses: Type.Array(Loss),
 });
 export type Stake = Static<typeof Stake>;
-
-/** The loss that a goal asks for, and that its steps name. Any other one is chosen by a hash that includes its name. */
-const requested: { readonly [K in GoalKind]?: RiskCode } = {
-  'purge-volume': 'files-deleted',
-  'set-shares': 'files-deleted',
-  'change-disk': 'disk-deleted',
-  'delete-snapshot': 'snapshot-deleted',
-  'delete-saved': 'saved-copy-deleted',
-  'restore-saved': 'file-replaced',
-  repair: 'copies-discarded',
-};
-
-export function unrequestedLosses(goal: GoalKind, stakes: readonly Stake[] = []): Loss[] {
-  return stakes.flatMap(({ losses }) => losses.filter(({ code }) => code !== requested[goal]));
-}

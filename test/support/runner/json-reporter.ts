@@ -5,7 +5,8 @@ import { JsonReporter, type JsonTestResults, type Reporter } from 'vitest/node';
 export function createJsonReporter(outputFile: string): Reporter {
   const json = new JsonReporter({ outputFile });
   return {
-    onInit: (vitest) => json.onInit(vitest),
+    // Without a logger, which would print the path of the report.
+    onInit: (vitest) => json.onInit(Object.create(vitest, { logger: { value: { log() {} } } })),
     async onTestRunEnd(files) {
       await json.onTestRunEnd(files);
       const report: JsonTestResults = JSON.parse(await readFile(outputFile, 'utf8'));
