@@ -12,28 +12,29 @@ import { isSuite, owedTests, type Suite, selectTests } from './support/runner/se
 const root = join(import.meta.dirname, '..');
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
-async function runSuite(suite: Suite, isListed: boolean): Promise<number> {
+async function runSuite(suite: Suite, isListOnly: boolean): Promise<number> {
   const files = listTests();
   const history = readHistory(root);
   const chosen = selectTests(files, suite, history);
-  if (isListed || suite !== 'main') describeFiles(chosen, history).forEach(say);
-  if (isListed) return 0;
+  if (isListOnly || suite !== 'main') describeFiles(chosen, history).forEach(say);
+  if (isListOnly) return 0;
   // A signal must not leave a package half installed.
   const signal = listenForStop();
   const { runnable, skipped } = await providePrograms(chosen);
   const stages = planRun(runnable, suite, missingForLab() === null);
   if (suite === 'main') return runChecks(stages, { skipped, signal });
-  const conclude = async (): Promise<string[]> => [
-    ...(suite === 'all' && !signal.aborted ? await checkFigures(signal) : []),
-    describeOwed(owedTests(files, readHistory(root))),
-  ];
+  const conclude = async (): Promise<string[]> => {
+    const warnings = suite === 'all' && !signal.aborted ? await checkFigures(signal) : [];
+    const now = readHistory(root);
+    return [...warnings, describeOwed(owedTests(files, now), now)];
+  };
   return runChecks(stages, { skipped, signal, conclude, isLong: true });
 }
 
 const [suite = '', ...words] = process.argv.slice(2);
 if (!isSuite(suite)) throw new Error(`invalid suite "${suite}": use main, gate, owed or all`);
 if (suite === 'all') process.env.MORTAR_LAB_ALL = '1';
-const isListed = words.join() === '--list';
-process.exitCode = await (words.length === 0 || isListed
-  ? runSuite(suite, isListed)
+const isListOnly = words.join() === '--list';
+process.exitCode = await (words.length === 0 || isListOnly
+  ? runSuite(suite, isListOnly)
   : runChecks(planFiltered(words)));

@@ -52,7 +52,7 @@ export const slowTests = {
     ['packaging/npm/main', 150, 'turn', 'packaging/npm/ packaging/bundle packaging/bootstrap package.json package-lock.json'],
     ['packaging/packages/printed-paths', 30, 'gate', 'packaging/packages/ packaging/debian'],
   ],
-  python: [['python', 30, 'gate', '.py']],
+  python: [['python', 30, 'gate', '.py .flake8 .mypy.ini']],
   // Simulated fleets and groups of coordinators, on the real clock. At the low priority of unit tests, their leases would end.
   fleet: [
     ['coordinator/link/nats-cluster', 45, 'turn', 'coordinator/link/ nats-bus'],

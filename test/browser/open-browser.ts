@@ -13,7 +13,7 @@ export function missingForBrowser(): string | null {
   return 'Chromium is missing; on Debian, run "apt-get install chromium" as root';
 }
 
-/** Starts Chromium, and installs it first where it is missing. */
+/** Starts Chromium, and installs it first for programs that run without vitest. */
 export async function openBrowser(): Promise<Browser> {
   const found = programs.find(existsSync);
   if (found === undefined) await installPrograms(['browser'], () => {});

@@ -11,7 +11,7 @@ import { buildRoot, runInRoot } from './debian-root.ts';
 
 /** Each runs as root in /srv/mortar, in a copy of the new system. */
 const cases: Readonly<Record<string, string>> = {
-  root: 'exec npm test',
+  root: 'MORTAR_REQUIRE_LAB=1 exec npm test',
   user: `useradd --create-home newcomer; chown -R newcomer .; export HOME=~newcomer PATH=/usr/local/bin:/usr/bin:/bin
     exec setpriv --reuid=newcomer --regid=newcomer --init-groups npm test`,
   'without-apt': 'rm /usr/bin/apt*; exec npm test',

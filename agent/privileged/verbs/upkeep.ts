@@ -50,8 +50,8 @@ async function forceStart({ volume, bricks }: StepOf<'force-start'>, edges: Step
     edges,
   );
   await wait(edges.clock, connectMs);
-  await startDaemons({ daemonsToStart: alsoServed.map(toStart) }, edges);
-  return result;
+  const others = await startDaemons({ daemonsToStart: alsoServed.map(toStart) }, edges);
+  return others?.kind === 'unknown' ? others : result;
 }
 
 /** Without `force`, GlusterFS refuses to stop a session that does not run on every server. */

@@ -15,7 +15,7 @@ const exitOf = ({ code }: { code: number | null }) =>
 test.each<[string, (name: string) => unknown]>([
   ['by its name', (name) => execFileSync(name)],
   ['by its path', (name) => execFileSync(`/usr/bin/${name}`)],
-  ['in the background', (name) => promisify(execFile)(name)],
+  ['in the background', (name) => promisify(execFile)(`/usr/bin/${name}`)],
   ['in a shell', (name) => execSync(name, { stdio: 'pipe' })],
   ['without a PATH', (name) => exitOf({ code: spawnSync(name, { env: {} }).status })],
   ['as Mortar does', (file) => runCommand({ file, args: [], ...limits }).then(exitOf)],

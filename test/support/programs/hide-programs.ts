@@ -2,6 +2,7 @@
 // Mortar starts programs with a PATH of its own, or by their absolute path.
 import childProcess from 'node:child_process';
 import { syncBuiltinESMExports } from 'node:module';
+import { promisify } from 'node:util';
 import { confinePath } from './confine-path.ts';
 
 const systemPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
@@ -10,14 +11,19 @@ const defaultPath = '/usr/bin:/bin';
 
 process.env.PATH = confinePath(systemPath);
 
-for (const name of ['spawn', 'spawnSync', 'execFileSync'] as const) {
-  const start: (file: string, ...rest: never[]) => unknown = childProcess[name];
-  Object.assign(childProcess, {
-    [name]: (file: string, ...rest: unknown[]) =>
-      start(confinePath(file), ...(rest.map(confineOptions) as never[])),
-  });
-}
+const { spawn, spawnSync, execFile, execFileSync } = childProcess;
+Object.assign(childProcess, {
+  spawn: confine(spawn),
+  spawnSync: confine(spawnSync),
+  execFile: Object.assign(confine(execFile), { [promisify.custom]: confine(promisify(execFile)) }),
+  execFileSync: confine(execFileSync),
+});
 syncBuiltinESMExports();
+
+function confine(start: (file: string, ...rest: never[]) => unknown) {
+  return (file: string, ...rest: unknown[]) =>
+    start(confinePath(file), ...(rest.map(confineOptions) as never[]));
+}
 
 function confineOptions(argument: unknown): unknown {
   const { env } = (argument ?? {}) as { env?: NodeJS.ProcessEnv };

@@ -22,12 +22,13 @@ const say = (line: string): void => void process.stdout.write(`${line}\n`);
 /** Prints one line for each cause of skipped tests. */
 export async function providePrograms(files: readonly TestFile[]): Promise<Provided> {
   const uses = [...new Set(files.flatMap(({ project }) => usesOf[project]))];
-  const noPackages = await install(uses);
+  const installError = await install(uses);
   const missing = missingPackages(withoutImpossible(uses));
   const noNatsServer = await whyNoNatsServer();
   const obstacles = {
     'real servers or bricks': missingForLab(),
-    [missing.join(', ')]: missing.length === 0 ? null : noPackages,
+    [missing.join(', ')]:
+      missing.length === 0 ? null : (installError ?? 'a package lacks a program of test/programs.ts'),
     'nats-server': noNatsServer,
   };
   for (const [what, why] of Object.entries(obstacles))
@@ -42,7 +43,12 @@ export async function providePrograms(files: readonly TestFile[]): Promise<Provi
 
 /** Called by vitest for each project that has tests to run. With a filter, or if it was started by hand, only vitest knows them. */
 export async function setup({ name }: TestProject): Promise<void> {
-  if (process.env[doneVariable] === undefined) await install(usesOf[name as Project]);
+  // The root project has no tests and no name.
+  if (process.env[doneVariable] !== undefined || !Object.hasOwn(usesOf, name)) return;
+  const uses = usesOf[name as Project];
+  const installError = await install(uses);
+  const missing = missingPackages(withoutImpossible(uses));
+  if (missing.length > 0) say(`cannot install ${missing.join(', ')}: ${installError}`);
 }
 
 export function filesThatNeed(packages: readonly string[], files: readonly TestFile[]): TestFile[] {
@@ -54,15 +60,9 @@ function withoutImpossible(uses: readonly Use[]): readonly Use[] {
   return missingForLab() === null ? uses : uses.filter((use) => use !== 'lab' && use !== 'virtualMachine');
 }
 
-/** Returns why a package can still be missing. */
-async function install(uses: readonly Use[]): Promise<string> {
-  return (
-    whyNoInstallation() ??
-    installPrograms(withoutImpossible(uses), say).then(
-      () => 'the package lacks a program of test/programs.ts',
-      describeError,
-    )
-  );
+/** Returns null, or why it could not. */
+async function install(uses: readonly Use[]): Promise<string | null> {
+  return whyNoInstallation() ?? installPrograms(withoutImpossible(uses), say).then(() => null, describeError);
 }
 
 function whyNoNatsServer(): Promise<string | null> {

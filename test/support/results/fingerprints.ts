@@ -7,7 +7,7 @@ import type { TestFile } from '../runner/list-tests.ts';
 export interface Fingerprints {
   /** Changes with the file, and with what it covers. */
   ofCovered(file: TestFile): string;
-  /** Also changes with all other code, except other test files. */
+  /** Changes with any file. Other test files do not count for a slow one, so that fixing one test does not repeat all. */
   ofAllCode(file: TestFile): string;
 }
 
@@ -16,11 +16,11 @@ const bookkeeping = /^test\/(last-results\.json|slow-(\w+-)?tests\.ts)$/;
 
 /** Returns the files of the project, relative to `root`. Works without git. */
 export function listFiles(root: string): string[] {
-  const patterns = ['*', '{.ci,agent,coordinator,shared,packaging,test}/**'];
+  const patterns = ['*', '.*', '{.ci,agent,coordinator,shared,packaging,test}/**'];
   return globSync(patterns, { cwd: root, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map(({ parentPath, name }) => relative(root, join(parentPath, name)))
-    .filter((path) => !/(^|\/)(dist|__pycache__)\/|\.log$/.test(path) && !bookkeeping.test(path))
+    .filter((path) => !/(^|\/)(dist|__pycache__)\/|\.log$|^\.git$/.test(path) && !bookkeeping.test(path))
     .sort();
 }
 
@@ -37,9 +37,12 @@ export function takeFingerprints(root: string): Fingerprints {
   const hashes = new Map(paths.map((path) => [path, sha256Hex(readFileSync(join(root, path), 'latin1'))]));
   const hashOf = (some: readonly string[]): string =>
     shortHash(some.map((path) => `${path} ${hashes.get(path)}`));
-  const code = hashOf(paths.filter((path) => !/\.(md|test\.ts)$/.test(path)));
+  const [all, withoutTests] = [hashOf(paths), hashOf(paths.filter((path) => !path.endsWith('.test.ts')))];
   const ofCovered = (file: TestFile): string => hashOf(paths.filter((path) => isCoveredBy(file, path)));
-  return { ofCovered, ofAllCode: (file) => shortHash([code, ofCovered(file)]) };
+  return {
+    ofCovered,
+    ofAllCode: (file) => (file.tier === 'main' ? all : shortHash([withoutTests, ofCovered(file)])),
+  };
 }
 
 function shortHash(lines: readonly string[]): string {

@@ -53,7 +53,7 @@ beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'mortar-gate-'));
   git('init', '--quiet');
   appendFileSync(join(root, '.git/info/exclude'), '.cache\n');
-  commit(settleMoves, 'coordinator/cli/commands/df.ts');
+  commit(settleMoves, 'agent/privileged/file-repair/heal-copies.ts', 'coordinator/cli/commands/df.ts');
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
@@ -69,8 +69,8 @@ test('test:all continues with what has not fully passed on the present code', ()
   pass([second]);
   expect(chosen('all')).toEqual(pathsOf([first, second]));
   edit(halfMoved);
-  edit('agent/README.md');
-  expect(chosen('all')).toEqual(pathsOf([first, second, { path: halfMoved }]));
+  const quick = files.filter(({ tier }) => tier === 'main');
+  expect(chosen('all')).toEqual(pathsOf([first, second, { path: halfMoved }, ...quick]));
   edit('shared/lib/time.ts');
   expect(chosen('all')).toHaveLength(others.length + 2);
 });
@@ -114,6 +114,7 @@ test.each([
     commit(settleMoves);
     commit('packaging/documentation/guide/servers.md');
     commit('coordinator/notify/email.ts');
+    commit('coordinator/core/plans/write-plan.ts', 'test/lab/clients/helper.ts');
     expect(chosen('gate')).toContain(halfMoved);
   },
 );
@@ -125,8 +126,9 @@ test('a file that failed comes first until it passes, in other clones too', () =
   rmSync(join(root, '.cache'), { recursive: true });
   commit('coordinator/cli/commands/df.ts');
   expect(describeFiles(select('gate'), readHistory(root))[0]).toBe(`  ${halfMoved}: failed last`);
+  expect(describeOwed(select('owed'), readHistory(root))).toContain(`failed last: ${halfMoved}`);
   pass(select('owed'), 40);
-  expect(describeOwed(select('owed'))).toBe('owed: nothing');
+  expect(describeOwed(select('owed'), readHistory(root))).toBe('owed: nothing');
 });
 
 test('what covers a change is owed until it has passed, even without git', () => {
@@ -136,7 +138,9 @@ test('what covers a change is owed until it has passed, even without git', () =>
   expect(chosen('owed')).toContain(pathOf('lab/disks/thin-pools'));
   expect(chosen('owed')).not.toContain(halfMoved);
   pass(select('gate'), 2);
-  expect(describeOwed(select('owed'))).toMatch(/^owed: 1 test file, about \d+ min; "npm run test:owed"/);
+  expect(describeOwed(select('owed'), readHistory(root))).toMatch(
+    /^owed: 1 test file, about \d+ min; "npm run test:owed"/,
+  );
 });
 
 test('a filter goes to vitest, with all cases and without a repeat', () => {

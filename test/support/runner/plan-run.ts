@@ -34,9 +34,11 @@ export function describeFiles(files: readonly TestFile[], history: History): str
   return [...byUrgency(slow, history).map((file) => `  ${file.path}: ${reasonOf(file)}`), describeSum(files)];
 }
 
-export function describeOwed(owed: readonly TestFile[]): string {
+export function describeOwed(owed: readonly TestFile[], { results }: History): string {
   if (owed.length === 0) return 'owed: nothing';
-  return `owed: ${describeSum(owed)}; "npm run test:owed" runs them, and with "-- --list" names them`;
+  const failed = owed.filter(({ path }) => results.get(path)?.passedOn === null);
+  const sum = `owed: ${describeSum(owed)}; "npm run test:owed" runs them, and with "-- --list" names them`;
+  return [sum, ...failed.map(({ path }) => `failed last: ${path}`)].join('\n');
 }
 
 function describeSum(files: readonly TestFile[]): string {
