@@ -206,6 +206,9 @@ async function writeNote(
   const [volumePath = null] = entry.path.startsWith('.glusterfs/')
     ? await pathsOfFile(root, attributes)
     : [entry.path];
+  // Content on an arbiter was written there directly.
+  const isOnlyName =
+    origin?.isArbiter && 'trusted.gfid' in attributes && (!stats.isFile() || stats.size === 0n);
   const note: SavedNote = {
     path: join(root, entry.path),
     owner: `${stats.uid}:${stats.gid}`,
@@ -216,8 +219,7 @@ async function writeNote(
     volumePath,
     type: typeOf(stats),
     sizeBytes: realSizeOf({ stats, attributes }),
-    holds:
-      origin?.isArbiter && 'trusted.gfid' in attributes ? 'nothing' : partIn(stats, attributes, volumePath),
+    holds: isOnlyName ? 'nothing' : partIn(stats, attributes, volumePath),
     ...(origin?.group && { group: origin.group }),
     ...known,
   };

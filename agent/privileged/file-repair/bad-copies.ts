@@ -7,6 +7,7 @@ import { describeError, errorCodeOf } from '../../../shared/lib/errors.ts';
 import type { LostEntry } from '../../../shared/model/plan/repair-files.ts';
 import { type DamagedFile, namedSigns } from '../../../shared/model/report/damaged-files.ts';
 import { gfidIn, readAttributes } from '../entries/entry-attributes.ts';
+import { isLinkFile } from '../entries/entry-parts.ts';
 import { gfidLink, pathOfDirectory, pathsOfFile } from '../entries/gfid-paths.ts';
 import { expectClosed } from '../entries/open-clients.ts';
 import { forEachChild, isSameInode, type OpenEntry, placeOf, withEntry } from '../entries/open-entry.ts';
@@ -101,7 +102,7 @@ async function expectNoMore(copy: BrickCopy, lost: LostEntry, { runCommand }: Fi
     leave('it has grown since the preview');
 }
 
-/** The other bricks of the set must have it, or another subvolume its name. A directory of the same name says nothing about the files. */
+/** The other bricks of the set must have it, or another subvolume its name. A directory of the same name says nothing about the files, nor does a link file. */
 async function expectOtherCopies(
   copy: BrickCopy,
   { sign }: DamagedFile,
@@ -111,7 +112,8 @@ async function expectOtherCopies(
   const own = partsAt(graph, step.position);
   const isByName = namedSigns.includes(sign);
   const place = isByName ? { path: copy.path } : { path: null, gfid: gfidIn(copy.attributes) };
-  const has = async (part: string) => (await withMounted(part, place, work, () => true)) === true;
+  const isCopy = (found: BrickCopy): boolean => !isLinkFile(found) || isLinkFile(copy);
+  const has = async (part: string) => (await withMounted(part, place, work, isCopy)) === true;
   if (!copy.stats.isDirectory()) {
     const answers: boolean[] = [];
     for (const { client, isArbiter } of partnersOf(graph, own))

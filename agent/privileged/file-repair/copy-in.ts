@@ -5,6 +5,7 @@ import { posix } from 'node:path';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { gfidIn, writeAttribute } from '../entries/entry-attributes.ts';
+import { isFragment } from '../entries/entry-parts.ts';
 import { placeOf } from '../entries/open-entry.ts';
 import { removeName } from '../entries/remove-copy.ts';
 import { runInUnit } from '../run-in-unit.ts';
@@ -13,11 +14,13 @@ import { expectAllForeign } from './bad-copies.ts';
 import { leave, type WholeWork, withCopy } from './file-work.ts';
 import { type MountWork, withMounted } from './fresh-mounts.ts';
 
-/** A unit runs it, because this process may not give files away. */
+/** A unit runs it, because this process may not give files away. The sticky bit of the directory says that the copy is whole and durable. */
 const script = `
-  set -e; export LC_ALL=C; cd "$2"
+  set -e; export LC_ALL=C; cd "$2"; chmod -t .
   tar --extract --file "$1" --numeric-owner --same-permissions --warning=no-timestamp --xattrs --xattrs-include='*' --xattrs-exclude='trusted.*'
-  tar --compare --file "$1" --numeric-owner >&2`;
+  tar --compare --file "$1" --numeric-owner >&2
+  find . -type f -exec sync -- {} +; chmod +t .`;
+const stickyBit = 0o1000n;
 const inherited = 'system.posix_acl_default';
 
 export async function copyIn(path: string, work: WholeWork & MountWork): Promise<void> {
@@ -45,12 +48,19 @@ export async function copyIn(path: string, work: WholeWork & MountWork): Promise
   }
 
   await withCopy({ path }, work, async (entry) => {
-    if (gfidIn(entry.attributes) !== null) return;
+    if (gfidIn(entry.attributes) !== null) {
+      // A file that an earlier attempt has copied in is empty on an arbiter, and a fragment elsewhere.
+      if (entry.stats.isFile() && entry.stats.size > 0n && !isFragment(entry))
+        leave('a client has looked it up before it was copied; its content is only on this brick');
+      return;
+    }
     await expectAllForeign(entry, work);
     await removeName(entry, work.step.volume, { ...work, expectKept: extract });
   });
   await withMounted(top, { path: waiting }, work, async (directory) => {
     await withMounted(top, { path: `${waiting}/${name}` }, work, async (copy) => {
+      if ((directory.stats.mode & stickyBit) === 0n)
+        leave(`its copy in ${waiting} is incomplete; delete that, and restore it with mortar saved`);
       if (await withMounted(top, { path }, work, () => true))
         leave(`its name is taken, so it stays in ${waiting}`);
       await rename(placeOf(copy), placeOf({ ...directory, path }));

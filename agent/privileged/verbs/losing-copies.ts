@@ -147,7 +147,10 @@ async function discard(entry: OpenEntry, copy: LosingCopy, work: CopyWork): Prom
   const blame = (await readAttributes(entry, runCommand))[key] ?? '';
   const rest = withoutBlame(blame, loses.aspects);
   // Clients cannot write to a file in split-brain. So after a change it has a source again, and its counters are in use.
-  if (rest === blame || !(await isAsShown(entry, copy, work))) return;
+  if (!(await isAsShown(entry, copy, work))) return;
+  // It has not been healed, and blames no more: an earlier attempt has cleared the mark, or a heal has overwritten the chosen copy.
+  if (rest === blame)
+    return own?.isArbiter === false && looksUnlikeKept(copy) ? proving.expectKept() : undefined;
   if (isOfMetadata(loses)) {
     await saveAttributes(entry, step.volume, edges);
     await proving.expectKept();
@@ -172,6 +175,12 @@ async function isAsShown(
   return (
     shown === null || (Number(stats.size) === shown.sizeBytes && Number(stats.mtimeMs) === shown.modifiedAt)
   );
+}
+
+/** Otherwise, size and time cannot show in which direction a heal has gone. */
+function looksUnlikeKept({ shown, kept, loses }: LosingCopy): boolean {
+  if (shown === null || kept?.modifiedAt === undefined || isOfMetadata(loses)) return false;
+  return shown.sizeBytes !== kept.sizeBytes || shown.modifiedAt !== kept.modifiedAt;
 }
 
 function hasChanged(copy: LosingCopy): Difference {

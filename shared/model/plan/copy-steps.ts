@@ -38,6 +38,7 @@ const KeptCopy = Type.Object({
   gfid: Gfid,
   /** On the brick. Null for a directory. */
   sizeBytes: Nullable(Type.Number()),
+  modifiedAt: Type.Optional(Type.Number()),
   /** Whether it blames the losing brick. Without that mark, no heal would follow the discard. */
   blamesLoser: Type.Boolean(),
 });

@@ -63,9 +63,10 @@ function fateOf(file: DamagedFile, own: ClusterBrick, volume: ClusterVolume, may
   if (here === undefined || answers.length < bricksOf(volume).length)
     return { file, kind: 'skip', why: 'not all bricks are compared yet' };
   const others = answers.filter(({ member }) => member !== own);
-  const namesakes = others.filter(
-    ({ member, copy, atPath }) => !member.brick.isArbiter && (atPath ?? copy) !== null,
-  );
+  const namesakes = others.filter(({ member, copy, atPath }) => {
+    const found = atPath ?? copy;
+    return !member.brick.isArbiter && found !== null && found.isLinkFile !== true;
+  });
   const entry = here.foreign ?? here.atPath ?? here.copy;
   if (entry === null)
     return { file, kind: 'skip', why: `it is gone, or the agent of ${own.brick.host} needs an upgrade` };

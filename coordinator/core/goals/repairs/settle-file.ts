@@ -60,10 +60,7 @@ function whyDirectoryStays(file: SplitFile, parts: readonly Decided[], mayLeave:
   const uncounted = directories.find(({ tree }) => !tree);
   if (uncounted?.tree === null)
     return `its losing copy has more than ${mostSavedEntries} entries or ${mostShardedInTree} sharded files, and cannot be saved`;
-  if (uncounted?.nameCount !== undefined)
-    return `its files on ${brickSpec(uncounted.member.brick)} are not counted yet`;
-  if (uncounted !== undefined)
-    return `the agent of ${uncounted.member.brick.host} does not count its files; upgrade it`;
+  if (uncounted !== undefined) return `its files on ${brickSpec(uncounted.member.brick)} are not counted yet`;
   const sets = Map.groupBy(directories, ({ gfid, subvolume }) => `${gfid} ${subvolume}`).values();
   const files = sets.reduce((sum, set) => sum + Math.max(...set.map(({ tree }) => tree?.files ?? 0)), 0);
   return files === 0 || mayLeave
@@ -96,6 +93,7 @@ function losersOf(volume: ClusterVolume, part: Decided, version: string | null):
         brick,
         gfid: source.gfid,
         sizeBytes: source.type === 'file' ? source.sizeBytes : null,
+        ...(!isOfName && { modifiedAt: source.modifiedAt }),
         blamesLoser,
       },
       ...(isOfName && rival.tree && { tree: rival.tree }),

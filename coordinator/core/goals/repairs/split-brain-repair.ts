@@ -5,7 +5,6 @@ import { shardAt } from '../../../../shared/model/report/file-parts.ts';
 import { describeEntry } from '../../../../shared/model/report/heal-entries.ts';
 import { healReasons } from '../../../../shared/model/report/heal-reasons.ts';
 import { brickSpec, bricksOf } from '../../cluster/cluster.ts';
-import { listed } from '../../cluster/wording.ts';
 import {
   contentOf,
   haveOneTime,
@@ -81,13 +80,8 @@ function draft(context: VolumeRepairContext): Draft | NoDraft {
         (decided.length > 0 ? 'the file has too many parts for a plan' : 'no entry is in split-brain'),
     );
   const { reasons = [], ...rest } = draftSettlements(context, batch, all.length);
-  const old = new Set(
-    rivals.flatMap(({ nameCount, member }) => (nameCount === undefined ? member.brick.host : [])),
-  );
-  const unproved =
-    old.size > 0 ? [`the agents of ${listed([...old])} are too old to prove the result; upgrade them`] : [];
   const details = batch.flatMap((file) => showFile(file, file.losers));
-  return { ...rest, offers, details, reasons: [...reasons, ...unproved, ...skipped.slice(0, mostSkipped)] };
+  return { ...rest, offers, details, reasons: [...reasons, ...skipped.slice(0, mostSkipped)] };
 }
 
 function rivalsIn({ conflicts }: SplitFile): Rival[] {

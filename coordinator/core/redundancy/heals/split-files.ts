@@ -4,7 +4,7 @@ import { shardAt } from '../../../../shared/model/report/file-parts.ts';
 import { describeEntry, type EntryName } from '../../../../shared/model/report/heal-entries.ts';
 import { isNameSplit, isSplitBrain } from '../../../../shared/model/report/heal-reasons.ts';
 import { bricksOf, type ClusterVolume } from '../../cluster/cluster.ts';
-import { isSharded, type Rival, rivalsOf } from './choose-copy.ts';
+import { type Rival, rivalsOf } from './choose-copy.ts';
 import { type Answer, inspectionOf, isFullyInspected } from './compared-entries.ts';
 import { type FaultyEntry, faultyEntries, splitEntries } from './faulty-entries.ts';
 import { answersByGfid } from './related-entries.ts';
@@ -41,7 +41,7 @@ export function splitFiles(volume: ClusterVolume): SplitFile[] {
     const name = path === undefined ? first : { gfid: named?.gfid ?? key, path };
     const obstacle =
       (unproven.some((entry) => fileOf(entry) === key) ? 'not all of its parts are compared yet' : null) ??
-      whyPartsUnknown(volume, parts) ??
+      whyAgentTooOld(parts) ??
       (hasShards ? whyShardsUnknown(volume, key, parts) : null);
     return [{ gfid: name.gfid, path: name.path, conflicts: parts, firstShards, obstacle }];
   });
@@ -52,13 +52,12 @@ function fileOf(entry: FaultyEntry): string {
   return shardAt(entry.path)?.gfid ?? (isNameSplit(entry.fault) ? describeEntry(entry) : entry.gfid);
 }
 
-function whyPartsUnknown(volume: ClusterVolume, conflicts: readonly Conflict[]): string | null {
+/** Such an agent reports no parts, and would discard without waiting for writers or looking at the chosen copy. */
+function whyAgentTooOld(conflicts: readonly Conflict[]): string | null {
   const old = conflicts.flatMap(({ rivals }) => rivals).find(({ nameCount }) => nameCount === undefined);
-  const hasParts =
-    isSharded(volume) || (volume.subvolumes.length > 1 && conflicts.some(({ fault }) => isNameSplit(fault)));
-  return old !== undefined && hasParts
-    ? `the agent of ${old.member.brick.host} does not report its parts; upgrade it`
-    : null;
+  return old === undefined
+    ? null
+    : `the agent of ${old.member.brick.host} is too old to repair it safely; upgrade it`;
 }
 
 /** Until the other shards are healed, no brick is sure to have all of them. */

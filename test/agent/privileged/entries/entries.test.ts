@@ -165,6 +165,17 @@ describeWithAttributes('an entry of a brick', () => {
     expect(on.sh('find')).toBe(before);
   });
 
+  test.each([
+    ['touch f', 'nothing'],
+    ['echo text >f', 'content'],
+  ])('on an arbiter, after "%s", is noted as holding %s', async (setup, holds) => {
+    const on = scratchBrick(`${setup}; adopt f 2`);
+    await withEntry(on.brick, 'f', (entry) =>
+      saveCopy(entry, 'films', { ...on.edges, origin: { isArbiter: true } }),
+    );
+    expect(JSON.parse(on.sh('cat ../saved/films/*.json'))).toMatchObject({ holds });
+  });
+
   test('leaves the reserve of a brick on the same filesystem', async () => {
     const on = scratchBrick('echo text >f');
     const save = withEntry(on.brick, 'f', (entry) =>

@@ -55,6 +55,11 @@ describeWithAttributes('bad copies', () => {
     ['may be its only copy', `${bad}; mkdir ../other`, corrupt],
     ['may be its only copy', 'mkdir d; echo text >d/f', { sign: 'foreign', path: 'd/f' }],
     ['may be its only copy', 'mkdir -p d ../other/d; echo text >d/f', { sign: 'foreign', path: 'd' }],
+    [
+      'may be its only copy',
+      'mkdir d; echo text >d/f; install -D -m 1000 /dev/null ../other/d/f; setfattr -n trusted.glusterfs.dht.linkto -v set ../other/d/f',
+      { sign: 'foreign', path: 'd/f' },
+    ],
     ['was moved or copied', `${good}; mv d moved`, { sign: 'replaced', path: 'moved' }],
     ['new/f was moved', `${good}; mkdir new; mv d/f new`, { sign: 'foreign', path: 'new' }],
   ])('stay while others are deleted: %s', async (why, setup, file) => {

@@ -62,18 +62,14 @@ describeWithAttributes('a losing copy', () => {
       'ls; cat ../outside/secret',
       'confidential',
     ],
-  ])(
-    'is saved, wherever the discard of %s is interrupted',
-    async (_, setup, copy, look, wanted) => {
-      for (let programs = 1, isDone = false; !isDone; programs += 1) {
-        const { run, sh } = brickWith(setup, copy);
-        isDone = (await run('discard-copies', programs)).kind === 'done';
-        expect(await run('discard-copies')).toMatchObject({ kind: 'done' });
-        expect([sh(look), sh(saved)]).toEqual([wanted, 'mine']);
-      }
-    },
-    60_000,
-  );
+  ])('is saved, wherever the discard of %s is interrupted', async (_, setup, copy, look, wanted) => {
+    for (let programs = 1, isDone = false; !isDone; programs += 1) {
+      const { run, sh } = brickWith(setup, copy);
+      isDone = (await run('discard-copies', programs)).kind === 'done';
+      expect(await run('discard-copies')).toMatchObject({ kind: 'done' });
+      expect([sh(look), sh(saved)]).toEqual([wanted, 'mine']);
+    }
+  });
 
   test.each<[string, string, LosingCopy]>([
     ['it was written', `${file}; echo more >>"./$odd"`, name],
@@ -110,6 +106,11 @@ describeWithAttributes('a losing copy', () => {
       'has given way',
       twin + partnerDoes('setfattr -x trusted.afr.vol1-client-0 "./$odd"'),
       { ...content, kept: keptTwin },
+    ],
+    [
+      'was overwritten by a heal in the other direction',
+      `${twin}; mark "./$odd" 2 0 0 0${partnerDoes('setfattr -x trusted.afr.vol1-client-0 "./$odd"')}`,
+      { ...content, kept: { ...keptTwin, modifiedAt: 2_000 } },
     ],
   ])('stays, and ends the plan, if the chosen copy %s', async (_, setup, copy) => {
     const { run, sh } = brickWith(setup, copy);
