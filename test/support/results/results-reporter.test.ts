@@ -16,6 +16,7 @@ test('a file has passed only if all of its tests have, and a failure is printed 
     hook: "describe('d', () => { beforeAll(() => { throw new Error('no lab'); }); test('t', () => {}); })",
     stray:
       "test('t', async () => { Promise.reject(new Error('stray')); await new Promise((end) => setTimeout(end, 50)); })",
+    dead: "test('t', () => process.kill(process.pid, 'SIGKILL'))",
     part: "test('s', () => {}); test.skip('t', () => {})",
   };
   mkdirSync(join(cwd, 'test'));
@@ -25,7 +26,7 @@ test('a file has passed only if all of its tests have, and a failure is printed 
     `const { createResultsReporter } = await import(process.env.HERE + '/results-reporter.ts');
     const { createProgressReporter } = await import(process.env.HERE + '/../runner/progress-reporter.ts');
     const reporters = [createResultsReporter(process.cwd(), true), createProgressReporter((line) => process.stdout.write(line + '\\n'))];
-    export default { test: { globals: true, isolate: false, maxWorkers: 1, reporters } };`,
+    export default { test: { globals: true, maxWorkers: 1, reporters } };`,
   );
   const env = { ...process.env, HERE: import.meta.dirname, NO_COLOR: '1' };
   const vitest = join(import.meta.dirname, '../../../node_modules/vitest/vitest.mjs');
@@ -34,7 +35,7 @@ test('a file has passed only if all of its tests have, and a failure is printed 
   const results = readResults(cwd);
   const [good, ...others] = Object.keys(files).map((name) => results.get(pathOf(name)));
   expect(good).toMatchObject({ passedOn: expect.any(String), fullyPassedOn: expect.any(String) });
-  expect(others.map((result) => result?.passedOn)).toEqual([null, null, null, undefined]);
+  expect(others.map((result) => result?.passedOn)).toEqual([null, null, null, null, undefined]);
   for (const words of [
     'FAIL test/failed.test.ts: the sum',
     'expected 1 to be 2',

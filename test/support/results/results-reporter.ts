@@ -9,6 +9,7 @@ export function createResultsReporter(root: string, isFull: boolean): Reporter {
   const files = new Map(listTests(root).map((file) => [file.path, file]));
   const fingerprints = takeFingerprints(root);
   const earlier = readResults(root);
+  const unfinished = new Set<string>();
 
   const keep = ({ relativeModuleId: path }: TestModule, hasPassed: boolean): void => {
     const file = files.get(path);
@@ -19,15 +20,21 @@ export function createResultsReporter(root: string, isFull: boolean): Reporter {
   };
 
   return {
+    onTestModuleQueued(module) {
+      unfinished.add(module.moduleId);
+    },
     onTestModuleEnd(module) {
+      unfinished.delete(module.moduleId);
       // Skipped tests prove nothing, whether a filter or the machine is the cause.
       if (!module.ok() || [...module.children.allTests('skipped')].length === 0) keep(module, module.ok());
     },
-    onTestRunEnd(modules, errors) {
+    onTestRunEnd(modules, errors, reason) {
       const stray = modules.filter(({ moduleId }) =>
         errors.some((error) => error.VITEST_TEST_PATH === moduleId),
       );
-      for (const module of stray) keep(module, false);
+      // Their worker has died.
+      const dead = reason === 'interrupted' ? [] : modules.filter(({ moduleId }) => unfinished.has(moduleId));
+      for (const module of [...stray, ...dead]) keep(module, false);
     },
   };
 }

@@ -57,6 +57,12 @@ describeWithAttributes('a half-moved file', () => {
     expect(volume.bricks[0].sh(show)).toBe(untouched);
   });
 
+  test('is left alone if it has another name', async () => {
+    const volume = scratchVolume(`${old}; ln d/f d/second`, file('newer', 200));
+    expect(await settle(volume)).toEqual({ kind: 'failed', message: expect.stringContaining('hard link') });
+    expect(volume.bricks[0].sh(show)).toBe(untouched);
+  });
+
   test('is left alone if a subvolume is down', async () => {
     const volume = scratchVolume(old, `${file('newer', 200)}; touch ../down`);
     await expect(settle(volume)).rejects.toThrow('cannot be mounted');
