@@ -4,7 +4,7 @@ import type { Copy } from '../../../../shared/model/report/heal-entries.ts';
 import { isNameSplit } from '../../../../shared/model/report/heal-reasons.ts';
 import { isSameValue } from '../../../../shared/model/volume/volume-options.ts';
 import { brickSpec, type ClusterBrick, type ClusterVolume } from '../../cluster/cluster.ts';
-import { type Answer, answersAbout } from './compared-entries.ts';
+import { type Answer, answersAbout, answersAboutPath } from './compared-entries.ts';
 import type { FaultyEntry } from './faulty-entries.ts';
 import { sourcesOfName } from './find-fault.ts';
 
@@ -38,7 +38,11 @@ export function rivalsOf(volume: ClusterVolume, entry: FaultyEntry): Rival[] {
   const isOfName = isNameSplit(entry.fault);
   const sets = volume.subvolumes
     .filter(({ index }) => isOfName || index === entry.subvolume)
-    .map(({ index, bricks }) => ({ index, bricks, answers: answersAbout(entry, bricks) }));
+    .map(({ index, bricks }) => ({
+      index,
+      bricks,
+      answers: (isOfName ? answersAboutPath : answersAbout)(entry, bricks),
+    }));
   const found = sets.flatMap(({ index, answers }) => {
     const isDisputed = !isOfName || new Set(answers.flatMap(({ atPath }) => atPath?.gfid ?? [])).size > 1;
     return answers.flatMap(({ member, names, tree, ...answer }) => {

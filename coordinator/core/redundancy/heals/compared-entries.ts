@@ -36,6 +36,15 @@ export function answersAbout(name: EntryName, bricks: readonly ClusterBrick[]): 
   });
 }
 
+/** As `answersAbout`, for what is at the path. A disputed name has several gfids, and a brick may have been asked with another one. */
+export function answersAboutPath(name: EntryName, bricks: readonly ClusterBrick[]): Answer[] {
+  return bricks.flatMap((member) => {
+    const exact = answersAbout(name, [member]);
+    const other = inspectionOf(member)?.entries.find(({ path }) => path !== null && path === name.path);
+    return exact.length > 0 || other === undefined ? exact : [{ ...other, member }];
+  });
+}
+
 /** A time of the brick's server by the coordinator's clock. */
 export function ownTime({ server }: ClusterBrick, at: number): number {
   return at + (server === null ? 0 : lateBy(server.state));

@@ -65,6 +65,14 @@ describe('a name with a link file', () => {
     );
   });
 
+  test('is repaired alike if the other subvolume was asked with its other gfid', () => {
+    const asked = { ...data, gfid: gfidOf(3), copy: null };
+    const other = inspectedState([link, named(3), asked, asked], { members: 2 });
+    expect(workOf(preview(other, { keep: 'gluster2' }))).toEqual(
+      workOf(preview(state, { keep: 'gluster2' })),
+    );
+  });
+
   test('cannot be kept without it', () => {
     const dangling = inspectedState([link, named(3), absent, absent], { members: 2 });
     expect(preview(dangling, { keep: 'gluster1' }).decision.sentence).toContain(
