@@ -4,7 +4,7 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { includesBrick } from '../../../shared/model/plan/goal.ts';
 import { type Loss, lossOf, type Stake } from '../../../shared/model/plan/stake.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
-import { isRead, lastKnownOf } from '../../../shared/model/report/brick.ts';
+import { isRead } from '../../../shared/model/report/brick.ts';
 import { brickSpec, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { isBacklog, mayStart, whyNotCompared } from '../gates/heal-backlog.ts';
@@ -13,6 +13,7 @@ import { type BrickInSet, findBrick } from '../redundancy/brick-in-set.ts';
 import { neededBricks } from '../redundancy/needed-bricks.ts';
 import { hasAllFiles, holdsUnderHalf } from '../redundancy/unfilled-bricks.ts';
 import { describeFiles } from './ending-stakes.ts';
+import { lastFactsOf } from './last-facts.ts';
 import type { StakeContext } from './step-harm.ts';
 
 export function replacementStakes(
@@ -60,7 +61,7 @@ function lossOfUnhealed({ volume }: ClusterVolume, { member, others }: BrickInSe
   const { seen, isUp } = member;
   if (isUp === true || (seen !== null && isRead(seen) && mayStart(member))) return [];
   const spec = brickSpec(member.brick);
-  const known = seen === null ? undefined : lastKnownOf(seen);
+  const known = lastFactsOf(volume, member);
   if (known === undefined) {
     // If each write has also reached one of the others, their marks show what they lack.
     const hasWitness = volume.kind === 'disperse' || neededBricks(volume, true) > 1;

@@ -3,7 +3,6 @@ import { isWithin } from '../../../shared/lib/mount-table.ts';
 import { includesBrick } from '../../../shared/model/plan/goal.ts';
 import { type Loss, lossOf, type Stake } from '../../../shared/model/plan/stake.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
-import { lastKnownOf } from '../../../shared/model/report/brick.ts';
 import { describeDevice } from '../../../shared/model/report/lost-disk.ts';
 import { brickSpec, type Cluster } from '../cluster/cluster.ts';
 import { deletedVolumes } from '../cluster/deleted-volumes.ts';
@@ -14,6 +13,7 @@ import { listed } from '../cluster/wording.ts';
 import { findBrick } from '../redundancy/brick-in-set.ts';
 import { hasAllFiles } from '../redundancy/unfilled-bricks.ts';
 import { describeFiles } from './ending-stakes.ts';
+import { lastFactsOf } from './last-facts.ts';
 import type { StakeContext } from './step-harm.ts';
 
 /** A blank disk has nothing to lose. One that is known to be a dead disk is refused (check-disks.ts), so only the doubt is left. */
@@ -62,9 +62,10 @@ function replacedBy(steps: readonly Step[]) {
 
 /** The bricks that the plan leaves on the disk. Those that it replaces have stakes of their own. */
 function lossOfBricks({ bricks }: DiskWithBricks, steps: readonly Step[]): Loss[] {
-  return bricks.flatMap(({ volume, member: { brick, seen } }) => {
+  return bricks.flatMap(({ volume, member }) => {
+    const { brick } = member;
     const others = findBrick(volume, brick)?.others ?? [];
-    const known = seen === null ? undefined : lastKnownOf(seen);
+    const known = lastFactsOf(volume.volume, member);
     const unread = others.filter((other) => other.filesystem === null);
     const hasCopies = hasAllFiles(volume.volume, others, unread) && !known?.pendingHeals;
     if (hasCopies || includesBrick(replacedBy(steps), brick)) return [];

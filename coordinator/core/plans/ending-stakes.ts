@@ -3,12 +3,12 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { lossOf, type Stake } from '../../../shared/model/plan/stake.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
-import { lastKnownOf } from '../../../shared/model/report/brick.ts';
 import { usersOf } from '../clients/volume-users.ts';
 import { brickSpec, bricksOf, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { plansNaming } from '../cluster/plan-index.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import { snapshotsOf } from '../cluster/volume-snapshots.ts';
+import { lastFactsOf } from './last-facts.ts';
 import type { StakeContext } from './step-harm.ts';
 
 /** The files stay on the bricks. Their number is recorded for the purge, because no server reports these bricks afterwards. */
@@ -68,9 +68,9 @@ export function describeFiles(files: number | null): string {
 }
 
 /** By the fullest brick of each subvolume; null unless all subvolumes were counted. */
-function countFiles({ subvolumes }: ClusterVolume): number | null {
+function countFiles({ volume, subvolumes }: ClusterVolume): number | null {
   const counts = subvolumes.map(({ bricks }) =>
-    Math.max(...bricks.map(({ seen }) => (seen && lastKnownOf(seen)?.files) ?? -1)),
+    Math.max(...bricks.map((member) => lastFactsOf(volume, member)?.files ?? -1)),
   );
   return counts.includes(-1) ? null : counts.reduce((sum, count) => sum + count, 0);
 }

@@ -3,11 +3,11 @@
 
 import { type Static, Type } from 'typebox';
 import { ConfigurationState } from '../configuration/configuration-state.ts';
-import { AbsolutePath, ServerName, Zone } from '../names.ts';
+import { AbsolutePath, ServerName, VolumeId, Zone } from '../names.ts';
 import { Epoch, Ticket } from '../plan/order.ts';
 import { Nullable } from '../schema.ts';
 import { Account, mostAccounts } from './account.ts';
-import { Brick, mostBricks } from './brick.ts';
+import { Brick, LastKnown, mostBricks } from './brick.ts';
 import { SeenDisk } from './disk.ts';
 import { Dropped } from './dropped.ts';
 import { Filesystem, mostFilesystems, SilentFilesystem } from './filesystem.ts';
@@ -118,6 +118,12 @@ export const Report = Type.Object({
   ),
   /** Unknown parts that the coordinator removed, each with its place. Only the coordinator sets this. */
   lost: Type.Optional(Type.Array(Type.String())),
+  /** What was last known of each brick, while the section `bricks` fails. Only the coordinator sets this. */
+  lastBricks: Type.Optional(
+    Type.Array(Type.Object({ volumeId: VolumeId, path: AbsolutePath, lastKnown: LastKnown }), {
+      maxItems: mostBricks,
+    }),
+  ),
   sections: ReportedSections,
   /** Sections that an earlier coordinator cannot read. In `sections` they are marked as failed (protocol/earlier-coordinators.ts). */
   newer: Type.Optional(Type.Partial(ReportedSections)),
