@@ -1,5 +1,5 @@
-// Asks before a change cuts off clients or deletes a snapshot. A script cannot answer, so its command is the consent. The exception is a
-// policy that expires snapshots, which its command does not name: the API refuses that without `--yes`.
+// Asks before a change cuts off clients, raises a reserve or deletes a snapshot. A script cannot answer, so its command is the consent. The
+// exception is a policy that expires snapshots, which its command does not name: the API refuses that without `--yes`.
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { Risk, RiskCode } from '../../shared/model/plan/risk.ts';
 import { unrequestedLosses } from '../../shared/model/plan/unrequested-losses.ts';
@@ -16,6 +16,7 @@ interface Preview {
 const askedRisks: readonly RiskCode[] = [
   'clients-cut-off',
   'clients-unknown',
+  'reserve-raised',
   'snapshot-deleted',
   'snapshots-expired',
 ];

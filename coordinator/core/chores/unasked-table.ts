@@ -159,7 +159,7 @@ const rows = {
     when: 'The cluster differs, unless `drift` allows it',
     rests: 'until `mortar apply` if failed',
     stoppedBy: ['freeze', 'maintenance'],
-    harmless: 'Asks before it cuts off clients',
+    harmless: 'Asks before clients lose access or space',
   },
 
   'keep-configuration': {

@@ -19,6 +19,7 @@ import { proposePlan } from '../plans/propose-plan.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { declaredWork } from './declared-work.ts';
 import type { DeclaredWork } from './piece-of-work.ts';
+import { whyReserveWaits } from './reserve-consent.ts';
 import { whyHeldBack } from './why-held-back.ts';
 import type { Held } from './why-shares-wait.ts';
 
@@ -94,7 +95,8 @@ function actionFor(state: State, cluster: Cluster, request: PlanRequest, subject
       : actionForDisks(state, cluster, request.volume, consent.disks);
   }
   if (decision.kind !== 'proposed' || plan === null) return { kind: 'wait', sentence: decision.sentence };
-  const unconfirmed = whyNotConsented(plan.steps, cluster, state);
+  const unconfirmed =
+    whyNotConsented(plan.steps, cluster, state) ?? whyReserveWaits(state, plan, cluster.now);
   if (unconfirmed !== null)
     return { kind: 'wait', sentence: `${unconfirmed}; to confirm it, apply the declaration again` };
   const record = state.plans.get(plan.id) ?? proposePlan(plan);

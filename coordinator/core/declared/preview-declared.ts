@@ -24,6 +24,7 @@ import { proposePlan } from '../plans/propose-plan.ts';
 import { viewCluster } from '../view/view-cluster.ts';
 import { declaredWork } from './declared-work.ts';
 import type { DeclaredWork } from './piece-of-work.ts';
+import { reserveRiskOf } from './reserve-consent.ts';
 
 /** The maximum number of slots with a reason in one refusal; the slots API lists all problems. */
 const mostSlots = 12;
@@ -88,6 +89,7 @@ export function consentsIn({ pieces }: DeclaredPreview): NonNullable<Declaration
   const ordered = pieces.toSorted((a, b) => rank(a) - rank(b));
   return ordered.map(({ subject, plan, disks }) => {
     const hash = plan?.hash ?? null;
+    if (plan !== null && reserveRiskOf(plan) !== undefined) return { subject, hash, raisesReserve: true };
     if (disks === undefined) return { subject, hash };
     return { subject, hash: null, disks: { bytes: bytesOf(disks), hash } };
   });

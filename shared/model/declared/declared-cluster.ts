@@ -125,6 +125,8 @@ export const Declaration = Type.Object({
         // The longest subject is a host name, a colon and a mount point.
         subject: Type.String({ maxLength: 512 }),
         hash: Nullable(Type.String({ maxLength: 64 })),
+        /** Set if the preview showed that a higher storage.reserve takes space from existing bricks. */
+        raisesReserve: Type.Optional(Type.Boolean()),
         /** The disks that the preview showed for a new volume: their total size, and the hash of their plan if it had one. */
         disks: Type.Optional(
           Type.Object({
