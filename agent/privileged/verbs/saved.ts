@@ -1,12 +1,12 @@
 // Restores and deletes saved copies.
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { counted } from '../../../shared/lib/counted.ts';
 import { savedRoot } from '../../../shared/model/plan/saved-copies.ts';
 import type { RestoreStep } from '../../../shared/model/plan/saved-steps.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
-import { syncPath } from '../../../shared/runtime/files.ts';
+import { isThere, readTextOrNull, syncPath } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
-import { readFolder } from '../saved/read-folder.ts';
+import { mostNoteBytes, parseNote, shardsIn } from '../saved/read-note.ts';
 import { runRestoreStep } from '../saved/restore-program.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';
@@ -24,8 +24,8 @@ const deleteSaved: Verb<'delete-saved'> = {
   isDone: () => Promise.resolve(false),
 
   async apply(step, { filesystem }) {
-    await deleteParts(step, savedRoot, filesystem);
-    return { kind: 'begun', message: `deleted ${counted(step.parts.length, 'saved part')}` };
+    const count = await deleteParts(step, savedRoot, filesystem);
+    return { kind: 'begun', message: `deleted ${counted(count, 'saved part')}` };
   },
 };
 
@@ -36,22 +36,48 @@ export const savedVerbs = {
   'delete-saved': deleteSaved,
 };
 
-/** A list of shards goes after them, so that a repeated step finds the rest. A note goes before its archive: alone, it means attributes. */
+/**
+ * Returns how many of the named parts it has removed. A list of shards goes after them, so that a repeated step finds the rest. A note goes
+ * before its archive: alone, it means attributes.
+ */
 export async function deleteParts(
   { parts }: StepOf<'delete-saved'>,
   root: string,
   filesystem: Filesystem,
-): Promise<void> {
+): Promise<number> {
+  let count = 0;
   for (const [folder, own] of Map.groupBy(parts, (part) => part.folder)) {
-    const stored = await readFolder(filesystem, { root, folder });
-    const names = new Set(own.map(({ name }) => name).filter((name) => stored.has(name)));
-    const needed = new Set(
-      stored.values().flatMap(({ part, shards }) => (names.has(part.name) ? [] : shards)),
-    );
-    const all = [...names].flatMap((name) => [...(stored.get(name)?.shards ?? []), name]);
-    for (const name of all.filter((each) => !needed.has(each)))
-      for (const ending of ['json', 'tar'])
-        await filesystem.rm(join(root, folder, `${name}.${ending}`), { force: true });
-    if (all.length > 0) await syncPath(filesystem, join(root, folder));
+    const directory = join(root, folder);
+    if (!(await isThere(filesystem, directory))) continue;
+    const shardsOf = async (name: string): Promise<string[]> =>
+      shardsIn(
+        parseNote(
+          (await readTextOrNull(filesystem, join(directory, `${name}.json`), mostNoteBytes).catch(
+            () => null,
+          )) ?? '',
+        ),
+      );
+    const names = new Set(own.map(({ name }) => name));
+    const doomed = new Set<string>();
+    for (const name of names) for (const each of [...(await shardsOf(name)), name]) doomed.add(each);
+    // Other lists keep their shards.
+    for await (const { name: file } of await filesystem.opendir(directory)) {
+      const name = basename(file, '.json');
+      if (name !== file && !names.has(name)) for (const shard of await shardsOf(name)) doomed.delete(shard);
+    }
+    for (const name of doomed)
+      if ((await removePart(filesystem, join(directory, name))) && names.has(name)) count += 1;
+    await syncPath(filesystem, directory);
   }
+  return count;
+}
+
+/** Returns whether it was there. */
+async function removePart(filesystem: Filesystem, stem: string): Promise<boolean> {
+  let wasThere = false;
+  for (const file of [`${stem}.json`, `${stem}.tar`]) {
+    wasThere ||= await isThere(filesystem, file);
+    await filesystem.rm(file, { force: true });
+  }
+  return wasThere;
 }
