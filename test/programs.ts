@@ -7,8 +7,8 @@ export const programs = {
     acl: 'getfacl setfacl',
     attr: 'getfattr setfattr',
     bash: 'bash',
-    coreutils: `base64 basename cat chgrp chmod chown cp cut date dd dirname du echo env false head id install ln ls md5sum mkdir mkfifo mktemp
-      mv od printf readlink rm rmdir seq sha256sum shuf sleep sort stat sync tail tee timeout touch tr true truncate uname wc yes`,
+    coreutils: `base64 basename cat chgrp chmod chown cp cut date dd dirname du echo env false head id install ln ls md5sum mkdir mkfifo mknod
+      mktemp mv od printf readlink rm rmdir seq sha256sum shuf sleep sort stat sync tail tee timeout touch tr true truncate uname wc yes`,
     dash: 'sh',
     diffutils: 'cmp diff',
     dpkg: 'dpkg',

@@ -3,7 +3,8 @@ import { posix } from 'node:path';
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { gfidIn } from '../entries/entry-attributes.ts';
-import { asClientsSee, isFragment, isLinkFile, shardingOf } from './brick-attributes.ts';
+import { isFragment, isLinkFile, realSizeOf, shardedSizeOf } from '../entries/entry-parts.ts';
+import { asClientsSee, asEntry, wholeSizeOf } from './brick-attributes.ts';
 import type { Member } from './read-archive.ts';
 
 /** The shards that one subvolume had of one file. */
@@ -32,15 +33,24 @@ export function assemble(archives: readonly (readonly Member[])[], lists: readon
   const linked = new Set<string>();
   for (const [path, member] of archives.flatMap((members) => [...byPath(members)])) {
     const rival = chosen.get(path);
-    if (member.kind === 'file' && isLinkFile(member)) linked.add(path);
+    if (isLinkFile(asEntry(member))) linked.add(path);
     else if (rival === undefined || isBetter(member, rival, path)) chosen.set(path, member);
   }
   if (!chosen.has(top)) throw new MortarError('bad-input', 'its archives have no content');
 
+  // The names of one file can come from different replicas.
+  const files = new Map<string | null, Member>();
+  for (const [path, member] of chosen) {
+    const gfid = member.kind === 'file' ? gfidIn(member.attributes) : null;
+    const rival = files.get(gfid);
+    if (gfid !== null && (rival === undefined || isBetter(member, rival, path))) files.set(gfid, member);
+  }
+
   const entries: Member[] = [];
   const incomplete: string[] = [];
   const firstNames = new Map<Member, string>();
-  for (const [path, member] of [...chosen].sort(([a], [b]) => compareText(a, b))) {
+  for (const [path, own] of [...chosen].sort(([a], [b]) => compareText(a, b))) {
+    const member = files.get(gfidIn(own.attributes)) ?? own;
     if (path !== top && chosen.get(posix.dirname(path))?.kind !== 'directory')
       throw new MortarError('bad-input', `its archives have ${shown(path)} without its directory`);
     const link = firstNames.get(member);
@@ -87,18 +97,19 @@ function isBetter(member: Member, rival: Member, path: string): boolean {
 }
 
 function contentOf(
-  { kind, sizeBytes: storedBytes, extents, attributes }: Member,
+  first: Member,
   all: readonly ShardList[],
 ): Pick<Member, 'sizeBytes' | 'extents'> & { isWhole: boolean } {
-  if (kind === 'file' && isFragment(attributes)) return { sizeBytes: 0, extents: [], isWhole: false };
-  const sharding = kind === 'file' ? shardingOf(attributes) : null;
-  if (sharding === null) return { sizeBytes: storedBytes, extents, isWhole: true };
-  const { blockBytes } = sharding;
-  // A write on the brick does not change the recorded size.
-  const sizeBytes = Math.max(sharding.sizeBytes, storedBytes);
+  const { kind, extents, attributes } = first;
+  if (kind !== 'file') return { sizeBytes: first.sizeBytes, extents, isWhole: true };
+  const entry = asEntry(first);
+  if (isFragment(entry)) return { sizeBytes: 0, extents: [], isWhole: realSizeOf(entry) === 0 };
+  const sizeBytes = wholeSizeOf(first);
+  const blockBytes = shardedSizeOf(entry)?.blockBytes;
+  if (blockBytes === undefined) return { sizeBytes, extents, isWhole: true };
   const lists = all.filter(({ gfid }) => gfid === gfidIn(attributes));
   const ofShards = lists
-    .flatMap(({ shards }) => shards.filter(({ member }) => !isLinkFile(member)))
+    .flatMap(({ shards }) => shards.filter(({ member }) => !isLinkFile(asEntry(member))))
     .flatMap(({ index, member }) =>
       member.extents.map((extent) => ({ ...extent, offset: index * blockBytes + extent.offset })),
     )
@@ -107,9 +118,5 @@ function contentOf(
       length: Math.max(0, Math.min(extent.length, sizeBytes - extent.offset)),
     }));
   const hasAllLists = new Set(lists.map(({ subvolume }) => subvolume)).size === lists[0]?.subvolumes;
-  return {
-    sizeBytes,
-    extents: [...extents, ...ofShards],
-    isWhole: sharding.sizeBytes <= blockBytes || hasAllLists,
-  };
+  return { sizeBytes, extents: [...extents, ...ofShards], isWhole: hasAllLists };
 }

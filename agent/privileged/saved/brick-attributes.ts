@@ -1,6 +1,7 @@
 // What the attributes of an entry on a brick mean for its clients. PURE.
+import type { BigIntStats } from 'node:fs';
 import type { EntryAttributes } from '../entries/entry-attributes.ts';
-import type { Metadata } from './read-archive.ts';
+import type { Member, Metadata } from './read-archive.ts';
 
 const ofClients = /^(user\.|trusted\.|security\.|system\.posix_acl_(access|default)$)/;
 /** Those of GlusterFS, the second name that XFS has for ACLs, and the labels of the brick's own server. */
@@ -8,7 +9,6 @@ const ofBricks =
   /^(trusted\.(gfid|pgfid\.|glusterfs\.|afr\.|ec\.|bit-rot\.|distribute\.|tier\.|SGI_)|security\.(selinux|ima|evm)$)/;
 
 const linkTo = 'trusted.glusterfs.dht.linkto';
-const sticky = 0o1000;
 /** A rebalance sets both bits while it copies a file. */
 const moving = 0o3000;
 
@@ -31,21 +31,18 @@ export function asClientsSee({ uid, gid, mode, modifiedSeconds, attributes }: Me
   };
 }
 
-/** For a regular file: whether it only points to another subvolume, or is the unfinished target of a move. */
-export function isLinkFile({ mode, attributes }: Pick<Metadata, 'mode' | 'attributes'>): boolean {
-  return linkTo in attributes && (mode & sticky) !== 0 && (mode & moving) !== moving;
+/** For entry-parts.ts, which reads no other stats than these. */
+export function asEntry({ kind, mode, sizeBytes, attributes }: Member): {
+  stats: BigIntStats;
+  attributes: EntryAttributes;
+} {
+  const stats = { isFile: () => kind === 'file', mode: BigInt(mode), size: BigInt(sizeBytes) };
+  return { stats: stats as BigIntStats, attributes };
 }
 
-/** For a regular file: whether the brick has only a fragment of its content. */
-export function isFragment(attributes: EntryAttributes): boolean {
-  return numberAt(attributes['trusted.ec.size'], 0) > 0;
-}
-
-/** Null unless this is the first block of a sharded file. */
-export function shardingOf(attributes: EntryAttributes): { blockBytes: number; sizeBytes: number } | null {
-  const blockBytes = numberAt(attributes['trusted.glusterfs.shard.block-size'], 0);
-  const sizeBytes = numberAt(attributes['trusted.glusterfs.shard.file-size'], 0);
-  return blockBytes === 0 ? null : { blockBytes, sizeBytes };
+/** A write on the brick does not change the recorded size of a sharded file, and a hole at its end changes only that. */
+export function wholeSizeOf({ sizeBytes, attributes }: Member): number {
+  return Math.max(sizeBytes, numberAt(attributes['trusted.glusterfs.shard.file-size'], 0));
 }
 
 /** 0 if the value is missing or too short. */

@@ -6,8 +6,9 @@ import { SavedName, type SavedPart } from '../../../shared/model/report/saved-pa
 import { readFirstNames, readTextOrNull, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { gfidIn } from '../entries/entry-attributes.ts';
+import { isFragment, isLinkFile, realSizeOf, shardedSizeOf } from '../entries/entry-parts.ts';
 import { pathsOfFile } from '../entries/gfid-paths.ts';
-import { isFragment, isLinkFile, shardingOf } from './brick-attributes.ts';
+import { asEntry, wholeSizeOf } from './brick-attributes.ts';
 import { type Member, readArchive } from './read-archive.ts';
 import { metadataIn, mostNoteBytes, type Note, parseNote, shardsIn } from './read-note.ts';
 
@@ -89,12 +90,12 @@ async function describeArchive(
   if (top === null) return {};
   if (top.kind === 'directory') return { type: 'directory', holds: 'content', sizeBytes: storedBytes };
   if (top.kind !== 'file') return { type: top.kind === 'symlink' ? 'symlink' : 'special', holds: 'content' };
-  const sharding = shardingOf(top.attributes);
-  const file = { type: 'file', sizeBytes: Math.max(0, sharding?.sizeBytes ?? top.sizeBytes) } as const;
-  if (isLinkFile(top)) return { ...file, holds: 'nothing' };
-  if (isFragment(top.attributes)) return { ...file, holds: 'fragment' };
+  const entry = asEntry(top);
+  const file = { type: 'file', sizeBytes: wholeSizeOf(top) } as const;
+  if (isLinkFile(entry)) return { ...file, holds: 'nothing' };
+  if (isFragment(entry) && realSizeOf(entry) > 0) return { ...file, holds: 'fragment' };
   if (/\/\.shard\/[^/]+$/.test(note.path)) return { ...file, holds: 'shard' };
-  return { ...file, holds: sharding && sharding.sizeBytes > sharding.blockBytes ? 'first-shard' : 'content' };
+  return { ...file, holds: shardedSizeOf(entry) === null ? 'content' : 'first-shard' };
 }
 
 async function firstMember(archive: string): Promise<Member | null> {

@@ -1,11 +1,12 @@
 // mortar-privileged may neither mount a volume nor give files away. For the steps of a restore, it has systemd run its own program a second
-// time, in a unit that has two private mounts of the volume and cannot write to the disks of the server.
+// time, in a unit that has two private mounts of the volume and can write to the disks of the server only to save attributes.
 import { describeError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { savedRoot } from '../../../shared/model/plan/saved-copies.ts';
 import type { RestoreStep } from '../../../shared/model/plan/saved-steps.ts';
 import { isOptionOn } from '../../../shared/model/volume/volume.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import { listUnconnected } from '../file-repair/volume-graph.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { runInUnit } from '../run-in-unit.ts';
 import type { Applied } from '../verbs/verb.ts';
@@ -23,15 +24,16 @@ const places: Places = {
 /** An order has eleven minutes. */
 const timeoutMs = 10 * minuteMs;
 
-/** Arguments: the volume, an option of the client, and the program. The client also starts if the bricks refuse it. */
-const script = `
-volume=$1 option=$2
-shift 2
+/** Arguments: the volume, an option of the client, the kind of step, and the program. The client also starts if the bricks refuse it. */
+const script = `${listUnconnected}
+volume=$1 option=$2 kind=$3
+shift 3
 for top in ${places.mount} ${places.freshMount}; do
   mkdir -p $top && glusterfs --acl $option --log-file=/var/log/glusterfs/mortar-restore.log -s localhost --volfile-id="$volume" $top &&
     [ "$(stat -c %i $top)" = 1 ] || { echo "$volume cannot be mounted; see /var/log/glusterfs/mortar-restore.log" >&2; exit 1; }
-  for attempt in $(seq 50); do
-    [ -n "$(grep -Lx 'connected = 1' $top/.meta/graphs/active/*-client-*/private 2>&1)" ] || break
+  for attempt in $(seq 50) last; do
+    [ $attempt != last ] || [ $kind = clear-restore ] || { echo "a brick of $volume does not respond" >&2; exit 1; }
+    [ -n "$(unconnected $top)" ] || break
     sleep 0.2
   done
 done
@@ -55,9 +57,11 @@ export async function runRestoreStep(
   );
   const encoded = Buffer.from(JSON.stringify(step)).toString('base64');
   const program = [process.execPath, process.argv[1] ?? '', restoreWord, encoded];
-  const args = [volume.name, isSquashed ? '--no-root-squash' : '--acl', ...program];
+  const args = [volume.name, isSquashed ? '--no-root-squash' : '--acl', step.kind, ...program];
+  const isSaving = step.kind === 'restore-saved' && step.contentOf === step.destination;
+  const writable = isSaving ? [`ReadWritePaths=-${savedRoot}/${step.volume}`] : [];
   const { ok, said, stdout, durationMs } = await runInUnit(
-    { script, args, timeoutMs, maxOutputBytes: 256 * 1024, properties },
+    { script, args, timeoutMs, maxOutputBytes: 256 * 1024, properties: [...properties, ...writable] },
     runCommand,
   );
   if (ok) return { kind: 'begun', message: stdout.trim() };

@@ -8,8 +8,10 @@ import { workDirectoryOf } from '../../../shared/model/plan/saved-steps.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { unlessMissing } from '../../../shared/runtime/files.ts';
 import { runCommand } from '../../../shared/runtime/run-command.ts';
-import { readAttributes, writeAttribute } from '../entries/entry-attributes.ts';
+import { gfidIn, readAttributes, writeAttribute } from '../entries/entry-attributes.ts';
+import { inodeInMount } from '../entries/entry-parts.ts';
 import { type OpenEntry, withEntry } from '../entries/open-entry.ts';
+import { saveAttributes } from '../entries/save-copy.ts';
 import { type Assembly, assemble, type ShardList, shown, top } from './assemble.ts';
 import { asClientsSee, clientAttributes } from './brick-attributes.ts';
 import { type Member, type Metadata, readArchive } from './read-archive.ts';
@@ -54,16 +56,18 @@ export function restore(step: RestoreSaved, places: Places): Promise<string> {
     });
     const parts = await readNotes(step, places, work);
     if (contentOf === null) return build(step, places, work, await readParts(parts));
-    const saved = asClientsSee(metadataIn(parts[0]?.note ?? { path: '' }));
-    return withExisting(places.mount, contentOf, (entry) =>
-      contentOf === destination
-        ? overwriteMetadata(entry, saved, places)
-        : build(step, places, work, {
-            entries: [withMetadata(entry, saved)],
-            onlyLinked: [],
-            incomplete: [],
-          }),
-    );
+    const noted = metadataIn(parts[0]?.note ?? { path: '' });
+    const [saved, gfid] = [asClientsSee(noted), gfidIn(noted.attributes)];
+    return withExisting(places.mount, contentOf, (entry) => {
+      if (gfid !== null && BigInt.asUintN(64, entry.stats.ino) !== inodeInMount(gfid))
+        throw new MortarError('conflict', `/${contentOf} is no longer the entry whose attributes were saved`);
+      if (contentOf === destination) return overwriteMetadata(entry, saved, step.volume, places);
+      return build(step, places, work, {
+        entries: [withMetadata(entry, saved)],
+        onlyLinked: [],
+        incomplete: [],
+      });
+    });
   });
 }
 
@@ -171,15 +175,26 @@ async function freeName({ destination, copy }: RestoreSaved, mount: string): Pro
   );
 }
 
-async function overwriteMetadata(entry: OpenEntry, saved: Metadata, { freshMount }: Places): Promise<string> {
-  const { path, stats } = entry;
-  for (const name of Object.keys(clientAttributes(await readAttributes(entry, runCommand))))
-    if (!(name in saved.attributes)) await writeAttribute(entry, name, null, runCommand);
-  await setMetadata(entry, saved);
-  if (!(await withEntry(freshMount, path, async (found) => hasMetadata(found, saved))))
-    throw new MortarError('conflict', `a fresh mount does not show the saved owner and mode of /${path}`);
-  const former = `the owner ${stats.uid}:${stats.gid} and the mode ${(stats.mode & 0o7777n).toString(8)}`;
-  return `restored the attributes of /${path}, which had ${former}`;
+async function overwriteMetadata(
+  entry: OpenEntry,
+  saved: Metadata,
+  volume: string,
+  { freshMount, savedRoot }: Places,
+): Promise<string> {
+  const { path } = entry;
+  const isChanging = !(await hasMetadata(entry, saved));
+  if (isChanging) {
+    await saveAttributes(entry, volume, { runCommand, savedRoot });
+    for (const name of Object.keys(clientAttributes(await readAttributes(entry, runCommand))))
+      if (!(name in saved.attributes)) await writeAttribute(entry, name, null, runCommand);
+    await setMetadata(entry, saved);
+  }
+  if (!(await withEntry(freshMount, path, (found) => hasMetadata(found, saved))))
+    throw new MortarError(
+      'conflict',
+      `a fresh mount does not show the saved owner, mode and attributes of /${path}`,
+    );
+  return `restored the attributes of /${path}${isChanging ? '; mortar saved lists the former ones' : ''}`;
 }
 
 /** A copy of a file, or an empty directory. */

@@ -16,8 +16,10 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { inOctal, pathBytes, pathText } from '../../../shared/lib/path-text.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { onOneLine, runCommand } from '../../../shared/runtime/run-command.ts';
+import { type EntryAttributes, readAttributes } from '../entries/entry-attributes.ts';
 import { type OpenEntry, placeOf, withEntry } from '../entries/open-entry.ts';
 import { shown } from './assemble.ts';
+import { clientAttributes } from './brick-attributes.ts';
 import type { Extent, Member, Metadata } from './read-archive.ts';
 
 const chunkBytes = 1024 ** 2;
@@ -40,7 +42,7 @@ export async function expectEntries(root: string, entries: readonly Member[]): P
     const isSame = await withEntry(root, entry.path, async (found) =>
       entry.kind === 'hard-link'
         ? withEntry(root, entry.link, async ({ stats }) => stats.ino === found.stats.ino)
-        : hasMetadata(found, entry) && (await hasContent(found, entry)),
+        : (await hasMetadata(found, entry)) && (await hasContent(found, entry)),
     );
     if (!isSame)
       throw new MortarError('conflict', `a fresh mount does not show ${shown(entry.path)} as it was saved`);
@@ -60,9 +62,20 @@ export async function setMetadata(
   if (!stats.isSymbolicLink()) await chmod(pinned, mode);
 }
 
-export function hasMetadata({ stats }: OpenEntry, { uid, gid, mode }: Metadata): boolean {
+export async function hasMetadata(
+  entry: OpenEntry,
+  { uid, gid, mode, attributes }: Metadata,
+): Promise<boolean> {
+  const { stats } = entry;
   const hasMode = stats.isSymbolicLink() || Number(stats.mode & 0o7777n) === mode;
-  return hasMode && Number(stats.uid) === uid && Number(stats.gid) === gid;
+  if (!hasMode || Number(stats.uid) !== uid || Number(stats.gid) !== gid) return false;
+  return comparable(clientAttributes(await readAttributes(entry, runCommand))) === comparable(attributes);
+}
+
+/** getfattr and an archive escape different bytes of a name. */
+function comparable(attributes: EntryAttributes): string {
+  const lines = Object.entries(attributes).map(([name, hex]) => `${Buffer.from(pathBytes(name))}=${hex}`);
+  return lines.sort().join('\0');
 }
 
 /** Calls `use` with the name of `path` in its open directory, where it need not exist. */

@@ -7,7 +7,7 @@ import { mostCopiesToDelete } from '../../../shared/model/plan/saved-names.ts';
 import { SavedCopyId } from '../../../shared/model/plan/saved-steps.ts';
 import { savedTypes } from '../../../shared/model/report/saved-part.ts';
 import { Nullable, OneOf, Strict } from '../../../shared/model/schema.ts';
-import { type SavedCopy, whyIncomplete, whyNotRestorable } from '../../core/cluster/saved-copies.ts';
+import { type JoinedCopy, whyIncomplete, whyNotRestorable } from '../../core/cluster/saved-copies.ts';
 import type { PlanRequest } from '../../core/plans/plan-request.ts';
 import { Count, Page } from './page.ts';
 
@@ -37,7 +37,7 @@ export const SavedCopiesView = Type.Object({
 });
 export type SavedCopiesView = Static<typeof SavedCopiesView>;
 
-export function viewSavedCopy(copy: SavedCopy): SavedCopyView {
+export function viewSavedCopy(copy: JoinedCopy): SavedCopyView {
   const { id, folder, main, sizeBytes, storedBytes, savedAt } = copy;
   return {
     id,

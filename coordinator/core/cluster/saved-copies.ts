@@ -15,13 +15,13 @@ export interface PlacedPart extends SavedPart {
   readonly subvolume: number | null;
 }
 
-export interface SavedCopy {
+export interface JoinedCopy {
   readonly id: string;
   /** The name of a volume, or `glusterd`. */
   readonly folder: string;
   /** The part that describes it best. */
   readonly main: PlacedPart;
-  /** The parts that a restore reads: one of each set of replicas. */
+  /** The parts that a restore reads: all of a directory, and otherwise one of each set of replicas. */
   readonly chosen: readonly PlacedPart[];
   readonly parts: readonly PlacedPart[];
   readonly sizeBytes: number;
@@ -43,7 +43,7 @@ const usefulness: readonly SavedPart['holds'][] = [
 ];
 
 /** Newest first, with the last known parts of offline servers. */
-export const savedCopies = memoize((cluster: Cluster): readonly SavedCopy[] => {
+export const savedCopies = memoize((cluster: Cluster): readonly JoinedCopy[] => {
   const parts = cluster.servers
     .flatMap((server) => savedOn(server)?.parts.map((part) => place(part, server, cluster)) ?? [])
     .sort((a, b) => a.savedAt - b.savedAt || compareText(keyOf(a), keyOf(b)));
@@ -65,7 +65,7 @@ export function keyOf({ server, folder, name }: Pick<PlacedPart, 'server' | 'fol
 }
 
 /** `/reports/2026 of films`, or the former place on the server. */
-export function describeCopy({ folder, main }: SavedCopy): string {
+export function describeCopy({ folder, main }: JoinedCopy): string {
   if (main.volumePath === null) return `${main.server}:${main.source ?? `${folder}/${main.name}`}`;
   return `/${main.volumePath === '.' ? '' : main.volumePath} of ${folder}`;
 }
@@ -116,7 +116,7 @@ function splitByRepair(parts: readonly PlacedPart[]): PlacedPart[][] {
   return copies;
 }
 
-function copyOf(parts: readonly PlacedPart[], online: ReadonlySet<string>): SavedCopy {
+function copyOf(parts: readonly PlacedPart[], online: ReadonlySet<string>): JoinedCopy {
   const ranked = parts.toSorted(
     (a, b) =>
       usefulness.indexOf(a.holds) - usefulness.indexOf(b.holds) ||
@@ -126,14 +126,19 @@ function copyOf(parts: readonly PlacedPart[], online: ReadonlySet<string>): Save
   const [first] = parts as [PlacedPart];
   const [main] = ranked as [PlacedPart];
   const chosen = choose(main, ranked);
-  const contents = main.type === 'directory' ? chosen : [main];
+  const contents = (main.type === 'directory' ? chosen : [main]).filter(
+    ({ holds }) => holds !== 'shard-list',
+  );
+  const sizes = [...Map.groupBy(contents, (part) => part.subvolume ?? part).values()].map((replicas) =>
+    Math.max(...replicas.map(({ sizeBytes }) => sizeBytes)),
+  );
   return {
     id: sha256Hex(first.group === undefined ? keyOf(first) : kinOf(first)).slice(0, 10),
     folder: first.folder,
     main,
     chosen,
     parts,
-    sizeBytes: contents.reduce((sum, part) => sum + (part.holds === 'shard-list' ? 0 : part.sizeBytes), 0),
+    sizeBytes: sizes.reduce((sum, size) => sum + size, 0),
     storedBytes: parts.reduce((sum, { storedBytes }) => sum + storedBytes, 0),
     savedAt: first.savedAt,
   };
@@ -153,8 +158,9 @@ function choose(main: PlacedPart, ranked: readonly PlacedPart[]): PlacedPart[] {
       (a, b) =>
         shardBytes(b) - shardBytes(a) || Number(b.server === main.server) - Number(a.server === main.server),
     );
+  // Each replica of a directory may have missed other files.
   const replicas = Map.groupBy(needed, (part) =>
-    part.subvolume === null
+    part.subvolume === null || part.type === 'directory'
       ? keyOf(part)
       : `${part.subvolume} ${part.holds === 'shard-list' ? part.gfid : ''}`,
   );
@@ -162,7 +168,7 @@ function choose(main: PlacedPart, ranked: readonly PlacedPart[]): PlacedPart[] {
 }
 
 /** Why no file can be made of the copy; null if one can. */
-export function whyNotRestorable({ folder, main }: SavedCopy): string | null {
+export function whyNotRestorable({ folder, main }: JoinedCopy): string | null {
   if (folder === 'glusterd') return 'it is a part of the configuration of glusterd, and not of a volume';
   if (main.holds === 'fragment') return 'it is only a fragment of a dispersed file';
   if (main.holds === 'shard-list') return 'the first block of its file is missing';
@@ -171,7 +177,7 @@ export function whyNotRestorable({ folder, main }: SavedCopy): string | null {
 }
 
 /** What is known to be missing of the copy; null if nothing. Only the restore finds missing shards of files in a directory. */
-export function whyIncomplete({ main, chosen }: SavedCopy): string | null {
+export function whyIncomplete({ main, chosen }: JoinedCopy): string | null {
   if (main.holds === 'shard' || (main.holds === 'first-shard' && main.group === undefined))
     return 'only one block of the sharded file was saved';
   const isSpread = main.holds === 'first-shard' || (main.holds === 'content' && main.type === 'directory');

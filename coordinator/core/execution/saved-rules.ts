@@ -1,23 +1,29 @@
 // The rules of the steps that restore and delete saved copies. Each can be repeated, and its outcome finishes it.
 import type { RestoreStep } from '../../../shared/model/plan/saved-steps.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import { brickSpec, bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import { serverRule } from './server-rules.ts';
 import { volumeOfStep } from './step-rule.ts';
 
 /** The agent waits this long for an order. */
 const limitMs = 660_000;
 
-/** Why a mount cannot create entries in all of the volume; null if it may. */
-export function whyNotWritable({ volume, subvolumes }: ClusterVolume): string | null {
-  if (volume.status !== 'started') return `${volume.name} is not started`;
-  const down = subvolumes.find(({ bricks }) => bricks.every(({ isUp }) => isUp !== true));
-  return down === undefined ? null : `subvolume ${down.index + 1} of ${volume.name} has no brick up`;
+/** Why a restore must wait; null if it need not. A brick that is away may have the same name with another gfid. */
+export function whyNotWritable(whole: ClusterVolume): string | null {
+  const { name, status } = whole.volume;
+  if (status !== 'started') return `${name} is not started`;
+  const down = bricksOf(whole).find(({ isUp }) => isUp !== true);
+  return down === undefined
+    ? null
+    : `a restore needs all bricks of ${name}, and ${brickSpec(down.brick)} is not up`;
 }
 
 function whyNotYet(step: RestoreStep, cluster: Cluster): string | null {
   const volume = volumeOfStep(step, cluster);
-  return volume === undefined ? `no server knows ${step.volume}` : whyNotWritable(volume);
+  if (volume === undefined) return `no server knows ${step.volume}`;
+  // A brick that has died must not keep the plan open.
+  const mayClear = volume.subvolumes.every(({ bricks }) => bricks.some(({ isUp }) => isUp === true));
+  return step.kind === 'clear-restore' && mayClear ? null : whyNotWritable(volume);
 }
 
 function stop({ server, volume, volumeId, copy }: RestoreStep): Step {

@@ -3,7 +3,7 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { describeGoal, volumesOf } from '../../../shared/model/plan/goal.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { keyOf, type SavedCopy, savedCopies } from '../cluster/saved-copies.ts';
+import { type JoinedCopy, keyOf, savedCopies } from '../cluster/saved-copies.ts';
 import type { State } from '../cluster/state.ts';
 import { answerWithPlan } from '../plans/answer-preview.ts';
 import { checkSteps } from '../plans/check-steps.ts';
@@ -44,12 +44,12 @@ export const deleteSavedGoal: GoalRule<'delete-saved'> = {
   check: checkDeletion,
 };
 
-function copiesOf({ copies }: { readonly copies: readonly string[] }, cluster: Cluster): SavedCopy[] {
+function copiesOf({ copies }: { readonly copies: readonly string[] }, cluster: Cluster): JoinedCopy[] {
   return savedCopies(cluster).filter(({ id }) => copies.includes(id));
 }
 
 /** A repair in progress relies on what it has saved, and a restore reads it. */
-function obstaclesOf(copies: readonly SavedCopy[], state: State, cluster: Cluster): string[] {
+function obstaclesOf(copies: readonly JoinedCopy[], state: State, cluster: Cluster): string[] {
   const folders = new Set(copies.map(({ folder }) => folder));
   const users = runningPlans(state).filter(
     ({ plan: { goal } }) =>

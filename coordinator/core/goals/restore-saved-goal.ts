@@ -8,7 +8,7 @@ import { type Cluster, type ClusterVolume, volumesNamed } from '../cluster/clust
 import {
   describeCopy,
   isInternal,
-  type SavedCopy,
+  type JoinedCopy,
   savedCopies,
   savedOn,
   whyIncomplete,
@@ -79,7 +79,7 @@ export function noSuchCopy(id: string): string {
   return `there is no saved copy ${id}; see mortar saved`;
 }
 
-function destinationOf({ id, main }: SavedCopy, { to, isBeside }: Request): string | null {
+function destinationOf({ id, main }: JoinedCopy, { to, isBeside }: Request): string | null {
   // A shard is no file of the volume.
   const own = main.holds === 'shard' ? null : main.volumePath;
   if (to !== null || own === null) return to;
@@ -87,7 +87,7 @@ function destinationOf({ id, main }: SavedCopy, { to, isBeside }: Request): stri
 }
 
 /** Without a group, nothing says how many parts a directory has. */
-function whyUncertain({ main }: SavedCopy, volume: ClusterVolume): string | null {
+function whyUncertain({ main }: JoinedCopy, volume: ClusterVolume): string | null {
   if (
     main.type !== 'directory' ||
     main.group !== undefined ||
@@ -102,7 +102,7 @@ function whyUncertain({ main }: SavedCopy, volume: ClusterVolume): string | null
 }
 
 function whyInvalid(
-  { main, chosen }: SavedCopy,
+  { main, chosen }: JoinedCopy,
   destination: string,
   { isReplacing }: Request,
 ): string | null {
@@ -120,7 +120,7 @@ function whyInvalid(
 
 /** The server with the most bytes restores it, because the other parts are written twice. */
 function stepsFor(
-  { id, main, chosen }: SavedCopy,
+  { id, main, chosen }: JoinedCopy,
   { volume }: ClusterVolume,
   destination: string,
   request: Request,

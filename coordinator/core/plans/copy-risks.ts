@@ -13,6 +13,7 @@ import { listed } from '../cluster/wording.ts';
 
 type Discard = StepOf<'discard-copies'>;
 type Context = { readonly cluster: Cluster; readonly steps: readonly Step[] };
+type LostTree = LostEntry & { readonly examples?: readonly string[]; readonly mayBeMore?: boolean };
 
 const mostNamed = 3;
 
@@ -24,7 +25,7 @@ export function discardStakes(step: Discard, context: Context): Stake[] {
   );
   const leaving = step.copies.filter(({ tree }) => tree?.files);
   const losses = [
-    ...leaving.map((copy) => lossOf(wholeTree(copy, context))),
+    ...leaving.map((copy) => lossOfTree(wholeTree(copy, context))),
     ...changesLost(
       discardsIn(context.steps).flatMap(({ copies }) => copies.filter(isChosenAgainst).map(describeEntry)),
       'the discarded copies',
@@ -48,7 +49,7 @@ export function repairStakes({
   const leaving = lost.filter((entry) => entry.files > 0);
   const replaced = files.filter((file) => !leaving.some((entry) => entry.path === file.path));
   const losses = [
-    ...leaving.map((entry) => lossOf({ ...entry, path: `/${entry.path}` })),
+    ...leaving.map((entry) => lossOfTree({ ...entry, path: `/${entry.path}` })),
     ...changesLost(
       replaced.map((file) => file.path),
       stage === 'settle' ? `the old copies on ${subject}` : `the copies on ${subject}`,
@@ -86,24 +87,33 @@ function discardsIn(steps: readonly Step[]): Discard[] {
   return steps.filter((step) => step.kind === 'discard-copies');
 }
 
-/** Each subvolume has a part of a directory, and all its bricks have the same. */
-function wholeTree(copy: LosingCopy, { cluster, steps }: Context): LostEntry & { examples: string[] } {
+/** Each subvolume has a part of a directory. Its bricks may have missed different files, and name only some of theirs. */
+function wholeTree(copy: LosingCopy, { cluster, steps }: Context): LostTree {
   const trees = discardsIn(steps).flatMap(({ volumeId, position = 0, copies }) => {
     const volume = volumeById(cluster, volumeId);
     const member = volume && bricksOf(volume)[position];
     const set = volume?.subvolumes.find(({ bricks }) => bricks.some((each) => each === member));
-    return copies.flatMap(({ gfid, tree }) => (gfid === copy.gfid && tree ? { ...tree, set } : []));
+    const isArbiter = member?.brick.isArbiter === true;
+    return copies.flatMap(({ gfid, tree }) =>
+      gfid === copy.gfid && tree ? { ...tree, set, isArbiter } : [],
+    );
   });
-  const sets = [...Map.groupBy(trees, ({ set }) => set).values()];
-  const sum = (key: 'files' | 'bytes'): number =>
-    sets.reduce((total, set) => total + Math.max(...set.map((tree) => tree[key])), 0);
+  const sets = [...Map.groupBy(trees, ({ set }) => set).values()].map((replicas) => {
+    const named = new Set(replicas.flatMap(({ examples }) => examples));
+    const files = Math.max(named.size, ...replicas.map((tree) => tree.files));
+    const bytes = Math.max(...replicas.map((tree) => tree.bytes));
+    const differs = replicas.some((tree) => tree.files < files || (tree.bytes < bytes && !tree.isArbiter));
+    return { files, bytes, differs };
+  });
+  const sum = (key: 'files' | 'bytes'): number => sets.reduce((total, set) => total + set[key], 0);
   const examples = [...new Set(trees.flatMap((tree) => tree.examples))].sort().map((path) => `/${path}`);
-  return { path: describeEntry(copy), files: sum('files'), bytes: sum('bytes'), examples };
+  const mayBeMore = sets.some(({ differs }) => differs);
+  return { path: describeEntry(copy), files: sum('files'), bytes: sum('bytes'), examples, mayBeMore };
 }
 
-function lossOf({ path, files, bytes, examples = [] }: LostEntry & { examples?: readonly string[] }): Loss {
+function lossOfTree({ path, files, bytes, examples = [], mayBeMore }: LostTree): Loss {
   const such = examples.length > 0 ? `, such as ${listed(examples.slice(0, mostNamed))}` : '';
-  const sentence = `${path} leaves the volume with ${counted(files, 'file')} (${formatBytes(bytes)})${such}; only the saved copy remains`;
+  const sentence = `${path} leaves the volume with ${mayBeMore ? 'at least ' : ''}${counted(files, 'file')} (${formatBytes(bytes)})${such}; only the saved copy remains`;
   return { code: 'files-deleted', sentence, name: path, files, bytes };
 }
 

@@ -18,14 +18,14 @@ export function findStakes(steps: readonly Step[], cluster: Cluster, state: Stat
   );
 }
 
-export interface Difference {
+export interface StakeChange {
   readonly sentence: string;
   /** Missing if a copy is gone, or if a writer is new. */
   readonly loss?: Loss;
 }
 
 /** In what `stakes` are worse than those that `plan` has shown. */
-export function differencesFrom(plan: Plan, stakes: readonly Stake[]): Difference[] {
+export function differencesFrom(plan: Plan, stakes: readonly Stake[]): StakeChange[] {
   // The releases before recorded only risks.
   if (plan.stakes === undefined)
     return unrequestedLosses(plan.goal.kind, stakes)
@@ -41,11 +41,11 @@ export function whyStakesChanged(plan: Plan, cluster: Cluster, state: State): st
   return difference === undefined ? null : describeDifference(difference);
 }
 
-export function describeDifference({ sentence }: Difference): string {
+export function describeDifference({ sentence }: StakeChange): string {
   return `more is at stake than the plan has shown: ${sentence}. Request a new plan`;
 }
 
-function compare({ subject, survivors, writers, losses }: Stake, shown: Stake | undefined): Difference[] {
+function compare({ subject, survivors, writers, losses }: Stake, shown: Stake | undefined): StakeChange[] {
   const gone = shown?.survivors.filter((name) => !survivors.includes(name)) ?? [];
   const opened = writers.filter((name) => !shown?.writers.includes(name));
   return [

@@ -28,7 +28,7 @@ export function savedStakes({ server, parts }: StepOf<'delete-saved'>, { cluster
 export function overwriteStakes({ volume, destination, contentOf }: StepOf<'restore-saved'>): Stake[] {
   if (contentOf !== destination) return [];
   const name = `/${destination} of ${volume}`;
-  const sentence = `the present owner, mode, ACLs and attributes of ${name} are overwritten`;
+  const sentence = `the present owner, mode, ACLs and attributes of ${name} are overwritten, and remain only as a saved copy`;
   const losses = [{ code: 'file-replaced', sentence, name, files: 1, bytes: 0 } as const];
   return [{ subject: name, survivors: [], writers: [], losses }];
 }

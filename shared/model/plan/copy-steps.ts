@@ -15,7 +15,7 @@ export const mostEntriesPerPlan = 128;
 /** HOST:PATH */
 const BrickSpec = Type.String({ maxLength: 4400 });
 
-const Loss = Type.Union([
+const WayToLose = Type.Union([
   /** The copy stops blaming the brick `winner`, and so a heal overwrites it. */
   Type.Object({
     kind: Type.Literal('content'),
@@ -47,7 +47,7 @@ const LosingCopy = Type.Object({
   ...EntryName.properties,
   /** What the operator has seen. Null for a directory, whose names a heal can still merge, and for a mark without a file. */
   shown: Nullable(Type.Object({ sizeBytes: Type.Number(), modifiedAt: Type.Number() })),
-  loses: Loss,
+  loses: WayToLose,
   /** Plans of earlier versions have none of the following. */
   kept: Type.Optional(KeptCopy),
   /** What leaves the volume with a directory. */

@@ -65,6 +65,7 @@ const states = {
   file: stateOf({ 1: [file] }),
   old: stateOf({ 1: [{ ...file, savedAt: 0 }] }),
   offline: stateOf({ 1: [file] }, { silentMs: { gluster1: 600_000 } }),
+  'with a brick offline': stateOf({ 1: [file] }, { silentMs: { gluster2: 600_000 } }),
   spread: stateOf(spread),
   'spread, with old agents': stateOf({}, { change: withSaved({ gluster1: [directory] }) }),
   sharded: stateOf({ 1: firstShards, 4: [ofGroup(1, { holds: 'shard-list' })] }),
@@ -96,6 +97,7 @@ test.each<[line: string, state: keyof typeof states, code: number, words: RegExp
   ['restore 0123456789', 'file', 1, /there is no saved copy 0123456789/],
   ['restore b.txt', 'file', 1, /invalid ID/],
   ['restore ID', 'offline', 2, /no recent data from gluster1/],
+  ['restore ID --dry-run', 'with a brick offline', 2, /gluster2:\S+ is not up/],
   ['restore ID', 'spread, with old agents', 2, /gluster2 does not report .* --partial/],
   ['restore ID --dry-run', 'sharded', 0, /copy 1 saved part from gluster4/],
   ['restore ID', 'sharded in part', 2, /its part of subvolume 2; .* --partial/],
@@ -139,13 +141,18 @@ test('a directory that was saved twice is two copies', () => {
   expect(copiesIn(stateOf({ 1: [directory], 4: [again(1_000)] }))).toHaveLength(1);
 });
 
-test('a restore reads one data brick of each subvolume', () => {
+test('a restore reads all data bricks of a directory, because each may have missed files', () => {
   const { steps } = recordOf(states.spread, restoring(states.spread)).plan;
   expect(steps.map(({ kind, server }) => `${kind} ${server}`)).toEqual([
     'stage-saved gluster1',
+    'stage-saved gluster2',
     'restore-saved gluster4',
     'clear-restore gluster4',
   ]);
+});
+
+test('replicas do not add to the size of a directory', () => {
+  expect(copiesIn(states.spread)[0]?.sizeBytes).toBe(2 * directory.sizeBytes);
 });
 
 test('a restore reads the fullest list of shards of each subvolume', () => {

@@ -86,7 +86,12 @@ describeLab('saved copies', () => {
           await save(on, server, 'spread', `/bricks/b1/spread/${path}`, {}, path !== 'docs/modes');
       }
       for (const server of [1, 2, 3])
-        for (const slot of [1, 2]) await save(on, server, 'judged', `/bricks/b${slot}/judged/tree`);
+        for (const slot of [1, 2]) {
+          // Each replica has missed other files.
+          const missing = (n: number, script: string) =>
+            on(n, `export TAR_OPTIONS='--exclude=file${n + 5} --exclude=file${n + 8}'\n${script}`);
+          await save(missing, server, 'judged', `/bricks/b${slot}/judged/tree`);
+        }
       await saveSharded(on, 'vms/a.img', 64 * 1024 ** 2);
       for (const server of [1, 2]) await save(on, server, 'images', '/bricks/b1/images/old.img');
       await untilReported(mortar, 'judged', 6);
@@ -171,8 +176,25 @@ describeLab('saved copies', () => {
         'cd /mnt/spread/docs; setfattr -x system.posix_acl_access modes; chown 0:0 modes; chmod 666 modes; setfattr -n user.new modes',
       );
       await expectRestored(mortar, { volume: 'spread', path: 'docs/modes' }, before['docs/modes'] ?? '');
-      expect(await saved('restore', await idOf('docs/modes'), '--replace')).toEqual(done);
+      const [id, present] = [await idOf('docs/modes'), await seen('docs/modes')];
+      expect(await saved('restore', id, '--replace')).toEqual(done);
       await expectIntact(async () => expect(await seen('docs/modes')).toBe(before['docs/modes']));
+      const former = async () => (await list()).find((copy) => copy.path === 'docs/modes' && copy.id !== id);
+      await expect.poll(former, { timeout: 60_000 }).toBeDefined();
+      expect(await saved('restore', (await former())?.id ?? '', '--replace')).toEqual(done);
+      await expectIntact(async () => expect(await seen('docs/modes')).toBe(present));
+    });
+
+    test('restores nothing while its mount cannot reach a brick', async () => {
+      const { id } = await findSaved(mortar, { volume: 'judged', path: 'tree' });
+      const third = mortar.lab.server(3);
+      await third.sh(
+        `nft 'add table inet test; add chain inet test in { type filter hook input priority 0; }; add rule inet test in iifname != lo tcp dport 49152-60999 tcp flags syn reject with tcp reset'`,
+      );
+      const result = await saved('restore', id, '--to', 'unreached');
+      await third.sh('nft delete table inet test');
+      expect(result).toEqual(failed('a brick of judged does not respond'));
+      await expectIntact(async () => expect(await on(1, 'ls -A /mnt/judged')).toBe('docs\ntree\n'));
     });
 
     test('restores a sharded file whole, with its holes', async () => {

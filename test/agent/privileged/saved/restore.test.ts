@@ -73,6 +73,27 @@ describeWithAttributes('a restore', () => {
     expect(sh('cd ../mount/back; cat *; stat -c %a m')).toBe('a\nb\nmoved\n644');
   });
 
+  test('merges replicas that have missed different files and names', async () => {
+    const { sh, restore } = await saved(
+      `mkdir -p 1/d 2/d; echo one >1/d/one; echo two >2/d/two; echo new >1/d/m; echo old >2/d/m; ln 2/d/m 2/d/hard
+      touch -d 2020-01-01 2/d/m; adopt 1/d/m 5; adopt 2/d/m 5`,
+      '1/d',
+      '2/d',
+    );
+    await restore();
+    expect(sh('cd ../mount/back; cat one two m hard; stat -c %h m')).toBe('one\ntwo\nnew\nnew\n2');
+  });
+
+  test('keeps the hole at the end of a file within its first shard', async () => {
+    const { sh, restore } = await saved(
+      `echo a >f; setfattr -n trusted.glusterfs.shard.block-size -v 0x0000000000400000 f
+      setfattr -n trusted.glusterfs.shard.file-size -v 0x0000000000001000 f`,
+      'f',
+    );
+    await restore();
+    expect(sh('stat -c %s ../mount/back')).toBe('4096');
+  });
+
   test('does not write through a link of one archive into a directory of another', async () => {
     const { sh, restore } = await saved(
       'mkdir -p 1/d 2/d/x; ln -s "$PWD/../outside" 1/d/x; echo a >2/d/x/new',

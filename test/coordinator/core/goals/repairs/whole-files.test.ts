@@ -102,6 +102,16 @@ describe('a losing directory', () => {
     expect(rowsOf(found)).toContain(`${brickOn(4)} /a/3`);
   });
 
+  test('is counted over all losers, which may have missed different files', () => {
+    const copies = [
+      directory(2, treeOf()),
+      directory(3, treeOf('a/1', 'a/2')),
+      directory(3, treeOf('a/2', 'a/3')),
+    ];
+    const found = preview(inspectedState(copies, { members: 3 }), { keep, discard: ['a'] });
+    expect(risksOf(found)).toContain('/a leaves the volume with at least 3 files');
+  });
+
   test('takes the shards of its files along', () => {
     const tree = { ...treeOf('a/2'), sharded: [{ gfid: gfidOf(7), path: 'a/2', ...sharded }] };
     expect(workOf(preview(withTree(tree), { keep, discard: ['a'] })).slice(-4)).toEqual(
