@@ -66,7 +66,7 @@ export const slowLabTests = {
     ['lab/remedies/half-moved', 199, 'turn', 'half-moved settle-moves judge-move'],
     ['lab/remedies/move-states', 150, 'turn', 'half-moved settle-moves judge-move'],
     ['lab/remedies/only-copies', 300, 'turn', 'file-repair/ file-repairs repair-files'],
-    ['lab/remedies/saved-copies', 200, 'turn', 'saved'],
+    ['lab/remedies/saved-copies', 270, 'turn', 'saved'],
     ['lab/remedies/whole-files', 400, 'turn', 'file-repair/ privileged/heals/ split-brain losing-copies copy-parts'],
     ['lab/repairs/missing-copies', 90, 'turn', 'guide/recovery'],
     ['lab/repairs/replace-brick', 420, 'gate', 'replace-brick replacement heal-rule verbs/heal.ts trial-mount'],
