@@ -25,6 +25,7 @@ async function serve(answer: (path: string) => string, headers = {}, status = 20
 const samples: Record<string, readonly string[]> = {
   brick: ['gluster1:/bricks/b1'],
   disk: ['gluster1:/dev/sdb'],
+  id: ['0123456789'],
   'option=value': ['features.shard=on'],
   size: ['1GiB'],
   target: ['root@backup1::films'],
@@ -34,6 +35,7 @@ writeFileSync(declaration, 'servers = [{ name = "gluster1", address = "10.0.0.1"
 afterAll(() => rmSync(dirname(declaration), { recursive: true }));
 const requiredOptions: Record<string, readonly string[]> = {
   'share create': ['--volume', 'films', '--size', '1GiB'],
+  'saved delete': ['0123456789'],
   apply: ['--file', declaration],
 };
 
