@@ -143,6 +143,8 @@ for (const distribution of triedDistributions()) {
         slots: ['/bricks/b1'],
       });
       for (const volume of replicatedVolumes) await createVolume(mortar, volume, 'cluster.quorum-type none');
+      // Undisputed shards that the first heal misses would wait ten minutes for the next.
+      await on(1, 'gluster volume set images cluster.heal-timeout 10');
       await forAll(async (volume) => {
         await on(
           1,
