@@ -5,7 +5,7 @@ import { slowUnitTests } from './slow-unit-tests.ts';
 
 /**
  * `main` runs in `npm test`, and `gate` in every `.ci/run`. `turn` runs there if it is owed or has waited longest. `long` can be owed too,
- * but never fits into the gate. `manual` has its own command. With `main+turn`, `npm test` runs some of the cases.
+ * but the gate never takes it. `manual` has its own command. With `main+turn`, `npm test` runs some of the cases.
  */
 export type Tier = 'main' | 'main+turn' | 'gate' | 'turn' | 'long' | 'manual';
 
