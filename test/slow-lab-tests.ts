@@ -67,8 +67,7 @@ export const slowLabTests = {
     ['lab/remedies/move-states', 150, 'turn', 'half-moved settle-moves judge-move'],
     ['lab/remedies/only-copies', 300, 'turn', 'file-repair/ file-repairs repair-files'],
     ['lab/remedies/saved-copies', 270, 'turn', 'saved'],
-    // Beside other labs, its plans can be cancelled because the reports of a fault differ between inspections.
-    ['lab/remedies/whole-files', 400, 'long', 'file-repair/ privileged/heals/ split-brain losing-copies copy-parts'],
+    ['lab/remedies/whole-files', 460, 'turn', 'file-repair/ privileged/heals/ split-brain losing-copies copy-parts'],
     ['lab/repairs/missing-copies', 90, 'turn', 'guide/recovery'],
     ['lab/repairs/replace-brick', 420, 'gate', 'replace-brick replacement heal-rule verbs/heal.ts trial-mount'],
     ['lab/repairs/retire', 362, 'turn', 'retire detach-'],

@@ -190,8 +190,10 @@ for (const distribution of triedDistributions()) {
         await untilShown(
           mortar,
           words,
+          // A plan with /last, which the previous test has settled on the brick, would rightly be cancelled.
           (text) =>
-            !/is skipped|this plan repairs/.test(text) && paths.every((path) => text.includes(`/${path}`)),
+            !/is skipped|this plan repairs|\/last/.test(text) &&
+            paths.every((path) => text.includes(`/${path}`)),
         );
         const plan = await startRepair(mortar, words);
         plans.set(name, plan);

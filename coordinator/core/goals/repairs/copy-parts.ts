@@ -52,6 +52,7 @@ export function copyRepair(
     passesPlans: true,
     draft,
     holds: (plan, context) => holds(plan, context, draft),
+    whyUnsure: proofInVolume(whyNotCompared),
     // More entries can be found at any time.
     isPartial: () => true,
     whyNotEnded: proofInVolume(whyNotSettled),
@@ -188,6 +189,15 @@ function pathsIn({ steps }: PlanFor<'repair'>): string[] {
     return step.kind === 'heal-entries' ? step.paths.map((path) => `/${path}`) : [];
   });
   return [...new Set(paths)];
+}
+
+/** A change of its directory, or a late inspection, hides a fault for a moment. */
+function whyNotCompared(volume: ClusterVolume, plan: PlanFor<'repair'>): string | null {
+  const paths = new Set(pathsIn(plan));
+  const open = waitingEntries(volume).find(
+    (entry) => entry.reason === 'not-compared' && paths.has(describeEntry(entry)),
+  );
+  return open === undefined ? null : `${describeEntry(open)}: ${healReasons[open.reason]}`;
 }
 
 /** The heal itself can take hours, like any other. */

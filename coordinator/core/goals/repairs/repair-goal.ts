@@ -103,6 +103,8 @@ export function judgeCause(current: State, cluster: Cluster, record: RecordFor<'
   const [obstacle] = obstaclesOf(repair, draft, context);
   if (obstacle !== undefined) return { sentence: obstacle, isFinal: false };
   if (holds(plan, repair, draft, context)) return null;
+  const doubt = repair.whyUnsure?.(plan, cluster) ?? null;
+  if (doubt !== null) return { sentence: doubt, isFinal: false };
   return {
     sentence: 'the fault has changed since the plan was created: run mortar repair again',
     isFinal: true,

@@ -56,6 +56,8 @@ export interface Repair {
   draft(context: RepairContext): Draft | NoDraft;
   /** Whether an earlier plan is still good, although a new draft has other steps, for example because two slots have swapped ranks. */
   holds?(plan: PlanFor<'repair'>, context: RepairContext): boolean;
+  /** Why the reports cannot tell yet whether a plan that does not hold has changed for good. It then waits instead of ending. */
+  whyUnsure?(plan: PlanFor<'repair'>, cluster: Cluster): string | null;
   /** The independent check of a plan, in addition to that of plans/check-steps.ts. */
   check?(plan: PlanFor<'repair'>, cluster: Cluster, policyOf: PolicyOf): Violation[];
   /**

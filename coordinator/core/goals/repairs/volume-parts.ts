@@ -37,10 +37,10 @@ export function draftForVolume(draft: (context: VolumeRepairContext) => Draft | 
   };
 }
 
-/** Makes the `whyNotEnded` of a repair from one that is given each volume of the plan. */
+/** Makes the `whyNotEnded` or `whyUnsure` of a repair from one that is given each volume of the plan. */
 export function proofInVolume(
   whyNot: (volume: ClusterVolume, plan: PlanFor<'repair'>, cluster: Cluster) => string | null,
-): Repair['whyNotEnded'] {
+): (plan: PlanFor<'repair'>, cluster: Cluster) => string | null {
   return (plan, cluster) => {
     const reasons = plan.goal.volumes.flatMap(({ volume, volumeId }) => {
       const found = volumeById(cluster, volumeId);

@@ -141,6 +141,23 @@ test('a plan outlasts new conflicts, but not a change of its copies', () => {
   expect(() => approveRepair(pair, shown)).toThrow('has changed');
 });
 
+test('a plan waits while one of its entries is compared again, and ends if that is no longer in conflict', () => {
+  const both = withPaths(['a', 'b']);
+  const approved = approveRepair(both, preview(both, { keep: 'gluster1' }));
+  const activate = (...second: HealEntry[]) => {
+    const state = inspectedState([
+      ['a', 'b'].map((path, at) => entry({ data: [2] }, {}, { path, gfid: gfidOf(at + 2) })),
+      [entry({ data: [1] }), ...second],
+    ]);
+    return reconcile({ ...withFindings(state), plans: new Map([[approved.plan.id, approved]]) }, morning);
+  };
+  const waiting = activate();
+  expect(waiting.orders).toEqual([]);
+  expect(waiting.plans[0]?.status).toBe('running');
+  expect(waiting.plans[0]?.steps[0]?.message).toBe('waiting: /b: its copies are not compared yet');
+  expect(activate(entry({}, {}, { path: 'b', gfid: gfidOf(3) })).plans[0]?.status).toBe('cancelled');
+});
+
 /** Activates a plan that has saved its copies, after `attempts` refused orders to discard them. */
 function afterSaving(state: State, attempts: number, record?: PlanRecord) {
   const approved = approveRepair(pair, preview(pair, { keep: 'gluster2' }));
