@@ -159,6 +159,7 @@ export function createAgent(edges: AgentEdges): Agent {
       agentVersion: version,
       avoidsFullHeal: true,
       doesChores: true,
+      fixesLayouts: true,
       verifiesMoves: true,
       inspectsHeals: true,
       ...(isQuiet() && { isQuiet: true }),

@@ -84,6 +84,7 @@ test('without bus and privileged process it goes on, and when the bus comes it r
     epoch: null,
     avoidsFullHeal: true,
     doesChores: true,
+    fixesLayouts: true,
     verifiesMoves: true,
     inspectsHeals: true,
     sections: {

@@ -40,6 +40,12 @@ const markScript = withXargs(
 );
 /** One at a time, because two lookups at once cause the damage. */
 const visitScript = withXargs('stat -c %a');
+/** Needs no care, because the directories exist on all bricks. */
+const fixScript = withXargs('-n 50 -P 4 setfattr -n distribute.fix.layout -v yes');
+/** A line has a directory, and then its subdirectories. */
+const visitAndFixScript = withXargs(
+  `-L 1 sh -c 'stat -c %a $0 "$@" && exec setfattr -n distribute.fix.layout -v yes $0'`,
+);
 const putBackScript = withXargs(`-L 1 sh -c 'chown $1 $0 && chmod $2 $0'`);
 
 /** Only for a volume with one subvolume. */
@@ -63,6 +69,28 @@ export function visit(
   runCommand: RunCommand,
 ): Promise<void> {
   return runForLines(volume, visitScript, gfidsOf(directories), runCommand);
+}
+
+/** The name of the root among the gfids of a mount. */
+export const rootName = '..';
+
+/** Gives directories a layout with all subvolumes, weighted by their sizes. Their subdirectories must have been visited. */
+export function fixLayouts(
+  volume: VolumeInfo,
+  gfids: readonly string[],
+  runCommand: RunCommand,
+): Promise<void> {
+  return runForLines(volume, fixScript, gfids, runCommand);
+}
+
+/** Visits a directory and its subdirectories, and then fixes its layout, unless a client has deleted one of them. */
+export function visitAndFix(
+  volume: VolumeInfo,
+  families: readonly (readonly [parent: string, ...children: string[]])[],
+  runCommand: RunCommand,
+): Promise<void> {
+  const lines = families.map((family) => family.join(' '));
+  return runForLines(volume, visitAndFixScript, lines, runCommand);
 }
 
 /** Gives the directories their recorded owner and mode. */

@@ -4,6 +4,7 @@ import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { DirectoryJob } from '../../../shared/model/report/directory-job.ts';
 import { type Gluster, mostEntries } from '../../../shared/model/report/gluster.ts';
+import { readGraph } from '../file-repair/volume-graph.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
 import type { HostEdges } from '../host-edges.ts';
@@ -26,15 +27,22 @@ export interface DirectoryGuard {
   /** These two resolve with null if the work is done, or with the job that is still running or has failed. */
   mark(volume: VolumeInfo): Promise<DirectoryJob | null>;
   record(volume: VolumeInfo): Promise<DirectoryJob | null>;
-  /** Runs `add` after `record` is done. Unless GlusterFS was busy, bricks may have been added, so a job then restores the directories. */
-  during<T extends { kind: string }>(volume: VolumeInfo, add: () => Promise<T>): Promise<T>;
+  /**
+   * Runs `add` after `record` is done. Unless GlusterFS was busy, bricks may have been added, so a job then restores the directories.
+   * With `layoutBricks`, it also fixes their layout if the volume then has that many bricks.
+   */
+  during<T extends { kind: string }>(
+    volume: VolumeInfo,
+    add: () => Promise<T>,
+    layoutBricks?: number,
+  ): Promise<T>;
   /** Adds `directoryJobs` to `gluster`. */
   withJobs(gluster: Gluster): Gluster;
   stop(): Promise<void>;
 }
 
 export function createDirectoryGuard(
-  edges: Pick<HostEdges, 'clock' | 'log' | 'runCommand' | 'filesystem' | 'stateDirectory'>,
+  edges: Pick<HostEdges, 'clock' | 'log' | 'runCommand' | 'filesystem' | 'stateDirectory' | 'storeDirectory'>,
   gluster: Pick<GlusterCli, 'readVolume'>,
 ): DirectoryGuard {
   const { clock, log } = edges;
@@ -71,7 +79,8 @@ export function createDirectoryGuard(
       const volume = await gluster.readVolume(name);
       return volume?.id === volumeId ? volume : null;
     };
-    return restoreDirectories(readVolume, openRecordStore(edges, volumeId), job);
+    const graphOf = (volume: VolumeInfo) => readGraph(volume.name, edges, volume);
+    return restoreDirectories(readVolume, openRecordStore(edges, volumeId), { ...job, graphOf });
   }
 
   async function resumeOne(volumeId: string): Promise<void> {
@@ -123,9 +132,10 @@ export function createDirectoryGuard(
       return unlessDone(volume.id);
     },
 
-    async during(volume, add) {
+    async during(volume, add, layoutBricks) {
       const { expansion } = present(records.get(volume.id), 'a record of the directories');
       const store = openRecordStore(edges, volume.id);
+      expansion.layoutBricks = layoutBricks;
       await store.writeExpansion(expansion);
       const adding = watchDirectories(volume, expansion, add, { ...edges, runCommand: jobs.runCommand });
       // The job starts now, so that no report shows the new bricks without it.

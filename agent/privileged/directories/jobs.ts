@@ -11,14 +11,19 @@ import type { HostEdges } from '../host-edges.ts';
 import { allGfids, type Slice } from './list-directories.ts';
 
 const patienceMs = 10_000;
+const retryMs = 10_000;
+
+export type Pass = readonly [from: number, to: number];
 
 export interface JobEdges {
   readonly clock: Clock;
   /** This and `pause` throw when the process stops. */
   readonly runCommand: RunCommand;
   pause(delayMs: number): Promise<void>;
-  /** Reports that all gfids up to the end of `slice` are done. */
-  advance(slice: Slice): void;
+  /** Reports that all gfids up to the end of `slice` are done, in a pass that is this part of the job, from 0 to 1. */
+  advance(slice: Slice, pass?: Pass): void;
+  /** Reports for how many bricks the job fixes the layout, or that it does not. */
+  setLayoutBricks(count: number | undefined): void;
 }
 
 export interface Jobs extends Pick<JobEdges, 'runCommand'> {
@@ -56,12 +61,26 @@ export function createJobs({
     const update = (change: Partial<DirectoryJob>): void => {
       entry.job = { ...entry.job, ...change };
     };
+    const beganAt = clock.elapsed();
+    let doneBefore: number | undefined;
+    const advance: JobEdges['advance'] = (slice, [from, to] = [0, 1]) => {
+      const doneAt = (gfid: number): number => from + ((to - from) * gfid) / allGfids.to;
+      // A restarted job begins in the middle.
+      doneBefore ??= doneAt(slice.from);
+      const done = doneAt(slice.to);
+      const leftMs = Math.round(((clock.elapsed() - beganAt) * (1 - done)) / (done - doneBefore));
+      update({ percent: Math.floor(100 * done), leftMs });
+    };
     try {
       const message = await work({
         clock,
         runCommand: runUntilStop,
         pause: (delayMs) => waitAtMost(clock, delayMs, stopped.promise).then(() => signal.throwIfAborted()),
-        advance: ({ to }) => update({ percent: Math.floor((100 * to) / allGfids.to) }),
+        advance,
+        setLayoutBricks(count) {
+          const { layoutBricks: _, ...job } = entry.job;
+          entry.job = count === undefined ? job : { ...job, layoutBricks: count };
+        },
       });
       update({ status: 'done', message });
     } catch (error) {
@@ -105,4 +124,20 @@ export function createJobs({
       await Promise.all([...entries.values()].map(({ ended }) => ended));
     },
   };
+}
+
+/** Repeats `attempt` every ten seconds while it fails, and throws its last error. */
+export async function patiently<T>(
+  { pause }: JobEdges,
+  mostAttempts: number,
+  attempt: () => Promise<T>,
+): Promise<T> {
+  for (let attempts = 1; ; attempts += 1) {
+    try {
+      return await attempt();
+    } catch (error) {
+      if (error instanceof AssertionError || attempts >= mostAttempts) throw error;
+      await pause(retryMs);
+    }
+  }
 }

@@ -15,6 +15,13 @@ export interface Slice {
 }
 export const allGfids: Slice = { from: 0, to: 256 };
 
+export interface ListedDirectory extends Directory {
+  /** When an entry was last created, renamed or deleted on this brick, seconds since 1970. */
+  readonly changedAt: number;
+  /** The part of all names that its layout assigns to this brick, from 0 to 1. */
+  readonly share: number;
+}
+
 /** Enough for a slice of a brick with 15 million directories. */
 const limits = { timeoutMs: 60 * minuteMs, maxOutputBytes: 32 * 1024 ** 2 };
 const entriesPerSlice = 4_000;
@@ -46,8 +53,8 @@ done
 [ -z "$direct" ] || { trap 'rm -r $direct' EXIT; links="$links $(find $direct -type l)"; }
 each() { suffix=$1; shift; printf "%s$suffix\\n" $links | xargs "$@" 2>&1; [ $? -lt 124 ] || fail "$1 did not finish"; }
 attributes() { each /. getfattr --absolute-names -e hex -d -m "$1"; }
-attributes '^trusted.glusterfs.(mdata|dht.mds)$'
-each /. stat -c '%n %u %g %a'
+attributes '^trusted.glusterfs.(mdata|dht|dht.mds)$'
+each /. stat -c '%n %u %g %a %Y'
 attributes '^trusted.glusterfs.mdata$'
 each /.. stat -c '%n %u %g %a'
 echo end`;
@@ -70,13 +77,13 @@ export async function listDirectories(
   volume: VolumeInfo,
   { from, to, since = 0 }: Slice & { readonly since?: number },
   runCommand: RunCommand,
-): Promise<Directory[]> {
+): Promise<ListedDirectory[]> {
   const prefixes = Array.from({ length: to - from }, (_, at) => (from + at).toString(16).padStart(2, '0'));
   // The times of files come from a coarser clock.
   const input = [Math.floor(since / 1_000) - 1, ...prefixes].join(' ');
   const text = await readBrick(volume, { script: listScript, input, ...limits }, runCommand);
   const hasTimes = isOptionOn(volume, 'features.ctime', true);
-  return [...parseListing(text)].flatMap(([gfid, { own, parent, times, isMarked }]) => {
+  return [...parseListing(text)].flatMap(([gfid, { own, parent, times, ...facts }]) => {
     if (own === undefined || parent === undefined) return [];
     const steady = hasTimes && times[0] === times[1] ? times[0] : undefined;
     return {
@@ -85,9 +92,15 @@ export async function listDirectories(
       ctime: steady?.slice(0, 32) ?? null,
       mtime: steady?.slice(32) ?? null,
       parent,
-      isMarked,
+      ...facts,
     };
   });
+}
+
+/** The share of a brick in the output of getfattr. Without a layout, it has all names. */
+export function shareIn(text: string): number {
+  const [, first = '0', last = 'ffffffff'] = /\.dht=0x\w{16}(\w{8})(\w{8})$/m.exec(text) ?? [];
+  return (Number.parseInt(last, 16) - Number.parseInt(first, 16)) / 0xffffffff;
 }
 
 interface Listed {
@@ -96,11 +109,13 @@ interface Listed {
   /** ctime and mtime in hexadecimal digits, from each read. */
   times: string[];
   isMarked: boolean;
+  changedAt: number;
+  share: number;
 }
 
 /** Errors can interrupt a line of the buffered output. */
 const errorLine = /(?:stat|getfattr): .*\n/g;
-const nameLine = /\/([0-9a-f-]{36})\/(\.\.?)(?: (\d+) (\d+) ([0-7]+))?$/;
+const nameLine = /\/([0-9a-f-]{36})\/(\.\.?)(?: (\d+) (\d+) ([0-7]+)(?: (-?\d+))?)?$/;
 
 function parseListing(text: string): Map<string, Listed> {
   const error = text.match(errorLine)?.find((line) => !/No such (file or directory|attribute)\n$/.test(line));
@@ -109,9 +124,9 @@ function parseListing(text: string): Map<string, Listed> {
   const listed = new Map<string, Listed>();
   let entry: Listed | undefined;
   for (const line of text.replaceAll(errorLine, '').split('\n')) {
-    const [, gfid, dots, uid, gid, mode] = (line.includes('/') && nameLine.exec(line)) || [];
+    const [, gfid, dots, uid, gid, mode, changedAt] = (line.includes('/') && nameLine.exec(line)) || [];
     if (gfid !== undefined) {
-      entry = listed.get(gfid) ?? { times: [], isMarked: false };
+      entry = listed.get(gfid) ?? { times: [], isMarked: false, changedAt: 0, share: 1 };
       listed.set(gfid, entry);
     }
     if (entry === undefined) continue;
@@ -121,6 +136,8 @@ function parseListing(text: string): Map<string, Listed> {
         gid: Number(gid),
         mode: Number.parseInt(mode, 8),
       };
+    if (changedAt !== undefined) entry.changedAt = Number(changedAt);
+    if (line.startsWith('trusted.glusterfs.dht=')) entry.share = shareIn(line);
     // The value ends with ctime, mtime and atime, of 16 bytes each.
     if (line.startsWith('trusted.glusterfs.mdata=')) entry.times.push(line.slice(-96, -32));
     entry.isMarked ||= line.startsWith('trusted.glusterfs.dht.mds=');

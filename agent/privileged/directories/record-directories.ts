@@ -3,10 +3,18 @@
 import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
+import { type BusyDirectory, busiestOf } from './busy-directories.ts';
 import { mark, markRoot } from './change-directories.ts';
 import type { Directory } from './directory.ts';
 import type { JobEdges } from './jobs.ts';
-import { allGfids, chooseSliceWidth, listDirectories, type Slice, slicesOf } from './list-directories.ts';
+import {
+  allGfids,
+  chooseSliceWidth,
+  type ListedDirectory,
+  listDirectories,
+  type Slice,
+  slicesOf,
+} from './list-directories.ts';
 import type { Expansion, RecordStore } from './record-store.ts';
 
 /** Clients create directories during each pass. Those of a pass this short are left to the watch during the add-brick. */
@@ -44,8 +52,11 @@ export async function recordDirectories(
   if (needsMarks(volume)) await markRoot(volume, runCommand);
   const sliceWidth = await chooseSliceWidth(volume, runCommand);
   const listedAt = clock.now();
+  let busy: BusyDirectory[] = [];
   for (const slice of slicesOf(sliceWidth)) {
-    await store.writeSlice(slice, await listMarked(volume, slice, runCommand));
+    const directories = await listMarked(volume, slice, runCommand);
+    await store.writeSlice(slice, directories);
+    busy = busiestOf([...busy, ...directories]);
     edges.advance(slice);
   }
   const expansion: Expansion = {
@@ -53,6 +64,7 @@ export async function recordDirectories(
     sliceWidth,
     listedAt,
     recent: new Map(),
+    busy,
   };
   for (let pass = 0; pass < mostPasses && clock.now() - expansion.listedAt > shortPassMs; pass += 1)
     await catchUp(volume, expansion, edges);
@@ -67,9 +79,11 @@ export async function catchUp(
 ): Promise<void> {
   const listedAt = clock.now();
   const since = expansion.listedAt;
-  for (const slice of listedAt - since < longPassMs ? [allGfids] : slicesOf(expansion.sliceWidth))
-    for (const directory of await listMarked(volume, { ...slice, since }, runCommand))
-      expansion.recent.set(directory.gfid, directory);
+  for (const slice of listedAt - since < longPassMs ? [allGfids] : slicesOf(expansion.sliceWidth)) {
+    const directories = await listMarked(volume, { ...slice, since }, runCommand);
+    for (const directory of directories) expansion.recent.set(directory.gfid, directory);
+    expansion.busy = busiestOf([...(expansion.busy ?? []), ...directories]);
+  }
   expansion.listedAt = listedAt;
 }
 
@@ -77,7 +91,7 @@ async function listMarked(
   volume: VolumeInfo,
   part: Slice & { since?: number },
   runCommand: RunCommand,
-): Promise<Directory[]> {
+): Promise<ListedDirectory[]> {
   const directories = await listDirectories(volume, part, runCommand);
   if (needsMarks(volume)) await mark(volume, unmarked(directories), runCommand);
   return directories;

@@ -10,6 +10,7 @@ import {
   writeFileDurably,
 } from '../../../shared/runtime/files.ts';
 import type { HostEdges } from '../host-edges.ts';
+import type { BusyDirectory } from './busy-directories.ts';
 import type { Recorded } from './directory.ts';
 import type { Slice } from './list-directories.ts';
 
@@ -20,6 +21,12 @@ export interface Expansion {
   listedAt: number;
   /** The directories that were created or renamed after the first slice was read, by gfid. */
   readonly recent: Map<string, Recorded>;
+  /** The directories whose entries have changed last. Missing in records of older versions. */
+  busy?: readonly BusyDirectory[];
+  /** Set if the layout is fixed too: the number of bricks that it is for. */
+  layoutBricks?: number | undefined;
+  /** Set when all directories exist on the new bricks: the first slice whose layouts are not fixed yet. */
+  layoutFrom?: number;
 }
 
 export interface RecordStore {

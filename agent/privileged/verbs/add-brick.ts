@@ -4,7 +4,8 @@
 import { counted } from '../../../shared/lib/counted.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { describeDirectoryJob } from '../../../shared/model/report/directory-job.ts';
-import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
+import { isOptionOn, subvolumeSize } from '../../../shared/model/volume/volume.ts';
+import { lookupOption } from '../directories/fix-layout.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
 import { readDeletedFiles } from '../root-observers/read-deleted-files.ts';
@@ -36,7 +37,10 @@ export const addBrick: Verb<'add-brick'> = {
     if (!found.ok) return refused(found.sentence);
     if (step.sparesOpenFiles === true && (await hasDeletedFiles(found.volume, edges)))
       return { kind: 'busy', message: `${step.volume} has deleted files that clients still have open` };
-    return edges.directories.during(found.volume, () => add(step, found.volume, edges));
+    if (step.fixesLayout !== true)
+      return edges.directories.during(found.volume, () => add(step, found.volume, edges));
+    const brickCount = step.brickCountBefore + step.bricks.length;
+    return edges.directories.during(found.volume, () => addForLayout(step, found.volume, edges), brickCount);
   },
 };
 
@@ -59,6 +63,14 @@ async function add(step: AddBrick, volume: VolumeInfo, edges: StepEdges): Promis
   return kind === 'unknown'
     ? { kind, message: message + risk }
     : { kind: 'applied', message: `added ${counted(bricks.length, 'brick')} to ${step.volume}${risk}` };
+}
+
+/** If the option stays on, the job leaves the layout alone. The next steps of the plan then try again. */
+async function addForLayout(step: AddBrick, volume: VolumeInfo, edges: StepEdges): Promise<Applied> {
+  const added = await add(step, volume, edges);
+  if (added.kind === 'applied' && isOptionOn(volume, lookupOption, true))
+    await edges.gluster.change(['volume', 'set', step.volume, lookupOption, 'off']).catch(() => null);
+  return added;
 }
 
 /** The reports can be half a minute old. This only covers the bricks of this server. */

@@ -79,6 +79,8 @@ export const AddBrick = Type.Object({
   bricks: Type.Array(NewBrick, { minItems: 1, maxItems: 1000 }),
   /** Set when the step is ordered. No bricks are added while the volume has deleted files that are still open. Older agents ignore it. */
   sparesOpenFiles: Type.Optional(Type.Boolean()),
+  /** Set when the step is ordered. It then also turns cluster.lookup-optimize off and fixes the layout, for the steps that follow it. */
+  fixesLayout: Type.Optional(Type.Literal(true)),
   isForced,
   reservePercent,
 });

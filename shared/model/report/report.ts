@@ -100,6 +100,8 @@ export const Report = Type.Object({
   avoidsFullHeal: Type.Optional(Type.Boolean()),
   /** Whether it knows the steps of chore-steps.ts. Missing in reports of older agents. */
   doesChores: Type.Optional(Type.Boolean()),
+  /** Whether its add-brick can also fix the layout. Missing in reports of older agents. */
+  fixesLayouts: Type.Optional(Type.Boolean()),
   /** Whether it knows the steps of plan/census-steps.ts. Missing for older agents. */
   verifiesMoves: Type.Optional(Type.Boolean()),
   /** Whether it answers inquiries about pending heals. Missing in reports of older agents. */
