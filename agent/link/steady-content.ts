@@ -25,6 +25,7 @@ const steadyParts: { [K in SectionName]: (value: SectionValue<K>) => unknown } =
         busyHash,
         heals,
         held,
+        directories,
         walk,
         isRootDirty,
         isRootMarked,

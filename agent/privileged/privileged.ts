@@ -38,6 +38,7 @@ import { createObeyer } from './orders/obey-order.ts';
 import { createTickets } from './orders/tickets.ts';
 import { readMounts } from './read-mounts.ts';
 import { createComparer } from './replication/comparer.ts';
+import { createDirectoryCounter } from './root-observers/count-directories.ts';
 import { type CountInodes, createHeldCounter } from './root-observers/count-held.ts';
 import { createLeftoverFinder } from './root-observers/find-leftovers.ts';
 import { watchHangingDisks } from './root-observers/hanging-disks.ts';
@@ -166,6 +167,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       healMarks: createHealMarks(),
       readHealIndex: createHealIndexReader(host),
       countHeld: createHeldCounter(edges, edges.countInodes),
+      countDirectories: createDirectoryCounter(edges.runCommand),
     };
     const inspector = createHealInspector(brickEdges);
     const syncNewBricks = createBrickSync(host);

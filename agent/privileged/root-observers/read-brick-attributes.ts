@@ -19,6 +19,7 @@ export type BrickAttributes =
       /** Whether it is marked dirty. Gluster marks a new brick so until it was compared with the others. */
       isRootDirty: boolean;
       aclCount: number;
+      hasCommitHash?: true;
       quota: BrickQuota;
     }
   /** The attributes are unknown: no directory, no getfattr, or a disk error. */
@@ -29,6 +30,7 @@ export type BrickAttributes =
 const names = {
   volumeId: 'trusted.glusterfs.volume-id',
   dirty: 'trusted.afr.dirty',
+  commitHash: 'trusted.glusterfs.dht.commithash',
   quotaLimit: 'trusted.glusterfs.quota.limit-set',
   quotaSize: 'trusted.glusterfs.quota.size',
 } as const;
@@ -108,6 +110,7 @@ function attributesIn(text: string): BrickAttributes {
     volumeId: id === null ? null : uuidOf(id),
     isRootDirty: /[^0]/.test(hexOf(text, names.dirty) ?? ''),
     aclCount: text.match(/^system\.posix_acl_(access|default)=/gm)?.length ?? 0,
+    ...(hexOf(text, names.commitHash) !== null && { hasCommitHash: true }),
     quota: quotaIn(text),
   };
 }

@@ -18,6 +18,7 @@ export interface DiskEdges extends Pick<HostEdges, 'filesystem'> {
   readHealIndex(path: string): Promise<HealIndex | null>;
   /** Estimates the number of files on the brick at a path (`count-held.ts`). */
   countHeld(path: string): Promise<number[] | null>;
+  countDirectories?(path: string, held: readonly number[]): Promise<number | null>;
 }
 
 /** Null stands for an unknown value. */
@@ -25,6 +26,7 @@ interface BrickDisk {
   readonly mountPoint: AbsolutePath | null;
   readonly healIndex: HealIndex | null;
   readonly held: number[] | null;
+  readonly directories?: number;
   readonly isBlank: boolean;
   readonly isRootEmpty: boolean | null;
   readonly isRootLocked: boolean | null;
@@ -35,16 +37,18 @@ interface BrickDisk {
 export async function readBrickDisk(
   path: string,
   mounts: MountTable,
-  { filesystem, readHealIndex, countHeld }: DiskEdges,
+  { filesystem, readHealIndex, countHeld, countDirectories }: DiskEdges,
 ): Promise<BrickDisk> {
   const mountPoint = await mountPointOf(path, mounts, filesystem);
   const healIndex = await readHealIndex(path);
   const held = await countHeld(path);
+  const directories = held && (await countDirectories?.(path, held));
   const hasFiles = estimateFiles(held ?? []) >= leastFiles;
   return {
     mountPoint,
     healIndex,
     held,
+    ...(directories != null && { directories }),
     isBlank: await isBlank(path, filesystem),
     isRootEmpty: hasFiles ? await isRootEmpty(path, filesystem).catch(() => null) : null,
     isRootLocked: await isRootLocked(path, filesystem).catch(() => null),

@@ -102,6 +102,8 @@ export const Brick = Type.Object({
    * ones. Null if unknown.
    */
   held: Type.Optional(Nullable(Type.Array(Type.Integer({ minimum: 0 }), { maxItems: 5, ...inPlace }))),
+  /** About how many of them are directories. Missing if the brick has few entries, if unknown, and in reports of older agents. */
+  directories: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Whether the directory exists without .glusterfs, as on a new disk. Missing if not. */
   isBlank: Type.Optional(Type.Boolean()),
   /** Whether the root directory has only hidden entries, as after `rm -r *`. Missing if the brick has hardly any files in `held`, or if unknown. */
@@ -110,6 +112,8 @@ export const Brick = Type.Object({
   isRootLocked: Type.Optional(Type.Boolean()),
   /** How many of the two POSIX ACLs, access and default, the root directory has. Missing if unknown, and in reports of older agents. */
   rootAclCount: Type.Optional(Type.Integer({ minimum: 0, maximum: 2 })),
+  /** Whether its root directory has a commit hash, which each change of the layout leaves. Missing if not, if unknown, and in reports of older agents. */
+  hasCommitHash: Type.Optional(Type.Boolean()),
   /** Whether the self-heal daemon of the volume on this server has ended while the brick is up. Missing if not, if unknown, and in reports of older agents. */
   isHealDaemonDown: Type.Optional(Type.Boolean()),
   /** Whether writes to its disk hang. That can last after the process was killed. Missing as above. */
