@@ -1,8 +1,8 @@
-// Finds the work of servers on the directories of a volume.
+// Finds the work of servers on the directories of a volume, and their number.
 
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { DirectoryJob } from '../../../shared/model/report/directory-job.ts';
-import type { Cluster } from './cluster.ts';
+import type { Cluster, ClusterVolume } from './cluster.ts';
 import { membersAmong } from './members.ts';
 
 export interface ReportedJob extends DirectoryJob {
@@ -14,4 +14,10 @@ export function directoryJobsIn({ servers }: Pick<Cluster, 'servers'>): Reported
   return membersAmong(servers).flatMap(
     ({ name, gluster }) => gluster.directoryJobs?.map((job) => ({ ...job, server: name })) ?? [],
   );
+}
+
+/** About how many directories the volume has; null if they are few or not counted. The oldest subvolume has all of them. */
+export function directoriesIn({ subvolumes }: ClusterVolume): number | null {
+  const counts = subvolumes[0]?.bricks.flatMap(({ seen }) => seen?.directories ?? []) ?? [];
+  return counts.length === 0 ? null : Math.max(...counts);
 }

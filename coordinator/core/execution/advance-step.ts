@@ -6,14 +6,15 @@ import { atTime } from '../../../shared/lib/time.ts';
 import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step, StepKind } from '../../../shared/model/plan/step.ts';
 import { balanceWindowOf } from '../../../shared/model/policy/policy.ts';
-import { nextOpening } from '../../../shared/model/policy/window.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { listsWholePool } from '../cluster/unknown-volumes.ts';
 import { whyNotConsented } from '../plans/access-risks.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { assessSteps } from '../plans/step-hazards.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
+import { withEarlyLayout } from './early-layout.ts';
 import { nextFollowUp } from './follow-up.ts';
+import { windowOpensAt } from './long-work-window.ts';
 import type { ObservedStep, StepInput } from './observed-step.ts';
 import { recheckStakes } from './recheck-stakes.ts';
 import { whyCheckFails } from './repeat-checks.ts';
@@ -30,7 +31,7 @@ export function nextTransition<K extends StepKind>(
   const observed =
     observeDeleted(step, cluster) ??
     observeMisunderstood(step, cluster, progress) ??
-    rule.observe(step, cluster, progress);
+    withEarlyLayout(rule.observe(step, cluster, progress), input);
   const seen = { ...input, rule, observed };
   const transition: Transition =
     progress.followUps === undefined ? transitionOf(seen) : { kind: 'done', message: null };
@@ -155,8 +156,7 @@ function waitForWindow<K extends StepKind>(seen: ObservedStep<K>): Transition | 
   const isOfRebalance =
     step.kind === 'rebalance' || (['set-option', 'record-files'].includes(step.kind) && !isRemoval);
   const window = isOfRebalance ? balanceWindowOf(policy) : policy.window;
-  const isUrgent = policy.longWork.outsideWindow === 'start' || state.emergencySince.has(volume);
-  const until = window === null || isUrgent ? null : nextOpening(window, now);
+  const until = windowOpensAt(state, volume, window, now);
   if (until === null) return null;
   const message = `waiting for the maintenance window of ${volume}, which opens at ${atTime(until)}`;
   return { kind: 'wait', message, until };

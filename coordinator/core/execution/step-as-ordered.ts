@@ -9,6 +9,7 @@ import type { State } from '../cluster/state.ts';
 import { isOfCensus } from '../plans/check-move.ts';
 import { censusIdOf } from '../plans/verified-moves.ts';
 import { withAddedBricks } from './added-bricks.ts';
+import { fixingLayout } from './early-layout.ts';
 import { restartsHeal } from './heal-rule.ts';
 import { sparingOpenFiles } from './protect-clients.ts';
 import { daemonsToStart } from './stopped-daemons.ts';
@@ -25,7 +26,8 @@ export function stepAsOrdered(
   if (isOfCensus(planned)) return { ...planned, census: censusIdOf(record.plan, planned) };
   if (planned.kind === 'rebalance-stop') return sparingForeignTask(planned, record, cluster);
   const step = withAddedBricks(withReported(planned, progress, cluster), record, state, cluster);
-  if (step.kind === 'add-brick') return sparingOpenFiles(step, record, state, cluster);
+  if (step.kind === 'add-brick')
+    return fixingLayout(sparingOpenFiles(step, record, state, cluster), record.plan, state, cluster);
   return withAccess(step, state.orders.get(progress.orderId ?? '')?.step, record, cluster);
 }
 

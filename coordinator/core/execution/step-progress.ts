@@ -3,7 +3,8 @@
 import { type Order, ticketLifeMs } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
-import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
+import { directoriesIn } from '../cluster/directory-jobs.ts';
 import { lateBy } from '../cluster/server-clock.ts';
 import { movesFiles } from '../plans/check-move.ts';
 import { heldNow } from './files-moved.ts';
@@ -59,6 +60,7 @@ export function giveOrder(
     orderedAt: now,
     ...(attempts > 1 && step.kind === 'heal' && step.beginsAnew === true && { restartedAt: now }),
     ...(attempts === 1 && movesFiles(step) && { heldBefore: heldNow(step, cluster) }),
+    ...(attempts === 1 && directoriesFor(step, cluster)),
     firstOrderedAt: before?.firstOrderedAt ?? now,
     ...(before?.hasBegun === true ? { hasBegun: false } : {}),
     // The ticket was issued before the report with it was sent.
@@ -67,6 +69,13 @@ export function giveOrder(
     message: null,
   });
   return { order, record: given };
+}
+
+/** Later expansions are estimated by the speed of this one. */
+function directoriesFor(step: Step, cluster: Cluster): Pick<StepProgress, 'directories'> {
+  const volume = step.kind === 'add-brick' ? volumeById(cluster, step.volumeId) : undefined;
+  const directories = volume === undefined ? null : directoriesIn(volume);
+  return directories === null ? {} : { directories };
 }
 
 /** The change to a step whose order was refused, or whose task has failed. */

@@ -33,7 +33,7 @@ export function upToDateServer(volume: ClusterVolume): ServerName | undefined {
 }
 
 /** The agent takes the first path in the volume under which its server has a brick (volume-script.ts). */
-function brickReadOn(volume: ClusterVolume, server: ServerName): ClusterBrick | undefined {
+export function brickReadOn(volume: ClusterVolume, server: ServerName): ClusterBrick | undefined {
   const own = bricksOf(volume).filter((member) => member.server?.name === server);
   const byPath = new Map(own.map((member) => [member.brick.path, member]));
   const first = volume.volume.bricks.find(({ path }) => byPath.has(path));

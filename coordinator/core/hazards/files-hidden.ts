@@ -109,7 +109,11 @@ function findHiddenFiles({ cluster, volume: { volume, subvolumes } }: Situation)
     const sentence = `files of ${volume.name} were moved, and ${lookupOption} is on: clients may not find some of them`;
     return [{ code: 'files-hidden', subject: volume.name, sentence }];
   }
-  if (volume.rebalance.taskId === null || !hasDirectoryMounts(cluster, volume)) return [];
+  // An expansion that fixes the layout itself leaves no task.
+  const isChanged =
+    volume.rebalance.taskId !== null ||
+    subvolumes.some(({ bricks }) => bricks.some(({ seen }) => seen?.hasCommitHash));
+  if (!isChanged || !hasDirectoryMounts(cluster, volume)) return [];
   const sentence = `the layout of ${volume.name} has changed, and ${lookupOption} is on: clients that mount one of its directories may not find older files`;
   return [{ code: 'files-hidden', subject: volume.name, sentence, details: { as: 'in-directory' } }];
 }

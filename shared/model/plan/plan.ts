@@ -148,6 +148,8 @@ export const StepProgress = Type.Object({
   taskId: Type.Optional(Nullable(Type.String({ maxLength: 64 }))),
   /** For file moves: the used bytes of each subvolume at the first order; null if they were unknown. */
   heldBefore: Type.Optional(Type.Array(Nullable(Type.Number()))),
+  /** For an add-brick: about how many directories its volume had. Missing if they were few or not counted. */
+  directories: Type.Optional(Type.Integer({ minimum: 0 })),
   /** For completed file moves: the bytes moved by all servers. Missing if one of them did not report them. */
   movedBytes: Type.Optional(Type.Integer({ minimum: 0 })),
   /** For the step that verifies a move: its result. */

@@ -94,10 +94,9 @@ for (const distribution of distributions) {
       expect(await clients.fillTo(90, 4 * mebibyte)).toEqual([]);
       await clients.verify();
       expect((await mortar.get('/v1/volumes/films')).subvolumes).toHaveLength(3);
+      // No file has moved, and the layouts needed no task either.
       for (const server of servers)
-        expect(await server.sh('cat /var/log/glusterfs/films-rebalance.log')).not.toContain(
-          'completed migration of',
-        );
+        expect(await server.sh('ls /var/log/glusterfs')).not.toContain('films-rebalance.log');
     });
   });
 }
