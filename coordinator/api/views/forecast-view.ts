@@ -10,7 +10,7 @@ import { quotaKey, type SubvolumeKey, shareKey, subvolumeKey } from '../../core/
 import type { History, HourOfUse } from '../../core/forecast/fold-history.ts';
 import { type Forecast, historyMsOf } from '../../core/forecast/forecast-full.ts';
 import { judgeForecast } from '../../core/forecast/judge-forecast.ts';
-import { forecastQuota, forecastSubvolume } from '../../core/growth/fill-rate.ts';
+import { forecastQuota, forecastSubvolume, leadTimeOf } from '../../core/growth/fill-rate.ts';
 import { forecastPromise, forecastShare } from '../../core/growth/forecast-shares.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
@@ -117,10 +117,11 @@ export function shareFullAt(snapshot: Snapshot, cluster: ClusterVolume, share: S
 }
 
 /** Returns the lead time, null if the policy ignores forecasts, and the least history. */
-function limitsFor({ state }: Snapshot, { volume }: ClusterVolume) {
-  const wanted = policyOf(state, volume.name).forecast;
+function limitsFor({ state }: Snapshot, volume: ClusterVolume) {
+  const policy = policyOf(state, volume.volume.name);
+  const wanted = policy.forecast;
   return {
-    leadTimeMs: wanted === null ? null : wanted.leadTimeHours * hourMs,
+    leadTimeMs: leadTimeOf({ state, volume, policy }),
     minimumHistoryMs: wanted === null ? usualHistoryMs : wanted.minHistoryHours * hourMs,
   };
 }

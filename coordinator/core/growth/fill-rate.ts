@@ -12,6 +12,7 @@ import { quotaKey, subvolumeKeyAt } from '../cluster/subvolume-key.ts';
 import { type History, noHistory } from '../forecast/fold-history.ts';
 import { type Forecast, forecastFull } from '../forecast/forecast-full.ts';
 import { isGrowthDue, judgeForecast } from '../forecast/judge-forecast.ts';
+import { directoryMsOf } from '../plans/directory-time.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { type Crossed, describeFullest, judgeLevel, type Level } from './level.ts';
 
@@ -21,11 +22,16 @@ export function judgeTrigger(facts: VolumeFacts, now: number): Level {
   return level.kind === 'above' ? (forecastLevel(facts, now) ?? level) : level;
 }
 
+/** The lead time of the policy and the time that the directories take, ms; null if the policy ignores forecasts. */
+export function leadTimeOf(facts: VolumeFacts): number | null {
+  const { forecast } = facts.policy;
+  return forecast === null ? null : forecast.leadTimeHours * hourMs + directoryMsOf(facts);
+}
+
 /** The policy's forecast as a threshold that is crossed at `now` (ms since 1970); null if no subvolume will be full that soon. */
 export function forecastLevel(facts: VolumeFacts, now: number): Crossed | null {
-  const { policy } = facts;
-  if (policy.forecast === null) return null;
-  const leadTimeMs = policy.forecast.leadTimeHours * hourMs;
+  const leadTimeMs = leadTimeOf(facts);
+  if (leadTimeMs === null) return null;
   const [due] = forecastsOf(facts)
     .filter(({ forecast }) => isGrowthDue(forecast, leadTimeMs, now))
     .sort((a, b) => a.forecast.fullAt.likely - b.forecast.fullAt.likely);
@@ -54,10 +60,17 @@ export function lasts(space: Space, bytesPerDay: number | null): number | null {
   return Math.round((space.freeBytes / bytesPerDay) * dayMs);
 }
 
-/** Whether `space` lasts for the lead time of the policy; true if none is set or the volume does not fill up. */
-export function lastsForLeadTime(space: Space, policy: Policy, bytesPerDay: number | null): boolean {
+/** Whether `space` lasts for the lead time of the policy and `directoryMs`; true if none is set or the volume does not fill up. */
+export function lastsForLeadTime(
+  space: Space,
+  policy: Policy,
+  bytesPerDay: number | null,
+  directoryMs = 0,
+): boolean {
   const time = lasts(space, bytesPerDay);
-  return time === null || policy.forecast === null || time > policy.forecast.leadTimeHours * hourMs;
+  return (
+    time === null || policy.forecast === null || time > policy.forecast.leadTimeHours * hourMs + directoryMs
+  );
 }
 
 function forecastsOf({ state, volume, policy }: VolumeFacts): { subvolume: Subvolume; forecast: Forecast }[] {

@@ -1,5 +1,6 @@
 // Whether a rebalance relieves the subvolume that has crossed a threshold, and whether it is enough. One full subvolume fails writes and
 // mkdir while the others have space, and more bricks do not empty it.
+
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { Space } from '../../../shared/model/plan/plan.ts';
@@ -9,6 +10,7 @@ import { inPercent } from '../cluster/wording.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
 import { areInodesEven, describeFill, isEven, spreadEvenly } from '../gates/spread-evenly.ts';
 import { assess } from '../hazards/assess.ts';
+import { directoryMsOf } from '../plans/directory-time.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { fillRateOf, lastsForLeadTime } from './fill-rate.ts';
 import type { Headroom } from './judge-headroom.ts';
@@ -92,7 +94,10 @@ function whyNotEnough({ state, volume, policy }: VolumeContext, by: Level): stri
   const bytesPerDay = fillRateOf({ state, volume, policy });
   const intervalMs = balance.intervalSeconds * 1000;
   const later = { ...space, freeBytes: space.freeBytes - ((bytesPerDay ?? 0) * intervalMs) / dayMs };
-  if (freePercentOf(later) < level.freePercent || !lastsForLeadTime(space, policy, bytesPerDay)) {
+  if (
+    freePercentOf(later) < level.freePercent ||
+    !lastsForLeadTime(space, policy, bytesPerDay, directoryMsOf({ state, volume }))
+  ) {
     return `${free}, and will be below ${level.freePercent}% within ${formatDuration(intervalMs)}`;
   }
   return null;

@@ -17,6 +17,7 @@ import type { Placement } from '../placement/place-bricks.ts';
 import { type PlacementInput, rulesOf } from '../placement/placement-request.ts';
 import { reservationsFor } from '../placement/reservations.ts';
 import { checkGrowth } from '../plans/check-growth.ts';
+import { describeDirectoryTime } from '../plans/directory-time.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { whyNoLongerHolds } from '../plans/plan-validity.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
@@ -149,6 +150,7 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
     ...effect.notes,
     ...limits,
     missing && `no more than that is possible: ${missing}`,
+    describeDirectoryTime(growth),
     ending.note,
     ...settingNotes(steps, 'layout'),
     ...(growth.others ?? []),

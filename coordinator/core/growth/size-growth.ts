@@ -10,6 +10,7 @@ import type { ClusterSlot, ClusterVolume } from '../cluster/cluster.ts';
 import { addSpace, type BrickSet, shapeOf } from '../placement/brick-set.ts';
 import { type Placement, placeSubvolumes } from '../placement/place-bricks.ts';
 import type { PlacementInput } from '../placement/placement-request.ts';
+import { directoryMsOf } from '../plans/directory-time.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { reserveForAdded } from '../plans/root-steps.ts';
@@ -50,7 +51,7 @@ export function sizeGrowth(growth: Growth, input: PlacementInput): GrowthSize {
   const bytesPerDay = fillRateOf(growth);
   const isEnough = (space: Space): boolean =>
     hasTarget(space, policy) &&
-    lastsForLeadTime(space, policy, bytesPerDay) &&
+    lastsForLeadTime(space, policy, bytesPerDay, directoryMsOf(growth)) &&
     coversShares(volume, space, policy);
   const daily = judgeGrowthsPerDay(growth);
   const { members } = shapeOf(volume.volume);

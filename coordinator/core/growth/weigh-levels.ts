@@ -1,5 +1,6 @@
 // Selects the crossed threshold that requires a growth. A crossed threshold does not always do so: the volume as a whole may have enough
 // space or inodes, or its history may show that a growth can wait. Each threshold is evaluated separately.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { Space } from '../../../shared/model/plan/plan.ts';
@@ -7,6 +8,7 @@ import { aimPercentOf, type Policy } from '../../../shared/model/policy/policy.t
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { freeInodesPercentOf } from '../cluster/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
+import { directoryMsOf } from '../plans/directory-time.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { whyTooEarly } from './defer-growth.ts';
 import { fillRateOf, forecastLevel, judgeTrigger, lasts, lastsForLeadTime } from './fill-rate.ts';
@@ -78,7 +80,7 @@ function whyEnoughAsWhole(facts: VolumeFacts, level: Crossed): string | null {
   if (space === null || space.subvolumes === 1 || level.by === 'promised') return null;
   if (level.by === 'inodes') return whyEnoughInodes(volume, policy);
   const bytesPerDay = fillRateOf(facts);
-  if (!lastsForLeadTime(space, policy, bytesPerDay)) return null;
+  if (!lastsForLeadTime(space, policy, bytesPerDay, directoryMsOf(facts))) return null;
   if (level.by === 'forecast') {
     const time = lasts(space, bytesPerDay) ?? 0;
     return `the volume as a whole will not be full for ${formatDuration(time)}: more bricks do not help`;
