@@ -1,5 +1,6 @@
 // How much longer Mortar takes than hands: from the beat that crosses the level to the new space in `df` on the mount,
-// beside the same gluster commands typed one after the other. Both in one lab, in turn, hold set to 0.
+// beside the same gluster commands typed one after the other. Both in one lab, in turn, hold set to 0. The full form also expands large trees.
+import { MortarError } from '../../shared/lib/errors.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import { defaultPolicy, type Policy } from '../../shared/model/policy/policy.ts';
 import { seen } from '../../shared/model/report/section.ts';
@@ -11,10 +12,11 @@ import { busAccessOf } from '../lab/machinery/cluster/bus-access.ts';
 import { eagerPolicy } from '../lab/machinery/cluster/eager-policy.ts';
 import { makeVolume, spaceOf } from '../lab/machinery/cluster/volume.ts';
 import type { Server } from '../lab/machinery/servers/server.ts';
-import { unmount } from '../lab/machinery/servers/unmount.ts';
 import { type MortarLab, startMortarLab } from '../lab/mortar.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { spreadOf } from './bench.ts';
+import { measureLargeTrees } from './growth/large-trees.ts';
+import { removeVolume } from './growth/remove-volume.ts';
 
 const runs = 5;
 const shortRuns = 2;
@@ -30,8 +32,9 @@ const policy: Policy = {
 export const growth: Bench = {
   name: 'growth',
   question:
-    'How much longer than hands does Mortar take from the beat that crosses the level to the new space in df?',
+    'How much longer than hands does Mortar take from the beat that crosses the level to the new space in df, and how long with many directories?',
   async run(say, isShort) {
+    const directories = directoryCount();
     const mortar = await startMortarLab({ name: 'bench-growth', diskSizeBytes: 640 * mebibyte, say });
     const silent = { debug() {}, info() {}, warn() {}, error() {} };
     const bus = await connectNatsBus({ access: await busAccessOf(mortar), name: 'bench', log: silent });
@@ -43,13 +46,19 @@ export const growth: Bench = {
         byMortar.push(await growByMortar(mortar, bus, `mortar${run}`));
         say(`  run ${run}: by hand ${byHand.at(-1)} ms, by Mortar ${byMortar.at(-1)} ms`);
       }
-      return [rowOf(byMortar, byHand)];
+      return [rowOf(byMortar, byHand), ...(isShort ? [] : await measureLargeTrees(mortar, directories, say))];
     } finally {
       await bus.close();
       await mortar.stop();
     }
   },
 };
+
+function directoryCount(): number {
+  const count = Number(process.env.MORTAR_BENCH_DIRECTORIES ?? 10_000);
+  if (Number.isInteger(count) && count >= 10) return count;
+  throw new MortarError('bad-input', 'MORTAR_BENCH_DIRECTORIES must be a whole number of at least 10');
+}
 
 function rowOf(byMortar: number[], byHand: number[]): BenchRow {
   const samples = { unit: 'ms', values: byMortar };
@@ -151,11 +160,4 @@ async function timeOfCrossing(
     if (report.ok) check(seen(report.body.sections.filesystems) ?? []);
   });
   return { time: promise.finally(endBeats).finally(endReports) };
-}
-
-async function removeVolume(mortar: MortarLab, name: string, mountPoint: string): Promise<void> {
-  const [first] = mortar.lab.servers as [Server];
-  await first.sh(unmount(mountPoint));
-  await first.sh(`gluster --mode=script volume stop ${name} && gluster --mode=script volume delete ${name}`);
-  for (const server of mortar.lab.servers) await server.sh(`rm -rf /bricks/b?/${name}-*`);
 }

@@ -6,6 +6,7 @@ import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { runVolumeScript } from '../verbs/volume-script.ts';
 import type { Recorded } from './directory.ts';
+import { readRootShare } from './list-directories.ts';
 
 /** This allows a second for each directory, a hundred times as much as usual. */
 const linesPerMount = 1_800;
@@ -16,7 +17,6 @@ const whileSingle = `[ ! -e "$top/.meta/graphs/active/$volume-dht/subvolumes/1" 
 
 /** Without a layout, the root is always reset if its owner or mode differs from that of the new bricks. This one covers all names. */
 const rootScript = `
-getfattr -n trusted.glusterfs.dht "$brick" >/dev/null 2>&1 && exit
 enter
 await_bricks
 ${whileSingle}
@@ -49,8 +49,8 @@ const visitAndFixScript = withXargs(
 const putBackScript = withXargs(`-L 1 sh -c 'chown $1 $0 && chmod $2 $0'`);
 
 /** Only for a volume with one subvolume. */
-export function markRoot(volume: VolumeInfo, runCommand: RunCommand): Promise<void> {
-  return run(volume, rootScript, runCommand);
+export async function markRoot(volume: VolumeInfo, runCommand: RunCommand): Promise<void> {
+  if ((await readRootShare(volume, runCommand)) === null) await run(volume, rootScript, runCommand);
 }
 
 /** Adds the mark that GlusterFS omits while a volume has one subvolume. */

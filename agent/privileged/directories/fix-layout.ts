@@ -5,17 +5,15 @@
 import { randomInt } from 'node:crypto';
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
-import { minuteMs } from '../../../shared/lib/time.ts';
 import { isOptionOn } from '../../../shared/model/volume/volume.ts';
 import { runOnPart, type VolumeGraph } from '../file-repair/volume-graph.ts';
 import type { ClientGraph } from '../gluster/parse-client-graph.ts';
 import { subvolumesIn } from '../gluster/parse-client-graph.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
-import { readBrick } from '../verbs/volume-script.ts';
 import { listFamilies, mostBusy } from './busy-directories.ts';
 import { fixLayouts, rootName, visitAndFix } from './change-directories.ts';
 import { type JobEdges, type Pass, patiently } from './jobs.ts';
-import { listDirectories, type Slice, shareIn, slicesOf } from './list-directories.ts';
+import { listDirectories, readRootShare, type Slice, slicesOf } from './list-directories.ts';
 import type { Expansion, RecordStore } from './record-store.ts';
 
 export const lookupOption = 'cluster.lookup-optimize';
@@ -126,10 +124,7 @@ async function renewCommitHash(
 /** Returns the share of this server's brick in the new layout, which is the same for all directories. */
 async function fixRoot(volume: VolumeInfo, { runCommand }: JobEdges): Promise<number> {
   await fixLayouts(volume, [rootName], runCommand);
-  const script = 'getfattr -e hex -n trusted.glusterfs.dht "$brick"';
-  const share = shareIn(
-    await readBrick(volume, { script, timeoutMs: minuteMs, maxOutputBytes: 16_384 }, runCommand),
-  );
+  const share = (await readRootShare(volume, runCommand)) ?? 1;
   if (share === 1) throw new MortarError('conflict', 'the root directory has kept its layout');
   return share;
 }

@@ -18,7 +18,7 @@ export const allGfids: Slice = { from: 0, to: 256 };
 export interface ListedDirectory extends Directory {
   /** When an entry was last created, renamed or deleted on this brick, seconds since 1970. */
   readonly changedAt: number;
-  /** The part of all names that its layout assigns to this brick, from 0 to 1. */
+  /** The part of all names that its layout assigns to this brick, from 0 to 1. Without a layout, it has all. */
   readonly share: number;
 }
 
@@ -97,10 +97,16 @@ export async function listDirectories(
   });
 }
 
-/** The share of a brick in the output of getfattr. Without a layout, it has all names. */
-export function shareIn(text: string): number {
-  const [, first = '0', last = 'ffffffff'] = /\.dht=0x\w{16}(\w{8})(\w{8})$/m.exec(text) ?? [];
-  return (Number.parseInt(last, 16) - Number.parseInt(first, 16)) / 0xffffffff;
+/** The share of this server's brick in the layout of the root; null without a layout. Throws MortarError. */
+export async function readRootShare(volume: VolumeInfo, runCommand: RunCommand): Promise<number | null> {
+  const script = `getfattr -e hex -d -m '^trusted.glusterfs.dht$' "$brick"`;
+  return shareIn(await readBrick(volume, { script, ...limits }, runCommand));
+}
+
+/** A layout ends with its first and last hash. */
+function shareIn(attributes: string): number | null {
+  const [, first, last] = /\.dht=0x\w{16}(\w{8})(\w{8})$/m.exec(attributes) ?? [];
+  return first === undefined ? null : (Number(`0x${last}`) - Number(`0x${first}`)) / 0xffffffff;
 }
 
 interface Listed {
@@ -137,7 +143,7 @@ function parseListing(text: string): Map<string, Listed> {
         mode: Number.parseInt(mode, 8),
       };
     if (changedAt !== undefined) entry.changedAt = Number(changedAt);
-    if (line.startsWith('trusted.glusterfs.dht=')) entry.share = shareIn(line);
+    entry.share = shareIn(line) ?? entry.share;
     // The value ends with ctime, mtime and atime, of 16 bytes each.
     if (line.startsWith('trusted.glusterfs.mdata=')) entry.times.push(line.slice(-96, -32));
     entry.isMarked ||= line.startsWith('trusted.glusterfs.dht.mds=');

@@ -21,6 +21,7 @@ import { directoryAt, locate, type Machine, mountOf } from './machine.ts';
 import { nftOf } from './nft-program.ts';
 import { changeDirectory } from './quota.ts';
 import { limitAttribute, sizeAttribute } from './share-attributes.ts';
+import { extendLayout } from './tasks.ts';
 import type { World } from './world.ts';
 
 /** Runs programs on the machine of `daemon`; without power they never return. */
@@ -53,6 +54,9 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
   if (program === 'systemctl' && args.some((word) => word.endsWith('TimestampMonotonic')))
     return plainText('1\n');
   if (program === 'systemctl' && args.at(-1) === 'glusterd.service') return glusterdUnit(world, daemon, args);
+  if (program === 'systemd-run' && args.some((word) => word.includes('distribute.fix.layout')))
+    return fixLayoutFromMount(world, daemon, args);
+  if (program === 'systemd-run' && args.at(-1)?.includes('dht.commithash')) return plainText('\n');
   // The owners, modes, ACLs and flags of directories are not simulated.
   if (program === 'systemd-run' && args.some((word) => /\/run\/mortar-(volume|mount-point)/.test(word)))
     return plainText('');
@@ -71,6 +75,16 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
   const run = programs[program];
   assert(run !== undefined, `the simulated machine has no program ${file}`);
   return machine.isOn ? run(machine, args) : never;
+}
+
+const halfOfLayout = 'trusted.glusterfs.dht=0x0000000100000000000000007fffffff\n';
+
+/** The root stands for all directories. */
+function fixLayoutFromMount(world: World, daemon: Daemon, args: readonly string[]): Answer {
+  const config = daemon.volumes.get(args[args.indexOf('-c') + 3] ?? '');
+  if (config?.status !== 'started') return failure('it cannot be mounted');
+  extendLayout(world, config);
+  return plainText('');
 }
 
 /** Old copies of moved files are not simulated, so the search for them finds the first file. */
@@ -101,7 +115,7 @@ const programs: Readonly<Record<string, Program>> = {
   ...diskPrograms,
   ...lvmPrograms,
   /** Lists the directories of a brick, which are not simulated, and neither is preallocation. */
-  sh: () => plainText('end\n'),
+  sh: (_, [, script = '']) => plainText(script.endsWith(`dht$' "$brick"`) ? halfOfLayout : 'end\n'),
   xfs_spaceman: () => plainText(''),
   /** Searches a brick for half-moved files, which are not simulated. */
   chrt(_, args) {

@@ -18,6 +18,7 @@ export function storeVolume(daemon: Daemon, config: VolumeConfig): void {
     if (!config.bricks.some((kept) => brickName(kept) === brickName(brick)))
       removeWhole(daemon.machine, `${directory}/bricks/${fileOf(brick)}`);
   }
+  write(`trusted-${config.name}.tcp-fuse.vol`, graphOf(config));
   write('cksum', `info=${checksumOf(config)}\n`);
   daemon.volumes.set(config.name, config);
   storeTask(daemon, config.name, daemon.tasks.get(config.name) ?? null);
@@ -98,6 +99,36 @@ function brickText(config: VolumeConfig, index: number): string {
     `brick-id=${config.name}-client-${index}`,
     '',
   ].join('\n');
+}
+
+/** The bricks and sets in the volfile of a client. */
+function graphOf(config: VolumeConfig): string {
+  const size = setSizeOf(config);
+  const clients = config.bricks.map((_, index) => `${config.name}-client-${index}`);
+  const translator = (name: string, ...lines: string[]) =>
+    `volume ${name}\n${lines.join('\n')}\nend-volume\n`;
+  return config.bricks
+    .map(({ host, path }, index) => {
+      const client = translator(
+        clients[index]!,
+        'type protocol/client',
+        `option remote-host ${host}`,
+        `option remote-subvolume ${path}`,
+      );
+      if (size === 1 || (index + 1) % size !== 0) return client;
+      const type = config.disperseCount > 0 ? 'disperse' : 'replicate';
+      const members = clients.slice(index + 1 - size, index + 1).join(' ');
+      return (
+        client +
+        translator(
+          `${config.name}-${type}-${(index + 1) / size - 1}`,
+          `type cluster/${type}`,
+          `option arbiter-count ${config.arbiterCount}`,
+          `subvolumes ${members}`,
+        )
+      );
+    })
+    .join('');
 }
 
 const statusNumbers = {

@@ -136,7 +136,7 @@ function targetOf(
 }
 
 /** Existing directories use all bricks from now on. */
-function extendLayout(world: World, config: VolumeConfig): void {
+export function extendLayout(world: World, config: VolumeConfig): void {
   const layout = world.layouts.get(config.id);
   for (const brick of config.bricks) if (!brick.isDecommissioned) layout?.add(brickName(brick));
 }

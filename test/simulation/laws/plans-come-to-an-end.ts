@@ -38,6 +38,11 @@ export const plansComeToAnEnd: LawMaker = ({ plans, truth }) => {
 
   function judgeDone({ plan, steps }: PlanRecord): string | null {
     for (const [index, step] of plan.steps.entries()) {
+      if (step.kind === 'fix-layout' && steps[index]?.attempts === 0) {
+        const unused = truth.roomOf(step.volume).find(({ getsNewFiles }) => !getsNewFiles);
+        if (unused === undefined) continue;
+        return `${plan.id} is said to be done, and no layout has ${unused.brick}`;
+      }
       // A volume shows only its last task.
       if (isTask(step) && plan.steps.slice(index + 1).some(({ kind }) => kind === 'remove-brick-start'))
         continue;
