@@ -43,7 +43,7 @@ export const keepsWindows: LawMaker = () => {
   }
 
   function judgeOrder({ id, step, issuedAt }: Order): string | null {
-    if (!longWork.includes(step.kind) || !('volume' in step)) return null;
+    if (!(longWork.includes(step.kind) || 'fixesLayout' in step) || !('volume' in step)) return null;
     const policy = policies.get(step.volume);
     if (policy?.window == null || policy.longWork.outsideWindow === 'start') return null;
     if (policy.emergency.freePercent > 0 || isOpen(policy.window, issuedAt)) return null;
