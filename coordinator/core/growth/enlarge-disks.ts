@@ -1,5 +1,6 @@
 // Chooses a larger size for the disks under the bricks of a volume. Files are spread over all subvolumes, so the disks of all of them get the
 // same size. Their filesystems are then expanded in place (grow-in-place.ts), and no files move.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
@@ -16,6 +17,7 @@ import {
 } from '../cluster/cluster.ts';
 import { type DiskSupply, offeredDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
+import { directoryMsOf } from '../plans/directory-time.ts';
 import type { ChosenDisks, NoDisks } from './choose-disks.ts';
 import { costOf } from './disk-cost.ts';
 import { knowsLogicalVolumes, type NewDisk } from './disks-to-be.ts';
@@ -58,7 +60,7 @@ export function chooseEnlargement(
   const bytesPerDay = fillRateOf(growth);
   const sizeBytes = sizes.find((size) => {
     const after = enlarged(volume, disks, size);
-    if (part === undefined) return isEnough(after, policy, bytesPerDay);
+    if (part === undefined) return isEnough(after, policy, bytesPerDay, directoryMsOf(growth));
     // The alternative is to move files, so the largest size is taken even if it misses the target.
     return size === sizes.at(-1) || (after.subvolumes[part.index]?.freePercent ?? 0) >= aimPercentOf(policy);
   });
@@ -151,12 +153,17 @@ function enlarged(volume: ClusterVolume, disks: readonly DiskInUse[], sizeBytes:
 }
 
 /** The fullest subvolume must reach the target too, because no rebalance follows. */
-function isEnough(volume: ClusterVolume, policy: Policy, bytesPerDay: number | null): boolean {
+function isEnough(
+  volume: ClusterVolume,
+  policy: Policy,
+  bytesPerDay: number | null,
+  directoryMs: number,
+): boolean {
   const { fullest, space } = volume;
   return (
     space !== null &&
     (fullest?.freePercent ?? 0) >= aimPercentOf(policy) &&
     crossedLevels(volume, policy).length === 0 &&
-    lastsForLeadTime(space, policy, bytesPerDay)
+    lastsForLeadTime(space, policy, bytesPerDay, directoryMs)
   );
 }
