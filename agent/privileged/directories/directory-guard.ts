@@ -79,7 +79,7 @@ export function createDirectoryGuard(
       const volume = await gluster.readVolume(name);
       return volume?.id === volumeId ? volume : null;
     };
-    const graphOf = (volume: VolumeInfo) => readGraph(volume.name, edges, volume);
+    const graphOf = (name: string) => readGraph(name, edges);
     return restoreDirectories(readVolume, openRecordStore(edges, volumeId), { ...job, graphOf });
   }
 

@@ -5,7 +5,7 @@
 import { randomInt } from 'node:crypto';
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
-import { isOptionOn } from '../../../shared/model/volume/volume.ts';
+import { isOptionOn, subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import { runOnPart, type VolumeGraph } from '../file-repair/volume-graph.ts';
 import type { ClientGraph } from '../gluster/parse-client-graph.ts';
 import { subvolumesIn } from '../gluster/parse-client-graph.ts';
@@ -28,7 +28,7 @@ const mostAttempts = 6;
 const shareTolerance = 1.01;
 
 export interface LayoutEdges extends JobEdges {
-  graphOf(volume: VolumeInfo): Promise<VolumeGraph & ClientGraph>;
+  graphOf(volume: string): Promise<VolumeGraph & ClientGraph>;
 }
 
 export interface LayoutWork {
@@ -101,7 +101,12 @@ async function volumeForLayout({ expansion, readVolume }: LayoutWork): Promise<V
   if (volume === null || volume.bricks.length !== expansion.layoutBricks)
     throw new MortarError('conflict', 'the volume has other bricks than planned');
   if (isOptionOn(volume, lookupOption, true)) throw new MortarError('conflict', `${lookupOption} is on`);
-  return volume;
+  return withFirstSubvolume(volume);
+}
+
+/** If the disk of its first brick fails, the server must not list another brick instead, which may lack directories. */
+export function withFirstSubvolume(volume: VolumeInfo): VolumeInfo {
+  return { ...volume, bricks: volume.bricks.slice(0, subvolumeSize(volume)) };
 }
 
 /**
@@ -112,7 +117,7 @@ async function renewCommitHash(
   volume: VolumeInfo,
   { graphOf, runCommand, pause }: LayoutEdges,
 ): Promise<void> {
-  const graph = await graphOf(volume);
+  const graph = await graphOf(volume.name);
   // 0 and 1 are the values of directories before any rebalance.
   const value = `0x${Buffer.from(`${randomInt(2, 2 ** 31)}\0`).toString('hex')}`;
   const script = 'setfattr -n trusted.glusterfs.dht.commithash -v $1 $0 && echo';

@@ -6,7 +6,14 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { putBack, visit } from './change-directories.ts';
 import { compare, type Directory, type Recorded } from './directory.ts';
-import { fixAllLayouts, fixBusyLayouts, type LayoutEdges, type LayoutWork, visitPass } from './fix-layout.ts';
+import {
+  fixAllLayouts,
+  fixBusyLayouts,
+  type LayoutEdges,
+  type LayoutWork,
+  visitPass,
+  withFirstSubvolume,
+} from './fix-layout.ts';
 import { patiently } from './jobs.ts';
 import { allGfids, listDirectories, type Slice, slicesOf } from './list-directories.ts';
 import type { RecordStore } from './record-store.ts';
@@ -27,11 +34,12 @@ export async function restoreDirectories(
   const expansion = await store.readExpansion();
   const { volume: name, sliceWidth, listedAt, recent, layoutBricks } = expansion;
   edges.setLayoutBricks(layoutBricks);
-  const volume = await patiently(edges, mostAttempts, () => readVolume(name));
-  if (volume === null) {
+  const found = await patiently(edges, mostAttempts, () => readVolume(name));
+  if (found === null) {
     edges.setLayoutBricks(undefined);
     return store.clear().then(() => null);
   }
+  const volume = layoutBricks === undefined ? found : withFirstSubvolume(found);
   const repaired = new Set<string>();
 
   const repair = (

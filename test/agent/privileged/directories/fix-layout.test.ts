@@ -62,6 +62,8 @@ async function openJob({ isLarge = false } = {}) {
 
   const runCommand: RunCommand = async ({ file, args, input = '' }) => {
     const result = { code: 0, signal: null, stdout: '\n', stderr: '', isTimedOut: false, durationMs: 1 };
+    // The new brick has only the directories that were visited.
+    expect(args).not.toContain('/b2/films');
     if (file === '/bin/sh') return { ...result, stdout: readBrick(args[1] ?? '', args[5] ?? '') };
     const words = args.join(' ');
     const lines = input.trim().replaceAll(low, 'low').replaceAll(high, 'high').replaceAll('\n', ', ');

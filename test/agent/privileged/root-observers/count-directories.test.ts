@@ -1,3 +1,4 @@
+// Runs the real find on a small gfid store.
 import { link, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 // cluster.lookup-optimize is off before the layout changes under clients that mount a directory.
+
 import { expect, test } from 'vitest';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
@@ -15,6 +16,7 @@ import { declaring } from '../../../support/clusters/declaring.ts';
 import { riskSentences } from '../../../support/plans/risk-sentences.ts';
 import { activate, createPool } from '../../../support/plans/simulated-pool.ts';
 import { sampleMount } from '../../../support/reports/sample-mount.ts';
+import { bricks } from '../../../support/reports/section-changes.ts';
 import { seen } from '../health/finding-cases.ts';
 
 const name = 'films' as VolumeName;
@@ -86,3 +88,21 @@ test.each([
   const preview = previewRequest(state, { kind: 'grow', volume: name }, morning);
   expect(JSON.stringify(preview).includes('--layout-only')).toBe(warns);
 });
+
+test.each([true, false])(
+  'a layout that was changed without a task (%s) hides files from a mounted directory',
+  (hasCommitHash) => {
+    const films = { kind: 'distribute' as const, bricks: ['gluster1:b1/films', 'gluster1:b2/films'] };
+    const change = onServer('gluster1', (sections) => ({
+      ...bricks({ hasCommitHash })(sections),
+      mounts: seen([sampleMount({ source: 'alpha:/films/a' })]),
+    }));
+    const state = buildState(
+      { servers: alikeServers(1, { b1: {}, b2: {} }), volumes: { films } },
+      { change },
+    );
+    expect(reconcile(state, morning).findings.some(({ code }) => code === 'files-hidden')).toBe(
+      hasCommitHash,
+    );
+  },
+);

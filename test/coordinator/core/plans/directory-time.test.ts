@@ -1,3 +1,4 @@
+// The time that the directories of a volume take in an expansion, and where it counts.
 import { expect, test } from 'vitest';
 import { leadTimeOf } from '../../../../coordinator/core/growth/fill-rate.ts';
 import { previewGrowth } from '../../../../coordinator/core/growth/preview-growth.ts';
