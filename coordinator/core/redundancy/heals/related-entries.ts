@@ -4,7 +4,7 @@ import { type DamagedFile, namedSigns } from '../../../../shared/model/report/da
 import { shardAt } from '../../../../shared/model/report/file-parts.ts';
 import type { EntryName } from '../../../../shared/model/report/heal-entries.ts';
 import { isNameSplit, isSplitBrain } from '../../../../shared/model/report/heal-reasons.ts';
-import { bricksOf, type ClusterVolume } from '../../cluster/cluster.ts';
+import { bricksOf, type ClusterBrick, type ClusterVolume } from '../../cluster/cluster.ts';
 import { type Answer, answersAbout, inspectionOf } from './compared-entries.ts';
 import { faultyEntries } from './faulty-entries.ts';
 
@@ -31,8 +31,17 @@ export function relatedEntries(volume: ClusterVolume): RelatedEntries {
     const damaged = seen?.walk?.damaged ?? [];
     return damaged.flatMap((file) => (topOf(file, damaged) === file ? (questionAbout(file) ?? []) : []));
   });
+  const parts = bricksOf(volume).flatMap((member) =>
+    [...(member.seen?.corruptFiles ?? []), ...(member.seen?.walk?.damaged ?? [])].flatMap((file) => {
+      const gfid = shardOf(file, member)?.gfid;
+      return [
+        ...(questionAbout(file) ? [] : [lookupOf(file) ?? []].flat()),
+        ...(gfid ? [{ gfid, path: null }] : []),
+      ];
+    }),
+  );
   return {
-    asked: [...names, ...directories, ...files, ...strays],
+    asked: [...names, ...directories, ...files, ...strays, ...parts],
     counted: new Set([...names, ...strays].map(({ path }) => path)),
   };
 }
@@ -42,6 +51,23 @@ export function questionAbout({ sign, path }: DamagedFile): EntryName | null {
   if (namedSigns.includes(sign)) return { gfid: noGfid, path };
   const gfid = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.exec(path)?.[0];
   return sign === 'removed' && gfid !== undefined ? { gfid, path: null } : null;
+}
+
+/** What shows the size and the names of a tampered or corrupt file. */
+function lookupOf(file: DamagedFile): EntryName | null {
+  if (file.gfid !== undefined && file.sign === 'corrupt') return { gfid: file.gfid, path: null };
+  return file.sign === 'changed' ? { gfid: noGfid, path: file.path } : questionAbout(file);
+}
+
+/** What the brick that reports `file` has of it. */
+export function ownAnswer(file: DamagedFile, member: ClusterBrick): Answer | undefined {
+  const question = lookupOf(file);
+  return question === null ? undefined : answersAbout(question, [member])[0];
+}
+
+/** As `shardAt`, also for a file that is reported by its link in .glusterfs. */
+export function shardOf(file: DamagedFile, member: ClusterBrick): ReturnType<typeof shardAt> {
+  return shardAt(file.path) ?? shardAt(ownAnswer(file, member)?.names?.[0] ?? null);
 }
 
 /** The outermost foreign directory among `files` that contains `file`, or else `file`. They are sorted by path. */
