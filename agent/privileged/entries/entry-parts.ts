@@ -32,7 +32,16 @@ export function shardedSizeOf(entry: Entry): ShardedSize | null {
 
 /** The size that clients see. */
 export function realSizeOf(entry: Entry): number {
-  return shardedSizeOf(entry)?.sizeBytes ?? numberIn(entry, 'trusted.ec.size') ?? Number(entry.stats.size);
+  return (
+    numberIn(entry, 'trusted.glusterfs.shard.file-size') ??
+    numberIn(entry, 'trusted.ec.size') ??
+    Number(entry.stats.size)
+  );
+}
+
+/** The same with what was appended on the brick, which a sharded file hides from clients. */
+export function heldSizeOf(entry: Entry): number {
+  return Math.max(realSizeOf(entry), isFragment(entry) ? 0 : Number(entry.stats.size));
 }
 
 /** The inode number that a mount shows: the second half of the gfid. */

@@ -22,7 +22,7 @@ import { isThere, sweepUnfinished, syncPath, writeFileDurably } from '../../../s
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
 import { onOneLine, type RunCommand } from '../../../shared/runtime/run-command.ts';
 import { type EntryAttributes, readAttributes } from './entry-attributes.ts';
-import { isFragment, isLinkFile, realSizeOf, shardedSizeOf, typeOf } from './entry-parts.ts';
+import { heldSizeOf, isFragment, isLinkFile, shardedSizeOf, typeOf } from './entry-parts.ts';
 import { pathsOfFile } from './gfid-paths.ts';
 import { forEachChild, type OpenEntry, withEntry } from './open-entry.ts';
 
@@ -218,7 +218,7 @@ async function writeNote(
     savedAt: new Date().toISOString(),
     volumePath,
     type: typeOf(stats),
-    sizeBytes: realSizeOf({ stats, attributes }),
+    sizeBytes: heldSizeOf({ stats, attributes }),
     holds: isOnlyName ? 'nothing' : partIn(stats, attributes, volumePath),
     ...(origin?.group && { group: origin.group }),
     ...known,

@@ -10,11 +10,13 @@ import { partnersOf, subvolumesIn } from '../gluster/parse-client-graph.ts';
 import { createBrickReader, type ReadEntry } from '../heals/brick-reader.ts';
 import { type Applied, problemOfChange, type StepEdges } from '../verbs/verb.ts';
 import { signOf } from './bad-copies.ts';
+import { createComparer } from './compare-copies.ts';
+import { dropLinks } from './copied-links.ts';
 import { copyIn } from './copy-in.ts';
 import { conclude, isPending, leave, tryEach, type WholeWork, withCopy } from './file-work.ts';
 import { type MountWork, withMounted, withMounts } from './fresh-mounts.ts';
 import { proveCopies } from './heal-copies.ts';
-import { expectReadable, proveFiles } from './prove-files.ts';
+import { proveFiles } from './prove-files.ts';
 import { partsAt } from './volume-graph.ts';
 
 type Work = WholeWork & StepEdges;
@@ -31,6 +33,7 @@ export async function adoptFiles(work: Work): Promise<Applied> {
   const { step, graph, clock } = work;
   const own = partsAt(graph, step.position);
   const isCopied = own.isArbiter || work.isDispersed;
+  const comparer = createComparer(clock);
   const endsAt = clock.elapsed() + patienceMs;
   const { results: tops, problems } = await withMounts(work, (mounted) =>
     tryEach(step.files, async ({ path }) => {
@@ -43,18 +46,21 @@ export async function adoptFiles(work: Work): Promise<Applied> {
     }),
   );
   if (isCopied) {
-    const proofs = tops.map((path) => ({ path, gfid: null, judge: expectReadable }));
-    const wrong = await withMounts(work, (mounted) => proveFiles(proofs, mounted));
-    return conclude(`copied ${counted(tops.length, 'entry', 'entries')} into the volume`, [
-      ...problems,
-      ...wrong,
-    ]);
+    const proofs = tops.map((path) => ({ path, gfid: null, judge: comparer.expectReadable }));
+    return withMounts(work, async (mounted) => {
+      if (problems.length === 0 && !step.isPartial) await dropLinks(mounted);
+      const wrong = await proveFiles(proofs, mounted);
+      const done = `copied ${counted(tops.length, 'entry', 'entries')} into the volume; ${comparer.describe()}`;
+      return conclude(done, [...problems, ...wrong]);
+    });
   }
   while (clock.elapsed() < endsAt) {
     const { paths, count, isHealed } = await survey(tops, work);
     if (isHealed) {
-      const wrong = await withMounts(work, (mounted) => proveCopies(paths, partnersOf(graph, own), mounted));
-      const done = `brought ${counted(count, 'entry', 'entries')} into the volume, and compared ${paths.length}`;
+      const wrong = await withMounts(work, (mounted) =>
+        proveCopies(paths, partnersOf(graph, own), comparer, mounted),
+      );
+      const done = `brought ${counted(count, 'entry', 'entries')} into the volume, and compared ${paths.length}; ${comparer.describe()}`;
       return conclude(done, [...problems, ...wrong]);
     }
     await problemOfChange(['volume', 'heal', step.volume], work);

@@ -31,6 +31,7 @@ import {
   withCopy,
 } from './file-work.ts';
 import { type MountWork, withMounted, withMounts } from './fresh-mounts.ts';
+import { originOf, removeShards } from './shards.ts';
 import { partsAt } from './volume-graph.ts';
 
 type Sign = DamagedFile['sign'];
@@ -64,6 +65,16 @@ export async function discardCopies(work: WholeWork): Promise<Applied> {
   return { kind, message: [message, ...results].join('; saved ') };
 }
 
+export async function discardShards(work: WholeWork): Promise<Applied> {
+  const { step, graph } = work;
+  const { results, problems } = await withMounts(work, (mounted) =>
+    tryEach(step.sharded ?? [], ({ gfid, group }) =>
+      removeShards(gfid, step, { ...mounted, origin: originOf(partsAt(graph, step.position), group, work) }),
+    ),
+  );
+  return conclude(`deleted the unused shards of ${counted(results.length, 'file')}`, problems);
+}
+
 /** Nothing is deleted before the step can end, because the heal only follows then. */
 async function findOpen(work: FileWork): Promise<string | null> {
   for (const file of work.step.files) {
@@ -86,7 +97,9 @@ async function discard(file: DamagedFile, work: WholeWork & MountWork): Promise<
     if (copy.stats.isDirectory()) await expectAllForeign(copy, work);
     const lost = step.lost?.find(({ path }) => path === file.path);
     const expectKept = () => (lost ? expectNoMore(copy, lost, work) : expectOtherCopies(copy, file, work));
-    return `${name} as ${(await removeCopy(copy, step.volume, { ...work, expectKept })).archive}`;
+    const group = step.sharded?.find(({ path }) => path === file.path)?.group;
+    const origin = originOf(partsAt(work.graph, step.position), group, work);
+    return `${name} as ${(await removeCopy(copy, step.volume, { ...work, origin, expectKept })).archive}`;
   });
   // The brick only deletes the entry of a file that it has in memory.
   if (file.sign === 'corrupt')

@@ -3,14 +3,16 @@
 import { mkdir, rename, rmdir } from 'node:fs/promises';
 import { posix } from 'node:path';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
+import { inOctal, pathBytes } from '../../../shared/lib/path-text.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { gfidIn, writeAttribute } from '../entries/entry-attributes.ts';
 import { isFragment } from '../entries/entry-parts.ts';
-import { placeOf } from '../entries/open-entry.ts';
+import { type OpenEntry, placeOf } from '../entries/open-entry.ts';
 import { removeName } from '../entries/remove-copy.ts';
 import { runInUnit } from '../run-in-unit.ts';
 import { readOnlyHost } from '../verbs/volume-script.ts';
 import { expectAllForeign } from './bad-copies.ts';
+import { filesBelow, offerLinks, withLinks } from './copied-links.ts';
 import { leave, type WholeWork, withCopy } from './file-work.ts';
 import { type MountWork, withMounted } from './fresh-mounts.ts';
 
@@ -18,8 +20,11 @@ import { type MountWork, withMounted } from './fresh-mounts.ts';
 const script = `
   set -e; export LC_ALL=C; cd "$2"; chmod -t .
   tar --extract --file "$1" --numeric-owner --same-permissions --warning=no-timestamp --xattrs --xattrs-include='*' --xattrs-exclude='trusted.*'
+  while read -r line; do printf "$line"; done | xargs -0 -r -n 2 sh -ec "$3"
   tar --compare --file "$1" --numeric-owner >&2
   find . -type f -exec sync -- {} +; chmod +t .`;
+/** Makes `$1` a hard link of `$0`. */
+const relink = `parent=\${1%/*}; time=$(stat -c %y "$parent"); rm "$1"; ln -PT "$0" "$1"; touch -d "$time" "$parent"`;
 const stickyBit = 0o1000n;
 const inherited = 'system.posix_acl_default';
 
@@ -29,7 +34,8 @@ export async function copyIn(path: string, work: WholeWork & MountWork): Promise
   const own = `.mortar-${sha256Hex(path).slice(0, 16)}`;
   const waiting = posix.join(parent, own);
 
-  async function extract({ archive }: { archive: string }): Promise<void> {
+  async function extract(entry: OpenEntry, archive: string): Promise<void> {
+    const files = await filesBelow(entry);
     await withMounted(top, { path: parent }, work, ({ pinned }) =>
       mkdir(`${pinned}/${own}`, { recursive: true, mode: 0o700 }),
     );
@@ -38,13 +44,17 @@ export async function copyIn(path: string, work: WholeWork & MountWork): Promise
       if (!stats.isDirectory() || stats.uid !== 0n) leave(`${waiting} is in the way`);
       if (inherited in attributes) await writeAttribute(directory, inherited, null, work.runCommand);
       const limits = { timeoutMs: 5 * minuteMs, maxOutputBytes: 1024 * 1024 };
-      return runInUnit(
-        { script, args: [archive, pinned], properties: readOnlyHost, ...limits },
-        work.runCommand,
-      );
+      return withLinks(files, work, (links) => {
+        const input = links.map(({ from, to }) => `${inOctal(pathBytes(`${from}\0./${to}\0`))}\n`).join('');
+        return runInUnit(
+          { script, args: [archive, pinned, relink], properties: readOnlyHost, ...limits },
+          (command) => work.runCommand({ ...command, input }),
+        );
+      });
     });
     if (!result?.ok)
       leave(`it cannot be copied to ${waiting}: ${result?.said || 'the volume does not respond'}`);
+    await offerLinks(files, waiting, work);
   }
 
   await withCopy({ path }, work, async (entry) => {
@@ -55,7 +65,10 @@ export async function copyIn(path: string, work: WholeWork & MountWork): Promise
       return;
     }
     await expectAllForeign(entry, work);
-    await removeName(entry, work.step.volume, { ...work, expectKept: extract });
+    await removeName(entry, work.step.volume, {
+      ...work,
+      expectKept: ({ archive }) => extract(entry, archive),
+    });
   });
   await withMounted(top, { path: waiting }, work, async (directory) => {
     await withMounted(top, { path: `${waiting}/${name}` }, work, async (copy) => {

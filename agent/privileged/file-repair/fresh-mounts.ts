@@ -21,7 +21,7 @@ const limits = { timeoutMs: minuteMs, maxOutputBytes: 64 * 1024 };
 
 /** A mount lists some others that it refuses to read. */
 const neededAttributes =
-  '^(trusted\\.(gfid$|afr\\.|ec\\.size|glusterfs\\.(shard\\.|dht\\.linkto))|system\\.posix_acl_default)';
+  '^(trusted\\.(gfid$|afr\\.|ec\\.size|glusterfs\\.(shard\\.|dht\\.linkto))|system\\.posix_acl_|user\\.)';
 
 /** Each part is mounted when it is first needed. */
 export async function withMounts<Edges extends MountEdges, T>(

@@ -9,6 +9,8 @@ import { gfidIn } from '../entries/entry-attributes.ts';
 import { isFragment } from '../entries/entry-parts.ts';
 import type { GraphBrick } from '../gluster/parse-client-graph.ts';
 import { type Applied, problemOfChange, type StepEdges } from '../verbs/verb.ts';
+import { isLinkPath } from '../walk/walk-tree.ts';
+import { type Comparer, createComparer } from './compare-copies.ts';
 import {
   type BrickCopy,
   conclude,
@@ -21,7 +23,7 @@ import {
   withCopy,
 } from './file-work.ts';
 import { type MountWork, withMounted, withMounts } from './fresh-mounts.ts';
-import { expectSame, findDoubles, proveFiles } from './prove-files.ts';
+import { findMislisted, proveFiles } from './prove-files.ts';
 import { partsAt, runOnPart } from './volume-graph.ts';
 
 /** The coordinator repeats the order twelve times, which is enough for the largest file that can be saved. */
@@ -34,6 +36,7 @@ const printSize = `stat -c %s -- "$0" 2>/dev/null || echo missing`;
 
 export async function healCopies(work: WholeWork & StepEdges): Promise<Applied> {
   const { step, clock } = work;
+  const comparer = createComparer(clock);
   const healed = partsAt(work.graph, present(step.partner, 'a partner').position);
   const { client, subvolume } = healed;
   const names = new Set<string>();
@@ -53,18 +56,27 @@ export async function healCopies(work: WholeWork & StepEdges): Promise<Applied> 
     if (paths.length > 0 && clock.elapsed() > endsAt)
       return { kind: 'busy', message: problem?.message ?? `not healed yet: ${paths.join(', ')}` };
   }
-  const others = step.files.map(({ path }) => path).filter((path) => !names.has(path));
+  const lost = step.lost?.map(({ path }) => path) ?? [];
+  // Another subvolume has these.
+  const others = step.files.filter(
+    ({ path, gfid }) => gfid === undefined && !isLinkPath(path) && !names.has(path) && !lost.includes(path),
+  );
   const wrong = await withMounts(work, async (mounted) => [
-    ...(await proveCopies([...names], [healed], mounted)),
-    ...(await findDoubles(others, mounted)),
+    ...(await proveCopies([...names], [healed], comparer, mounted)),
+    ...(await proveFiles(
+      others.map(({ path }) => ({ path, gfid: null, judge: comparer.expectReadable })),
+      mounted,
+    )),
+    ...(await findMislisted(lost, mounted)),
   ]);
-  return conclude(`healed ${counted(names.size, 'file')}`, wrong);
+  return conclude(`healed ${counted(names.size, 'file')}; ${comparer.describe()}`, wrong);
 }
 
 /** As `proveFiles`: a new mount and each of `bricks` must show what the brick of the step has at `paths`. */
 export function proveCopies(
   paths: readonly string[],
   bricks: readonly GraphBrick[],
+  { expectSame }: Comparer,
   work: WholeWork & MountWork,
 ): Promise<string[]> {
   const judge = (path: string) => async (seen: BrickCopy) => {

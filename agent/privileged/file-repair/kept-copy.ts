@@ -8,13 +8,13 @@ import { type BrickCopy, isPending } from './file-work.ts';
 import { hasGfid, type MountWork, withMounted } from './fresh-mounts.ts';
 
 /** The files are no longer as the operator has seen them, so the approval does not hold. */
-export class Difference extends MortarError {
+export class ChangedSincePreview extends MortarError {
   constructor(what: string) {
     super('order-refused', `${what} since the preview: run mortar repair again`);
   }
 }
 
-/** `own` is the losing brick. Plans of earlier versions name neither it nor the winner of a name. Throws `Difference`. */
+/** `own` is the losing brick. Plans of earlier versions name neither it nor the winner of a name. Throws `ChangedSincePreview`. */
 export async function expectKept(copy: LosingCopy, own: GraphBrick | null, work: MountWork): Promise<void> {
   const { gfid, path, loses, kept } = copy;
   const spec = kept?.brick ?? (loses.kind === 'content' ? loses.winner : null);
@@ -36,7 +36,7 @@ export async function expectKept(copy: LosingCopy, own: GraphBrick | null, work:
     )
       return;
   const where = spec === null ? '' : ` on ${spec}`;
-  throw new Difference(
+  throw new ChangedSincePreview(
     `the copy of ${describeEntry(copy)} that was to be kept${where} is gone or has changed`,
   );
 }

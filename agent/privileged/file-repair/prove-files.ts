@@ -1,12 +1,12 @@
 // Proves the result of a repair as a new client sees it: each name is listed once, and has the content of the copy that was kept.
-import { open, opendir, readlink, stat } from 'node:fs/promises';
+import { opendir } from 'node:fs/promises';
 import { posix } from 'node:path';
 import { counted } from '../../../shared/lib/counted.ts';
 import { pathBytes } from '../../../shared/lib/path-text.ts';
 import { shardDirectory } from '../../../shared/model/report/file-parts.ts';
-import { isFragment, realSizeOf, shardedSizeOf, typeOf } from '../entries/entry-parts.ts';
-import { type OpenEntry, placeOf, withEntry } from '../entries/open-entry.ts';
-import { contentVersion } from '../entries/save-copy.ts';
+import { isLinkFile } from '../entries/entry-parts.ts';
+import { withEntry } from '../entries/open-entry.ts';
+import { subvolumesIn } from '../gluster/parse-client-graph.ts';
 import { isLinkPath } from '../walk/walk-tree.ts';
 import { type BrickCopy, leave, tryEach } from './file-work.ts';
 import { hasGfid, type MountWork, withMounted } from './fresh-mounts.ts';
@@ -18,10 +18,6 @@ export interface Proof {
   /** Throws if `seen` is not what it should be. */
   judge(seen: BrickCopy): Promise<void>;
 }
-
-const chunkBytes = 1024 * 1024;
-/** A larger file is compared in this many places, including both ends. */
-const mostChunks = 32;
 
 /** Returns a sentence for each file that is not as it should be. */
 export async function proveFiles(proofs: readonly Proof[], work: MountWork): Promise<string[]> {
@@ -45,11 +41,22 @@ export async function proveFiles(proofs: readonly Proof[], work: MountWork): Pro
   return problems;
 }
 
-/** The same for names that need not exist any more. */
-export async function findDoubles(paths: readonly string[], work: MountWork): Promise<string[]> {
-  return [...(await countListings(paths.filter(isListed), work))].flatMap(([path, times]) =>
-    times > 1 ? [`${path}: a new mount lists it ${times} times`] : [],
+/** The same for names that need not exist any more. Such a name must be listed once if a subvolume has a file under it. */
+export async function findMislisted(paths: readonly string[], work: MountWork): Promise<string[]> {
+  const names = [...new Set(paths.filter(isListed))];
+  const listings = await countListings(names, work);
+  const { problems } = await tryEach(
+    names.map((path) => ({ path })),
+    async (name) => {
+      const times = listings.get(name.path) ?? 0;
+      if (times > 1) leave(`a new mount lists it ${times} times`);
+      for (const set of times === 0 ? subvolumesIn(work.graph) : [])
+        if (await withMounted(set, name, work, (found) => !isLinkFile(found)))
+          leave(`a new mount does not list it, although ${set} has it`);
+      return null;
+    },
   );
+  return problems;
 }
 
 /** How often a new mount lists each of `paths`. Each directory is read once. */
@@ -71,54 +78,6 @@ async function countListings(
     });
   }
   return counts;
-}
-
-/** Throws unless `seen` has the type, owner, mode, size and content of `kept`, which is on a brick. `who` shows `seen`. */
-export async function expectSame(kept: BrickCopy, seen: BrickCopy, who: string): Promise<void> {
-  const [a, b] = [kept.stats, seen.stats];
-  if (a.mode !== b.mode || a.uid !== b.uid || a.gid !== b.gid)
-    leave(`${who} shows another type, owner or mode`);
-  if (a.isSymbolicLink() && (await readlink(placeOf(kept), 'hex')) !== (await readlink(placeOf(seen), 'hex')))
-    leave(`${who} shows another target`);
-  if (typeOf(a) !== 'file') return;
-  // A fragment cannot be compared, and other bricks have the other shards.
-  if (isFragment(kept) || shardedSizeOf(kept) !== null) await expectReadable(seen);
-  const difference = await findDifference(kept, seen);
-  // A client may be writing to both.
-  if (difference !== null && contentVersion(await stat(kept.pinned, { bigint: true })) === contentVersion(a))
-    leave(`${who} shows ${difference}`);
-}
-
-async function findDifference(kept: BrickCopy, seen: BrickCopy): Promise<string | null> {
-  if (realSizeOf(kept) !== realSizeOf(seen)) return `${realSizeOf(seen)} B instead of ${realSizeOf(kept)} B`;
-  for (const [at, length] of isFragment(kept) ? [] : chunksOf(Number(kept.stats.size)))
-    if (!(await readAt(kept, at, length)).equals(await readAt(seen, at, length))) return 'other content';
-  return null;
-}
-
-export async function expectReadable(file: OpenEntry): Promise<void> {
-  if (!file.stats.isFile()) return;
-  for (const [at, length] of chunksOf(Number(file.stats.size)))
-    if ((await readAt(file, at, length)).length < length) leave('it ends before its size');
-}
-
-function chunksOf(sizeBytes: number): [at: number, length: number][] {
-  const count = Math.min(mostChunks, Math.ceil(sizeBytes / chunkBytes));
-  const length = Math.min(chunkBytes, sizeBytes);
-  return Array.from({ length: count }, (_, at) => [
-    Math.floor(((sizeBytes - length) * at) / Math.max(1, count - 1)),
-    length,
-  ]);
-}
-
-async function readAt({ pinned }: OpenEntry, position: number, length: number): Promise<Buffer> {
-  const file = await open(pinned);
-  try {
-    const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(length), 0, length, position);
-    return buffer.subarray(0, bytesRead);
-  } finally {
-    await file.close();
-  }
 }
 
 function isShard(path: string | null): boolean {

@@ -6,12 +6,25 @@ import type { EntryName } from '../../../shared/model/report/heal-entries.ts';
 import { withEntry } from '../entries/open-entry.ts';
 import { removeName } from '../entries/remove-copy.ts';
 import { type SaveEdges, saveCopy, saveShardList } from '../entries/save-copy.ts';
+import { type GraphBrick, subvolumesIn } from '../gluster/parse-client-graph.ts';
 import { type MountWork, withMounted } from './fresh-mounts.ts';
+import type { MountEdges } from './volume-graph.ts';
 
 interface Place {
   readonly volume: string;
   /** The brick. */
   readonly path: string;
+}
+
+/** For what the brick `own` saves as a part of the group `id`. */
+export function originOf(
+  own: GraphBrick,
+  id: string | undefined,
+  { graph }: Pick<MountEdges, 'graph'>,
+): NonNullable<SaveEdges['origin']> {
+  const sets = subvolumesIn(graph);
+  const group = id && { id, subvolume: sets.indexOf(own.subvolume), subvolumes: sets.length };
+  return { isArbiter: own.isArbiter, ...(group && { group }) };
 }
 
 /** Returns the path of the list. */

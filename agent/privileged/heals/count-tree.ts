@@ -3,7 +3,7 @@ import { mostSavedEntries } from '../../../shared/model/plan/saved-copies.ts';
 import { mostShardedInTree, mostTreeExamples, type Tree } from '../../../shared/model/report/file-parts.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { gfidIn } from '../entries/entry-attributes.ts';
-import { isLinkFile, realSizeOf, shardedSizeOf } from '../entries/entry-parts.ts';
+import { heldSizeOf, isLinkFile, shardedSizeOf } from '../entries/entry-parts.ts';
 import { createBrickReader } from './brick-reader.ts';
 
 /** Their attributes are in memory together. */
@@ -26,7 +26,7 @@ export async function countTree(brick: string, top: string, runCommand: RunComma
       }
       if (isLinkFile(entry)) continue;
       tree.files += 1;
-      tree.bytes += realSizeOf(entry);
+      tree.bytes += heldSizeOf(entry);
       tree.newestAt = Math.max(tree.newestAt, Number(stats.mtimeMs));
       if (tree.examples.length < mostTreeExamples) tree.examples.push(path);
       const [size, gfid] = [shardedSizeOf(entry), gfidIn(attributes)];

@@ -7,7 +7,7 @@ import {
   mostNames,
 } from '../../../shared/model/report/heal-entries.ts';
 import { gfidIn } from '../entries/entry-attributes.ts';
-import { isLinkFile, shardedSizeOf, typeOf } from '../entries/entry-parts.ts';
+import { isLinkFile, realSizeOf, shardedSizeOf, typeOf } from '../entries/entry-parts.ts';
 import { pathsOfFile } from '../entries/gfid-paths.ts';
 import { type BlameKeys, blamesIn } from './blames.ts';
 import type { BrickReader, ReadEntry } from './brick-reader.ts';
@@ -35,7 +35,8 @@ export async function inspectEntries(
     const atPath = copies.get(path) ?? null;
     const copy = atPath?.gfid === gfid ? atPath : copyOf(gfid, byGfid.get(gfid), keys);
     const found = path === null ? undefined : byPath.get(path);
-    const named = path === null || (copy?.nameCount ?? 0) > 1 ? byGfid.get(gfid) : undefined;
+    const hasOtherNames = ((copy ?? atPath)?.nameCount ?? 0) > 1;
+    const named = path === null || hasOtherNames ? (byGfid.get(gfid) ?? found) : undefined;
     inspected.push({
       gfid,
       path,
@@ -64,6 +65,7 @@ function copyOf(gfid: string | null, entry: ReadEntry | undefined, keys: BlameKe
     ([name]) => !/^(trusted\.|security\.selinux$)/.test(name),
   );
   const sharded = shardedSizeOf(entry);
+  const realBytes = realSizeOf(entry);
   return {
     gfid,
     type: typeOf(stats),
@@ -79,5 +81,6 @@ function copyOf(gfid: string | null, entry: ReadEntry | undefined, keys: BlameKe
     nameCount: stats.isDirectory() ? 1 : Number(stats.nlink) - 1,
     ...(isLinkFile(entry) && { isLinkFile: true }),
     ...(sharded && { sharded }),
+    ...(realBytes !== Number(stats.size) && { realBytes }),
   };
 }

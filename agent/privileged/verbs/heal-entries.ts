@@ -4,9 +4,10 @@ import { counted } from '../../../shared/lib/counted.ts';
 import type { ChosenFile } from '../../../shared/model/plan/copy-steps.ts';
 import { shardAt } from '../../../shared/model/report/file-parts.ts';
 import { realSizeOf } from '../entries/entry-parts.ts';
+import { type Comparer, createComparer } from '../file-repair/compare-copies.ts';
 import { type BrickCopy, leave, tryEach, withinLimit } from '../file-repair/file-work.ts';
 import { hasGfid, type MountWork, withMounted, withMounts } from '../file-repair/fresh-mounts.ts';
-import { expectSame, proveFiles } from '../file-repair/prove-files.ts';
+import { proveFiles } from '../file-repair/prove-files.ts';
 import { readGraph } from '../file-repair/volume-graph.ts';
 import { problemOfChange, refused, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';
@@ -21,6 +22,7 @@ export const healEntries: Verb<'heal-entries'> = {
     const found = await volumeOfStep(step, edges);
     if (!found.ok) return refused(found.sentence);
     const { chosen = [] } = step;
+    const comparer = createComparer(edges.clock);
     const graph = await readGraph(step.volume, edges, found.volume);
     const mountable = { ...edges, runCommand: withinLimit(edges), graph };
     const lookups = await withMounts(mountable, (work) =>
@@ -33,14 +35,16 @@ export const healEntries: Verb<'heal-entries'> = {
     if (unstarted?.kind === 'busy') return unstarted;
     const wrong = await withMounts(mountable, (work) =>
       proveFiles(
-        chosen.map((file) => ({ ...file, judge: (seen) => expectChosen(file, seen, work) })),
+        chosen.map((file) => ({ ...file, judge: (seen) => expectChosen(file, seen, comparer, work) })),
         work,
       ),
     );
     // A heal that is under way can still put it right.
     if (wrong.length > 0) return { kind: 'busy', message: `not repaired: ${wrong.join('; ')}` };
     const proof =
-      chosen.length > 0 ? [`a new mount shows ${counted(chosen.length, 'entry', 'entries')} as chosen`] : [];
+      chosen.length > 0
+        ? [`a new mount shows ${counted(chosen.length, 'entry', 'entries')} as chosen`, comparer.describe()]
+        : [];
     // The request also fails if a brick of another subvolume is down. Only the reports show whether the entries can heal.
     const problems = [...lookups.problems, unstarted?.message ?? []].flat();
     return {
@@ -50,7 +54,12 @@ export const healEntries: Verb<'heal-entries'> = {
   },
 };
 
-async function expectChosen(file: ChosenFile, seen: BrickCopy, work: MountWork): Promise<void> {
+async function expectChosen(
+  file: ChosenFile,
+  seen: BrickCopy,
+  { expectSame }: Comparer,
+  work: MountWork,
+): Promise<void> {
   const { gfid, brick, shown } = file;
   const client =
     work.graph.bricks.find(({ spec }) => spec === brick)?.client ?? leave(`${brick} has left the volume`);

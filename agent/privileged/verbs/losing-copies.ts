@@ -10,13 +10,14 @@ import { gfidLink } from '../entries/gfid-paths.ts';
 import { expectClosed } from '../entries/open-clients.ts';
 import { type OpenEntry, withEntry } from '../entries/open-entry.ts';
 import { type RemoveEdges, releaseCopy, removeName } from '../entries/remove-copy.ts';
-import { saveAttributes, saveCopy } from '../entries/save-copy.ts';
+import { type SaveEdges, saveAttributes, saveCopy } from '../entries/save-copy.ts';
 import { withinLimit } from '../file-repair/file-work.ts';
 import { type MountWork, withMounts } from '../file-repair/fresh-mounts.ts';
-import { Difference, expectKept } from '../file-repair/kept-copy.ts';
-import { removeShards, saveShards } from '../file-repair/shards.ts';
+import { ChangedSincePreview, expectKept } from '../file-repair/kept-copy.ts';
+import { originOf, removeShards, saveShards } from '../file-repair/shards.ts';
 import { partsAt, readGraph } from '../file-repair/volume-graph.ts';
-import { type GraphBrick, subvolumesIn } from '../gluster/parse-client-graph.ts';
+import { dropWitness, hasLosingState, recordWitness } from '../file-repair/witness.ts';
+import type { GraphBrick } from '../gluster/parse-client-graph.ts';
 import { withoutBlame } from '../heals/blames.ts';
 import { countTree } from '../heals/count-tree.ts';
 import { healIndex } from '../heals/sample-entries.ts';
@@ -26,7 +27,7 @@ import { volumeOfStep } from './volume-of-step.ts';
 
 type CopyStep = StepOf<'save-copies' | 'discard-copies'>;
 
-interface CopyWork extends Pick<StepEdges, 'filesystem'>, MountWork {
+interface CopyWork extends Pick<StepEdges, 'filesystem'>, SaveEdges, MountWork {
   readonly step: CopyStep;
   /** Null in plans of earlier versions. */
   readonly own: GraphBrick | null;
@@ -51,6 +52,7 @@ export const discardCopies: Verb<'discard-copies'> = copyVerb(async (work) => {
     if (copy.loses.kind === 'remains')
       await work.filesystem.rm(join(path, healIndex, copy.gfid), { force: true });
   }
+  for (const copy of copies) await dropWitness(copy, work);
   return `discarded ${counted(copies.length, 'copy', 'copies')}`;
 });
 
@@ -65,7 +67,7 @@ function copyVerb<K extends CopyStep['kind']>(act: (work: CopyWork) => Promise<s
     const reserve = found.volume.options['storage.reserve'];
     try {
       if (own?.spec.endsWith(`:${step.path}`) === false)
-        throw new Difference(`the bricks of ${step.volume} have changed`);
+        throw new ChangedSincePreview(`the bricks of ${step.volume} have changed`);
       return await withMounts(
         { ...edges, runCommand: withinLimit(edges), step, graph, own, reserve },
         async (work) => {
@@ -75,7 +77,7 @@ function copyVerb<K extends CopyStep['kind']>(act: (work: CopyWork) => Promise<s
         },
       );
     } catch (error) {
-      if (error instanceof Difference) return { kind: 'failed', message: error.message };
+      if (error instanceof ChangedSincePreview) return { kind: 'failed', message: error.message };
       throw error;
     }
   }
@@ -109,11 +111,7 @@ async function withCopy<T>(
 }
 
 function edgesFor({ group: id }: LosingCopy, work: CopyWork): CopyWork & RemoveEdges {
-  const { own, graph } = work;
-  if (own === null) return work;
-  const sets = subvolumesIn(graph);
-  const group = id && { id, subvolume: sets.indexOf(own.subvolume), subvolumes: sets.length };
-  return { ...work, origin: { isArbiter: own.isArbiter, ...(group && { group }) } };
+  return work.own === null ? work : { ...work, origin: originOf(work.own, id, work) };
 }
 
 async function save(copy: LosingCopy, work: CopyWork): Promise<string | null> {
@@ -123,9 +121,12 @@ async function save(copy: LosingCopy, work: CopyWork): Promise<string | null> {
   if (loses.kind === 'shards') return saveShards({ ...copy, ...loses }, work.step, edges);
   const saved = await withCopy(copy, work, async (entry) => {
     if (!(await isAsShown(entry, copy, work))) throw hasChanged(copy);
-    return isOfMetadata(loses)
-      ? saveAttributes(entry, volume, edges)
+    const path = isOfMetadata(loses)
+      ? await saveAttributes(entry, volume, edges)
       : (await saveCopy(entry, volume, edges)).archive;
+    if (loses.kind === 'content' && work.own?.isArbiter === false && !looksUnlikeKept(copy))
+      await recordWitness(entry, copy, isOfMetadata(loses), work);
+    return path;
   });
   if (saved === null && loses.kind !== 'remains') throw hasChanged(copy);
   return saved;
@@ -142,15 +143,17 @@ async function discard(entry: OpenEntry, copy: LosingCopy, work: CopyWork): Prom
   }
   if (loses.kind !== 'content') return;
   const winner = graph.bricks.find(({ spec }) => spec === loses.winner);
-  if (winner === undefined) throw new Difference(`${loses.winner} has left ${step.volume}`);
+  if (winner === undefined) throw new ChangedSincePreview(`${loses.winner} has left ${step.volume}`);
   const key = `trusted.afr.${winner.client}`;
   const blame = (await readAttributes(entry, runCommand))[key] ?? '';
   const rest = withoutBlame(blame, loses.aspects);
   // Clients cannot write to a file in split-brain. So after a change it has a source again, and its counters are in use.
   if (!(await isAsShown(entry, copy, work))) return;
   // It has not been healed, and blames no more: an earlier attempt has cleared the mark, or a heal has overwritten the chosen copy.
-  if (rest === blame)
-    return own?.isArbiter === false && looksUnlikeKept(copy) ? proving.expectKept() : undefined;
+  if (rest === blame) {
+    const isUnhealed = looksUnlikeKept(copy) || (await hasLosingState(entry, copy, work));
+    return own?.isArbiter === false && isUnhealed ? proving.expectKept() : undefined;
+  }
   if (isOfMetadata(loses)) {
     await saveAttributes(entry, step.volume, edges);
     await proving.expectKept();
@@ -177,12 +180,12 @@ async function isAsShown(
   );
 }
 
-/** Otherwise, size and time cannot show in which direction a heal has gone. */
+/** Otherwise, size and time cannot show in which direction a heal has gone, and a witness does. */
 function looksUnlikeKept({ shown, kept, loses }: LosingCopy): boolean {
   if (shown === null || kept?.modifiedAt === undefined || isOfMetadata(loses)) return false;
   return shown.sizeBytes !== kept.sizeBytes || shown.modifiedAt !== kept.modifiedAt;
 }
 
-function hasChanged(copy: LosingCopy): Difference {
-  return new Difference(`${describeEntry(copy)} has changed`);
+function hasChanged(copy: LosingCopy): ChangedSincePreview {
+  return new ChangedSincePreview(`${describeEntry(copy)} has changed`);
 }

@@ -3,11 +3,12 @@ import type { RepairFiles } from '../../../shared/model/plan/repair-files.ts';
 import { isOptionOn } from '../../../shared/model/volume/volume.ts';
 import { gfidIn } from '../entries/entry-attributes.ts';
 import { adoptFiles } from '../file-repair/adopt-files.ts';
-import { checkCopies, discardCopies } from '../file-repair/bad-copies.ts';
+import { checkCopies, discardCopies, discardShards } from '../file-repair/bad-copies.ts';
+import { createComparer } from '../file-repair/compare-copies.ts';
 import { conclude, namesOf, type WholeWork, withCopy, withinLimit } from '../file-repair/file-work.ts';
 import { withMounts } from '../file-repair/fresh-mounts.ts';
 import { healCopies } from '../file-repair/heal-copies.ts';
-import { expectReadable, findDoubles, proveFiles } from '../file-repair/prove-files.ts';
+import { findMislisted, proveFiles } from '../file-repair/prove-files.ts';
 import { saveFragments, settleMoves } from '../file-repair/settle-moves.ts';
 import { readGraph } from '../file-repair/volume-graph.ts';
 import { expectBrick } from '../root-observers/read-brick-attributes.ts';
@@ -21,6 +22,7 @@ const stages: Record<RepairFiles['stage'], (work: WholeWork & StepEdges) => Prom
   save: saveFragments,
   settle: settleAndProve,
   adopt: adoptFiles,
+  'discard-shards': discardShards,
 };
 
 export const repairFiles: Verb<'repair-files'> = {
@@ -44,7 +46,8 @@ export const repairFiles: Verb<'repair-files'> = {
 };
 
 /** A client may have renamed a file while it had two copies, so the old name need not remain. */
-async function settleAndProve(work: WholeWork): Promise<Applied> {
+async function settleAndProve(work: WholeWork & StepEdges): Promise<Applied> {
+  const comparer = createComparer(work.clock);
   const gfids: string[] = [];
   const names: string[] = [];
   for (const file of work.step.files)
@@ -55,11 +58,11 @@ async function settleAndProve(work: WholeWork): Promise<Applied> {
   const settled = await settleMoves(work);
   if (settled.kind !== 'begun') return settled;
   const wrong = await withMounts(work, async (mounted) => [
-    ...(await findDoubles([...new Set([...names, ...work.step.files.map(({ path }) => path)])], mounted)),
+    ...(await findMislisted([...names, ...work.step.files.map(({ path }) => path)], mounted)),
     ...(await proveFiles(
-      gfids.map((gfid) => ({ path: null, gfid, judge: expectReadable })),
+      gfids.map((gfid) => ({ path: null, gfid, judge: comparer.expectReadable })),
       mounted,
     )),
   ]);
-  return conclude(settled.message, wrong);
+  return conclude(`${settled.message}; ${comparer.describe()}`, wrong);
 }

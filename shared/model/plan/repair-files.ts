@@ -1,9 +1,9 @@
 // The work of one brick in a repair of files. A bad copy takes `check` on the other bricks, `discard` on its own, and `heal` on another.
 // A half-moved file takes `settle` on one brick, after `save` on the others if they have different fragments. A file that only
-// one brick has takes `adopt` there.
+// one brick has takes `adopt` there. A sharded file that leaves the volume ends with `discard-shards` on all bricks.
 import { type Static, Type } from 'typebox';
 import { counted } from '../../lib/counted.ts';
-import { EntryPath } from '../entry-names.ts';
+import { EntryPath, Gfid } from '../entry-names.ts';
 import { AbsolutePath, ServerName, VolumeId, VolumeName } from '../names.ts';
 import { DamagedFiles, mostDamagedFiles } from '../report/damaged-files.ts';
 import { OneOf } from '../schema.ts';
@@ -20,9 +20,17 @@ const LostEntry = Type.Object({
 });
 export type LostEntry = Static<typeof LostEntry>;
 
+/** One of the `files` that is a part of the sharded file `gfid`, whose other parts were saved in `group`. */
+const ShardedPart = Type.Object({
+  path: EntryPath,
+  gfid: Gfid,
+  group: Type.String({ pattern: '^[0-9a-f]{16}$' }),
+});
+export type ShardedPart = Static<typeof ShardedPart>;
+
 export const RepairFiles = Type.Object({
   kind: Type.Literal('repair-files'),
-  stage: OneOf(['check', 'discard', 'heal', 'save', 'settle', 'adopt'] as const),
+  stage: OneOf(['check', 'discard', 'heal', 'save', 'settle', 'adopt', 'discard-shards'] as const),
   volume: VolumeName,
   volumeId: VolumeId,
   ...brick,
@@ -31,6 +39,7 @@ export const RepairFiles = Type.Object({
   files: DamagedFiles,
   /** For all other files, a discard needs another brick that has them. */
   lost: Type.Optional(Type.Array(LostEntry, { maxItems: mostDamagedFiles })),
+  sharded: Type.Optional(Type.Array(ShardedPart, { maxItems: mostDamagedFiles })),
   /** Whether the finding may have more files than these. */
   isPartial: Type.Boolean(),
 });
@@ -51,6 +60,7 @@ export function describeRepairFiles({ stage, server, path, volume, files }: Repa
     discard: `delete ${what} from ${brick}, after saving to ${place}`,
     heal: `heal the deleted files that ${brick} has`,
     adopt: `bring ${what} of ${brick} into the volume, and verify the copies`,
+    'discard-shards': `delete the shards of ${what} from ${brick}, unless a brick still has the file`,
     save: `save the fragments of ${what} on ${brick} to ${place}`,
     settle: `end the move of ${what} on ${brick}: keep an only copy, and delete an old one after saving it to ${place}`,
   }[stage];

@@ -42,8 +42,15 @@ export const Copy = Type.Object({
   /** Set if it only points to the subvolume that has the file. */
   isLinkFile: Type.Optional(Type.Boolean()),
   sharded: Type.Optional(ShardedSize),
+  /** As clients see it, if that is not `sizeBytes`. */
+  realBytes: Type.Optional(Type.Number({ minimum: 0 })),
 });
 export type Copy = Static<typeof Copy>;
+
+/** The size that clients see. */
+export function realBytesOf(copy: Pick<Copy, 'sizeBytes' | 'sharded' | 'realBytes'>): number {
+  return copy.realBytes ?? copy.sharded?.sizeBytes ?? copy.sizeBytes;
+}
 
 export const HealEntry = Type.Object({
   ...EntryName.properties,

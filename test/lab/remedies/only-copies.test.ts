@@ -1,5 +1,6 @@
 // Volumes are created over the files of one brick, and others are written to a brick later. None leaves the volume unless it is named.
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { present } from '../../../shared/lib/assert.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeTree } from '../machinery/clients/saved-copies.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
@@ -21,11 +22,39 @@ import { runRepair } from './run-repair.ts';
 
 const volumes = [...replicatedVolumes, dispersedVolume];
 
-/** Half of the names belong on the other subvolume. */
+/** Half of the names belong on the other subvolume. Hard links join three of the top entries. */
 const existing = `mkdir -p img/old junk; for n in 1 2 3 4; do echo top$n >top$n; echo $n >img/$n; done
   fill large 9M >img/old/large; ln img/1 img/old/linked; ln -s ../top1 img/out; echo junk >junk/1; echo junk >junk/2
+  ln -f img/2 top2; ln -f top3 top4
   own top1 img img/2 junk/1`;
 const adopted = ['img', 'top1', 'top2', 'top3', 'top4'];
+
+/**
+ * `here NAME SIZE` creates a file whose first shard is on `$brick`. `shardOf FILE` prints another shard on the brick of FILE. `spoil FILE`
+ * writes to it as a program would have long ago, and `model NAME SIZE SHARD` creates the result in /run.
+ */
+const tools = String.raw`here() {
+  n=0; until : >d/$n; [ -e $brick/d/$n ]; do rm d/$n; n=$((n + 1)); done
+  fill good $2 >d/$n; own d/$n; sync d/$n; mv d/$n d/$1
+}
+shardOf() { ls ../.shard/$(getfattr -e hex -n trusted.gfid $1 | sed -nE 's/^trusted.gfid=0x(.{8}).*/\1/p')-* | tail -1; }
+spoil() { printf mine | dd of=$1 conv=notrunc,fsync status=none; touch -d '5 days ago' $1; }
+model() { fill good $2 >/run/$1; own /run/$1; printf mine | dd of=/run/$1 bs=4M seek=$3 conv=notrunc status=none; }`;
+
+/** A first and a later shard, and a file with a hole at its end. */
+const spoilImages = `spoil first.img; model first.img 18M 0
+  shard=$(shardOf later.img); spoil $shard; model later.img 62M \${shard##*.}
+  spoil holey; model holey 5 0; truncate -s 1M /run/holey`;
+const spoiled = ['first.img', 'later.img', 'holey'];
+
+/** The other files of some volumes. In one of 30,000 runs, later.img has no shard on the first subvolume. */
+const more: Record<string, string> = {
+  images: 'here first.img 18M; here later.img 62M; here holey 5; truncate -s 1M d/holey',
+  three: 'here changed 5000',
+  'acme-client': 'here changed 5000',
+};
+const deletedOf = ({ name }: FileVolume): number =>
+  (name === 'images' ? spoiled.length : name in more ? 1 : 0) + 3;
 
 /** An arbiter cannot serve its files. */
 const serverOf = ({ name }: FileVolume): number => (name === 'judged' ? 3 : 1);
@@ -37,7 +66,7 @@ for (const distribution of triedDistributions()) {
     const written = new Map<string, string>();
     const previews = new Map<string, string>();
     const on = (server: number, script: string): Promise<string> =>
-      mortar.lab.server(server).sh(`${filePrelude}\n${script}`);
+      mortar.lab.server(server).sh(`${filePrelude}\n${tools}\n${script}`);
 
     async function note(volume: FileVolume, paths: readonly string[]): Promise<void> {
       const server = mortar.lab.server(serverOf(volume));
@@ -60,11 +89,17 @@ for (const distribution of triedDistributions()) {
         // Its name must belong on the first subvolume, and no client may look up the others.
         await on(
           1,
-          `${mountAgain(volume)}; mkdir d; n=0; until [ -e ${brick}/d/$n ]; do rm -f d/$n; n=$((n + 1)); echo good >d/$n; done; mv d/$n d/edited; cd /; umount /mnt/${volume.name}`,
+          `${mountAgain(volume)}; mkdir d; brick=${brick}; here edited 5; ${more[volume.name] ?? ''}
+          cd /; umount /mnt/${volume.name}`,
         );
         await on(serverOf(volume), `cd ${brick}/d; echo mine >new; own new; mv new edited`);
         await note(volume, [...adopted, 'junk', 'd/edited']);
       }
+      await on(1, `cd /bricks/b1/images-a/d; ${spoilImages}`);
+      await on(1, 'spoil /bricks/b1/three-a/d/changed; spoil /bricks/b1/acme-client-a/d/changed');
+      const first = mortar.lab.server(1);
+      for (const name of spoiled) written.set(`images/d/${name}`, await describeTree(first, `/run/${name}`));
+      written.set('three/d/changed', await describeTree(first, '/bricks/b1/three-a/d/changed'));
     }, 600_000);
     afterAll(() => mortar?.stop());
 
@@ -80,7 +115,10 @@ for (const distribution of triedDistributions()) {
           await untilShown(
             mortar,
             words,
-            (text) => /bring 5 files/.test(text) && /delete 3 files/.test(text),
+            (text) =>
+              /bring 5 files/.test(text) &&
+              text.includes(`delete ${deletedOf(volume)} files`) &&
+              !/is skipped|not known yet/.test(text),
           );
           previews.set(volume.name, await runRepair(mortar, words));
         }),
@@ -88,9 +126,45 @@ for (const distribution of triedDistributions()) {
     }, 600_000);
 
     test('what was deleted can be restored', async () => {
-      const wanted = volumes.flatMap((volume) => ['junk', 'd/edited'].map((path) => ({ volume, path })));
+      const wanted = volumes.flatMap((volume) =>
+        ['junk', 'd/edited', 'd/changed', ...spoiled.map((name) => `d/${name}`)]
+          .filter((path) => written.has(`${volume.name}/${path}`))
+          .map((path) => ({ volume, path })),
+      );
       await expectAllRestored(mortar, wanted, (name) => written.get(name));
     }, 600_000);
+
+    test('an image with a corrupt shard is saved whole', async () => {
+      const volume = present(
+        volumes.find(({ name }) => name === 'images'),
+        'the sharded volume',
+      );
+      const bitrot = 'gluster volume bitrot images';
+      await on(1, `${bitrot} enable; ${bitrot} signing-time 1; ${bitrot} scrub-throttle aggressive`);
+      await on(1, `${mountAgain(volume)}; brick=/bricks/b1/images-a; here rotten.img 62M`);
+      const onShard = (script: string) =>
+        on(1, `cd /bricks/b1/images-a/d; shard=$(shardOf rotten.img); ${script}`);
+      await mortar.until('the shard to have a checksum', () =>
+        onShard(`fill good 62M | dd of=/mnt/images/d/rotten.img bs=1M conv=notrunc,fsync status=none
+          ${mountAgain(volume)}; sleep 10; getfattr -n trusted.bit-rot.signature /bricks/b1/images-a/d/$shard`),
+      );
+      await onShard(`printf mine | dd of=$shard conv=notrunc,fsync; model rotten.img 62M \${shard##*.}`);
+      await mortar.until('the scrubber to find it', () =>
+        onShard(`${bitrot} scrub ondemand; sleep 5; getfattr -n trusted.bit-rot.bad-file $shard`),
+      );
+      const preview = await runRepair(mortar, ['files-corrupt', 'gluster1:/bricks/b1/images-a']);
+      expect(preview).toMatch(/\(\/d\/rotten\.img, shard \d+\) +corrupt +65011712 B/);
+      const model = await describeTree(mortar.lab.server(1), '/run/rotten.img');
+      await expectAllRestored(mortar, [{ volume, path: 'd/rotten.img' }], () => model);
+    }, 400_000);
+
+    test('the preview has the sizes that clients see', () => {
+      expect(previews.get('images')).toMatch(/d\/first\.img +changed +18874368 B/);
+      expect(previews.get('images')).toMatch(/\(\/d\/later\.img, shard \d+\) +changed +65011712 B/);
+      expect(previews.get('images')).toMatch(/d\/holey +changed +1048576 B/);
+      for (const name of ['three', 'acme-client'])
+        expect(previews.get(name)).toMatch(/d\/changed +changed +5000 B/);
+    });
 
     describe.each(volumes)('on $name, with $shape', (volume) => {
       const { name } = volume;
@@ -112,6 +186,9 @@ for (const distribution of triedDistributions()) {
           expect(await on(2, `cd /mnt/${name}; ls -A -I '*.restored-*' | xargs; cat d/edited`)).toBe(
             `d ${adopted.join(' ')}\ngood\n`,
           );
+          const inodes = await on(2, `cd /mnt/${name}; stat -c '%i %h' img/2 top2 top3 top4 | uniq -c`);
+          expect(inodes).toMatch(/^( +2 \d+ 2\n){2}$/);
+          expect(await on(2, `cd /mnt/${name}/d; cat $(ls -I '*.restored-*') | tr -d 'good\\n\\0'`)).toBe('');
           for (const path of adopted)
             expect(await describeTree(mortar.lab.server(2), `/mnt/${name}/${path}`)).toBe(
               written.get(`${name}/${path}`),

@@ -15,6 +15,7 @@ import {
   type EntryName,
   entryKey,
   firstEntries,
+  realBytesOf,
 } from '../../../../shared/model/report/heal-entries.ts';
 import { type HealReason, healReasons } from '../../../../shared/model/report/heal-reasons.ts';
 import { bricksOf, type ClusterBrick, type ClusterVolume } from '../../cluster/cluster.ts';
@@ -170,9 +171,9 @@ export const copyColumns: readonly string[] = ['Type', 'Size', 'Modified', 'Owne
 
 export function copyCells(copy: Copy | null): string[] {
   if (copy === null) return copyColumns.map(() => '-');
-  const { type, sizeBytes, sharded, modifiedAt, uid, gid, mode } = copy;
+  const { type, modifiedAt, uid, gid, mode } = copy;
   // Rounded sizes would hide most differences.
-  const size = type === 'directory' ? '-' : `${sharded?.sizeBytes ?? sizeBytes} B`;
+  const size = type === 'directory' ? '-' : `${realBytesOf(copy)} B`;
   return [type, size, atTime(modifiedAt), `${uid}:${gid}`, mode.toString(8).padStart(4, '0')];
 }
 

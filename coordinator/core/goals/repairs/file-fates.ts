@@ -7,11 +7,13 @@ import type { Tree } from '../../../../shared/model/report/file-parts.ts';
 import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../../cluster/cluster.ts';
 import { answersAbout } from '../../redundancy/heals/compared-entries.ts';
 import { questionAbout, topOf } from '../../redundancy/heals/related-entries.ts';
+import { type FileParts, partsOf } from './damaged-parts.ts';
 
 export type Fate = {
   readonly file: DamagedFile;
   readonly size?: Pick<Tree, 'files' | 'bytes'>;
   readonly examples?: readonly string[];
+  readonly parts?: FileParts;
 } & (
   | { readonly kind: 'heal' | 'adopt' }
   | { readonly kind: 'lose'; readonly lost: LostEntry }
@@ -57,7 +59,15 @@ function findEndangered(
 
 function fateOf(file: DamagedFile, own: ClusterBrick, volume: ClusterVolume, mayLeave: boolean): Fate {
   const question = questionAbout(file);
-  if (question === null) return { file, kind: 'heal' };
+  const parts = partsOf(file, own, volume);
+  if (typeof parts === 'string') return { file, kind: 'skip', why: parts };
+  if (question === null)
+    return {
+      file,
+      parts,
+      kind: 'heal',
+      ...(parts.bytes !== null && { size: { files: 1, bytes: parts.bytes } }),
+    };
   const answers = answersAbout(question, bricksOf(volume));
   const here = answers.find(({ member }) => member === own);
   if (here === undefined || answers.length < bricksOf(volume).length)
@@ -73,15 +83,18 @@ function fateOf(file: DamagedFile, own: ClusterBrick, volume: ClusterVolume, may
   const isDirectory = entry.type === 'directory';
   if (isDirectory && here.tree === undefined)
     return { file, kind: 'skip', why: 'its files are not counted yet' };
-  const size = isDirectory ? here.tree : { files: file.sign === 'removed' ? 0 : 1, bytes: entry.sizeBytes };
-  const known = { file, ...(size && { size }), ...(here.tree && { examples: here.tree.examples }) };
+  const bytes = parts.bytes ?? entry.sizeBytes;
+  const size = isDirectory ? here.tree : { files: file.sign === 'removed' ? 0 : 1, bytes };
+  const known = { file, parts, ...(size && { size }), ...(here.tree && { examples: here.tree.examples }) };
   if (namesakes.length > 0 && !isDirectory) return { ...known, kind: 'heal' };
   // No client can reach the remains of a file, and an empty directory has nothing to lose.
   const isWorthless = size?.files === 0 && (file.sign === 'removed' || namesakes.length > 0);
   if (mayLeave || isWorthless) {
     if (!size)
       return { file, kind: 'skip', why: `it has more than ${mostSavedEntries} entries, and cannot be saved` };
-    return { ...known, kind: 'lose', lost: { path: file.path, files: size.files, bytes: size.bytes } };
+    // A fragment can be larger than its file.
+    const most = isDirectory ? size.bytes : Math.max(size.bytes, entry.sizeBytes);
+    return { ...known, kind: 'lose', lost: { path: file.path, files: size.files, bytes: most } };
   }
   const rival = others.find(({ foreign, atPath }) => foreign ?? atPath);
   if (file.sign === 'foreign' && rival === undefined) return { ...known, kind: 'adopt' };

@@ -1,21 +1,23 @@
 // The repairs of tampered, corrupt and half-moved files. A plan names its files, so it never deletes one that was found after the preview.
 
-import { present } from '../../../../shared/lib/assert.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
 import { pathBytes, pathText } from '../../../../shared/lib/path-text.ts';
 import type { ChoiceName, Details } from '../../../../shared/model/plan/repair.ts';
 import { healAfter, type RepairFiles } from '../../../../shared/model/plan/repair-files.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
 import { type DamagedFile, mostDamagedFiles } from '../../../../shared/model/report/damaged-files.ts';
 import type { Volume } from '../../../../shared/model/volume/volume.ts';
 import { brickBySpec } from '../../cluster/brick-by-spec.ts';
-import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../../cluster/cluster.ts';
+import { brickSpec, type ClusterBrick } from '../../cluster/cluster.ts';
 import { listBricks, listed } from '../../cluster/wording.ts';
 import { closedFileGates } from '../../gates/file-repair-gates.ts';
 import { interruptedMoveOf } from '../../hazards/files-half-moved.ts';
 import type { PlanFor } from '../../plans/goal-rule.ts';
 import { topOf } from '../../redundancy/heals/related-entries.ts';
+import { areOneFile } from './damaged-parts.ts';
 import { type Fate, fatesOf } from './file-fates.ts';
 import type { Draft, NoDraft, Repair } from './repair.ts';
+import { placeOf, shardSteps } from './shard-steps.ts';
 import { draftForVolume, proofInVolume, type VolumeRepairContext } from './volume-parts.ts';
 
 /** What a brick reports; null if that is unknown. */
@@ -74,7 +76,7 @@ function fileRepair(
   return {
     summary,
     choices,
-    steps: ['repair-files'],
+    steps: ['repair-files', 'save-copies'],
     // Moves wait for half-moved files, and replacements for corrupt ones.
     passesPlans: true,
     draft: draftForVolume((context) => draftFor(context, list, write)),
@@ -113,7 +115,8 @@ function draftFor(context: VolumeRepairContext, list: ListFiles, write: WriteSte
 
   // The files in a foreign directory share its fate.
   const tops = reported.files.map((file) => topOf(file, reported.files));
-  const files = [...new Set(tops.filter((_, at) => wanted.includes(paths[at] ?? '')))];
+  const selected = tops.filter((_, at) => wanted.includes(paths[at] ?? ''));
+  const files = [...new Set(tops)].filter((top) => selected.some((file) => areOneFile(file, top, member)));
   const isPartial = reported.hasMore || files.length < new Set(tops).size;
   const written = write({
     cluster,
@@ -159,7 +162,7 @@ function replaceCopies({ cluster, volume, choices, member, others, files, stepOn
   if (deleted.length + adopted.length === 0)
     return { ...hints, refusal: skipped[0] ?? 'no file is selected' };
   // First, because a heal can delete foreign files.
-  const steps = adopted.length > 0 ? [stepOn(member, 'adopt', adopted)] : [];
+  const steps: Step[] = adopted.length > 0 ? [stepOn(member, 'adopt', adopted)] : [];
   if (deleted.length > 0) {
     const [source] = others;
     if (source === undefined)
@@ -180,13 +183,21 @@ function replaceCopies({ cluster, volume, choices, member, others, files, stepOn
       ...(lost.length > 0 && { lost }),
     };
     const checked = healed.length > 0 ? others : [];
-    steps.push(...checked.map((other) => stepOn(other, 'check', healed)), step, healAfter(step));
+    const checks = checked.map((other) => stepOn(other, 'check', healed));
+    const { saves, discard, sweeps } = shardSteps(fates, step, volume);
+    steps.push(...saves, ...checks, discard, healAfter(step), ...sweeps);
   }
+  const remarks = fates.flatMap(({ kind, parts }) => (kind === 'skip' ? [] : (parts?.remark ?? [])));
   const only = `only ${brickSpec(member.brick)} has ${counted(adopted.length, 'entry', 'entries')} that this plan brings into the volume`;
   return {
     ...hints,
-    steps: skipped.length > 0 ? steps.map((step) => ({ ...step, isPartial: true })) : steps,
-    reasons: [...(adopted.length > 0 ? [only] : []), ...skipped.slice(0, mostSkipped)],
+    steps: steps.map((step) =>
+      skipped.length > 0 && step.kind === 'repair-files' ? { ...step, isPartial: true } : step,
+    ),
+    reasons: [
+      ...(adopted.length > 0 ? [only] : []),
+      ...[...skipped, ...new Set(remarks)].slice(0, mostSkipped),
+    ],
     obstacles: closedFileGates(cluster, volume, 'discard'),
   };
 }
@@ -199,9 +210,10 @@ const fateWords: Record<Fate['kind'], string> = {
 };
 
 function showFates(fates: readonly Fate[]): Details[] {
-  const rows = fates.map(({ file, size, examples, kind }) => {
+  const rows = fates.map(({ file, size, examples, kind, parts }) => {
     const files = size && examples ? ` in ${counted(size.files, 'file')}` : '';
-    return [file.path, file.sign, size ? `${size.bytes} B${files}` : '-', fateWords[kind]];
+    const path = parts?.label ? `${file.path} (${parts.label})` : file.path;
+    return [path, file.sign, size ? `${size.bytes} B${files}` : 'not known yet', fateWords[kind]];
   });
   const leaving = fates.flatMap(({ kind, size, examples = [] }) => {
     const more = (size?.files ?? 0) - examples.length;
@@ -225,11 +237,6 @@ function endMoves({ cluster, volume, member, others, stepOn }: Case): Draft {
     reasons: ['a file is left as it is if its copies do not show which is correct'],
     obstacles: closedFileGates(cluster, volume, 'settle'),
   };
-}
-
-function placeOf(member: ClusterBrick, volume: ClusterVolume): NonNullable<RepairFiles['partner']> {
-  const { name } = present(member.server, 'the server of the brick');
-  return { server: name, path: member.brick.path, position: bricksOf(volume).indexOf(member) };
 }
 
 function stepsOf({ steps }: PlanFor<'repair'>): RepairFiles[] {

@@ -4,7 +4,7 @@ import { sha256Hex } from '../../../../shared/lib/hash.ts';
 import type { ChosenFile, LosingCopy } from '../../../../shared/model/plan/copy-steps.ts';
 import { mostSavedEntries } from '../../../../shared/model/plan/saved-copies.ts';
 import { mostShardedInTree, type ShardedSize, shardAt } from '../../../../shared/model/report/file-parts.ts';
-import { describeEntry, type EntryName } from '../../../../shared/model/report/heal-entries.ts';
+import { describeEntry, type EntryName, realBytesOf } from '../../../../shared/model/report/heal-entries.ts';
 import { isNameSplit } from '../../../../shared/model/report/heal-reasons.ts';
 import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../../cluster/cluster.ts';
 import { blames, chooseCopy, contentOf, type Rival } from '../../redundancy/heals/choose-copy.ts';
@@ -128,12 +128,7 @@ function restOfVersion(
   group: string,
 ): Loser[] {
   const losing = losers.filter(({ copy }) => copy.group === group).map(({ member }) => member);
-  const holders = volume.subvolumes.flatMap(({ bricks }): ClusterBrick[] => {
-    const full = bricks.filter(({ brick }) => !brick.isArbiter);
-    const own = full.filter((member) => losing.includes(member));
-    const near = full.filter(({ server }) => losing.some((member) => member.server === server));
-    return own.length > 0 ? own : [...near, ...full].slice(0, 1);
-  });
+  const holders = holdersOf(volume, losing);
   const firsts = file.firstShards.filter(({ member }) => holders.includes(member));
   const size =
     firsts.map(({ copy }) => copy?.sharded).find(Boolean) ??
@@ -154,19 +149,33 @@ function restOfVersion(
   ];
 }
 
+/** The bricks that save the shards of the version that `losing` have: at least one of each subvolume. */
+export function holdersOf(volume: ClusterVolume, losing: readonly ClusterBrick[]): ClusterBrick[] {
+  return volume.subvolumes.flatMap(({ bricks }) => {
+    const full = bricks.filter(({ brick }) => !brick.isArbiter);
+    const own = full.filter((member) => losing.includes(member));
+    const near = full.filter(({ server }) => losing.some((member) => member.server === server));
+    return own.length > 0 ? own : [...near, ...full].slice(0, 1);
+  });
+}
+
 function losesData({ loses }: LosingCopy): boolean {
   return loses.kind === 'content' && loses.aspects.includes('data');
 }
 
-function shardsOf({ gfid, path, sizeBytes, blockBytes }: EntryName & ShardedSize, group: string): LosingCopy {
+export function shardsOf(
+  { gfid, path, sizeBytes, blockBytes }: EntryName & ShardedSize,
+  group: string,
+): LosingCopy {
   return { gfid, path, shown: null, loses: { kind: 'shards', sizeBytes, blockBytes }, group };
 }
 
 function chosenOf({ path, fault, winner, rivals }: Decided): ChosenFile {
-  const { gfid, type, sizeBytes, sharded, member } = contentOf(winner, rivals);
+  const content = contentOf(winner, rivals);
+  const { gfid, type, member } = content;
   const modifiedAt = Math.max(...rivals.map((rival) => rival.modifiedAt));
   const isOfContent = type === 'file' && fault !== 'metadata-split';
-  const shown = isOfContent ? { sizeBytes: sharded?.sizeBytes ?? sizeBytes, modifiedAt } : null;
+  const shown = isOfContent ? { sizeBytes: realBytesOf(content), modifiedAt } : null;
   return { gfid, path, brick: brickSpec(member.brick), shown };
 }
 
