@@ -68,7 +68,10 @@ function whyShardsUnknown(
 ): string | null {
   const members = bricksOf(volume);
   if (answersByGfid(gfid, volume).length < members.length) return 'not all subvolumes are compared yet';
-  if (!isFullyInspected(volume)) return 'the volume has too many pending heals to find all its shards';
+  // What the first heal after a partition misses waits ten minutes for the next.
+  const advice = `; to heal them now, run: gluster volume heal ${volume.volume.name}`;
+  if (!isFullyInspected(volume))
+    return `the volume has too many pending heals to find all its shards${advice}`;
   const isHealing = members.some((member) =>
     inspectionOf(member)?.entries.some(
       (entry) =>
@@ -78,5 +81,5 @@ function whyShardsUnknown(
         !conflicts.some((conflict) => conflict.path === entry.path || conflict.gfid === entry.gfid),
     ),
   );
-  return isHealing ? 'its other shards are still being healed' : null;
+  return isHealing ? `its other shards are still being healed${advice}` : null;
 }

@@ -156,7 +156,7 @@ describe('a sharded file', () => {
   test('waits for the heal of its other shards', () => {
     const healing = entry({ data: [2] }, {}, { gfid: gfidOf(6), path: `.shard/${gfidOf(2)}.5` });
     expect(preview(withShards(healing), { keep: 'gluster3' }).decision.sentence).toContain(
-      'still being healed',
+      'still being healed; to heal them now, run: gluster volume heal vol1',
     );
   });
 
