@@ -11,13 +11,18 @@ const maxOldCopies = 1_000;
 /** The output if there are only old copies. No output is not enough to allow a commit. */
 export const allMoved = 'all-moved';
 
-/** Writes a volfile for each subvolume that stays. */
+/** Writes a volfile for each subvolume that stays. It is the first set or brick below DHT: options put other translators between them. */
 const splitGraph = `${graphWriter}
-  $2 == volume "-dht" {
-    leaving = listAfter(" decommissioned-bricks ")
-    if (leaving == "" && isRemoved != "true") exit
-    gsub(/,/, " ", leaving); split(children[$2], all)
-    for (n in all) if (!index(" " leaving " ", " " all[n] " ")) { write(all[n], all[n] ".vol"); close(all[n] ".vol") }
+  function writeStaying(name,    names, n) {
+    if (index(leaving, "," name ",")) return
+    if (types[name] ~ "^(cluster/(replicate|disperse)|protocol/client)$") { write(name, name ".vol"); close(name ".vol"); return }
+    split(children[name], names)
+    for (n in names) writeStaying(names[n])
+  }
+  { types[$2] = listAfter("\\n    type ") }
+  types[$2] ~ "^cluster/(distribute|nufa|switch)$" {
+    leaving = "," listAfter(" decommissioned-bricks ") ","; gsub(/ /, ",", leaving)
+    if (leaving != ",," || isRemoved == "true") writeStaying($2)
   }`;
 
 /** Prints those of its arguments that the subvolume at `$mount` lacks. A new copy has the sticky bit until it is complete. */
@@ -36,10 +41,10 @@ const listLacking = `
  * because a client unmounts it again when it exits.
  */
 const script = `
-  set -e; graph=$1 volume=$2 brick=$3 isRemoved=$4 splitGraph=$5 listLacking=$6 top=/run/mortar-search
+  set -e; graph=$1 brick=$2 isRemoved=$3 splitGraph=$4 listLacking=$5 top=/run/mortar-search
   report() { head -z -n 1 "$top/$1" | tr -d '\\0' | tail -c +2; exit; }
   mkdir -p $top; mount -t tmpfs -o mode=700,size=64m tmpfs $top
-  cd $top; awk -v volume="$volume" -v isRemoved="$isRemoved" "$splitGraph" "$graph"
+  cd $top; awk -v isRemoved="$isRemoved" "$splitGraph" "$graph"
   cd "$brick"
   find . -path ./.glusterfs -prune -o -type d -o -type f -perm 1000 -size 0 \\
     -o '(' ! -type f -o '(' -perm -3000 -o -perm 1000 ')' -exec getfattr -n trusted.glusterfs.dht.linkto {} ';' ')' \\
@@ -64,6 +69,6 @@ export function findUnmoved(
   { storeDirectory, runCommand }: Pick<StepEdges, 'storeDirectory' | 'runCommand'>,
 ): Promise<UnitResult> {
   const graph = `${storeDirectory}/vols/${volume}/trusted-${volume}.tcp-fuse.vol`;
-  const args = [graph, volume, path, String(isRemoved ?? false), splitGraph, listLacking];
+  const args = [graph, path, String(isRemoved ?? false), splitGraph, listLacking];
   return runInUnit({ script, args, ...limits }, runCommand);
 }

@@ -20,7 +20,8 @@ fail() { echo "$1" >&2; exit 1; }
 mkdir -p $top && mount -t glusterfs -o "$options" "localhost:/$1" $top && mountpoint -q $top || fail "nothing was mounted"
 shift
 for attempt in 1 2 3 4 5; do
-  connected=$(for client in $top/.meta/graphs/active/*-client-*; do
+  connected=$(for type in $(grep -lsx protocol/client $top/.meta/graphs/active/*/type); do
+    client=$(dirname $type)
     grep -qx 'connected = 1' $client/private && cat $client/options/remote-host $client/options/remote-subvolume | paste -sd :
   done)
   missing=$(printf '%s\\n' "$@" | grep -vixF "$connected") || exit 0

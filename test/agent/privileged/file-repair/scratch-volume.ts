@@ -63,6 +63,7 @@ export function scratchVolume(first: string, ...others: string[]): ScratchVolume
   };
 }
 
+/** Another translator is above each brick, as with performance.parallel-readdir. */
 function volfileOf(bricks: readonly ScratchBrick[]): string {
   const names = bricks.map((_, at) => `${volumeName}-client-${at}`);
   const part = (name: string, ...lines: string[]): string =>
@@ -71,11 +72,12 @@ function volfileOf(bricks: readonly ScratchBrick[]): string {
     ...bricks.map(({ brick }, at) =>
       part(`${names[at]}`, 'type protocol/client', `option remote-subvolume ${brick}`),
     ),
+    ...names.map((name) => part(`${name}-ahead`, 'type performance/readdir-ahead', `subvolumes ${name}`)),
     part(
       `${volumeName}-dht`,
       'type cluster/distribute',
       `option decommissioned-bricks ${names[0]}`,
-      `subvolumes ${names.join(' ')}`,
+      `subvolumes ${names.map((name) => `${name}-ahead`).join(' ')}`,
     ),
   ].join('');
 }

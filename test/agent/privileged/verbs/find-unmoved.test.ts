@@ -49,6 +49,14 @@ describeWithAttributes('the search for files that have not moved', () => {
     expect(result).toMatchObject({ ok: true, stdout: expect.stringMatching(/^\/f\d+$/) });
   });
 
+  test('does not count the leaving subvolume if it is named by the translator above it', async () => {
+    const volume = scratchVolume(oldCopy('f', 3), '');
+    volume.bricks[0].sh(`sed -i '/decommissioned/s/$/-ahead/' ../store/vols/*/*.vol`);
+    const step = { volume: volumeName, path: volume.bricks[0].brick } as StepOf<'check-emptied'>;
+    const result = await findUnmoved(step, { timeoutMs: 60_000, maxOutputBytes: 1024 }, volume);
+    expect(result).toMatchObject({ ok: true, stdout: '/f' });
+  });
+
   test('fails while a subvolume is down', async () => {
     const result = await search(oldCopy('f', 3), `${file('f', 3)}; touch ../down`);
     expect(result).toMatchObject({
