@@ -1,6 +1,10 @@
 // What keeps a bad copy from being deleted, on a real directory. lab/remedies/bad-copies.test.ts has the whole repair.
 import { expect, onTestFinished, test } from 'vitest';
-import { checkCopies, discardCopies } from '../../../../agent/privileged/file-repair/bad-copies.ts';
+import {
+  checkCopies,
+  discardCopies,
+  discardShards,
+} from '../../../../agent/privileged/file-repair/bad-copies.ts';
 import type { WholeWork } from '../../../../agent/privileged/file-repair/file-work.ts';
 import type { RepairFiles } from '../../../../shared/model/plan/repair-files.ts';
 import type { DamagedFile } from '../../../../shared/model/report/damaged-files.ts';
@@ -68,6 +72,18 @@ describeWithAttributes('bad copies', () => {
       why,
     );
     expect(on.sh('cat */f')).toBe('text');
+  });
+
+  test('are saved in the group of their shards, which go when no brick has the file', async () => {
+    const on = scratchBrick(`${bad}; mkdir -p .shard ../own; echo more >.shard/${gfid}.1`);
+    const group = '0123456789abcdef';
+    const plain = workOn(on, corrupt);
+    const work = { ...plain, step: { ...plain.step, sharded: [{ path: 'd/f', gfid, group }] } };
+    await discardCopies(work);
+    await discardShards(work);
+    expect(on.sh('cat .shard/*; rm ../other/.gfid/*')).toBe('more');
+    expect(await discardShards(work)).toMatchObject({ kind: 'begun' });
+    expect(on.sh(`ls .shard; grep -l ${group} ../saved/films/*.json | wc -l`)).toBe('2');
   });
 
   test('stay if more would leave the volume than was approved', async () => {

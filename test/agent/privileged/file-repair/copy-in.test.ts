@@ -5,7 +5,7 @@ import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
 import { describeWithAttributes, type ScratchBrick, scratchBrick } from '../entries/scratch-brick.ts';
 
 /** With `crash`, that runs instead of the extraction's script. */
-function copy({ brick, edges }: ScratchBrick, crash?: string): Promise<void> {
+function copy({ brick, edges }: ScratchBrick, crash?: string, path = 'f'): Promise<void> {
   const runCommand: RunCommand = (command) => {
     if (command.file !== '/usr/bin/systemd-run') return edges.runCommand(command);
     const args = command.args.slice(command.args.indexOf('/bin/sh') + 1);
@@ -18,7 +18,7 @@ function copy({ brick, edges }: ScratchBrick, crash?: string): Promise<void> {
     graph: { top: 'mount' },
     rootOf: async () => `${brick}/../mount`,
   };
-  return copyIn('f', work as unknown as Parameters<typeof copyIn>[1]);
+  return copyIn(path, work as unknown as Parameters<typeof copyIn>[1]);
 }
 
 const setup = 'mkdir ../mount; echo whole >f';
@@ -38,6 +38,24 @@ describeWithAttributes('a file that is copied in', () => {
     on.sh('rm f');
     await expect(copy(on)).rejects.toThrow('is incomplete');
     expect(on.sh('ls ../mount; tar -xOf ../saved/films/*.tar')).toBe('whole');
+  });
+
+  const linked = `${setup}; mkdir d; ln f d/a; ln f "d/$odd"; ln f g; touch -d @1 d`;
+
+  test('keeps its hard links in other entries, also after an interrupted attempt', async () => {
+    const on = scratchBrick(linked);
+    await copy(on);
+    await expect(copy(on, 'exit 1', 'd')).rejects.toThrow('cannot be copied');
+    for (const path of ['d', 'g']) await copy(on, undefined, path);
+    expect(on.sh('ls; cd ../mount; find * -samefile f -printf x; stat -c %Y d; cat g')).toBe('xxxx1\nwhole');
+  });
+
+  test('is not linked to a copy that a client has changed', async () => {
+    const on = scratchBrick(linked);
+    await copy(on);
+    on.sh('echo changed >../mount/f');
+    await copy(on, undefined, 'g');
+    expect(on.sh('cat ../mount/{f,g}')).toBe('changed\nwhole');
   });
 
   test('does not count as copied because a client has given it a gfid', async () => {

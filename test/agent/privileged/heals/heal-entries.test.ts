@@ -7,6 +7,10 @@ import { gfidOf } from '../../../support/reports/inspected-state.ts';
 import { describeWithAttributes } from '../entries/scratch-brick.ts';
 import { markedBrick, partner } from './marked-brick.ts';
 
+const acl = '0x0200000001000600ffffffff020004000900000004000400ffffffff10000400ffffffff20000400ffffffff';
+/** No sample has this byte. */
+const between = 'printf x | dd of=a bs=1 seek=1500000 conv=notrunc status=none';
+
 describeWithAttributes('a repaired file', () => {
   test.each([
     ['', 'done', 'shows 1 entry as chosen'],
@@ -14,6 +18,10 @@ describeWithAttributes('a repaired file', () => {
     ['echo lost >a', 'busy', 'other content'],
     ['echo more >>a', 'busy', '10 B instead of 5 B'],
     ['chmod 600 a', 'busy', 'another type, owner or mode'],
+    ['setfattr -n user.colour -v red a', 'busy', 'other ACLs or attributes'],
+    [`setfattr -n system.posix_acl_access -v ${acl} a; chmod 644 a`, 'busy', 'other ACLs or attributes'],
+    ['truncate -s 70M a ../vol1-client-5/a', 'done', 'their whole content was read'],
+    [`truncate -s 70M a ../vol1-client-5/a; ${between}`, 'busy', 'other content'],
     ['setfattr -n trusted.gfid -v $(printf 0x%032d 3) a', 'busy', 'another file'],
     ['rm ../vol1-client-5/a', 'busy', 'no longer has the chosen copy'],
     ['echo the loser | tee a ../vol1-client-5/a; touch -d @1 a', 'busy', 'the chosen copy had 5 B'],

@@ -1,5 +1,5 @@
 // The verbs that give up copies, on a real directory.
-import { expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { runStep, type StepResult } from '../../../../agent/privileged/verbs/run-step.ts';
 import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
@@ -120,6 +120,31 @@ describeWithAttributes('a losing copy', () => {
       message: expect.stringContaining('to be kept'),
     });
     expect(sh(everything)).toBe(before);
+  });
+
+  describe.each<[string, 'data' | 'metadata', string, string]>([
+    ['has the size and time of the chosen one', 'data', 'echo mine', 'echo kept'],
+    ['differs in its mode', 'metadata', 'chmod 600 "./$odd"; echo mine', 'chmod 644 "./$odd"; echo mine'],
+  ])('that %s', (_, aspect, asLoser, asKept) => {
+    const become = (state: string): string => `${state} >"./$odd"; touch -d @1 "./$odd"`;
+    const cleared = 'setfattr -x trusted.afr.vol1-client-5 "./$odd"';
+    const healed = `${cleared}${partnerDoes('setfattr -x trusted.afr.vol1-client-0 "./$odd"')}`;
+
+    test.each([
+      ['failed', 'the other way', healed + partnerDoes(become(asLoser))],
+      ['done', 'as chosen', `${healed}; ${become(asKept)}`],
+      ['done', 'in part', cleared],
+    ])('is %s after a heal %s', async (kind, _way, heal) => {
+      const { run, sh } = brickWith(`${twin}; ${become(asLoser)}${partnerDoes(become(asKept))}`, {
+        ...content,
+        loses: { kind: 'content', winner: partner, aspects: [aspect] },
+        kept: { ...keptTwin, modifiedAt: 1_000 },
+      });
+      expect(await run('save-copies')).toMatchObject({ kind: 'done' });
+      sh(heal);
+      expect(await run('discard-copies')).toMatchObject({ kind });
+      expect(sh('find ../saved -name "*.witness" | wc -l')).toBe(kind === 'done' ? '0' : '1');
+    });
   });
 
   test('keeps its content while a brick has it open', async () => {
