@@ -20,11 +20,11 @@ import { type MountWork, withMounted } from './fresh-mounts.ts';
 const script = `
   set -e; export LC_ALL=C; cd "$2"; chmod -t .
   tar --extract --file "$1" --numeric-owner --same-permissions --warning=no-timestamp --xattrs --xattrs-include='*' --xattrs-exclude='trusted.*'
-  while read -r line; do printf "$line"; done | xargs -0 -r -n 2 sh -ec "$3"
+  while read -r line; do printf "$line"; done | xargs -0 -r -n 3 sh -ec "$3"
   tar --compare --file "$1" --numeric-owner >&2
   find . -type f -exec sync -- {} +; chmod +t .`;
-/** Makes `$1` a hard link of `$0`. */
-const relink = `parent=\${1%/*}; time=$(stat -c %y "$parent"); rm "$1"; ln -PT "$0" "$1"; touch -d "$time" "$parent"`;
+/** Makes `$1` a hard link of `$0`, and keeps the time of its directory `$2`. */
+const relink = 'time=$(stat -c %y "$2"); rm "$1"; ln -PT "$0" "$1"; touch -d "$time" "$2"';
 const stickyBit = 0o1000n;
 const inherited = 'system.posix_acl_default';
 
@@ -45,7 +45,9 @@ export async function copyIn(path: string, work: WholeWork & MountWork): Promise
       if (inherited in attributes) await writeAttribute(directory, inherited, null, work.runCommand);
       const limits = { timeoutMs: 5 * minuteMs, maxOutputBytes: 1024 * 1024 };
       return withLinks(files, work, (links) => {
-        const input = links.map(({ from, to }) => `${inOctal(pathBytes(`${from}\0./${to}\0`))}\n`).join('');
+        const input = links
+          .map(({ from, to }) => `${inOctal(pathBytes(`${from}\0./${to}\0./${posix.dirname(to)}\0`))}\n`)
+          .join('');
         return runInUnit(
           { script, args: [archive, pinned, relink], properties: readOnlyHost, ...limits },
           (command) => work.runCommand({ ...command, input }),
