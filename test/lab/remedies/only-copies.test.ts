@@ -139,18 +139,13 @@ for (const distribution of triedDistributions()) {
         volumes.find(({ name }) => name === 'images'),
         'the sharded volume',
       );
-      const bitrot = 'gluster volume bitrot images';
-      await on(1, `${bitrot} enable; ${bitrot} signing-time 1; ${bitrot} scrub-throttle aggressive`);
-      await on(1, `${mountAgain(volume)}; brick=/bricks/b1/images-a; here rotten.img 62M`);
-      const onShard = (script: string) =>
-        on(1, `cd /bricks/b1/images-a/d; shard=$(shardOf rotten.img); ${script}`);
-      await mortar.until('the shard to have a checksum', () =>
-        onShard(`fill good 62M | dd of=/mnt/images/d/rotten.img bs=1M conv=notrunc,fsync status=none
-          ${mountAgain(volume)}; sleep 10; getfattr -n trusted.bit-rot.signature /bricks/b1/images-a/d/$shard`),
-      );
-      await onShard(`printf mine | dd of=$shard conv=notrunc,fsync; model rotten.img 62M \${shard##*.}`);
-      await mortar.until('the scrubber to find it', () =>
-        onShard(`${bitrot} scrub ondemand; sleep 5; getfattr -n trusted.bit-rot.bad-file $shard`),
+      // Shards can stay without a checksum for minutes, so this sets the marks of the scrubber. bad-copies.test.ts has real ones.
+      await on(
+        1,
+        `${mountAgain(volume)}; brick=/bricks/b1/images-a; here rotten.img 62M; cd $brick/d; umount /mnt/images
+        shard=$(shardOf rotten.img); printf mine | dd of=$shard conv=notrunc,fsync; model rotten.img 62M \${shard##*.}
+        setfattr -n trusted.bit-rot.bad-file -v 0x3100 $shard
+        install -D /dev/null ../.glusterfs/quarantine/$(find ../.glusterfs -samefile $shard -printf %f)`,
       );
       const preview = await runRepair(mortar, ['files-corrupt', 'gluster1:/bricks/b1/images-a']);
       expect(preview).toMatch(/\(\/d\/rotten\.img, shard \d+\) +corrupt +65011712 B/);
