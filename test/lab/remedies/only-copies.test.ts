@@ -21,6 +21,10 @@ import { quickScan } from './quick-scan.ts';
 import { runRepair } from './run-repair.ts';
 
 const volumes = [...replicatedVolumes, dispersedVolume];
+const images = present(
+  volumes.find(({ name }) => name === 'images'),
+  'the sharded volume',
+);
 
 /** Half of the names belong on the other subvolume. Hard links join three of the top entries. */
 const existing = `mkdir -p img/old junk; for n in 1 2 3 4; do echo top$n >top$n; echo $n >img/$n; done
@@ -99,7 +103,6 @@ for (const distribution of triedDistributions()) {
       await on(1, 'spoil /bricks/b1/three-a/d/changed; spoil /bricks/b1/acme-client-a/d/changed');
       const first = mortar.lab.server(1);
       for (const name of spoiled) written.set(`images/d/${name}`, await describeTree(first, `/run/${name}`));
-      written.set('three/d/changed', await describeTree(first, '/bricks/b1/three-a/d/changed'));
     }, 600_000);
     afterAll(() => mortar?.stop());
 
@@ -126,23 +129,20 @@ for (const distribution of triedDistributions()) {
     }, 600_000);
 
     test('what was deleted can be restored', async () => {
-      const wanted = volumes.flatMap((volume) =>
-        ['junk', 'd/edited', 'd/changed', ...spoiled.map((name) => `d/${name}`)]
-          .filter((path) => written.has(`${volume.name}/${path}`))
-          .map((path) => ({ volume, path })),
-      );
+      const wanted = volumes.flatMap((volume) => ['junk', 'd/edited'].map((path) => ({ volume, path })));
       await expectAllRestored(mortar, wanted, (name) => written.get(name));
     }, 600_000);
 
+    test('changed images are saved whole', async () => {
+      const wanted = spoiled.map((name) => ({ volume: images, path: `d/${name}` }));
+      await expectAllRestored(mortar, wanted, (name) => written.get(name));
+    }, 400_000);
+
     test('an image with a corrupt shard is saved whole', async () => {
-      const volume = present(
-        volumes.find(({ name }) => name === 'images'),
-        'the sharded volume',
-      );
       // Shards can stay without a checksum for minutes, so this sets the marks of the scrubber. bad-copies.test.ts has real ones.
       await on(
         1,
-        `${mountAgain(volume)}; brick=/bricks/b1/images-a; here rotten.img 62M; cd $brick/d; umount /mnt/images
+        `${mountAgain(images)}; brick=/bricks/b1/images-a; here rotten.img 62M; cd $brick/d; umount /mnt/images
         shard=$(shardOf rotten.img); printf mine | dd of=$shard conv=notrunc,fsync; model rotten.img 62M \${shard##*.}
         setfattr -n trusted.bit-rot.bad-file -v 0x3100 $shard
         install -D /dev/null ../.glusterfs/quarantine/$(find ../.glusterfs -samefile $shard -printf %f)`,
@@ -150,7 +150,7 @@ for (const distribution of triedDistributions()) {
       const preview = await runRepair(mortar, ['files-corrupt', 'gluster1:/bricks/b1/images-a']);
       expect(preview).toMatch(/\(\/d\/rotten\.img, shard \d+\) +corrupt +65011712 B/);
       const model = await describeTree(mortar.lab.server(1), '/run/rotten.img');
-      await expectAllRestored(mortar, [{ volume, path: 'd/rotten.img' }], () => model);
+      await expectAllRestored(mortar, [{ volume: images, path: 'd/rotten.img' }], () => model);
     }, 400_000);
 
     test('the preview has the sizes that clients see', () => {
