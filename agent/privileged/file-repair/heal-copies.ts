@@ -9,7 +9,6 @@ import { gfidIn } from '../entries/entry-attributes.ts';
 import { isFragment } from '../entries/entry-parts.ts';
 import type { GraphBrick } from '../gluster/parse-client-graph.ts';
 import { type Applied, problemOfChange, type StepEdges } from '../verbs/verb.ts';
-import { isLinkPath } from '../walk/walk-tree.ts';
 import { type Comparer, createComparer } from './compare-copies.ts';
 import {
   type BrickCopy,
@@ -56,18 +55,12 @@ export async function healCopies(work: WholeWork & StepEdges): Promise<Applied> 
     if (paths.length > 0 && clock.elapsed() > endsAt)
       return { kind: 'busy', message: problem?.message ?? `not healed yet: ${paths.join(', ')}` };
   }
-  const lost = step.lost?.map(({ path }) => path) ?? [];
-  // Another subvolume has these.
-  const others = step.files.filter(
-    ({ path, gfid }) => gfid === undefined && !isLinkPath(path) && !names.has(path) && !lost.includes(path),
-  );
+  // Another subvolume has these, unless they have left the volume.
+  const others = step.files.map(({ path }) => path).filter((path) => !names.has(path));
+  const isLost = (path: string): boolean => step.lost?.some((lost) => lost.path === path) === true;
   const wrong = await withMounts(work, async (mounted) => [
     ...(await proveCopies([...names], [healed], comparer, mounted)),
-    ...(await proveFiles(
-      others.map(({ path }) => ({ path, gfid: null, judge: comparer.expectReadable })),
-      mounted,
-    )),
-    ...(await findMislisted(lost, mounted)),
+    ...(await findMislisted(others, isLost, mounted)),
   ]);
   return conclude(`healed ${counted(names.size, 'file')}; ${comparer.describe()}`, wrong);
 }

@@ -41,22 +41,29 @@ export async function proveFiles(proofs: readonly Proof[], work: MountWork): Pro
   return problems;
 }
 
-/** The same for names that need not exist any more. Such a name must be listed once if a subvolume has a file under it. */
-export async function findMislisted(paths: readonly string[], work: MountWork): Promise<string[]> {
+/** The same without a lookup, which would give a gfid to a foreign file. Each name must be listed once, unless `mayBeGone` accepts none. */
+export async function findMislisted(
+  paths: readonly string[],
+  mayBeGone: (path: string) => boolean | Promise<boolean>,
+  work: MountWork,
+): Promise<string[]> {
   const names = [...new Set(paths.filter(isListed))];
   const listings = await countListings(names, work);
   const { problems } = await tryEach(
     names.map((path) => ({ path })),
-    async (name) => {
-      const times = listings.get(name.path) ?? 0;
-      if (times > 1) leave(`a new mount lists it ${times} times`);
-      for (const set of times === 0 ? subvolumesIn(work.graph) : [])
-        if (await withMounted(set, name, work, (found) => !isLinkFile(found)))
-          leave(`a new mount does not list it, although ${set} has it`);
-      return null;
+    async ({ path }) => {
+      const times = listings.get(path) ?? 0;
+      if (times === 1 || (times === 0 && (await mayBeGone(path)))) return null;
+      return leave(`a new mount lists it ${counted(times, 'time')}`);
     },
   );
   return problems;
+}
+
+export async function isOnNoSubvolume(path: string, work: MountWork): Promise<boolean> {
+  for (const set of subvolumesIn(work.graph))
+    if (await withMounted(set, { path }, work, (found) => !isLinkFile(found))) return false;
+  return true;
 }
 
 /** How often a new mount lists each of `paths`. Each directory is read once. */

@@ -8,7 +8,7 @@ import { createComparer } from '../file-repair/compare-copies.ts';
 import { conclude, namesOf, type WholeWork, withCopy, withinLimit } from '../file-repair/file-work.ts';
 import { withMounts } from '../file-repair/fresh-mounts.ts';
 import { healCopies } from '../file-repair/heal-copies.ts';
-import { findMislisted, proveFiles } from '../file-repair/prove-files.ts';
+import { findMislisted, isOnNoSubvolume, proveFiles } from '../file-repair/prove-files.ts';
 import { saveFragments, settleMoves } from '../file-repair/settle-moves.ts';
 import { readGraph } from '../file-repair/volume-graph.ts';
 import { expectBrick } from '../root-observers/read-brick-attributes.ts';
@@ -58,7 +58,11 @@ async function settleAndProve(work: WholeWork & StepEdges): Promise<Applied> {
   const settled = await settleMoves(work);
   if (settled.kind !== 'begun') return settled;
   const wrong = await withMounts(work, async (mounted) => [
-    ...(await findMislisted([...names, ...work.step.files.map(({ path }) => path)], mounted)),
+    ...(await findMislisted(
+      [...names, ...work.step.files.map(({ path }) => path)],
+      (path) => isOnNoSubvolume(path, mounted),
+      mounted,
+    )),
     ...(await proveFiles(
       gfids.map((gfid) => ({ path: null, gfid, judge: comparer.expectReadable })),
       mounted,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { createComparer } from '../../../../agent/privileged/file-repair/compare-copies.ts';
 import { type MountWork, withMounted } from '../../../../agent/privileged/file-repair/fresh-mounts.ts';
-import { findMislisted } from '../../../../agent/privileged/file-repair/prove-files.ts';
+import { findMislisted, isOnNoSubvolume } from '../../../../agent/privileged/file-repair/prove-files.ts';
 import { describeWithAttributes, scratchBrick } from '../entries/scratch-brick.ts';
 
 function mountsWith(setup: string): MountWork {
@@ -30,7 +30,14 @@ describeWithAttributes('a proof', () => {
     ['install -m 1000 /dev/null set/f; setfattr -n trusted.glusterfs.dht.linkto -v other set/f', 0],
     ['touch set/f', 1],
   ])('misses a name that a subvolume has (%s)', async (setup, count) => {
-    expect(await findMislisted(['f'], mountsWith(setup))).toHaveLength(count);
+    const work = mountsWith(setup);
+    expect(await findMislisted(['f'], (path) => isOnNoSubvolume(path, work), work)).toHaveLength(count);
+  });
+
+  test('misses a name that must remain', async () => {
+    expect(await findMislisted(['f'], () => false, mountsWith(''))).toEqual([
+      'f: a new mount lists it 0 times',
+    ]);
   });
 
   test('names the files for which it had no time, and still compares their ends', async () => {
