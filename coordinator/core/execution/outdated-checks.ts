@@ -38,10 +38,12 @@ export function withChecksRedone(
       ? redone
       : null;
   }
-  if (step.kind === 'repair-files' && step.stage === 'discard')
-    return Math.abs(now - (steps[0]?.endedAt ?? now)) > copiesLifeMs
-      ? withRedone(record, index, () => true)
+  if (step.kind === 'repair-files' && step.stage === 'discard') {
+    const first = plan.steps.findIndex(isOfCopies);
+    return Math.abs(now - (steps[first]?.endedAt ?? now)) > copiesLifeMs
+      ? withRedone(record, index, isOfCopies)
       : null;
+  }
   if (step.kind !== 'remove-brick-commit' || steps[index]?.status !== 'waiting') return null;
   const first = plan.steps.slice(0, index).findLastIndex((step) => !isCheck(step)) + 1;
   const checks = steps.slice(first, index);
@@ -49,6 +51,10 @@ export function withChecksRedone(
   if (checks.every((check, at) => !hasWaited && isCurrent(state, check, checks[at + 1]?.orderedAt ?? now)))
     return null;
   return withStep(withRedone(record, index, isCheck), index, { message: null });
+}
+
+function isOfCopies(step: Step): boolean {
+  return step.kind === 'repair-files' && step.stage === 'check';
 }
 
 function isCheck({ kind }: Step): boolean {
