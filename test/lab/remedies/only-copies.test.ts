@@ -40,6 +40,8 @@ const adopted = ['img', 'top1', 'top2', 'top3', 'top4'];
 const tools = String.raw`here() {
   n=0; until : >d/$n; [ -e $brick/d/$n ]; do rm d/$n; n=$((n + 1)); done
   fill good $2 >d/$n; own d/$n; sync d/$n; mv d/$n d/$1
+  # An unmount before the client has cleared its marks leaves a pending heal.
+  [ $2 = 5 ] || sleep 2
 }
 shardOf() { ls ../.shard/$(getfattr -e hex -n trusted.gfid $1 | sed -nE 's/^trusted.gfid=0x(.{8}).*/\1/p')-* | tail -1; }
 spoil() { printf mine | dd of=$1 conv=notrunc,fsync status=none; touch -d '5 days ago' $1; }

@@ -185,7 +185,9 @@ function replaceCopies({ cluster, volume, choices, member, others, files, stepOn
     const checked = healed.length > 0 ? others : [];
     const checks = checked.map((other) => stepOn(other, 'check', healed));
     const { saves, discard, sweeps } = shardSteps(fates, step, volume);
-    steps.push(...saves, ...checks, discard, healAfter(step), ...sweeps);
+    // An adoption starts a heal, which can overwrite a shard that has a mark.
+    steps.unshift(...saves);
+    steps.push(...checks, discard, healAfter(step), ...sweeps);
   }
   const remarks = fates.flatMap(({ kind, parts }) => (kind === 'skip' ? [] : (parts?.remark ?? [])));
   const only = `only ${brickSpec(member.brick)} has ${counted(adopted.length, 'entry', 'entries')} that this plan brings into the volume`;

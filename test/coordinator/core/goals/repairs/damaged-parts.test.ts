@@ -98,6 +98,13 @@ test('--path selects all damaged parts of a file', () => {
   expect(groupsOf(found).size).toBe(1);
 });
 
+test('shards are saved before an adoption starts a heal', () => {
+  const [nowhere, foreign] = [at('b', null), at('b', null, { foreign: { type: 'file', sizeBytes: 7 } })];
+  const answers = [nowhere, nowhere, nowhere, [at('a', { sharded }), foreign]];
+  const found = repair(answers, [changed, { sign: 'foreign', path: 'b' }]);
+  expect(workOf(found)).toEqual(['save 1 shards', 'save 4 shards', 'adopt 4', ...replacing]);
+});
+
 test('a sharded file that leaves the volume takes its shards along', () => {
   const nowhere = at('a', null);
   const answers = [nowhere, nowhere, nowhere, at('a', { sharded })];
