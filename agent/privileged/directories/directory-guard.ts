@@ -3,7 +3,7 @@ import { present } from '../../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { DirectoryJob } from '../../../shared/model/report/directory-job.ts';
-import { type Gluster, mostEntries } from '../../../shared/model/report/gluster.ts';
+import { type Gluster, glusterdStore, mostEntries } from '../../../shared/model/report/gluster.ts';
 import { readGraph } from '../file-repair/volume-graph.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
@@ -42,7 +42,8 @@ export interface DirectoryGuard {
 }
 
 export function createDirectoryGuard(
-  edges: Pick<HostEdges, 'clock' | 'log' | 'runCommand' | 'filesystem' | 'stateDirectory' | 'storeDirectory'>,
+  edges: Pick<HostEdges, 'clock' | 'log' | 'runCommand' | 'filesystem' | 'stateDirectory'> &
+    Partial<Pick<HostEdges, 'storeDirectory'>>,
   gluster: Pick<GlusterCli, 'readVolume'>,
 ): DirectoryGuard {
   const { clock, log } = edges;
@@ -79,7 +80,7 @@ export function createDirectoryGuard(
       const volume = await gluster.readVolume(name);
       return volume?.id === volumeId ? volume : null;
     };
-    const graphOf = (name: string) => readGraph(name, edges);
+    const graphOf = (name: string) => readGraph(name, { storeDirectory: glusterdStore, ...edges });
     return restoreDirectories(readVolume, openRecordStore(edges, volumeId), { ...job, graphOf });
   }
 
