@@ -30,11 +30,7 @@ const worlds = {
     servers: serversWith(2, ['mounted', 'blank']),
     volumes: volumeOn(2, 91),
     policy: automatic,
-    // The add-brick of this type fixes the layout itself.
-    jobs: [
-      { kind: 'request', choices: [grow], waitMs: 60_000 },
-      request({ kind: 'rebalance', volume, isLayoutOnly: true, throttle: null }),
-    ],
+    jobs: [{ kind: 'request', choices: [grow], waitMs: 60_000 }],
   },
   enlargement: {
     servers: serversWith(1, ['mounted']),

@@ -11,8 +11,7 @@ import { brickReadOn } from './outdated-brick.ts';
 
 /** The major versions of GlusterFS on which the labs of expansions have passed with this method. */
 const tried: Readonly<Record<string, readonly number[]>> = {
-  distribute: [10, 11],
-  'replica 2': [10, 11],
+  distribute: [10],
   'replica 3': [10, 11],
 };
 

@@ -5,21 +5,18 @@ import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { mixedClientBind, mountMixedClients } from '../machinery/clients/mixed-clients.ts';
 import { makeVolume, type Shape, shapes } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
-import { type Distribution, distributions } from '../machinery/host/lab-record.ts';
+import type { Distribution } from '../machinery/host/lab-record.ts';
 import { wantsAllCases } from '../machinery/shortcuts.ts';
 import { type MortarLab, planLimitMs, startMortarLab, startPlan, untilReported } from '../mortar.ts';
 
 const gibibyte = 1024 ** 3;
 
 type Case = readonly [Distribution, Shape, count: number];
-const cases: Case[] = [['bookworm', 'replica 2', 2_000]];
+const cases: Case[] = [['bookworm', 'replica 3', 600]];
 if (wantsAllCases())
   cases.push(
-    ['trixie', 'replica 2', 600],
-    ...distributions.flatMap((each): Case[] => [
-      [each, 'distribute', 600],
-      [each, 'replica 3', 600],
-    ]),
+    ['trixie', 'replica 3', 600],
+    ['bookworm', 'distribute', 600],
     ['bookworm', 'distribute', 100_000],
   );
 

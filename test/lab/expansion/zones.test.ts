@@ -156,7 +156,7 @@ describeLab('growth over two zones of unlike servers', () => {
     await expectZonesApart(mortar);
   });
 
-  test('a rebalance of another program blocks it, and once that has ended it grows without a task of its own', async () => {
+  test('a rebalance of another program blocks it, and once that has ended it grows and starts its own', async () => {
     const one = mortar.lab.server(1);
     // Without directories, the fix-layout can end before its process is suspended.
     await one.sh(`cd ${mountPoint}; mkdir $(seq -f directory%g 10)`);
@@ -181,7 +181,7 @@ describeLab('growth over two zones of unlike servers', () => {
     await grown(8);
     const { rebalance } = await mortar.get(`/v1/volumes/${name}`);
     expect(rebalance).toMatchObject({ status: 'completed' });
-    expect(rebalance.taskId).toBe(taskId);
+    expect(rebalance.taskId).not.toBe(taskId);
     await expectZonesApart(mortar);
   });
 

@@ -12,24 +12,30 @@ import { bricks, gluster } from '../../../support/reports/section-changes.ts';
 
 type Change = Parameters<typeof gluster>[0];
 
-const reporting = (change: Change): StateSpec => ({
+const reporting = (change: Change, fixesLayouts = true): StateSpec => ({
   policies,
   change: (report: Report) => ({
     ...report,
-    fixesLayouts: true,
+    fixesLayouts,
     sections: { ...report.sections, ...gluster(change)(report.sections) },
   }),
 });
-const withVolume = (change: object): StateSpec =>
-  reporting(({ volumes }) => ({ volumes: volumes.map((volume) => ({ ...volume, ...change })) }));
+const withVolume = (change: object, { version = '10.3', fixesLayouts = true } = {}): StateSpec =>
+  reporting(
+    ({ volumes }) => ({
+      version,
+      volumes: volumes.map((volume) => ({ ...volume, kind: 'distribute', replicaCount: 1, ...change })),
+    }),
+    fixesLayouts,
+  );
 const off = { 'cluster.lookup-optimize': 'off' };
 const window = { days: ['sun'], from: '02:00', to: '03:00' };
 
 test.each([
-  ['replica 2 on GlusterFS 10', withVolume({}), true],
-  ['an older agent', { policies }, undefined],
-  ['GlusterFS 9', reporting(() => ({ version: '9.2' })), undefined],
-  ['an arbiter', withVolume({ arbiterCount: 1 }), undefined],
+  ['a distributed volume on GlusterFS 10', withVolume({}), true],
+  ['replica 2', withVolume({ kind: 'replicate', replicaCount: 2 }), undefined],
+  ['an older agent', withVolume({}, { fixesLayouts: false }), undefined],
+  ['GlusterFS 9', withVolume({}, { version: '9.2' }), undefined],
   ['shards', withVolume({ options: { ...off, 'features.shard': 'on' } }), undefined],
   ['cluster.lookup-optimize that stays on', withVolume({ options: {} }), undefined],
   ['a closed window', { ...withVolume({}), policies: { vol1: { ...autoPolicy, window } } }, undefined],

@@ -8,18 +8,16 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import { hourMs, minuteMs } from '../../../../shared/lib/time.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
-import {
-  addBrick,
-  fillingCluster,
-  fixLayout,
-  poolAt,
-  recordOf,
-} from '../../../support/plans/plan-in-flight.ts';
+import { alikeServers } from '../../../support/clusters/cluster-builder.ts';
+import { addBrick, fixLayout, poolAt, recordOf } from '../../../support/plans/plan-in-flight.ts';
 import { createPool, stateOf } from '../../../support/plans/simulated-pool.ts';
 import { bricks } from '../../../support/reports/section-changes.ts';
 
 function volumeWith(directories: number | null, { fixesLayouts = true, earlier = [] as PlanRecord[] } = {}) {
-  const pool = createPool(fillingCluster);
+  const pool = createPool({
+    servers: alikeServers(1, { b1: { freePercent: 12 }, b2: {} }),
+    volumes: { vol1: { kind: 'distribute', bricks: ['gluster1:b1/vol1-1'] } },
+  });
   const state = stateOf(pool, {
     rest: { plans: new Map(earlier.map((record) => [record.plan.id, record])) },
     change: (report) => ({
@@ -44,13 +42,13 @@ test('a million are part of the preview and of the lead time', () => {
   const context = volumeWith(1_003_520);
   const preview = previewGrowth(context.state, context.cluster, context.volume.volume.name);
   expect(preview?.plan?.reasons).toContain(
-    'about 1,000,000 directories must be prepared for the new bricks, which takes about 6h 8m at a typical speed',
+    'about 1,000,000 directories must be prepared for the new bricks, which takes about 3h 4m at a typical speed',
   );
-  expect(leadTimeOf(context)).toBe(78 * hourMs + 8 * minuteMs);
+  expect(leadTimeOf(context)).toBe(75 * hourMs + 4 * minuteMs);
 });
 
 test('the fix-layout of GlusterFS takes longer', () => {
-  expect(directoryTimeOf(volumeWith(1_000_000, { fixesLayouts: false }))?.durationMs).toBe(933 * minuteMs);
+  expect(directoryTimeOf(volumeWith(1_000_000, { fixesLayouts: false }))?.durationMs).toBe(467 * minuteMs);
 });
 
 test('the speed of the last expansion counts, without its wait for the window', () => {
