@@ -23,6 +23,7 @@ import { assess } from '../hazards/assess.ts';
 import { describeDeletedFiles } from '../hazards/deleted-open-files.ts';
 import { recordedRisks } from '../plans/find-risks.ts';
 import { policyOf } from '../plans/policy-of.ts';
+import { withAutomaticGrowth } from './automatic-growth.ts';
 import { makeFinding } from './make-finding.ts';
 
 export function spaceFindings(
@@ -90,13 +91,18 @@ function findFull(
       const sentence = `${name} has ${words}, but the volume has room for new files${appends}`;
       return [makeFinding('subvolume-filled', name, sentence)];
     }
-    const details = detailsFor(by);
+    const { details, clause } = withAutomaticGrowth(detailsFor(by), state, conclusion, cluster.now);
     const heldBack = obstacle === undefined ? '' : `, and cannot be changed now: ${obstacle}`;
     const staying = details.as === stayingAs ? `, and its files cannot be moved: ${whyStaying()}` : '';
     const files = describeDeletedFiles(whole);
     const deleted = files === null ? '' : `; the used space includes ${files}`;
     return [
-      makeFinding(code, name, `${name} has ${words}${heldBack}${staying}${appends}${deleted}`, details),
+      makeFinding(
+        code,
+        name,
+        `${name} has ${words}${heldBack}${clause}${staying}${appends}${deleted}`,
+        details,
+      ),
     ];
   };
   if (fullest !== null && (fullest.freePercent ?? 0) < fullPercent)

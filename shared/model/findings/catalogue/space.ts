@@ -84,6 +84,30 @@ const planned = {
   },
 } as const satisfies Record<string, Advice>;
 
+/** Cases of mode auto before its plan starts. */
+const automatic = {
+  automatic: {
+    cause:
+      'Clients have filled the volume. Its plan starts after the hold time of the policy, or within minutes.',
+    remedy:
+      'No action required. Mortar reports it if the expansion is not possible. To see what it waits for: mortar volumes VOLUME.',
+    actions: ['show-volume'],
+  },
+  'after-plan': {
+    cause: 'Clients have filled the volume. Its expansion waits for another plan, which is in progress.',
+    remedy:
+      'If the space may not last, delete files. To see the progress of that plan: mortar plan show PLAN.',
+    actions: ['show-plan'],
+  },
+  postponed: {
+    cause:
+      'Clients have filled the volume. A cooldown, a maintenance window or a cancelled plan postpones its automatic expansion.',
+    remedy: 'If the space may not last, delete files, or create a plan to expand the volume and approve it.',
+    command: 'mortar grow VOLUME',
+    actions: ['grow'],
+  },
+} as const satisfies Record<string, Advice>;
+
 const heldBack: Advice = {
   cause: 'The volume needs space, but GlusterFS could damage files if it was expanded or rebalanced now.',
   remedy:
@@ -115,6 +139,7 @@ const casesOfLowSpace: Readonly<Record<string, Advice>> = {
   sharded,
   unsupported,
   ...planned,
+  ...automatic,
   ...stuck,
   'held-back': heldBack,
   'deleted-files': {
