@@ -138,9 +138,15 @@ function whetherWanted(question: VolumeQuestion): Answer | null {
 }
 
 /** The answer for a crossed threshold if neither new bricks nor a rebalance would help; null otherwise. */
-export function whetherNoRelief({ judged: volume, level, whyNot, balancing }: VolumeQuestion): Answer | null {
+export function whetherNoRelief(question: VolumeQuestion): Answer | null {
+  const { judged: volume, level, whyNot, balancing } = question;
   if (level.kind !== 'below' || whyNot === null || balancing.whyNot === null) return null;
-  const sentence = `${volume.volume.name} has ${level.words}, but ${whyNot}`;
+  const { name } = volume.volume;
+  // The usual state after an expansion must not read like a problem.
+  const sentence =
+    isAtRest(question) && isOnlyPartLow({ ...question, volume }, level)
+      ? `${name} has enough space: ${whyNot}, although it has only ${describeFullest(level.fullest)}`
+      : `${name} has ${level.words}, but ${whyNot}`;
   const reasons = volume.subvolumes.length > 1 ? [`no rebalance: ${balancing.whyNot}`] : [];
   return { kind: 'nothing-to-do', sentence, reasons };
 }

@@ -7,7 +7,7 @@ import type { State } from '../cluster/state.ts';
 const aboutLayout: readonly StepKind[] = ['add-brick', 'fix-layout', 'rebalance', 'remove-brick-commit'];
 
 /** Whether an ended plan has added bricks to the volume, and no plan has completed a new layout since. Changes by hand are not known. */
-export function lacksLayout(state: State, volume: Volume): boolean {
+export function lacksLayout(state: Pick<State, 'plans'>, volume: Volume): boolean {
   const last = plansFor(state, volume)
     .filter(({ endedAt }) => endedAt !== null)
     .sort((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0))

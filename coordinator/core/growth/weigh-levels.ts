@@ -81,19 +81,19 @@ function whyEnoughAsWhole(facts: VolumeFacts, level: Crossed): string | null {
   if (!lastsForLeadTime(space, policy, bytesPerDay)) return null;
   if (level.by === 'forecast') {
     const time = lasts(space, bytesPerDay) ?? 0;
-    return `the volume as a whole will not be full for ${formatDuration(time)}: more bricks do not help`;
+    return `the volume as a whole will not be full for ${formatDuration(time)}`;
   }
   if (level.by === 'bytes') return whyEnoughBytes(space, policy);
   // Compares with the threshold, not the target. The old subvolume stays below its threshold after a growth, so with the target the volume
   // would grow again as soon as it fell below it (`npm run bench -- forecast`: four times as many needless growths).
   if (freePercentOf(space) < policy.level.freePercent) return null;
-  return `its subvolumes together have ${inPercent(freePercentOf(space))} free: more bricks do not help`;
+  return `its subvolumes together have ${inPercent(freePercentOf(space))} free`;
 }
 
 function whyEnoughBytes(space: Space, policy: Policy): string | null {
   if (!hasFreeBytes(space, policy)) return null;
   const mean = formatBytes(Math.round(space.freeBytes / space.subvolumes));
-  return `its subvolumes have ${mean} free on average: more bricks do not help`;
+  return `its subvolumes have ${mean} free on average`;
 }
 
 /**
@@ -105,5 +105,5 @@ export function whyEnoughInodes({ subvolumes }: ClusterVolume, policy: Policy): 
   const mean = shares.reduce((sum, share) => sum + share, 0) / Math.max(1, shares.length);
   const wanted = aimPercentOf({ target: { freePercent: 2 * policy.level.freeInodesPercent } });
   if (mean < wanted) return null;
-  return `its subvolumes have ${inPercent(mean)} of their inodes free on average: more bricks do not help`;
+  return `its subvolumes have ${inPercent(mean)} of their inodes free on average`;
 }
