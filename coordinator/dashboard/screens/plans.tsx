@@ -9,8 +9,8 @@ import { Ago, Duration } from '../components/elements/quantities.tsx';
 import { PlanBadge } from '../components/elements/state-badges.tsx';
 import { Table } from '../components/elements/table.tsx';
 import { Linked } from '../components/elements/text.tsx';
-import { Action } from '../components/forms/action.tsx';
 import { ChoiceFilter } from '../components/forms/filter.tsx';
+import { ApproveButton } from '../components/plans/plan-actions.tsx';
 import { Progress } from '../components/plans/progress.tsx';
 import { Risks } from '../components/plans/risks.tsx';
 
@@ -77,13 +77,11 @@ function PlanTable({ plans }: { plans: readonly ListedPlan[] }) {
         },
         {
           title: 'Action',
-          cell: ({ id, hash, status, risks }) =>
-            status === 'proposed' && (
+          cell: (plan) =>
+            plan.status === 'proposed' && (
               <>
-                <Risks of={risks} />
-                <Action path={`/v1/plans/${encodeURIComponent(id)}/approve`} body={{ hash }} weight="main">
-                  Approve
-                </Action>
+                <Risks of={plan.risks} />
+                <ApproveButton plan={plan} />
               </>
             ),
         },

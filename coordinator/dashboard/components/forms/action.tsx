@@ -16,6 +16,8 @@ interface Props<T> {
   readonly weight?: 'main' | 'grave';
   /** Asks this question before the change, for one that cannot be undone. */
   readonly question?: string;
+  /** Whether something else must be done first. */
+  readonly isDisabled?: boolean;
   /** Receives the response. */
   readonly onDone?: (answer: T) => void;
   readonly children: ComponentChildren;
@@ -29,6 +31,7 @@ export function Action<T>({
   needs = 'operator',
   weight,
   question,
+  isDisabled = false,
   onDone,
   children,
 }: Props<T>) {
@@ -63,7 +66,7 @@ export function Action<T>({
       <button
         type="button"
         class={weight}
-        disabled={isBusy}
+        disabled={isBusy || isDisabled}
         onClick={() => (question === undefined ? act() : setOpen(true))}
       >
         {children}

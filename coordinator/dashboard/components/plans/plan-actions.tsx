@@ -1,12 +1,15 @@
 // The actions for a plan, depending on its status. Its risks are right above the approval.
+import { useState } from 'preact/hooks';
 import { type AccessRole, isDeletion } from '../../../../shared/model/access-roles.ts';
 import type { PlanSummary, PlanView } from '../../../api/views/plan-view.ts';
+import { useMay } from '../../client/caller.ts';
 import { questions } from '../../client/questions.ts';
 import { linkTo } from '../../client/route.ts';
 import { useAnswer } from '../../client/use-answer.ts';
 import { Linked } from '../elements/text.tsx';
 import { Action } from '../forms/action.tsx';
 import { Risks } from './risks.tsx';
+import { Stakes } from './stakes.tsx';
 
 interface PlanActionsProps {
   readonly plan: PlanSummary;
@@ -19,13 +22,14 @@ export function PlanActions({ plan, obstacle }: PlanActionsProps) {
   const path = `/v1/plans/${encodeURIComponent(id)}`;
   return (
     <>
+      {isShown(plan) && <Stakes of={plan.stakes} />}
       {(status === 'proposed' || isShown(plan)) && <Risks of={plan.risks} />}
       <p class="actions">
         {status === 'proposed' &&
           (obstacle === undefined ? (
-            <ApproveListed plan={plan} path={path} />
+            <ApproveListed plan={plan} />
           ) : (
-            <Approve plan={plan} path={path} obstacle={obstacle} />
+            <Approve plan={plan} obstacle={obstacle} />
           ))}
         {status === 'running' && <Action path={`${path}/pause`}>Pause</Action>}
         {status === 'paused' && (
@@ -46,16 +50,14 @@ export function PlanActions({ plan, obstacle }: PlanActionsProps) {
 
 interface ApproveProps {
   readonly plan: PlanSummary;
-  readonly path: string;
 }
 
-function ApproveListed({ plan, path }: ApproveProps) {
+function ApproveListed({ plan }: ApproveProps) {
   const obstacle = useAnswer(questions.obstacle(plan.id)).value?.obstacle ?? null;
-  return <Approve plan={plan} path={path} obstacle={obstacle} />;
+  return <Approve plan={plan} obstacle={obstacle} />;
 }
 
-/** An approval includes the hash of the plan, so no other version can be approved by mistake. */
-function Approve({ plan, path, obstacle }: ApproveProps & { readonly obstacle: string | null }) {
+function Approve({ plan, obstacle }: ApproveProps & { readonly obstacle: string | null }) {
   if (obstacle !== null) {
     // Other screens have the obstacle in a finding or in the expansion status.
     const why = isShown(plan) ? `: ${obstacle}` : '';
@@ -65,10 +67,55 @@ function Approve({ plan, path, obstacle }: ApproveProps & { readonly obstacle: s
       </span>
     );
   }
+  return <ApproveButton plan={plan} />;
+}
+
+/** More names are in the risks above. */
+const mostNamed = 3;
+
+/**
+ * An approval includes the hash of the plan, so no other version can be approved by mistake. A plan with a loss is approved only on its own
+ * screen, which shows its stakes, and only after the loss was accepted.
+ */
+export function ApproveButton({ plan }: { plan: PlanSummary }) {
+  const { id, hash, stakes = [] } = plan;
+  const [accepted, accept] = useState<string | null>(null);
+  const names = [...new Set(stakes.flatMap(({ losses }) => losses.map(({ name }) => name)))];
+  const approval = {
+    path: `/v1/plans/${encodeURIComponent(id)}/approve`,
+    body: { hash },
+    needs: roleFor(plan),
+  };
+  if (!useMay(approval.needs)) return null;
+  if (names.length === 0)
+    return (
+      <Action {...approval} weight="main">
+        Approve
+      </Action>
+    );
+  if (!isShown(plan))
+    return (
+      <a class="button" href={linkTo('plans', id)}>
+        Review the loss …
+      </a>
+    );
+  const rest = names.length - mostNamed;
+  const version = `${id} ${hash}`;
   return (
-    <Action path={`${path}/approve`} body={{ hash: plan.hash }} needs={roleFor(plan)} weight="main">
-      Approve
-    </Action>
+    <>
+      <label class="consent">
+        <input
+          type="checkbox"
+          checked={accepted === version}
+          onChange={({ currentTarget }) => accept(currentTarget.checked ? version : null)}
+        />{' '}
+        I accept the loss of data in {names.slice(0, mostNamed).join(', ')}
+        {rest > 0 && ` and ${rest} more`}
+      </label>
+      <Action {...approval} weight="grave" isDisabled={accepted !== version}>
+        Approve
+      </Action>
+    </>
   );
 }
 

@@ -17,6 +17,7 @@ import { ChoiceForm } from './choice-form.tsx';
 import { DetailTables } from './detail-tables.tsx';
 import { PlanEffect } from './plan-effect.tsx';
 import { Risks } from './risks.tsx';
+import { Stakes } from './stakes.tsx';
 
 interface Shown {
   readonly choice: PlanChoice;
@@ -110,6 +111,7 @@ function PreviewCard({ choice, first, onClose }: CardProps) {
       )}
       {/* If something else blocks the change, the slots do not matter. */}
       {decision.kind !== 'blocked' && <Candidates candidates={plan?.candidates ?? decision.candidates} />}
+      <Stakes of={plan?.stakes} />
       <Risks of={plan?.risks} />
       {plan !== null && needsName && (
         <TextField label={`Type ${decision.volume} to confirm`} value={typed} onInput={setTyped} />

@@ -1,0 +1,31 @@
+// What a plan destroys: the copies that remain, the programs that use it, and what exists only there.
+import type { Stake } from '../../../../shared/model/plan/stake.ts';
+import { Table } from '../elements/table.tsx';
+
+/** Empty for a plan that destroys nothing. */
+export function Stakes({ of = [] }: { of: readonly Stake[] | undefined }) {
+  if (of.length === 0) return null;
+  return (
+    <div class="stakes">
+      <Table<Stake>
+        caption="At stake"
+        items={of}
+        atOnce={10}
+        keyOf={(stake) => String(of.indexOf(stake))}
+        columns={[
+          { title: 'At stake', cell: ({ subject }) => <span class="long">{subject}</span> },
+          { title: 'Remains on', cell: ({ survivors }) => <Names of={survivors} /> },
+          ...(of.some(({ writers }) => writers.length > 0)
+            ? [{ title: 'In use by', cell: ({ writers }: Stake) => <Names of={writers} /> }]
+            : []),
+          { title: 'Lost', cell: ({ losses }) => <Names of={losses.map(({ name }) => name)} isLost /> },
+        ]}
+      />
+    </div>
+  );
+}
+
+function Names({ of, isLost = false }: { of: readonly string[]; isLost?: boolean }) {
+  if (of.length === 0) return <>{isLost ? 'nothing' : 'none'}</>;
+  return <span class={isLost ? 'long lacking' : 'long'}>{of.join(', ')}</span>;
+}
