@@ -146,7 +146,13 @@ export async function openRun(
           throw new MortarError('not-found', `the list has no ${name}${place}${didYouMean(name, known)}`);
       }
       if (output === 'name') return writeExact(writeNames(list, items));
-      if (output === 'csv') return writeExact(writeCsv({ fields }, items, headers));
+      if (output === 'csv') {
+        const rankOf = ({ isLastInCsv }: (typeof fields)[number]) =>
+          Number(isLastInCsv === true && options.columns === undefined);
+        return writeExact(
+          writeCsv({ fields: fields.toSorted((a, b) => rankOf(a) - rankOf(b)) }, items, headers),
+        );
+      }
       const exact = serialise({ ...answer, items });
       if (exact !== null) return writeExact(exact);
       const isInDoubt = answer.items.length === 0 && list.needsVolumes === true;
@@ -155,7 +161,8 @@ export async function openRun(
       const advice = sheet.width === null || !headers ? '' : adviseWide(fields, items);
       const table = renderList({ fields, empty }, items, sheet.width, headers);
       const footer = list.footer === undefined || !headers ? '' : `\n${list.footer}`;
-      terminal.write(fold(table + advice + footer, sheet.width));
+      const notes = headers && options.columns === undefined ? (list.notes?.(items) ?? '') : '';
+      terminal.write(fold(table + notes + advice + footer, sheet.width));
     },
     async showAll<Item>(path: string, list: List<Item>, query?: Query) {
       await run.showList({ items: await client.list<Item>(path, query) }, list);

@@ -2,10 +2,12 @@
 // useless.
 import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
+import { dayMs, hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { Strict } from '../../../shared/model/schema.ts';
+import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import { quotaKey, type SubvolumeKey, subvolumeKey } from '../../core/cluster/subvolume-key.ts';
+import type { HourOfUse } from '../../core/forecast/fold-history.ts';
 import type { Sample } from '../../core/forecast/sample.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { nextTurn } from '../take-turns.ts';
@@ -18,6 +20,7 @@ import {
   viewCapacity,
 } from '../views/capacity-view.ts';
 import { ForecastView, HistoryView, pointsPerStep, viewForecast } from '../views/forecast-view.ts';
+import { newestPerStep, presentPoint, sumPerStep, wholeSince } from '../views/whole-history.ts';
 import { findVolume } from './volumes.ts';
 
 /** Per subvolume. More than a screen has columns. */
@@ -27,6 +30,8 @@ const mostPointsInAll = 20_000;
 /** Hours that a capacity chart reads from the store for all subvolumes together: about a second of work. */
 const mostReadInAll = 100_000;
 const usualPoints = 300;
+/** Of a volume with more subvolumes, the sum reads only one hour of each long step. */
+const mostReadFully = 10;
 
 const params = Strict({ name: VolumeName });
 const Time = (description: string) =>
@@ -93,12 +98,23 @@ export function addForecastRoutes(api: Api, coordination: Coordination): void {
       subvolume: Type.Optional(
         Type.Integer({ minimum: 0, description: 'Only this subvolume, counted from 0' }),
       ),
+      whole: Type.Optional(Type.Boolean({ description: 'Only the sum of all subvolumes' })),
     }),
     response: { 200: HistoryView },
     async handler({ params: { name }, query }) {
       const snapshot = coordination.snapshot();
-      const { volume, subvolumes, quota } = findVolume(snapshot, name);
+      const found = findVolume(snapshot, name);
+      const { volume, subvolumes, quota } = found;
       const { from, to, stepMs } = rangeOf(query, snapshot.now);
+      if (query.whole === true) {
+        if (query.subvolume !== undefined)
+          throw new MortarError('bad-input', 'request either one subvolume or the whole volume');
+        const since = Math.max(from, wholeSince(snapshot.state, found));
+        const past = await sumUsage(coordination, found, { from: since, to, stepMs });
+        const isShown = to >= snapshot.now && (past.at(-1)?.at ?? from - 1) < snapshot.now;
+        const whole = [...past, ...(isShown ? presentPoint(found, snapshot.now) : [])];
+        return { volume: name, from, to, stepMs, subvolumes: [], whole, quota: null };
+      }
       const wanted = subvolumes.filter(({ index }) => index === (query.subvolume ?? index));
       if (wanted.length * ((to - from) / stepMs) > mostPointsInAll) {
         throw new MortarError(
@@ -123,6 +139,24 @@ export function addForecastRoutes(api: Api, coordination: Coordination): void {
       };
     },
   });
+}
+
+async function sumUsage(
+  coordination: Coordination,
+  { volume, subvolumes }: ClusterVolume,
+  { from, to, stepMs }: ReturnType<typeof rangeOf>,
+): Promise<HourOfUse[]> {
+  const isSparse = subvolumes.length > mostReadFully && stepMs > hourMs;
+  const histories: HourOfUse[][] = [];
+  for (const subvolume of subvolumes) {
+    const key = subvolumeKey(volume.id, subvolume);
+    const use = isSparse
+      ? coordination.sparseUsage(key, from, to, stepMs)
+      : coordination.usage(key, from, to);
+    histories.push(newestPerStep(use, stepMs));
+    await nextTurn();
+  }
+  return sumPerStep(histories, stepMs);
 }
 
 /** Returns the requested range. Throws MortarError('bad-input') if it is invalid or has too many points. */

@@ -17,7 +17,7 @@ import { ExpiryQuery, requireExpiryConfirmed } from '../confirm-expiry.ts';
 import { refuseUnknownPlaces } from '../known-names.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
-import { firstFullAt } from '../views/forecast-view.ts';
+import { outOfSpaceAt } from '../views/forecast-view.ts';
 import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, passes, searchText } from '../views/page.ts';
 import { risksOfPolicy } from '../views/policy-preview-view.ts';
 import { PolicyWarning, viewWarning } from '../views/policy-warning.ts';
@@ -143,7 +143,7 @@ export function addVolumeRoutes(api: Api, coordination: Coordination): void {
 function sortKey(snapshot: Snapshot, volume: ClusterVolume, order: 'name' | 'fullest' | 'full-in'): string {
   if (order === 'name') return byName(volume);
   if (order === 'fullest') return fullestFirst(volume);
-  const at = firstFullAt(snapshot, volume)?.likely ?? 8.64e15;
+  const at = outOfSpaceAt(snapshot, volume)?.likely ?? 8.64e15;
   return keyOfParts(String(at).padStart(16, '0'), fullestFirst(volume));
 }
 

@@ -11,7 +11,9 @@ import type { History, HourOfUse } from '../../core/forecast/fold-history.ts';
 import { type Forecast, historyMsOf } from '../../core/forecast/forecast-full.ts';
 import { judgeForecast } from '../../core/forecast/judge-forecast.ts';
 import { forecastQuota, forecastSubvolume } from '../../core/growth/fill-rate.ts';
+import { filledSubvolumes } from '../../core/growth/filled-subvolumes.ts';
 import { forecastPromise, forecastShare } from '../../core/growth/forecast-shares.ts';
+import { forecastVolume } from '../../core/growth/forecast-volume.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { Amount, Count } from './page.ts';
@@ -56,6 +58,8 @@ export const ForecastView = Type.Object({
   asOf: Type.Integer(),
   /** From the policy. Null if the policy ignores forecasts. */
   leadTimeMs: Amount,
+  /** All subvolumes together, without the quota. Older coordinators do not send it. */
+  whole: Type.Optional(Type.Object(forecastOfSpace)),
   /** Sorted by the time at which they will be full. Subvolumes without a forecast come last. */
   subvolumes: Type.Array(SubvolumeForecastView),
   /** The quota on the root directory. Null if there is none or it is unknown. */
@@ -83,6 +87,8 @@ export const HistoryView = Type.Object({
   to: Type.Integer(),
   stepMs: Type.Integer(),
   subvolumes: Type.Array(Type.Object({ index: Count, points: Points })),
+  /** The sum of all subvolumes, if the request is for it. Each point has the time of its newest sample, and the last one can be the present. */
+  whole: Type.Optional(Points),
   /** Usage of the quota on the root directory. Null if there is none, if it is unknown, or if the request is for one subvolume. */
   quota: Nullable(Points),
 });
@@ -97,6 +103,7 @@ export function viewForecast(snapshot: Snapshot, cluster: ClusterVolume): Foreca
   const forecasts = shares.map((share) => forecastShare(state, volume.id, share, minimumHistoryMs));
   return {
     ...viewSpaces(snapshot, cluster),
+    whole: viewWhole(snapshot, cluster),
     shares: shares.map((share, at) => {
       const used = shareUseOf(cluster, share.name)?.usedBytes ?? null;
       const space = {
@@ -150,6 +157,37 @@ function viewSpaces(snapshot: Snapshot, cluster: ClusterVolume): Omit<ForecastVi
           )
         : null,
   };
+}
+
+function viewWhole(snapshot: Snapshot, cluster: ClusterVolume): Static<typeof QuotaForecastView> {
+  const { state, now } = snapshot;
+  const { leadTimeMs, minimumHistoryMs } = limitsFor(snapshot, cluster);
+  const [longest] = cluster.subvolumes
+    .flatMap((subvolume) => state.histories.get(subvolumeKey(cluster.volume.id, subvolume)) ?? [])
+    .sort((a, b) => historyMsOf(b) - historyMsOf(a));
+  const space = cluster.space ?? { sizeBytes: null, freeBytes: null };
+  return viewSpace(space, longest, forecastVolume(state, cluster, minimumHistoryMs), leadTimeMs, now);
+}
+
+/**
+ * Returns when `cluster` runs out of space. Unlike `firstFullAt`, a filled subvolume counts by the growth of its own files: its trend
+ * includes new files, which now go elsewhere. Null without such a forecast.
+ */
+export function outOfSpaceAt(snapshot: Snapshot, cluster: ClusterVolume): FullAt | null {
+  const { state, now } = snapshot;
+  const filled = filledSubvolumes(
+    { state, volume: cluster, policy: policyOf(state, cluster.volume.name) },
+    now,
+  );
+  if (filled.length === 0) return firstFullAt(snapshot, cluster);
+  const { subvolumes, quota } = viewSpaces(snapshot, cluster);
+  const others = subvolumes.filter(({ index }) => !filled.some(({ subvolume }) => subvolume.index === index));
+  const appends = filled
+    .filter(({ lastsMs }) => lastsMs !== Infinity)
+    .map(({ lastsMs }) => Math.round(now + lastsMs))
+    .map((at) => ({ early: at, likely: at, late: at }));
+  const times = [viewWhole(snapshot, cluster), others[0], quota].flatMap((each) => each?.fullAt ?? []);
+  return [...times, ...appends].sort((a, b) => a.likely - b.likely)[0] ?? null;
 }
 
 /** Returns when the first subvolume of `cluster`, or its quota, will be full. Null without such a forecast. */

@@ -11,12 +11,14 @@ import { areClientsKnown } from '../../core/clients/lost-clients.ts';
 import { usersOf } from '../../core/clients/volume-users.ts';
 import { bricksOf, type ClusterVolume, type Subvolume } from '../../core/cluster/cluster.ts';
 import { decideGrowth } from '../../core/decisions/decide-growth.ts';
+import { filledSubvolumes } from '../../core/growth/filled-subvolumes.ts';
 import { conditionOf, conditions } from '../../core/health/volume-condition.ts';
 import { currentRisks } from '../../core/plans/find-risks.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { BrickView, countStates, viewBricksOf } from './brick-view.ts';
-import { FullAt, firstFullAt } from './forecast-view.ts';
+import { ExpansionView, LastExpansionView, viewExpansions, viewLastExpansion } from './expansion-view.ts';
+import { FullAt, firstFullAt, outOfSpaceAt } from './forecast-view.ts';
 import { glusterMount } from './gluster-mount.ts';
 import { Amount, Count } from './page.ts';
 import { ReplicaView, viewReplicas } from './replica-view.ts';
@@ -78,6 +80,12 @@ const summary = {
   usedPercents: Type.Array(Nullable(Type.Number({ minimum: 0, maximum: 100 }))),
   /** When the first subvolume, or the quota, will be full. Null without such a forecast. */
   fullAt: Nullable(FullAt),
+  /** The same, but filled subvolumes count only by the growth of their own files. Older coordinators send neither this nor the next two. */
+  outOfSpaceAt: Type.Optional(Nullable(FullAt)),
+  /** The indexes of the subvolumes that are nearly full but need nothing: their files have room to grow, and new ones have room elsewhere. */
+  filledSubvolumes: Type.Optional(Type.Array(Count)),
+  /** Null if no stored plan has expanded the volume. */
+  lastExpansion: Type.Optional(Nullable(LastExpansionView)),
   bricksUp: Type.Object({ up: Count, down: Count, unknown: Count }),
   /** The condition of the worst subvolume, with a sentence if it is not healthy. Null if the volume is not started. */
   condition: Nullable(Type.Object({ kind: OneOf(conditions), sentence: Type.String() })),
@@ -107,6 +115,8 @@ export const VolumeView = Type.Object({
   /** False if no brick reports all its connections. */
   areClientsKnown: Type.Optional(Type.Boolean()),
   rebalance: Volume.properties.rebalance,
+  /** The newest 100, oldest first. Older coordinators do not send them. */
+  expansions: Type.Optional(Type.Array(ExpansionView)),
   replicas: Type.Array(ReplicaView),
   /** Fullest first. Subvolumes with unknown space come before all others. */
   subvolumes: Type.Array(SubvolumeView),
@@ -115,7 +125,9 @@ export type VolumeView = Static<typeof VolumeView>;
 
 export function summarizeVolume(snapshot: Snapshot, cluster: ClusterVolume): VolumeSummary {
   const { volume, subvolumes, mounted, quota, fullest } = cluster;
+  const { state, now } = snapshot;
   const decision = decisionOn(snapshot, volume.name);
+  const policy = policyOf(state, volume.name);
   return {
     id: volume.id,
     name: volume.name,
@@ -136,10 +148,15 @@ export function summarizeVolume(snapshot: Snapshot, cluster: ClusterVolume): Vol
       .slice(0, mostBars)
       .map(({ freePercent }) => (freePercent === null ? null : Math.round(1_000 - 10 * freePercent) / 10)),
     fullAt: firstFullAt(snapshot, cluster),
+    outOfSpaceAt: outOfSpaceAt(snapshot, cluster),
+    filledSubvolumes: filledSubvolumes({ state, policy, volume: cluster }, now).map(
+      ({ subvolume }) => subvolume.index,
+    ),
+    lastExpansion: viewLastExpansion(state, cluster),
     bricksUp: countStates(bricksOf(cluster)),
     condition: conditionOf(cluster),
     isConsistent: cluster.isConsistent,
-    mode: viewPolicy(snapshot, volume.name).policy.mode,
+    mode: policy.mode,
     decision: decision && {
       volume: decision.volume,
       kind: decision.kind,
@@ -164,6 +181,7 @@ export function viewVolume(snapshot: Snapshot, cluster: ClusterVolume): VolumeVi
     clients: usersOf(snapshot.cluster, cluster),
     areClientsKnown: areClientsKnown(cluster),
     rebalance: cluster.volume.rebalance,
+    expansions: viewExpansions(snapshot.state, cluster),
     replicas: viewReplicas(snapshot, cluster),
     subvolumes: [...cluster.subvolumes]
       .sort((a, b) => (a.freePercent ?? -1) - (b.freePercent ?? -1) || a.index - b.index)

@@ -18,7 +18,7 @@ import { renderHealth, severityColours } from './health.ts';
 import { renderMaintenance } from './maintenance.ts';
 import { describeJob, planList, planPath } from './plans.ts';
 import { serverList } from './servers.ts';
-import { volumeList } from './volumes.ts';
+import { renderExpansions, volumeList } from './volumes.ts';
 
 type OpenPlan = PlanSummary & Pick<PlanView, 'job'>;
 
@@ -71,7 +71,7 @@ function renderStatus({ health, servers, volumes, plans }: Status, terminal: Ter
       needOf,
       terminal.width,
       'volume',
-    ),
+    ) + renderExpansions(volumes),
     ...(plans.length === 0 ? [] : [renderPlans(plans, terminal.width)]),
   ];
   return parts.join('\n');

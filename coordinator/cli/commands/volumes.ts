@@ -1,6 +1,7 @@
-// `mortar volumes [NAME]`: shows the usage of each volume by its fullest subvolume, and the current decision.
+// `mortar volumes [NAME]`: shows the usage of each volume and of its fullest subvolume, the current decision, and the last expansions.
 
 import { counted } from '../../../shared/lib/counted.ts';
+import { usedPercent } from '../../../shared/lib/percent.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
 import { describeCheck, replicaWords } from '../../../shared/model/report/replica-words.ts';
@@ -44,9 +45,12 @@ export const volumeList: List<VolumeSummary> = {
       words: [...volumeKinds, 'created', 'stopped'],
       value: kindOf,
     },
+    { ...usageField('USED', freePercentOf), isLastInCsv: true },
     {
-      ...usageField('MOST USED SUBVOLUME', ({ fullest }) => fullest?.freePercent ?? null),
+      ...usageField<VolumeSummary>('MOST USED SUBVOLUME', ({ fullest }) => fullest?.freePercent ?? null),
       key: 'fullest-subvolume',
+      canDrop: true,
+      text: describeFullest,
     },
     {
       title: 'FREE',
@@ -70,8 +74,31 @@ export const volumeList: List<VolumeSummary> = {
   ],
   sort: '-fullest-subvolume,volume',
   needsVolumes: true,
+  notes: renderExpansions,
   empty: 'No volumes. To create one: mortar volume create NAME\n',
 };
+
+/** More would push the plans in `mortar status` off the screen. */
+const mostExpansions = 3;
+
+/** Returns a line for each of the volumes that grew last, newest first. */
+export function renderExpansions(volumes: readonly VolumeSummary[]): string {
+  const all = volumes.flatMap(({ lastExpansion }) => lastExpansion ?? []).sort((a, b) => b.at - a.at);
+  const lines = all.slice(0, mostExpansions).map(({ sentence }) => `${printable(sentence)}\n`);
+  const rest = all.length - lines.length;
+  return `${lines.join('')}${rest > 0 ? `${counted(rest, 'other volume')} grew earlier: mortar volumes NAME\n` : ''}`;
+}
+
+function freePercentOf({ space }: VolumeSummary): number | null {
+  return space === null || space.sizeBytes === 0 ? null : (100 * space.freeBytes) / space.sizeBytes;
+}
+
+const hasRoom = 'files have room';
+
+function describeFullest({ fullest, filledSubvolumes = [] }: VolumeSummary): string {
+  if (fullest?.freePercent == null) return '?%';
+  return `${usedPercent(fullest.freePercent)}%${filledSubvolumes.includes(fullest.index) ? `, ${hasRoom}` : ''}`;
+}
 
 /** Returns a volume in detail: its state and the decision first. */
 export function renderVolume(volume: VolumeView, width: number | null, isWide: boolean): string {
@@ -79,12 +106,13 @@ export function renderVolume(volume: VolumeView, width: number | null, isWide: b
   const head = [
     `${volume.name}: ${kindOf(volume)}, ${volume.status}, ${counted(shape.subvolumes, 'subvolume')}, ${counted(shape.bricks, 'brick')}`,
     `space: ${size(space?.freeBytes ?? null)} free of ${size(space?.sizeBytes ?? null)}`,
+    ...(volume.lastExpansion == null ? [] : [volume.lastExpansion.sentence]),
     ...(quota == null ? [] : [`quota: ${size(quota.usedBytes)} used of ${size(quota.limitBytes)}`]),
     `policy: mode ${policy.mode}, threshold ${policy.level.freePercent}% free, target ${policy.target.freePercent}% free${volume.isDefaultPolicy ? ' (default policy)' : ''}`,
     ...troubleOf(volume).map((trouble) => `state: ${trouble} (${volume.condition?.sentence})`),
     ...consistencyOf(volume),
   ];
-  const subvolumes = renderList({ fields: subvolumeFields, empty: '' }, volume.subvolumes, width);
+  const subvolumes = renderList({ fields: subvolumeFields(volume), empty: '' }, volume.subvolumes, width);
   // On a terminal, the heading has the name already.
   const fields = width === null ? brickList.fields : brickList.fields.slice(1);
   const bricks = renderList(
@@ -123,12 +151,19 @@ function renderAccess({ mountCommand, clients = [], areClientsKnown }: VolumeVie
   ].join('');
 }
 
-const subvolumeFields: readonly Field<VolumeView['subvolumes'][number]>[] = [
-  { title: 'SUBVOLUME', kind: 'count', value: ({ index }) => index + 1 },
-  { title: 'USED', value: ({ freePercent }) => bar(freePercent) },
-  { title: 'FREE', kind: 'bytes', value: ({ freeBytes }) => freeBytes },
-  { title: 'SIZE', kind: 'bytes', value: ({ sizeBytes }) => sizeBytes },
-];
+function subvolumeFields({ filledSubvolumes = [] }: VolumeView): Field<VolumeView['subvolumes'][number]>[] {
+  const note: Field<{ index: number }> = {
+    title: 'NOTE',
+    value: ({ index }) => (filledSubvolumes.includes(index) ? `filled, but its ${hasRoom}` : null),
+  };
+  return [
+    { title: 'SUBVOLUME', kind: 'count', value: ({ index }) => index + 1 },
+    { title: 'USED', value: ({ freePercent }) => bar(freePercent) },
+    { title: 'FREE', kind: 'bytes', value: ({ freeBytes }) => freeBytes },
+    { title: 'SIZE', kind: 'bytes', value: ({ sizeBytes }) => sizeBytes },
+    ...(filledSubvolumes.length === 0 ? [] : [note]),
+  ];
+}
 
 /** Returns the command that follows from the decision, if there is one. */
 function adviceFor(volume: VolumeView): string {

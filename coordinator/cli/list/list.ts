@@ -10,6 +10,8 @@ export interface Field<Item> extends Omit<Column, 'align'> {
   readonly key?: string;
   /** On a terminal, the column is left out if all items have this value. */
   readonly usual?: string;
+  /** Whether CSV has the column last, so that older ones keep their places. */
+  readonly isLastInCsv?: true;
   /** The exact value: for sorting, filters and programs. */
   readonly value: (item: Item) => Value;
   /** The kind of a number; without it the value is text. */
@@ -42,6 +44,8 @@ export interface List<Item> {
   readonly empty: string;
   /** Text for people below the table. */
   readonly footer?: string;
+  /** Lines for people about the items of the table, right below it. */
+  readonly notes?: (items: readonly Item[]) => string;
   /** Whether the list is also empty while the volumes cannot be read. */
   readonly needsVolumes?: true;
 }

@@ -1,11 +1,11 @@
 // Lists everything that may be worth a notification now: findings that have lasted, plans that wait for approval, and plans that ended
 // recently. new-notifications.ts filters out what was already sent.
-import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { FindingName, ListedFinding } from '../../../shared/model/findings/finding.ts';
 import { mostConsequences, mostRisks, type News } from '../../../shared/model/findings/notification.ts';
 import { describeGoal } from '../../../shared/model/plan/goal.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import { describeExpansion, type Expansion, expansionOf } from '../growth/expansions.ts';
 import { findingId, hasLasted } from '../health/follow-findings.ts';
 import { recordedRisks } from '../plans/find-risks.ts';
 
@@ -24,16 +24,20 @@ const waitingMs = minuteMs;
 /** How recently a plan must have ended to be news. This covers a short downtime of the coordinator. */
 const endedLatelyMs = hourMs;
 
+/** Returns where new files go after an expansion, as a clause; null if its volume is unknown. */
+export type NewFilesOf = (expansion: Expansion) => string | null;
+
 export function findMatters(
   findings: readonly ListedFinding[],
   plans: Iterable<PlanRecord>,
   now: number,
+  newFilesOf: NewFilesOf = () => null,
 ): Matter[] {
   const brief = new Set(findings.filter(({ code, since }) => !hasLasted(code, now - since)).map(findingId));
   const isLasting = (finding: FindingName): boolean => !brief.has(findingId(finding));
   return [
     ...findings.flatMap((finding) => matterOfFinding(finding, isLasting)),
-    ...[...plans].flatMap((record) => matterOfPlan(record, now)),
+    ...[...plans].flatMap((record) => matterOfPlan(record, now, newFilesOf)),
   ];
 }
 
@@ -66,8 +70,9 @@ function matterOfFinding(finding: ListedFinding, isLasting: (finding: FindingNam
   return [{ id: matterId(finding), isDue, news: mutedUntil === null ? news : null }];
 }
 
-function matterOfPlan({ plan, status, endedAt, message }: PlanRecord, now: number): Matter[] {
-  const { id, goal, before, after, writtenAt: at } = plan;
+function matterOfPlan(record: PlanRecord, now: number, newFilesOf: NewFilesOf): Matter[] {
+  const { plan, status, endedAt, message } = record;
+  const { id, goal, writtenAt: at } = plan;
   const about = { code: goal.kind, subject: id, place: `/plans/${id}` };
   const purpose = describeGoal(goal);
   if (status === 'proposed') {
@@ -90,19 +95,25 @@ function matterOfPlan({ plan, status, endedAt, message }: PlanRecord, now: numbe
     return [{ id: `waiting ${purpose}`, isDue: true, news }];
   }
   if (endedAt === null || now - endedAt >= endedLatelyMs) return [];
+  const growth = describeGrowth(record, newFilesOf);
   if (status === 'failed') {
-    const sentence = `a plan has failed: ${purpose}: ${message ?? 'unknown reason'}`;
+    const sentence = `a plan has failed: ${purpose}: ${message ?? 'unknown reason'}${growth === null ? '' : `; ${growth}`}`;
     const remedy = `See what happened with: mortar plan show ${id}.`;
     const news: News = { event: 'plan-failed', severity: 'warning', ...about, sentence, remedy, at: endedAt };
     return [{ id: `failed ${id}`, isDue: true, news }];
   }
   // Repeatedly setting an option that is changed manually is not news.
   if (status !== 'done' || goal.kind === 'set-options') return [];
-  const space =
-    goal.kind === 'grow'
-      ? `; it has ${formatBytes(after.sizeBytes)} usable now, before ${formatBytes(before.sizeBytes)}`
-      : '';
-  const sentence = `a plan has completed: ${purpose}${space}`;
+  const sentence = growth ?? `a plan has completed: ${purpose}`;
   const news: News = { event: 'plan-done', severity: 'info', ...about, sentence, remedy: null, at: endedAt };
   return [{ id: `done ${id}`, isDue: true, news }];
+}
+
+/** Null unless the plan has expanded a volume. */
+function describeGrowth(record: PlanRecord, newFilesOf: NewFilesOf): string | null {
+  const { goal } = record.plan;
+  const expansion = expansionOf(record);
+  if (expansion === null || goal.kind !== 'grow') return null;
+  const newFiles = newFilesOf(expansion);
+  return `${describeExpansion(goal.volume, expansion)}${newFiles === null ? '' : `; ${newFiles}`}`;
 }

@@ -4,13 +4,15 @@ import { minuteMs } from '../../../shared/lib/time.ts';
 import { aboutVolumes } from '../../../shared/model/findings/catalogue/volumes.ts';
 import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
 import type { News } from '../../../shared/model/findings/notification.ts';
+import { asksForNothing } from '../../../shared/model/findings/remedy.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
+import { whereNewFilesGo } from '../growth/expansions.ts';
 import { returnMs } from '../health/follow-findings.ts';
 import { serverIn } from '../health/trouble-by-server.ts';
 import { gravityOf } from './choose-news.ts';
-import { findMatters, type Matter, matterId } from './find-matters.ts';
+import { findMatters, type Matter, matterId, type NewFilesOf } from './find-matters.ts';
 
 /** Something that was sent in a notification and is not known to be over. */
 export interface Told {
@@ -19,6 +21,8 @@ export interface Told {
   readonly news: News;
   /** Since when it no longer exists, in ms since 1970; null while it does. */
   readonly goneAt: number | null;
+  /** Since when a finding needs an operator, although it was sent as needing none. It is not saved. */
+  readonly needsActionSince?: number;
 }
 
 /** By its id. */
@@ -29,18 +33,24 @@ export interface Conclusions {
   readonly plans: Iterable<PlanRecord>;
   /** Offline machines, about which few findings are possible. */
   readonly silent: readonly Pick<ClusterServer, 'name' | 'role'>[];
+  readonly newFilesOf?: NewFilesOf;
 }
 
 export function concludedIn(snapshot: {
   readonly findings: readonly ListedFinding[];
   readonly state: Pick<State, 'plans'>;
-  readonly cluster: Pick<Cluster, 'servers'>;
+  readonly cluster: Pick<Cluster, 'servers'> & Partial<Pick<Cluster, 'volumes'>>;
 }): Conclusions {
   const { findings, state, cluster } = snapshot;
   return {
     findings,
     plans: state.plans.values(),
     silent: cluster.servers.filter(({ isFresh }) => !isFresh),
+    newFilesOf(expansion) {
+      const { goal } = expansion.record.plan;
+      const grown = cluster.volumes?.find(({ volume }) => 'volumeId' in goal && volume.id === goal.volumeId);
+      return grown === undefined ? null : whereNewFilesGo(state, grown, expansion);
+    },
   };
 }
 
@@ -56,13 +66,13 @@ export interface Telling {
  */
 export function newNotifications(
   told: ToldMatters,
-  { findings, plans, silent }: Conclusions,
+  { findings, plans, silent, newFilesOf }: Conclusions,
   now: number,
   goneMs = returnMs,
 ): Telling {
   const next = new Map(told);
   const news: News[] = [];
-  const matters = new Map(findMatters(findings, plans, now).map((matter) => [matter.id, matter]));
+  const matters = new Map(findMatters(findings, plans, now, newFilesOf).map((matter) => [matter.id, matter]));
   for (const [id, { isDue, news: fresh }] of matters) {
     const before = told.get(id);
     // If a muted finding still exists after the mute, it is sent again.
@@ -77,7 +87,16 @@ export function newNotifications(
       const isExplained = isImplied(fresh, next);
       if (!isExplained) news.push(fresh);
       next.set(id, { id, news: isExplained ? { ...fresh, isImplied: true } : fresh, goneAt: null });
-    } else if (before.goneAt !== null) next.set(id, { ...before, goneAt: null });
+    } else if (asksForNothing(before.news.remedy) && !asksForNothing(fresh.remedy)) {
+      const needsActionSince = before.goneAt === null ? (before.needsActionSince ?? now) : now;
+      if (now - needsActionSince >= needsActionMs) {
+        const one = isImplied(fresh, next) ? { ...fresh, isImplied: true } : fresh;
+        news.push(one);
+        next.set(id, { id, news: one, goneAt: null });
+      } else if (before.needsActionSince === undefined || before.goneAt !== null)
+        next.set(id, { id, news: before.news, goneAt: null, needsActionSince: now });
+    } else if (before.goneAt !== null || before.needsActionSince !== undefined)
+      next.set(id, { id, news: before.news, goneAt: null });
   }
   for (const [id, before] of told) {
     if (matters.has(id)) continue;
@@ -90,6 +109,9 @@ export function newNotifications(
   const isSame = next.size === told.size && [...next].every(([id, one]) => told.get(id) === one);
   return { told: isSame ? told : next, news };
 }
+
+/** Whoever was told that no action is required must learn that this has changed, but a heal can hold an expansion back for seconds. */
+const needsActionMs = minuteMs;
 
 /** Bricks start a little later than their server. */
 const outliveMs = minuteMs;

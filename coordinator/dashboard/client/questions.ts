@@ -128,8 +128,11 @@ export const questions = {
   /** They change only with an update of Mortar. */
   policySettings: () => question<{ items: readonly PolicySettingView[] }>('/v1/policy-settings', {}, []),
   forecast: (name: string) => question<ForecastView>(`/v1/volumes/${encode(name)}/forecast`, {}, ['volumes']),
-  history: (name: string, filters: Filters) =>
-    question<HistoryView>(`/v1/volumes/${encode(name)}/history`, filters, ['volumes']),
+  /** The history of a whole volume ends with the present, and a new chart loses the cursor. */
+  history: (name: string, filters: Filters) => ({
+    ...question<HistoryView>(`/v1/volumes/${encode(name)}/history`, filters, ['volumes']),
+    restMs: 15_000,
+  }),
   plans: (filters: Filters) => question<Listed<ListedPlan>>('/v1/plans', filters, ['plans']),
   /** Without its journal, which can be long and has its own list. */
   plan: (id: string): Question<PlanView> => ({

@@ -1,6 +1,7 @@
 // The overview: what is wrong, since when, what resolves it, and when it is over. Then capacity, volumes, servers and events.
 import { useEffect, useState } from 'preact/hooks';
 import { counted } from '../../../shared/lib/counted.ts';
+import { asksForNothing } from '../../../shared/model/findings/remedy.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
 import type { ListedPlan } from '../../api/views/plan-view.ts';
 import { problemsIn } from '../client/problems.ts';
@@ -126,9 +127,13 @@ function ActionRequired({ health, plans }: { health: HealthView; plans: readonly
   const problems = problemsIn(findings, proposals);
   const rest = problems.length - shownProblems;
   const isComplete = counts.unlisted === undefined && proposals.length >= counts.plans.proposed;
+  const isAutomatic =
+    isComplete &&
+    problems.length > 0 &&
+    problems.every(({ finding, plan }) => plan === null && asksForNothing(finding?.remedy ?? null));
   return (
     <Section
-      title="Action required"
+      title={isAutomatic ? 'No action required' : 'Action required'}
       aside={
         <a href={linkTo('findings')}>
           {rest > 0 ? `${isComplete ? '' : 'At least '}${rest} more` : 'All findings'}

@@ -19,6 +19,7 @@ import { UseChart } from '../components/space/use-chart.tsx';
 import { VolumeSpace } from '../components/space/volume-space.tsx';
 import { Hazards } from '../components/volumes/hazards.tsx';
 import { Heals } from '../components/volumes/heals.tsx';
+import { LastExpansions } from '../components/volumes/last-expansions.tsx';
 import { Replicas } from '../components/volumes/replicas.tsx';
 import { Snapshots } from '../components/volumes/snapshots.tsx';
 import { SubvolumeTable } from '../components/volumes/subvolume-table.tsx';
@@ -44,6 +45,7 @@ export function VolumeScreen({ name }: { name: string }) {
             </p>
           </Title>
           <VolumeSpace volume={volume} />
+          <LastExpansions volumes={[volume]} />
           <Heals volume={name} />
           <Section title="Usage and forecast">
             <UseChart volume={volume} />
@@ -51,7 +53,7 @@ export function VolumeScreen({ name }: { name: string }) {
           <Decision volume={volume} />
           <Replicas replicas={volume.replicas} />
           <Section title="Subvolumes" aside={<small>fullest first</small>}>
-            <SubvolumeTable subvolumes={volume.subvolumes} />
+            <SubvolumeTable volume={volume} />
           </Section>
           <Performance of={{ volume: name }} />
           <VolumeClients volume={volume} />

@@ -50,9 +50,9 @@ export function ClusterFigures({ health: { counts }, capacity, first }: Props) {
         },
         {
           name: 'Time until a volume is full',
-          value: <FullWhen fullAt={first?.fullAt ?? null} />,
+          value: <FullWhen fullAt={first?.outOfSpaceAt ?? null} />,
           note:
-            first === null || first.fullAt === null ? (
+            first?.outOfSpaceAt == null ? (
               'no forecast'
             ) : (
               <a href={linkTo('volumes', first.name)}>{first.name}</a>

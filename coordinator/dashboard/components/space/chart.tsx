@@ -10,8 +10,8 @@ export interface Line {
   readonly label: string;
   /** A custom CSS property: `--busy`. */
   readonly colour: string;
-  /** `sparse` has dots, so a value between two gaps is visible. */
-  readonly look?: 'dashed' | 'edge' | 'area' | 'sparse';
+  /** `sparse` has dots, so a value between two gaps is visible. `steps` keeps each value until the next one. */
+  readonly look?: 'dashed' | 'edge' | 'area' | 'sparse' | 'steps';
   /** The value at each of the times. Null if unknown. */
   readonly values: readonly (number | null)[];
 }
@@ -36,6 +36,8 @@ interface Props {
   readonly unit?: { readonly format: (value: number) => string; readonly isBinary: boolean };
   readonly height?: number;
 }
+
+const stepped = UPlot.paths.stepped?.({ align: 1 });
 
 const bytes = { format: formatBytes, isBinary: true };
 
@@ -116,6 +118,7 @@ function optionsFor(element: HTMLElement, { lines, band, marks, zone, unit, heig
           width: look === 'edge' ? 0 : 2,
           ...(look === 'dashed' && { dash: [6, 5] }),
           ...(look === 'area' && { fill: colourOf('--good-soft') }),
+          ...(look === 'steps' && stepped !== undefined && { paths: stepped }),
           points: { show: look === 'sparse', size: 3, fill: colourOf(colour) },
           // The edge of a band has no entry of its own in the legend.
           ...(look === 'edge' && { class: 'edge' }),
@@ -128,24 +131,26 @@ function optionsFor(element: HTMLElement, { lines, band, marks, zone, unit, heig
   };
 }
 
-/** Draws the marks from left to right. A text that would cover the previous one is left out. */
+/** Draws the marks from left to right. A text stands left of its line, or right of it at the left edge. It is left out if it would cover another. */
 function drawMarks({ ctx, bbox, valToPos }: UPlot, marks: readonly Mark[], colour: string): void {
   const ratio = devicePixelRatio;
   ctx.save();
   ctx.strokeStyle = ctx.fillStyle = colour;
   ctx.font = `${11 * ratio}px system-ui, sans-serif`;
-  ctx.textAlign = 'right';
+  ctx.textAlign = 'left';
   ctx.setLineDash([2 * ratio, 3 * ratio]);
-  let free = bbox.left;
+  let free = 0;
   for (const { at, label } of marks) {
     const x = valToPos(at / 1000, 'x', true);
     ctx.beginPath();
     ctx.moveTo(x, bbox.top);
     ctx.lineTo(x, bbox.top + bbox.height);
     ctx.stroke();
-    if (x - ctx.measureText(label).width - 6 * ratio < free) continue;
-    ctx.fillText(label, x - 4 * ratio, bbox.top + bbox.height - 6 * ratio);
-    free = x;
+    const width = ctx.measureText(label).width + 8 * ratio;
+    const left = x - width < bbox.left ? x : x - width;
+    if (left < free) continue;
+    ctx.fillText(label, left + 4 * ratio, bbox.top + bbox.height - 6 * ratio);
+    free = left + width;
   }
   ctx.restore();
 }

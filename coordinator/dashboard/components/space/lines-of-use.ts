@@ -1,18 +1,53 @@
-// The lines of a subvolume's chart, PURE: past usage, and the forecast with its range.
-import { dayMs } from '../../../../shared/lib/time.ts';
+// The lines in the chart of a volume or a subvolume, PURE: past usage, expansions, and the forecast with its range.
+import { formatBytes } from '../../../../shared/lib/bytes.ts';
+import { dayMs, hourMs } from '../../../../shared/lib/time.ts';
+import type { ExpansionView } from '../../../api/views/expansion-view.ts';
 import type { ForecastView, HistoryView } from '../../../api/views/forecast-view.ts';
-import type { Line } from './chart.tsx';
+import type { Line, Mark } from './chart.tsx';
 
 type Points = HistoryView['subvolumes'][number]['points'];
 type Forecast = ForecastView['subvolumes'][number];
 
 /** Selectable time ranges in ms. */
-export const ranges = { day: dayMs, week: 7 * dayMs, month: 30 * dayMs, year: 365 * dayMs };
+export const ranges = { hour: hourMs, day: dayMs, week: 7 * dayMs, month: 30 * dayMs, year: 365 * dayMs };
 export type Range = keyof typeof ranges;
 
 /** Returns the default range. For a volume with less than a day of history, a month would be almost empty. */
 export function usualRange(historyMs: number | null): Range {
-  return historyMs !== null && historyMs < ranges.day ? 'day' : 'month';
+  if (historyMs === null || historyMs >= ranges.day) return 'month';
+  return historyMs < ranges.hour ? 'hour' : 'day';
+}
+
+/**
+ * Returns `points` (oldest first) with the `expansions` since `from` (ms since 1970), and a mark for each. Samples are minutes or hours
+ * apart, so the size would otherwise rise after the mark, and a volume that grew before its first sample would show no rise.
+ */
+export function withExpansions(
+  sampled: Points,
+  expansions: readonly ExpansionView[],
+  from: number,
+): { points: Points; marks: Mark[] } {
+  const points = [...sampled];
+  const marks: Mark[] = [];
+  for (const { at, sizeBytesBefore, sizeBytesAfter, usedBytesBefore } of expansions) {
+    const place = points.findIndex((point) => point.at > at);
+    const [before, after] = [points[place - 1], points[place]];
+    // A history that begins much later was lost.
+    if (at < from || after === undefined || (before === undefined && after.at - at > hourMs)) continue;
+    marks.push({ at, label: `+${formatBytes(sizeBytesAfter - sizeBytesBefore)}` });
+    if (before?.at === at || (before?.sizeBytes ?? sizeBytesBefore) >= after.sizeBytes) continue;
+    // A plan can wait for days for its approval, so its usage counts only between those of the samples.
+    const usedBytes = Math.min(after.usedBytes, Math.max(before?.usedBytes ?? 0, usedBytesBefore));
+    const point = {
+      at,
+      usedBytes,
+      mostUsedBytes: usedBytes,
+      sizeBytes: Math.min(sizeBytesAfter, after.sizeBytes),
+    };
+    const start = before === undefined ? [{ ...point, at: at - 1000, sizeBytes: sizeBytesBefore }] : [];
+    points.splice(place, 0, ...start, point);
+  }
+  return { points, marks };
 }
 
 /** The number of future points. The lines are straight until they reach the size. */
@@ -46,7 +81,7 @@ export function linesOfUse(
   return {
     times: [...points.map(({ at }) => at), ...future],
     lines: [
-      { label: 'Size', colour: '--line-strong', values: sizes },
+      { label: 'Size', colour: '--line-strong', look: 'steps', values: sizes },
       {
         label: 'Used',
         colour: '--accent',

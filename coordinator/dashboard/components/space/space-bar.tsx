@@ -8,30 +8,31 @@ import type { Column } from '../elements/table.tsx';
 interface Space {
   readonly sizeBytes?: number | null;
   readonly freeBytes?: number | null;
+  readonly isFilled?: boolean;
 }
 
-function SpaceBar({ sizeBytes, freeBytes }: Space) {
-  const freePercent = !sizeBytes || freeBytes == null ? null : (100 * freeBytes) / sizeBytes;
+function SpaceBar({ isFilled, ...space }: Space) {
+  const freePercent = freePercentOf(space);
   return (
-    <span class={`space-bar ${spaceTone(freePercent)}`} aria-hidden="true">
+    <span class={`space-bar ${spaceTone(freePercent, isFilled)}`} aria-hidden="true">
       <span style={{ width: `${100 - (freePercent ?? 100)}%` }} />
     </span>
   );
 }
 
 /** Shows the free percentage in a colour for its severity. */
-export function FreePercent({ value }: { value: number | null | undefined }) {
+export function FreePercent({ value, isFilled }: { value: number | null | undefined; isFilled?: boolean }) {
   return (
-    <span class={`free ${spaceTone(value ?? null)}`}>
+    <span class={`free ${spaceTone(value ?? null, isFilled)}`}>
       <Percent value={value ?? null} />
     </span>
   );
 }
 
 /** Shows the used percentage in the same colour. */
-export function UsedPercent({ freePercent }: { freePercent: number | null }) {
+export function UsedPercent({ freePercent, isFilled }: { freePercent: number | null; isFilled?: boolean }) {
   return (
-    <span class={`free ${spaceTone(freePercent)}`}>
+    <span class={`free ${spaceTone(freePercent, isFilled)}`}>
       {freePercent === null ? (
         <Percent value={null} />
       ) : (
@@ -41,9 +42,26 @@ export function UsedPercent({ freePercent }: { freePercent: number | null }) {
   );
 }
 
-/** Below 10%, Gluster places new files on other subvolumes. Below 20%, the default policy plans an expansion. */
-export function spaceTone(freePercent: number | null): Tone {
-  if (freePercent === null) return 'quiet';
+/** Explains the colour of a subvolume that is nearly full but needs nothing. */
+export function FilledNote() {
+  return (
+    <small class="filled" title="Its files have room to grow, and new files have room on other subvolumes">
+      files have room
+    </small>
+  );
+}
+
+/** Returns the free percentage of `space`; null if it is unknown. */
+export function freePercentOf(space: Space | null): number | null {
+  return !space?.sizeBytes || space.freeBytes == null ? null : (100 * space.freeBytes) / space.sizeBytes;
+}
+
+/**
+ * Below 10%, Gluster places new files on other subvolumes. Below 20%, the default policy plans an expansion. A subvolume that `isFilled`
+ * needs neither.
+ */
+export function spaceTone(freePercent: number | null, isFilled = false): Tone {
+  if (freePercent === null || isFilled) return 'quiet';
   if (freePercent < 10) return 'critical';
   return freePercent < 20 ? 'warning' : 'good';
 }

@@ -4,21 +4,29 @@ import type { VolumeView } from '../../../api/views/volume-view.ts';
 import { questions } from '../../client/questions.ts';
 import { useAnswer } from '../../client/use-answer.ts';
 import { type Figure, Figures } from '../elements/figures.tsx';
-import { FullRange, FullWhen, Percent, Size } from '../elements/quantities.tsx';
+import { FullRange, FullWhen, Size } from '../elements/quantities.tsx';
+import { FreePercent, freePercentOf, UsedPercent } from './space-bar.tsx';
 
 export function VolumeSpace({ volume }: { volume: VolumeView }) {
   const { value: plans } = useAnswer(questions.plans({ volume: volume.name, open: true }));
   const growth = plans?.items.find(({ before, after }) => after.sizeBytes > before.sizeBytes);
-  const { space, quota, fullest } = volume;
+  const { space, quota, fullest, subvolumes, filledSubvolumes = [], outOfSpaceAt = null } = volume;
+  // They are sorted by their free space.
+  const lowest =
+    fullest && subvolumes.length > 1 && subvolumes.find(({ index }) => !filledSubvolumes.includes(index));
   const figures: Figure[] = [
     { name: 'Size', value: <Size bytes={space?.sizeBytes ?? null} />, note: 'usable' },
-    { name: 'Used', value: <Size bytes={space?.usedBytes ?? null} /> },
+    {
+      name: 'Used',
+      value: <Size bytes={space?.usedBytes ?? null} />,
+      note: <UsedPercent freePercent={freePercentOf(space)} />,
+    },
     {
       name: 'Free',
       value: <Size bytes={space?.freeBytes ?? null} />,
-      note: (
+      note: lowest && (
         <>
-          <Percent value={fullest?.freePercent ?? null} /> on the fullest subvolume
+          <FreePercent value={lowest.freePercent} /> in subvolume {lowest.index + 1}
         </>
       ),
     },
@@ -53,13 +61,13 @@ export function VolumeSpace({ volume }: { volume: VolumeView }) {
     },
     {
       name: 'Full in',
-      value: <FullWhen fullAt={volume.fullAt} />,
+      value: <FullWhen fullAt={outOfSpaceAt} />,
       note:
-        volume.fullAt === null ? (
+        outOfSpaceAt === null ? (
           'no forecast'
         ) : (
           <>
-            <FullRange fullAt={volume.fullAt} /> by forecast
+            <FullRange fullAt={outOfSpaceAt} /> by forecast
           </>
         ),
     },

@@ -1,15 +1,16 @@
 // The subvolumes of a volume with their bricks.
 import { counted } from '../../../../shared/lib/counted.ts';
-import type { SubvolumeView } from '../../../api/views/volume-view.ts';
+import type { SubvolumeView, VolumeView } from '../../../api/views/volume-view.ts';
 import { linkTo } from '../../client/route.ts';
 import { Badge } from '../elements/badge.tsx';
 import { Table } from '../elements/table.tsx';
 import { Path } from '../elements/text.tsx';
-import { barColumn, FreePercent, sizeColumn } from '../space/space-bar.tsx';
+import { barColumn, FilledNote, FreePercent, sizeColumn } from '../space/space-bar.tsx';
 
 const shownAtOnce = 25;
 
-export function SubvolumeTable({ subvolumes }: { subvolumes: readonly SubvolumeView[] }) {
+export function SubvolumeTable({ volume: { subvolumes, filledSubvolumes = [] } }: { volume: VolumeView }) {
+  const isFilled = ({ index }: SubvolumeView) => filledSubvolumes.includes(index);
   return (
     <Table<SubvolumeView>
       caption="Subvolumes, fullest first"
@@ -18,9 +19,18 @@ export function SubvolumeTable({ subvolumes }: { subvolumes: readonly SubvolumeV
       keyOf={({ index }) => String(index)}
       columns={[
         { title: '#', cell: ({ index }) => index + 1 },
-        barColumn('Used', (subvolume) => subvolume),
+        barColumn('Used', (subvolume) => ({ ...subvolume, isFilled: isFilled(subvolume) })),
         sizeColumn('Free', ({ freeBytes }) => freeBytes),
-        { title: '% free', isNumber: true, cell: ({ freePercent }) => <FreePercent value={freePercent} /> },
+        {
+          title: '% free',
+          isNumber: true,
+          cell: (subvolume) => (
+            <>
+              <FreePercent value={subvolume.freePercent} isFilled={isFilled(subvolume)} />
+              {isFilled(subvolume) && <FilledNote />}
+            </>
+          ),
+        },
         sizeColumn('Size', ({ sizeBytes }) => sizeBytes, { isExtra: true }),
         { title: 'Bricks', cell: ({ bricks }) => <Bricks bricks={bricks} /> },
       ]}
