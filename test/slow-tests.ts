@@ -32,6 +32,7 @@ export const slowTests = {
   ],
   browser: [
     ['browser/act', 50, 'turn', 'components/plans/ components/findings/ components/forms/'],
+    ['browser/expansion', 30, 'turn', 'components/space/ views/expansion-view views/whole-history'],
     ['browser/fleet', 60, 'turn', 'dashboard/client/ dashboard/frame/ bundle-dashboard'],
     ['browser/manage', 120, 'turn', 'components/volumes/ components/servers/'],
     ['browser/heals', 15, 'turn', 'heals.ts'],

@@ -1,7 +1,10 @@
-// The risks of a plan stand right above each button that creates or approves it. A volume lists its hazards.
+// The risks of a plan stand right above each button that creates or approves it. A volume lists its hazards. A loss needs an explicit choice.
+import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { buildState } from '../support/clusters/cluster-builder.ts';
 import { uneven } from '../support/plans/rebalance-in-flight.ts';
+import { bricksOn, quiet, withDeadDisk } from '../support/plans/replacement-cases.ts';
+import { findBarriers } from './find-barriers.ts';
 import { missingForBrowser, openBrowser, visit } from './open-browser.ts';
 import { buildPage, servePage } from './serve-page.ts';
 
@@ -25,5 +28,56 @@ test.skipIf(missingForBrowser() !== null)(
       await screen.locator('.risks + *').getByRole('button', { name: 'Approve' }).first().waitFor();
       expect(await screen.getByRole('note', { name: 'Risks' }).first().textContent()).toContain('chmod');
     }
+  },
+);
+
+test.skipIf(missingForBrowser() !== null)(
+  'a plan with a loss is approved only after that loss is accepted',
+  async () => {
+    const unread = bricksOn('gluster3', { pendingHeals: null, lastKnown: { pendingHeals: 7, files: null } });
+    const served = await servePage(buildState(withDeadDisk, { ...quiet, ...unread }), await buildPage());
+    onTestFinished(() => served.close());
+    const browser = await openBrowser();
+    onTestFinished(() => browser.close());
+    const brick = 'gluster3:/bricks/b1/vol1-1';
+    const response = await served.served.api.inject({
+      method: 'POST',
+      url: '/v1/volumes/vol1/plans',
+      headers: { authorization: `Bearer ${served.tokens.admin}` },
+      payload: {
+        goal: 'replace-brick',
+        brick: { host: 'gluster3', path: '/bricks/b1/vol1-1' },
+        propose: true,
+      },
+    });
+    expect(response.json().proposed).toMatchObject({ status: 'proposed' });
+    await served.served.settle();
+    const { page, complaints } = await visit(browser, served, '#/', { width: 390 });
+    const approve = page.getByRole('button', { name: 'Approve' });
+    const review = page.getByRole('link', { name: 'Review the loss' });
+    for (const address of ['#/', '#/volumes/vol1', '#/plans']) {
+      await page.goto(`${served.url}/${address}`);
+      await page.reload();
+      await review.waitFor();
+      expect(await approve.count()).toBe(0);
+    }
+    await review.click();
+    const stakes = page.getByRole('table', { name: 'At stake' });
+    expect(await stakes.textContent()).toContain(
+      `${brick}gluster1:/bricks/b1/vol1-1, gluster2:/bricks/b1/vol1-1`,
+    );
+    expect(await page.getByRole('note', { name: 'Risks' }).textContent()).toContain('7 pending heals');
+    expect(await approve.isDisabled()).toBe(true);
+    await page.screenshot({ path: join(import.meta.dirname, '../../.cache/screens/plan-loss.png') });
+    expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth')).toBeLessThanOrEqual(0);
+    expect(await findBarriers(page)).toEqual([]);
+    await page.getByLabel(`I accept the loss of data in ${brick}`).check();
+    await approve.click();
+    await expect
+      .poll(() => [...served.served.store.load().plans.values()].map(({ status }) => status), {
+        timeout: 30_000,
+      })
+      .toEqual(['running']);
+    expect(complaints).toEqual([]);
   },
 );

@@ -78,3 +78,8 @@ function planAhead(
       : kind === 'blocked' && reasons.length === 1 && reasons[0]?.includes(id) === true;
   return runningPlans(state).find(({ status, plan }) => status === 'running' && isAhead(plan.id))?.plan.id;
 }
+
+/** The sentence of a finding that has ended, and about which Mortar no longer does anything. */
+export function withoutAutomaticGrowth(sentence: string): string {
+  return sentence.replace(/; Mortar (is about to|is expanding|is rebalancing|expands) [^;]*/, '');
+}

@@ -9,6 +9,7 @@ import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { whereNewFilesGo } from '../growth/expansions.ts';
+import { withoutAutomaticGrowth } from '../health/automatic-growth.ts';
 import { returnMs } from '../health/follow-findings.ts';
 import { serverIn } from '../health/trouble-by-server.ts';
 import { gravityOf } from './choose-news.ts';
@@ -144,5 +145,11 @@ function isOutOfSight({ code, subject }: News, silent: Conclusions['silent']): b
 }
 
 function endOf({ command: _, ...news }: News, goneAt: number): News {
-  return { ...news, event: 'finding-over', sentence: `resolved: ${news.sentence}`, remedy: null, at: goneAt };
+  return {
+    ...news,
+    event: 'finding-over',
+    sentence: `resolved: ${withoutAutomaticGrowth(news.sentence)}`,
+    remedy: null,
+    at: goneAt,
+  };
 }

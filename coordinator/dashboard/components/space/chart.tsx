@@ -97,7 +97,7 @@ function optionsFor(element: HTMLElement, { lines, band, marks, zone, unit, heig
     cursor: { y: false },
     scales: { y: { range: (_, _least, most) => [0, most * 1.05 || 1] } },
     axes: [
-      { ...axis, size: 32, values: (_, splits) => labelTimes(splits, zone) },
+      { ...axis, size: 32, space: spaceOfMinute, values: (_, splits) => labelTimes(splits, zone) },
       {
         ...axis,
         size: 76,
@@ -153,6 +153,11 @@ function drawMarks({ ctx, bbox, valToPos }: UPlot, marks: readonly Mark[], colou
     free = left + width;
   }
   ctx.restore();
+}
+
+/** Returns the least pixels between two times on the axis. Their labels have no seconds, so they are at least a minute apart. */
+function spaceOfMinute(_: UPlot, _axis: number, first: number, last: number, width: number): number {
+  return Math.max(50, Math.floor((60 * width) / Math.max(60, last - first)));
 }
 
 /** 1, 2 and 5 times powers of 1024, for round sizes on the axis. */

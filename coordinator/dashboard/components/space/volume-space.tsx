@@ -5,15 +5,16 @@ import { questions } from '../../client/questions.ts';
 import { useAnswer } from '../../client/use-answer.ts';
 import { type Figure, Figures } from '../elements/figures.tsx';
 import { FullRange, FullWhen, Size } from '../elements/quantities.tsx';
-import { FreePercent, freePercentOf, UsedPercent } from './space-bar.tsx';
+import { FreePercent, freePercentOf, spaceTone, UsedPercent } from './space-bar.tsx';
 
 export function VolumeSpace({ volume }: { volume: VolumeView }) {
   const { value: plans } = useAnswer(questions.plans({ volume: volume.name, open: true }));
   const growth = plans?.items.find(({ before, after }) => after.sizeBytes > before.sizeBytes);
-  const { space, quota, fullest, subvolumes, filledSubvolumes = [], outOfSpaceAt = null } = volume;
-  // They are sorted by their free space.
-  const lowest =
-    fullest && subvolumes.length > 1 && subvolumes.find(({ index }) => !filledSubvolumes.includes(index));
+  const { space, quota, subvolumes, filledSubvolumes = [], outOfSpaceAt = null } = volume;
+  // Only a subvolume that needs room is named. They are sorted by their free space.
+  const low = subvolumes.find(({ index, freePercent }) =>
+    ['warning', 'critical'].includes(spaceTone(freePercent, filledSubvolumes.includes(index))),
+  );
   const figures: Figure[] = [
     { name: 'Size', value: <Size bytes={space?.sizeBytes ?? null} />, note: 'usable' },
     {
@@ -24,9 +25,9 @@ export function VolumeSpace({ volume }: { volume: VolumeView }) {
     {
       name: 'Free',
       value: <Size bytes={space?.freeBytes ?? null} />,
-      note: lowest && (
+      note: low && subvolumes.length > 1 && (
         <>
-          <FreePercent value={lowest.freePercent} /> in subvolume {lowest.index + 1}
+          <FreePercent value={low.freePercent} /> in subvolume {low.index + 1}
         </>
       ),
     },

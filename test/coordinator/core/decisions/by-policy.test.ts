@@ -124,9 +124,7 @@ describe('level.freeBytes', () => {
     const { decision } = decide(withSecond(55), policyWith({ level: { freeBytes: 40 * GiB } }));
     expect(decision).toMatchObject({
       kind: 'nothing-to-do',
-      sentence: expect.stringMatching(
-        /below 40 GiB, but its subvolumes have 40 GiB free on average: more bricks do not help/,
-      ),
+      sentence: expect.stringMatching(/^vol1 has enough space: its subvolumes have 40 GiB free on average/),
     });
   });
 
@@ -163,11 +161,7 @@ describe('a level that the volume as a whole has not crossed hides no other', ()
       { freeInodesPercent: 0, freeBytes: 40 * GiB },
       /^vol1 has 12 GiB free in .*, below 40 GiB; the plan to expand it is pending approval: grow-vol1-/,
     ],
-    [
-      'none',
-      { freeInodesPercent: 0 },
-      /^vol1 has 12\.0% free in .*, but its subvolumes together have 36\.0% free/,
-    ],
+    ['none', { freeInodesPercent: 0 }, /^vol1 has enough space: its subvolumes together have 36\.0% free/],
   ])('%s', (_, level, sentence) => {
     expect(decide(full(60), policyWith({ level })).decision.sentence).toMatch(sentence);
   });
@@ -248,7 +242,7 @@ describe('level.freeInodesPercent', () => {
 
   test('does not while the other subvolumes have enough of them', () => {
     expect(decide(two, policyWith({}), 0, inodes(9, 90)).decision.sentence).toMatch(
-      /below 10%, but its subvolumes have 49\.5% of their inodes free on average: more bricks/,
+      /below 10%, but its subvolumes have 49\.5% of their inodes free on average$/,
     );
     expect(decide(two, policyWith({}), 0, inodes(9, 15)).decision.kind).toBe('proposed');
   });
@@ -259,7 +253,7 @@ describe('level.freeInodesPercent', () => {
     expect(
       decide(cluster(60, ['gluster1:b1/vol1', 'gluster1:b2/vol1']), policy, 0, inodes(50, 141)).decision
         .sentence,
-    ).toMatch(/but its subvolumes have 95\.5% of their inodes free on average: more bricks/);
+    ).toMatch(/but its subvolumes have 95\.5% of their inodes free on average$/);
   });
 
   test('looks at what is set', () => {

@@ -96,7 +96,8 @@ describe('a volume', () => {
     };
     expect(decide(grown, {}).decision).toMatchObject({
       kind: 'nothing-to-do',
-      sentence: `${crossing}, but its subvolumes together have 51.1% free: more bricks do not help`,
+      sentence:
+        'vol1 has enough space: its subvolumes together have 51.1% free, although it has only 12.3% free in subvolume 1',
     });
   });
 

@@ -253,3 +253,19 @@ test('a consequence that outlasts its cause by a minute is told as a finding of 
   const disk = found('disk-read-only', 'gluster1:/b');
   expect(after([disk, { ...down, causedBy: [disk] }]).flat()).toEqual(['finding disk-read-only gluster1:/b']);
 });
+
+test('a finding that asked for nothing is told again once it has needed an operator for a minute', () => {
+  const low = (as: string) => [found('volume-full', 'vol1', makeFinding('volume-full', 'vol1', as, { as }))];
+  const cases = [
+    'automatic',
+    'held-back',
+    'running',
+    'held-back',
+    'held-back',
+    'automatic',
+    'held-back',
+    'held-back',
+  ];
+  const told = tellAll(cases.map((as, index) => ({ at: index * minuteMs, findings: low(as) })));
+  expect(told.map(({ length }) => length)).toEqual([1, 0, 0, 0, 1, 0, 0, 0]);
+});

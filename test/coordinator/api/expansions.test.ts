@@ -1,0 +1,126 @@
+// After an expansion, the API, the command and one notification say when the volume grew, from what size to what, and where new files go.
+import { expect, onTestFinished, test } from 'vitest';
+import { sumPerStep, wholeSince } from '../../../coordinator/api/views/whole-history.ts';
+import type { State } from '../../../coordinator/core/cluster/state.ts';
+import type { Sample } from '../../../coordinator/core/forecast/sample.ts';
+import { concludedIn, newNotifications } from '../../../coordinator/core/notifications/new-notifications.ts';
+import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
+import { dayMs, hourMs, minuteMs } from '../../../shared/lib/time.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import { GiB, morning } from '../../support/clusters/cluster-builder.ts';
+import { endedExpansion, expandedState, keyOfSubvolume } from '../../support/plans/expanded-volume.ts';
+import { removalApproved } from '../../support/plans/removal-in-flight.ts';
+import { quiet } from '../../support/plans/replacement-cases.ts';
+import { runToEnd } from '../../support/plans/simulated-pool.ts';
+import { runMortar } from '../cli/run-mortar.ts';
+import { serveOnPort, serveState } from './served-state.ts';
+
+const grew = /vol1 grew from 100 GiB to 200 GiB at 2026-11-21 09:3\d:\d\dZ/.source;
+const toNewBricks = new RegExp(`${grew}; new files go to the new bricks \\(subvolume 2\\)`);
+
+async function get(state: State, path = '') {
+  return (await (await serveState(state)).api.inject(`/v1/volumes/vol1${path}`)).json();
+}
+
+function endedBefore(kind: string, status: 'cancelled' | 'failed'): PlanRecord {
+  const record = endedExpansion();
+  const first = record.plan.steps.findIndex((step) => step.kind === kind);
+  const steps = record.steps.map((step, at) => (at < first ? step : { ...step, status: 'waiting' as const }));
+  return { ...record, status, steps };
+}
+
+/** Hourly samples of 20 days, which end with `usedGiB`. */
+function rising(usedGiB: number, perDayGiB: number): Sample[] {
+  return Array.from({ length: 480 }, (_, hour) => ({
+    at: morning - (479 - hour) * hourMs,
+    usedBytes: Math.round((usedGiB - (perDayGiB * (479 - hour)) / 24) * GiB),
+    sizeBytes: 100 * GiB,
+  }));
+}
+
+test.each([
+  [6, 90, toNewBricks],
+  [15, 90, new RegExp(`${grew}; new files go to the old and the new bricks$`)],
+  [90, 6, new RegExp(`${grew}; new files go to subvolume 1$`)],
+])('with %s and %s percent free, the volume says %s', async (old, added, sentence) => {
+  const { lastExpansion, expansions } = await get(expandedState(old, added));
+  expect(lastExpansion.sentence).toMatch(sentence);
+  expect(expansions).toMatchObject([{ sizeBytesBefore: 100 * GiB, sizeBytesAfter: 200 * GiB }]);
+});
+
+test('a plan that ended early counts only if it has added bricks, and is no success', async () => {
+  const after = (record: PlanRecord) => get(expandedState(6, 90, { record }));
+  expect((await after(endedBefore('add-brick', 'cancelled'))).lastExpansion).toBeNull();
+  const { lastExpansion, filledSubvolumes } = await after(endedBefore('fix-layout', 'failed'));
+  expect(lastExpansion.sentence).toMatch(/has failed; .* only to the old bricks, .* vol1 --layout-only$/);
+  expect(filledSubvolumes).toEqual([]);
+});
+
+test.each([
+  ['whose files have room', 6, 90, [], [0]],
+  ['in which writes fail', 0.5, 90, [], []],
+  ['whose own files grow', 3, 90, [rising(97, 1)], []],
+  ['beside one that is as full', 8, 8, [], []],
+])('a subvolume %s', async (_, old, added, samples, filled) => {
+  expect((await get(expandedState(old, added, { samples }))).filledSubvolumes).toEqual(filled);
+});
+
+test('the trend of a filled subvolume does not say when the volume runs out of space', async () => {
+  const state = expandedState(9.9, 90, { samples: [rising(90, 2)] });
+  const { fullAt, outOfSpaceAt } = await get(state);
+  const daysTo = ({ likely }: { likely: number }) => Math.round((likely - morning) / dayMs);
+  expect([daysTo(fullAt), daysTo(outOfSpaceAt)]).toEqual([5, 50]);
+  expect((await get(state, '/forecast')).whole.fullAt).toEqual(outOfSpaceAt);
+});
+
+test('the history of the whole volume is the sum of its subvolumes, and ends with the present', async () => {
+  const { api, store } = await serveState(expandedState(6, 90));
+  for (const [minutesAgo, number, usedGiB] of [
+    [40, 1, 85],
+    [20, 1, 90],
+    [20, 2, 2],
+    [10, 2, 5],
+  ] as const) {
+    const sample = { at: morning - minutesAgo * minuteMs, usedBytes: usedGiB * GiB, sizeBytes: 100 * GiB };
+    store.saveHistory({ at: sample.at, samples: [{ key: keyOfSubvolume(number), sample }], hours: [] });
+  }
+  const { whole } = (await api.inject('/v1/volumes/vol1/history?whole=true')).json();
+  expect(
+    whole.map(({ usedBytes, sizeBytes }: Sample) => `${Math.round(usedBytes / GiB)}/${sizeBytes / GiB}`),
+  ).toEqual(['85/100', '92/200', '95/200', '104/200']);
+  expect((await api.inject('/v1/volumes/vol1/history?whole=true&subvolume=0')).statusCode).toBe(400);
+  expect(sumPerStep([[], []], minuteMs)).toEqual([]);
+});
+
+test('that history begins after a shrink, because the removed subvolume has none', () => {
+  const shrink = runToEnd(removalApproved(), quiet);
+  const state = expandedState(6, 90, { record: shrink });
+  const [volume] = viewCluster(state, morning).volumes;
+  expect(wholeSince(state, volume!)).toBeGreaterThanOrEqual(shrink.startedAt!);
+  expect(wholeSince(expandedState(6, 90), volume!)).toBe(0);
+});
+
+test('one notification tells it, also with the plans that a restarted coordinator loads', async () => {
+  const state = expandedState(6, 90);
+  const { plans } = (await serveState(state)).store.load();
+  const concluded = () =>
+    concludedIn({ findings: [], state: { plans }, cluster: viewCluster(state, morning) });
+  const { told, news } = newNotifications(new Map(), concluded(), morning);
+  expect(news).toMatchObject([
+    { event: 'plan-done', sentence: expect.stringMatching(toNewBricks), remedy: null },
+  ]);
+  expect(newNotifications(told, concluded(), morning + minuteMs).news).toEqual([]);
+});
+
+test('the command tells it, and shows the whole volume first', async () => {
+  const { served, url } = await serveOnPort(expandedState(6, 90));
+  onTestFinished(() => served.api.close());
+  const mortar = async (...args: string[]) => (await runMortar(args, { url })).stdout;
+  for (const args of [['status'], ['volumes'], ['volumes', 'vol1'], ['describe', 'vol1']]) {
+    const text = await mortar(...args);
+    expect(text).toMatch(toNewBricks);
+    expect(text).not.toContain('do not help');
+  }
+  expect(await mortar('volumes')).toMatch(/vol1 +replicate +\[#+-+\] +52% +94%, files have room/);
+  expect(await mortar('volumes', '-o', 'csv')).toMatch(/^volume,kind,fullest-subvolume,.*,used\n[^\n]+\n$/);
+});
