@@ -19,6 +19,8 @@ export interface GrowthConclusion extends Crossings {
   readonly changed: string | null;
   /** Why its open proposal cannot be approved now, if the decision is to wait or that expansions are off. */
   readonly whyProposalWaits?: string | undefined;
+  /** What a waiting decision waits for, as a clause; missing if only its sentence says so. */
+  readonly wait?: string | undefined;
   /** The limits that prevent a growth; one sentence each. */
   readonly limits: readonly string[];
   /** Whether a rebalance that an operator requests would free space, although the decision plans none. */

@@ -125,8 +125,9 @@ function whetherRefused(
   if (earlier?.status !== 'cancelled' || plan !== earlier.plan) return null;
   const { id, reasons, candidates } = plan;
   const { words, endsAt } = waitAfterCancel(earlier, question.volume.volume);
-  const sentence = `${describeCrossing(question)}; ${id}, which would expand it, ${words}`;
-  return { kind: 'waiting', sentence, reasons, candidates, wakeAt: endsAt };
+  const wait = `${id}, which would expand it, ${words}`;
+  const sentence = `${describeCrossing(question)}; ${wait}`;
+  return { kind: 'waiting', sentence, wait, reasons, candidates, wakeAt: endsAt };
 }
 
 function answerNoGrowth(wanted: Growth, growth: NoGrowth): Answer {

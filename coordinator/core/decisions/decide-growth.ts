@@ -83,6 +83,7 @@ export function conclude(question: VolumeQuestion, answer: Answer): GrowthConclu
       headroom: { isAtRest: isAtRest(question), isShort: first.isShort, appends: describeAppends(first) },
     }),
     ...crossings,
+    ...(answer.wait !== undefined && { wait: answer.wait }),
     wakeAt: answer.wakeAt ?? null,
   };
 }

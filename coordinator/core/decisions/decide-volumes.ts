@@ -127,8 +127,16 @@ function repeatLast(task: VolumeTask): GrowthConclusion {
   const named = last?.decision.plan ?? null;
   const isValid = named === null || question.state.plans.get(named)?.status === 'proposed';
   if (last === undefined || !isValid) return queued;
-  const { decision, limits, isRebalanceUseful, whyProposalWaits, wakeAt } = last;
-  return { ...queued, decision, limits, isRebalanceUseful, whyProposalWaits, wakeAt };
+  const { decision, limits, isRebalanceUseful, whyProposalWaits, wait, wakeAt } = last;
+  return {
+    ...queued,
+    decision,
+    limits,
+    isRebalanceUseful,
+    whyProposalWaits,
+    ...(wait !== undefined && { wait }),
+    wakeAt,
+  };
 }
 
 /** Undefined before the first turn, and if it names an obstacle that may have ended since. */

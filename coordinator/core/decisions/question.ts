@@ -42,6 +42,7 @@ export interface Answer {
   readonly isRebalanceUseful?: boolean;
   readonly blankDisks?: readonly string[];
   readonly wakeAt?: number | null;
+  readonly wait?: string;
 }
 
 /** `vol1 has 12.3% free in subvolume 2, below 20%`. */
@@ -52,7 +53,12 @@ export function describeCrossing({ volume: { volume }, level }: Pick<Question, '
 /** The decision to wait; null if there is nothing to wait for. */
 export function waiting(question: VolumeQuestion, wait: Wait | null): Answer | null {
   if (wait === null) return null;
-  return { kind: 'waiting', sentence: `${describeCrossing(question)}; ${wait.words}`, wakeAt: wait.endsAt };
+  return {
+    kind: 'waiting',
+    sentence: `${describeCrossing(question)}; ${wait.words}`,
+    wakeAt: wait.endsAt,
+    wait: wait.words,
+  };
 }
 
 /** The decision that the volume needs space, but `what` (a clause) because of `reasons`. */

@@ -17,8 +17,3 @@ export function writeRemedy(
 export function wordsBeforeCommand({ remedy, command }: Remedy): string {
   return command === undefined ? remedy : remedy.slice(0, -` ${command.where} ${command.text}`.length);
 }
-
-/** Whether a remedy says that Mortar solves the problem by itself. */
-export function asksForNothing(remedy: string | null): boolean {
-  return remedy?.startsWith('No action required') ?? false;
-}
