@@ -1,4 +1,4 @@
-// Adds to a finding about low space what Mortar does about it by itself. In mode auto, the finding asks for nothing while an expansion is
+// Adds to a finding about low space what Mortar does about it automatically. In mode auto, the finding asks for nothing while an expansion is
 // about to start or in progress, and says why if it has to wait longer.
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
@@ -35,7 +35,7 @@ export function withAutomaticGrowth<D extends Details>(
 }
 
 function wordingOf(details: Details, state: State, conclusion: GrowthConclusion, now: number): Worded | null {
-  const { decision, isRebalanceUseful } = conclusion;
+  const { decision, isRebalanceUseful, wait = decision.sentence } = conclusion;
   const policy = policyOf(state, decision.volume);
   if (!isAllowedBy('expand', policy)) return null;
   if (details.as === 'running') {
@@ -53,8 +53,6 @@ function wordingOf(details: Details, state: State, conclusion: GrowthConclusion,
   if (decision.kind !== 'waiting' || details.as === 'held-back') return null;
   const stop = whyStopped('expand', state, policy);
   if (stop !== null) return { details: { as: 'held-back' }, clause: `, and cannot be changed now: ${stop}` };
-  // The sentence names the crossed threshold first, as the finding does.
-  const wait = decision.sentence.slice(decision.sentence.indexOf('; ') + 1).trim();
   if (!isBrief(conclusion, 1000 * policy.holdSeconds, now))
     return mayMove ? null : { details: { as: 'postponed' }, clause: `, and is not expanded yet: ${wait}` };
   const deed = mayMove ? 'expand or rebalance' : 'expand';
@@ -77,9 +75,4 @@ function planAhead(
       ? id === plan
       : kind === 'blocked' && reasons.length === 1 && reasons[0]?.includes(id) === true;
   return runningPlans(state).find(({ status, plan }) => status === 'running' && isAhead(plan.id))?.plan.id;
-}
-
-/** The sentence of a finding that has ended, and about which Mortar no longer does anything. */
-export function withoutAutomaticGrowth(sentence: string): string {
-  return sentence.replace(/; Mortar (is about to|is expanding|is rebalancing|expands) [^;]*/, '');
 }

@@ -66,7 +66,14 @@ export function makeFinding(
       return [];
     return [{ kind: name, command: fill(command), ...Object.fromEntries(entries) } as FindingAction];
   });
-  const finding = { code, severity: kind.severity, subject, sentence, cause: advice.cause };
+  const finding = {
+    code,
+    severity: kind.severity,
+    subject,
+    sentence,
+    cause: advice.cause,
+    ...(advice.isAutomatic && { isAutomatic: true }),
+  };
   return { ...finding, ...writeRemedy(advice, fill), ...(actions.length > 0 && { actions }) };
 }
 

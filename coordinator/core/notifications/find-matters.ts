@@ -62,6 +62,7 @@ function matterOfFinding(finding: ListedFinding, isLasting: (finding: FindingNam
     sentence,
     remedy,
     ...(command !== undefined && { command }),
+    ...(finding.isAutomatic && { isAutomatic: true }),
     at: since,
     place: `/findings?code=${code}`,
     ...(following.length > 0 && { consequences: following }),

@@ -4,12 +4,10 @@ import { minuteMs } from '../../../shared/lib/time.ts';
 import { aboutVolumes } from '../../../shared/model/findings/catalogue/volumes.ts';
 import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
 import type { News } from '../../../shared/model/findings/notification.ts';
-import { asksForNothing } from '../../../shared/model/findings/remedy.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { whereNewFilesGo } from '../growth/expansions.ts';
-import { withoutAutomaticGrowth } from '../health/automatic-growth.ts';
 import { returnMs } from '../health/follow-findings.ts';
 import { serverIn } from '../health/trouble-by-server.ts';
 import { gravityOf } from './choose-news.ts';
@@ -88,7 +86,7 @@ export function newNotifications(
       const isExplained = isImplied(fresh, next);
       if (!isExplained) news.push(fresh);
       next.set(id, { id, news: isExplained ? { ...fresh, isImplied: true } : fresh, goneAt: null });
-    } else if (asksForNothing(before.news.remedy) && !asksForNothing(fresh.remedy)) {
+    } else if (before.news.isAutomatic === true && fresh.isAutomatic !== true) {
       const needsActionSince = before.goneAt === null ? (before.needsActionSince ?? now) : now;
       if (now - needsActionSince >= needsActionMs) {
         const one = isImplied(fresh, next) ? { ...fresh, isImplied: true } : fresh;
@@ -111,7 +109,7 @@ export function newNotifications(
   return { told: isSame ? told : next, news };
 }
 
-/** Whoever was told that no action is required must learn that this has changed, but a heal can hold an expansion back for seconds. */
+/** An operator must learn that action is required after all, but a heal can hold an expansion back for seconds. */
 const needsActionMs = minuteMs;
 
 /** Bricks start a little later than their server. */
@@ -144,12 +142,8 @@ function isOutOfSight({ code, subject }: News, silent: Conclusions['silent']): b
   return silent.some(({ name, role }) => name === machine || (role === 'server' && code in aboutVolumes));
 }
 
-function endOf({ command: _, ...news }: News, goneAt: number): News {
-  return {
-    ...news,
-    event: 'finding-over',
-    sentence: `resolved: ${withoutAutomaticGrowth(news.sentence)}`,
-    remedy: null,
-    at: goneAt,
-  };
+function endOf({ command: _, isAutomatic, ...news }: News, goneAt: number): News {
+  // Its sentence would say that Mortar is still at work.
+  const what = isAutomatic === true ? `${news.code} of ${news.subject}` : news.sentence;
+  return { ...news, event: 'finding-over', sentence: `resolved: ${what}`, remedy: null, at: goneAt };
 }

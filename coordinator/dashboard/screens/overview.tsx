@@ -1,7 +1,6 @@
 // The overview: what is wrong, since when, what resolves it, and when it is over. Then capacity, volumes, servers and events.
 import { useEffect, useState } from 'preact/hooks';
 import { counted } from '../../../shared/lib/counted.ts';
-import { asksForNothing } from '../../../shared/model/findings/remedy.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
 import type { ListedPlan } from '../../api/views/plan-view.ts';
 import { problemsIn } from '../client/problems.ts';
@@ -130,7 +129,7 @@ function ActionRequired({ health, plans }: { health: HealthView; plans: readonly
   const isAutomatic =
     isComplete &&
     problems.length > 0 &&
-    problems.every(({ finding, plan }) => plan === null && asksForNothing(finding?.remedy ?? null));
+    problems.every(({ finding, plan }) => plan === null && finding?.isAutomatic === true);
   return (
     <Section
       title={isAutomatic ? 'No action required' : 'Action required'}

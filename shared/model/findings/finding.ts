@@ -62,6 +62,8 @@ const said = {
   command: Type.Optional(RemedyCommand),
   /** What Mortar can do of the remedy, the most useful first. Missing if there is nothing. */
   actions: Type.Optional(Type.Array(FindingAction)),
+  /** True while Mortar solves it automatically, and no action is required. */
+  isAutomatic: Type.Optional(Type.Boolean()),
   /** The findings that cause this one. Their remedies fix it too. Missing if there are none. */
   causedBy: Type.Optional(Type.Array(FindingName)),
   /** The server whose maintenance explains the finding, and the end of that maintenance. Missing if there is none. */

@@ -29,6 +29,8 @@ export const News = Type.Object({
   remedy: Nullable(Type.String()),
   /** Missing if the remedy does not end with a command. */
   command: Type.Optional(RemedyCommand),
+  /** True for a finding that Mortar solves automatically. It is sent again if that changes. */
+  isAutomatic: Type.Optional(Type.Boolean()),
   /** The time of the event, or the start of a finding, in ms since 1970. */
   at: Type.Integer({ minimum: 0 }),
   /** The link to the dashboard, as the part of the URL after `#`. */

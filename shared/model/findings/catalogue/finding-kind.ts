@@ -18,6 +18,8 @@ export interface Advice {
   readonly on?: string;
   /** One for each command of Mortar that the texts name, the most useful first. */
   readonly actions?: readonly ActionKind[];
+  /** Whether Mortar solves it automatically, so that the remedy asks for nothing. */
+  readonly isAutomatic?: true;
 }
 
 export interface FindingKind extends Advice {

@@ -65,6 +65,7 @@ const planned = {
     actions: ['show-plan'],
   },
   running: {
+    isAutomatic: true,
     cause: 'Clients have filled the volume. A plan that gives it space is in progress.',
     remedy: 'No action required, unless the plan fails. To see its progress: mortar plan show PLAN.',
     actions: ['show-plan'],
@@ -87,6 +88,7 @@ const planned = {
 /** Cases of mode auto before its plan starts. */
 const automatic = {
   automatic: {
+    isAutomatic: true,
     cause:
       'Clients have filled the volume. Its plan starts after the hold time of the policy, or within minutes.',
     remedy:

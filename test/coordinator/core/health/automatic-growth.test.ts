@@ -1,10 +1,8 @@
 // In mode auto, a finding about low space asks for nothing while Mortar acts, and otherwise says why it does not, and what to do.
 import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
-import { withoutAutomaticGrowth } from '../../../../coordinator/core/health/automatic-growth.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { Finding } from '../../../../shared/model/findings/finding.ts';
-import { asksForNothing } from '../../../../shared/model/findings/remedy.ts';
 import type { Policy } from '../../../../shared/model/policy/policy.ts';
 import { autoPolicy, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { cluster, noSpare, uneven } from '../../../support/plans/decided-growth.ts';
@@ -21,11 +19,15 @@ test('from the crossing to the end of the plan, no finding asks for anything', (
   const pool = createPool(fillingCluster);
   const endings = new Set<string>();
   for (let turn = 0; turn < 40; turn += 1) {
-    for (const { sentence, remedy, command } of activate(pool, auto({ holdSeconds: 3 })).findings.filter(
-      isLow,
-    )) {
-      expect([asksForNothing(remedy), command]).toEqual([true, undefined]);
-      expect(withoutAutomaticGrowth(sentence)).toMatch(/below 20%$/);
+    for (const { sentence, remedy, command, isAutomatic } of activate(
+      pool,
+      auto({ holdSeconds: 3 }),
+    ).findings.filter(isLow)) {
+      expect([isAutomatic, remedy, command]).toEqual([
+        true,
+        expect.stringMatching(/^No action required/),
+        undefined,
+      ]);
       endings.add(sentence.replace(/^.*; /, ''));
     }
     pool.now += 1_000;
