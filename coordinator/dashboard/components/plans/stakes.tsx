@@ -2,8 +2,11 @@
 import type { Stake } from '../../../../shared/model/plan/stake.ts';
 import { Table } from '../elements/table.tsx';
 
-/** Empty for a plan that destroys nothing. */
-export function Stakes({ of = [] }: { of: readonly Stake[] | undefined }) {
+/** Empty if no copy, no writer and no loss is named. */
+export function Stakes({ of: all = [] }: { of: readonly Stake[] | undefined }) {
+  const of = all.filter(
+    ({ survivors, writers, losses }) => survivors.length + writers.length + losses.length > 0,
+  );
   if (of.length === 0) return null;
   return (
     <div class="stakes">
@@ -18,7 +21,10 @@ export function Stakes({ of = [] }: { of: readonly Stake[] | undefined }) {
           ...(of.some(({ writers }) => writers.length > 0)
             ? [{ title: 'In use by', cell: ({ writers }: Stake) => <Names of={writers} /> }]
             : []),
-          { title: 'Lost', cell: ({ losses }) => <Names of={losses.map(({ name }) => name)} isLost /> },
+          {
+            title: 'Loss of data',
+            cell: ({ losses }) => <Names of={losses.map(({ name }) => name)} isLost />,
+          },
         ]}
       />
     </div>
@@ -26,6 +32,6 @@ export function Stakes({ of = [] }: { of: readonly Stake[] | undefined }) {
 }
 
 function Names({ of, isLost = false }: { of: readonly string[]; isLost?: boolean }) {
-  if (of.length === 0) return <>{isLost ? 'nothing' : 'none'}</>;
+  if (of.length === 0) return <>none</>;
   return <span class={isLost ? 'long lacking' : 'long'}>{of.join(', ')}</span>;
 }
