@@ -35,11 +35,12 @@ export async function adoptFiles(work: Work): Promise<Applied> {
   const isCopied = own.isArbiter || work.isDispersed;
   const comparer = createComparer(clock);
   const endsAt = clock.elapsed() + patienceMs;
+  const spent = new Set<string>();
   const { results: tops, problems } = await withMounts(work, (mounted) =>
     tryEach(step.files, async ({ path }) => {
       const isForeign = await withCopy({ path }, work, ({ attributes }) => gfidIn(attributes) === null);
       if (isForeign) await expectUnknown(path, mounted);
-      if (isCopied) await copyIn(path, mounted);
+      if (isCopied) for (const key of await copyIn(path, mounted)) spent.add(key);
       else if (isForeign === null) leave('it is gone');
       else await lookUpAll(path, endsAt, mounted);
       return path;
@@ -48,10 +49,10 @@ export async function adoptFiles(work: Work): Promise<Applied> {
   if (isCopied) {
     const proofs = tops.map((path) => ({ path, gfid: null, judge: comparer.expectReadable }));
     return withMounts(work, async (mounted) => {
-      if (problems.length === 0 && !step.isPartial) await dropLinks(mounted);
+      const rest = await dropLinks(problems.length === 0 && !step.isPartial ? 'all' : spent, mounted);
       const wrong = await proveFiles(proofs, mounted);
-      const done = `copied ${counted(tops.length, 'entry', 'entries')} into the volume; ${comparer.describe()}`;
-      return conclude(done, [...problems, ...wrong]);
+      const done = `copied ${counted(tops.length, 'entry', 'entries')} into the volume`;
+      return conclude([done, rest ?? [], comparer.describe()].flat().join('; '), [...problems, ...wrong]);
     });
   }
   while (clock.elapsed() < endsAt) {

@@ -1,5 +1,5 @@
 // Keeps hard links together whose names are copied into the volume one after the other. The first copy gets another name in a directory of
-// the volume, and later ones are linked to that. The directory stays until the brick has no such entries left, so it outlasts a crash.
+// the volume, and later ones are linked to that. That name stays until the brick has no other, so it outlasts a crash or a partial plan.
 import type { BigIntStats } from 'node:fs';
 import { link, mkdir, readdir, rm, rmdir, unlink } from 'node:fs/promises';
 import { posix } from 'node:path';
@@ -61,7 +61,7 @@ export async function withLinks<T>(
 
 /** Offers those `files` that have names elsewhere. Their complete copies are in the directory `waiting` of the volume. */
 export async function offerLinks(files: Inodes, waiting: string, work: Work): Promise<void> {
-  const shared = [...files].filter(([, { stats, names }]) => stats.nlink > names.length);
+  const shared = [...files].filter(([, inode]) => hasOtherNames(inode));
   if (shared.length === 0) return;
   const root = await work.rootOf(work.graph.top);
   await mkdir(`${root}/${nameOf(work)}`, { recursive: true, mode: 0o700 });
@@ -73,11 +73,26 @@ export async function offerLinks(files: Inodes, waiting: string, work: Work): Pr
   });
 }
 
-export async function dropLinks(work: Work): Promise<void> {
-  await withDirectory(work, async (directory) => {
-    for (const key of await readdir(directory.pinned)) await unlink(`${directory.pinned}/${key}`);
+/** The keys of those `files` that have no names elsewhere. */
+export function lastLinks(files: Inodes): string[] {
+  return [...files].flatMap(([key, inode]) => (hasOtherNames(inode) ? [] : key));
+}
+
+/** Deletes the links `keys`, and the directory if it is empty then. Otherwise returns a sentence about it. */
+export function dropLinks(keys: ReadonlySet<string> | 'all', work: Work): Promise<string | null> {
+  return withDirectory(work, async (directory) => {
+    const found = await readdir(directory.pinned);
+    const spent = found.filter((key) => keys === 'all' || keys.has(key));
+    for (const key of spent) await unlink(`${directory.pinned}/${key}`);
+    if (spent.length < found.length)
+      return `/${directory.path} keeps hard links for names that are still only on the brick; delete it if you bring in no more`;
     await rmdir(placeOf(directory));
+    return null;
   });
+}
+
+function hasOtherNames({ stats, names }: Inode): boolean {
+  return stats.nlink > names.length;
 }
 
 async function withDirectory<T>(work: Work, use: (directory: OpenEntry) => Promise<T>): Promise<T | null> {

@@ -12,7 +12,7 @@ import { removeName } from '../entries/remove-copy.ts';
 import { runInUnit } from '../run-in-unit.ts';
 import { readOnlyHost } from '../verbs/volume-script.ts';
 import { expectAllForeign } from './bad-copies.ts';
-import { filesBelow, offerLinks, withLinks } from './copied-links.ts';
+import { filesBelow, lastLinks, offerLinks, withLinks } from './copied-links.ts';
 import { leave, type WholeWork, withCopy } from './file-work.ts';
 import { type MountWork, withMounted } from './fresh-mounts.ts';
 
@@ -28,11 +28,13 @@ const relink = 'time=$(stat -c %y "$2"); rm "$1"; ln -PT "$0" "$1"; touch -d "$t
 const stickyBit = 0o1000n;
 const inherited = 'system.posix_acl_default';
 
-export async function copyIn(path: string, work: WholeWork & MountWork): Promise<void> {
+/** Returns the keys for `dropLinks` that no other entry needs. */
+export async function copyIn(path: string, work: WholeWork & MountWork): Promise<string[]> {
   const { top } = work.graph;
   const [parent, name] = [posix.dirname(path), posix.basename(path)];
   const own = `.mortar-${sha256Hex(path).slice(0, 16)}`;
   const waiting = posix.join(parent, own);
+  let spent: string[] = [];
 
   async function extract(entry: OpenEntry, archive: string): Promise<void> {
     const files = await filesBelow(entry);
@@ -57,6 +59,7 @@ export async function copyIn(path: string, work: WholeWork & MountWork): Promise
     if (!result?.ok)
       leave(`it cannot be copied to ${waiting}: ${result?.said || 'the volume does not respond'}`);
     await offerLinks(files, waiting, work);
+    spent = lastLinks(files);
   }
 
   await withCopy({ path }, work, async (entry) => {
@@ -82,4 +85,5 @@ export async function copyIn(path: string, work: WholeWork & MountWork): Promise
     });
     await rmdir(placeOf(directory));
   });
+  return spent;
 }

@@ -1,11 +1,12 @@
 // Copies a file that only one brick has into a directory that stands for the mount, with the real script.
 import { expect, test } from 'vitest';
+import { dropLinks } from '../../../../agent/privileged/file-repair/copied-links.ts';
 import { copyIn } from '../../../../agent/privileged/file-repair/copy-in.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
 import { describeWithAttributes, type ScratchBrick, scratchBrick } from '../entries/scratch-brick.ts';
 
 /** With `crash`, that runs instead of the extraction's script. */
-function copy({ brick, edges }: ScratchBrick, crash?: string, path = 'f'): Promise<void> {
+function workOn({ brick, edges }: ScratchBrick, crash?: string): Parameters<typeof copyIn>[1] {
   const runCommand: RunCommand = (command) => {
     if (command.file !== '/usr/bin/systemd-run') return edges.runCommand(command);
     const args = command.args.slice(command.args.indexOf('/bin/sh') + 1);
@@ -18,8 +19,10 @@ function copy({ brick, edges }: ScratchBrick, crash?: string, path = 'f'): Promi
     graph: { top: 'mount' },
     rootOf: async () => `${brick}/../mount`,
   };
-  return copyIn(path, work as unknown as Parameters<typeof copyIn>[1]);
+  return work as unknown as Parameters<typeof copyIn>[1];
 }
+
+const copy = (on: ScratchBrick, crash?: string, path = 'f') => copyIn(path, workOn(on, crash));
 
 const setup = 'mkdir ../mount; echo whole >f';
 const half = 'printf wh >"$2/f"; exit 1';
@@ -48,6 +51,14 @@ describeWithAttributes('a file that is copied in', () => {
     await expect(copy(on, 'exit 1', 'd')).rejects.toThrow('cannot be copied');
     for (const path of ['d', 'g']) await copy(on, undefined, path);
     expect(on.sh('ls; cd ../mount; find * -samefile f -printf x; stat -c %Y d; cat g')).toBe('xxxx1\nwhole');
+  });
+
+  test('leaves its spare link only while the brick has another name, and says so', async () => {
+    const on = scratchBrick(linked);
+    const copyAlone = async (path: string) => dropLinks(new Set(await copy(on, undefined, path)), workOn(on));
+    for (const path of ['f', 'd']) expect(await copyAlone(path)).toMatch(/^\/\.mortar-links-\w+ keeps/);
+    expect(await copyAlone('g')).toBeNull();
+    expect(on.sh('cd ../mount; ls -A; stat -c %h g')).toBe('d\nf\ng\n4');
   });
 
   test('is not linked to a copy that a client has changed', async () => {
