@@ -12,6 +12,7 @@ import { gfidLink, pathOfDirectory, pathsOfFile } from '../entries/gfid-paths.ts
 import { expectClosed } from '../entries/open-clients.ts';
 import { forEachChild, isSameInode, type OpenEntry, placeOf, withEntry } from '../entries/open-entry.ts';
 import { removeCopy } from '../entries/remove-copy.ts';
+import { type SaveEdges, saveCopy } from '../entries/save-copy.ts';
 import { partnersOf, subvolumesIn } from '../gluster/parse-client-graph.ts';
 import { countTree } from '../heals/count-tree.ts';
 import { quarantine } from '../root-observers/read-quarantine.ts';
@@ -50,6 +51,21 @@ export async function checkCopies(work: FileWork): Promise<Applied> {
     return found ?? (maybeStray.includes(file.sign) ? null : leave('this brick has no copy'));
   });
   return conclude(`found good copies of ${counted(results.length, 'file')}`, problems);
+}
+
+/** The discard finds these archives again, unless a copy has changed since. */
+export async function saveBadCopies(work: WholeWork): Promise<Applied> {
+  const open = await findOpen(work);
+  if (open !== null) return { kind: 'busy', message: open };
+  const inodes = new Set<bigint>();
+  const { results, problems } = await tryEach(work.step.files, (file) =>
+    withCopy(file, work, async (copy) => {
+      if (inodes.has(copy.stats.ino) || (await signOf(copy, work)) !== file.sign) return null;
+      inodes.add(copy.stats.ino);
+      return saveCopy(copy, work.step.volume, { ...work, origin: originOfFile(file, work) });
+    }),
+  );
+  return conclude(`saved ${counted(results.length, 'file')}`, problems);
 }
 
 export async function discardCopies(work: WholeWork): Promise<Applied> {
@@ -97,14 +113,19 @@ async function discard(file: DamagedFile, work: WholeWork & MountWork): Promise<
     if (copy.stats.isDirectory()) await expectAllForeign(copy, work);
     const lost = step.lost?.find(({ path }) => path === file.path);
     const expectKept = () => (lost ? expectNoMore(copy, lost, work) : expectOtherCopies(copy, file, work));
-    const group = step.sharded?.find(({ path }) => path === file.path)?.group;
-    const origin = originOf(partsAt(work.graph, step.position), group, work);
+    const origin = originOfFile(file, work);
     return `${name} as ${(await removeCopy(copy, step.volume, { ...work, origin, expectKept })).archive}`;
   });
   // The brick only deletes the entry of a file that it has in memory.
   if (file.sign === 'corrupt')
     await withEntry(step.path, `${quarantine}/${file.gfid}`, (entry) => unlink(placeOf(entry)));
   return saved;
+}
+
+function originOfFile(file: DamagedFile, work: WholeWork): NonNullable<SaveEdges['origin']> {
+  const { step, graph } = work;
+  const group = step.sharded?.find(({ path }) => path === file.path)?.group;
+  return originOf(partsAt(graph, step.position), group, work);
 }
 
 async function expectNoMore(copy: BrickCopy, lost: LostEntry, { runCommand }: FileWork): Promise<void> {

@@ -3,7 +3,7 @@ import type { RepairFiles } from '../../../shared/model/plan/repair-files.ts';
 import { isOptionOn } from '../../../shared/model/volume/volume.ts';
 import { gfidIn } from '../entries/entry-attributes.ts';
 import { adoptFiles } from '../file-repair/adopt-files.ts';
-import { checkCopies, discardCopies, discardShards } from '../file-repair/bad-copies.ts';
+import { checkCopies, discardCopies, discardShards, saveBadCopies } from '../file-repair/bad-copies.ts';
 import { createComparer } from '../file-repair/compare-copies.ts';
 import { conclude, namesOf, type WholeWork, withCopy, withinLimit } from '../file-repair/file-work.ts';
 import { withMounts } from '../file-repair/fresh-mounts.ts';
@@ -22,6 +22,7 @@ const stages: Record<RepairFiles['stage'], (work: WholeWork & StepEdges) => Prom
   save: saveFragments,
   settle: settleAndProve,
   adopt: adoptFiles,
+  'save-bad': saveBadCopies,
   'discard-shards': discardShards,
 };
 

@@ -1,6 +1,7 @@
 // The work of one brick in a repair of files. A bad copy takes `check` on the other bricks, `discard` on its own, and `heal` on another.
 // A half-moved file takes `settle` on one brick, after `save` on the others if they have different fragments. A file that only
-// one brick has takes `adopt` there. A sharded file that leaves the volume ends with `discard-shards` on all bricks.
+// one brick has takes `adopt` there. Before that, and before shards are saved, the bad copies take `save-bad`. A sharded file that
+// leaves the volume ends with `discard-shards` on all bricks.
 import { type Static, Type } from 'typebox';
 import { counted } from '../../lib/counted.ts';
 import { EntryPath, Gfid } from '../entry-names.ts';
@@ -30,7 +31,16 @@ export type ShardedPart = Static<typeof ShardedPart>;
 
 export const RepairFiles = Type.Object({
   kind: Type.Literal('repair-files'),
-  stage: OneOf(['check', 'discard', 'heal', 'save', 'settle', 'adopt', 'discard-shards'] as const),
+  stage: OneOf([
+    'check',
+    'discard',
+    'heal',
+    'save',
+    'settle',
+    'adopt',
+    'save-bad',
+    'discard-shards',
+  ] as const),
   volume: VolumeName,
   volumeId: VolumeId,
   ...brick,
@@ -60,6 +70,7 @@ export function describeRepairFiles({ stage, server, path, volume, files }: Repa
     discard: `delete ${what} from ${brick}, after saving to ${place}`,
     heal: `heal the deleted files that ${brick} has`,
     adopt: `bring ${what} of ${brick} into the volume, and verify the copies`,
+    'save-bad': `save ${what} of ${brick} to ${place}`,
     'discard-shards': `delete the shards of ${what} from ${brick}, unless a brick still has the file`,
     save: `save the fragments of ${what} on ${brick} to ${place}`,
     settle: `end the move of ${what} on ${brick}: keep an only copy, and delete an old one after saving it to ${place}`,

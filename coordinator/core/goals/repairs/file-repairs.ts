@@ -185,8 +185,8 @@ function replaceCopies({ cluster, volume, choices, member, others, files, stepOn
     const checked = healed.length > 0 ? others : [];
     const checks = checked.map((other) => stepOn(other, 'check', healed));
     const { saves, discard, sweeps } = shardSteps(fates, step, volume);
-    // An adoption starts a heal, which can overwrite a shard that has a mark.
-    steps.unshift(...saves);
+    // An adoption starts a heal, which can overwrite a copy that has a mark. And shards must not be saved while their file is open.
+    if (adopted.length + saves.length > 0) steps.unshift({ ...discard, stage: 'save-bad' }, ...saves);
     steps.push(...checks, discard, healAfter(step), ...sweeps);
   }
   const remarks = fates.flatMap(({ kind, parts }) => (kind === 'skip' ? [] : (parts?.remark ?? [])));

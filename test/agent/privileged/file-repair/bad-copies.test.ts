@@ -4,6 +4,7 @@ import {
   checkCopies,
   discardCopies,
   discardShards,
+  saveBadCopies,
 } from '../../../../agent/privileged/file-repair/bad-copies.ts';
 import type { WholeWork } from '../../../../agent/privileged/file-repair/file-work.ts';
 import type { RepairFiles } from '../../../../shared/model/plan/repair-files.ts';
@@ -79,11 +80,21 @@ describeWithAttributes('bad copies', () => {
     const group = '0123456789abcdef';
     const plain = workOn(on, corrupt);
     const work = { ...plain, step: { ...plain.step, sharded: [{ path: 'd/f', gfid, group }] } };
+    await saveBadCopies(work);
     await discardCopies(work);
     await discardShards(work);
     expect(on.sh('cat .shard/*; rm ../other/.gfid/*')).toBe('more');
     expect(await discardShards(work)).toMatchObject({ kind: 'begun' });
     expect(on.sh(`ls .shard; grep -l ${group} ../saved/films/*.json | wc -l`)).toBe('2');
+  });
+
+  test('that were saved first outlast a heal that comes before their discard', async () => {
+    const on = scratchBrick(bad);
+    expect(await saveBadCopies(workOn(on, corrupt))).toEqual({ kind: 'begun', message: 'saved 1 file' });
+    on.sh('echo healed >d/f; setfattr -x trusted.bit-rot.bad-file d/f');
+    await saveBadCopies(workOn(on, corrupt));
+    await discardCopies(workOn(on, corrupt));
+    expect(on.sh('cat d/f; tar -xOf ../saved/films/*.tar')).toBe('healed\ntext');
   });
 
   test('stay if more would leave the volume than was approved', async () => {
@@ -99,10 +110,11 @@ describeWithAttributes('bad copies', () => {
     const pid = on.sh(`cp /bin/sleep ../glusterfsd; ../glusterfsd 60 <d/f >/dev/null 2>&1 &
       until grep -q glusterfsd /proc/$!/comm; do :; done; echo $!`);
     onTestFinished(() => void process.kill(Number(pid)));
-    expect(await discardCopies(workOn(on, corrupt))).toEqual({
-      kind: 'busy',
-      message: expect.stringContaining('open; stop the programs'),
-    });
+    for (const stage of [saveBadCopies, discardCopies])
+      expect(await stage(workOn(on, corrupt))).toEqual({
+        kind: 'busy',
+        message: expect.stringContaining('open; stop the programs'),
+      });
     expect(on.sh('cat d/f')).toBe('text');
   });
 });

@@ -69,8 +69,9 @@ const replacing = ['check 3', 'discard 4', 'heal 3'];
 test('a changed first shard is saved with the shards of all subvolumes', () => {
   const found = repair([[], [], [], at('a', { sharded })], [changed]);
   expect(rowOf(found)).toContain('a | changed | 99 B');
-  expect(workOf(found)).toEqual(['save 1 shards', 'save 4 shards', ...replacing]);
-  expect(found.plan?.steps[3]).toMatchObject({ sharded: [{ path: 'a', gfid: gfidOf(2) }] });
+  expect(workOf(found)).toEqual(['save-bad 4', 'save 1 shards', 'save 4 shards', ...replacing]);
+  for (const index of [0, 4])
+    expect(found.plan?.steps[index]).toMatchObject({ sharded: [{ path: 'a', gfid: gfidOf(2) }] });
   expect(groupsOf(found).size).toBe(1);
 });
 
@@ -85,7 +86,7 @@ test('a corrupt shard is traced to its file', () => {
     [corruptShard],
   );
   expect(rowOf(found)).toContain('(/a, shard 4) | corrupt | 99 B');
-  expect(workOf(found)).toEqual(['save 1 nothing shards', 'save 4 shards', ...replacing]);
+  expect(workOf(found)).toEqual(['save-bad 4', 'save 1 nothing shards', 'save 4 shards', ...replacing]);
   expect(groupsOf(found).size).toBe(1);
 });
 
@@ -93,16 +94,26 @@ test('--path selects all damaged parts of a file', () => {
   const own = [at('a', { sharded }), at(shardPath, { gfid: gfidOf(5) }), of(2, { sharded })];
   const damaged: DamagedFile[] = [{ sign: 'changed', path: shardPath }, changed];
   const found = repair([of(2, null), of(2, null), of(2, { sharded }), own], damaged, { paths: ['a'] });
-  expect(workOf(found)).toEqual(['save 1 shards', 'save 4 shards', ...replacing]);
-  expect(found.plan?.steps[3]).toMatchObject({ files: damaged, isPartial: false });
+  expect(workOf(found)).toEqual(['save-bad 4', 'save 1 shards', 'save 4 shards', ...replacing]);
+  expect(found.plan?.steps[4]).toMatchObject({ files: damaged, isPartial: false });
   expect(groupsOf(found).size).toBe(1);
 });
 
-test('shards are saved before an adoption starts a heal', () => {
+test('all parts are saved before an adoption starts a heal', () => {
   const [nowhere, foreign] = [at('b', null), at('b', null, { foreign: { type: 'file', sizeBytes: 7 } })];
   const answers = [nowhere, nowhere, nowhere, [at('a', { sharded }), foreign]];
   const found = repair(answers, [changed, { sign: 'foreign', path: 'b' }]);
-  expect(workOf(found)).toEqual(['save 1 shards', 'save 4 shards', 'adopt 4', ...replacing]);
+  expect(workOf(found)).toEqual(['save-bad 4', 'save 1 shards', 'save 4 shards', 'adopt 4', ...replacing]);
+});
+
+test('so is a plain file, but only then', () => {
+  const [nowhere, foreign] = [at('b', null), at('b', null, { foreign: { type: 'file', sizeBytes: 7 } })];
+  const answers = [nowhere, [at('a', {}), foreign]];
+  const damaged: DamagedFile[] = [changed, { sign: 'foreign', path: 'b' }];
+  const found = repair(answers, damaged, {}, {});
+  expect(workOf(found)).toEqual(['save-bad 2', 'adopt 2', 'check 1', 'discard 2', 'heal 1']);
+  expect(found.plan?.steps[0]).toMatchObject({ files: [changed] });
+  expect(workOf(repair(answers, damaged, { paths: ['a'] }, {}))).toEqual(['check 1', 'discard 2', 'heal 1']);
 });
 
 test('a sharded file that leaves the volume takes its shards along', () => {
@@ -111,7 +122,7 @@ test('a sharded file that leaves the volume takes its shards along', () => {
   const found = repair(answers, [{ sign: 'unlinked', path: 'a' }], { discard: ['a'] });
   expect(JSON.stringify(found.plan?.risks)).toContain('/a leaves the volume with 1 file (99 B)');
   expect(workOf(found)).toEqual([
-    ...['save 1 shards', 'save 4 shards', 'discard 4', 'heal 3'],
+    ...['save-bad 4', 'save 1 shards', 'save 4 shards', 'discard 4', 'heal 3'],
     ...[1, 2, 3, 4].map((server) => `discard-shards ${server}`),
   ]);
 });

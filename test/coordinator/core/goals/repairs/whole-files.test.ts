@@ -229,7 +229,7 @@ describe('a tampered file', () => {
     const draft = (choices: RepairChoices) => previewRepair(state, 'brick-tampered', brickOn(3), choices);
     expect(draft({ paths: ['a'] }).decision.sentence).toContain(`could delete ${brickOn(3)}/b`);
     expect(draft({}).plan?.steps).toMatchObject(
-      ['adopt', 'check', 'check', 'discard', 'heal'].map((stage) => ({ stage })),
+      ['save-bad', 'adopt', 'check', 'check', 'discard', 'heal'].map((stage) => ({ stage })),
     );
   });
 
