@@ -1,29 +1,25 @@
 // Findings about low space in volumes, their quotas and their shares, and about expansions that are not possible.
 
-import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
 import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
-import type { Share } from '../../../shared/model/share/share.ts';
 import { isSharded } from '../../../shared/model/volume/volume.ts';
-import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
+import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { type GrowthConclusion, whyHeldBack } from '../cluster/conclusion.ts';
-import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
-import { inPercent } from '../cluster/wording.ts';
 import { isHeldUp } from '../execution/concurrent-plans.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
 import { areInodesEven } from '../gates/spread-evenly.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { crossedLevels, describeFullest, fullPercent, type Trigger } from '../growth/level.ts';
 import { lastRefusedRebalance, whyUseless } from '../growth/past-rebalances.ts';
-import { describeLowQuota } from '../growth/weigh-quota.ts';
 import { assess } from '../hazards/assess.ts';
 import { describeDeletedFiles } from '../hazards/deleted-open-files.ts';
 import { recordedRisks } from '../plans/find-risks.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { makeFinding } from './make-finding.ts';
+import { quotaFindings } from './quota-findings.ts';
 
 export function spaceFindings(
   state: State,
@@ -32,12 +28,11 @@ export function spaceFindings(
 ): Finding[] {
   const byName = Map.groupBy(conclusions, ({ decision }) => decision.volume);
   return [
-    ...cluster.volumes.flatMap((volume) => [
-      ...findFull(state, cluster, volume, byName.get(volume.volume.name)?.[0]),
-      ...findLowQuota(state, volume),
-    ]),
+    ...cluster.volumes.flatMap((volume) =>
+      findFull(state, cluster, volume, byName.get(volume.volume.name)?.[0]),
+    ),
     ...conclusions.flatMap(findObstacle),
-    ...state.shares.flatMap((share) => findFullShare(share, cluster)),
+    ...quotaFindings(state, cluster),
   ];
 }
 
@@ -146,17 +141,6 @@ function hasEmptierSubvolume({ subvolumes, fullest }: ClusterVolume): boolean {
   return subvolumes.some(({ freePercent }) => freePercent !== null && freePercent >= least);
 }
 
-/** If the quota is used up, free space on the bricks does not help clients. */
-function findLowQuota(state: State, whole: ClusterVolume): Finding[] {
-  const volume = knownPartOf(whole);
-  const { name } = volume.volume;
-  const full = describeLowQuota(volume, fullPercent);
-  if (full !== null) return [makeFinding('quota-full', name, `${name} has ${full}`)];
-  const { freePercent } = policyOf(state, name).level;
-  const low = describeLowQuota(volume, freePercent);
-  return low === null ? [] : [makeFinding('quota-low', name, `${name} has ${low}, below ${freePercent}%`)];
-}
-
 function findObstacle(conclusion: GrowthConclusion): Finding[] {
   const code = obstacleOf(conclusion);
   if (code === null) return [];
@@ -171,15 +155,4 @@ function findObstacle(conclusion: GrowthConclusion): Finding[] {
 function obstacleOf({ decision, limits }: GrowthConclusion): 'no-room-to-grow' | 'limit-reached' | null {
   if (decision.kind === 'no-room') return 'no-room-to-grow';
   return decision.kind === 'blocked' && limits.length > 0 ? 'limit-reached' : null;
-}
-
-/** The clients of a full share cannot write, however much space the volume has. */
-function findFullShare({ name, volume, size }: Share, cluster: Cluster): Finding[] {
-  const real = volumeByName(cluster, volume);
-  const used = real === undefined ? null : (shareUseOf(real, name)?.usedBytes ?? null);
-  if (used === null) return [];
-  const freePercent = (100 * Math.max(0, size - used)) / size;
-  if (freePercent >= fullPercent) return [];
-  const sentence = `the share ${name} of ${volume} has ${inPercent(freePercent)} free of ${formatBytes(size)}`;
-  return [makeFinding('share-full', name, sentence, { VOLUME: volume, NAME: name })];
 }
