@@ -5,7 +5,7 @@ export interface TrueVolume {
   readonly id: string;
   /** Number of bricks per subvolume. */
   readonly size: number;
-  readonly bricks: readonly { readonly host: string; readonly path: string }[];
+  readonly bricks: readonly { readonly host: string; readonly path: string; readonly isArbiter?: boolean }[];
   /** The options that were set. */
   readonly options: ReadonlyMap<string, string>;
   /** The newest rebalance or fix-layout on this server; null if there was none. */

@@ -5,6 +5,7 @@ import { AbsolutePath, ServerName, VolumeName } from '../../../shared/model/name
 import { SlotDisk } from '../../../shared/model/report/disk.ts';
 import { isBlankDisk, Slot } from '../../../shared/model/report/slot.ts';
 import { ThinLimit } from '../../../shared/model/report/thin-pool.ts';
+import { ZfsPool } from '../../../shared/model/report/zfs-pool.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpace } from '../../core/cluster/brick-space.ts';
@@ -41,6 +42,8 @@ export const SlotView = Type.Object({
   freeBytes: Amount,
   /** Only for a slot in a thin pool, which limits both sizes. Other slots may use the same space. */
   thinPool: Type.Optional(ThinLimit),
+  /** Only for a dataset of ZFS. All datasets of a pool share its free space. */
+  zfsPool: Type.Optional(ZfsPool),
   /** The part of the free space that Gluster reserves. Null if unknown. */
   reservedBytes: Amount,
   inodesFree: Amount,
@@ -104,6 +107,7 @@ function viewSlot({ server, slot, tags, filesystem, isFresh, bricks }: ClusterSl
     sizeBytes: filesystem?.sizeBytes ?? null,
     freeBytes: filesystem?.freeBytes ?? null,
     ...(filesystem?.thinPool && { thinPool: filesystem.thinPool }),
+    ...(filesystem?.zfsPool && { zfsPool: filesystem.zfsPool }),
     inodesFree: isBlank ? null : (filesystem?.inodesFree ?? null),
     bricks: bricks.map((brick) => ({ volume: brick.volume, path: brick.path as AbsolutePath })),
   };

@@ -1,5 +1,5 @@
 // Volumes with bricks on the same filesystems each show the whole size and usage of these. In sums, a filesystem counts for only one of them.
-// Likewise, the filesystems of a thin pool together count no more than the pool.
+// Likewise, the filesystems of a thin pool or a ZFS pool together count no more than the pool.
 
 import type { Room } from '../../../shared/model/report/thin-pool.ts';
 import { dataBricksPerSubvolume, subvolumeSize } from '../../../shared/model/volume/volume.ts';

@@ -45,10 +45,10 @@ export function promisesAmong(
   };
 }
 
-/** The filesystems of a subvolume as keys, or their thin pools where these have less free space. */
+/** The filesystems of a subvolume as keys, or their pools: those of ZFS, and thin ones that have less free space. */
 function sourcesOfSpace({ bricks }: Subvolume): string[] {
   return bricks.flatMap((brick) =>
-    brick.filesystem && isLimitedByPool(brick.filesystem)
+    brick.filesystem && (brick.filesystem.zfsPool || isLimitedByPool(brick.filesystem))
       ? (poolKeyOf(brick) ?? [])
       : dataFilesystemsOf({ bricks: [brick] }),
   );

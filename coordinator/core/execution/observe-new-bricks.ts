@@ -1,7 +1,10 @@
 // Checks the servers and filesystems of new bricks right before they join a volume. A plan can be paused or wait for days, and a brick that an operator replaces
 // meanwhile does not change the number of bricks.
+
 import { placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { isSameDisk } from '../../../shared/model/report/zfs-pool.ts';
+import { isArbiterAt } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { findBrick } from '../redundancy/brick-in-set.ts';
@@ -26,11 +29,13 @@ function whyPlaceTaken(step: AddingStep, volume: ClusterVolume, cluster: Cluster
   const replaced = isAdding ? undefined : findBrick(volume, step.old);
   const staying = bricksOf(volume).filter((member) => member !== replaced?.member);
   const byServer = Map.groupBy(staying, ({ server }) => server?.name);
-  for (const place of (isAdding ? step.bricks : [step.new]).map(placeOf)) {
-    const device = slotAt(cluster, place.host, slotPathOf(place.path))?.filesystem?.deviceNumber;
+  for (const [at, place] of (isAdding ? step.bricks : [step.new]).map(placeOf).entries()) {
+    const isArbiter = isAdding ? isArbiterAt(volume.volume, at) : replaced?.member.brick.isArbiter === true;
+    const filesystem = slotAt(cluster, place.host, slotPathOf(place.path))?.filesystem;
     for (const member of byServer.get(place.host) ?? []) {
       const isOfSet = replaced?.others.includes(member) === true;
-      if (!isOfSet && (device === undefined || member.filesystem?.deviceNumber !== device)) continue;
+      const mayShare = isArbiter && member.brick.isArbiter;
+      if (!isOfSet && (mayShare || !isSameDisk(member.filesystem, filesystem))) continue;
       const where = `on the ${isOfSet ? 'server' : 'filesystem'} of the planned ${brickSpec(place)}`;
       return `${step.volume} now has ${brickSpec(member.brick)} ${where}`;
     }

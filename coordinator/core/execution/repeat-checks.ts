@@ -4,6 +4,7 @@
 import { placeOf } from '../../../shared/model/plan/goal.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import { isArbiterAt } from '../../../shared/model/volume/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { checkCopies } from '../plans/check-copies.ts';
@@ -45,8 +46,10 @@ function checkAdded({ bricks }: StepOf<'add-brick'>, context: SlotContext): Viol
     freePercent: Math.min(1, policy.level.freePercent),
     freeInodesPercent: Math.min(1, policy.level.freeInodesPercent),
   };
-  const wanted = { isArbiter: false, likeBytes: null, level, pool: poolOf(cluster, volume) };
-  return bricks.flatMap((brick) => checkSlot({ ...wanted, brick: placeOf(brick) }, context));
+  const wanted = { likeBytes: null, level, pool: poolOf(cluster, volume) };
+  return bricks.flatMap((brick, at) =>
+    checkSlot({ ...wanted, brick: placeOf(brick), isArbiter: isArbiterAt(volume.volume, at) }, context),
+  );
 }
 
 /** The usage of a shared filesystem includes bricks that the same plan has copied already, which would count twice. */

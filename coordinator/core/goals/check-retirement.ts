@@ -1,9 +1,9 @@
 // Checks the retirement of a server. Each replacement must satisfy the policy of its volume, all must fit on their shared filesystems, and
 // no filesystem may get two bricks of one volume. All bricks of the server must be included, and it must leave the pool last.
-import { type GoalOf, includesBrick, placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
+
+import { type GoalOf, includesBrick, placeOf } from '../../../shared/model/plan/goal.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, serverNamed, volumeById } from '../cluster/cluster.ts';
-import { slotAt } from '../cluster/cluster-index.ts';
 import { checkDisks } from '../plans/check-disks.ts';
 import {
   checkRemovalOptions,
@@ -12,6 +12,7 @@ import {
   withoutOptionOff,
   withoutThrottle,
 } from '../plans/check-move.ts';
+import { diskKeyOf } from '../plans/check-slot.ts';
 import { checkReplacedSpace } from '../plans/check-space.ts';
 import { checkSteps } from '../plans/check-steps.ts';
 import { exchangesOf, leavingBricks } from '../plans/exchanges.ts';
@@ -43,7 +44,8 @@ export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, polic
     ...checkThrottle(plan, (volume) => policyOf(volume).longWork.throttle),
     ...volumes.flatMap((volume) => checkRemovalOptions(plan, volume)),
   ];
-  const places = new Set<string>();
+  /** By volume and filesystem: whether the new brick there is an arbiter. */
+  const places = new Map<string, boolean>();
   /** By the filesystem of the new bricks, and their source. */
   const comingBytes = new Map<string, Map<string, number>>();
   const moving = steps.slice(0, -1);
@@ -65,15 +67,14 @@ export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, polic
     }
     const { name, id } = volume.volume;
     const besides = own.map((exchange) => {
-      const { host, path } = placeOf(exchange.new);
-      const directory = slotPathOf(path);
-      const place = `${host} ${slotAt(cluster, host, directory)?.filesystem?.deviceNumber ?? directory}`;
+      const added = placeOf(exchange.new);
+      const place = diskKeyOf(added, cluster);
       const key = `${id} ${place}`;
-      if (places.has(key))
-        violations.push(broken(3, `two bricks of ${name} would share a filesystem on ${host}`));
-      places.add(key);
       const isArbiter = findBrick(volume, exchange.old)?.member.brick.isArbiter === true;
-      const source = (isArbiter ? undefined : sourceOf(volume, found, step === null)) ?? key;
+      if (places.has(key) && !(isArbiter && places.get(key)))
+        violations.push(broken(3, `two bricks of ${name} would share a filesystem on ${added.host}`));
+      places.set(key, isArbiter);
+      const source = (isArbiter ? undefined : sourceOf(volume, found, step === null)) ?? brickSpec(added);
       const coming = comingBytes.get(place) ?? new Map<string, number>();
       const bytes = Math.max(coming.get(source) ?? 0, bytesBrought(exchange, volume, step !== null));
       comingBytes.set(place, coming.set(source, bytes));

@@ -10,7 +10,7 @@ import { type Cluster, type ClusterVolume, type Subvolume, serverNamed } from '.
 import type { State } from '../cluster/state.ts';
 import type { Reservation } from '../placement/placement-request.ts';
 import { sharingSources } from '../placement/reservations.ts';
-import { contentOf } from '../placement/slot-eligibility.ts';
+import { contentOf } from '../placement/shared-disks.ts';
 import { lowersLimit, restoresLimit } from '../plans/free-disk-limit.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { contextOf } from '../plans/policy-of.ts';
@@ -76,13 +76,13 @@ export function takenBy(
   const source = sourceOf(volume, found, isWhole);
   const held = Math.max(...[found.member, ...found.others].map(({ heldBytes }) => heldBytes ?? 0));
   const chosen = steps === null ? [] : placement.sets.flatMap((each) => each.bricks);
-  return chosen.map(({ server, slot, isArbiter }) => ({
+  return chosen.map(({ server, slot, path, isArbiter }) => ({
     server,
     mountPoint: slot.slot.mountPoint,
     volume: volume.volume.name,
     bytes: contentOf(held, isArbiter) + (isWhole ? 0 : filledHoleBytes(volume, found.others)),
     isProposal: false,
-    ...(!isArbiter && { source }),
+    ...(isArbiter ? { arbiterPath: path } : { source }),
   }));
 }
 

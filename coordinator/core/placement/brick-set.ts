@@ -46,11 +46,17 @@ export function shapeOf(volume: Volume): Shape {
 /**
  * `<slot>/<volume>-<n>`, where n is the subvolume's number or the next free one. The directory of a removed brick must not be reused:
  * Gluster refuses it as "already part of a volume". A long volume name is shortened in the middle, because glusterd names files after a
- * brick's host and full path, and generated names often differ only at the end.
+ * brick's host and full path, and generated names often differ only at the end. `planned` are the paths of other new bricks on its
+ * server.
  */
-export function freeDirectory(slot: ClusterSlot, volume: VolumeName, number: number): AbsolutePath {
+export function freeDirectory(
+  slot: ClusterSlot,
+  volume: VolumeName,
+  number: number,
+  planned: readonly string[] = [],
+): AbsolutePath {
   const entries = new Set(slot.slot.entries);
-  const bricks = new Set(slot.bricks.map((brick) => brick.path));
+  const bricks = new Set([...slot.bricks.map((brick) => brick.path), ...planned]);
   const root = slot.slot.path === '/' ? '' : slot.slot.path;
   const name = volume.length > 100 ? `${volume.slice(0, 60)}${volume.slice(-40)}` : volume;
   let n = number;

@@ -82,8 +82,13 @@ function pickWithSmall(choice: Choice, arbiters: readonly UsableSlot[], small: n
   return partial;
 }
 
+/** A dataset of ZFS can be smaller than its leaf. */
+function sizeOf({ slot }: UsableSlot): number {
+  return slot.filesystem?.sizeBytes ?? 0;
+}
+
 function isSmallEnough({ mostBrickBytes }: Choice, data: readonly UsableSlot[]): boolean {
-  return data.some(({ leaf }) => leaf.sizeBytes <= mostBrickBytes);
+  return data.some((pick) => sizeOf(pick) <= mostBrickBytes);
 }
 
 /** The best slot for data below `node` that keeps law 3. Terminates, because each iteration excludes one child. */
@@ -130,8 +135,11 @@ function dataSlotsOn(
 ): UsableSlot[] {
   const usable = judge(server.name).filter(isUsable);
   return usable.filter(
-    ({ leaf, fits }) =>
-      fits === 'data' && !taken.has(leaf) && leaf.sizeBytes <= mostBytes && !(avoidsRoots && leaf.isRoot),
+    (pick) =>
+      pick.fits === 'data' &&
+      !taken.has(pick.leaf) &&
+      sizeOf(pick) <= mostBytes &&
+      !(avoidsRoots && pick.leaf.isRoot),
   );
 }
 
@@ -173,7 +181,7 @@ function chooseWithFewRoots(choice: Choice): SlotSet | null {
  * First tries arbiters on small slots, if the remaining ones have room for the data. Then data before arbiters, then arbiters on any slot
  * that leaves room for the data.
  *
- * Arbiters first use slots that are too small for data, then the smallest remaining ones, so they do not take slots from data bricks. If an
+ * Arbiters first use slots that cannot take data, then the smallest remaining ones, so they do not take slots from data bricks. If an
  * arbiter must block a zone for data, it uses the fullest zone. Law 3 allows one slot of each zone (or server) in a set, so a later set may
  * lack a zone that an earlier one has used up. `cap` reserves enough of them (choose-sets.ts).
  */

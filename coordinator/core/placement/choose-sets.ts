@@ -1,16 +1,17 @@
 // Chooses several subvolumes in turn: each takes the best remaining slots, and its expected content counts for the next. If this gives too
 // few sets (for example with two slots on one server and one each on two others), the search is repeated with the maximum possible number
-// as its goal.
+// as its goal, and then with several arbiters on a slot that could hold data.
 
 import type { Space } from '../../../shared/model/plan/plan.ts';
 import { freeFor } from '../cluster/root-reserve.ts';
+import { withArbiterDisk } from './arbiter-slots.ts';
 import { addSpace, noSpace } from './brick-set.ts';
 import { chooseSet, type SlotSet } from './choose-set.ts';
 import { addCopyset } from './copysets.ts';
 import { type Budget, expectedOn, type Search } from './partial-set.ts';
 import type { PlacementRequest } from './placement-request.ts';
 import type { UsableSlot } from './slot-eligibility.ts';
-import type { BrickRole } from './slot-verdict.ts';
+import { type BrickRole, capacityOf } from './slot-verdict.ts';
 import { placeOf, reserve, rollBack, type TreeLeaf, type TreeNode } from './zone-tree.ts';
 
 /** How many sets to choose. */
@@ -32,7 +33,7 @@ export interface Chosen {
   readonly isShort: boolean;
 }
 
-/** The remaining slots of each place of the parting level: those that fit data, and all. */
+/** The remaining slots of each place of the parting level: those that fit data, and all. A slot counts for each arbiter that fits. */
 interface Room {
   readonly data: Map<TreeNode, number>;
   readonly all: Map<TreeNode, number>;
@@ -43,6 +44,17 @@ interface Room {
  * gives fewer sets.
  */
 export function chooseSets(search: Search, wanted: Wanted): Chosen {
+  const { tree } = search;
+  const kept = tree.undo.length;
+  const best = chooseMost(search, wanted);
+  const sharing = best.isShort && best.sets.length > 0 ? withArbiterDisk(search) : null;
+  if (sharing === null) return best;
+  rollBack(tree, kept);
+  const other = chooseMost(sharing, wanted);
+  return other.sets.length > best.sets.length ? other : restore(search, best, kept);
+}
+
+function chooseMost(search: Search, wanted: Wanted): Chosen {
   const { tree, request } = search;
   const kept = tree.undo.length;
   let best = chooseInTurn(search, wanted, null);
@@ -56,10 +68,14 @@ export function chooseSets(search: Search, wanted: Wanted): Chosen {
     last = chooseInTurn(search, wanted, { room: { data: new Map(room.data), all: new Map(room.all) }, most });
     if (last.sets.length > best.sets.length || !last.isShort) best = last;
   }
-  if (last === best) return best;
-  rollBack(tree, kept);
-  for (const set of best.sets) keep(search, set);
-  return best;
+  return last === best ? best : restore(search, best, kept);
+}
+
+/** Reserves the sets of `chosen` instead of all changes of the tree after the first `kept`. */
+function restore(search: Search, chosen: Chosen, kept: number): Chosen {
+  rollBack(search.tree, kept);
+  for (const set of chosen.sets) keep(search, set);
+  return chosen;
 }
 
 /** With `plan`, slots are reserved to keep `plan.most` sets possible. */
@@ -68,6 +84,7 @@ function chooseInTurn(search: Search, wanted: Wanted, plan: { room: Room; most: 
   const { data, arbiters } = request.missing;
   const { mostBytes = Number.POSITIVE_INFINITY } = wanted;
   const taken = new Set<TreeLeaf>();
+  const uses = new Map<TreeLeaf, number>();
   const sets: SlotSet[] = [];
   let added = noSpace;
   for (let left = plan?.most ?? wanted.count; left > 0; left -= 1) {
@@ -76,7 +93,7 @@ function chooseInTurn(search: Search, wanted: Wanted, plan: { room: Room; most: 
       all: budgetFor(plan.room.all, data + arbiters, left),
     };
     const chooseWithin = (bytes: number): SlotSet | null =>
-      chooseSet({ ...search, taken, cap, mostBrickBytes: bytes / request.shape.dataBricks });
+      chooseSet({ ...search, taken, uses, cap, mostBrickBytes: bytes / request.shape.dataBricks });
     const set = chooseWithin(mostBytes - added.sizeBytes);
     if (set === null) {
       const beyond = mostBytes < Number.POSITIVE_INFINITY ? chooseWithin(Number.POSITIVE_INFINITY) : null;
@@ -86,8 +103,11 @@ function chooseInTurn(search: Search, wanted: Wanted, plan: { room: Room; most: 
     added = addSpace(added, spaceOf(set, request));
     keep(search, set);
     if (wanted.isEnough?.(added) === true) return { sets, added, beyond: null, isShort: false };
-    for (const { leaf, fits } of [...set.data, ...set.arbiters]) {
-      taken.add(leaf);
+    for (const pick of [...set.data, ...set.arbiters]) {
+      const { leaf, fits } = pick;
+      const count = (uses.get(leaf) ?? 0) + 1;
+      uses.set(leaf, count);
+      if (count >= capacityOf(pick)) taken.add(leaf);
       if (plan !== null) countSlot(plan.room, placeOf(leaf.server, partingLevel), fits, -1);
     }
   }
@@ -142,7 +162,8 @@ function roomByPlace({ tree, judge, partingLevel, fixed }: Search): Room {
   for (const [name, server] of tree.servers) {
     const place = placeOf(server, partingLevel);
     if (occupied.has(place)) continue;
-    for (const { fits } of judge(name)) if (fits !== 'nothing') countSlot(room, place, fits, 1);
+    for (const verdict of judge(name))
+      if (verdict.fits !== 'nothing') countSlot(room, place, verdict.fits, capacityOf(verdict));
   }
   return room;
 }

@@ -13,6 +13,7 @@ import { expectedOn, type Search } from './partial-set.ts';
 import type { PlacementGround, PlacementRequest } from './placement-request.ts';
 import { isUsable, type SlotJudge, whyNotAllowed } from './slot-eligibility.ts';
 import type { BrickRole, SlotVerdict } from './slot-verdict.ts';
+import { capacityOf } from './slot-verdict.ts';
 import { fillWith, placeOf, type TreeNode } from './zone-tree.ts';
 
 /** A finished search. */
@@ -23,7 +24,7 @@ export interface Found extends Search, Chosen {
 
 /** The number and the role of the brick that a chosen slot gets. */
 interface Assignment {
-  readonly subvolume: number;
+  readonly subvolumes: readonly number[];
   readonly role: BrickRole;
 }
 
@@ -33,8 +34,9 @@ export function listCandidates(found: Found, ground: PlacementGround): Candidate
   const chosen = new Map<ClusterSlot, Assignment>();
   for (const [index, { data, arbiters }] of sets.entries()) {
     const subvolume = request.firstNumber + index;
-    for (const { slot } of data) chosen.set(slot, { subvolume, role: 'data' });
-    for (const { slot } of arbiters) chosen.set(slot, { subvolume, role: 'arbiter' });
+    for (const { slot } of data) chosen.set(slot, { subvolumes: [subvolume], role: 'data' });
+    for (const { slot } of arbiters)
+      chosen.set(slot, { subvolumes: [...(chosen.get(slot)?.subvolumes ?? []), subvolume], role: 'arbiter' });
   }
   const notTaken = whyNotTaken(found);
   const whySpare = (slot: ClusterSlot): string => ground.whyLeft?.(slot) ?? notTaken;
@@ -87,10 +89,13 @@ function reasonFor(
 ): string {
   if (fits === 'nothing') return reason;
   if (assignment?.role === 'arbiter') {
-    return `gets the arbiter brick of subvolume ${assignment.subvolume}, which needs little space`;
+    const numbers = listed(assignment.subvolumes.map(String));
+    return assignment.subvolumes.length === 1
+      ? `gets the arbiter brick of subvolume ${numbers}, which needs little space`
+      : `gets the arbiter bricks of subvolumes ${numbers}, which need little space`;
   }
   const formatted = isBlankDisk(slot.slot) ? ' once its blank disk is formatted' : '';
-  if (assignment !== undefined) return `gets a brick of subvolume ${assignment.subvolume}${formatted}`;
+  if (assignment !== undefined) return `gets a brick of subvolume ${assignment.subvolumes[0]}${formatted}`;
   return fits === 'arbiter'
     ? `only for an arbiter brick: ${reason}`
     : `usable${formatted}, ${whySpare(slot)}`;
@@ -110,10 +115,14 @@ export function whatIsMissing(
   { tree, judge, request, sets, partingLevel }: Found,
   ground: PlacementGround,
 ): string {
-  const taken = new Set(sets.flatMap((set) => [...set.data, ...set.arbiters]).map(({ slot }) => slot));
+  const uses = Map.groupBy(
+    sets.flatMap((set) => [...set.data, ...set.arbiters]),
+    ({ slot }) => slot,
+  );
+  const isLeft = (judged: SlotVerdict): boolean => (uses.get(judged.slot)?.length ?? 0) < capacityOf(judged);
   const placesWith = (isGood: (judged: SlotVerdict) => boolean): string[] => {
     const servers = [...tree.servers.values()].filter((server) =>
-      judge(server.name).some((judged) => isGood(judged) && !taken.has(judged.slot)),
+      judge(server.name).some((judged) => isGood(judged) && isLeft(judged)),
     );
     return [...new Set(servers.map((server) => placeOf(server, partingLevel)))].map(nameOf).sort();
   };

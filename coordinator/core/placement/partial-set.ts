@@ -1,7 +1,8 @@
 // A set while it is being chosen: the places of its members, including remaining ones, and whether another member may be added by law 3 and
 // by the needs of later sets.
 import type { PlacementRequest } from './placement-request.ts';
-import { contentOf, type SlotJudge, type UsableSlot } from './slot-eligibility.ts';
+import { contentOf } from './shared-disks.ts';
+import type { SlotJudge, UsableSlot } from './slot-eligibility.ts';
 import type { BrickRole } from './slot-verdict.ts';
 import { placeOf, type TreeLeaf, type TreeNode, type ZoneTree } from './zone-tree.ts';
 
@@ -20,8 +21,10 @@ export interface Search {
 export interface Choice extends Search {
   /** Set while only slots outside root filesystems are tried. */
   readonly avoidsRoots?: true;
-  /** The filesystems that earlier sets use. */
+  /** The filesystems that earlier sets have used up. */
   readonly taken: ReadonlySet<TreeLeaf>;
+  /** How many bricks of earlier sets each filesystem has. */
+  readonly uses: ReadonlyMap<TreeLeaf, number>;
   /** One budget for bricks on slots that fit data, whatever their role, and one for all bricks. */
   readonly cap: { readonly data: Budget; readonly all: Budget } | null;
   /** The maximum size of the smallest data brick; ∞ if unlimited. */

@@ -123,13 +123,20 @@ function search(tree: ZoneTree, ground: PlacementGround, request: PlacementReque
 
 function setsOf(found: Found, ground: PlacementGround): Pick<Placement, 'sets' | 'missing'> {
   const { volume, firstNumber } = found.request;
+  const arbiterPaths = ground.reserved.flatMap(({ server, arbiterPath: path }) =>
+    path === undefined ? [] : { server, path },
+  );
   const sets = found.sets.map(({ data, arbiters }, index) => {
-    const bricks = [...data, ...arbiters].map(({ slot }, at) => ({
-      server: slot.server,
-      slot,
-      path: freeDirectory(slot, volume, firstNumber + index),
-      isArbiter: at >= data.length,
-    }));
+    const bricks = [...data, ...arbiters].map(({ slot }, at) => {
+      const { server } = slot;
+      const isArbiter = at >= data.length;
+      const planned = isArbiter
+        ? arbiterPaths.flatMap((each) => (each.server === server ? each.path : []))
+        : [];
+      const path = freeDirectory(slot, volume, firstNumber + index, planned);
+      if (isArbiter) arbiterPaths.push({ server, path });
+      return { server, slot, path, isArbiter };
+    });
     return { bricks };
   });
   return { sets, missing: found.isShort ? whatIsMissing(found, ground) : null };

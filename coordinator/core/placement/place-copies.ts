@@ -2,7 +2,7 @@
 import type { Subvolume } from '../cluster/cluster.ts';
 import { type Placement, placeBricks } from './place-bricks.ts';
 import { type PlacementInput, type PlacementRequest, requestCopy } from './placement-request.ts';
-import { contentOf } from './slot-eligibility.ts';
+import { contentOf } from './shared-disks.ts';
 
 /** Has one set for each subvolume, in their order. If one finds no slot, its own placement is returned. */
 export function placeCopies(input: PlacementInput, isArbiter: boolean): Placement {
@@ -20,6 +20,7 @@ export function placeCopies(input: PlacementInput, isArbiter: boolean): Placemen
       mountPoint: chosen.slot.slot.mountPoint,
       volume: volume.name,
       bytes: contentOf(request.expectedBytes, isArbiter),
+      arbiterPath: isArbiter ? chosen.path : undefined,
       isProposal: false,
     });
   }

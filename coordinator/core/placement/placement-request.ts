@@ -1,4 +1,5 @@
 // The input of the placement algorithm for growths, new volumes and replacements.
+
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
@@ -11,6 +12,7 @@ import {
   type ClusterVolume,
 } from '../cluster/cluster.ts';
 import { areThin } from '../cluster/thin-pools.ts';
+import { inodesToCopy, mostInodesPerBrick } from '../cluster/used-inodes.ts';
 import { livingMembers, type PoolMember, poolOf } from '../pool/pool.ts';
 import { type Shape, shapeOf } from './brick-set.ts';
 
@@ -62,8 +64,10 @@ export interface PlacementRequest {
   readonly options: Volume['options'];
   readonly shape: Shape;
   readonly pool: readonly PoolMember[];
-  /** The volume's existing bricks, whose filesystems are not used again. */
+  /** The volume's existing bricks, whose filesystems only arbiters may share. */
   readonly bricks: readonly ClusterBrick[];
+  /** The one among them that is replaced, and so must leave its filesystem. */
+  readonly replaced?: ClusterBrick;
   /** The remaining members if one of a set is replaced; else empty. */
   readonly fixed: readonly ClusterBrick[];
   /** The number of data bricks and arbiters that each set still needs. */
@@ -76,6 +80,8 @@ export interface PlacementRequest {
   readonly mustHoldBytes: number;
   /** Inodes that must fit on any brick at once. */
   readonly mustHoldInodes: number;
+  /** The inodes that an arbiter is expected to take: those of the subvolume with the most files. */
+  readonly arbiterInodes: number;
   /** The size of the volume's smallest data brick; null if there is none to match. */
   readonly likeBytes: number | null;
   /** Whether the volume's bricks are in thin pools. */
@@ -107,6 +113,7 @@ function newSubvolumeOf(
     ...firstSubvolumeOf({ name, options, shape: shapeOf(volume.volume), pool }),
     bricks: bricksOf(volume),
     firstNumber: volume.subvolumes.length + 1,
+    arbiterInodes: mostInodesPerBrick(volume),
     isThin: areThin(bricksOf(volume)),
     likeBytes: sizes.length === 0 ? null : Math.min(...sizes),
     likeTypes: new Set(
@@ -134,6 +141,7 @@ function firstSubvolumeOf({
     expectedBytes: 0,
     mustHoldBytes: 0,
     mustHoldInodes: 0,
+    arbiterInodes: 0,
     likeBytes: null,
     isThin: false,
     isAnySize: false,
@@ -172,6 +180,7 @@ export function requestReplacement(
     bricks: bricksOf(input.volume).filter(
       (member) => member !== brick || (member.isUp !== false && member.filesystem !== null),
     ),
+    replaced: brick,
     fixed,
     missing: { data: isArbiter ? 0 : 1, arbiters: isArbiter ? 1 : 0 },
     firstNumber: index + 1,
@@ -184,14 +193,12 @@ export function requestCopy(
   sources: readonly ClusterBrick[],
   bytes: number,
 ): PlacementRequest {
-  // Filesystems without a fixed number of inodes report none, so they do not count.
-  const inodes = sources.map(({ filesystem: fs }) => (fs === null ? 0 : fs.inodes - fs.inodesFree));
   return {
     // Peers that miss a dead server can still offer their own slots.
     ...newSubvolumeOf(volume, livingMembers(poolOf(cluster, volume)), sources),
     expectedBytes: bytes,
     mustHoldBytes: bytes,
-    mustHoldInodes: Math.max(0, ...inodes),
+    mustHoldInodes: inodesToCopy(sources),
   };
 }
 
@@ -211,8 +218,10 @@ export function rulesOf(
 export interface Reservation {
   readonly server: string;
   readonly mountPoint: string;
-  /** The volume of the future brick. No other brick of it is placed on the same filesystem. */
+  /** The volume of the future brick. No other brick of it is placed on the same filesystem, unless both are arbiters. */
   readonly volume: string;
+  /** The directory of the brick, if it is an arbiter. */
+  readonly arbiterPath?: string | undefined;
   /** The expected content of the brick. */
   readonly bytes: number;
   /** Bricks with the same source share these bytes (`sourceOf`). */

@@ -11,7 +11,7 @@ import { brickSpec, type Cluster, type ClusterVolume, volumeById } from '../clus
 import { type BrickInSet, findBrick, sourceOf } from '../redundancy/brick-in-set.ts';
 import { shapeOf } from './brick-set.ts';
 import type { Reservation } from './placement-request.ts';
-import { contentOf } from './slot-eligibility.ts';
+import { contentOf } from './shared-disks.ts';
 
 /**
  * The reservations of `records` that a placement for `volume` must respect; `own` is its open proposal, if there is one. A running plan
@@ -84,14 +84,18 @@ function placesOf({ plan, steps }: PlanRecord, isProposal: boolean, cluster: Clu
   return sharingSources(places);
 }
 
-type MadeBrick = [place: string, content: Pick<Reservation, 'volume' | 'bytes' | 'source'>];
+type MadeBrick = [place: string, content: Pick<Reservation, 'volume' | 'bytes' | 'source' | 'arbiterPath'>];
 
 /** The bricks that a step of `plan` creates. Bricks of an unknown volume count as full copies. */
 function bricksMadeBy(step: Step, plan: Plan, cluster: Cluster): MadeBrick[] {
   if (!isAdding(step)) return [];
   const made = (brick: NewBrick, bytes: number, isArbiter: boolean, source?: string): MadeBrick => [
     brickSpec(placeOf(brick)),
-    { volume: step.volume, bytes: contentOf(bytes, isArbiter), source: isArbiter ? undefined : source },
+    {
+      volume: step.volume,
+      bytes: contentOf(bytes, isArbiter),
+      ...(isArbiter ? { arbiterPath: brick.path } : { source }),
+    },
   ];
   if (step.kind === 'create-volume') {
     const { arbiterCount, replicaCount, expectedBytes } = step;

@@ -2,7 +2,6 @@
 // slots.
 
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import { isBlankDisk } from '../../../shared/model/report/slot.ts';
 import { unusedOverhead } from '../cluster/brick-space.ts';
 import { brickSpec, type ClusterBrick, type ClusterSlot } from '../cluster/cluster.ts';
 import { freeFor, leastUsablePercent, postponesReserve, whyNoReserve } from '../cluster/root-reserve.ts';
@@ -16,9 +15,9 @@ import {
   type PlacementInput,
   type PlacementRequest,
   type PlacementRule,
-  type Reservation,
   requestGrowth,
 } from './placement-request.ts';
+import { arbiterShare, contentOf, findOccupants, type Occupants, roomForArbiters } from './shared-disks.ts';
 import type { BrickRole, SlotVerdict } from './slot-verdict.ts';
 import { limitToPools, whyNotThin } from './thin-slots.ts';
 import { whyUnusable } from './unusable-slot.ts';
@@ -32,12 +31,6 @@ import {
 } from './zone-tree.ts';
 
 const smallestDataShare = 0.5;
-export const arbiterShare = 0.01;
-
-/** The expected content of a brick in a subvolume whose data bricks hold `bytes` each. */
-export function contentOf(bytes: number, isArbiter: boolean): number {
-  return Math.round(isArbiter ? bytes * arbiterShare : bytes);
-}
 
 export interface UsableSlot extends SlotVerdict {
   readonly leaf: TreeLeaf;
@@ -61,13 +54,11 @@ interface Rules {
   readonly ground: PlacementGround;
   /** Every server of the pool, with the reason if its peers or the clients cannot connect to it. */
   readonly membership: ReadonlyMap<string, string | null>;
-  readonly bricks: ReadonlyMap<string, readonly ClusterBrick[]>;
   readonly tree: ZoneTree;
   /** Zones or servers of the parting level that have remaining members. */
   readonly members: ReadonlyMap<TreeNode, ClusterBrick>;
   readonly partingLevel: number;
-  /** Filesystems on which running plans will place a brick of the same volume, and blank disks that they will use for any volume. */
-  readonly rivals: ReadonlySet<TreeLeaf | null>;
+  readonly occupantsOf: (place: TreeSlot) => Occupants;
 }
 
 /**
@@ -94,7 +85,6 @@ export function createJudge(
         disconnected.get(member.uuid) ?? whyTlsFails(member.server, request.volume),
       ]),
     ),
-    bricks: Map.groupBy(request.bricks, ({ server }) => server?.name ?? ''),
     tree,
     members: new Map(
       request.fixed.flatMap((member) => {
@@ -103,7 +93,7 @@ export function createJudge(
       }),
     ),
     partingLevel,
-    rivals: new Set(ground.reserved.flatMap((reservation) => blockedBy(reservation, request, tree))),
+    occupantsOf: findOccupants(request, ground, tree),
   };
   const judged = new Map<string, readonly SlotVerdict[]>();
   return (server) => {
@@ -134,27 +124,37 @@ function judgeServer(slots: readonly TreeSlot[], rules: Rules): SlotVerdict[] {
     const verdict = judgeSlot(place, rules);
     const first = verdicts.find(({ leaf, fits }) => leaf === place.leaf && fits !== 'nothing')?.slot.slot;
     if (verdict.fits === 'nothing' || first === undefined) verdicts.push(verdict);
-    else
-      verdicts.push(
-        refused(place, `it is on the same filesystem as the slot ${first.path}, which is used first`),
-      );
+    else {
+      const disk = place.slot.filesystem?.zfsPool ? 'in the same ZFS pool' : 'on the same filesystem';
+      verdicts.push(refused(place, `it is ${disk} as the slot ${first.path}, which is used first`));
+    }
   }
   return limitToPools(verdicts, rules.request, rules.ground.minFreePercent);
 }
 
 function judgeSlot(place: TreeSlot, rules: Rules): SlotVerdict {
   const { slot } = place;
+  const occupants = rules.occupantsOf(place);
   const reason =
     whyUnusable(slot) ??
     whyRetiring(slot, rules) ??
     whyOutsidePool(slot, rules) ??
     rules.ground.whyUnwanted?.(slot) ??
     whyNotAllowed(slot, rules.ground) ??
-    whyTaken(place, rules) ??
+    whereMember(slot, rules) ??
+    (occupants.isOpen ? null : occupants.whyNoData) ??
     whyNotThin(slot, rules.request) ??
     whyShortOfInodes(slot, rules) ??
     whyFull(place, rules, 0);
-  return reason === null ? judgeSize(place, rules) : refused(place, reason);
+  if (reason !== null) return refused(place, reason);
+  const verdict = judgeSize(place, rules);
+  if (!occupants.isOpen) return verdict;
+  const room = roomForArbiters(place, occupants, rules.request, rules.ground);
+  if (occupants.whyNoData === null) return { ...verdict, arbiterRoom: Math.max(1, room.count) };
+  if (room.count < 1) return refused(place, room.reason);
+  if (verdict.fits === 'nothing') return verdict;
+  const arbitersThere = occupants.present + occupants.planned;
+  return { ...verdict, fits: 'arbiter', reason: occupants.whyNoData, arbiterRoom: room.count, arbitersThere };
 }
 
 function whyRetiring({ server }: ClusterSlot, { ground }: Rules): string | null {
@@ -164,22 +164,6 @@ function whyRetiring({ server }: ClusterSlot, { ground }: Rules): string | null 
 function whyOutsidePool({ server }: ClusterSlot, { membership }: Rules): string | null {
   const why = membership.get(server);
   return why === undefined ? `${server} is not in the pool` : why;
-}
-
-function whyTaken({ slot, leaf }: TreeSlot, rules: Rules): string | null {
-  const { request, bricks, rivals } = rules;
-  const member = whereMember(slot, rules);
-  if (member !== null) return member;
-  for (const member of bricks.get(slot.server) ?? []) {
-    if (member.seen?.lostDisk !== undefined) continue;
-    if (member.filesystem === null) {
-      return `the filesystem of the brick ${slot.server}:${member.brick.path} is unknown`;
-    }
-    if (member.filesystem.deviceNumber === slot.filesystem?.deviceNumber) {
-      return `its filesystem already holds the brick ${member.brick.path} of ${request.volume}`;
-    }
-  }
-  return rivals.has(leaf) ? 'another plan will put a brick on its filesystem' : null;
 }
 
 /** Law 3 for a set with remaining members. */
@@ -260,20 +244,6 @@ function judgeSize(place: TreeSlot, rules: Rules): SlotVerdict {
   if (shape.arbiters > 0 && holdsArbiter)
     return { slot: place.slot, leaf: place.leaf, fits: 'arbiter', reason };
   return refused(place, isLarge ? reason : `${sizes}, and a new one needs at least half of that`);
-}
-
-function blockedBy(
-  reservation: Reservation,
-  { volume }: PlacementRequest,
-  tree: ZoneTree,
-): (TreeLeaf | null)[] {
-  if (reservation.isProposal) return [];
-  const slots = tree.slots.get(reservation.server) ?? [];
-  const own = slots.filter(({ slot }) => slot.slot.mountPoint === reservation.mountPoint);
-  // A whole disk is for one brick, so no other may use it while it is being formatted.
-  return own
-    .filter(({ slot }) => reservation.volume === volume || isBlankDisk(slot.slot))
-    .map(({ leaf }) => leaf);
 }
 
 function refused({ slot, leaf }: TreeSlot, reason: string): SlotVerdict {

@@ -3,6 +3,8 @@
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { isRootSlot } from '../../../shared/model/report/slot.ts';
+import { sumInPool } from '../../../shared/model/report/thin-space.ts';
+import { diskOf } from '../../../shared/model/report/zfs-pool.ts';
 import type { Cluster, ClusterServer, ClusterSlot } from '../cluster/cluster.ts';
 import { slotsByServer } from '../cluster/cluster-index.ts';
 import { copysetsOf, scatterWidthOf } from './copysets.ts';
@@ -21,7 +23,7 @@ export interface TreeNode {
   usedBytes: number;
 }
 
-/** A filesystem that may hold bricks. */
+/** A filesystem that may hold bricks, or all datasets of a ZFS pool. */
 export interface TreeLeaf {
   readonly server: TreeNode;
   readonly isRoot: boolean;
@@ -164,7 +166,7 @@ interface FilledLeaf extends TreeLeaf {
   bricks: number;
 }
 
-/** By server, then by device number, which is unique only on its server. */
+/** By server, then by `diskOf`, which is unique only on its server. */
 type Filesystems = ReadonlyMap<string, ReadonlyMap<string, FilledLeaf>>;
 
 function attachLeaves(
@@ -178,7 +180,10 @@ function attachLeaves(
     const byDevice = new Map<string, FilledLeaf>();
     slots.set(
       name,
-      own.map((slot) => ({ slot, leaf: server === undefined ? null : leafUnder(slot, server, byDevice) })),
+      own.map((slot) => ({
+        slot,
+        leaf: server === undefined ? null : leafUnder(slot, own, server, byDevice),
+      })),
     );
     filesystems.set(name, byDevice);
   }
@@ -198,17 +203,24 @@ function attachLeaves(
 
 function leafUnder(
   { slot, filesystem }: ClusterSlot,
+  slots: readonly ClusterSlot[],
   server: TreeNode,
   byDevice: Map<string, FilledLeaf>,
 ): TreeLeaf | null {
   if (filesystem === null || (filesystem.isRoot && !isRootSlot(slot)) || filesystem.sizeBytes === 0)
     return null;
-  const { sizeBytes, freeBytes, deviceNumber, isRoot } = filesystem;
-  const known = byDevice.get(deviceNumber);
+  const { isRoot, zfsPool } = filesystem;
+  const disk = diskOf(filesystem);
+  const known = byDevice.get(disk);
   if (known !== undefined) return known;
-  const usedBytes = sizeBytes - freeBytes;
+  const onDisk = zfsPool
+    ? slots.flatMap((each) => each.filesystem ?? []).filter((each) => diskOf(each) === disk)
+    : [filesystem];
+  const parts = [...new Map(onDisk.map((each) => [each.deviceNumber, each])).values()];
+  const sizeBytes = sumInPool(parts, 'sizeBytes');
+  const usedBytes = sizeBytes - sumInPool(parts, 'freeBytes');
   const leaf = { server, isRoot, sizeBytes, usedBytes, reservedBytes: 0, fractions: 0, bricks: 0 };
-  byDevice.set(deviceNumber, leaf);
+  byDevice.set(disk, leaf);
   return leaf;
 }
 
@@ -223,7 +235,7 @@ function expectVolumes(cluster: Cluster, filesystems: Filesystems): void {
     for (const { bricks } of subvolumes) {
       for (const { brick, server, filesystem } of bricks) {
         if (server === null || filesystem === null || brick.isArbiter) continue;
-        const leaf = filesystems.get(server.name)?.get(filesystem.deviceNumber);
+        const leaf = filesystems.get(server.name)?.get(diskOf(filesystem));
         if (leaf === undefined) continue;
         leaf.fractions += fraction;
         leaf.bricks += 1;

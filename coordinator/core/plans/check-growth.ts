@@ -2,12 +2,11 @@
 // placement errors before anything is ordered.
 
 import type { ServerName } from '../../../shared/model/names.ts';
-import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import { type BrickName, placeOf } from '../../../shared/model/plan/goal.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
-import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
-import { brickSpec, bricksOf, type Cluster, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
-import { slotAt } from '../cluster/cluster-index.ts';
+import { isArbiterAt, subvolumeSize } from '../../../shared/model/volume/volume.ts';
+import { brickSpec, bricksOf, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
 import { closedHealGate } from '../gates/volume-gates.ts';
 import { assess } from '../hazards/assess.ts';
@@ -16,13 +15,15 @@ import { checkAllowed, checkHostNames, checkZones, offeringServers } from './che
 import { checkDisks } from './check-disks.ts';
 import { checkFilesystemPlan } from './check-filesystem-plan.ts';
 import { checkMove, checkThrottle, withoutOptionOff, withoutThrottle } from './check-move.ts';
-import { checkSlot, type SlotContext } from './check-slot.ts';
+import { checkSlot, earlierOnDisk, type SlotContext } from './check-slot.ts';
 import { checkLimits, checkSpace, sizeWith } from './check-space.ts';
 import { checkBrickCount, checkSteps, isPlacing } from './check-steps.ts';
 import type { PlanFor } from './goal-rule.ts';
 import type { VolumeInCluster } from './policy-of.ts';
 import { withoutSessions } from './session-steps.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
+
+type NewMember = BrickName & { readonly isArbiter: boolean };
 
 /**
  * Every violation of a law by `plan` in `cluster` under `policy`; empty if it may run. Approval checks what depends on other plans or on
@@ -103,17 +104,20 @@ export function checkNewSubvolumes(
 ): Violation[] {
   const { cluster, volume, policy } = context;
   const unknown = bricksOf(volume).filter(({ server, filesystem }) => server === null || filesystem === null);
-  const size = subvolumeSize(volume.volume);
-  const firstArbiter = size - (volume.volume.kind === 'arbiter' ? volume.volume.arbiterCount : 0);
   const wanted = { likeBytes, level: policy.level, pool: poolOf(cluster, volume) };
+  const members = bricks.map(
+    (brick, at): NewMember => ({ ...brick, isArbiter: isArbiterAt(volume.volume, at) }),
+  );
+  const earlier = earlierOnDisk(members, cluster);
   return [
     ...checkSets(bricks, context),
     ...checkAllowed(bricks, context),
     ...unknown.map(({ brick }) => broken(6, `the filesystem of ${brickSpec(brick)} is unknown`)),
-    ...bricks.flatMap((brick, at) =>
-      checkSlot({ ...wanted, brick, isArbiter: at % size >= firstArbiter }, context),
-    ),
-    ...checkSharing(bricks, cluster),
+    ...members.flatMap((brick, at) => {
+      const besidesArbiters = brick.isArbiter ? (earlier[at]?.length ?? 0) : 0;
+      return checkSlot({ ...wanted, brick, isArbiter: brick.isArbiter, besidesArbiters }, context);
+    }),
+    ...members.flatMap((brick, at) => checkSharing(brick, earlier[at] ?? [])),
     ...checkDisks(plan, bricks, cluster),
   ];
 }
@@ -149,17 +153,15 @@ function smallestDataBrick(volume: ClusterVolume): number | null {
   return sizes.length === 0 ? null : Math.min(...sizes);
 }
 
-/** Checks law 3 among the new bricks. */
-function checkSharing(bricks: readonly BrickName[], cluster: Cluster): Violation[] {
-  const holders = new Map<string, string>();
-  return bricks.flatMap((brick) => {
-    const spec = brickSpec(brick);
-    const slot = slotAt(cluster, brick.host, slotPathOf(brick.path));
-    const key = `${brick.host} ${slot?.filesystem?.deviceNumber}`;
-    const other = holders.get(key);
-    holders.set(key, spec);
-    return other === undefined || slot === undefined
-      ? []
-      : [broken(3, `${spec} would share a filesystem with ${other}, of the same volume`)];
-  });
+/** Checks law 3 for a new brick and the `earlier` ones on its filesystem. */
+function checkSharing(brick: NewMember, earlier: readonly NewMember[]): Violation[] {
+  const other = earlier.findLast((each) => !each.isArbiter || !brick.isArbiter || each.path === brick.path);
+  return other === undefined
+    ? []
+    : [
+        broken(
+          3,
+          `${brickSpec(brick)} would share a filesystem with ${brickSpec(other)}, of the same volume`,
+        ),
+      ];
 }

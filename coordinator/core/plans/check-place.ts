@@ -4,6 +4,7 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import { type NewBrick, placeOf } from '../../../shared/model/plan/goal.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type ClusterBrick, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
+import { inodesToCopy } from '../cluster/used-inodes.ts';
 import { livingMembers, poolOf } from '../pool/pool.ts';
 import { type BrickInSet, filledHoleBytes } from '../redundancy/brick-in-set.ts';
 import { checkZones, offeringServers } from './check-allowed.ts';
@@ -39,11 +40,10 @@ export function needsOfCopy(
   holeBytes = 0,
 ): Omit<PlannedBrick, 'brick' | 'pool'> {
   const sizes = others.flatMap(({ brick, sizeBytes }) => (brick.isArbiter ? [] : (sizeBytes ?? [])));
-  const inodes = others.map(({ filesystem: fs }) => (fs === null ? 0 : fs.inodes - fs.inodesFree));
   return {
     isArbiter,
     holdsBytes: mostHeld(others) + holeBytes,
-    holdsInodes: Math.max(0, ...inodes),
+    holdsInodes: inodesToCopy(others),
     // An arbiter needs room for one inode per file. A data brick may be smaller than the others, which makes its set smaller.
     likeBytes: sizes.length === 0 || !isArbiter ? null : Math.min(...sizes),
   };

@@ -5,12 +5,21 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { type BrickName, isSameBrick, slotPathOf } from '../../../shared/model/plan/goal.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { isRootSlot } from '../../../shared/model/report/slot.ts';
+import { diskOf, isSameDisk } from '../../../shared/model/report/zfs-pool.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
 import { unusedOverhead } from '../cluster/brick-space.ts';
-import { brickSpec, bricksOf, type ClusterSlot, type ClusterVolume } from '../cluster/cluster.ts';
+import {
+  brickSpec,
+  bricksOf,
+  type Cluster,
+  type ClusterBrick,
+  type ClusterSlot,
+  type ClusterVolume,
+} from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { freeFor, leastUsablePercent } from '../cluster/root-reserve.ts';
 import { areThin } from '../cluster/thin-pools.ts';
+import { mostInodesPerBrick } from '../cluster/used-inodes.ts';
 import { findDisconnected } from '../pool/disconnected.ts';
 import type { PoolMember } from '../pool/pool.ts';
 import type { VolumeInCluster } from './policy-of.ts';
@@ -25,6 +34,8 @@ export interface PlannedBrick {
   readonly holdsInodes?: number;
   /** What other new bricks of the plan add to the same filesystem. */
   readonly besidesBytes?: number | undefined;
+  /** How many arbiters of the volume the same step puts on that filesystem before it. */
+  readonly besidesArbiters?: number;
   /** The size of the smallest data brick to match; null if unknown. */
   readonly likeBytes: number | null;
   /** The thresholds that its filesystem must keep; left out for a brick that replaces one, because a missing copy is worse. */
@@ -69,19 +80,69 @@ export function checkSlot(
   if (slot.bricks.some((other) => other.path === brick.path)) {
     violations.push(broken(3, `${spec} is a brick already`));
   }
-  for (const member of bricksOf(volume)) {
-    const isGone = asked.old !== undefined && isSameBrick(member.brick, asked.old) && member.isUp === false;
-    if (member.server?.name !== brick.host || isGone) continue;
-    if (member.filesystem?.deviceNumber !== slot.filesystem.deviceNumber) continue;
-    const other = brickSpec(member.brick);
-    violations.push(broken(3, `${spec} would share a filesystem with ${other}, of the same volume`));
-  }
   return [
     ...violations,
+    ...checkNeighbours(asked, volume, slot),
     ...(isCancelled || isPrepared ? [] : checkEntries(slot, brick)),
     ...checkMember(asked, spec),
     ...checkSize(asked, volume, slot, spec),
   ];
+}
+
+/** Law 3: only arbiters share a filesystem, and only if it has room for all of them. */
+function checkNeighbours(
+  asked: PlannedBrick,
+  volume: ClusterVolume,
+  { filesystem }: ClusterSlot,
+): Violation[] {
+  const { brick, isArbiter, old, likeBytes, besidesArbiters = 0 } = asked;
+  const spec = brickSpec(brick);
+  const isOld = (member: ClusterBrick): boolean => old !== undefined && isSameBrick(member.brick, old);
+  const neighbours = bricksOf(volume).filter(
+    (member) =>
+      member.server?.name === brick.host &&
+      isSameDisk(member.filesystem, filesystem) &&
+      !(isOld(member) && member.isUp === false),
+  );
+  const rivals = neighbours.filter((member) => !isArbiter || !member.brick.isArbiter || isOld(member));
+  if (rivals.length > 0)
+    return rivals.map((member) =>
+      broken(3, `${spec} would share a filesystem with ${brickSpec(member.brick)}, of the same volume`),
+    );
+  const count = neighbours.length + besidesArbiters + 1;
+  if (count === 1 || likeBytes === null) return [];
+  const { sizeBytes = 0, inodes = 0, inodesFree = 0 } = filesystem ?? {};
+  const neededInodes = (besidesArbiters + 1) * mostInodesPerBrick(volume);
+  const what = `the filesystem of ${spec}`;
+  return [
+    ...brokenIf(
+      !(sizeBytes >= count * likeBytes * leastArbiterShare),
+      3,
+      `${what} is too small for ${count} arbiters`,
+    ),
+    ...brokenIf(
+      inodes !== 0 && !(inodesFree >= neededInodes),
+      3,
+      `${what} has too few free inodes for ${count} arbiters`,
+    ),
+  ];
+}
+
+/** For each of `bricks`, the earlier ones on its filesystem. */
+export function earlierOnDisk<B extends BrickName>(bricks: readonly B[], cluster: Cluster): B[][] {
+  const byDisk = new Map<string, B[]>();
+  return bricks.map((brick) => {
+    const key = diskKeyOf(brick, cluster);
+    const earlier = byDisk.get(key) ?? [];
+    byDisk.set(key, [...earlier, brick]);
+    return earlier;
+  });
+}
+
+/** The same for the places of new bricks that are on one filesystem, or in one ZFS pool. */
+export function diskKeyOf({ host, path }: BrickName, cluster: Cluster): string {
+  const filesystem = slotAt(cluster, host, slotPathOf(path))?.filesystem;
+  return `${host} ${filesystem ? diskOf(filesystem) : slotPathOf(path)}`;
 }
 
 function checkEntries({ slot: { entries } }: ClusterSlot, brick: BrickName): Violation[] {

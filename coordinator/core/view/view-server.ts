@@ -10,6 +10,7 @@ import { answering } from '../../../shared/model/report/filesystem.ts';
 import type { ListeningPort } from '../../../shared/model/report/network.ts';
 import type { Beat } from '../../../shared/model/report/report.ts';
 import { type Section, seen } from '../../../shared/model/report/section.ts';
+import { withZfsPools } from '../../../shared/model/report/zfs-pool.ts';
 import type { ClusterServer, ServerState } from '../cluster/cluster.ts';
 import { roleOf } from '../cluster/role.ts';
 import type { SeenView } from '../cluster/seen-view.ts';
@@ -36,9 +37,8 @@ export const viewServer = memoize(
       tags: report.tags ?? [],
       role: roleOf(report, declared),
       gluster: seen(gluster),
-      filesystems: filesystemsAfter(
-        seen(filesystems) ?? [],
-        beatAfter(filesystems, state)?.filesystems ?? [],
+      filesystems: withZfsPools(
+        filesystemsAfter(seen(filesystems) ?? [], beatAfter(filesystems, state)?.filesystems ?? []),
       ).map((filesystem) => withThinPool(filesystem, report)),
       bricks: bricksAfter(seen(bricks) ?? [], beatAfter(bricks, state)?.bricks ?? [], seen(ports) ?? []),
     };

@@ -6,6 +6,7 @@ import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import type { Slot } from '../../../shared/model/report/slot.ts';
 import { withinPool } from '../../../shared/model/report/thin-space.ts';
+import { diskOf } from '../../../shared/model/report/zfs-pool.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import { filesystemToBe } from '../cluster/blank-disk.ts';
 import type { ClusterServer, ClusterSlot, ClusterVolume } from '../cluster/cluster.ts';
@@ -36,7 +37,7 @@ function slotsOn(
   if (slots.length === 0) return [];
   const inventory = inventoryOf(bricks, filesystems, slots);
   const known = bricksOn(inventory, inVolumes);
-  const byDevice = Map.groupBy(known, (brick) => brick.deviceNumber);
+  const byDisk = Map.groupBy(known, (brick) => brick.disk);
   const hanging = inventory.listed.filter(({ isDiskHanging }) => isDiskHanging);
   return sortedByText(slots, ({ path }) => path).map((slot) => {
     const toBe = filesystemToBe(slot);
@@ -48,9 +49,9 @@ function slotsOn(
       tags: tags.length === 0 ? slot.tags : [...new Set([...slot.tags, ...tags])],
       filesystem,
       isFresh,
-      bricks: (filesystem === null || byDevice.has(null)
+      bricks: (filesystem === null || byDisk.has(null)
         ? known.filter((brick) => isOnSlot(brick, slot, filesystem))
-        : (byDevice.get(filesystem.deviceNumber) ?? [])
+        : (byDisk.get(diskOf(filesystem)) ?? [])
       ).map(({ volume, path }) => ({ volume, path })),
       ...(hanging.some(({ mountPoint }) => mountPoint === slot.mountPoint) && { isHanging: true }),
     };
@@ -60,27 +61,29 @@ function slotsOn(
 interface BrickOnDevice {
   readonly volume: VolumeName;
   readonly path: string;
-  readonly deviceNumber: string | null;
+  readonly disk: string | null;
 }
 
 /** These bricks and the others that the server reports: bricks that are down or belong to a deleted volume still exist there. */
 function bricksOn(inventory: Inventory, inVolumes: PeerBricks): BrickOnDevice[] {
   const bricks = new Map<string, BrickOnDevice>();
   for (const { volume, brick } of inVolumes) {
-    const deviceNumber = filesystemOf(volume, brick, inventory)?.deviceNumber ?? null;
-    bricks.set(brick.path, { volume: volume.name, path: brick.path, deviceNumber });
+    const filesystem = filesystemOf(volume, brick, inventory);
+    bricks.set(brick.path, {
+      volume: volume.name,
+      path: brick.path,
+      disk: filesystem ? diskOf(filesystem) : null,
+    });
   }
   for (const { volume, path, mountPoint } of inventory.listed) {
     if (bricks.has(path)) continue;
-    const deviceNumber = inventory.filesystems.get(mountPoint ?? '')?.deviceNumber ?? null;
-    bricks.set(path, { volume, path, deviceNumber });
+    const filesystem = inventory.filesystems.get(mountPoint ?? '');
+    bricks.set(path, { volume, path, disk: filesystem ? diskOf(filesystem) : null });
   }
   return [...bricks.values()].sort((a, b) => compareText(a.path, b.path));
 }
 
 function isOnSlot(brick: BrickOnDevice, slot: Slot, filesystem: Filesystem | null): boolean {
-  if (brick.deviceNumber !== null && filesystem !== null) {
-    return brick.deviceNumber === filesystem.deviceNumber;
-  }
+  if (brick.disk !== null && filesystem !== null) return brick.disk === diskOf(filesystem);
   return brick.path.startsWith(`${slot.mountPoint}/`);
 }

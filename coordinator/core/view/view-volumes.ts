@@ -82,7 +82,7 @@ function viewBrick(
   const others = bricksByPeer(volume).get(brick.peer) ?? [];
   const neighbours = others.length === 1 ? null : others.map((other) => placeOf(volume, other, owner));
   const filesystem = neighbours === null ? place.filesystem : withPartOfPool(place, neighbours);
-  // In a manually created volume several bricks may be on one filesystem and share its space.
+  // Arbiters, and any bricks of a manually created volume, may be on one filesystem and share its space.
   const sharedBy =
     neighbours?.filter((other) => other.filesystem?.deviceNumber === filesystem?.deviceNumber).length ?? 1;
   return {

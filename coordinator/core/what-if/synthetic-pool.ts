@@ -7,7 +7,7 @@ import type { VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import type { ServerState } from '../cluster/cluster.ts';
 import { type SubvolumeKey, subvolumeKey } from '../cluster/subvolume-key.ts';
 import type { Shape } from '../placement/brick-set.ts';
-import { arbiterShare } from '../placement/slot-eligibility.ts';
+import { arbiterShare } from '../placement/shared-disks.ts';
 import type { DescribedCluster, DescribedShare, DescribedVolume } from './described-cluster.ts';
 import { shapeOfDescribed } from './gluster-volume.ts';
 

@@ -4,6 +4,7 @@ import { type Static, Type } from 'typebox';
 import { AbsolutePath } from '../names.ts';
 import { Nullable } from '../schema.ts';
 import { ThinLimit } from './thin-pool.ts';
+import { ZfsPool } from './zfs-pool.ts';
 
 /** The maximum in a report. */
 export const mostFilesystems = 1000;
@@ -40,6 +41,8 @@ export const Filesystem = Type.Object({
   inodesFree: Type.Integer({ minimum: 0 }),
   /** Only for a filesystem in a thin pool. Only the coordinator sets this. */
   thinPool: Type.Optional(ThinLimit),
+  /** Only for a dataset of ZFS. Only the coordinator sets this. */
+  zfsPool: Type.Optional(ZfsPool),
 });
 export type Filesystem = Static<typeof Filesystem>;
 

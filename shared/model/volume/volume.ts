@@ -128,3 +128,9 @@ export function hasQuota(volume: Pick<Volume, 'options'>): boolean {
 export function isSharded(volume: Volume): boolean {
   return isOptionOn(volume, 'features.shard', false);
 }
+
+/** Whether the brick at `index` of whole subvolumes of `volume` is an arbiter, which is the last of its set. */
+export function isArbiterAt(volume: Volume, index: number): boolean {
+  const size = subvolumeSize(volume);
+  return volume.kind === 'arbiter' && index % size >= size - volume.arbiterCount;
+}

@@ -1,6 +1,6 @@
-// Law 3: no subvolume ever has two bricks on one server, and no volume has two bricks on one filesystem. This is checked in the store of
-// every glusterd after each command that may have changed it. Subvolumes added by Mortar also have no two bricks in one zone, if the pool
-// has enough zones.
+// Law 3: no subvolume ever has two bricks on one server, and no volume has two bricks on one filesystem, except arbiters. This is checked
+// in the store of every glusterd after each command that may have changed it. Subvolumes added by Mortar also have no two bricks in one
+// zone, if the pool has enough zones.
 import type { Order } from '../../../shared/model/plan/order.ts';
 import { isByHand } from '../add-by-hand.ts';
 import type { TrueVolume } from '../truth.ts';
@@ -41,13 +41,14 @@ export const spreadsCopies: LawMaker = ({ plans, truth, scenario }) => {
   }
 
   function judgeFilesystems({ name, bricks }: TrueVolume): string | null {
-    const seen = new Map<string, string>();
-    for (const { host, path } of bricks.filter((brick) => !isByHand(brick))) {
+    const seen = new Map<string, { path: string; isArbiter: boolean }>();
+    for (const { host, path, isArbiter = false } of bricks.filter((brick) => !isByHand(brick))) {
       const device = truth.deviceOf(host, path);
       if (device === null) continue;
       const other = seen.get(`${host} ${device}`);
-      if (other !== undefined) return `${name} with ${other} and ${path} on the same filesystem of ${host}`;
-      seen.set(`${host} ${device}`, path);
+      if (other !== undefined && !(isArbiter && other.isArbiter))
+        return `${name} with ${other.path} and ${path} on the same filesystem of ${host}`;
+      seen.set(`${host} ${device}`, { path, isArbiter });
     }
     return null;
   }

@@ -130,7 +130,8 @@ export function brokenSets(state: State, now: number): string[] {
     const places = bricksOf(volume).map(
       ({ brick, filesystem }) => `${brick.host} ${filesystem?.deviceNumber ?? brick.path}`,
     );
-    const shared = places.filter((place, index) => places.indexOf(place) !== index);
+    const forData = places.filter((_, index) => bricksOf(volume)[index]?.brick.isArbiter === false);
+    const shared = forData.filter((place) => places.indexOf(place) !== places.lastIndexOf(place));
     const odd = sets.flat().length === volume.volume.bricks.length ? [] : ['an incomplete subvolume'];
     return [...doubled.map((set) => `two on one server: ${JSON.stringify(set)}`), ...shared, ...odd];
   });

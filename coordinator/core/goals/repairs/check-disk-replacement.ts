@@ -1,6 +1,6 @@
 // Checks the replacement of a dead disk: only that disk is released, only blank disks are formatted, and only its bricks are replaced.
 
-import { isSameBrick } from '../../../../shared/model/plan/goal.ts';
+import { isSameBrick, placeOf } from '../../../../shared/model/plan/goal.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster } from '../../cluster/cluster.ts';
 import { slotAt } from '../../cluster/cluster-index.ts';
@@ -8,6 +8,7 @@ import { whyFormerDisk } from '../../cluster/former-disks.ts';
 import { type DiskWithBricks, lostDisks } from '../../cluster/lost-disks.ts';
 import { findDisk } from '../../cluster/server-disks.ts';
 import { checkDisk } from '../../plans/check-disks.ts';
+import { diskKeyOf } from '../../plans/check-slot.ts';
 import type { PlanFor } from '../../plans/goal-rule.ts';
 import type { PolicyOf } from '../../plans/policy-of.ts';
 import { broken, brokenIf, type Violation } from '../../plans/violation.ts';
@@ -61,26 +62,27 @@ function checkMoves(
   policyOf: PolicyOf,
 ): Violation[] {
   const violations: Violation[] = [];
-  const earlier: { place: string; volume: string; source: string; bytes: number }[] = [];
+  const earlier: { place: string; volume: string; source: string; bytes: number; isArbiter: boolean }[] = [];
   for (let at = 0; at < steps.length; at += 3) {
     const step = wholeReplacement(steps.slice(at, at + 3));
     const volume = step && disk.bricks.find(({ member }) => isSameBrick(member.brick, step.old))?.volume;
     const found = step && volume && findBrick(volume, step.old);
     if (!found)
       return [broken('form', `only bricks of ${disk.subject} are replaced, each healed before the next`)];
-    const place = `${step.server}:${step.mountPoint}`;
+    const place = diskKeyOf(placeOf(step.new), cluster);
+    const { isArbiter } = found.member.brick;
     const source = sourceOf(volume, found) ?? brickSpec(step.old);
     const beside = earlier.filter((each) => each.place === place);
     const bySource = new Map(
       beside.filter((each) => each.source !== source).map((each) => [each.source, each.bytes]),
     );
     const besides = [bySource.values().reduce((sum, bytes) => sum + bytes, 0)];
-    const isShared = beside.some((each) => each.volume === step.volume);
+    const isShared = beside.some((each) => each.volume === step.volume && !(isArbiter && each.isArbiter));
     violations.push(
-      ...brokenIf(isShared, 3, `two bricks of ${step.volume} would share ${place}`),
+      ...brokenIf(isShared, 3, `two bricks of ${step.volume} would share ${step.server}:${step.mountPoint}`),
       ...checkReplaceStep(step, { cluster, volume, policy: policyOf(step.volume), besides }),
     );
-    earlier.push({ place, volume: step.volume, source, bytes: bytesBrought(step, volume, true) });
+    earlier.push({ place, volume: step.volume, isArbiter, source, bytes: bytesBrought(step, volume, true) });
   }
   return violations;
 }
