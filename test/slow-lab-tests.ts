@@ -30,6 +30,7 @@ export const slowLabTests = {
     ['lab/expansion/hidden-space', 70, 'turn', 'reclaim-space deleted-files count-held'],
     ['lab/expansion/many-directories', 200, 'turn', 'privileged/directories/ directory-jobs parallel-directories'],
     ['lab/expansion/permissions', 126, 'turn', 'root-attributes acls-inherited mode-forced mark-directories'],
+    ['lab/expansion/small-arbiter', 120, 'turn', 'shared-disks arbiter-slots used-inodes'],
     ['lab/expansion/special-files', 203, 'turn', 'restore-directories directories-reset mode-forced'],
     ['lab/expansion/zones', 112, 'turn', 'core/placement/'],
     ['lab/health/hanging-volumes', 89, 'turn', 'hanging-disks lookups-hang process-activity'],
