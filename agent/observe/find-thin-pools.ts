@@ -1,7 +1,13 @@
 // Finds the thin pools of LVM and the devices in them in sysfs, which needs neither root nor a program. A pool is found by its data device,
 // because LVM names the pool's own device differently until it has a volume.
 import { sortedByText } from '../../shared/lib/compare-text.ts';
-import { mostThinDevices, mostThinPools, type ThinDevice } from '../../shared/model/report/thin-pool.ts';
+import {
+  mostThinDevices,
+  mostThinPools,
+  type Raid,
+  type ThinDevice,
+  type ThinPool,
+} from '../../shared/model/report/thin-pool.ts';
 import { unlessMissing } from '../../shared/runtime/files.ts';
 import type { Files } from './files.ts';
 
@@ -13,6 +19,7 @@ export interface FoundPool {
   /** The kernel's name of its metadata device, such as dm-0. */
   readonly metadataDevice: string;
   readonly devices: ThinDevice[];
+  readonly raids: Pick<ThinPool, 'dataRaid' | 'metadataRaid'>;
 }
 
 type MappedDevices = ReadonlyMap<string, Omit<ThinDevice, 'isVolume'>>;
@@ -22,9 +29,11 @@ const dataDevice = /^((?:[^-]|--)+)-((?:[^-]|--)+)_tdata$/;
 
 /** Returns the pools sorted by name. `partitions` is the text of /proc/partitions. */
 export async function findThinPools(partitions: string, files: Files): Promise<FoundPool[]> {
+  const sizes = new Map<string, number>();
   const mapped: MappedDevices = new Map(
-    partitions.matchAll(/^ *(\d+) +(\d+) +\d+ (dm-\d+)$/gm).map(([, major, minor, device = '']) => {
+    partitions.matchAll(/^ *(\d+) +(\d+) +(\d+) (dm-\d+)$/gm).map(([, major, minor, size, device = '']) => {
       const name = files.readKernelText(`/sys/block/${device}/dm/name`)?.trim() ?? '';
+      sizes.set(name, Number(size));
       return [device, { number: `${major}:${minor}`, name }];
     }),
   );
@@ -41,9 +50,30 @@ export async function findThinPools(partitions: string, files: Files): Promise<F
     const devices = (await devicesAbove(own, mapped, files)).filter(
       (each) => each.name !== `${group}-${pool}`,
     );
-    pools.push({ name: `${group}/${pool}`.replaceAll('--', '-'), mappedName, metadataDevice, devices });
+    const [dataRaid, metadataRaid] = [name, `${group}-${pool}_tmeta`].map((part) => raidOf(part, sizes));
+    const raids = { ...(dataRaid && { dataRaid }), ...(metadataRaid && { metadataRaid }) };
+    pools.push({
+      name: `${group}/${pool}`.replaceAll('--', '-'),
+      mappedName,
+      metadataDevice,
+      devices,
+      raids,
+    });
   }
   return sortedByText(pools, ({ name }) => name).slice(0, mostThinPools);
+}
+
+/** What LVM appends to the name of a volume for its images: in a RAID, in a mirror of the old kind, and in a RAID behind a cache. */
+const imageSuffixes = ['_rimage_', '_mimage_', '_corig_rimage_'];
+
+/** The RAID of the device `name`, by the `sizes` of all devices; null if it is none. */
+function raidOf(name: string, sizes: ReadonlyMap<string, number>): Raid | null {
+  const prefix = imageSuffixes.map((suffix) => name + suffix).find((each) => sizes.get(`${each}0`));
+  if (prefix === undefined) return null;
+  let images = 1;
+  while (sizes.has(`${prefix}${images}`)) images += 1;
+  const stripes = Math.round((sizes.get(name) ?? 0) / (sizes.get(`${prefix}0`) ?? 1));
+  return { images, stripes: Math.max(1, stripes) };
 }
 
 async function devicesAbove(pool: string, mapped: MappedDevices, files: Files): Promise<ThinDevice[]> {

@@ -66,11 +66,16 @@ export function thinPoolsPeriodMs(pools: readonly ThinPool[]): number {
 }
 
 function describePool(
-  { name, mappedName, devices }: FoundPool,
+  { name, mappedName, devices, raids }: FoundPool,
   read: PromiseSettledResult<LookValue<'thinPools'>>,
   groups: LookValue<'volumeGroups'>,
 ): ThinPool {
-  const known = { name, devices, group: groups.find((group) => group.name === groupOf(name))?.room ?? null };
+  const known = {
+    name,
+    devices,
+    ...raids,
+    group: groups.find((group) => group.name === groupOf(name))?.room ?? null,
+  };
   const status =
     read.status === 'fulfilled' ? read.value.find((each) => each.name === mappedName)?.status : null;
   if (status && status.mode !== 'unknown') return { ...known, ...status, problem: null };

@@ -1,7 +1,7 @@
 // Reads the fill of the thin pools from the kernel, and the room of the volume groups from LVM. Neither waits for LVM's lock or for a
 // full pool.
 import { MortarError } from '../../../shared/lib/errors.ts';
-import type { ThinPoolStatus } from '../../../shared/model/report/thin-pool.ts';
+import { mostImages, type ThinPoolStatus } from '../../../shared/model/report/thin-pool.ts';
 import type { LookValue } from '../../../shared/protocol/privileged.ts';
 import { onOneLine, type RunCommand } from '../../../shared/runtime/run-command.ts';
 
@@ -25,12 +25,28 @@ export async function lookAtThinPools(runCommand: RunCommand): Promise<LookValue
 }
 
 export async function lookAtVolumeGroups(runCommand: RunCommand): Promise<LookValue<'volumeGroups'>> {
-  const format = ['--noheadings', '--nosuffix', '--units=b', '--options=vg_name,vg_free,vg_extent_size'];
+  const format = [
+    '--noheadings',
+    '--nosuffix',
+    '--units=b',
+    '--options=vg_name,vg_free,vg_extent_size,pv_free',
+  ];
   const text = await read('/usr/sbin/vgs', ['--nolocking', ...format], runCommand);
-  return [...text.matchAll(/^ *(\S+) +(\d+) +(\d+) *$/gm)].map(([, name = '', free, extent]) => ({
-    name,
-    room: { freeBytes: Number(free), extentBytes: Number(extent) },
-  }));
+  // There is a line for each disk.
+  const lines = text.matchAll(/^ *(\S+) +(\d+) +(\d+)(?: +(\d+))? *$/gm);
+  return [...Map.groupBy(lines, ([, name = '']) => name)].map(([name, disks]) => {
+    const [, , free, extent] = disks[0] ?? [];
+    const byDisk = disks.flatMap(([, , , , bytes]) => (bytes === undefined ? [] : Number(bytes)));
+    const freeByDisk = byDisk.sort((a, b) => b - a).slice(0, mostImages);
+    return {
+      name,
+      room: {
+        freeBytes: Number(free),
+        extentBytes: Number(extent),
+        ...(byDisk.length > 0 && { freeByDisk }),
+      },
+    };
+  });
 }
 
 /** The fractions are the used blocks of the metadata and of the data (Documentation/admin-guide/device-mapper/thin-provisioning.rst). */

@@ -155,11 +155,20 @@ function dueExtension(
   now: number,
 ): ChoreStep[] {
   if (last !== undefined && !isOver(last, use, now)) return [];
-  const step = firstExtension(
-    use,
-    wishes.filter((wish) => isAutomatic(wish, use)),
-  );
+  const automatic = wishes.filter((wish) => isAutomatic(wish, use));
+  const refused = refusedForRoom(last);
+  // When nothing is left to halve, the whole extension is tried again.
+  const step = firstExtension(use, [
+    ...(refused ? automatic.map((wish) => ({ ...wish, refused })) : []),
+    ...automatic,
+  ]);
   return typeof step === 'string' ? [] : [step];
+}
+
+/** The step of `last` if LVM answered "Insufficient free space", or "Insufficient suitable allocatable extents". */
+function refusedForRoom(last: Chore | undefined): ExtensionWish['refused'] {
+  const isRefused = last?.outcome?.kind === 'failed' && /insufficient/i.test(last.outcome.message);
+  return isRefused && last.order.step.kind === 'extend-thin-pool' ? last.order.step : undefined;
 }
 
 /** Whether the report shows the extension, or its rest has passed. Sizes are absolute, so a repeated one adds nothing. */

@@ -2,7 +2,14 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { aimPercentOf, type Policy } from '../../../shared/model/policy/policy.ts';
-import { groupOf, percentFree, type Room, thinThresholds } from '../../../shared/model/report/thin-pool.ts';
+import {
+  type GroupRoom,
+  groupOf,
+  percentFree,
+  type Raid,
+  type Room,
+  thinThresholds,
+} from '../../../shared/model/report/thin-pool.ts';
 import type { PoolInUse, ThinBrick } from '../cluster/pools-in-use.ts';
 import type { State } from '../cluster/state.ts';
 import { policyOf } from '../plans/policy-of.ts';
@@ -12,12 +19,14 @@ const mostMetadataBytes = 15.75 * 1024 ** 3;
 /** Sizes grow in steps of this part of the present one, so a proposal stays the same while the pool fills. */
 const stepShare = 0.25;
 /** If the group cannot be read, the extension is tried anyway: LVM refuses what does not fit. */
-const unknownGroup = { freeBytes: Number.POSITIVE_INFINITY, extentBytes: 4 * 1024 ** 2 };
+const unknownGroup: GroupRoom = { freeBytes: Number.POSITIVE_INFINITY, extentBytes: 4 * 1024 ** 2 };
 
 export interface ExtensionWish extends ThinBrick {
   readonly policy: Policy;
   /** Whether the data is extended although the pool is above its own threshold. */
   readonly isForVolume?: boolean;
+  /** Sizes for which LVM has found no room. Half of what they lack is tried, because not every layout is known. */
+  readonly refused?: Pick<StepOf<'extend-thin-pool'>, 'dataBytes' | 'metadataBytes'>;
 }
 
 export function allowsPool({ thinPools }: Policy, name: string): boolean {
@@ -41,28 +50,36 @@ export function firstExtension(
 /** The step that extends what is short in the pool, as far as there is room; or why nothing can be extended. */
 export function planExtension(
   { server, pool }: Pick<PoolInUse, 'server' | 'pool'>,
-  { volume, policy, isForVolume = false }: ExtensionWish,
+  { volume, policy, isForVolume = false, refused }: ExtensionWish,
 ): StepOf<'extend-thin-pool'> | string {
-  const { name, mode, fill } = pool;
+  const { name, mode, fill, dataRaid, metadataRaid } = pool;
   if (fill === null || mode === 'damaged' || mode === 'unknown')
     return 'a pool in this state is not extended';
   const { data, metadata } = fill;
-  const { freeBytes, extentBytes } = pool.group ?? unknownGroup;
-  const gain = (wantedBytes: number, mostBytes: number): number =>
-    Math.max(0, Math.min(Math.ceil(wantedBytes / extentBytes), Math.floor(mostBytes / extentBytes))) *
-    extentBytes;
+  const group = pool.group ?? unknownGroup;
+  const { freeBytes, extentBytes } = group;
 
   const needsMetadata = percentFree(metadata) < thinThresholds.metadata;
   const metadataLeft = Math.max(0, mostMetadataBytes - metadata.sizeBytes);
   // LVM extends its spare copy of the metadata too.
-  const metadataGain = needsMetadata ? gain(metadata.sizeBytes, Math.min(freeBytes / 2, metadataLeft)) : 0;
+  const metadataCost = 1 + (metadataRaid ? metadataRaid.images / metadataRaid.stripes : 1);
+  const metadataLimits = [
+    metadataLeft,
+    freeBytes / metadataCost,
+    roomFor(metadataRaid, group, 0),
+    halfOfRefused(metadata, refused?.metadataBytes),
+  ];
+  const metadataGain = needsMetadata ? gain(metadata.sizeBytes, metadataLimits, metadataRaid, group) : 0;
   const needsData = isForVolume || percentFree(data) < thinThresholds.data;
   const dataLeft = (policy.thinPools.maxSizeBytes ?? Number.POSITIVE_INFINITY) - data.sizeBytes;
   // The data always leaves room for an extension of the metadata.
-  const reservedBytes = 2 * Math.min(metadata.sizeBytes, metadataLeft);
-  const dataGain = needsData
-    ? gain(missingBytes(data, policy), Math.min(freeBytes - reservedBytes, dataLeft))
-    : 0;
+  const reservedBytes = metadataCost * Math.min(metadata.sizeBytes, metadataLeft);
+  const dataLimits = [
+    dataLeft,
+    roomFor(dataRaid, group, reservedBytes),
+    halfOfRefused(data, refused?.dataBytes),
+  ];
+  const dataGain = needsData ? gain(missingBytes(data, policy), dataLimits, dataRaid, group) : 0;
 
   if (dataGain + metadataGain > 0) {
     const sizes = { dataBytes: data.sizeBytes + dataGain, metadataBytes: metadata.sizeBytes + metadataGain };
@@ -76,9 +93,39 @@ export function planExtension(
     };
   }
   if (!needsData && !needsMetadata) return 'it does not lack space';
-  if (needsData && dataLeft < extentBytes) return `it has reached thinPools.maxSizeBytes of ${volume.name}`;
+  if (needsData && dataLeft < extentBytes * (dataRaid?.stripes ?? 1))
+    return `it has reached thinPools.maxSizeBytes of ${volume.name}`;
   if (!needsData && metadataLeft < extentBytes) return 'its metadata has the largest possible size';
-  return `the volume group ${groupOf(name)} has only ${formatBytes(freeBytes)} free`;
+  const raid = needsData ? dataRaid : metadataRaid;
+  return raid === undefined
+    ? `the volume group ${groupOf(name)} has only ${formatBytes(freeBytes)} free`
+    : `its RAID needs free space on ${raid.images} disks of the volume group ${groupOf(name)}, which has ${formatBytes(freeBytes)} free in all`;
+}
+
+/** `wantedBytes` within all `limits`, in the units in which LVM extends a volume: an extent for each stripe. */
+function gain(
+  wantedBytes: number,
+  limits: readonly number[],
+  raid: Raid | undefined,
+  group: GroupRoom,
+): number {
+  const unit = group.extentBytes * (raid?.stripes ?? 1);
+  return Math.max(0, Math.min(Math.ceil(wantedBytes / unit), Math.floor(Math.min(...limits) / unit))) * unit;
+}
+
+/** How far a volume can be extended while `reservedBytes` stay free. Each image of a RAID gets one disk, which may have to keep them. */
+function roomFor(
+  raid: Raid | undefined,
+  { freeBytes, freeByDisk }: GroupRoom,
+  reservedBytes: number,
+): number {
+  if (raid === undefined) return freeBytes - reservedBytes;
+  const perImage = freeByDisk === undefined ? freeBytes / raid.images : (freeByDisk[raid.images - 1] ?? 0);
+  return (perImage - reservedBytes) * raid.stripes;
+}
+
+function halfOfRefused({ sizeBytes }: Room, refusedBytes = 0): number {
+  return refusedBytes > sizeBytes ? (refusedBytes - sizeBytes) / 2 : Number.POSITIVE_INFINITY;
 }
 
 /** What brings the pool to the target of the policy, and well above its own threshold. */

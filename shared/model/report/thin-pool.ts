@@ -6,6 +6,8 @@ import { Nullable, OneOf, otherwise } from '../schema.ts';
 /** The maximum in a report. heketi creates a pool for each brick. */
 export const mostThinPools = 1000;
 export const mostThinDevices = 4096;
+/** LVM spreads a RAID over at most this many disks. */
+export const mostImages = 64;
 
 const Bytes = Type.Integer({ minimum: 0 });
 const lvmName = '[A-Za-z0-9_+.][A-Za-z0-9_+.-]{0,126}';
@@ -29,8 +31,17 @@ export const ThinPoolStatus = Type.Object({
 export type ThinPoolStatus = Static<typeof ThinPoolStatus>;
 
 /** The unallocated space of a volume group, and the unit in which it is given out. */
-export const GroupRoom = Type.Object({ freeBytes: Bytes, extentBytes: Type.Integer({ minimum: 1 }) });
+export const GroupRoom = Type.Object({
+  freeBytes: Bytes,
+  extentBytes: Type.Integer({ minimum: 1 }),
+  /** The unallocated space of its emptiest disks, the most first. Missing in reports of older agents. */
+  freeByDisk: Type.Optional(Type.Array(Bytes, { maxItems: mostImages })),
+});
 export type GroupRoom = Static<typeof GroupRoom>;
+
+/** A RAID of LVM has equal images on different disks, and the size of `stripes` of them. */
+const Raid = Type.Object({ images: Type.Integer({ minimum: 1 }), stripes: Type.Integer({ minimum: 1 }) });
+export type Raid = Static<typeof Raid>;
 
 const ThinDevice = Type.Object({
   /** As "major:minor". */
@@ -50,6 +61,9 @@ export const ThinPool = Type.Object({
   problem: Nullable(Type.String({ maxLength: 1024 })),
   /** Null if unknown. */
   group: Nullable(GroupRoom),
+  /** Each is missing if that part is not a RAID of LVM, and in reports of older agents. */
+  dataRaid: Type.Optional(Raid),
+  metadataRaid: Type.Optional(Raid),
 });
 export type ThinPool = Static<typeof ThinPool>;
 

@@ -33,14 +33,14 @@ function observe(status: string | null, mapped: Record<string, number[]> = devic
       `/sys/block/dm-${at}/holders`,
       holders.map((holder) => `dm-${holder}`),
     );
-    return ` 253        ${at}     262144 dm-${at}\n`;
+    return ` 253        ${at}     ${name.includes('tdata_rimage') ? 131_072 : 262_144} dm-${at}\n`;
   });
   server.file('/proc/partitions', `major minor  #blocks  name\n\n${lines.join('')}`);
   const started: string[] = [];
   const run: RunCommand = async ({ file }) => {
     started.push(file);
     const stdout = file.endsWith('vgs')
-      ? '  my-vg 16898850816 4194304\n'
+      ? '  my-vg 16898850816 4194304 4194304\n  my-vg 16898850816 4194304 16894656512\n'
       : `my--vg-pool-tpool: 0 524288 thin-pool ${status}\n`;
     return {
       code: status === null ? 1 : 0,
@@ -70,7 +70,7 @@ test('a pool has its devices, its fill and the room of its group', async () => {
         data: { sizeBytes: 256 * MiB, freeBytes: 3054 * 65_536 },
         metadata: { sizeBytes: 4 * MiB, freeBytes: 906 * 4096 },
       },
-      group: { freeBytes: 16_898_850_816, extentBytes: 4 * MiB },
+      group: { freeBytes: 16_898_850_816, extentBytes: 4 * MiB, freeByDisk: [16_894_656_512, 4 * MiB] },
       problem: null,
     },
   ]);
@@ -106,4 +106,19 @@ test('a server without a pool starts no program', async () => {
   const { started, look } = observe(healthy, { 'vg-root': [] });
   expect(await look()).toEqual([]);
   expect(started).toEqual([]);
+});
+
+test('a pool with data on RAID 5 and mirrored metadata has both layouts', async () => {
+  const parts = [
+    'tdata_rimage_0',
+    'tdata_rmeta_0',
+    'tdata_rimage_1',
+    'tdata_rimage_2',
+    'tmeta_rimage_0',
+    'tmeta_rimage_1',
+  ];
+  const images = Object.fromEntries(parts.map((part) => [`my--vg-pool_${part}`, []]));
+  expect(await observe(healthy, { ...devices, ...images }).look()).toMatchObject([
+    { dataRaid: { images: 3, stripes: 2 }, metadataRaid: { images: 2, stripes: 1 } },
+  ]);
 });

@@ -13,7 +13,7 @@ function shortage(cause: string, first = ''): Omit<FindingKind, 'severity'> {
       automatic: advise('Mortar is extending the pool.'),
       'no-room': {
         ...advise(
-          'Add a disk to the volume group with vgextend, raise the limit if one is named, or delete snapshots and files. Until then, write less.',
+          'Add a disk to the volume group with vgextend, or as many as its RAID needs, raise the limit if one is named, or delete snapshots and files. Until then, write less.',
         ),
         command: 'lvs SOURCE',
         on: 'SERVER',
