@@ -8,7 +8,13 @@ import type { Clock } from '../../shared/runtime/clock.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
 import type { ListedDisk } from '../core/cluster/disk-supply.ts';
 import type { State } from '../core/cluster/state.ts';
-import { pathOfLogicalVolume, recordListing, recordRequest, recordResult } from './disk-records.ts';
+import {
+  pathOfLogicalVolume,
+  recordListing,
+  recordRequest,
+  recordResult,
+  recordUse,
+} from './disk-records.ts';
 import { createDiskMaker, limitMs } from './provide-disks.ts';
 import type { DiskProvider } from './provider.ts';
 import { createSupplyWatch, type DiskLimits } from './watch-supply.ts';
@@ -24,6 +30,8 @@ export function createDisks(edges: {
   setup: DiskSetup | null;
   clock: Clock;
   known: (name: string) => ProvidedDisk | undefined;
+  /** All stored disks. */
+  all?: () => Iterable<ProvidedDisk>;
   /** Stores the disk durably and in the state. */
   save: (disk: ProvidedDisk) => void;
   onChange: () => void;
@@ -62,6 +70,7 @@ export function createDisks(edges: {
       const [own, others]: [Order[], Order[]] = [[], []];
       for (const order of orders) {
         const { step } = order;
+        if (step.kind === 'make-brick-directory') isStored(() => recordUse(step, edges.all?.() ?? [], edges));
         const isOwn = step.kind === 'provide-disk' && step.volumeGroup === null;
         if (isOwn) own.push(order);
         // While nothing can be saved, the order is not sent.

@@ -15,8 +15,12 @@ export interface RecordEdges {
   readonly save: (disk: ProvidedDisk) => void;
 }
 
-/** Stores that the disk of `step` may exist from now on, or that it is being removed. */
-export function recordRequest(step: ProvideDisk, { known, save, clock }: RecordEdges): void {
+/** Stores that the disk of `step` may exist from now on, or that it is being removed. `isAbsent`: the provider does not list it. */
+export function recordRequest(
+  step: ProvideDisk,
+  { known, save, clock }: RecordEdges,
+  isAbsent = false,
+): void {
   const { name, server, mountPoint, volumeGroup, sizeBytes } = step;
   const disk = known(name);
   const changedAt = clock.now();
@@ -24,7 +28,11 @@ export function recordRequest(step: ProvideDisk, { known, save, clock }: RecordE
   if (sizeBytes === null) {
     if (disk?.state !== 'leaving' && disk !== undefined) save({ ...disk, state: 'leaving', changedAt });
   } else if (disk === undefined || (disk.state === 'requested' && isChanged)) {
-    const unknown = { device: null, serial: null };
+    const unknown = {
+      device: null,
+      serial: null,
+      ...((isAbsent || disk?.isNew) && { isNew: true as const }),
+    };
     save({ name, server, mountPoint, volumeGroup, sizeBytes, ...unknown, state: 'requested', changedAt });
   }
 }
@@ -45,7 +53,7 @@ export function recordRefusal(
 /** Stores that the disk exists as `found`, or with null that it no longer exists. */
 export function recordResult(
   { name, server, mountPoint, volumeGroup }: ProvideDisk,
-  found: Pick<ProvidedDisk, 'sizeBytes' | 'serial' | 'device'> | null,
+  found: Pick<ProvidedDisk, 'sizeBytes' | 'serial' | 'device' | 'isNew'> | null,
   { known, save, clock }: RecordEdges,
 ): void {
   const changedAt = clock.now();
@@ -53,6 +61,16 @@ export function recordResult(
   if (found !== null) {
     save({ name, server, mountPoint, volumeGroup, ...found, state: 'attached', changedAt });
   } else if (disk !== undefined) save({ ...disk, state: 'removed', changedAt });
+}
+
+/** Stores that the one of `disks` that gets the brick of `step` is no longer new. */
+export function recordUse(
+  step: StepOf<'make-brick-directory'>,
+  disks: Iterable<ProvidedDisk>,
+  { save }: RecordEdges,
+): void {
+  for (const { isNew, ...disk } of [...disks])
+    if (isNew && disk.server === step.server && disk.mountPoint === step.mountPoint) save(disk);
 }
 
 /**

@@ -17,6 +17,7 @@ const Answer = Type.Object({
       server: Type.String({ maxLength: 253 }),
       sizeBytes: Type.Integer({ minimum: 0 }),
       ready: Type.Optional(Type.Boolean()),
+      createdEmpty: Type.Optional(Type.Boolean()),
       serial: Type.Optional(Nullable(Type.String({ minLength: 1, maxLength: 256 }))),
       device: Type.Optional(Nullable(AbsolutePath)),
     }),
@@ -102,12 +103,15 @@ function listingIn(output: string, source: string): Listing {
   }
   const { disks, price } = checkAnswer(Answer, answer, source);
   return {
-    disks: disks.map(({ ready = true, serial = null, device = null, ...disk }) => ({
-      ...disk,
-      isReady: ready,
-      serial,
-      device,
-    })),
+    disks: disks.map(
+      ({ name, server, sizeBytes, ready = true, serial = null, device = null, createdEmpty }) => ({
+        ...{ name, server, sizeBytes },
+        ...(createdEmpty && { isNew: true }),
+        isReady: ready,
+        serial,
+        device,
+      }),
+    ),
     price: price ?? null,
   };
 }

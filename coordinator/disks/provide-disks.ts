@@ -101,7 +101,7 @@ async function carryOut(
     if (progress.isWithdrawn) return { kind: 'busy', message: 'the order was withdrawn' };
     if (!isAsked) {
       const wanted = { name, server, sizeBytes: step.sizeBytes ?? disk?.sizeBytes ?? 0 };
-      recordRequest(step, edges);
+      recordRequest(step, edges, disk === undefined);
       edges.confirmLead?.();
       try {
         await edges.provider[missing](wanted);
@@ -159,7 +159,8 @@ function finish(
     const message = `the provider lists the same serial number or device for the disk ${name} as for the disk ${twin.name}`;
     return { kind: 'failed', message };
   }
-  recordResult(step, found, edges);
+  const isNew = disk.isNew === true && edges.known(name)?.isNew;
+  recordResult(step, { ...found, ...(isNew && { isNew }) }, edges);
   return { kind: 'done', message: `the disk ${name} of ${formatBytes(sizeBytes)} exists` };
 }
 

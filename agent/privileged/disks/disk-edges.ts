@@ -1,5 +1,6 @@
 // Connects the disk code to the machine: the kernel's device files, and the files that define mounts at boot. Tests use other directories,
 // and real or fake programs through runCommand.
+
 import { randomUUID } from 'node:crypto';
 import { whyNoBrickPath } from '../../../shared/model/declared/mount-rules.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
@@ -7,6 +8,7 @@ import type { DiskDeclaration } from '../../../shared/model/report/disk.ts';
 import type { OfferedSlot } from '../../../shared/model/report/offered-slot.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { type Devices, systemDevices } from './devices.ts';
+import type { BlockDevice } from './find-block-device.ts';
 
 /** A disk declared in agent.toml or the signed bundle, both read by the privileged process. Only these disks may be formatted. */
 export interface DeclaredDisk extends DiskDeclaration {
@@ -30,6 +32,8 @@ export interface DiskEdges
   declared(): readonly DeclaredDisk[];
   /** Returns the disks of bricks that have died; none if it is missing. */
   dead?(): Promise<readonly DeadDisk[]>;
+  /** Whether the start of a new disk is as at the first call for it; never if this is missing. */
+  isUnwritten?(declared: DeclaredDisk, device: BlockDevice): Promise<boolean>;
   devices: Devices;
   sysDirectory: string;
   /** Directory with udev's data about each device. */

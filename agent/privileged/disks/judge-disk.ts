@@ -1,6 +1,6 @@
 // Decides whether a disk may be formatted, for both the report and the formatting itself. A disk is blank if it can be read, has neither a
 // signature nor encrypted data, is not in use, mounted, in fstab or a dead disk, and its serial number and size match the declaration. A format started
-// by Mortar is recognised by the UUID in its .mount unit. Any other disk is refused with the reason.
+// by Mortar is recognised by the UUID in its .mount unit. A new disk of a provider may read as encrypted data. Any other disk is refused with the reason.
 
 import { formatBytes, formatSizes } from '../../../shared/lib/bytes.ts';
 import { hasSerial } from '../../../shared/lib/serial-number.ts';
@@ -42,6 +42,8 @@ export async function judgeDisk(declared: DeclaredDisk, edges: DiskEdges): Promi
     return { kind: 'refused', device: null, sentence: found.sentence, isMissing: found.isMissing };
   const { device } = found;
   const refused = (sentence: string): DiskJudgement => ({ kind: 'refused', device, sentence });
+  // Before all other checks, so that a disk that is first seen in use does not count as unwritten later.
+  const isUnwritten = declared.isNew === true && (await edges.isUnwritten?.(declared, device)) === true;
   const unit = await readMountUnit(mountPoint, edges);
   const mount = (await edges.readMounts()).mountAt(mountPoint);
   if (mount !== null) {
@@ -56,7 +58,7 @@ export async function judgeDisk(declared: DeclaredDisk, edges: DiskEdges): Promi
     (unit.kind === 'foreign' ? `there is a unit ${unit.path}, which is not Mortar's` : null) ??
     (await whyHiding(mountPoint, edges)) ??
     (await whyInUse(device, mountPoint, edges));
-  return reason === null ? judgeContent(declared, device, unit, edges) : refused(reason);
+  return reason === null ? judgeContent(declared, device, unit, isUnwritten, edges) : refused(reason);
 }
 
 /** The devices that can be mounted: the disk, or its single partition. */
@@ -93,6 +95,7 @@ async function judgeContent(
   declared: DeclaredDisk,
   device: BlockDevice,
   unit: MountUnit,
+  isUnwritten: boolean,
   edges: DiskEdges,
 ): Promise<DiskJudgement> {
   const signatures = await readSignatures(device.path, edges.runCommand);
@@ -100,8 +103,10 @@ async function judgeContent(
   if (signatures.length === 0) {
     if (device.partitions.length > 0)
       return refused(`the kernel still knows partitions of ${device.path}, though no table is found on it`);
+    const encrypted = await whyNotUnsigned(device, edges.devices);
+    const wasFormatted = unit.kind === 'own' && unit.isEnabled;
     const why =
-      (await whyNotUnsigned(device, edges.devices)) ??
+      (isUnwritten && !wasFormatted ? null : encrypted) ??
       (await whyDeadDisk(device, await edges.dead?.(), edges.devices));
     return why === null ? { kind: 'blank', device } : refused(`${device.path} is not blank: ${why}`);
   }

@@ -37,6 +37,8 @@ export interface ListedDisk {
   readonly isReady: boolean;
   readonly serial: string | null;
   readonly device: string | null;
+  /** Whether the provider created it empty, instead of assigning one that existed. */
+  readonly isNew?: boolean;
 }
 
 type WithDisks = { readonly providedDisks?: ReadonlyMap<string, ProvidedDisk> | undefined };

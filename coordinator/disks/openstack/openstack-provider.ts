@@ -190,5 +190,6 @@ function listed({ id, name, metadata, size, status }: Volume) {
     isReady: status === 'in-use',
     serial: shortSerialOf(id),
     device: null,
+    isNew: true,
   };
 }

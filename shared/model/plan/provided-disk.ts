@@ -35,6 +35,8 @@ export const ProvidedDisk = Type.Object({
   serial: Nullable(Type.String({ minLength: 1, maxLength: 256 })),
   /** The volume group of a logical volume. Null for other disks. */
   volumeGroup: Nullable(VolumeGroup),
+  /** Set if it did not exist before Mortar asked for it, and the provider calls it new. It ends with its first brick. */
+  isNew: Type.Optional(Type.Literal(true)),
 });
 export type ProvidedDisk = Static<typeof ProvidedDisk>;
 
@@ -61,10 +63,17 @@ export function slotOfDisk({
   device,
   serial,
   sizeBytes,
-}: Pick<ProvidedDisk, 'mountPoint' | 'device' | 'serial' | 'sizeBytes'>): OfferedSlot {
+  isNew,
+}: Pick<ProvidedDisk, 'mountPoint' | 'device' | 'serial' | 'sizeBytes' | 'isNew'>): OfferedSlot {
   // Names such as /dev/sdb may belong to another disk after a reboot, so the size must match too. A size alone would match
   // the disks of an operator: without a serial and a device, the slot names no disk and is invalid.
   const needsSize = serial === null && device !== null && !device.startsWith('/dev/disk/by-id/');
-  const disk = { device, serial, sizeBytes: needsSize ? sizeBytes : null, hasPartition: false };
+  const disk = {
+    device,
+    serial,
+    sizeBytes: needsSize ? sizeBytes : null,
+    hasPartition: false,
+    ...(isNew && { isNew }),
+  };
   return { path: mountPoint, mountPoint, disk };
 }

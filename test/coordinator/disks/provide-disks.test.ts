@@ -6,8 +6,8 @@ import type { DiskProvider } from '../../../coordinator/disks/provider.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
-import type { Outcome } from '../../../shared/model/plan/order.ts';
-import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
+import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
+import { type ProvidedDisk, slotOfDisk } from '../../../shared/model/plan/provided-disk.ts';
 import { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
 import { GiB } from '../../support/clusters/cluster-builder.ts';
 import { diskSupply, providedDisk } from '../../support/clusters/disk-supply.ts';
@@ -42,6 +42,7 @@ function setUp(disk: ProvidedDisk | undefined, ...lists: (ListedDisk[] | null)[]
     confirmLead: () => confirmations.push(calls.length),
     answer: (outcome) => answers.push(outcome),
     known: (wanted) => (wanted === name ? stored : undefined),
+    all: () => (stored === undefined ? [] : [stored]),
     save(changed) {
       stored = changed;
     },
@@ -59,7 +60,16 @@ function setUp(disk: ProvidedDisk | undefined, ...lists: (ListedDisk[] | null)[]
     onTestFinished(() => void stack.release());
     await clock.advance(6 * minuteMs);
   }
-  return { order, watch, calls, confirmations, clock, inherit: disks.inherit, stored: () => stored };
+  return {
+    order,
+    take: disks.take,
+    watch,
+    calls,
+    confirmations,
+    clock,
+    inherit: disks.inherit,
+    stored: () => stored,
+  };
 }
 
 test.each<[string, ListedDisk[], string]>([
@@ -136,4 +146,27 @@ test('an order of the previous leader is answered only after it can have ended t
   await clock.advance(8 * minuteMs);
   await order(200 * GiB);
   expect([calls, confirmations]).toEqual([['enlarge'], [0]]);
+});
+
+const created = { ...listed, isNew: true };
+
+test.each<[string, ListedDisk[][], true | undefined]>([
+  ['was created for this order', [[], [created]], true],
+  ['is a spare that a program assigns', [[], [listed]], undefined],
+  ['existed before', [[created]], undefined],
+  ['existed before, and was detached', [[{ ...created, isReady: false }], [created]], undefined],
+])('a disk that %s is offered as new or not', async (_, lists, isNew) => {
+  const { order, stored } = setUp(undefined, ...lists);
+  await order(100 * GiB);
+  expect(stored()?.state).toBe('attached');
+  expect(slotOfDisk(stored() as ProvidedDisk).disk?.isNew).toBe(isNew);
+});
+
+test('a disk is never new again after its first brick', async () => {
+  const { order, take, stored } = setUp(undefined, [], [created]);
+  await order(100 * GiB);
+  const step = { kind: 'make-brick-directory', server, mountPoint };
+  expect(take([{ step } as Order])).toHaveLength(1);
+  await order(100 * GiB);
+  expect(stored()).not.toHaveProperty('isNew');
 });
