@@ -80,6 +80,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
     setup: edges.disks ?? null,
     clock,
     known: (name) => live.view().providedDisks?.get(name),
+    all: () => live.view().providedDisks?.values() ?? [],
     save(disk) {
       store.save({ providedDisks: [disk] });
       live.apply({ providedDisks: [disk] });

@@ -19,6 +19,7 @@ import { type DiskEdges, disksOf } from './disks/disk-edges.ts';
 import { createLateBrickStarter } from './disks/late-bricks.ts';
 import { watchLateDisks } from './disks/late-disks.ts';
 import { followWsync } from './disks/mount-unit.ts';
+import { withNewDisks } from './disks/new-disks.ts';
 import { createGlusterCli } from './gluster-cli.ts';
 import { startSearcher } from './half-moved/start-searcher.ts';
 import { createHealInspector } from './heals/heal-inspector.ts';
@@ -125,7 +126,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const gluster = createGlusterCli({ ...host, command: edges.glusterCommand, workDirectory: scratch });
     const slots = () => withDeclared(config.slots, reconciler.slots());
     const declared = () => disksOf(slots());
-    const disks = withDeadDisks({ ...edges.disks, ...host, declared });
+    const disks = withNewDisks(withDeadDisks({ ...edges.disks, ...host, declared }));
     const readPublicKey = createKeyring(filesystem, config.publicKeyPath, stateDirectory);
     const tickets = createTickets(clock, filesystem.randomName);
     const directories = createDirectoryGuard(host, gluster);
