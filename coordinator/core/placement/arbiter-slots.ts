@@ -12,9 +12,9 @@ import { fillWith, placeOf, type TreeNode, type ZoneTree } from './zone-tree.ts'
 type Offers = Readonly<Record<BrickRole, readonly UsableSlot[]>>;
 
 /**
- * At most `most` of the smallest slots that fit exactly this role, one in each place of the parting level, where those with fewer
- * arbiters come first. Places without a slot for data come first, then the fullest: the set's data cannot use the place of its arbiter, so
- * the arbiter should block the least useful one.
+ * At most `most` of the smallest slots that fit exactly this role, one in each place of the parting level. Those with fewer arbiters
+ * come first, then places without a slot for data, then the fullest: the set's data cannot use the place of its arbiter, so the arbiter
+ * should block the least useful one.
  */
 export function* arbiterPicks(choice: Choice, fits: BrickRole, most: number): Generator<UsableSlot, void> {
   const offers = offersOf(choice.judge, choice.tree);
@@ -30,6 +30,7 @@ export function* arbiterPicks(choice: Choice, fits: BrickRole, most: number): Ge
   const left = offers.data.filter(({ leaf }) => !choice.taken.has(leaf));
   const withData = new Set(left.map(({ leaf }) => placeOf(leaf.server, choice.partingLevel)));
   const compare = ([a, one]: [TreeNode, UsableSlot], [b, other]: [TreeNode, UsableSlot]): number =>
+    arbitersOn(one, choice) - arbitersOn(other, choice) ||
     Number(withData.has(a)) - Number(withData.has(b)) ||
     compareFills(b, a, choice.request) ||
     bySmallest(one, other);

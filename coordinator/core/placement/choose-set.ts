@@ -187,7 +187,12 @@ function chooseWithFewRoots(choice: Choice): SlotSet | null {
  */
 function chooseWithArbiters(choice: Choice): SlotSet | null {
   if (choice.request.missing.data === 0) return dataFirst(choice);
-  return arbitersFirst(choice, 'arbiter') ?? dataFirst(choice) ?? arbitersFirst(choice, 'data');
+  const saving = arbitersFirst(choice, 'arbiter');
+  if (saving === null) return dataFirst(choice) ?? arbitersFirst(choice, 'data');
+  // Joining other arbiters saves a disk, but keeps the data off their server, whose slots may be the larger ones.
+  const other = saving.arbiters.some(({ arbitersThere }) => arbitersThere) ? dataFirst(choice) : null;
+  const sizeOfSet = ({ data }: SlotSet): number => Math.min(...data.map(sizeOf));
+  return other !== null && sizeOfSet(other) > sizeOfSet(saving) ? other : saving;
 }
 
 /** Places arbiters on slots for `fits`, then the data. */

@@ -105,7 +105,8 @@ function searchVolume(tree: ZoneTree, ground: PlacementGround, volume: NewVolume
   const largest = tree.leaves.reduce((most, leaf) => Math.max(most, leaf.sizeBytes), 1);
   const least = Math.max(1, Math.ceil(volume.sizeBytes / volume.shape.dataBricks / largest));
   // Finds the smallest number of subvolumes with enough room. `most` is the number that all slots together can form.
-  const most = Math.min(mostSubvolumes, Math.floor(tree.leaves.length / volume.shape.members));
+  const { data, arbiters } = volume.shape;
+  const most = Math.min(mostSubvolumes, Math.floor((tree.leaves.length - arbiters) / data));
   for (let subvolumes = least; ; subvolumes += 1) {
     const found = searchFor(subvolumes);
     if (!found.isShort || subvolumes >= most) return found;

@@ -27,7 +27,8 @@ describeLab('a volume whose arbiter has one disk', () => {
 
   test('is expanded twice while a client fills it', async () => {
     const client = mortar.lab.server(1);
-    await client.sh(`gluster --mode=script volume create nas replica 3 arbiter 1 gluster{1,2,3}:/bricks/b1/nas
+    const bricks = mortar.lab.servers.map(({ host }) => `${host}:/bricks/b1/nas`).join(' ');
+    await client.sh(`gluster --mode=script volume create nas replica 3 arbiter 1 ${bricks}
       gluster volume start nas; mkdir /mnt/nas /mnt/fresh; ${mountCommand(client, 'nas', '/mnt/nas')}`);
     await untilReported(mortar, 'nas', 3);
     const before = await spaceOf(client, '/mnt/nas');

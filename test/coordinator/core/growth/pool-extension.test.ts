@@ -16,7 +16,12 @@ const mirror = { images: 2, stripes: 1 };
 function stateWith(disksGiB: number[], pool: Partial<PoolSpec> = {}) {
   const freeByDisk = disksGiB.map((size) => size * GiB);
   const group = { freeBytes: freeByDisk.reduce((a, b) => a + b), extentBytes: 4 * MiB, freeByDisk };
-  return withThinPools(buildState(cluster(60), { policies }), { sizeGiB: 100, freeGiB: 15, group, ...pool });
+  return withThinPools(buildState(cluster(60), { policies: { vol1: { mode: 'off' } } }), {
+    sizeGiB: 100,
+    freeGiB: 15,
+    group,
+    ...pool,
+  });
 }
 
 const repair = (...given: Parameters<typeof stateWith>) =>
@@ -36,7 +41,8 @@ test.each<[string, number[], Partial<PoolSpec>, number]>([
   ['RAID 5', [20, 20, 20], { dataRaid: { images: 3, stripes: 2 } }, 40 * GiB - 400 * MiB],
   ['RAID 5, in whole stripes', [99, 99, 99, 99], { dataRaid: { images: 4, stripes: 3 } }, 50 * GiB + 4 * MiB],
 ])('a pool on %s gets what fits', (_, disks, pool, gain) => {
-  expect(repair(disks, pool).plan?.steps).toMatchObject([{ dataBytes: 100 * GiB + gain }]);
+  const { plan, decision } = repair(disks, pool);
+  expect(plan?.steps, decision.sentence).toMatchObject([{ dataBytes: 100 * GiB + gain }]);
 });
 
 test('one new disk does not help a mirror, and the finding says so', () => {

@@ -261,7 +261,7 @@ describe('an arbiter', () => {
       servers: {
         gluster1: { b1: {}, b2: {} },
         gluster2: { b1: {}, b2: {} },
-        gluster3: { b1: {}, b2: { sizeGiB } },
+        gluster3: { b1: { sizeGiB: 1 }, b2: { sizeGiB } },
       },
       volumes: { vol1: arbiter },
     });

@@ -41,6 +41,9 @@ function place({ servers, isZoned, data }: Case, count: number) {
   return placeVolume(ground, { ...volume, pool: createPoolMembers(cluster) });
 }
 
+/** A small disk has room for the arbiters of more sets than the large ones can form. */
+const manyArbiters = 60;
+
 /** The slots of each zone, or of each server where the zones do not suffice. */
 function roomOf({ servers, isZoned, data }: Case): { data: number; all: number }[] {
   const offering = servers.filter(({ disks }) => disks.length > 0);
@@ -50,7 +53,10 @@ function roomOf({ servers, isZoned, data }: Case): { data: number; all: number }
     const place = suffice ? zone : serverName(index);
     const known = room.get(place) ?? { data: 0, all: 0 };
     const large = disks.filter((size) => size > 1).length;
-    room.set(place, { data: known.data + large, all: known.all + disks.length });
+    room.set(place, {
+      data: known.data + large,
+      all: known.all + large + (disks.length - large) * manyArbiters,
+    });
   }
   return [...room.values()];
 }
@@ -66,9 +72,11 @@ test('as many sets with an arbiter as there can be, and never fewer for who asks
       const next = (): number => possible + 1;
       while (total('data', next()) >= one.data * next() && total('all', next()) >= (one.data + 1) * next())
         possible += 1;
-      for (let count = 1; count <= possible + 2; count += 1) {
-        expect(place(one, count).sets).toHaveLength(Math.min(count, possible));
-      }
+      for (let count = 1; count <= possible; count += 1) expect(place(one, count).sets).toHaveLength(count);
+      // Beyond that, a large disk can take several arbiters.
+      const [some, more] = [1, 2].map((extra) => place(one, possible + extra).sets.length);
+      expect(some).toBeGreaterThanOrEqual(possible);
+      expect(more).toBeGreaterThanOrEqual(some ?? 0);
       most = Math.max(most, possible);
     }),
     { numRuns: runs },

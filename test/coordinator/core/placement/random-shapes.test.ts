@@ -183,10 +183,12 @@ test('a growth of any shape keeps the laws and the policy, beside bricks that ar
           ),
         );
         const own = new Set(bricks);
+        const withData = new Set(bricks.filter((_, at) => !volume.volume.bricks[at]?.isArbiter));
         for (const { server, path, isArbiter } of sets.flat()) {
           const place = `${server} /bricks/b${diskOf(path)}`;
-          expect(own.has(place)).toBe(false);
+          expect((isArbiter ? withData : own).has(place)).toBe(false);
           own.add(place);
+          if (!isArbiter) withData.add(place);
           const { sizeBytes = 0, freeBytes = 0 } = sizes.get(place) ?? {};
           expect(sizeBytes).toBeGreaterThanOrEqual(least * (isArbiter ? 0.01 : 0.5));
           expect(freeBytes / sizeBytes).toBeGreaterThanOrEqual(0.2);
@@ -227,11 +229,13 @@ test('a new volume of any shape keeps the laws and the policy, and each of its b
       placed += sets.length;
       judgeSets(one, sets);
       const bricks = sets.flat();
-      expect(new Set(bricks.map(({ slot }) => slot.filesystem)).size).toBe(bricks.length);
+      expect(new Set(bricks.map(({ server, path }) => server + path)).size).toBe(bricks.length);
       for (const { server, slot, isArbiter } of bricks) {
+        const sharing = bricks.filter((other) => other.slot.filesystem === slot.filesystem).length;
         const { freeBytes = 0, sizeBytes = 1 } = slot.filesystem ?? {};
         const isPromised = server === promised.server && slot.slot.path === promised.mountPoint;
-        const taken = (isPromised ? promised.bytes : 0) + (isArbiter ? 0.01 : 1) * GiB;
+        const taken = (isPromised ? promised.bytes : 0) + (isArbiter ? 0.01 * sharing : 1) * GiB;
+        if (!isArbiter) expect(sharing).toBe(1);
         expect((freeBytes - taken) / sizeBytes).toBeGreaterThanOrEqual(0.2);
       }
       expect(placement.missing === null).toBe(sets.length === one.subvolumes);

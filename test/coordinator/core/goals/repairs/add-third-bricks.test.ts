@@ -84,7 +84,7 @@ const healing = bricksOn('gluster1', { pendingHeals: 9, lingeringHeals: 9 });
 
 test.each<[string, ClusterSpec, RepairChoices?, StateSpec?]>([
   ['subvolume 1 of vol1', replica(alikeServers(2, data), 2)],
-  ['subvolume 2 of vol1', pairWith(twoSets, { ...pair.servers, gluster3: { b1: {} } })],
+  ['subvolume 2 of vol1', pairWith(twoSets, { ...pair.servers, gluster3: { b1: {} } }), { add: 'copy' }],
   ['subvolume 1 of vol1', pairWith({}, beside(5)), { add: 'copy' }],
   ['gluster9', pair, { onto: { server: 'gluster9' as ServerName } }],
   ['first change that to "replica 3 arbiter 1"', pair, {}, declaredAs('replica 2')],
