@@ -30,6 +30,7 @@ const steadyParts: { [K in SectionName]: (value: SectionValue<K>) => unknown } =
         isRootMarked,
         quota,
         shares,
+        directoryQuotas,
         replicas,
         deletedFiles,
         ...steady
@@ -37,6 +38,7 @@ const steadyParts: { [K in SectionName]: (value: SectionValue<K>) => unknown } =
         ...steady,
         quotaLimitBytes: quota?.limitBytes ?? null,
         shareLimits: shares?.map(({ usedBytes: _, ...share }) => share),
+        directoryLimits: directoryQuotas?.map(({ path, unit, limit }) => [path, unit, limit]),
         replicas: replicas?.map(({ target, state, check }) => ({
           target,
           state,

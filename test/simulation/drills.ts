@@ -219,6 +219,8 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'force-start': 'brick-and-heal',
   'request-heal': 'brick-and-heal',
   'set-quota': 'root-quota',
+  // Simulated bricks count no use of directories. The crash points have this step.
+  'set-directory-quota': null,
   'change-session': 'paused-session',
 };
 

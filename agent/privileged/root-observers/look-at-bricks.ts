@@ -28,6 +28,7 @@ import {
   readBrickShares,
 } from './read-brick-attributes.ts';
 import { type DiskEdges, readBrickDisk } from './read-brick-disk.ts';
+import { readDirectoryQuotas } from './read-directory-quotas.ts';
 import type { HealIndex } from './read-heal-index.ts';
 
 /** A brick on a failed disk takes 9 s, so the look ends in time with a dozen of them. */
@@ -111,6 +112,10 @@ async function lookAtBrick(
       : await answered(edges, `the shares of ${path}`, () =>
           readBrickShares(path, edges.filesystem, edges.runCommand),
         );
+  const directoryQuotas =
+    shares === undefined
+      ? undefined
+      : await answered(edges, `the quotas of ${path}`, () => readDirectoryQuotas(volume.name, path, edges));
   const replicas =
     volume.sessions.length === 0 || isHanging
       ? undefined
@@ -129,6 +134,7 @@ async function lookAtBrick(
     isRootMarked: disk?.value.healIndex?.isRootMarked ?? null,
     quota,
     ...(shares !== undefined && { shares: shares?.value ?? null }),
+    ...(directoryQuotas !== undefined && { directoryQuotas: directoryQuotas?.value ?? null }),
     ...(replicas !== undefined && { replicas: replicas?.value ?? null }),
     ...(await healsOf(volume, path, process?.value?.pid ?? null, disk?.value.healIndex ?? null, edges)),
     held: disk?.value.held ?? null,

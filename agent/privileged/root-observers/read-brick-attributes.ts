@@ -112,22 +112,45 @@ function attributesIn(text: string): BrickAttributes {
   };
 }
 
-/**
- * Both attributes contain big-endian 64-bit numbers, the first of which is in bytes. Since 3.7.6 their names end with the number of times
- * quota was enabled. Attributes of earlier times are removed later and are ignored here.
- */
 function quotaIn(text: string): BrickQuota {
-  const attribute = /^trusted\.glusterfs\.quota\.(limit-set|size)(?:\.(\d+))?=0x([0-9a-f]{16})/gim;
-  const found = [...text.matchAll(attribute)].map(([, name, time = 0, hex]) => ({
+  const numbersOf = quotaNumbersIn(text);
+  return { limitBytes: numbersOf('limit-set')[0] || null, usedBytes: numbersOf('size')[0] ?? null };
+}
+
+/** The numbers in a quota attribute; none if it is missing. A limit begins with the hard one, and `size` has bytes, files and directories. */
+export type QuotaNumbers = (name: 'limit-set' | 'limit-objects' | 'size') => number[];
+
+/**
+ * The attributes contain big-endian 64-bit numbers. Since 3.7.6 their names end with the number of times quota was enabled. Attributes of
+ * earlier times are removed later and are ignored here.
+ */
+function quotaNumbersIn(text: string): QuotaNumbers {
+  const attribute = /^trusted\.glusterfs\.quota\.(limit-set|limit-objects|size)(?:\.(\d+))?=0x([0-9a-f]+)/gim;
+  const found = [...text.matchAll(attribute)].map(([, name, time = 0, hex = '']) => ({
     name,
     time: Number(time),
-    // A removed limit may be stored as -1, and so may a wrong count.
-    bytes: Math.max(0, Number(BigInt.asIntN(64, BigInt(`0x${hex}`)))),
+    hex,
   }));
   const newest = Math.max(...found.map(({ time }) => time));
-  const bytesOf = (wanted: string): number | null =>
-    found.find(({ name, time }) => name === wanted && time === newest)?.bytes ?? null;
-  return { limitBytes: bytesOf('limit-set') || null, usedBytes: bytesOf('size') };
+  return (wanted) => {
+    const words =
+      found.find(({ name, time }) => name === wanted && time === newest)?.hex.match(/.{16}/g) ?? [];
+    // A removed limit may be stored as -1, and so may a wrong count.
+    return words.map((hex) => Math.max(0, Number(BigInt.asIntN(64, BigInt(`0x${hex}`)))));
+  };
+}
+
+/** Reads the quota attributes of `directories` of the brick at `path`, omitting those without any. Null if they cannot be read. */
+export async function readQuotaNumbers(
+  path: string,
+  directories: readonly string[],
+  runCommand: RunCommand,
+): Promise<Map<string, QuotaNumbers> | null> {
+  const query = { ...withoutAcls, pattern: `${pattern}|^trusted\\.glusterfs\\.quota\\.limit-objects` };
+  const result = await runGetfattr([path, ...directories], query, allTimeoutMs, runCommand);
+  if (result === null || result.isTimedOut || result.code === null) return null;
+  const found = new Map([...splitByPath(result.stdout)].map(([each, text]) => [each, quotaNumbersIn(text)]));
+  return found.has(path) ? found : null;
 }
 
 function hexOf(text: string, name: string): string | null {
@@ -135,7 +158,7 @@ function hexOf(text: string, name: string): string | null {
   return line === undefined ? null : line.slice(name.length + 3);
 }
 
-function uuidOf(hex: string): string {
+export function uuidOf(hex: string): string {
   return [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-');
 }
 

@@ -1,8 +1,10 @@
 // The verbs that are one command of GlusterFS for a running volume. Only the reports of all servers show their effect, so they always run.
 // Repeating them does no harm.
+
 import { includesBrick } from '../../../shared/model/plan/goal.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { UpkeepStep } from '../../../shared/model/plan/upkeep-steps.ts';
+import { quotaArgument } from '../../../shared/model/report/directory-quota.ts';
 import { targetSpec } from '../../../shared/model/report/replication.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import { endLostHealDaemon } from '../glusterd/heal-daemons.ts';
@@ -19,6 +21,7 @@ export const upkeepVerbs: { [K in UpkeepStep['kind']]: Verb<K> } = {
   'set-quota': onStartedVolume(({ volume, limitBytes }, edges) =>
     request(['quota', volume, 'limit-usage', '/', `${limitBytes}`], `set the quota of ${volume}`, edges),
   ),
+  'set-directory-quota': onStartedVolume(setDirectoryQuota),
   'change-session': onStartedVolume(changeSession),
 };
 
@@ -52,6 +55,21 @@ async function forceStart({ volume, bricks }: StepOf<'force-start'>, edges: Step
   await wait(edges.clock, connectMs);
   const others = await startDaemons({ daemonsToStart: alsoServed.map(toStart) }, edges);
   return others?.kind === 'unknown' ? others : result;
+}
+
+/** GlusterFS keeps the percentage of the soft limit. */
+async function setDirectoryQuota(
+  { volume, path, unit, limit }: StepOf<'set-directory-quota'>,
+  edges: StepEdges,
+): Promise<Applied> {
+  const directory = quotaArgument(path);
+  if (directory === null) return refused(`${path} cannot be passed to gluster`);
+  const command = unit === 'bytes' ? 'limit-usage' : 'limit-objects';
+  return request(
+    ['quota', volume, command, directory, `${limit}`],
+    `set the quota of ${path} in ${volume}`,
+    edges,
+  );
 }
 
 /** Without `force`, GlusterFS refuses to stop a session that does not run on every server. */

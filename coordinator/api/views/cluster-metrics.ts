@@ -1,5 +1,6 @@
 // Prometheus metrics of the cluster, PURE. Labels only name objects, such as servers, bricks and open plans, never texts, times
 // or users. This limits the number of series.
+
 import type { Notified } from '../../../shared/model/findings/notification.ts';
 import { reaches } from '../../../shared/model/mesh/view.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
@@ -16,6 +17,7 @@ import { openPlans } from '../../core/cluster/plan-index.ts';
 import { conditionOf } from '../../core/health/volume-condition.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
+import { exposeDirectoryQuotas } from './directory-quota-view.ts';
 import { exposeGauges, type Gauge, info, seconds } from './expose-gauges.ts';
 import { viewForecast } from './forecast-view.ts';
 import { exposeGroup } from './group-metrics.ts';
@@ -206,6 +208,7 @@ export function* exposeCluster(snapshot: Snapshot): Generator<string> {
     planGauges,
   );
   yield exposeShares(snapshot);
+  yield exposeDirectoryQuotas(snapshot);
   yield* exposeReplicas(cluster);
   yield* exposeLoad(snapshot);
   yield exposeGauges(reaches, (reach) => ({ reach }), {

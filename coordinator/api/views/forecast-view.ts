@@ -1,14 +1,22 @@
 // Forecasts and usage history of a volume as the API returns them, PURE.
+
 import { type Static, Type } from 'typebox';
 import { hourMs } from '../../../shared/lib/time.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import { type Share, ShareName } from '../../../shared/model/share/share.ts';
 import type { ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
+import { type DirectoryQuota, directoryQuotasOf } from '../../core/cluster/directory-quotas.ts';
 import { shareUseOf } from '../../core/cluster/share-use.ts';
-import { quotaKey, type SubvolumeKey, shareKey, subvolumeKey } from '../../core/cluster/subvolume-key.ts';
+import {
+  directoryKey,
+  quotaKey,
+  type SubvolumeKey,
+  shareKey,
+  subvolumeKey,
+} from '../../core/cluster/subvolume-key.ts';
 import type { History, HourOfUse } from '../../core/forecast/fold-history.ts';
-import { type Forecast, historyMsOf } from '../../core/forecast/forecast-full.ts';
+import { type Forecast, forecastFull, historyMsOf } from '../../core/forecast/forecast-full.ts';
 import { judgeForecast } from '../../core/forecast/judge-forecast.ts';
 import { forecastQuota, forecastSubvolume } from '../../core/growth/fill-rate.ts';
 import { forecastPromise, forecastShare } from '../../core/growth/forecast-shares.ts';
@@ -62,6 +70,8 @@ export const ForecastView = Type.Object({
   quota: Nullable(QuotaForecastView),
   /** Sorted by name. */
   shares: Type.Array(ShareForecastView),
+  /** The quotas on the bytes of directories that were set by hand, sorted by path. Missing if there are none. */
+  directories: Type.Optional(Type.Array(Type.Object({ path: Type.String(), ...forecastOfSpace }))),
   /** Null without shares, and while their use is unknown. */
   promised: Nullable(PromiseForecastView),
 });
@@ -88,15 +98,26 @@ export const HistoryView = Type.Object({
 });
 export type HistoryView = Static<typeof HistoryView>;
 
-/** Returns the forecasts of `cluster`: its subvolumes, its quota and its shares. */
+/** Returns the forecasts of `cluster`: its subvolumes, its quotas and its shares. */
 export function viewForecast(snapshot: Snapshot, cluster: ClusterVolume): ForecastView {
   const { state, now } = snapshot;
   const { volume } = cluster;
   const { leadTimeMs, minimumHistoryMs } = limitsFor(snapshot, cluster);
   const shares = state.shares.filter((share) => share.volume === volume.name);
   const forecasts = shares.map((share) => forecastShare(state, volume.id, share, minimumHistoryMs));
+  const directories = directoryQuotasOf(cluster, state.shares).flatMap((quota) => {
+    const { path, unit, limit, used } = quota;
+    if (unit !== 'bytes') return [];
+    const space = { sizeBytes: limit, freeBytes: used === null ? null : Math.max(0, limit - used) };
+    const history = state.histories.get(directoryKey(volume.id, quota));
+    return {
+      path,
+      ...viewSpace(space, history, forecastDirectory(snapshot, cluster, quota), leadTimeMs, now),
+    };
+  });
   return {
     ...viewSpaces(snapshot, cluster),
+    ...(directories.length > 0 && { directories }),
     shares: shares.map((share, at) => {
       const used = shareUseOf(cluster, share.name)?.usedBytes ?? null;
       const space = {
@@ -114,6 +135,17 @@ export function viewForecast(snapshot: Snapshot, cluster: ClusterVolume): Foreca
 export function shareFullAt(snapshot: Snapshot, cluster: ClusterVolume, share: Share): FullAt | null {
   const { minimumHistoryMs } = limitsFor(snapshot, cluster);
   return forecastShare(snapshot.state, cluster.volume.id, share, minimumHistoryMs)?.fullAt ?? null;
+}
+
+/** Returns the forecast for a quota of `cluster`, in its unit. Null if its use is flat or falling, or if the history is too short. */
+export function forecastDirectory(
+  snapshot: Snapshot,
+  cluster: ClusterVolume,
+  quota: DirectoryQuota,
+): Forecast | null {
+  const history = snapshot.state.histories.get(directoryKey(cluster.volume.id, quota));
+  const { minimumHistoryMs } = limitsFor(snapshot, cluster);
+  return history === undefined ? null : forecastFull(history, { sizeBytes: quota.limit, minimumHistoryMs });
 }
 
 /** Returns the lead time, null if the policy ignores forecasts, and the least history. */

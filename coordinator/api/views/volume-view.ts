@@ -16,6 +16,7 @@ import { currentRisks } from '../../core/plans/find-risks.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { BrickView, countStates, viewBricksOf } from './brick-view.ts';
+import { DirectoryQuotaView, viewDirectoryQuotas } from './directory-quota-view.ts';
 import { FullAt, firstFullAt } from './forecast-view.ts';
 import { glusterMount } from './gluster-mount.ts';
 import { Amount, Count } from './page.ts';
@@ -108,6 +109,8 @@ export const VolumeView = Type.Object({
   areClientsKnown: Type.Optional(Type.Boolean()),
   rebalance: Volume.properties.rebalance,
   replicas: Type.Array(ReplicaView),
+  /** The quotas that were set by hand, sorted by path. Older coordinators do not send it. */
+  directoryQuotas: Type.Optional(Type.Array(DirectoryQuotaView)),
   /** Fullest first. Subvolumes with unknown space come before all others. */
   subvolumes: Type.Array(SubvolumeView),
 });
@@ -165,6 +168,7 @@ export function viewVolume(snapshot: Snapshot, cluster: ClusterVolume): VolumeVi
     areClientsKnown: areClientsKnown(cluster),
     rebalance: cluster.volume.rebalance,
     replicas: viewReplicas(snapshot, cluster),
+    directoryQuotas: viewDirectoryQuotas(snapshot, cluster),
     subvolumes: [...cluster.subvolumes]
       .sort((a, b) => (a.freePercent ?? -1) - (b.freePercent ?? -1) || a.index - b.index)
       .map((subvolume) => ({ ...fillOf(subvolume), bricks: viewBricksOf(cluster, subvolume) })),

@@ -14,7 +14,7 @@ export function addForecastCommand(program: MortarCommand): void {
 }
 
 function renderForecast(
-  { subvolumes, quota, shares = [], promised, asOf, leadTimeMs }: ForecastView,
+  { subvolumes, quota, shares = [], directories = [], promised, asOf, leadTimeMs }: ForecastView,
   width: number | null,
 ): string {
   const until = (time: number) => formatDuration(Math.max(0, time - asOf));
@@ -32,6 +32,7 @@ function renderForecast(
       ...subvolumes.map(({ index, ...forecast }) => ({ name: ordinal(index), ...forecast })),
       ...(quota == null ? [] : [{ ...quota, name: 'quota' }]),
       ...shares.map((share) => ({ ...share, name: `share ${share.name}` })),
+      ...directories.map((directory) => ({ ...directory, name: `quota ${directory.path}` })),
     ].map(({ name, freeBytes, bytesPerDay, fullAt, historyMs, sentence }) => [
       name,
       size(freeBytes),

@@ -1,6 +1,8 @@
-// The keys of stored histories: one for each subvolume of a volume, one for its quota and one for each of its shares.
+// The keys of stored histories: one for each subvolume of a volume, one for its quota, and one for each of its shares and limited directories.
+
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
+import type { QuotaUnit } from '../../../shared/model/report/directory-quota.ts';
 import { pathOfShare, type Share } from '../../../shared/model/share/share.ts';
 import { subvolumeSize, type Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec } from './cluster.ts';
@@ -38,7 +40,15 @@ export function shareKey(volume: VolumeId, share: Pick<Share, 'name'>): Subvolum
   return `${volume} ${pathOfShare(share)}` as SubvolumeKey;
 }
 
-/** Whether the history is that of a share. Subvolumes have a host name before their path. */
+/** The history of a limit on files has their number in place of bytes. */
+export function directoryKey(
+  volume: VolumeId,
+  { path, unit }: { path: string; unit: QuotaUnit },
+): SubvolumeKey {
+  return `${volume} ${unit === 'files' ? '/' : ''}${path}` as SubvolumeKey;
+}
+
+/** Whether the history is that of a share or another directory. Subvolumes have a host name before their path. */
 export function isShareKey(key: SubvolumeKey): boolean {
   return key.startsWith('/', key.indexOf(' ') + 1);
 }

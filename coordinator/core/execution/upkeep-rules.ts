@@ -45,6 +45,11 @@ export const upkeepRules: { readonly [K in UpkeepStep['kind']]: StepRule<K> } = 
     whyNotYet: (step, cluster) => whyVolumeClosed(step, cluster, gatesWithoutShares),
   },
 
+  'set-directory-quota': {
+    ...byOutcome,
+    whyNotYet: (step, cluster) => whyVolumeClosed(step, cluster, gatesWithoutShares),
+  },
+
   // The start that follows a stop must see the session stopped.
   'change-session': {
     ...changeByCommand,

@@ -1,11 +1,20 @@
 // Samples every subvolume of a cluster, every quota and every share. The bricks of a subvolume hold the same data, so the online ones also represent an
 // offline one. Unknown values give no sample: the forecast handles gaps, but a zero would look like a deletion or a full disk.
+
 import type { VolumeId } from '../../../shared/model/names.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
-import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
+import { dataBricksPerSubvolume, hasQuota } from '../../../shared/model/volume/volume.ts';
 import { bricksOf, type Cluster, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
+import { areQuotasKnown, directoryQuotasOf } from '../cluster/directory-quotas.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
-import { quotaKey, type SubvolumeKey, shareKey, subvolumeKey } from '../cluster/subvolume-key.ts';
+import {
+  directoryKey,
+  isShareKey,
+  quotaKey,
+  type SubvolumeKey,
+  shareKey,
+  subvolumeKey,
+} from '../cluster/subvolume-key.ts';
 import { hiddenVolumes } from '../cluster/unread.ts';
 import { viewSubvolume } from '../cluster/volume-space.ts';
 import type { Sample } from '../forecast/sample.ts';
@@ -36,6 +45,8 @@ export function takeSamples({ volumes, now }: Cluster, shares: readonly Share[] 
       const { usedBytes, limitBytes: sizeBytes } = quota;
       return [...taken, { key: quotaKey(volume.id), sample: { at: now, usedBytes, sizeBytes } }];
     });
+  // Last, so that they never displace a subvolume.
+  for (const volume of volumes) samples.push(...sampleDirectories(volume, shares, now));
   return { samples: samples.slice(0, mostSubvolumes), left: Math.max(0, samples.length - mostSubvolumes) };
 }
 
@@ -43,6 +54,21 @@ function sampleShare(volume: ClusterVolume, share: Share, at: number): Samples['
   const usedBytes = shareUseOf(volume, share.name)?.usedBytes ?? null;
   if (usedBytes === null) return [];
   return [{ key: shareKey(volume.volume.id, share), sample: { at, usedBytes, sizeBytes: share.size } }];
+}
+
+function sampleDirectories(whole: ClusterVolume, shares: readonly Share[], at: number): Samples['samples'] {
+  const { volume, subvolumes } = whole;
+  const quotas = directoryQuotasOf(whole, shares);
+  if (
+    quotas.length === 0 ||
+    subvolumes.some((each) => sampleOf(each, dataBricksPerSubvolume(volume), at) === null)
+  )
+    return [];
+  return quotas.flatMap(({ used, limit, ...quota }) =>
+    used === null
+      ? []
+      : { key: directoryKey(volume.id, quota), sample: { at, usedBytes: used, sizeBytes: limit } },
+  );
 }
 
 function sampleOf({ index, bricks }: Subvolume, dataBricks: number, at: number): Sample | null {
@@ -80,9 +106,18 @@ export function goneSubvolumes(
       ...(byVolume.get(volume.name) ?? []).map((share) => shareKey(volume.id, share)),
     ]),
   );
+  for (const each of cluster.volumes)
+    for (const quota of directoryQuotasOf(each, shares)) there.add(directoryKey(each.volume.id, quota));
   return [...keys].filter((key) => {
     if (there.has(key)) return false;
     const volume = volumes.get(key.split(' ', 1)[0] as VolumeId);
-    return volume === undefined ? isTold && cluster.servers.length > 0 : volume.isConsistent === true;
+    if (volume === undefined) return isTold && cluster.servers.length > 0;
+    return volume.isConsistent === true && !(isShareKey(key) && mayHideQuotas(volume));
   });
+}
+
+/** Whether a failed look may be why a directory has no limit. Agents that know no such limits cannot have had them. */
+function mayHideQuotas(whole: ClusterVolume): boolean {
+  const isUnread = bricksOf(whole).some(({ seen }) => seen?.quota == null || seen.directoryQuotas === null);
+  return hasQuota(whole.volume) && isUnread && !areQuotasKnown(whole);
 }

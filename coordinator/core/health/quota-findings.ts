@@ -1,8 +1,11 @@
 // Findings about quotas and shares that are nearly used up.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
+import { formatAmount } from '../../../shared/model/report/quota-words.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
 import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
+import { directoryQuotasOf, quotaSubject } from '../cluster/directory-quotas.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { knownPartOf } from '../cluster/volume-space.ts';
@@ -15,6 +18,7 @@ import { makeFinding } from './make-finding.ts';
 export function quotaFindings(state: State, cluster: Cluster): Finding[] {
   return [
     ...cluster.volumes.flatMap((volume) => findLowQuota(state, volume)),
+    ...cluster.volumes.flatMap((volume) => findFullDirectories(state, volume)),
     ...state.shares.flatMap((share) => findFullShare(share, cluster)),
   ];
 }
@@ -39,4 +43,17 @@ function findFullShare({ name, volume, size }: Share, cluster: Cluster): Finding
   if (freePercent >= fullPercent) return [];
   const sentence = `the share ${name} of ${volume} has ${inPercent(freePercent)} free of ${formatBytes(size)}`;
   return [makeFinding('share-full', name, sentence, { VOLUME: volume, NAME: name })];
+}
+
+const codeOfUnit = { bytes: 'directory-quota-full', files: 'file-quota-full' } as const;
+
+/** Like a full share, for limits that were set by hand. */
+function findFullDirectories({ shares }: State, whole: ClusterVolume): Finding[] {
+  const { name } = whole.volume;
+  return directoryQuotasOf(whole, shares).flatMap(({ path, unit, limit, used }) => {
+    const freePercent = (100 * Math.max(0, limit - (used ?? 0))) / limit;
+    if (freePercent >= fullPercent) return [];
+    const sentence = `the directory ${path} of ${name} has ${inPercent(freePercent)} free of its quota of ${formatAmount(limit, unit)}`;
+    return makeFinding(codeOfUnit[unit], quotaSubject(name, { path }), sentence, { VOLUME: name });
+  });
 }

@@ -140,6 +140,7 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   'create-volume': harmless,
   'start-volume': harmless,
   'set-quota': harmless,
+  'set-directory-quota': harmless,
   'create-session': harmless,
   'start-session': harmless,
   'change-session': harmless,

@@ -131,6 +131,7 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'force-start':
     case 'request-heal':
     case 'set-quota':
+    case 'set-directory-quota':
     case 'change-session':
     case 'set-share':
     case 'repair-files':

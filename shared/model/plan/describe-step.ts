@@ -99,6 +99,7 @@ export function describeStep(step: Step): string {
     case 'force-start':
     case 'request-heal':
     case 'set-quota':
+    case 'set-directory-quota':
     case 'change-session':
       return describeUpkeep(step);
     case 'stage-saved':

@@ -24,6 +24,13 @@ export const RepairChoices = Strict({
   sizeBytes: Type.Optional(
     Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER, description: 'New limit' }),
   ),
+  files: Type.Optional(
+    Type.Integer({
+      minimum: 1,
+      maximum: Number.MAX_SAFE_INTEGER,
+      description: 'New limit on the number of files',
+    }),
+  ),
 });
 export type RepairChoices = Static<typeof RepairChoices>;
 export type ChoiceName = keyof RepairChoices;

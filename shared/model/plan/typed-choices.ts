@@ -1,7 +1,18 @@
 // The choices of a repair as people type them, in the command and on the page. It loads no schema, so the command starts quickly.
-import { parseBytes } from '../../lib/bytes.ts';
 
-export const choiceNames = ['keep', 'paths', 'discard', 'onto', 'device', 'add', 'sizeBytes'] as const;
+import { parseBytes } from '../../lib/bytes.ts';
+import { MortarError } from '../../lib/errors.ts';
+
+export const choiceNames = [
+  'keep',
+  'paths',
+  'discard',
+  'onto',
+  'device',
+  'add',
+  'sizeBytes',
+  'files',
+] as const;
 
 interface TypedChoice {
   readonly option: string;
@@ -30,7 +41,13 @@ export const typedChoices: { readonly [K in (typeof choiceNames)[number]]: Typed
   device: { option: 'device', value: 'device', label: 'New disk', read: String },
   add: { option: 'add', value: 'arbiter|copy', label: 'Kind of the new bricks', read: String },
   sizeBytes: { option: 'size', value: 'size', label: 'New limit', read: (text) => parseBytes(text) },
+  files: { option: 'files', value: 'number', label: 'New limit of files', read: countIn },
 };
+
+function countIn(text: string): number {
+  if (/^\d+$/.test(text)) return Number(text);
+  throw new MortarError('bad-input', `${JSON.stringify(text)} is not a number of files, such as 100000`);
+}
 
 /** Reads `SERVER` or `SERVER:SLOT`. */
 export function placeIn(text: string): { server: string; slot?: string } {

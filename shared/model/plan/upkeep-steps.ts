@@ -1,7 +1,10 @@
 // The steps of repairs that are one command of GlusterFS for a running volume. None of them changes which bricks it has.
+
 import { type Static, Type } from 'typebox';
 import { formatBytes } from '../../lib/bytes.ts';
-import { ServerName, VolumeId, VolumeName } from '../names.ts';
+import { AbsolutePath, ServerName, VolumeId, VolumeName } from '../names.ts';
+import { QuotaUnit } from '../report/directory-quota.ts';
+import { formatAmount } from '../report/quota-words.ts';
 import { ReplicaTarget, targetSpec } from '../report/replication.ts';
 import { OneOf } from '../schema.ts';
 import { BrickName } from './goal.ts';
@@ -23,6 +26,14 @@ export const upkeepSteps = [
     ...onVolume,
     limitBytes: Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER }),
   }),
+  /** Sets a limit of a directory, whose path is as in reports. Older agents would take a `set-quota` with a path for one of the root. */
+  Type.Object({
+    kind: Type.Literal('set-directory-quota'),
+    ...onVolume,
+    path: AbsolutePath,
+    unit: QuotaUnit,
+    limit: Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER }),
+  }),
   /** Stops a geo-replication session, or resumes a paused one. */
   Type.Object({
     kind: Type.Literal('change-session'),
@@ -43,6 +54,8 @@ export function describeUpkeep(step: UpkeepStep): string {
       return `start the pending heals of ${step.volume}`;
     case 'set-quota':
       return `set the quota of ${step.volume} to ${formatBytes(step.limitBytes)}`;
+    case 'set-directory-quota':
+      return `set the quota of ${step.path} in ${step.volume} to ${formatAmount(step.limit, step.unit)}`;
     case 'change-session':
       return `${step.change} the geo-replication of ${step.volume} to ${targetSpec(step.target)}`;
   }

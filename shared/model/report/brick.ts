@@ -1,4 +1,5 @@
 // A brick as its own server sees it: its process, its port, and whether its disk is really mounted.
+
 import { type Static, Type } from 'typebox';
 import { AbsolutePath, VolumeId, VolumeName } from '../names.ts';
 import { inPlace, Nullable } from '../schema.ts';
@@ -6,6 +7,7 @@ import { mostShares } from '../share/share.ts';
 import { Leftover, mostUsageRows } from './brick-usage.ts';
 import { BrickWalk } from './brick-walk.ts';
 import { DamagedFiles } from './damaged-files.ts';
+import { BrickDirectoryQuota, mostDirectoryQuotas } from './directory-quota.ts';
 import { HealInspection } from './heal-entries.ts';
 import { LostDisk } from './lost-disk.ts';
 import { BrickReplica, mostSessions } from './replication.ts';
@@ -136,6 +138,10 @@ export const Brick = Type.Object({
   quota: Type.Optional(Nullable(BrickQuota)),
   /** Only for volumes with a quota. Null if unknown. */
   shares: Type.Optional(Nullable(Type.Array(BrickShare, { maxItems: mostShares, ...inPlace }))),
+  /** The limits that neither `quota` nor `shares` has. Only for volumes with a quota, and not from older agents. Null if unknown. */
+  directoryQuotas: Type.Optional(
+    Nullable(Type.Array(BrickDirectoryQuota, { maxItems: mostDirectoryQuotas, ...inPlace })),
+  ),
   /** Only for volumes with geo-replication sessions: the worker of each. Null if unknown. */
   replicas: Type.Optional(Nullable(Type.Array(BrickReplica, { maxItems: mostSessions }))),
 });

@@ -1,4 +1,6 @@
-// Two faults of GlusterFS: a heal brings removed limits back, and the quota daemon of version 11 fails with a second volume.
+// Quotas that were set by hand, and two faults of GlusterFS: a heal brings removed limits back, and the quota daemon of version 11 fails
+// with a second volume.
+
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
 import { spaceOf } from '../machinery/cluster/volume.ts';
@@ -7,6 +9,7 @@ import { readHealth } from '../machinery/operator/follow-remedy.ts';
 import { codeUnder } from '../machinery/operator/read-guide.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { type MortarLab, startMortarLab, untilReported } from '../mortar.ts';
+import { runRepair } from '../remedies/run-repair.ts';
 
 const limitBytes = 8 * 1024 ** 2;
 
@@ -52,6 +55,48 @@ for (const distribution of triedDistributions()) {
       await sh(codeUnder('recovery.md', 'A limit that comes back'));
       await mortar.until('its end', async () => (await sizeOf('/old')) > limitBytes);
     });
+
+    test('quotas that were set by hand are listed as GlusterFS counts them, reported when full, and raised', async () => {
+      const team = '/home/the tëam';
+      await sh(`cd /mnt/films; mkdir -p '.${team}' mail/new gone
+        gluster volume quota films soft-timeout 0; gluster volume quota films hard-timeout 0
+        gluster volume quota films limit-usage '${team}' ${limitBytes} 60%
+        gluster volume quota films limit-usage /gone ${limitBytes}; rmdir gone
+        gluster volume quota films limit-objects /mail 12`);
+      const write = `dd if=/dev/zero of='/mnt/films${team}'/$n bs=128K count=2 conv=fsync`;
+      const create = 'touch /mnt/films/mail/new/$n';
+      for (const command of [write, create])
+        expect(await sh(`for n in $(seq 80); do ${command} 2>&1 || break; done`)).toContain('quota exceeded');
+
+      const ofGluster = async (list: string) => {
+        const xml = await sh(`gluster volume quota films ${list} --xml`);
+        return (tag: string) => Number(new RegExp(`<${tag}>(\\d+)`).exec(xml)?.[1]);
+      };
+      const [bytes, files] = [await ofGluster(`list '${team}'`), await ofGluster('list-objects /mail')];
+      const expected = [
+        { path: team, unit: 'bytes', limit: bytes('hard_limit'), used: bytes('used_space'), fullAt: null },
+        {
+          path: '/mail',
+          unit: 'files',
+          limit: files('hard_limit'),
+          used: files('file_count') + files('dir_count'),
+          fullAt: null,
+        },
+      ];
+      const quotas = async () => (await mortar.get('/v1/volumes/films')).directoryQuotas;
+      await expect.poll(quotas, { timeout: 90_000, interval: 1_000 }).toEqual(expected);
+      const { stdout } = await runMortar(['volumes', 'films'], { url: mortar.url });
+      expect(stdout).toMatch(/\/mail\s+12 files\s+12 files/);
+
+      await runRepair(mortar, ['directory-quota-full', `films${team}`, '--size', '16MiB']);
+      await runRepair(mortar, ['file-quota-full', 'films/mail', '--files', '100']);
+      await sh(`n=more; ${write}; ${create}`);
+      expect((await ofGluster(`list '${team}'`))('soft_limit_percent')).toBe(60);
+      expect([await sizeOf(team), (await ofGluster('list-objects /mail'))('hard_limit')]).toEqual([
+        2 * limitBytes,
+        100,
+      ]);
+    }, 400_000);
 
     if (distribution === 'bookworm') {
       test('a second volume can have shares', async () => {

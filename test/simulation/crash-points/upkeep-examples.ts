@@ -43,6 +43,16 @@ export const upkeepExamples: {
       },
     },
   ],
+  'set-directory-quota': [
+    {
+      name: 'limit the files of a directory',
+      async prepare({ pool, gluster }) {
+        await gluster('volume quota vol1 enable');
+        const quota = { path: '/' as AbsolutePath, unit: 'files', limit: 1000 } as const;
+        return { kind: 'set-directory-quota', server: self, ...volumeIn(pool), ...quota };
+      },
+    },
+  ],
   'change-session': [
     {
       name: 'resume a geo-replication session',

@@ -8,6 +8,9 @@ import { limitAttribute, noBytes, sizeAttribute } from './share-attributes.ts';
 import { runTransaction } from './transaction.ts';
 import type { World } from './world.ts';
 
+const fileLimitAttribute = 'trusted.glusterfs.quota.limit-objects.1';
+const hexOf = (number: string): string => BigInt(number).toString(16).padStart(16, '0');
+
 export async function quotaVolume(world: World, origin: Daemon, words: readonly string[]): Promise<Answer> {
   const [name = '', verb, path = '', bytes = '0'] = words;
   if (verb === 'enable') {
@@ -27,8 +30,9 @@ export async function quotaVolume(world: World, origin: Daemon, words: readonly 
       for (const at of directoriesOf(daemon, name, path)) {
         const attributes = directoryAt(daemon.machine, at)?.node.xattrs;
         if (verb === 'remove') attributes?.delete(limitAttribute);
+        else if (verb === 'limit-objects') attributes?.set(fileLimitAttribute, hexOf(bytes));
         else {
-          attributes?.set(limitAttribute, BigInt(bytes).toString(16).padStart(16, '0'));
+          attributes?.set(limitAttribute, hexOf(bytes));
           attributes?.set(sizeAttribute, noBytes);
         }
       }

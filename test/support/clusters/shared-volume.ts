@@ -1,12 +1,15 @@
 // States with a volume `films` of three servers and its shares, for tests.
+
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { BrickShare } from '../../../shared/model/report/brick.ts';
+import type { BrickDirectoryQuota } from '../../../shared/model/report/directory-quota.ts';
 import type { Gluster } from '../../../shared/model/report/gluster.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 import type { Share, ShareName } from '../../../shared/model/share/share.ts';
 import type { ShareChanges } from '../../../shared/model/share/share-intents.ts';
 import { gluster } from '../reports/section-changes.ts';
-import { alikeServers, buildState, GiB, onServer } from './cluster-builder.ts';
+import { alikeServers, buildState, GiB, onServer, seenValue, type VolumeSpec } from './cluster-builder.ts';
 
 export const photos: Share = {
   ...{ name: 'photos' as ShareName, volume: 'films' as VolumeName },
@@ -48,6 +51,29 @@ export function stateWith(
     },
     { rest: { shares, shareChanges: { deleted: [], adopted: [], changedAt: 0, ...changes } } },
   );
+}
+
+/** `films` with a quota and a subvolume for each of `sets`, whose three bricks report these limits of directories. */
+export function withDirectoryQuotas(
+  sets: readonly (BrickDirectoryQuota[] | null)[],
+  shape: Pick<VolumeSpec, 'kind' | 'redundancy'> = { kind: 'replicate' },
+): State {
+  const disks = sets.map((_, at) => `b${at}`);
+  const bricks = disks.flatMap((disk) => [1, 2, 3].map((n) => `gluster${n}:${disk}/films`));
+  const quota = { limitBytes: null, usedBytes: 0 };
+  const films = { ...shape, members: 3, bricks, options: { 'features.quota': 'on' }, quota, shares: [] };
+  const change = (report: Report): Report => {
+    const value = seenValue(report.sections.bricks).map((brick, at) => ({
+      ...brick,
+      directoryQuotas: sets[at] ?? null,
+    }));
+    return {
+      ...report,
+      sections: { ...report.sections, bricks: { kind: 'seen', seenAt: report.sentAt, value } },
+    };
+  };
+  const servers = alikeServers(3, Object.fromEntries(disks.map((disk) => [disk, {}])));
+  return buildState({ servers, volumes: { films } }, { change });
 }
 
 /** The volumes `films` and `music`, of which the `limited` ones have quotas. gluster2 reports `other`. */

@@ -1,6 +1,8 @@
 // The repair of each code. A finding can be repaired if its case in the catalogue has the action `repair`.
+
 import type { Finding, FindingCode } from '../../../../shared/model/findings/finding.ts';
 import { addThirdBricks } from './add-third-bricks.ts';
+import { raiseDirectoryQuota, raiseFileQuota } from './directory-quota-repairs.ts';
 import { healCorrupt, healTampered, settleHalfMoved } from './file-repairs.ts';
 import { recountBricks, startGlusterd } from './glusterd-repairs.ts';
 import {
@@ -43,6 +45,8 @@ export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
   'brick-on-root': reserveForSystem,
   'quota-full': raiseQuota,
   'quota-low': raiseQuota,
+  'directory-quota-full': raiseDirectoryQuota,
+  'file-quota-full': raiseFileQuota,
   'root-quota-missing': copyQuota,
   'removal-open': stopRemoval,
   'get-state-fails': renewTask,

@@ -34,6 +34,21 @@ export const aboutQuotas = {
     remedy: 'Delete files in it, or enlarge it; more bricks do not help.',
     command: 'mortar share resize NAME SIZE',
   },
+  'directory-quota-full': {
+    severity: 'warning',
+    cause: 'Clients have written as much as the quota of the directory (limit-usage) allows.',
+    remedy: 'Delete files in it, or raise its quota; more bricks do not help.',
+    ...byRepair,
+    command: `${byRepair.command} --size SIZE`,
+  },
+  'file-quota-full': {
+    severity: 'warning',
+    cause:
+      'Clients have created as many files and directories as the quota of the directory (limit-objects) allows.',
+    remedy: 'Delete files in it, or raise its quota; more bricks do not help.',
+    ...byRepair,
+    command: `${byRepair.command} --files NUMBER`,
+  },
   'quotas-unsafe': {
     severity: 'warning',
     cause:

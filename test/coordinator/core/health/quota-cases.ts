@@ -1,7 +1,12 @@
 // What is found of a volume or a share whose quota stops clients before its disks do.
 import type { Report } from '../../../../shared/model/report/report.ts';
 import { buildState, GiB } from '../../../support/clusters/cluster-builder.ts';
-import { photos, stateWith, withQuotas } from '../../../support/clusters/shared-volume.ts';
+import {
+  photos,
+  stateWith,
+  withDirectoryQuotas,
+  withQuotas,
+} from '../../../support/clusters/shared-volume.ts';
 import { clusterWith, type findingCases, found } from './finding-cases.ts';
 
 /** `vol1` on disks of 100 GiB, half of them free, with a quota of 50 GiB. */
@@ -71,6 +76,31 @@ export const quotaCases: typeof findingCases = [
   ],
   ['nothing of quotas on one volume', () => foundOn('11.1', 'music'), []],
   ['nothing of quotas on two volumes with GlusterFS 10', () => foundOn('10.3', 'films', 'music'), []],
+  [
+    'full quotas that were set by hand',
+    () =>
+      found(
+        withDirectoryQuotas([
+          [
+            { path: '/team', unit: 'bytes', limit: GiB, used: 2 * GiB },
+            { path: '/team', unit: 'files', limit: 100, used: 90, directories: 8 },
+            { path: '/roomy', unit: 'bytes', limit: GiB, used: 0.9 * GiB },
+          ],
+        ]),
+      ),
+    [
+      [
+        'directory-quota-full',
+        'films/team',
+        'the directory /team of films has 0.0% free of its quota of 1 GiB',
+      ],
+      [
+        'file-quota-full',
+        'films/team',
+        'the directory /team of films has 2.0% free of its quota of 100 files',
+      ],
+    ],
+  ],
   [
     'a full share',
     () =>

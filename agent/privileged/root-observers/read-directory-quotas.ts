@@ -1,0 +1,97 @@
+// Reads the quotas of directories without `gluster volume quota list`, which takes the lock of glusterd and mounts the volume. glusterd
+// lists their GFIDs in a file, and each brick has their limits and its own use in extended attributes.
+import { join, relative } from 'node:path';
+import { Value } from 'typebox/value';
+import { errorCodeOf, systemCodeOf } from '../../../shared/lib/errors.ts';
+import { isWithin } from '../../../shared/lib/mount-table.ts';
+import { pathText } from '../../../shared/lib/path-text.ts';
+import {
+  type BrickDirectoryQuota,
+  longestQuotaPath,
+  mostDirectoryQuotas,
+  type QuotaUnit,
+} from '../../../shared/model/report/directory-quota.ts';
+import { mostShares, ShareName } from '../../../shared/model/share/share.ts';
+import { readFileBytes } from '../../../shared/runtime/files.ts';
+import { gfidLink } from '../entries/gfid-paths.ts';
+import type { HostEdges } from '../host-edges.ts';
+import { type QuotaNumbers, readQuotaNumbers, uuidOf } from './read-brick-attributes.ts';
+
+type Edges = Pick<HostEdges, 'filesystem' | 'runCommand' | 'storeDirectory'>;
+
+/** The list keeps deleted directories, and has those of the shares. */
+const mostListed = 2 * mostDirectoryQuotas + mostShares;
+const maxListBytes = 4 * 1024 ** 2;
+const gfidBytes = 16;
+
+/** Returns the limits on the brick at `path`, except those on the bytes of the root and of shares. Null, or an error, if they are unknown. */
+export async function readDirectoryQuotas(
+  volume: string,
+  path: string,
+  edges: Edges,
+): Promise<BrickDirectoryQuota[] | null> {
+  const listed = await readList(volume, edges);
+  if (listed.length === 0) return [];
+  const root = await edges.filesystem.realpath(path);
+  const limits: { link: string; path: string; unit: QuotaUnit }[] = [];
+  for (const { gfid, unit } of listed) {
+    if (limits.length === mostDirectoryQuotas) break;
+    const link = join(path, gfidLink(gfid));
+    const directory = await directoryOf(link, root, edges);
+    if (directory !== null && !(unit === 'bytes' && isReadOtherwise(directory)))
+      limits.push({ link, path: directory, unit });
+  }
+  if (limits.length === 0) return [];
+  const found = await readQuotaNumbers(path, [...new Set(limits.map(({ link }) => link))], edges.runCommand);
+  return found && limits.map(({ link, path, unit }) => ({ path, unit, ...amountsOf(unit, found.get(link)) }));
+}
+
+/** After a line with the version, each limit has a GFID. Since version 1.2, a byte follows: 1 for bytes, and 2 for files. */
+async function readList(
+  volume: string,
+  { filesystem, storeDirectory }: Edges,
+): Promise<{ gfid: string; unit: QuotaUnit }[]> {
+  const file = join(storeDirectory, 'vols', volume, 'quota.conf');
+  const bytes = await readFileBytes(filesystem, file, { maxBytes: maxListBytes }).catch((error: unknown) => {
+    if (errorCodeOf(error) === 'not-found') return Buffer.alloc(0);
+    throw error;
+  });
+  const start = bytes.indexOf('\n') + 1;
+  const hasUnits = !bytes.toString('latin1', 0, start).includes('v1.1');
+  const size = gfidBytes + Number(hasUnits);
+  return Array.from(
+    { length: Math.min(mostListed, Math.floor((bytes.length - start) / size)) },
+    (_, index) => {
+      const record = bytes.subarray(start + index * size).subarray(0, size);
+      return {
+        gfid: uuidOf(record.toString('hex', 0, gfidBytes)),
+        unit: record[gfidBytes] === 2 ? 'files' : 'bytes',
+      };
+    },
+  );
+}
+
+/** The path in the volume of the directory to which `link` leads; null if the brick lacks it. */
+async function directoryOf(link: string, root: string, { filesystem }: Edges): Promise<string | null> {
+  const real = await filesystem.realpath(link).catch((error: unknown) => {
+    if (['ENOENT', 'ENOTDIR', 'ELOOP', 'ENAMETOOLONG'].includes(systemCodeOf(error) ?? '')) return null;
+    throw error;
+  });
+  if (real === null || !isWithin(real, root)) return null;
+  const path = pathText(Buffer.from(`/${relative(root, real)}`));
+  return path.length <= longestQuotaPath ? path : null;
+}
+
+function isReadOtherwise(path: string): boolean {
+  return path === '/' || Value.Check(ShareName, /^\/shares\/(.*)$/.exec(path)?.[1]);
+}
+
+function amountsOf(
+  unit: QuotaUnit,
+  numbersOf: QuotaNumbers = () => [],
+): Omit<BrickDirectoryQuota, 'path' | 'unit'> {
+  const [bytes = null, files = null, directories = 0] = numbersOf('size');
+  return unit === 'bytes'
+    ? { limit: numbersOf('limit-set')[0] || null, used: bytes }
+    : { limit: numbersOf('limit-objects')[0] || null, used: files, directories };
+}
