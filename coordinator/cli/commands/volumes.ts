@@ -15,6 +15,7 @@ import { renderCandidates } from '../candidates.ts';
 import { unbroken } from '../fold.ts';
 import { type Field, type List, renderList, shareField, usageField } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
+import { renderQuotas } from '../render-quotas.ts';
 import { renderRisks } from '../render-risks.ts';
 import { printable } from '../table.ts';
 import { bar, outOf, size } from '../wording.ts';
@@ -98,6 +99,7 @@ export function renderVolume(volume: VolumeView, width: number | null, isWide: b
     decision === null ? '' : `${renderDecision(decision)}${adviceFor(volume)}`,
     subvolumes,
     bricks,
+    renderQuotas(volume.directoryQuotas ?? [], width),
     decision === null ? '' : renderCandidates(decision.candidates, isWide),
     renderAccess(volume),
   ];

@@ -14,6 +14,7 @@ import { Performance } from '../components/load/performance.tsx';
 import { Candidates } from '../components/plans/candidates.tsx';
 import { PlanActions } from '../components/plans/plan-actions.tsx';
 import { JobFacts } from '../components/plans/progress.tsx';
+import { DirectoryQuotas } from '../components/shares/directory-quotas.tsx';
 import { Usage } from '../components/space/usage.tsx';
 import { UseChart } from '../components/space/use-chart.tsx';
 import { VolumeSpace } from '../components/space/volume-space.tsx';
@@ -55,6 +56,7 @@ export function VolumeScreen({ name }: { name: string }) {
           </Section>
           <Performance of={{ volume: name }} />
           <VolumeClients volume={volume} />
+          <DirectoryQuotas quotas={volume.directoryQuotas} />
           <Usage volume={name} />
           <Snapshots volume={name} />
           <Hazards volume={name} />
