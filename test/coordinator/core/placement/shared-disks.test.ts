@@ -131,7 +131,7 @@ describe('an expansion', () => {
   });
 });
 
-test.each([2, 100])('a new volume has all arbiters on the only disk of a server, of %i GiB', (sizeGiB) => {
+test.each([3, 100])('a new volume has all arbiters on the only disk of a server, of %i GiB', (sizeGiB) => {
   const servers = { ...alikeServers(2, { b1: {}, b2: {}, b3: {} }), gluster3: { b1: { sizeGiB } } };
   const cluster = viewCluster(buildState({ servers, volumes: {} }), morning);
   const shape = { members: 3, data: 2, arbiters: 1, dataBricks: 1 };
