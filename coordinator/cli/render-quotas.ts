@@ -1,7 +1,7 @@
 // The table of the quotas that were set by hand in a volume.
 
+import { formatAmount } from '../../shared/lib/format-amount.ts';
 import { atTime } from '../../shared/lib/time.ts';
-import { formatAmount } from '../../shared/model/report/quota-words.ts';
 import type { DirectoryQuotaView } from '../api/views/directory-quota-view.ts';
 import { renderTable } from './table.ts';
 

@@ -8,7 +8,6 @@ import type { DiskDeclaration } from '../../../shared/model/report/disk.ts';
 import type { OfferedSlot } from '../../../shared/model/report/offered-slot.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { type Devices, systemDevices } from './devices.ts';
-import type { BlockDevice } from './find-block-device.ts';
 
 /** A disk declared in agent.toml or the signed bundle, both read by the privileged process. Only these disks may be formatted. */
 export interface DeclaredDisk extends DiskDeclaration {
@@ -33,7 +32,7 @@ export interface DiskEdges
   /** Returns the disks of bricks that have died; none if it is missing. */
   dead?(): Promise<readonly DeadDisk[]>;
   /** Whether the start of a new disk is as at the first call for it; never if this is missing. */
-  isUnwritten?(declared: DeclaredDisk, device: BlockDevice): Promise<boolean>;
+  isUnwritten?(declared: DeclaredDisk, path: string): Promise<boolean>;
   devices: Devices;
   sysDirectory: string;
   /** Directory with udev's data about each device. */

@@ -1,11 +1,10 @@
 // Tells whether a disk that a provider has just created is still unused. An encrypted one reads as random data, and so would data that
-// somebody encrypts on it. So its start is compared with what it was when the disk first appeared.
+// an operator encrypts on it. So its start is compared with what it was when the disk first appeared.
 import { hash } from 'node:crypto';
 import { join } from 'node:path';
 import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { HostEdges } from '../host-edges.ts';
 import type { DeclaredDisk, DiskEdges } from './disk-edges.ts';
-import type { BlockDevice } from './find-block-device.ts';
 
 /** Filesystems, partition tables and LVM all write here. */
 const comparedBytes = 4 * 1024 ** 2;
@@ -13,7 +12,7 @@ const comparedBytes = 4 * 1024 ** 2;
 /** Returns `edges` with `isUnwritten`. */
 export function withNewDisks<E extends DiskEdges & Pick<HostEdges, 'stateDirectory'>>(edges: E): E {
   const { filesystem, devices, stateDirectory } = edges;
-  async function isUnwritten(declared: DeclaredDisk, { path }: BlockDevice): Promise<boolean> {
+  async function isUnwritten(declared: DeclaredDisk, path: string): Promise<boolean> {
     const identity = hash('sha1', JSON.stringify([declared.mountPoint, declared.serial, declared.device]));
     const file = join(stateDirectory, `new-disk-${identity}`);
     const start = await devices.read(path, 0, comparedBytes);

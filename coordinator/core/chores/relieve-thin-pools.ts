@@ -156,19 +156,15 @@ function dueExtension(
 ): ChoreStep[] {
   if (last !== undefined && !isOver(last, use, now)) return [];
   const automatic = wishes.filter((wish) => isAutomatic(wish, use));
-  const refused = refusedForRoom(last);
+  // The first failure can have a passing cause, such as a lock.
+  const failed = last?.outcome?.kind === 'failed' && last.streak > 0 ? last.order.step : undefined;
+  const refused = failed?.kind === 'extend-thin-pool' && failed;
   // When nothing is left to halve, the whole extension is tried again.
   const step = firstExtension(use, [
     ...(refused ? automatic.map((wish) => ({ ...wish, refused })) : []),
     ...automatic,
   ]);
   return typeof step === 'string' ? [] : [step];
-}
-
-/** The step of `last` if LVM answered "Insufficient free space", or "Insufficient suitable allocatable extents". */
-function refusedForRoom(last: Chore | undefined): ExtensionWish['refused'] {
-  const isRefused = last?.outcome?.kind === 'failed' && /insufficient/i.test(last.outcome.message);
-  return isRefused && last.order.step.kind === 'extend-thin-pool' ? last.order.step : undefined;
 }
 
 /** Whether the report shows the extension, or its rest has passed. Sizes are absolute, so a repeated one adds nothing. */

@@ -58,7 +58,7 @@ function witnessesOf({ bricks }: Subvolume): ClusterBrick[] {
   return working.length > 0 ? working : data;
 }
 
-/** A directory below /shares that is none of the `managed` shares can have a limit too. */
+/** Besides the `managed` shares, other directories below /shares can have a limit. */
 function limitsOn({ seen }: ClusterBrick, managed: ReadonlySet<string>): BrickDirectoryQuota[] {
   const others = (seen?.shares ?? []).filter(({ name }) => !managed.has(name));
   return [

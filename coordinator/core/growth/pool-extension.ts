@@ -25,7 +25,7 @@ export interface ExtensionWish extends ThinBrick {
   readonly policy: Policy;
   /** Whether the data is extended although the pool is above its own threshold. */
   readonly isForVolume?: boolean;
-  /** Sizes for which LVM has found no room. Half of what they lack is tried, because not every layout is known. */
+  /** Sizes that LVM has refused. Half of what they lack is tried, because not every layout is known. */
   readonly refused?: Pick<StepOf<'extend-thin-pool'>, 'dataBytes' | 'metadataBytes'>;
 }
 

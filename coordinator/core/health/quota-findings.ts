@@ -1,8 +1,8 @@
 // Findings about quotas and shares that are nearly used up.
 
 import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { formatAmount } from '../../../shared/lib/format-amount.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
-import { formatAmount } from '../../../shared/model/report/quota-words.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
 import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
 import { directoryQuotasOf, quotaSubject } from '../cluster/directory-quotas.ts';

@@ -9,6 +9,8 @@ import {
   expectedOn,
   isBlocked,
   type PartialSet,
+  sizeOf,
+  spreadOf,
   startSet,
 } from './partial-set.ts';
 import type { PlacementRequest } from './placement-request.ts';
@@ -80,11 +82,6 @@ function pickWithSmall(choice: Choice, arbiters: readonly UsableSlot[], small: n
     addMember(choice, partial, pick);
   }
   return partial;
-}
-
-/** A dataset of ZFS can be smaller than its leaf. */
-function sizeOf({ slot }: UsableSlot): number {
-  return slot.filesystem?.sizeBytes ?? 0;
 }
 
 function isSmallEnough({ mostBrickBytes }: Choice, data: readonly UsableSlot[]): boolean {
@@ -271,13 +268,6 @@ function worstOf(servers: readonly TreeNode[], { expectedBytes }: PlacementReque
 function compareNames(a: readonly TreeNode[], b: readonly TreeNode[]): number {
   const at = a.findIndex((server, index) => server !== b[index]);
   return at < 0 ? 0 : compareText(a[at]?.name ?? '', b[at]?.name ?? '');
-}
-
-/** How unevenly the members are spread over the zones of all levels except the root. Rule 1 keeps this small. */
-function spreadOf({ members }: PartialSet): number {
-  let squares = 0;
-  for (const [node, count] of members) if (node.level > 0) squares += count * count;
-  return squares;
 }
 
 function rootsAmong(picks: readonly UsableSlot[]): number {

@@ -108,3 +108,15 @@ export function* bestFirst<T>(
   const others = items.filter((item) => item !== best).sort(compare);
   yield* others.slice(0, most - 1);
 }
+
+/** A dataset of ZFS can be smaller than its leaf. */
+export function sizeOf({ slot }: UsableSlot): number {
+  return slot.filesystem?.sizeBytes ?? 0;
+}
+
+/** How unevenly the members are spread over the zones of all levels except the root. The ranking keeps this small. */
+export function spreadOf({ members }: PartialSet): number {
+  let squares = 0;
+  for (const [node, count] of members) if (node.level > 0) squares += count * count;
+  return squares;
+}

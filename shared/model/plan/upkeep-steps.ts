@@ -2,9 +2,9 @@
 
 import { type Static, Type } from 'typebox';
 import { formatBytes } from '../../lib/bytes.ts';
+import { formatAmount } from '../../lib/format-amount.ts';
 import { AbsolutePath, ServerName, VolumeId, VolumeName } from '../names.ts';
 import { QuotaUnit } from '../report/directory-quota.ts';
-import { formatAmount } from '../report/quota-words.ts';
 import { ReplicaTarget, targetSpec } from '../report/replication.ts';
 import { OneOf } from '../schema.ts';
 import { BrickName } from './goal.ts';

@@ -57,7 +57,7 @@ for (const distribution of triedDistributions()) {
     });
 
     test('quotas that were set by hand are listed as GlusterFS counts them, reported when full, and raised', async () => {
-      const team = '/home/the tëam';
+      const team = '/groups/the tëam';
       await sh(`cd /mnt/films; mkdir -p '.${team}' mail/new gone
         gluster volume quota films soft-timeout 0; gluster volume quota films hard-timeout 0
         gluster volume quota films limit-usage '${team}' ${limitBytes} 60%

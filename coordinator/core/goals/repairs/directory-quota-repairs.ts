@@ -1,8 +1,8 @@
 // Repairs of quotas that were set by hand: a higher limit on the bytes or the files of a directory.
 
+import { formatAmount } from '../../../../shared/lib/format-amount.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { type QuotaUnit, quotaArgument } from '../../../../shared/model/report/directory-quota.ts';
-import { formatAmount } from '../../../../shared/model/report/quota-words.ts';
 import { serverNamed } from '../../cluster/cluster.ts';
 import { directoryQuotasOf, quotaSubject } from '../../cluster/directory-quotas.ts';
 import { fullPercent } from '../../growth/level.ts';

@@ -1,6 +1,7 @@
 // The quotas that were set by hand in a volume; nothing if it has none.
+
+import { formatAmount } from '../../../../shared/lib/format-amount.ts';
 import { atTime } from '../../../../shared/lib/time.ts';
-import { formatAmount } from '../../../../shared/model/report/quota-words.ts';
 import type { DirectoryQuotaView } from '../../../api/views/directory-quota-view.ts';
 import { Section } from '../elements/headings.tsx';
 import { Table } from '../elements/table.tsx';

@@ -49,7 +49,7 @@ describe.skipIf(!canMakeLoopDisks())('a disk with random content', () => {
     expect(await judge()).toMatchObject({ kind: 'blank' });
   });
 
-  test('is not blank after somebody has encrypted data on it', async () => {
+  test('is not blank after an operator has encrypted data on it', async () => {
     await judge();
     scramble('bs=1K', 'seek=1', 'count=1');
     expect(await judge()).toMatchObject(refusal('random data'));

@@ -53,9 +53,10 @@ test('one new disk does not help a mirror, and the finding says so', () => {
 });
 
 test.each([
-  ['Insufficient suitable allocatable extents for logical volume pool_tdata', [100, 50, 25]],
-  ['Failed to lock the volume group', [100, 100, 100]],
-])('after "%s", the gains are %j GiB', (message, gains) => {
+  ['failed', [100, 100, 50, 25]],
+  ['unknown', [100, 100, 100, 100]],
+] as const)('after the outcome "%s", the gains are %j GiB', (kind, gains) => {
+  const message = 'Insufficient suitable allocatable extents for logical volume pool_tdata';
   const pool = { sizeGiB: 200, freeGiB: 19, groupFreeGiB: 100 + 200 / 1024 };
   let chores: NonNullable<State['chores']> = new Map();
   const ordered = gains.map((_, turn) => {
@@ -66,7 +67,7 @@ test.each([
       const outcome: Outcome = {
         ...chore.order,
         orderId: chore.order.id,
-        kind: 'failed',
+        kind,
         message,
         beganAt: now,
         endedAt: now,

@@ -1,4 +1,5 @@
 // Arbiters of one volume on one filesystem, in every kind of plan. A proposed plan has passed the independent checks.
+
 import { describe, expect, test } from 'vitest';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { placeVolume } from '../../../../coordinator/core/placement/place-bricks.ts';
@@ -18,6 +19,7 @@ import {
   morning,
 } from '../../../support/clusters/cluster-builder.ts';
 import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
+import { diskSupply } from '../../../support/clusters/disk-supply.ts';
 import { lostSubject, newDevice, reportingLost } from '../../../support/clusters/lost-disks.ts';
 import { createPoolMembers } from '../../../support/clusters/pool-members.ts';
 import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
@@ -99,6 +101,17 @@ describe('an expansion', () => {
     const { plan, decision } = preview(nearlyFull(small));
     expect(plan).toBeNull();
     expect(decision.candidates.find(({ server }) => server === 'gluster3')?.reason).toContain(words);
+  });
+
+  test('asks a provider for no disk for the arbiter', () => {
+    const full = nearlyFull({ sizeGiB: 5 });
+    const servers = { ...full.servers, ...alikeServers(2, { b1: { freePercent: 2 } }) };
+    const state = buildState({ ...full, servers }, { rest: { diskSupply } });
+    const { plan } = previewRequest(state, { kind: 'grow', volume }, morning) as Preview;
+    expect(plan?.steps.map(({ kind, server }) => `${kind} ${server}`)).toEqual([
+      'provide-disk gluster1',
+      'provide-disk gluster2',
+    ]);
   });
 
   test('puts no arbiter beside data', () => {
