@@ -157,7 +157,7 @@ function dueExtension(
   if (last !== undefined && !isOver(last, use, now)) return [];
   const automatic = wishes.filter((wish) => isAutomatic(wish, use));
   // The first failure can have a passing cause, such as a lock.
-  const failed = last?.outcome?.kind === 'failed' && last.streak > 0 ? last.order.step : undefined;
+  const failed = last?.outcome?.kind === 'failed' && last.isRetry ? last.order.step : undefined;
   const refused = failed?.kind === 'extend-thin-pool' && failed;
   // When nothing is left to halve, the whole extension is tried again.
   const step = firstExtension(use, [
