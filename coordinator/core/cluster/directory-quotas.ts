@@ -60,9 +60,10 @@ function witnessesOf({ bricks }: Subvolume): ClusterBrick[] {
 
 /** Besides the `managed` shares, other directories below /shares can have a limit. */
 function limitsOn({ seen }: ClusterBrick, managed: ReadonlySet<string>): BrickDirectoryQuota[] {
-  const others = (seen?.shares ?? []).filter(({ name }) => !managed.has(name));
+  if (seen?.directoryQuotas == null) return [];
+  const others = (seen.shares ?? []).filter(({ name }) => !managed.has(name));
   return [
-    ...(seen?.directoryQuotas ?? []),
+    ...seen.directoryQuotas,
     ...others.map(
       ({ name, limitBytes, usedBytes }): BrickDirectoryQuota => ({
         path: pathOfShare({ name: name as ShareName }),

@@ -96,7 +96,7 @@ export async function createCrashWorld(): Promise<CrashWorld> {
     const result = await server.runCommand(command);
     // Reads, commands that restart a heal or a brick, the quota of a root, and those of a geo-replication session may be repeated.
     const isHarmless =
-      / (info|status|uuid)( |$)| (reset-brick|geo-replication|gsec_create|start \S+ force|limit-usage \/)( |$)/.test(
+      / (info|status|uuid)( |$)| (reset-brick|geo-replication|gsec_create|start \S+ force|limit-(usage|objects) \/)( |$)/.test(
         command.args.join(' '),
       );
     const isAccepted = result.stdout.includes('<opRet>0</opRet>') && !isHarmless;

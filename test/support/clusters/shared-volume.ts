@@ -56,12 +56,12 @@ export function stateWith(
 /** `films` with a quota and a subvolume for each of `sets`, whose three bricks report these limits of directories. */
 export function withDirectoryQuotas(
   sets: readonly (BrickDirectoryQuota[] | null)[],
-  shape: Pick<VolumeSpec, 'kind' | 'redundancy'> = { kind: 'replicate' },
+  shape: Pick<VolumeSpec, 'kind' | 'redundancy' | 'shares'> = { kind: 'replicate' },
 ): State {
   const disks = sets.map((_, at) => `b${at}`);
   const bricks = disks.flatMap((disk) => [1, 2, 3].map((n) => `gluster${n}:${disk}/films`));
   const quota = { limitBytes: null, usedBytes: 0 };
-  const films = { ...shape, members: 3, bricks, options: { 'features.quota': 'on' }, quota, shares: [] };
+  const films = { shares: [], ...shape, members: 3, bricks, options: { 'features.quota': 'on' }, quota };
   const change = (report: Report): Report => {
     const value = seenValue(report.sections.bricks).map((brick, at) => ({
       ...brick,

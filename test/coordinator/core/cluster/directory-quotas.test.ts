@@ -13,7 +13,7 @@ import { dayMs, hourMs } from '../../../../shared/lib/time.ts';
 import { volumeIdOf } from '../../../support/clusters/build-gluster.ts';
 import { GiB, morning } from '../../../support/clusters/cluster-builder.ts';
 import { historyOf } from '../../../support/clusters/history-of.ts';
-import { photos, stateWith, withDirectoryQuotas } from '../../../support/clusters/shared-volume.ts';
+import { photos, withDirectoryQuotas } from '../../../support/clusters/shared-volume.ts';
 import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
 
 const bytes = { path: '/team', unit: 'bytes', limit: 10 * GiB, used: 2 * GiB } as const;
@@ -49,9 +49,9 @@ test.each<[string, Parameters<typeof withDirectoryQuotas>, (number | null)[]]>([
 
 test('a limit below /shares counts unless it is that of a share', () => {
   const seen = ['photos', 'own'].map((name) => ({ name, limitBytes: GiB, usedBytes: 0 }));
-  expect(directoryQuotasOf(filmsIn(stateWith([photos], { seen })), [photos])).toMatchObject([
-    { path: '/shares/own' },
-  ]);
+  expect(
+    directoryQuotasOf(filmsIn(withDirectoryQuotas([[]], { kind: 'replicate', shares: seen })), [photos]),
+  ).toMatchObject([{ path: '/shares/own' }]);
 });
 
 test('each limit is sampled, and its history ends with it, but not with a failed look', () => {
