@@ -118,6 +118,8 @@ export function goneSubvolumes(
 
 /** Whether a failed look may be why a directory has no limit. Agents that know no such limits cannot have had them. */
 function mayHideQuotas(whole: ClusterVolume): boolean {
-  const isUnread = bricksOf(whole).some(({ seen }) => seen?.quota == null || seen.directoryQuotas === null);
+  const isUnread = bricksOf(whole).some(
+    ({ seen }) => seen === null || seen.quota === null || seen.directoryQuotas === null,
+  );
   return hasQuota(whole.volume) && isUnread && !areQuotasKnown(whole);
 }
