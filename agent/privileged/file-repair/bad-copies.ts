@@ -12,6 +12,7 @@ import { gfidLink, pathOfDirectory, pathsOfFile } from '../entries/gfid-paths.ts
 import { expectClosed } from '../entries/open-clients.ts';
 import { forEachChild, isSameInode, type OpenEntry, placeOf, withEntry } from '../entries/open-entry.ts';
 import { removeCopy } from '../entries/remove-copy.ts';
+import { type SaveEdges, saveCopy } from '../entries/save-copy.ts';
 import { partnersOf, subvolumesIn } from '../gluster/parse-client-graph.ts';
 import { countTree } from '../heals/count-tree.ts';
 import { quarantine } from '../root-observers/read-quarantine.ts';
@@ -31,6 +32,7 @@ import {
   withCopy,
 } from './file-work.ts';
 import { type MountWork, withMounted, withMounts } from './fresh-mounts.ts';
+import { originOf, removeShards } from './shards.ts';
 import { partsAt } from './volume-graph.ts';
 
 type Sign = DamagedFile['sign'];
@@ -51,6 +53,21 @@ export async function checkCopies(work: FileWork): Promise<Applied> {
   return conclude(`found good copies of ${counted(results.length, 'file')}`, problems);
 }
 
+/** The discard finds these archives again, unless a copy has changed since. */
+export async function saveBadCopies(work: WholeWork): Promise<Applied> {
+  const open = await findOpen(work);
+  if (open !== null) return { kind: 'busy', message: open };
+  const inodes = new Set<bigint>();
+  const { results, problems } = await tryEach(work.step.files, (file) =>
+    withCopy(file, work, async (copy) => {
+      if (inodes.has(copy.stats.ino) || (await signOf(copy, work)) !== file.sign) return null;
+      inodes.add(copy.stats.ino);
+      return saveCopy(copy, work.step.volume, { ...work, origin: originOfFile(file, work) });
+    }),
+  );
+  return conclude(`saved ${counted(results.length, 'file')}`, problems);
+}
+
 export async function discardCopies(work: WholeWork): Promise<Applied> {
   const { step } = work;
   // A duplicate goes before its original, whose link in .glusterfs it could otherwise take over.
@@ -62,6 +79,16 @@ export async function discardCopies(work: WholeWork): Promise<Applied> {
   );
   const { kind, message } = conclude(`deleted ${counted(results.length, 'file')}`, problems);
   return { kind, message: [message, ...results].join('; saved ') };
+}
+
+export async function discardShards(work: WholeWork): Promise<Applied> {
+  const { step, graph } = work;
+  const { results, problems } = await withMounts(work, (mounted) =>
+    tryEach(step.sharded ?? [], ({ gfid, group }) =>
+      removeShards(gfid, step, { ...mounted, origin: originOf(partsAt(graph, step.position), group, work) }),
+    ),
+  );
+  return conclude(`deleted the unused shards of ${counted(results.length, 'file')}`, problems);
 }
 
 /** Nothing is deleted before the step can end, because the heal only follows then. */
@@ -86,12 +113,19 @@ async function discard(file: DamagedFile, work: WholeWork & MountWork): Promise<
     if (copy.stats.isDirectory()) await expectAllForeign(copy, work);
     const lost = step.lost?.find(({ path }) => path === file.path);
     const expectKept = () => (lost ? expectNoMore(copy, lost, work) : expectOtherCopies(copy, file, work));
-    return `${name} as ${(await removeCopy(copy, step.volume, { ...work, expectKept })).archive}`;
+    const origin = originOfFile(file, work);
+    return `${name} as ${(await removeCopy(copy, step.volume, { ...work, origin, expectKept })).archive}`;
   });
   // The brick only deletes the entry of a file that it has in memory.
   if (file.sign === 'corrupt')
     await withEntry(step.path, `${quarantine}/${file.gfid}`, (entry) => unlink(placeOf(entry)));
   return saved;
+}
+
+function originOfFile(file: DamagedFile, work: WholeWork): NonNullable<SaveEdges['origin']> {
+  const { step, graph } = work;
+  const group = step.sharded?.find(({ path }) => path === file.path)?.group;
+  return originOf(partsAt(graph, step.position), group, work);
 }
 
 async function expectNoMore(copy: BrickCopy, lost: LostEntry, { runCommand }: FileWork): Promise<void> {

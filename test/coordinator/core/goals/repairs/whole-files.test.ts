@@ -156,7 +156,7 @@ describe('a sharded file', () => {
   test('waits for the heal of its other shards', () => {
     const healing = entry({ data: [2] }, {}, { gfid: gfidOf(6), path: `.shard/${gfidOf(2)}.5` });
     expect(preview(withShards(healing), { keep: 'gluster3' }).decision.sentence).toContain(
-      'still being healed',
+      'still being healed; to heal them now, run: gluster volume heal vol1',
     );
   });
 
@@ -229,7 +229,7 @@ describe('a tampered file', () => {
     const draft = (choices: RepairChoices) => previewRepair(state, 'brick-tampered', brickOn(3), choices);
     expect(draft({ paths: ['a'] }).decision.sentence).toContain(`could delete ${brickOn(3)}/b`);
     expect(draft({}).plan?.steps).toMatchObject(
-      ['adopt', 'check', 'check', 'discard', 'heal'].map((stage) => ({ stage })),
+      ['save-bad', 'adopt', 'check', 'check', 'discard', 'heal'].map((stage) => ({ stage })),
     );
   });
 
