@@ -1,5 +1,6 @@
 // Connects the disk code to the machine: the kernel's device files, and the files that define mounts at boot. Tests use other directories,
 // and real or fake programs through runCommand.
+
 import { randomUUID } from 'node:crypto';
 import { whyNoBrickPath } from '../../../shared/model/declared/mount-rules.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
@@ -30,6 +31,8 @@ export interface DiskEdges
   declared(): readonly DeclaredDisk[];
   /** Returns the disks of bricks that have died; none if it is missing. */
   dead?(): Promise<readonly DeadDisk[]>;
+  /** Whether the start of a new disk is as at the first call for it; never if this is missing. */
+  isUnwritten?(declared: DeclaredDisk, path: string): Promise<boolean>;
   devices: Devices;
   sysDirectory: string;
   /** Directory with udev's data about each device. */

@@ -17,6 +17,7 @@ import { currentRisks } from '../../core/plans/find-risks.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { BrickView, countStates, viewBricksOf } from './brick-view.ts';
+import { DirectoryQuotaView, viewDirectoryQuotas } from './directory-quota-view.ts';
 import { ExpansionView, LastExpansionView, viewExpansions, viewLastExpansion } from './expansion-view.ts';
 import { FullAt, firstFullAt, outOfSpaceAt } from './forecast-view.ts';
 import { glusterMount } from './gluster-mount.ts';
@@ -118,6 +119,8 @@ export const VolumeView = Type.Object({
   /** The newest 100, oldest first. Older coordinators do not send them. */
   expansions: Type.Optional(Type.Array(ExpansionView)),
   replicas: Type.Array(ReplicaView),
+  /** The quotas that were set by hand, sorted by path. Older coordinators do not send it. */
+  directoryQuotas: Type.Optional(Type.Array(DirectoryQuotaView)),
   /** Fullest first. Subvolumes with unknown space come before all others. */
   subvolumes: Type.Array(SubvolumeView),
 });
@@ -183,6 +186,7 @@ export function viewVolume(snapshot: Snapshot, cluster: ClusterVolume): VolumeVi
     rebalance: cluster.volume.rebalance,
     expansions: viewExpansions(snapshot.state, cluster),
     replicas: viewReplicas(snapshot, cluster),
+    directoryQuotas: viewDirectoryQuotas(snapshot, cluster),
     subvolumes: [...cluster.subvolumes]
       .sort((a, b) => (a.freePercent ?? -1) - (b.freePercent ?? -1) || a.index - b.index)
       .map((subvolume) => ({ ...fillOf(subvolume), bricks: viewBricksOf(cluster, subvolume) })),
