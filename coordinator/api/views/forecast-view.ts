@@ -18,7 +18,7 @@ import {
 import type { History, HourOfUse } from '../../core/forecast/fold-history.ts';
 import { type Forecast, forecastFull, historyMsOf } from '../../core/forecast/forecast-full.ts';
 import { judgeForecast } from '../../core/forecast/judge-forecast.ts';
-import { forecastQuota, forecastSubvolume } from '../../core/growth/fill-rate.ts';
+import { forecastQuota, forecastSubvolume, leadTimeOf } from '../../core/growth/fill-rate.ts';
 import { filledSubvolumes } from '../../core/growth/filled-subvolumes.ts';
 import { forecastPromise, forecastShare } from '../../core/growth/forecast-shares.ts';
 import { forecastVolume } from '../../core/growth/forecast-volume.ts';
@@ -156,10 +156,11 @@ export function forecastDirectory(
 }
 
 /** Returns the lead time, null if the policy ignores forecasts, and the least history. */
-function limitsFor({ state }: Snapshot, { volume }: ClusterVolume) {
-  const wanted = policyOf(state, volume.name).forecast;
+function limitsFor({ state }: Snapshot, volume: ClusterVolume) {
+  const policy = policyOf(state, volume.volume.name);
+  const wanted = policy.forecast;
   return {
-    leadTimeMs: wanted === null ? null : wanted.leadTimeHours * hourMs,
+    leadTimeMs: leadTimeOf({ state, volume, policy }),
     minimumHistoryMs: wanted === null ? usualHistoryMs : wanted.minHistoryHours * hourMs,
   };
 }
