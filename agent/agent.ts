@@ -3,6 +3,7 @@
 import { AssertionError } from '../shared/lib/assert.ts';
 import { version } from '../shared/lib/version.ts';
 import type { ConfigurationState, FirewallState } from '../shared/model/configuration/configuration-state.ts';
+import type { PortInquiry } from '../shared/model/mesh/port-check.ts';
 import type { Report, SectionName, SectionValue } from '../shared/model/report/report.ts';
 import { hasFailed, type Section, seen } from '../shared/model/report/section.ts';
 import { usesIpv6 } from '../shared/model/volume/ipv6.ts';
@@ -22,11 +23,14 @@ import { createReportSchedule } from './link/report-schedule.ts';
 import { writeReport } from './link/report-writer.ts';
 import { steadyContent } from './link/steady-content.ts';
 import { subscribeTo } from './link/subscribe.ts';
+import { createPortChecker } from './mesh/check-ports.ts';
+import type { TcpListen } from './mesh/hold-ports.ts';
 import { type RunningMesh, runMesh } from './mesh/run-mesh.ts';
 import { createTcpProbe, type TcpConnect } from './mesh/tcp-probe.ts';
 import { sectionNames } from './observe/observation.ts';
 import { type ObserverEdges, observeServer } from './observe/observers.ts';
 import { sectionsOfSpace } from './observe/pace.ts';
+import { brickRangeIn } from './observe/used-hosts.ts';
 import { createWatch, dependentSections, lookForRules, sectionsChangedBy } from './observe/watch.ts';
 import type { PrivilegedClient } from './privileged-client.ts';
 import { createQuiet } from './quiet.ts';
@@ -38,6 +42,8 @@ export interface AgentEdges extends ObserverEdges {
   dropped: DroppedMessages;
   /** Connects to other servers; null disables the mesh. */
   connectTcp: TcpConnect | null;
+  /** Without it, no brick ports are checked. */
+  listenTcp?: TcpListen;
   privileged: PrivilegedClient;
   /** Follows the coordinator when it moves to another machine. */
   following: Following;
@@ -77,7 +83,21 @@ export function createAgent(edges: AgentEdges): Agent {
   const origin = createOrigins(config.name, run, clock);
   let epoch: number | null = null;
 
-  const observation = observeServer(edges, privileged.look, onSection);
+  const prefersIpv6 = (): boolean => seen(observation.sections().gluster)?.volumes.some(usesIpv6) === true;
+  const probe = connectTcp && createTcpProbe(resolver, connectTcp, clock, prefersIpv6);
+  const portChecks =
+    probe &&
+    edges.listenTcp &&
+    createPortChecker({
+      ...{ ...link, probe, listen: edges.listenTcp },
+      ownRange: () => brickRangeIn(observation.sections()),
+      judgeRules: (): Promise<void> => observation.look(['firewall']),
+    });
+  const observation = observeServer(
+    { ...edges, ...(portChecks && { portChecks }) },
+    privileged.look,
+    onSection,
+  );
   const quiet = createQuiet({
     clock,
     onQuiet: () => mesh?.slowDown(),
@@ -97,16 +117,11 @@ export function createAgent(edges: AgentEdges): Agent {
   const takeSigns = createWatch({ ...observation, resolver, clock, isQuiet });
   const everySecond = createPeriodic({ clock, periodMs: beatPeriodMs, task: beatAndWatch, onError });
   const mesh: RunningMesh | null =
-    connectTcp &&
+    probe &&
     runMesh({
       ...link,
       origin: createOrigins(config.name, run, clock),
-      probe: createTcpProbe(
-        resolver,
-        connectTcp,
-        clock,
-        () => seen(observation.sections().gluster)?.volumes.some(usesIpv6) === true,
-      ),
+      probe,
       onNews: quiet.wake,
       onTrouble: () => lookForRules(observation, clock),
       onError,
@@ -143,6 +158,14 @@ export function createAgent(edges: AgentEdges): Agent {
     void lookAt(names).then(schedule.reportSoon);
   }
 
+  async function checkPorts(inquiry: PortInquiry): Promise<void> {
+    await Promise.all([
+      portChecks?.check(inquiry),
+      observation.look(inquiry.wantsConnections ? ['ports'] : []),
+    ]);
+    schedule.reportWithin(inquiry.isRoutine ? spreadMs : 0);
+  }
+
   async function askEpoch(): Promise<void> {
     // The error is already reported by the sections that need the privileged process.
     epoch = await privileged.look('epoch').catch(() => null);
@@ -161,6 +184,8 @@ export function createAgent(edges: AgentEdges): Agent {
       doesChores: true,
       verifiesMoves: true,
       inspectsHeals: true,
+      provesExpansions: true,
+      ...(portChecks && { portChecks: portChecks.checks() }),
       ...(isQuiet() && { isQuiet: true }),
       zone: config.zone,
       tags: config.tags,
@@ -227,6 +252,9 @@ export function createAgent(edges: AgentEdges): Agent {
           const report = (): void => lookAndReport(['bricks']);
           void privileged.inspect(inquiry).then(report, report);
         }),
+        subscribeTo(link, 'portInquiry', subjects.portInquiry(config.name), (inquiry) => {
+          checkPorts(inquiry).catch(onError);
+        }),
         subscribeTo(link, 'pace', subjects.pace(), ({ mayBeQuiet }) =>
           mayBeQuiet ? quiet.permit() : quiet.wake(),
         ),
@@ -250,6 +278,7 @@ export function createAgent(edges: AgentEdges): Agent {
       schedule.stop();
       for (const stopListening of unsubscribe) stopListening();
       confirmer.stop();
+      portChecks?.stop();
       await everySecond.stop();
       await mesh?.stop();
     },

@@ -25,6 +25,7 @@ import {
 } from './link/identity.ts';
 import { runJoin } from './link/join.ts';
 import { createRenewal } from './link/renew.ts';
+import { listenByTcp } from './mesh/hold-ports.ts';
 import { connectByTcp } from './mesh/tcp-probe.ts';
 import { systemFiles } from './observe/files.ts';
 import { systemResolver } from './observe/names.ts';
@@ -94,6 +95,7 @@ void runDaemon({
       files: systemFiles,
       resolver: systemResolver,
       connectTcp: connectByTcp,
+      listenTcp: listenByTcp,
       random: Math.random,
       run: randomUUID(),
       setStatus: systemd.notifyStatus,

@@ -16,6 +16,7 @@ import { createSenders } from './link/create-senders.ts';
 import { receiveFromServers } from './link/receive.ts';
 import { createPulseSender } from './link/send-pulse.ts';
 import { createActivation } from './loop/activate.ts';
+import { createPortAsker } from './loop/ask-for-ports.ts';
 import { createCoordination } from './loop/create-coordination.ts';
 import { createDailyBackup } from './loop/daily-backup.ts';
 import { createFindingTracker } from './loop/finding-tracker.ts';
@@ -104,12 +105,13 @@ export function createCoordinator(edges: CoordinatorEdges) {
     supply: disks.supply,
   });
   const senders = createSenders({ ...edges, drop: dropped.drop, isLeading });
+  const askForPorts = createPortAsker(bus, clock);
   const pacer = createPacer(bus, clock, () => coordination.snapshot());
   const activation = createActivation({
     ...edges,
     onActivated(tookMs) {
       edges.onActivated(tookMs);
-      if (isLeading()) pacer.follow(live.view());
+      if (isLeading()) for (const follow of [askForPorts, pacer.follow]) follow(live.view());
     },
     live,
     send: (orders) => senders.sendOrders(disks.take(orders)),

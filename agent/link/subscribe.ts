@@ -23,8 +23,9 @@ export function subscribeTo<K extends MessageKind>(
   handle: (body: Message<K>, subject: string) => void,
 ): () => void {
   return bus.subscribe(pattern, ({ subject, data }) => {
-    // The pattern of probes matches it too.
-    if (kind === 'probe' && subject === subjects.inquiry(server)) return;
+    // The pattern of probes matches these too.
+    if (kind === 'probe' && [subjects.inquiry(server), subjects.portInquiry(server)].includes(subject))
+      return;
     const decoded = decodeMessage(kind, data);
     if (decoded.ok) handle(decoded.body, subject);
     else dropped.drop(subject, decoded.problem);

@@ -9,6 +9,7 @@ import { createOneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import { observeAccounts } from './accounts.ts';
 import type { Files } from './files.ts';
 import { holdersOf, observeFilesystems } from './filesystems.ts';
+import type { AskedHosts } from './firewall/find-range-blocks.ts';
 import { observeFirewall } from './firewall/firewall.ts';
 import { createMounts, observeNfsMounts } from './mounts.ts';
 import { namesOfPool, observeAddresses, observeNames, type Resolver } from './names.ts';
@@ -23,11 +24,13 @@ export interface ObserverEdges {
   clock: Clock;
   files: Files;
   resolver: Resolver;
+  /** What the checks of brick ports have been asked, and the ports on which they listen. */
+  portChecks?: { asked(): AskedHosts; wasHeld(port: number): boolean };
 }
 
 /** Creates the observation of this server with all observers; they read nothing yet. `look` queries the privileged process. */
 export function observeServer(edges: ObserverEdges, look: Look, onSection: OnSection): Observation & Sources {
-  const { config, clock, files, resolver } = edges;
+  const { config, clock, files, resolver, portChecks } = edges;
   const mounts = createMounts(files);
   const oneAtATime = createOneAtATime(clock);
   /** Until the privileged process has reported the pushed configuration, only agent.toml is known. */
@@ -44,7 +47,14 @@ export function observeServer(edges: ObserverEdges, look: Look, onSection: OnSec
     slots: observeSlots(slots, files, mounts, oneAtATime, () => look('disks')),
     gluster: { limitMs: rootLimitMs, look: () => look('gluster') },
     bricks: { limitMs: rootLimitMs, look: () => look('bricks') },
-    ports: { limitMs: rootLimitMs, look: () => look('ports') },
+    ports: {
+      limitMs: rootLimitMs,
+      // A listener of a check would count as a change, and wake the agent.
+      look: async () =>
+        (await look('ports')).filter(
+          ({ port, process }) => process?.startsWith('gluster') || !portChecks?.wasHeld(port),
+        ),
+    },
     inventory: { limitMs: rootLimitMs, look: () => look('inventory') },
     mounts: { limitMs: rootLimitMs, look: () => look('mounts') },
     unmounted: { limitMs: rootLimitMs, look: () => look('unmounted') },
@@ -63,7 +73,7 @@ export function observeServer(edges: ObserverEdges, look: Look, onSection: OnSec
         return pushed.state;
       },
     },
-    firewall: observeFirewall(look, sections),
+    firewall: observeFirewall(look, sections, portChecks?.asked),
   };
   const observation: Observation = createObservation(observers, clock, onSection);
   return { ...observation, files, mounts, oneAtATime, slots };

@@ -1,6 +1,7 @@
 // The hosts and addresses that GlusterFS uses, as this server sees them. PURE.
 import { isLoopbackAddress } from '../../shared/lib/ip-address.ts';
 import { nearestAddress } from '../../shared/lib/ip-network.ts';
+import type { BrickRange } from '../../shared/model/mesh/port-check.ts';
 import type { Sections } from '../../shared/model/report/report.ts';
 import { seen } from '../../shared/model/report/section.ts';
 
@@ -10,6 +11,11 @@ export function ownBrickHost(sections: Sections): string | null {
   return (
     gluster?.volumes.flatMap(({ bricks }) => bricks).find(({ peer }) => peer === gluster.uuid)?.host ?? null
   );
+}
+
+/** Undefined unless glusterd runs here. */
+export function brickRangeIn({ ports }: Sections): BrickRange | undefined {
+  return seen(ports)?.find(({ brickRange }) => brickRange)?.brickRange;
 }
 
 /** Returns the addresses of this server and of the other known hosts, without those in networks that GlusterFS does not use. */

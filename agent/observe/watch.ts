@@ -39,6 +39,7 @@ const savingSteps: readonly StepKind[] = ['save-copies', 'discard-copies', 'repa
 export function sectionsChangedBy(step: StepKind, outcome: OutcomeKind): readonly SectionName[] {
   if (step === 'make-brick-directory' && outcome === 'done') return ['slots'];
   if (step === 'trim-thin-pool' || step === 'extend-thin-pool') return ['thinPools'];
+  if (step === 'prove-expansion') return [];
   if (step === 'take-census') return ['gluster'];
   // An expansion may follow, which depends on the deleted files of the bricks.
   if (step === 'reclaim-space') return ['filesystems', 'bricks'];

@@ -36,6 +36,7 @@ import { openEpochStore } from './orders/epoch-store.ts';
 import { openJournal } from './orders/journal.ts';
 import { createObeyer } from './orders/obey-order.ts';
 import { createTickets } from './orders/tickets.ts';
+import type { TryVolume } from './proof/try-volume.ts';
 import { readMounts } from './read-mounts.ts';
 import { createComparer } from './replication/comparer.ts';
 import { type CountInodes, createHeldCounter } from './root-observers/count-held.ts';
@@ -85,6 +86,7 @@ export interface PrivilegedEdges
   glusterdVolfile: string;
   probeMount: ProbeMount;
   countInodes: CountInodes;
+  tryVolume?: TryVolume;
   /** Directories of the kernel, udev and systemd with data about disks. */
   disks: Omit<DiskEdges, 'declared' | keyof HostEdges> & Pick<HostEdges, 'unitDirectory' | 'fstabPath'>;
 }
@@ -133,7 +135,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     stack.defer('the work on directories', () => directories.stop());
     const censuses = await openCensusTaker(host);
     stack.defer('the verification of moves', () => censuses.stop());
-    const step = { ...host, gluster, disks, slots, directories, censuses };
+    const step = { ...host, gluster, disks, slots, directories, censuses, tryVolume: edges.tryVolume };
     const obeyer = createObeyer({ server, readPublicKey, epochs, journal, tickets, clock, log, step });
     stack.defer('the order under way', () => obeyer.idle(), lastOrderLimitMs);
 

@@ -4,6 +4,7 @@ import { type Static, type TSchema, Type } from 'typebox';
 import { Compile } from '../model/compile.ts';
 import { Hail, Hailed } from '../model/hail.ts';
 import { keepFitting } from '../model/keep-fitting.ts';
+import { PortInquiry } from '../model/mesh/port-check.ts';
 import { ProbeAnswer, ProbeAsk, Rumour } from '../model/mesh/probe.ts';
 import { Roster } from '../model/mesh/roster.ts';
 import { View } from '../model/mesh/view.ts';
@@ -84,6 +85,7 @@ export const messageSchemas = {
   hail: Hail,
   hailed: Hailed,
   inquiry: HealInquiry,
+  portInquiry: PortInquiry,
 } as const;
 export type MessageKind = keyof typeof messageSchemas;
 export type Message<K extends MessageKind> = Static<(typeof messageSchemas)[K]>;

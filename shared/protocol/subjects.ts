@@ -27,6 +27,8 @@ export const subjects = {
   probe: (server: ServerName, sender: ServerName) => `mortar.v1.probe.${token(server)}.${token(sender)}`,
   /** The coordinator asks `server` about its pending heals. Credentials from earlier releases allow no subject of its own. */
   inquiry: (server: ServerName) => `mortar.v1.probe.${token(server)}.${senderToken(null)}`,
+  /** The same about the ports of future bricks. */
+  portInquiry: (server: ServerName) => `mortar.v1.probe.${token(server)}._ports`,
   /** The result of that probe for the server that asked. */
   probed: (server: ServerName, sender: ServerName) => `mortar.v1.probed.${token(server)}.${token(sender)}`,
   /** `sender` cannot reach `server`. The message is for the other watchers. Null is the coordinator, which misses its beats. */

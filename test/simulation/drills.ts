@@ -195,6 +195,7 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'save-copies': null,
   'discard-copies': null,
   'heal-entries': null,
+  'prove-expansion': null,
   'stage-saved': null,
   'restore-saved': null,
   'clear-restore': null,

@@ -47,9 +47,8 @@ function blocksOf(needed: readonly Connection[], ruleset: Ruleset): FirewallBloc
   /** The dropped ports by rule, direction and peer. */
   const dropped = new Map<string, { drop: Drop; way: Way; peer: string | null; ports: number[] }>();
   for (const { way, peer, port, packets } of needed) {
-    const drops = packets.flatMap((packet) => findDrop(packet, ruleset) ?? []);
-    const drop = drops.find(({ isCertain }) => isCertain) ?? drops[0];
-    if (drop === undefined) continue;
+    const drop = dropOf(packets, ruleset);
+    if (drop === null) continue;
     const key = `${ruleKey(way, drop)} ${peer}`;
     const entry = dropped.get(key) ?? { drop, way, peer, ports: [] };
     if (port !== null) entry.ports.push(port);
@@ -64,16 +63,24 @@ function blocksOf(needed: readonly Connection[], ruleset: Ruleset): FirewallBloc
     const [first] = group;
     if (first === undefined) return [];
     const { drop, way, ports } = first;
-    const where = { table: drop.table.slice(0, 128), chain: drop.chain.slice(0, 128) };
-    const rule = textOf(drop, ruleset).slice(0, 300);
     const peers = group.flatMap(({ peer }) => peer ?? []).slice(0, mostBlockedPeers);
-    return [
-      { ...where, rule, isCertain: drop.isCertain, way, ports: ports.slice(0, mostBlockedPorts), peers },
-    ];
+    return [{ ...ruleOf(drop, ruleset), way, ports: ports.slice(0, mostBlockedPorts), peers }];
   });
 }
 
-function ruleKey(way: Way, { table, chain, handle, isCertain }: Drop): string {
+/** The rule that drops one of the `packets` of a connection, else the first that may. */
+export function dropOf(packets: readonly Packet[], ruleset: Ruleset): Drop | null {
+  const drops = packets.flatMap((packet) => findDrop(packet, ruleset) ?? []);
+  return drops.find(({ isCertain }) => isCertain) ?? drops[0] ?? null;
+}
+
+export function ruleOf(drop: Drop, ruleset: Ruleset): Omit<FirewallBlock, 'way' | 'ports' | 'peers'> {
+  const { table, chain, isCertain } = drop;
+  const rule = textOf(drop, ruleset).slice(0, 300);
+  return { table: table.slice(0, 128), chain: chain.slice(0, 128), rule, isCertain };
+}
+
+export function ruleKey(way: Way, { table, chain, handle, isCertain }: Drop): string {
   return `${way} ${table} ${chain} ${handle} ${isCertain}`;
 }
 
@@ -121,13 +128,14 @@ function connection(
   target: Network,
   port: number | null,
 ): Connection {
+  return { way, peer, port, packets: packetsOf(way, source, target, port) };
+}
+
+export function packetsOf(way: Way, source: Network, target: Network, port: number | null): Packet[] {
   const isLoopback = way === 'loopback';
   const directions: Packet['direction'][] = isLoopback ? ['out', 'in'] : [way];
   const protocol = port === null ? 'vrrp' : 'tcp';
-  const packets = directions.map(
-    (direction): Packet => ({ protocol, source, target, port, isLoopback, direction }),
-  );
-  return { way, peer, port, packets };
+  return directions.map((direction) => ({ protocol, source, target, port, isLoopback, direction }));
 }
 
 function textOf({ table, chain, handle }: Drop, { texts }: Ruleset): string {

@@ -7,43 +7,66 @@ import type { Firewall, GatewayNeed } from '../../../shared/model/report/firewal
 import type { Sections } from '../../../shared/model/report/report.ts';
 import { hasFailed, seen } from '../../../shared/model/report/section.ts';
 import { type Look, type Observer, rootLimitMs } from '../observer.ts';
-import { storageAddresses } from '../used-hosts.ts';
+import { brickRangeIn, storageAddresses } from '../used-hosts.ts';
 import { findBlocks, findGatewayBlocks, type Needs } from './find-blocks.ts';
+import { type AskedHosts, findRangeBlocks, type RangeNeeds } from './find-range-blocks.ts';
 import { parseRuleset } from './ruleset.ts';
 
-/** Creates the observer. The required connections depend on the other `sections`. */
-export function observeFirewall(look: Look, sections: () => Sections): Observer<'firewall'> {
+const nobody: AskedHosts = { clients: [], targets: [] };
+const open: Firewall = { blocks: [], problem: null };
+
+/** Creates the observer. The required connections depend on the other `sections`, and on the hosts that the coordinator has `asked` about. */
+export function observeFirewall(
+  look: Look,
+  sections: () => Sections,
+  asked = (): AskedHosts => nobody,
+): Observer<'firewall'> {
   /** Follows the packets only if the rules or the required connections (as JSON) have changed. */
   const blocksIn = keepLast((json: string, listing: string, needs: string) =>
     judgeRules(json, listing, JSON.parse(needs) as AllNeeds),
   );
 
+  async function judge(): Promise<Firewall> {
+    const { json, listing, problem, gateway = [] } = await look('firewall');
+    if (problem !== null) return { blocks: [], problem };
+    if (json === '') return open;
+    const gluster = needsOf(sections());
+    const { own, peers } = gluster;
+    const local = seen(sections().addresses) ?? own;
+    const range = { ...asked(), own, peers, local, range: brickRangeIn(sections()) ?? null };
+    const needs: AllNeeds = { gluster, range, gateway: fromOutside(gateway, sections()) };
+    return blocksIn(withoutCounts(json), listing, JSON.stringify(needs));
+  }
+
+  /** A client reads its rules once for each inquiry, and need not have nft. */
+  const judgeClient = keepLast(async ({ targets }: AskedHosts): Promise<Firewall> => {
+    const { rangeBlocks } = targets.length === 0 ? open : await judge().catch(() => open);
+    return { ...open, ...(rangeBlocks && { rangeBlocks }) };
+  });
+
   return {
     limitMs: rootLimitMs,
-    async look(): Promise<Firewall> {
+    look() {
       const { gluster } = sections();
-      // glusterd is not installed, so no connections are needed.
-      if (gluster.kind === 'failed' && !hasFailed(gluster)) return { blocks: [], problem: null };
-      const { json, listing, problem, gateway = [] } = await look('firewall');
-      if (problem !== null) return { blocks: [], problem };
-      if (json === '') return { blocks: [], problem: null };
-      const needs: AllNeeds = { gluster: needsOf(sections()), gateway: fromOutside(gateway, sections()) };
-      return blocksIn(withoutCounts(json), listing, JSON.stringify(needs));
+      return gluster.kind === 'failed' && !hasFailed(gluster) ? judgeClient(asked()) : judge();
     },
   };
 }
 
 interface AllNeeds {
   readonly gluster: Needs;
+  readonly range: RangeNeeds;
   readonly gateway: readonly GatewayNeed[];
 }
 
-function judgeRules(json: string, listing: string, { gluster, gateway }: AllNeeds): Firewall {
+function judgeRules(json: string, listing: string, { gluster, range, gateway }: AllNeeds): Firewall {
   const ruleset = parseRuleset(json, listing);
   if (ruleset === null) return { blocks: [], problem: 'nft printed rules in an unknown format' };
   const gatewayBlocks = findGatewayBlocks(ruleset, gateway);
+  const rangeBlocks = findRangeBlocks(ruleset, range);
   return {
     blocks: findBlocks(ruleset, gluster),
+    ...(rangeBlocks.length > 0 && { rangeBlocks }),
     ...(gatewayBlocks.length > 0 && { gatewayBlocks }),
     problem: null,
   };

@@ -17,6 +17,7 @@ import { makeBrickDirectory } from './make-brick-directory.ts';
 import { markDirectories } from './mark-directories.ts';
 import { mountDisk } from './mount-disk.ts';
 import { detachPeer, probePeer } from './peers.ts';
+import { proveExpansion } from './prove-expansion.ts';
 import { provideDisk } from './provide-disk.ts';
 import { purgeBrick } from './purge-brick.ts';
 import { fixLayout, rebalance, rebalanceStop } from './rebalance.ts';
@@ -84,6 +85,7 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'trim-thin-pool': trimThinPool,
   'extend-thin-pool': extendThinPool,
   'mark-directories': markDirectories,
+  'prove-expansion': proveExpansion,
   ...upkeepVerbs,
   ...savedVerbs,
 };

@@ -12,6 +12,7 @@ import { listsWholePool } from '../cluster/unknown-volumes.ts';
 import { whyNotConsented } from '../plans/access-risks.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { assessSteps } from '../plans/step-hazards.ts';
+import { whyPortsClosed, whyPortsUnchecked } from '../reach/port-gate.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
 import { nextFollowUp } from './follow-up.ts';
 import type { ObservedStep, StepInput } from './observed-step.ts';
@@ -112,7 +113,7 @@ function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
   }
   const abandoned = rule.whyAbandoned?.(step, cluster, state) ?? null;
   if (abandoned !== null) return { kind: 'fail', sentence: abandoned };
-  const awaited = rule.awaitsOperator?.(step, cluster, progress) ?? null;
+  const awaited = rule.awaitsOperator?.(step, cluster, progress) ?? whyPortsClosed(step, cluster);
   if (awaited !== null) return { kind: 'watch', message: `waiting: ${awaited}` };
   const why = whyNotOrdered(seen);
   if (why !== null) return { kind: 'wait', message: `waiting: ${why}`, until: null };
@@ -122,7 +123,20 @@ function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
     return { kind: 'fail', sentence: unconsented };
   const worse = recheckStakes(seen);
   if (worse !== null) return worse;
-  return waitForWindow(seen) ?? { kind: 'order' };
+  return waitForWindow(seen) ?? waitForPorts(seen) ?? { kind: 'order' };
+}
+
+/** An order that is repeated may be running already, so no port is held for another check. */
+function waitForPorts<K extends StepKind>({
+  state,
+  cluster,
+  plan,
+  step,
+  progress,
+}: ObservedStep<K>): Transition | null {
+  const record = plan && progress.status === 'waiting' ? state.plans.get(plan.id) : undefined;
+  const why = record === undefined ? null : whyPortsUnchecked(step, record, cluster);
+  return why === null ? null : { kind: 'wait', message: `waiting: ${why}`, until: null };
 }
 
 /** Asks what the approval has asked, which can be days old: hazards, gates and checks. */

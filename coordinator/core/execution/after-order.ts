@@ -146,7 +146,8 @@ export function afterOrder<K extends StepKind>(seen: ObservedStep<K>): Next {
       : now >= overAt && silent.length === 0;
   const isPlain = observed.kind === 'shown' || observed.kind === 'running' || observed.kind === 'failed';
   const column = observations.indexOf(isPlain || isSettled ? observed.kind : 'early');
-  return moves[table[result][column] as Move](flight);
+  const next: Next = moves[table[result][column] as Move](flight);
+  return next.kind === 'done' && rule.keepsOutcome ? { ...next, message: outcome?.message ?? null } : next;
 }
 
 /**

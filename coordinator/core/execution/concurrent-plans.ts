@@ -18,6 +18,7 @@ import type { PoolQuestion } from '../gates/pool-gates.ts';
 import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { openCensusOf } from '../plans/verified-moves.ts';
+import { whyPortsClosed } from '../reach/port-gate.ts';
 import { mayRunUntil } from './latest-possible-end.ts';
 import { ruleOf, waitsForWindow } from './step-rules.ts';
 
@@ -70,7 +71,7 @@ export function isChangingPool(state: State, cluster: Cluster, record: PlanRecor
   const isHalfAdded = step.kind === 'add-brick' && whyHalfAdded(cluster.servers, step.volumeId) !== null;
   if (progress.status === 'ordered' && !isHalfAdded) return ruleOf(step).outcomeDone !== 'starts';
   if (isHeldUp(progress, cluster.now)) return false;
-  const awaited = ruleOf(step).awaitsOperator?.(step, cluster, progress) ?? null;
+  const awaited = ruleOf(step).awaitsOperator?.(step, cluster, progress) ?? whyPortsClosed(step, cluster);
   return awaited === null && !waitsForWindow(step) && whyAfterOthers(state, record, at) === null;
 }
 

@@ -85,6 +85,8 @@ export interface StepRule<K extends StepKind> {
    * begun, and only the reports show the end.
    */
   readonly outcomeDone: 'finishes' | 'must-show' | 'starts';
+  /** Set if the message of that outcome stays in the plan. */
+  readonly keepsOutcome?: true;
   /** If set, an order that has started work is repeated after this time. Infinity after the last reminder. */
   repeatAfterMs?(step: StepOf<K>, cluster: Cluster, progress: StepProgress): number;
   /** What to order after the effect of the step, to repair a side effect (follow-up.ts); null if nothing. */

@@ -10,6 +10,7 @@ import { detachPeerRule } from './detach-peer-rule.ts';
 import { deleteVolumeRule, purgeBrickRule, stopVolumeRule } from './ending-rules.ts';
 import { healRule } from './heal-rule.ts';
 import { probePeerRule } from './probe-peer-rule.ts';
+import { proveExpansionRule } from './proof-rule.ts';
 import { fixLayoutRule, rebalanceRule } from './rebalance-rules.ts';
 import {
   rebalanceStopRule,
@@ -89,6 +90,7 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'trim-thin-pool': trimThinPoolRule,
   'extend-thin-pool': extendThinPoolRule,
   'mark-directories': markDirectoriesRule,
+  'prove-expansion': proveExpansionRule,
   ...upkeepRules,
 };
 

@@ -25,6 +25,7 @@ import { optionFindings } from './option-findings.ts';
 import { withOwn } from './own-findings.ts';
 import { peerFindings } from './peer-findings.ts';
 import { planFindings } from './plan-findings.ts';
+import { portFindings } from './port-findings.ts';
 import { redundancyFindings } from './redundancy-findings.ts';
 import { replicationFindings } from './replication-findings.ts';
 import { reportFindings } from './report-findings.ts';
@@ -74,6 +75,7 @@ export function collectFindings(
     ...nameFindings(cluster),
     ...configurationFindings(state, cluster),
     ...firewallFindings(state, cluster),
+    ...portFindings(state, cluster),
     ...censusFindings(state, cluster),
     ...planFindings(state, cluster, conclusions),
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),

@@ -33,6 +33,7 @@ const stepsFor: { readonly [K in GoalKind]: readonly StepKind[] } = {
     'fix-layout',
     ...setting,
     ...rebalancing,
+    'prove-expansion',
     ...replicating,
   ],
   'replace-brick': [...placing, ...replacing],

@@ -7,6 +7,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { effectsIn } from '../hazards/assess.ts';
 import { hazardTable } from '../hazards/hazard-table.ts';
+import { portRisks } from '../reach/port-gate.ts';
 import { movesFiles } from './check-move.ts';
 import { findStakes } from './find-stakes.ts';
 import { harmTable } from './harm-table.ts';
@@ -20,6 +21,7 @@ export function findRisks(steps: readonly Step[], cluster: Cluster, state: State
     ...findStakes(steps, cluster, state).flatMap(({ losses }) => losses),
     ...assessSteps(steps, { state, cluster }).risks(),
     ...kinds.flatMap((kind) => risksOfKind(kind, steps, cluster, state)),
+    ...portRisks(steps, cluster),
   ];
   return [...new Map(risks.map(({ code, sentence }) => [sentence, { code, sentence }])).values()];
 }

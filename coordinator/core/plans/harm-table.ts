@@ -53,6 +53,7 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   'verify-files': harmless,
   'take-census': harmless,
   'mark-directories': harmless,
+  'prove-expansion': harmless,
 
   // Files
   'discard-copies': {

@@ -26,6 +26,7 @@ import { harmOf } from './harm-table.ts';
 import { hashPlan } from './hash-plan.ts';
 import { moveSteps } from './move-steps.ts';
 import type { VolumeContext, VolumeInCluster } from './policy-of.ts';
+import { proofSteps } from './proof-steps.ts';
 import { forceFor, reserveForAdded, rootNotes } from './root-steps.ts';
 import { stepsForNewServers } from './session-steps.ts';
 import { withSettings } from './step-hazards.ts';
@@ -140,6 +141,7 @@ export function growthSteps(
     ...addSteps(context, bricks, server),
     ...(ending === 'fix-layout' ? withSettings([layoutStep(volume.volume, server)], context, server) : []),
     ...(ending === 'rebalance' ? moveSteps(context, policy.longWork.throttle, server) : []),
+    ...proofSteps(volume, server),
     // At the end, because the other cluster may be unreachable.
     ...stepsForNewServers(cluster, volume, servers),
   ];

@@ -128,6 +128,7 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'save-copies':
     case 'discard-copies':
     case 'heal-entries':
+    case 'prove-expansion':
     case 'force-start':
     case 'request-heal':
     case 'set-quota':

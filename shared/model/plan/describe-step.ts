@@ -92,6 +92,8 @@ export function describeStep(step: Step): string {
       return `reclaim the space that XFS has preallocated on ${step.server}:${step.mountPoint}`;
     case 'mark-directories':
       return `mark the directories of ${step.volume} for its first expansion`;
+    case 'prove-expansion':
+      return `check ${step.volume} and its new bricks through a new mount`;
     case 'save-copies':
     case 'discard-copies':
     case 'heal-entries':

@@ -32,6 +32,7 @@ export const riskCodes = [
   'clients-stranded',
   'clients-cut-off',
   'clients-unknown',
+  'ports-unproved',
   'mounts-unwatched',
   'disk-formatted',
   'disk-deleted',

@@ -24,6 +24,7 @@ import { DiscardCopies, HealEntries, SaveCopies } from './copy-steps.ts';
 import { FormatDisk, MountDisk, ReleaseDisk } from './disk-steps.ts';
 import { RestartGlusterd, RestorePeers } from './glusterd-steps.ts';
 import { BrickName, NewBrick } from './goal.ts';
+import { ProveExpansion } from './proof-step.ts';
 import { ProvideDisk } from './provided-disk.ts';
 import { RepairFiles } from './repair-files.ts';
 import { savedSteps } from './saved-steps.ts';
@@ -286,6 +287,7 @@ export const Step = Type.Union([
   ExtendThinPool,
   MarkDirectories,
   ...upkeepSteps,
+  ProveExpansion,
   ...savedSteps,
   ...volumeSteps,
 ]);

@@ -1,5 +1,6 @@
 // Firewall rules of any origin on a server that drop traffic of Gluster or of a gateway.
 import { type Static, Type } from 'typebox';
+import { BrickRange } from '../mesh/port-check.ts';
 import { Port } from '../mesh/roster.ts';
 import { Nullable, OneOf, otherwise, unknownProblem } from '../schema.ts';
 
@@ -30,6 +31,19 @@ export const FirewallBlock = Type.Object({
 });
 export type FirewallBlock = Static<typeof FirewallBlock>;
 
+/** All hosts that a server judges, because a plan asks about some of them. */
+export const mostRangePeers = 512;
+
+/** A rule that drops traffic to ports that a brick may get. */
+export const RangeBlock = Type.Object({
+  ...FirewallBlock.properties,
+  /** The first ports that it drops. */
+  ports: BrickRange,
+  /** Addresses for incoming traffic, and the hosts of an inquiry for outgoing traffic. */
+  peers: Type.Array(Type.String({ maxLength: 253 }), { maxItems: mostRangePeers }),
+});
+export type RangeBlock = Static<typeof RangeBlock>;
+
 /** With VRRP, the NFS gateways agree on which of them has the floating address. */
 const GatewayService = OneOf(['nfs', 's3', 'vrrp'] as const);
 
@@ -51,6 +65,8 @@ export const Firewall = Type.Object({
   blocks: Type.Array(FirewallBlock, { maxItems: mostBlocks }),
   /** Apart from those of Gluster, which explain failed probes. Missing if there are none, and in reports of older agents. */
   gatewayBlocks: Type.Optional(Type.Array(GatewayBlock, { maxItems: mostBlocks })),
+  /** Missing if there are none, and in reports of older agents. */
+  rangeBlocks: Type.Optional(Type.Array(RangeBlock, { maxItems: mostBlocks })),
   /** Why the rules are unreadable, in one sentence. Null if they are readable. */
   problem: Nullable(Type.String({ maxLength: 512 }), otherwise(unknownProblem)),
 });

@@ -1,5 +1,6 @@
 // The network of a server as seen from inside: listening processes, and the addresses of all names in the pool.
 import { type Static, Type } from 'typebox';
+import { BrickRange } from '../mesh/port-check.ts';
 import { Nullable, otherwise, unknownProblem } from '../schema.ts';
 
 /** Per port. A volume can have more clients, but these are a sufficient sample. */
@@ -18,6 +19,8 @@ export const ListeningPort = Type.Object({
   isStalled: Type.Optional(Type.Boolean()),
   /** Only for glusterd: how many ports it can still give to bricks. Missing if ample, with brick multiplexing, and in reports of older agents. */
   freeBrickPorts: Type.Optional(Type.Integer({ minimum: 0 })),
+  /** Only for glusterd: the ports that it gives to bricks until it restarts. Missing in reports of older agents. */
+  brickRange: Type.Optional(BrickRange),
 });
 export type ListeningPort = Static<typeof ListeningPort>;
 

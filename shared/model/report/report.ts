@@ -3,6 +3,7 @@
 
 import { type Static, Type } from 'typebox';
 import { ConfigurationState } from '../configuration/configuration-state.ts';
+import { PortCheck } from '../mesh/port-check.ts';
 import { AbsolutePath, ServerName, VolumeId, Zone } from '../names.ts';
 import { Epoch, Ticket } from '../plan/order.ts';
 import { Nullable } from '../schema.ts';
@@ -104,6 +105,10 @@ export const Report = Type.Object({
   verifiesMoves: Type.Optional(Type.Boolean()),
   /** Whether it answers inquiries about pending heals. Missing in reports of older agents. */
   inspectsHeals: Type.Optional(Type.Boolean()),
+  /** Whether it knows the step `prove-expansion`. Missing in reports of older agents. */
+  provesExpansions: Type.Optional(Type.Boolean()),
+  /** Its answers to the newest inquiries about ports. Missing if it answers none. */
+  portChecks: Type.Optional(Type.Array(PortCheck, { maxItems: 2 })),
   /** Set while the sections can be a minute old, because nothing has changed. */
   isQuiet: Type.Optional(Type.Boolean()),
   /** Messages that the agent dropped within the last hour, newest first. */

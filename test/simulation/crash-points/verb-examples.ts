@@ -31,6 +31,7 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   'save-copies': [],
   'discard-copies': [],
   'heal-entries': [],
+  'prove-expansion': [],
   ...{ 'stage-saved': [], 'restore-saved': [], 'clear-restore': [], 'delete-saved': [] },
   'make-brick-directory': [
     {

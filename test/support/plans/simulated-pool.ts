@@ -251,6 +251,7 @@ export function apply(pool: SimulatedPool, { step }: Order): void {
     case 'save-copies':
     case 'discard-copies':
     case 'heal-entries':
+    case 'prove-expansion':
       return;
     case 'heal':
       // The heal completes at once, so the next report shows no pending heals.

@@ -49,7 +49,7 @@ export function whyNoFirewall(cluster: Cluster, suspects: readonly ServerName[])
 }
 
 /** The rule of `block` and its location: `the rule "…" in chain input of table inet filter drops it`. */
-export function describeBlock({ rule, chain, table, isCertain }: FirewallBlock): string {
+export function describeBlock({ rule, chain, table, isCertain }: Omit<FirewallBlock, 'ports'>): string {
   const what = / hook .*policy drop/.test(rule)
     ? `the policy of chain ${chain}`
     : `the rule "${rule}" in chain ${chain}`;

@@ -64,6 +64,23 @@ export const aboutNetwork = {
     remedy:
       'Open the whole range of brick ports (base-port to max-port in /etc/glusterfs/glusterd.vol) between all servers and clients.',
   },
+  'brick-range-closed': {
+    severity: 'warning',
+    // A host that is busy can miss one probe.
+    graceMs: 20_000,
+    cause: 'A firewall allows only some of the ports that a brick can get at its next start.',
+    remedy:
+      'Open the whole range from base-port to max-port in /etc/glusterfs/glusterd.vol between all servers and clients. Or narrow that range to the open ports, and restart glusterd. Until then, no bricks are added or replaced there.',
+  },
+  'new-bricks-unreached': {
+    severity: 'critical',
+    // Clients connect within seconds.
+    graceMs: 15_000,
+    cause:
+      'A firewall blocks the client, or it cannot resolve the name of a server. It can fail to read old directories and to create files.',
+    remedy:
+      'On the client, check that it resolves the names of these servers, and that firewalls allow port 24007 and all brick ports. It then connects automatically. If not, mount VOLUME again.',
+  },
   'no-free-port': {
     severity: 'warning',
     cause: 'The range from base-port to max-port in /etc/glusterfs/glusterd.vol is too small.',
