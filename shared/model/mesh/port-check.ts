@@ -3,8 +3,8 @@
 import { type Static, Type } from 'typebox';
 import { HostName, ServerName } from '../names.ts';
 import { OneOf } from '../schema.ts';
+import { probeResults } from './probe-results.ts';
 import { Port } from './roster.ts';
-import { probeResults } from './view.ts';
 
 /** Of each range. More would look like a port scan. */
 export const mostSampledPorts = 8;

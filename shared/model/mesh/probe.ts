@@ -3,7 +3,7 @@
 import { type Static, Type } from 'typebox';
 import { ServerName } from '../names.ts';
 import { Nullable, OneOf } from '../schema.ts';
-import { probeResults } from './view.ts';
+import { probeResults } from './probe-results.ts';
 
 export const ProbeAsk = Type.Object({ server: ServerName, target: ServerName });
 export type ProbeAsk = Static<typeof ProbeAsk>;

@@ -4,9 +4,9 @@ import { type Static, Type } from 'typebox';
 import { HostName, ServerName } from '../names.ts';
 import { Origin } from '../report/report.ts';
 import { Nullable, OneOf } from '../schema.ts';
+import { probeResults } from './probe-results.ts';
 import { Generation, mostRosterPorts, Port } from './roster.ts';
 
-export const probeResults = ['open', 'refused', 'timeout', 'no-route', 'no-name', 'failed'] as const;
 /**
  * The result of a TCP connection. `refused`: the host is online, but no process listens, or a firewall rejects the connection. `timeout`:
  * no response. `no-route`: this host or a router reported that there is no route. `no-name`: the name does not resolve. `failed`: any other
