@@ -19,13 +19,15 @@ import { viewCluster } from '../core/view/view-cluster.ts';
 
 /** The least time between two rounds, and what each asked host adds to it: all of them answer with a report. */
 const forPlans = { restMs: 3_000, perHostMs: 10 };
+/** A plan can wait for days. */
+const forWaitingPlans = { ...forPlans, restMs: 12_000 };
 const routine = { restMs: 15_000, perHostMs: 200 };
 /** Only a firewall between the hosts needs a repeated probe. Their own rules are judged with each report. */
 const routineEveryMs = 5 * minuteMs;
 
 /** Returns the function to call after each activation of the leader. */
 export function createPortAsker(bus: Bus, clock: Clock): (state: State) => void {
-  let plans = { key: '', dueAt: 0 };
+  let plans = { key: '', since: 0, dueAt: 0 };
   let round = { key: '', sentAt: Number.NEGATIVE_INFINITY, dueAt: 0 };
 
   /** Returns the earliest time of the next round. */
@@ -39,7 +41,9 @@ export function createPortAsker(bus: Bus, clock: Clock): (state: State) => void 
     const records = runningPlans(state).filter(({ status }) => status === 'running');
     const key = records.map(stageOf).join();
     if (records.length === 0 || (key === plans.key && clock.elapsed() < plans.dueAt)) return;
-    plans = { key, dueAt: send(inquiriesForPlans(records, viewCluster(state, clock.now())), forPlans) };
+    const since = key === plans.key ? plans.since : clock.elapsed();
+    const pace = clock.elapsed() - since < minuteMs ? forPlans : forWaitingPlans;
+    plans = { key, since, dueAt: send(inquiriesForPlans(records, viewCluster(state, clock.now())), pace) };
   }
 
   function askAsRoutine(state: State): void {

@@ -68,22 +68,24 @@ export function inquiriesForPlans(records: readonly PlanRecord[], cluster: Clust
 /** Each server of a pool with volumes must be reached by the others, and by the clients of its bricks. Unneeded hosts forget their last check. */
 export function routineInquiries(cluster: Cluster): PortInquiries {
   const volumes = cluster.volumes.filter(arePortsChecked);
+  const hostOf = ({ name }: ClusterServer) => glusterHosts(cluster.servers).get(name)?.[0] ?? name;
   const clientsAt = new Map<ClusterServer | null, Map<string, Client>>();
   for (const volume of volumes) {
     const clients = clientsUsing(volume, cluster);
-    for (const { server } of clients.length === 0 ? [] : bricksOf(volume)) {
+    for (const { server, brick } of clients.length === 0 ? [] : bricksOf(volume)) {
       const known = clientsAt.get(server) ?? new Map<string, Client>();
-      for (const client of clients) known.set(client.name, client);
+      // Only the main host of a server is probed, and the client may not be in its network.
+      const isMain = server !== null && hostOf(server) === brick.host;
+      for (const client of clients)
+        known.set(client.name, isMain ? client : (known.get(client.name) ?? { ...client, prober: null }));
       clientsAt.set(server, known);
     }
   }
-  const hosts = glusterHosts(cluster.servers);
   const needs = [...new Set(volumes.map((volume) => poolOf(cluster, volume)))].flatMap((pool) => {
     const servers = onlineAmong(pool);
     return servers.map((target): PortNeed => {
       const clients = [...(clientsAt.get(target)?.values() ?? [])];
-      const host = hosts.get(target.name)?.[0] ?? target.name;
-      return { target, host, adding: routineReserve, servers, clients };
+      return { target, host: hostOf(target), adding: routineReserve, servers, clients };
     });
   });
   const asked = { askedAt: cluster.now, isRoutine: true };

@@ -115,7 +115,10 @@ for (const distribution of triedDistributions()) {
       const lines: string[] = [];
       for (const { id } of (await mortar.get(`/v1/plans?volume=${name}`)).items) {
         const { status, steps, reasons } = await mortar.get(`/v1/plans/${id}`);
-        const { step, progress } = steps.at(steps.at(-1).step.kind === 'verify-files' ? -2 : -1);
+        const { step, progress } = steps.findLast(
+          ({ step: { kind } }: { step: { kind: string } }) =>
+            !['verify-files', 'prove-expansion'].includes(kind),
+        );
         const why = reasons.filter((reason: string) => reason.startsWith('only the layout'));
         lines.push([id, status, step.kind, progress.movedBytes, progress.message, ...why].join(' '));
       }

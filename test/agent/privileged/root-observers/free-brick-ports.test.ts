@@ -36,6 +36,7 @@ function setUp(lastPort: number) {
   boot('first');
   write('net/tcp', table);
   const { log, records } = recordLog();
+  const ranges: (number | undefined)[] = [];
   function startAgent() {
     const withFreePorts = createPortCounter({
       ...{ filesystem, log, glusterdVolfile: join(directory, 'glusterd.vol') },
@@ -44,10 +45,19 @@ function setUp(lastPort: number) {
     return async (pid = 1) => {
       const [own, ...rest] = await withFreePorts([socket(24_007, 'glusterd', pid), ...others]);
       expect(rest).toEqual(others);
+      ranges.push(own?.brickRange?.last);
       return own?.freeBrickPorts;
     };
   }
-  return { records, limitTo, boot, startAgent, countFree: startAgent(), options: join(directory, 'options') };
+  return {
+    records,
+    ranges,
+    limitTo,
+    boot,
+    startAgent,
+    countFree: startAgent(),
+    options: join(directory, 'options'),
+  };
 }
 
 test.each([
@@ -74,6 +84,15 @@ test('a wider range counts after a boot, but not after a restart of the agent', 
   expect(await startAgent()()).toBe(0);
   boot('second');
   expect(await startAgent()()).toBe(10);
+});
+
+test('a narrower range is not reported before glusterd has restarted', async () => {
+  const { limitTo, startAgent, countFree, ranges } = setUp(60_999);
+  await countFree();
+  limitTo(49_163);
+  await startAgent()();
+  await countFree(2);
+  expect(ranges).toEqual([60_999, 60_999, 49_163]);
 });
 
 test('bricks that share a process need no ports of their own', async () => {

@@ -40,6 +40,7 @@ import { optionCases } from './option-cases.ts';
 import { outsiderCases } from './outsider-cases.ts';
 import { ownCases } from './own-cases.ts';
 import { policyCases } from './policy-cases.ts';
+import { portCases } from './port-cases.ts';
 import { quotaCases } from './quota-cases.ts';
 import { redundancyCases } from './redundancy-cases.ts';
 import { removalCases } from './removal-cases.ts';
@@ -58,6 +59,7 @@ test('a healthy cluster has no findings', () => {
 const allCases = [
   ...findingCases,
   ...meshCases,
+  ...portCases,
   ...configurationCases,
   ...firewallCases,
   ...outsiderCases,
