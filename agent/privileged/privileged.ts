@@ -36,7 +36,7 @@ import { openEpochStore } from './orders/epoch-store.ts';
 import { openJournal } from './orders/journal.ts';
 import { createObeyer } from './orders/obey-order.ts';
 import { createTickets } from './orders/tickets.ts';
-import type { TryVolume } from './proof/try-volume.ts';
+import type { TryVolume } from './proof/trial.ts';
 import { readMounts } from './read-mounts.ts';
 import { createComparer } from './replication/comparer.ts';
 import { type CountInodes, createHeldCounter } from './root-observers/count-held.ts';

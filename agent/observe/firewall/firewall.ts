@@ -12,14 +12,14 @@ import { findBlocks, findGatewayBlocks, type Needs } from './find-blocks.ts';
 import { type AskedHosts, findRangeBlocks, type RangeNeeds } from './find-range-blocks.ts';
 import { parseRuleset } from './ruleset.ts';
 
-const nobody: AskedHosts = { clients: [], targets: [] };
+const noHosts: AskedHosts = { clients: [], targets: [] };
 const open: Firewall = { blocks: [], problem: null };
 
 /** Creates the observer. The required connections depend on the other `sections`, and on the hosts that the coordinator has `asked` about. */
 export function observeFirewall(
   look: Look,
   sections: () => Sections,
-  asked = (): AskedHosts => nobody,
+  asked = (): AskedHosts => noHosts,
 ): Observer<'firewall'> {
   /** Follows the packets only if the rules or the required connections (as JSON) have changed. */
   const blocksIn = keepLast((json: string, listing: string, needs: string) =>

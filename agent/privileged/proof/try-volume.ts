@@ -6,21 +6,8 @@ import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
 import { withMounts } from '../file-repair/fresh-mounts.ts';
 import { readGraph } from '../file-repair/volume-graph.ts';
 import { subvolumesIn } from '../gluster/parse-client-graph.ts';
-import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
-import type { HostEdges } from '../host-edges.ts';
-import { readSample, type Sample } from './read-sample.ts';
-
-export interface Trial extends Sample {
-  /** For each subvolume that was tried: null if it has stored the file, else the code of its refusal. */
-  readonly refusals: readonly (string | null)[];
-}
-
-/** Writes to the subvolumes of the bricks from the position `writesFrom` on. Throws if a mount fails, or misses a brick. */
-export type TryVolume = (
-  volume: VolumeInfo,
-  writesFrom: number,
-  edges: Pick<HostEdges, 'filesystem' | 'storeDirectory' | 'runCommand'>,
-) => Promise<Trial>;
+import { readSample } from './read-sample.ts';
+import type { TryVolume } from './trial.ts';
 
 /** Answers of a brick that works. */
 const refusalCodes: readonly string[] = ['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM'];

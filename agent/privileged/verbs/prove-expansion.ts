@@ -4,7 +4,8 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
 import { isOptionOn } from '../../../shared/model/volume/volume.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
-import { type Trial, tryVolume } from '../proof/try-volume.ts';
+import type { Trial } from '../proof/trial.ts';
+import { tryVolume } from '../proof/try-volume.ts';
 import { type Applied, refused, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';
 

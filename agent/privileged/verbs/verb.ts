@@ -8,7 +8,7 @@ import type { DirectoryGuard } from '../directories/directory-guard.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
 import type { HostEdges } from '../host-edges.ts';
-import type { TryVolume } from '../proof/try-volume.ts';
+import type { TryVolume } from '../proof/trial.ts';
 
 /** The verbs' access to the machine; main.ts creates the real edges. */
 export interface StepEdges

@@ -123,7 +123,9 @@ function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
     return { kind: 'fail', sentence: unconsented };
   const worse = recheckStakes(seen);
   if (worse !== null) return worse;
-  return waitForWindow(seen) ?? waitForPorts(seen) ?? { kind: 'order' };
+  const unchecked = waitForPorts(seen);
+  if (unchecked !== null) return unchecked;
+  return waitForWindow(seen) ?? { kind: 'order' };
 }
 
 /** An order that is repeated may be running already, so no port is held for another check. */

@@ -1,6 +1,6 @@
 // What a proof concludes from its trial, and when it writes no file.
 import { expect, onTestFinished, test } from 'vitest';
-import type { Trial } from '../../../../agent/privileged/proof/try-volume.ts';
+import type { Trial } from '../../../../agent/privileged/proof/trial.ts';
 import { runStep } from '../../../../agent/privileged/verbs/run-step.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
 import { glusterFixture } from '../gluster-stand-in.ts';
