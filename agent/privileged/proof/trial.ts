@@ -4,7 +4,7 @@ import type { HostEdges } from '../host-edges.ts';
 import type { Sample } from './read-sample.ts';
 
 export interface Trial extends Sample {
-  /** For each subvolume that was tried: null if it has stored the file, else the code of its refusal. */
+  /** For each subvolume that was tried: null if it has stored the file, else its refusal. */
   readonly refusals: readonly (string | null)[];
 }
 

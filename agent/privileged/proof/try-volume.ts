@@ -1,8 +1,12 @@
 // Uses an expanded volume through new mounts. The test file is written through a mount of the new subvolume alone. That one has no translator
 // for times, so the times that users see stay the same, and old bricks, which may be full, are not touched.
 import { randomBytes } from 'node:crypto';
+import type { BigIntStats } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
-import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
+import { describeError, MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
+import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import { writeAttribute } from '../entries/entry-attributes.ts';
+import { type OpenEntry, withEntry } from '../entries/open-entry.ts';
 import { withMounts } from '../file-repair/fresh-mounts.ts';
 import { readGraph } from '../file-repair/volume-graph.ts';
 import { subvolumesIn } from '../gluster/parse-client-graph.ts';
@@ -21,9 +25,10 @@ export const tryVolume: TryVolume = async (volume, writesFrom, edges) => {
     for (const part of subvolumesIn({ bricks: graph.bricks.slice(writesFrom) })) {
       const refusal = await withMounts(mounting, async ({ rootOf }) => {
         const root = await rootOf(part);
-        // The first lookup of the whole volume gives the new bricks the times of its root.
+        // The sample must not include the test file.
         await read;
-        return writeTestFile(`${root}/.mortar-proof-${volume.id}`);
+        const whyUnpinned = await withEntry(root, '.', (entry) => pinTimes(entry, edges.runCommand));
+        return whyUnpinned ?? writeTestFile(`${root}/.mortar-proof-${volume.id}`);
       });
       refusals.push(refusal);
     }
@@ -33,6 +38,25 @@ export const tryVolume: TryVolume = async (volume, writesFrom, edges) => {
   await Promise.allSettled([read, written]);
   return { ...(await read), refusals: await written };
 };
+
+/**
+ * The root of a new brick has no attribute with its times, so clients see those of the disk, which every new name changes. A brick keeps the
+ * later ones of its own and these times, so a client's change meanwhile is not lost. Returns the problem, or null.
+ */
+async function pinTimes(root: OpenEntry, runCommand: RunCommand): Promise<string | null> {
+  const written = writeAttribute(root, 'trusted.glusterfs.mdata', timesAttribute(root.stats), runCommand);
+  return written.then(() => null, describeError);
+}
+
+/** Version 1, no flags, and the seconds and nanoseconds of each time. */
+export function timesAttribute({
+  ctimeNs,
+  mtimeNs,
+  atimeNs,
+}: Pick<BigIntStats, `${'c' | 'm' | 'a'}timeNs`>): string {
+  const numbers = [0n, ...[ctimeNs, mtimeNs, atimeNs].flatMap((ns) => [ns / 10n ** 9n, ns % 10n ** 9n])];
+  return `01${numbers.map((number) => BigInt.asUintN(64, number).toString(16).padStart(16, '0')).join('')}`;
+}
 
 /** The name is always the same, so a repeated step removes what an interrupted one has left. */
 export async function writeTestFile(path: string): Promise<string | null> {

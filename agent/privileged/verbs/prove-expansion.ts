@@ -48,7 +48,7 @@ function judgeTrial(trial: Trial, whyNoFile: string | null): Applied {
   if (badDirectories.length > 0) return notProved(`it cannot list ${some(badDirectories)}`);
   if (badFiles.length > 1 && files === 0) return notProved(`it cannot read ${some(badFiles)}`);
   const refusal = refusals.find((code) => code !== null);
-  const whyUnwritten = refusal === undefined ? whyNoFile : `they refuse it with ${refusal}`;
+  const whyUnwritten = refusal === undefined ? whyNoFile : `they refuse it: ${refusal}`;
   const read = `a new mount has reached all bricks, listed ${directories} ${directories === 1 ? 'directory' : 'directories'} and read ${counted(files, 'file')}`;
   const written =
     whyUnwritten === null

@@ -38,7 +38,7 @@ test.each<[Partial<Trial> | Error, string, string]>([
   [
     { refusals: [null, 'ENOSPC'] },
     'done',
-    'not proved: that the new bricks store a file, because they refuse it with ENOSPC',
+    'not proved: that the new bricks store a file, because they refuse it: ENOSPC',
   ],
   [{ badFiles: ['/a (EIO)'] }, 'done', 'it cannot read /a (EIO)'],
   [{ files: 0, badFiles: ['/a (EIO)', '/b (EIO)'] }, 'busy', 'it cannot read /a (EIO), /b (EIO)'],
