@@ -22,6 +22,7 @@ export const slowLabTests = {
     ['lab/expansion/blank-disk-growth', 56, 'turn', 'blank-disk plan-disks choose-disks'],
     ['lab/expansion/brick-ports', 20, 'turn', 'brick-port glusterd-ports'],
     ['lab/expansion/busy-clients', 275, 'turn', 'add-brick protect-clients deleted-files deleted-open-files'],
+    ['lab/expansion/closed-ports', 240, 'turn', 'core/reach/ check-ports range-blocks privileged/proof/ prove-expansion'],
     ['lab/expansion/full-volume', 14, 'turn', 'mark-directories directory-guard volume-script'],
     ['lab/expansion/growth', 400, 'gate', 'core/growth/ core/placement/ core/forecast/ agent/link/ agent/agent.ts agent/main.ts coordinator/link/ shared/lib/ shared/runtime/ lab/machinery/ lab/mortar.ts'],
     ['lab/expansion/half-added', 69, 'turn', 'half-added added-bricks'],

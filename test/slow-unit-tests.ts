@@ -100,6 +100,7 @@ export const slowUnitTests = [
   ['coordinator/core/placement/random-clusters', 15, 'main+turn', 'core/placement/'],
   ['coordinator/core/placement/random-shapes', 15, 'main+turn', 'core/placement/'],
   ['coordinator/core/placement/unknown-sections', 15, 'main+turn', 'core/placement/'],
+  ['coordinator/core/reach/port-gate', 2, 'main'],
   ['coordinator/core/what-if/', 10, 'main'],
   ['coordinator/core/what-if/quiet-hour', 3, 'main'],
   ['coordinator/core/what-if/random-clusters', 15, 'main+turn', 'core/what-if/'],
