@@ -1,17 +1,27 @@
 // Forecasts and usage history of a volume as the API returns them, PURE.
+
 import { type Static, Type } from 'typebox';
 import { hourMs } from '../../../shared/lib/time.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import { type Share, ShareName } from '../../../shared/model/share/share.ts';
 import type { ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
+import { type DirectoryQuota, directoryQuotasOf } from '../../core/cluster/directory-quotas.ts';
 import { shareUseOf } from '../../core/cluster/share-use.ts';
-import { quotaKey, type SubvolumeKey, shareKey, subvolumeKey } from '../../core/cluster/subvolume-key.ts';
+import {
+  directoryKey,
+  quotaKey,
+  type SubvolumeKey,
+  shareKey,
+  subvolumeKey,
+} from '../../core/cluster/subvolume-key.ts';
 import type { History, HourOfUse } from '../../core/forecast/fold-history.ts';
-import { type Forecast, historyMsOf } from '../../core/forecast/forecast-full.ts';
+import { type Forecast, forecastFull, historyMsOf } from '../../core/forecast/forecast-full.ts';
 import { judgeForecast } from '../../core/forecast/judge-forecast.ts';
 import { forecastQuota, forecastSubvolume } from '../../core/growth/fill-rate.ts';
+import { filledSubvolumes } from '../../core/growth/filled-subvolumes.ts';
 import { forecastPromise, forecastShare } from '../../core/growth/forecast-shares.ts';
+import { forecastVolume } from '../../core/growth/forecast-volume.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { Amount, Count } from './page.ts';
@@ -56,12 +66,16 @@ export const ForecastView = Type.Object({
   asOf: Type.Integer(),
   /** From the policy. Null if the policy ignores forecasts. */
   leadTimeMs: Amount,
+  /** All subvolumes together, without the quota. Older coordinators do not send it. */
+  whole: Type.Optional(Type.Object(forecastOfSpace)),
   /** Sorted by the time at which they will be full. Subvolumes without a forecast come last. */
   subvolumes: Type.Array(SubvolumeForecastView),
   /** The quota on the root directory. Null if there is none or it is unknown. */
   quota: Nullable(QuotaForecastView),
   /** Sorted by name. */
   shares: Type.Array(ShareForecastView),
+  /** The quotas on the bytes of directories that were set by hand, sorted by path. Missing if there are none. */
+  directories: Type.Optional(Type.Array(Type.Object({ path: Type.String(), ...forecastOfSpace }))),
   /** Null without shares, and while their use is unknown. */
   promised: Nullable(PromiseForecastView),
 });
@@ -83,20 +97,34 @@ export const HistoryView = Type.Object({
   to: Type.Integer(),
   stepMs: Type.Integer(),
   subvolumes: Type.Array(Type.Object({ index: Count, points: Points })),
+  /** The sum of all subvolumes, if the request is for it. Each point has the time of its newest sample, and the last one can be the present. */
+  whole: Type.Optional(Points),
   /** Usage of the quota on the root directory. Null if there is none, if it is unknown, or if the request is for one subvolume. */
   quota: Nullable(Points),
 });
 export type HistoryView = Static<typeof HistoryView>;
 
-/** Returns the forecasts of `cluster`: its subvolumes, its quota and its shares. */
+/** Returns the forecasts of `cluster`: its subvolumes, its quotas and its shares. */
 export function viewForecast(snapshot: Snapshot, cluster: ClusterVolume): ForecastView {
   const { state, now } = snapshot;
   const { volume } = cluster;
   const { leadTimeMs, minimumHistoryMs } = limitsFor(snapshot, cluster);
   const shares = state.shares.filter((share) => share.volume === volume.name);
   const forecasts = shares.map((share) => forecastShare(state, volume.id, share, minimumHistoryMs));
+  const directories = directoryQuotasOf(cluster, state.shares).flatMap((quota) => {
+    const { path, unit, limit, used } = quota;
+    if (unit !== 'bytes') return [];
+    const space = { sizeBytes: limit, freeBytes: used === null ? null : Math.max(0, limit - used) };
+    const history = state.histories.get(directoryKey(volume.id, quota));
+    return {
+      path,
+      ...viewSpace(space, history, forecastDirectory(snapshot, cluster, quota), leadTimeMs, now),
+    };
+  });
   return {
     ...viewSpaces(snapshot, cluster),
+    whole: viewWhole(snapshot, cluster),
+    ...(directories.length > 0 && { directories }),
     shares: shares.map((share, at) => {
       const used = shareUseOf(cluster, share.name)?.usedBytes ?? null;
       const space = {
@@ -114,6 +142,17 @@ export function viewForecast(snapshot: Snapshot, cluster: ClusterVolume): Foreca
 export function shareFullAt(snapshot: Snapshot, cluster: ClusterVolume, share: Share): FullAt | null {
   const { minimumHistoryMs } = limitsFor(snapshot, cluster);
   return forecastShare(snapshot.state, cluster.volume.id, share, minimumHistoryMs)?.fullAt ?? null;
+}
+
+/** Returns the forecast for a quota of `cluster`, in its unit. Null if its use is flat or falling, or if the history is too short. */
+export function forecastDirectory(
+  snapshot: Snapshot,
+  cluster: ClusterVolume,
+  quota: DirectoryQuota,
+): Forecast | null {
+  const history = snapshot.state.histories.get(directoryKey(cluster.volume.id, quota));
+  const { minimumHistoryMs } = limitsFor(snapshot, cluster);
+  return history === undefined ? null : forecastFull(history, { sizeBytes: quota.limit, minimumHistoryMs });
 }
 
 /** Returns the lead time, null if the policy ignores forecasts, and the least history. */
@@ -150,6 +189,37 @@ function viewSpaces(snapshot: Snapshot, cluster: ClusterVolume): Omit<ForecastVi
           )
         : null,
   };
+}
+
+function viewWhole(snapshot: Snapshot, cluster: ClusterVolume): Static<typeof QuotaForecastView> {
+  const { state, now } = snapshot;
+  const { leadTimeMs, minimumHistoryMs } = limitsFor(snapshot, cluster);
+  const [longest] = cluster.subvolumes
+    .flatMap((subvolume) => state.histories.get(subvolumeKey(cluster.volume.id, subvolume)) ?? [])
+    .sort((a, b) => historyMsOf(b) - historyMsOf(a));
+  const space = cluster.space ?? { sizeBytes: null, freeBytes: null };
+  return viewSpace(space, longest, forecastVolume(state, cluster, minimumHistoryMs), leadTimeMs, now);
+}
+
+/**
+ * Returns when `cluster` runs out of space. Unlike `firstFullAt`, a filled subvolume counts by the growth of its own files: its trend
+ * includes new files, which now go elsewhere. Null without such a forecast.
+ */
+export function outOfSpaceAt(snapshot: Snapshot, cluster: ClusterVolume): FullAt | null {
+  const { state, now } = snapshot;
+  const filled = filledSubvolumes(
+    { state, volume: cluster, policy: policyOf(state, cluster.volume.name) },
+    now,
+  );
+  if (filled.length === 0) return firstFullAt(snapshot, cluster);
+  const { subvolumes, quota } = viewSpaces(snapshot, cluster);
+  const others = subvolumes.filter(({ index }) => !filled.some(({ subvolume }) => subvolume.index === index));
+  const appends = filled
+    .filter(({ lastsMs }) => lastsMs !== Infinity)
+    .map(({ lastsMs }) => Math.round(now + lastsMs))
+    .map((at) => ({ early: at, likely: at, late: at }));
+  const times = [viewWhole(snapshot, cluster), others[0], quota].flatMap((each) => each?.fullAt ?? []);
+  return [...times, ...appends].sort((a, b) => a.likely - b.likely)[0] ?? null;
 }
 
 /** Returns when the first subvolume of `cluster`, or its quota, will be full. Null without such a forecast. */

@@ -155,10 +155,15 @@ function dueExtension(
   now: number,
 ): ChoreStep[] {
   if (last !== undefined && !isOver(last, use, now)) return [];
-  const step = firstExtension(
-    use,
-    wishes.filter((wish) => isAutomatic(wish, use)),
-  );
+  const automatic = wishes.filter((wish) => isAutomatic(wish, use));
+  // The first failure can have a passing cause, such as a lock.
+  const failed = last?.outcome?.kind === 'failed' && last.isRetry ? last.order.step : undefined;
+  const refused = failed?.kind === 'extend-thin-pool' && failed;
+  // When nothing is left to halve, the whole extension is tried again.
+  const step = firstExtension(use, [
+    ...(refused ? automatic.map((wish) => ({ ...wish, refused })) : []),
+    ...automatic,
+  ]);
   return typeof step === 'string' ? [] : [step];
 }
 

@@ -105,7 +105,8 @@ function searchVolume(tree: ZoneTree, ground: PlacementGround, volume: NewVolume
   const largest = tree.leaves.reduce((most, leaf) => Math.max(most, leaf.sizeBytes), 1);
   const least = Math.max(1, Math.ceil(volume.sizeBytes / volume.shape.dataBricks / largest));
   // Finds the smallest number of subvolumes with enough room. `most` is the number that all slots together can form.
-  const most = Math.min(mostSubvolumes, Math.floor(tree.leaves.length / volume.shape.members));
+  const { data, arbiters } = volume.shape;
+  const most = Math.min(mostSubvolumes, Math.floor((tree.leaves.length - arbiters) / data));
   for (let subvolumes = least; ; subvolumes += 1) {
     const found = searchFor(subvolumes);
     if (!found.isShort || subvolumes >= most) return found;
@@ -123,13 +124,20 @@ function search(tree: ZoneTree, ground: PlacementGround, request: PlacementReque
 
 function setsOf(found: Found, ground: PlacementGround): Pick<Placement, 'sets' | 'missing'> {
   const { volume, firstNumber } = found.request;
+  const arbiterPaths = ground.reserved.flatMap(({ server, arbiterPath: path }) =>
+    path === undefined ? [] : { server, path },
+  );
   const sets = found.sets.map(({ data, arbiters }, index) => {
-    const bricks = [...data, ...arbiters].map(({ slot }, at) => ({
-      server: slot.server,
-      slot,
-      path: freeDirectory(slot, volume, firstNumber + index),
-      isArbiter: at >= data.length,
-    }));
+    const bricks = [...data, ...arbiters].map(({ slot }, at) => {
+      const { server } = slot;
+      const isArbiter = at >= data.length;
+      const planned = isArbiter
+        ? arbiterPaths.flatMap((each) => (each.server === server ? each.path : []))
+        : [];
+      const path = freeDirectory(slot, volume, firstNumber + index, planned);
+      if (isArbiter) arbiterPaths.push({ server, path });
+      return { server, slot, path, isArbiter };
+    });
     return { bricks };
   });
   return { sets, missing: found.isShort ? whatIsMissing(found, ground) : null };

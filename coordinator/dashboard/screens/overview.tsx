@@ -126,9 +126,13 @@ function ActionRequired({ health, plans }: { health: HealthView; plans: readonly
   const problems = problemsIn(findings, proposals);
   const rest = problems.length - shownProblems;
   const isComplete = counts.unlisted === undefined && proposals.length >= counts.plans.proposed;
+  const isAutomatic =
+    isComplete &&
+    problems.length > 0 &&
+    problems.every(({ finding, plan }) => plan === null && finding?.isAutomatic === true);
   return (
     <Section
-      title="Action required"
+      title={isAutomatic ? 'No action required' : 'Action required'}
       aside={
         <a href={linkTo('findings')}>
           {rest > 0 ? `${isComplete ? '' : 'At least '}${rest} more` : 'All findings'}
