@@ -61,6 +61,7 @@ import { createSavedLister } from './saved/list-parts.ts';
 import type { Entrance } from './socket/unix-socket.ts';
 import { createSystemctl } from './systemctl.ts';
 import { startWalker } from './walk/start-walker.ts';
+import { createWasteKeeper } from './waste/waste-keeper.ts';
 
 /** The unit allows 16 threads, and a hanging read blocks one forever. Four remain for orders. */
 const maxHungReads = 12;
@@ -133,7 +134,9 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     stack.defer('the work on directories', () => directories.stop());
     const censuses = await openCensusTaker(host);
     stack.defer('the verification of moves', () => censuses.stop());
-    const step = { ...host, gluster, disks, slots, directories, censuses };
+    const waste = createWasteKeeper(host, config.brickWalk.entriesPerSecond > 0);
+    stack.defer('the counts of waste', () => waste.stop());
+    const step = { ...host, gluster, disks, slots, directories, censuses, waste };
     const obeyer = createObeyer({ server, readPublicKey, epochs, journal, tickets, clock, log, step });
     stack.defer('the order under way', () => obeyer.idle(), lastOrderLimitMs);
 
@@ -201,6 +204,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
             .then(inspector.withHeals)
             .then(syncNewBricks)
             .then(leftovers.withLeftovers)
+            .then(waste.withWaste)
             .then(rootMeter.noteBricks),
         clock,
       ),

@@ -37,6 +37,7 @@ import { startVolume } from './start-volume.ts';
 import { extendThinPool, trimThinPool } from './thin-pool.ts';
 import { upkeepVerbs } from './upkeep.ts';
 import type { Verb } from './verb.ts';
+import { wasteVerbs } from './waste.ts';
 
 export const verbs: { [K in StepKind]: Verb<K> } = {
   'make-brick-directory': makeBrickDirectory,
@@ -86,4 +87,5 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'mark-directories': markDirectories,
   ...upkeepVerbs,
   ...savedVerbs,
+  ...wasteVerbs,
 };

@@ -8,6 +8,7 @@ import type { DirectoryGuard } from '../directories/directory-guard.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
 import type { HostEdges } from '../host-edges.ts';
+import type { WasteKeeper } from '../waste/waste-keeper.ts';
 
 /** The verbs' access to the machine; main.ts creates the real edges. */
 export interface StepEdges
@@ -29,6 +30,7 @@ export interface StepEdges
   slots(): readonly OfferedSlot[];
   directories: DirectoryGuard;
   censuses: CensusTaker;
+  waste: WasteKeeper;
 }
 
 /**

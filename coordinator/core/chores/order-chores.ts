@@ -18,6 +18,7 @@ import { quietServers } from '../cluster/quiet-servers.ts';
 import type { State } from '../cluster/state.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { viewCluster } from '../view/view-cluster.ts';
+import { dueCounts } from './count-waste.ts';
 import { dueMarks } from './mark-directories.ts';
 import { dueReclaims, withFreeSpace } from './reclaim-space.ts';
 import { duePoolChores } from './relieve-thin-pools.ts';
@@ -35,6 +36,7 @@ interface Finder {
 const finders: readonly Finder[] = [
   { kinds: ['trim-thin-pool', 'extend-thin-pool'], due: duePoolChores },
   { kinds: ['reclaim-space'], due: dueReclaims },
+  { kinds: ['count-waste'], due: dueCounts },
   { kinds: ['take-census'], due: dueCensusTasks },
   { kinds: ['mark-directories'], due: dueMarks },
   { kinds: ['create-snapshot', 'delete-snapshot'], due: dueSnapshots },

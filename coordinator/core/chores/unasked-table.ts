@@ -109,6 +109,14 @@ const rows = {
     stoppedBy: ['freeze'],
     harmless: 'Only reads them',
   },
+  'count-waste': {
+    by: 'chore',
+    what: 'Count waste',
+    when: 'A volume is low, or has orphans',
+    rests: { usual: hourMs, nearlyFull: usualRestMs, unfinished: minuteMs },
+    stoppedBy: ['freeze'],
+    harmless: 'Only reads',
+  },
 
   expand: {
     by: 'plan',

@@ -9,7 +9,13 @@ import { poolSubject } from './pools-in-use.ts';
 
 type PoolChoreKind = 'trim-thin-pool' | 'extend-thin-pool';
 export type ChoreStep = StepOf<
-  'reclaim-space' | 'mark-directories' | 'create-snapshot' | 'delete-snapshot' | 'take-census' | PoolChoreKind
+  | 'reclaim-space'
+  | 'mark-directories'
+  | 'create-snapshot'
+  | 'delete-snapshot'
+  | 'take-census'
+  | 'count-waste'
+  | PoolChoreKind
 >;
 
 export interface Chore {
@@ -39,6 +45,7 @@ export function poolChoreSubject(kind: PoolChoreKind, pool: string): string {
 export function subjectOf(step: ChoreStep): string {
   if ('snapshot' in step) return `${step.kind} ${step.volumeId}`;
   if (step.kind === 'take-census') return `census ${step.server}:${step.path}`;
+  if (step.kind === 'count-waste') return `waste ${step.server}:${step.path}`;
   if ('pool' in step) return poolChoreSubject(step.kind, poolSubject(step.server, step.pool));
   return step.kind === 'reclaim-space' ? `${step.server}:${step.mountPoint}` : step.volumeId;
 }

@@ -34,6 +34,8 @@ export interface GrowthConclusion extends Crossings {
     /** When the first appends fail, as a clause; null if no files are seen to grow. */
     readonly appends: string | null;
   };
+  /** Since when an automatic expansion waits for a count of waste, ms since 1970. */
+  readonly countAskedAt?: number;
   /** When the decision may change without a new report; null if it cannot. */
   readonly wakeAt: number | null;
 }

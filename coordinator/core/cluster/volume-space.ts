@@ -35,12 +35,16 @@ function smallest(values: readonly (number | null)[]): number | null {
 }
 
 /**
- * The share of free inodes on the subvolume's worst brick. Arbiters count too, as they have one inode per file. Null if no filesystem has a
- * fixed number of inodes.
+ * The share of free inodes on the subvolume's worst brick. Arbiters count too, as they have one inode per file. A filesystem without a limit,
+ * such as btrfs, has all of them free. Null if no filesystem is known.
  */
 export function freeInodesPercentOf({ bricks }: Subvolume): number | null {
   const shares = bricks.flatMap(({ filesystem }) =>
-    filesystem === null || filesystem.inodes === 0 ? [] : [(100 * filesystem.inodesFree) / filesystem.inodes],
+    filesystem === null
+      ? []
+      : filesystem.inodes === 0
+        ? 100
+        : (100 * filesystem.inodesFree) / filesystem.inodes,
   );
   return shares.length === 0 ? null : Math.min(...shares);
 }

@@ -79,6 +79,7 @@ export function conclude(question: VolumeQuestion, answer: Answer): GrowthConclu
     limits: answer.limits ?? [],
     isRebalanceUseful: answer.isRebalanceUseful ?? false,
     ...(answer.blankDisks && { blankDisks: answer.blankDisks }),
+    ...(answer.countAskedAt !== undefined && { countAskedAt: answer.countAskedAt }),
     ...(first && {
       headroom: { isAtRest: isAtRest(question), isShort: first.isShort, appends: describeAppends(first) },
     }),

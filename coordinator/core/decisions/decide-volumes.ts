@@ -24,6 +24,7 @@ import { proposePlan } from '../plans/propose-plan.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { startPlan, whyNotStarted } from './approve-plan.ts';
 import { conclude, decideEvaluated } from './decide-growth.ts';
+import { whetherCounted } from './decide-waste.ts';
 import type { VolumeQuestion } from './question.ts';
 import { describeCrossing } from './question.ts';
 import { answerAlone, askAbout } from './volume-questions.ts';
@@ -98,7 +99,9 @@ function decideInTurn(
   turns: Turns<GrowthConclusion>,
 ): GrowthConclusion | null {
   if (!turns.has(task)) return null;
-  const decided = task.alone ?? decideEvaluated(question, cluster, false);
+  const planned = task.alone ?? decideEvaluated(question, cluster, false);
+  const count = whetherCounted(question, planned);
+  const decided = count === null ? planned : conclude(question, count);
   if (startsPlan(decided) && !turns.claimStart(task)) return null;
   const proposal = uncheckedProposal(question.state, decided);
   const whyProposalWaits = (proposal && whyNotStarted(question.state, cluster, proposal)) ?? undefined;

@@ -41,6 +41,7 @@ export interface Answer {
   readonly limits?: readonly string[];
   readonly isRebalanceUseful?: boolean;
   readonly blankDisks?: readonly string[];
+  readonly countAskedAt?: number;
   readonly wakeAt?: number | null;
 }
 

@@ -33,6 +33,7 @@ import {
 import { describeLowQuota, whyBricksAddNothing } from '../growth/weigh-quota.ts';
 import { policyOf, type VolumeFacts } from '../plans/policy-of.ts';
 import { whyLayoutIncomplete } from './decide-layout.ts';
+import { whetherOnlyWaste } from './decide-waste.ts';
 import { type Answer, type VolumeQuestion, waiting } from './question.ts';
 
 /** Evaluates the thresholds of `volume` at `now` (ms since 1970). */
@@ -95,7 +96,8 @@ export function answerAlone(question: VolumeQuestion): Answer | null {
     whetherWanted(question) ??
     // The hold time starts when all bricks report.
     (question.whyIncomplete === null
-      ? waiting(question, waitForHold(question) ?? waitForReclaim(question) ?? waitForThinPools(question))
+      ? (whetherOnlyWaste(question) ??
+        waiting(question, waitForHold(question) ?? waitForReclaim(question) ?? waitForThinPools(question)))
       : null)
   );
 }

@@ -13,6 +13,7 @@ import { restartsHeal } from './heal-rule.ts';
 import { sparingOpenFiles } from './protect-clients.ts';
 import { daemonsToStart } from './stopped-daemons.ts';
 import { isForeignTask, taskOn } from './volume-task.ts';
+import { withSpared } from './waste-rules.ts';
 
 /** The step `planned` of `record`, as it would be ordered now. */
 export function stepAsOrdered(
@@ -24,6 +25,7 @@ export function stepAsOrdered(
 ): Step {
   if (isOfCensus(planned)) return { ...planned, census: censusIdOf(record.plan, planned) };
   if (planned.kind === 'rebalance-stop') return sparingForeignTask(planned, record, cluster);
+  if (planned.kind === 'free-waste') return withSpared(planned, cluster);
   const step = withAddedBricks(withReported(planned, progress, cluster), record, state, cluster);
   if (step.kind === 'add-brick') return sparingOpenFiles(step, record, state, cluster);
   return withAccess(step, state.orders.get(progress.orderId ?? '')?.step, record, cluster);

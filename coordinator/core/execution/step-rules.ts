@@ -41,6 +41,7 @@ import { setOptionRule, setThrottleRule, startVolumeRule } from './setting-rules
 import { createSnapshotRule, deleteSnapshotRule } from './snapshot-rules.ts';
 import type { StepRule } from './step-rule.ts';
 import { upkeepRules } from './upkeep-rules.ts';
+import { wasteRules } from './waste-rules.ts';
 
 export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'make-brick-directory': makeBrickDirectoryRule,
@@ -90,6 +91,7 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'extend-thin-pool': extendThinPoolRule,
   'mark-directories': markDirectoriesRule,
   ...upkeepRules,
+  ...wasteRules,
 };
 
 export function ruleOf<K extends StepKind>({ kind }: StepOf<K> & Step): StepRule<K> {

@@ -1,4 +1,5 @@
 // The rule of the goal that expands a volume. The decision when to expand is in core/growth.
+
 import type { Space } from '../../../shared/model/plan/plan.ts';
 import { type Policy, policyObstacles } from '../../../shared/model/policy/policy.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -10,6 +11,7 @@ import { growsInPlace } from '../growth/grow-in-place.ts';
 import { gatesOfGrowth, planGrowth } from '../growth/plan-growth.ts';
 import { previewGrowth } from '../growth/preview-growth.ts';
 import { describeTarget, freePercentOf, hasTarget } from '../growth/size-growth.ts';
+import { isLowByWaste } from '../growth/weigh-waste.ts';
 import { checkGrowth } from '../plans/check-growth.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
@@ -62,6 +64,8 @@ function whyUnwanted(context: VolumeContext, space: Space): string | null {
   const { cluster, volume, policy } = context;
   const { name } = volume.volume;
   if (policy.mode === 'off') return `expansion of ${name} is disabled by its policy (mode=off)`;
+  if (!context.state.emergencySince.has(name) && isLowByWaste(context, cluster.now))
+    return `${name} is only low because of space that no file holds`;
   if (!hasTarget(space, policy)) return null;
   const isNear = judgeTrigger({ ...context, policy: withMargins(policy) }, cluster.now).kind !== 'above';
   return isNear

@@ -7,6 +7,7 @@ import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { Candidate, Space } from '../../../shared/model/plan/plan.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
+import { describeWaste, hasMuchWaste } from '../cluster/waste.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
@@ -146,6 +147,9 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
   const reasons = [
     growth.trigger,
     ...describeGain(growth, sets.length, after),
+    hasMuchWaste(growth.volume)
+      ? `its bricks have ${describeWaste(growth.volume)}. To free them: mortar repair space-wasted ${volume.name}`
+      : null,
     ...effect.notes,
     ...limits,
     missing && `no more than that is possible: ${missing}`,
@@ -182,7 +186,14 @@ export function planInPlace(growth: Growth): PlannedGrowth | null {
 /** What `count` more subvolumes achieve, which give the volume the space `after`. */
 function describeGain(growth: Growth, count: number, after: Space): string[] {
   const { policy, before } = growth;
-  const grown = `${counted(count, 'more subvolume')} ${count === 1 ? 'raises' : 'raise'} the free space of the whole volume from ${inPercent(freePercentOf(before))} to ${inPercent(freePercentOf(after))}; ${describeTarget(policy)}`;
+  const [from, to] = [inPercent(freePercentOf(before)), inPercent(freePercentOf(after))];
+  // An expansion for inodes can add disks that are fuller than the volume.
+  const amounts =
+    freePercentOf(after) > freePercentOf(before) && from !== to
+      ? `${from} to ${to}`
+      : `${formatBytes(before.freeBytes)} to ${formatBytes(after.freeBytes)}, which is ${to}`;
+  const verb = after.freeBytes > before.freeBytes ? 'raise' : 'change';
+  const grown = `${counted(count, 'more subvolume')} ${verb}${count === 1 ? 's' : ''} the free space of the whole volume from ${amounts}; ${describeTarget(policy)}`;
   const bytesPerDay = fillRateOf(growth);
   if (bytesPerDay === null) return [grown];
   const lasting = `at ${formatBytes(Math.round(bytesPerDay))} a day, the whole volume is full in ${formatDuration(lasts(after, bytesPerDay) ?? 0)} instead of ${formatDuration(lasts(before, bytesPerDay) ?? 0)}`;

@@ -11,6 +11,7 @@ import { type GrowthConclusion, whyHeldBack } from '../cluster/conclusion.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
+import { describeWaste, hasMuchWaste, wasteOf } from '../cluster/waste.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { isHeldUp } from '../execution/concurrent-plans.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
@@ -19,6 +20,7 @@ import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { crossedLevels, describeFullest, fullPercent, type Trigger } from '../growth/level.ts';
 import { lastRefusedRebalance, whyUseless } from '../growth/past-rebalances.ts';
 import { describeLowQuota } from '../growth/weigh-quota.ts';
+import { isLowByWaste } from '../growth/weigh-waste.ts';
 import { assess } from '../hazards/assess.ts';
 import { describeDeletedFiles } from '../hazards/deleted-open-files.ts';
 import { recordedRisks } from '../plans/find-risks.ts';
@@ -34,6 +36,7 @@ export function spaceFindings(
   return [
     ...cluster.volumes.flatMap((volume) => [
       ...findFull(state, cluster, volume, byName.get(volume.volume.name)?.[0]),
+      ...findWaste(volume),
       ...findLowQuota(state, volume),
     ]),
     ...conclusions.flatMap(findObstacle),
@@ -69,8 +72,11 @@ function findFull(
   const stayingAs = isSharded(whole.volume) ? 'sharded' : 'unmovable';
   /** A rebalance adds no space for shares. */
   const detailsFor = (by: Trigger) => {
+    const isPlanRunning = planned !== null && !planned.as.endsWith('proposed');
+    if (!isPlanRunning && isLowByWaste({ state, volume: whole, policy }, cluster.now))
+      return { as: 'wasted' };
     // An obstacle also prevents the approval of a proposal.
-    if (planned !== null && (!planned.as.endsWith('proposed') || obstacle === undefined)) return planned;
+    if (planned !== null && (isPlanRunning || obstacle === undefined)) return planned;
     if (whyUnsupported(whole.volume) !== null) return { as: 'unsupported' };
     if (obstacle !== undefined) return { as: 'held-back' };
     const isForInodes = by === 'inodes';
@@ -93,8 +99,11 @@ function findFull(
     const details = detailsFor(by);
     const heldBack = obstacle === undefined ? '' : `, and cannot be changed now: ${obstacle}`;
     const staying = details.as === stayingAs ? `, and its files cannot be moved: ${whyStaying()}` : '';
-    const files = describeDeletedFiles(whole);
-    const deleted = files === null ? '' : `; the used space includes ${files}`;
+    const hidden = [
+      hasMuchWaste(whole) ? describeWaste(whole) : [],
+      describeDeletedFiles(whole) ?? [],
+    ].flat();
+    const deleted = hidden.length === 0 ? '' : `; the used space includes ${hidden.join(', and ')}`;
     return [
       makeFinding(code, name, `${name} has ${words}${heldBack}${staying}${appends}${deleted}`, details),
     ];
@@ -117,6 +126,12 @@ function findFull(
   const needsNothing = isSeen ? decision?.kind === 'nothing-to-do' : hasEnough;
   if (crossed === undefined || (needsNothing && !hasEmptierSubvolume(lastKnown))) return [];
   return found('volume-low-on-space', crossed.words, crossed.by);
+}
+
+function findWaste(volume: ClusterVolume): Finding[] {
+  const { name } = volume.volume;
+  if (wasteOf(volume).inodes === 0) return [];
+  return [makeFinding('space-wasted', name, `the bricks of ${name} have ${describeWaste(volume)}`)];
 }
 
 /** The advice for a volume whose current plan `id` gives it space, or null. */

@@ -15,6 +15,7 @@ import { overwriteStakes, replacingRisks, savedStakes } from './saved-risks.ts';
 import { startRisks } from './start-risks.ts';
 import type { StepHarm } from './step-harm.ts';
 import { unverifiedRisks } from './verified-moves.ts';
+import { wasteStakes } from './waste-stakes.ts';
 
 const harmless = { destroys: null, risks: [], operations: [] } as const;
 
@@ -71,6 +72,13 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
     operations: [],
   },
   'delete-saved': { destroys: { what: 'saved copies', stakes: savedStakes }, risks: [], operations: [] },
+  'free-waste': {
+    destroys: { what: 'the remains of files without a name', stakes: wasteStakes },
+    risks: [],
+    operations: [],
+  },
+  'count-waste': harmless,
+  'check-waste': harmless,
   'stage-saved': harmless,
   'clear-restore': harmless,
   'save-copies': harmless,

@@ -142,6 +142,9 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'trim-thin-pool':
     case 'extend-thin-pool':
     case 'mark-directories':
+    case 'count-waste':
+    case 'check-waste':
+    case 'free-waste':
       // Never ordered: the simulation only expands volumes, which does not use these steps.
       return;
     default:

@@ -13,6 +13,7 @@ import { describeSession } from './session-steps.ts';
 import { describeSetShare } from './set-share.ts';
 import type { Step } from './step.ts';
 import { describeUpkeep } from './upkeep-steps.ts';
+import { describeWasteStep } from './waste-steps.ts';
 
 /** Describes the step and its location in one line. */
 export function describeStep(step: Step): string {
@@ -92,6 +93,10 @@ export function describeStep(step: Step): string {
       return `reclaim the space that XFS has preallocated on ${step.server}:${step.mountPoint}`;
     case 'mark-directories':
       return `mark the directories of ${step.volume} for its first expansion`;
+    case 'count-waste':
+    case 'check-waste':
+    case 'free-waste':
+      return describeWasteStep(step);
     case 'save-copies':
     case 'discard-copies':
     case 'heal-entries':

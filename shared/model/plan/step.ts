@@ -32,6 +32,7 @@ import { SetShare } from './set-share.ts';
 import { CreateSnapshot, DeleteSnapshot } from './snapshot-steps.ts';
 import { upkeepSteps } from './upkeep-steps.ts';
 import { volumeSteps } from './volume-steps.ts';
+import { wasteSteps } from './waste-steps.ts';
 
 /** One order of a heal starts the self-heal daemons of at most this many volumes. */
 export const mostDaemonsToStart = 100;
@@ -288,6 +289,7 @@ export const Step = Type.Union([
   ...upkeepSteps,
   ...savedSteps,
   ...volumeSteps,
+  ...wasteSteps,
 ]);
 export type Step = Static<typeof Step>;
 export type StepKind = Step['kind'];

@@ -1,4 +1,5 @@
 // A brick as its own server sees it: its process, its port, and whether its disk is really mounted.
+
 import { type Static, Type } from 'typebox';
 import { AbsolutePath, VolumeId, VolumeName } from '../names.ts';
 import { inPlace, Nullable } from '../schema.ts';
@@ -9,6 +10,7 @@ import { DamagedFiles } from './damaged-files.ts';
 import { HealInspection } from './heal-entries.ts';
 import { LostDisk } from './lost-disk.ts';
 import { BrickReplica, mostSessions } from './replication.ts';
+import { BrickWaste } from './waste.ts';
 
 /** The maximum in a report. */
 export const mostBricks = 1000;
@@ -123,6 +125,8 @@ export const Brick = Type.Object({
   sharers: Type.Optional(Type.Integer({ minimum: 2 })),
   /** Files that were written to the brick outside GlusterFS. Null before the first walk. */
   walk: Type.Optional(Nullable(BrickWalk)),
+  /** Missing if the agent does not count it: it is older, or its walk is turned off. */
+  waste: Type.Optional(BrickWaste),
   /** The former bricks on its filesystem. Only one brick of each filesystem has them, and none before the search has ended. */
   leftovers: Type.Optional(Type.Array(Leftover, { maxItems: mostUsageRows })),
   /**

@@ -32,6 +32,7 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   'discard-copies': [],
   'heal-entries': [],
   ...{ 'stage-saved': [], 'restore-saved': [], 'clear-restore': [], 'delete-saved': [] },
+  ...{ 'count-waste': [], 'check-waste': [], 'free-waste': [] },
   'make-brick-directory': [
     {
       name: 'make a directory and the one above it',

@@ -1,4 +1,5 @@
 // The repair of each code. A finding can be repaired if its case in the catalogue has the action `repair`.
+
 import type { Finding, FindingCode } from '../../../../shared/model/findings/finding.ts';
 import { addThirdBricks } from './add-third-bricks.ts';
 import { healCorrupt, healTampered, settleHalfMoved } from './file-repairs.ts';
@@ -22,9 +23,10 @@ import { startBrick, startHealDaemon, startQuotaDaemon } from './start-repairs.t
 import { clearStuckHeals } from './stuck-heal-repair.ts';
 import { renewTask, stopRemoval } from './task-repairs.ts';
 import { extendPool } from './thin-pool-repair.ts';
+import { freeWaste, orFreeWaste } from './waste-repair.ts';
 
 export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
-  'brick-tampered': healTampered,
+  'brick-tampered': orFreeWaste(healTampered),
   'files-corrupt': healCorrupt,
   'files-half-moved': settleHalfMoved,
   'split-brain': resolveSplitBrain,
@@ -41,6 +43,9 @@ export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
   'mode-forced': stopForcingMode,
   'reserve-off': restoreReserve,
   'brick-on-root': reserveForSystem,
+  'space-wasted': freeWaste,
+  'volume-low-on-space': freeWaste,
+  'volume-full': freeWaste,
   'quota-full': raiseQuota,
   'quota-low': raiseQuota,
   'root-quota-missing': copyQuota,

@@ -1,7 +1,7 @@
 // Findings about volumes that need space.
 
 import { riskOfMoves } from '../../policy/unattended-moves.ts';
-import type { Advice, FindingKind } from './finding-kind.ts';
+import { type Advice, byRepair, type FindingKind } from './finding-kind.ts';
 import { aboutQuotas } from './quotas.ts';
 import { aboutSnapshots } from './snapshots.ts';
 
@@ -108,7 +108,15 @@ const stuck = {
   },
 } as const satisfies Record<string, Advice>;
 
+const wasted: Advice = {
+  cause:
+    'GlusterFS keeps the remains of files that were deleted directly on the bricks, or whose deletion was interrupted. It also never removes its empty directories.',
+  remedy: 'Free this space. The repair deletes for good what no brick has a name for, and leaves open files.',
+  ...byRepair,
+};
+
 const casesOfLowSpace: Readonly<Record<string, Advice>> = {
+  wasted,
   unbalanced,
   cancelled,
   unmovable,
@@ -185,6 +193,7 @@ export const aboutSpace = {
       'No action required. If the files of the subvolume are about to fill it, the finding volume-low-on-space follows. To see all subvolumes: mortar volumes VOLUME.',
     actions: ['show-volume'],
   },
+  'space-wasted': { severity: 'info', ...wasted },
   ...aboutQuotas,
   ...aboutSnapshots,
   'no-room-to-grow': {

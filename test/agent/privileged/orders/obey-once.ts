@@ -16,6 +16,7 @@ import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { noCensuses } from '../census/no-censuses.ts';
 import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
+import { noWaste } from '../waste/no-waste.ts';
 import { self } from './make-order.ts';
 
 const [directory = '', command = '', keyPath = '', place = ''] = process.argv.slice(2);
@@ -46,6 +47,7 @@ const obeyer = createObeyer({
     directories: noDirectories,
     stateDirectory: '/nonexistent',
     censuses: noCensuses,
+    waste: noWaste,
     runDirectory: '/nonexistent',
     procDirectory: '/nonexistent',
     slots: () => [],

@@ -25,6 +25,7 @@ import {
   glusterFixture,
   withBricks,
 } from '../gluster-stand-in.ts';
+import { noWaste } from '../waste/no-waste.ts';
 import { addBrickStep, makeOrder, self } from './make-order.ts';
 
 const keys = generateSigningKeys();
@@ -96,6 +97,7 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           directories: noDirectories,
           stateDirectory: '/nonexistent',
           censuses: noCensuses,
+          waste: noWaste,
           runDirectory: '/nonexistent',
           procDirectory: '/nonexistent',
           slots: () => [],

@@ -13,6 +13,7 @@ import { noCensuses } from '../census/no-censuses.ts';
 import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import { createGlusterStandIn, type GlusterStandIn } from '../gluster-stand-in.ts';
+import { noWaste } from '../waste/no-waste.ts';
 
 export interface VerbsOnStandIn {
   readonly gluster: GlusterStandIn;
@@ -44,6 +45,7 @@ export async function openVerbs(
       directories: noDirectories,
       stateDirectory: '/nonexistent',
       censuses: noCensuses,
+      waste: noWaste,
       runDirectory: '/nonexistent',
       procDirectory: '/nonexistent',
       slots: () => [],

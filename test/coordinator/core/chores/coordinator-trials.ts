@@ -137,6 +137,7 @@ export const coordinatorTrials = {
     due: thin({ freeGiB: 40 }, snapshots(false)),
     harmful: { 'an active snapshot': thin({ freeGiB: 40 }, snapshots(true)) },
   },
+  'count-waste': { step: 'count-waste', due: scene(cluster(15, {}), bricks('gluster1', { waste: {} })) },
   'take-census': { step: 'take-census', due: scene(uneven(60, 60), leftCensus) },
   expand: {
     step: 'add-brick',

@@ -1,0 +1,102 @@
+// Counts and frees the waste of a brick of this server.
+import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { counted } from '../../../shared/lib/counted.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import type { WasteStep } from '../../../shared/model/plan/waste-steps.ts';
+import { mostSpared } from '../../../shared/model/report/waste.ts';
+import { readGraph } from '../file-repair/volume-graph.ts';
+import { readStore } from '../read-store.ts';
+import { expectBrick } from '../root-observers/read-brick-attributes.ts';
+import { deleteWaste, removeEmptyDirectories } from '../waste/delete-waste.ts';
+import { findOpen, findUnlinked } from '../waste/find-in-use.ts';
+import type { WasteWork } from '../waste/find-named.ts';
+import { amountOf, noWaste } from '../waste/list-waste.ts';
+import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
+import { volumeToRearrange } from './volume-of-step.ts';
+
+/** The report after the outcome has the count of a small brick. Other orders wait meanwhile. */
+const countWaitMs = 2_000;
+/** So many entries are judged, and then deleted. */
+const batchLength = 5_000;
+/** No batch begins later, so that it ends before the order. */
+const lastBatchMs = 6 * minuteMs;
+
+const isDone = () => Promise.resolve(false);
+
+export const wasteVerbs: { [K in WasteStep['kind']]: Verb<K> } = {
+  'count-waste': {
+    isDone,
+    async apply(step, edges) {
+      const ended = edges.waste.count(step, step.askedAt, await workFor(step, edges));
+      await new Promise<void>((resolve) => {
+        const timer = edges.clock.after(countWaitMs, resolve);
+        void ended.then(() => timer.cancel()).then(resolve);
+      });
+      return { kind: 'begun', message: `began to count the space that no file holds on ${step.path}` };
+    },
+  },
+
+  'check-waste': {
+    isDone,
+    async apply(step, edges) {
+      edges.waste.stop(step);
+      const work = await workFor(step, edges);
+      const open = await findOpen(edges.waste.listOf(step)?.entries ?? [], work);
+      const spared = [...new Set([...open, ...(work.isSharded ? await findUnlinked(work) : [])])];
+      if (spared.length > mostSpared)
+        return refused(
+          `more than ${mostSpared} files of ${step.path} are deleted but open, or lack their gfid link`,
+        );
+      edges.waste.noteCheck(step, { repair: step.repair, spared });
+      return { kind: 'begun', message: `${counted(spared.length, 'file')} must stay` };
+    },
+  },
+
+  'free-waste': { isDone, apply: freeWaste },
+};
+
+async function freeWaste(step: StepOf<'free-waste'>, edges: StepEdges): Promise<Applied> {
+  const { waste, clock } = edges;
+  const beganAt = clock.elapsed();
+  waste.stop(step);
+  const work = await workFor(step, edges);
+  const list = waste.listOf(step);
+  if (list?.id !== step.list || list.entries.length > step.inodes || step.spared === undefined)
+    return refused(`${step.path} was counted again since the plan was created; repeat the repair`);
+  let freed = noWaste;
+  for (let at = 0; at < list.entries.length; at += batchLength) {
+    if (clock.elapsed() - beganAt > lastBatchMs)
+      return { kind: 'busy', message: `${list.entries.length - at} entries are left for the next attempt` };
+    const deleted = amountOf(await deleteWaste(list.entries.slice(at, at + batchLength), step.spared, work));
+    freed = { inodes: freed.inodes + deleted.inodes, bytes: freed.bytes + deleted.bytes };
+    waste.reduce(step, { ...list, entries: list.entries.slice(at + batchLength) });
+  }
+  const directories = step.hasDirectories ? await removeEmptyDirectories(work) : 0;
+  waste.reduce(step, { ...list, entries: [], ...(step.hasDirectories && { directories: noWaste }) });
+  if (list.unlisted.inodes > 0) void waste.count(step, list.askedAt, work);
+  const left = list.entries.length - freed.inodes;
+  const message = [
+    `deleted ${counted(freed.inodes, 'entry', 'entries')} (${formatBytes(freed.bytes)})`,
+    directories > 0 && ` and ${counted(directories, 'empty directory', 'empty directories')}`,
+    left > 0 && `; left ${left} that had a name, were in use or were gone`,
+  ];
+  return { kind: 'begun', message: message.filter(Boolean).join('') };
+}
+
+async function workFor(step: WasteStep, edges: StepEdges): Promise<WasteWork & { isSharded: boolean }> {
+  const { runCommand, procDirectory } = edges;
+  const found = await volumeToRearrange(step, edges);
+  if (!found.ok) throw new MortarError('order-refused', found.sentence);
+  await expectBrick(step, runCommand);
+  const { uuid } = await readStore(edges, edges.storeDirectory);
+  const position = found.volume.bricks.findIndex(
+    ({ hostUuid, path }) => hostUuid === uuid && path === step.path,
+  );
+  if (position < 0) throw new MortarError('order-refused', `${step.path} is no brick of ${step.volume}`);
+  const graph = await readGraph(step.volume, edges, found.volume);
+  // Shards remain after the option was turned off.
+  const isSharded = 'features.shard' in found.volume.options;
+  return { root: step.path, position, graph, runCommand, procDirectory, isSharded };
+}

@@ -1,0 +1,115 @@
+// Keeps the last count of each brick's waste for the reports and for a repair. It is only in memory: after a restart, the coordinator asks
+// for another count.
+import { hash } from 'node:crypto';
+import { AssertionError } from '../../../shared/lib/assert.ts';
+import { describeError, MortarError } from '../../../shared/lib/errors.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
+import { largestFirst } from '../../../shared/model/report/brick-usage.ts';
+import {
+  type BrickWaste,
+  maxWasteExampleChars,
+  mostWasteExamples,
+} from '../../../shared/model/report/waste.ts';
+import type { HostEdges } from '../host-edges.ts';
+import type { BrickKey } from '../walk/walk-store.ts';
+import type { WasteWork } from './find-named.ts';
+import { listWaste, partsOf, type WasteList } from './list-waste.ts';
+
+export interface WasteKeeper {
+  /** Starts a count, unless one is running. Resolves when that has ended, even with an error. */
+  count(brick: BrickKey, askedAt: number, work: WasteWork): Promise<void>;
+  /** What is left of the last count; null if there is none. */
+  listOf(brick: BrickKey): (WasteList & { readonly id: string; readonly askedAt: number }) | null;
+  /** Keeps the ID of the list. */
+  reduce(brick: BrickKey, left: WasteList): void;
+  noteCheck(brick: BrickKey, checked: NonNullable<BrickWaste['checked']>): void;
+  /** Ends the running count of a brick, or those of all. The last result stays. */
+  stop(brick?: BrickKey): void;
+  withWaste(bricks: Brick[]): Brick[];
+}
+
+interface Kept {
+  told: Omit<BrickWaste, 'isCounting'>;
+  list?: WasteList;
+  running?: { readonly ended: Promise<void>; readonly stopping: AbortController } | undefined;
+}
+
+/** Unless `isOn`, the reports do not offer counts. */
+export function createWasteKeeper(
+  { clock, log }: Pick<HostEdges, 'clock' | 'log'>,
+  isOn: boolean,
+): WasteKeeper {
+  const known = new Map<string, Kept>();
+  const keyOf = ({ volumeId, path }: BrickKey): string => `${volumeId} ${path}`;
+
+  function keptFor(brick: BrickKey): Kept {
+    const kept = known.get(keyOf(brick)) ?? { told: {} };
+    known.set(keyOf(brick), kept);
+    return kept;
+  }
+
+  async function run(kept: Kept, askedAt: number, work: WasteWork, signal: AbortSignal): Promise<void> {
+    const beganAt = clock.elapsed();
+    // The units of mounts must still be stopped.
+    const runCommand: WasteWork['runCommand'] = (command) =>
+      work.runCommand(command.file.endsWith('/systemctl') ? command : { ...command, signal });
+    try {
+      const list = await listWaste({ ...work, runCommand });
+      if (signal.aborted) throw new MortarError('conflict', 'it was stopped');
+      const tookMs = Math.round(clock.elapsed() - beganAt);
+      const id = hash('sha256', list.entries.map(({ inode, path }) => `${inode} ${path}`).join('\n'));
+      kept.list = list;
+      kept.told = { ...kept.told, count: { askedAt, tookMs, list: id, ...summaryOf(list) } };
+    } catch (error) {
+      if (error instanceof AssertionError) throw error;
+      log.info(
+        { error: describeError(error), brick: work.root },
+        'cannot count the space that no file holds',
+      );
+    } finally {
+      kept.running = undefined;
+    }
+  }
+
+  return {
+    count(brick, askedAt, work) {
+      const kept = keptFor(brick);
+      const stopping = new AbortController();
+      kept.running ??= { stopping, ended: run(kept, askedAt, work, stopping.signal) };
+      return kept.running.ended;
+    },
+    listOf(brick) {
+      const { list, told } = keptFor(brick);
+      return list && told.count ? { ...list, id: told.count.list, askedAt: told.count.askedAt } : null;
+    },
+    reduce(brick, { entries, directories, unlisted }) {
+      const kept = keptFor(brick);
+      const { count } = kept.told;
+      kept.list = { entries, directories, unlisted };
+      if (count) kept.told = { ...kept.told, count: { ...count, ...summaryOf(kept.list) } };
+    },
+    noteCheck(brick, checked) {
+      const kept = keptFor(brick);
+      kept.told = { ...kept.told, checked };
+    },
+    stop(brick) {
+      for (const { running } of brick ? [keptFor(brick)] : known.values()) running?.stopping.abort();
+    },
+    withWaste(bricks) {
+      if (!isOn) return bricks;
+      const present = new Set(bricks.map(keyOf));
+      for (const key of known.keys()) if (!present.has(key)) known.delete(key);
+      return bricks.map((brick) => {
+        const { told, running } = keptFor(brick);
+        return { ...brick, waste: { ...told, ...(running && { isCounting: true }) } };
+      });
+    },
+  };
+}
+
+function summaryOf(list: WasteList) {
+  const examples = largestFirst(list.entries.filter(({ kind, name }) => kind === 'orphans' && name !== null))
+    .slice(0, mostWasteExamples)
+    .map(({ name }) => (name ?? '').slice(0, maxWasteExampleChars));
+  return { parts: partsOf(list), examples };
+}

@@ -1,0 +1,96 @@
+// Decides when a brick counts its waste. A count reads every inode once, so there must be a reason: the volume is low, the walk has found
+// orphans, or an expansion is about to start.
+import { dayMs } from '../../../shared/lib/time.ts';
+import { isUnderWay } from '../../../shared/model/plan/plan.ts';
+import type { BrickWaste } from '../../../shared/model/report/waste.ts';
+import { type Chore, type ChoreStep, type Chores, subjectOf } from '../cluster/chore.ts';
+import { bricksOf, type Cluster, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
+import { openPlansFor } from '../cluster/plan-index.ts';
+import type { State } from '../cluster/state.ts';
+import { whyUnsupported } from '../gates/unsupported-volume.ts';
+import { unaskedTable } from './unasked-table.ts';
+
+const { rests } = unaskedTable['count-waste'];
+/** An expansion only waits for a brick whose last count took less. */
+const quickMs = 10_000;
+/** A slower brick rests so many times as long as its count took. */
+const restFactor = 50;
+
+export function dueCounts(state: State, cluster: Cluster, chores: Chores): ChoreStep[] {
+  const { now } = cluster;
+  return cluster.volumes.flatMap((whole) => {
+    const { name, id } = whole.volume;
+    const members = bricksOf(whole);
+    const lowSince = state.crossedSince.get(name);
+    if (lowSince === undefined && !members.some(showsWaste)) return [];
+    if (!mayCount(state, whole)) return [];
+    const occasion = { now, lowSince, askedAt: state.volumeTurns?.get(id)?.result?.countAskedAt };
+    // All bricks count when one has a reason, because a repair needs them all.
+    const removed = members.reduce((sum, member) => sum + removedOn(member), 0);
+    return members.flatMap(({ brick: { path }, server, seen }) => {
+      if (server === null || seen?.waste === undefined || seen.waste.isCounting) return [];
+      const on = { server: server.name, volume: name, volumeId: id, path };
+      const step = { kind: 'count-waste', ...on, askedAt: now, removed } as const;
+      return isDue(seen.waste, chores.get(subjectOf(step)), { ...occasion, removed }) ? step : [];
+    });
+  });
+}
+
+/** Whether a count of one of the volume's bricks since `askedAt` (ms since 1970) is missing, and may end soon. */
+export function awaitsCount(volume: ClusterVolume, askedAt: number): boolean {
+  return bricksOf(volume).some(({ seen }) => seen?.waste !== undefined && isAwaited(seen.waste, askedAt));
+}
+
+function isAwaited({ count }: BrickWaste, askedAt: number): boolean {
+  return count === undefined || (count.askedAt < askedAt && count.tookMs < quickMs);
+}
+
+interface Occasion {
+  readonly now: number;
+  readonly lowSince: number | undefined;
+  /** Since when an expansion waits for a count. */
+  readonly askedAt: number | undefined;
+  readonly removed: number;
+}
+
+function isDue(
+  waste: BrickWaste,
+  last: Chore | undefined,
+  { now, lowSince, askedAt, removed }: Occasion,
+): boolean {
+  const { count } = waste;
+  const ordered = last?.order.step.kind === 'count-waste' ? last.order.step : undefined;
+  const orderedAt = ordered?.askedAt ?? count?.askedAt;
+  if (orderedAt === undefined || orderedAt > now) return true;
+  if (askedAt !== undefined && orderedAt < askedAt && isAwaited(waste, askedAt)) return true;
+  const ageMs = now - orderedAt;
+  if (count === undefined || count.askedAt < orderedAt) return ageMs >= rests.unfinished;
+  const isNews = orderedAt < (lowSince ?? 0) || removed > (ordered?.removed ?? 0);
+  if (isNews && count.tookMs < quickMs) return true;
+  // Waste that has gone by itself must not hold an expansion back for long.
+  const whileLowMs = count.parts.length > 0 ? rests.nearlyFull : rests.usual;
+  return (
+    ageMs >= Math.max(restFactor * count.tookMs, isNews ? 0 : lowSince === undefined ? dayMs : whileLowMs)
+  );
+}
+
+/** A count asks all bricks, and would replace the list of a running repair. */
+function mayCount(state: State, whole: ClusterVolume): boolean {
+  return (
+    bricksOf(whole).every(({ isUp, server }) => isUp === true && server?.isFresh === true) &&
+    whyUnsupported(whole.volume) === null &&
+    !openPlansFor(state, whole.volume).some(({ status }) => isUnderWay(status))
+  );
+}
+
+function showsWaste(member: ClusterBrick): boolean {
+  const { walk, waste } = member.seen ?? {};
+  return (
+    removedOn(member) > 0 || (walk?.usage?.orphans.count ?? 0) > 0 || (waste?.count?.parts.length ?? 0) > 0
+  );
+}
+
+/** The confirmed gfid links without a name. */
+export function removedOn({ seen }: ClusterBrick): number {
+  return seen?.walk?.tampered.find(({ kind }) => kind === 'removed')?.count ?? 0;
+}

@@ -1,0 +1,111 @@
+// Frees the space and the inodes that no file holds, on all bricks of a volume. It never starts by itself.
+import { formatBytes } from '../../../../shared/lib/bytes.ts';
+import { sha256Hex } from '../../../../shared/lib/hash.ts';
+import type { Details } from '../../../../shared/model/plan/repair.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
+import { listedWaste, sumWaste, type WasteKind } from '../../../../shared/model/report/waste.ts';
+import { removedOn } from '../../chores/count-waste.ts';
+import { brickBySpec } from '../../cluster/brick-by-spec.ts';
+import { brickSpec, bricksOf, type ClusterBrick } from '../../cluster/cluster.ts';
+import { listBricks } from '../../cluster/wording.ts';
+import { brickOfStep } from '../../execution/waste-rules.ts';
+import type { PlanFor } from '../../plans/goal-rule.ts';
+import type { Draft, NoDraft, Repair } from './repair.ts';
+import { draftForVolume, type VolumeRepairContext } from './volume-parts.ts';
+
+export const freeWaste: Repair = {
+  summary: 'Free the space that no file holds',
+  steps: ['check-waste', 'free-waste'],
+  draft: draftForVolume(draftFreeing),
+  // Files may fill the volume as well, and open ones stay.
+  isPartial: () => true,
+  whyNotEnded({ steps }, cluster) {
+    const unfinished = steps.find((step) => {
+      if (step.kind !== 'free-waste') return false;
+      const { count } = brickOfStep(step, cluster)?.seen?.waste ?? {};
+      return count?.list === step.list && listedWaste(count.parts).length > 0;
+    });
+    return unfinished === undefined ? null : `${unfinished.server} still reports what was to be deleted`;
+  },
+};
+
+/** Adds the case to the repair of tampered bricks in which no brick can restore the removed files. */
+export function orFreeWaste(restore: Repair): Repair {
+  const repairOf = ({ steps }: PlanFor<'repair'>): Repair =>
+    steps.some(({ kind }) => kind === 'free-waste') ? freeWaste : restore;
+  return {
+    ...restore,
+    steps: [...restore.steps, ...freeWaste.steps],
+    draft(context) {
+      const own = restore.draft(context);
+      const found = brickBySpec(context.cluster, context.finding.subject);
+      if (found === undefined || removedOn(found.member) === 0) return own;
+      const { member, volume } = found;
+      const set = volume.subvolumes.find(({ bricks }) => bricks.includes(member))?.bricks ?? [];
+      const isGoneEverywhere = hasOrphans(member) && ('refusal' in own || set.every(hasOrphans));
+      if (!isGoneEverywhere) return own;
+      if (Object.keys(context.choices).length === 0) return freeWaste.draft(context);
+      const hint = `To free the files that no brick has a name for: mortar repair space-wasted ${volume.volume.name}`;
+      return 'refusal' in own ? { ...own, refusal: `${own.refusal}. ${hint}` } : own;
+    },
+    isPartial: (plan) => repairOf(plan).isPartial?.(plan) ?? false,
+    whyNotEnded: (plan, cluster, state) => repairOf(plan).whyNotEnded(plan, cluster, state),
+  };
+}
+
+export function hasOrphans({ seen }: ClusterBrick): boolean {
+  return seen?.waste?.count?.parts.some(({ kind }) => kind === 'orphans') ?? false;
+}
+
+function draftFreeing({ volume, on }: VolumeRepairContext): Draft | NoDraft {
+  const members = bricksOf(volume);
+  const unable = members.filter(({ server, seen }) => server === null || seen?.waste === undefined);
+  if (unable.length > 0)
+    return {
+      refusal: `no agent counts the space of ${listBricks(unable)}; start or upgrade it, and leave brick_walk on`,
+    };
+  const uncounted = members.filter(({ seen }) => seen?.waste?.count === undefined);
+  if (uncounted.length > 0) return { refusal: `the space of ${listBricks(uncounted)} is not counted yet` };
+
+  const repair = sha256Hex(members.map(({ seen }) => seen?.waste?.count?.list).join());
+  const [checks, frees]: [Step[], Step[]] = [[], []];
+  for (const { server, brick, seen } of members) {
+    const { list = '', parts = [] } = seen?.waste?.count ?? {};
+    const place = { ...on, server: server?.name ?? on.server, path: brick.path, repair };
+    const amount = sumWaste(listedWaste(parts));
+    const hasDirectories = parts.some(({ kind }) => kind === 'directories');
+    checks.push({ kind: 'check-waste', ...place });
+    if (amount.inodes > 0 || hasDirectories)
+      frees.push({ kind: 'free-waste', ...place, list, ...amount, hasDirectories });
+  }
+  if (frees.length === 0) return { refusal: `the last count of ${on.volume} has found nothing to free` };
+  return {
+    steps: [...checks, ...frees],
+    details: [showParts(members)],
+    reasons: ['an entry stays if any brick has a name for its file, or knows that it is open'],
+  };
+}
+
+const kindWords: Record<WasteKind, string> = {
+  orphans: 'orphans',
+  shards: 'shards without a file',
+  deleted: 'closed files in .glusterfs/unlink',
+  landfill: '.glusterfs/landfill',
+  links: 'links of removed directories',
+  directories: 'empty directories of .glusterfs',
+  unlisted: 'more (repeat the repair)',
+};
+
+function showParts(members: readonly ClusterBrick[]): Details {
+  const rows = members.flatMap(({ brick, seen }) => {
+    const { parts = [], examples = [] } = seen?.waste?.count ?? {};
+    return parts.map(({ kind, inodes, bytes }) => [
+      brickSpec(brick),
+      kindWords[kind],
+      `${inodes}`,
+      formatBytes(bytes),
+      (kind === 'orphans' && examples.join(', ')) || '-',
+    ]);
+  });
+  return { title: 'Held by no file', columns: ['Brick', 'Kind', 'Inodes', 'Size', 'Former names'], rows };
+}
