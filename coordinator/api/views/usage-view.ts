@@ -1,10 +1,14 @@
 // Where the space of a volume is, from the last walk of its bricks. Each subvolume counts once.
+
 import { type Static, Type } from 'typebox';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { type BrickUsage, largestFirst, mostUsageRows } from '../../../shared/model/report/brick-usage.ts';
+import { WasteAmount } from '../../../shared/model/report/waste.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterBrick, ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
+import { bricksOf } from '../../core/cluster/cluster.ts';
+import { wasteOf } from '../../core/cluster/waste.ts';
 import { DiskUsageView, viewDiskUsages } from './disk-usage-view.ts';
 
 const Amount = Type.Object({ count: Type.Integer(), bytes: Type.Integer() });
@@ -30,6 +34,11 @@ export const UsageView = Type.Object({
   ),
   orphans: Nullable(
     Type.Object(Amount.properties, { description: 'Files in .glusterfs that have lost their name.' }),
+  ),
+  waste: Type.Optional(
+    Type.Object(WasteAmount.properties, {
+      description: 'What no file holds. Missing until all bricks have counted it.',
+    }),
   ),
   directories: Type.Array(PathUsage, {
     description: 'The largest, each followed by its largest subdirectories.',
@@ -63,6 +72,7 @@ export function viewUsage(cluster: Cluster, whole: ClusterVolume): UsageView {
       seen && seen.deletedFiles === undefined ? { count: 0, bytes: 0 } : seen?.deletedFiles,
     ),
     orphans: amountIn(whole, ({ seen }) => seen?.walk?.usage?.orphans),
+    ...(bricksOf(whole).every(({ seen }) => seen?.waste?.count) && { waste: wasteOf(whole) }),
     directories: asTree(sumDirectories(found, sum('linkedBytes') > tolerance * sum('namedBytes'))),
     largestFiles: largestFirst(scans.flatMap(({ largestFiles }) => largestFiles))
       .slice(0, mostUsageRows)

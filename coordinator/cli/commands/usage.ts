@@ -6,7 +6,9 @@ import {
   describeAmount,
   describeOrigin,
   describeUnscanned,
+  describeWasteAmount,
   diskPartTitles,
+  wasteTitle,
 } from '../../../shared/model/volume/usage-words.ts';
 import type { DiskUsageView } from '../../api/views/disk-usage-view.ts';
 import type { PathUsage, UsageView } from '../../api/views/usage-view.ts';
@@ -37,6 +39,7 @@ function renderUsage(usage: UsageView, width: number | null): string {
     describeUnscanned(unscanned),
     scannedAt === null ? null : line('Scanned', `${formatDuration(Math.max(0, Date.now() - scannedAt))} ago`),
     ...amountTitles.map(([key, title]) => line(title, describeAmount(usage[key]))),
+    usage.waste ? line(wasteTitle, describeWasteAmount(usage.waste)) : null,
   ];
   const tables: Table[] = [
     [[path('DIRECTORY'), number('SIZE'), number('FILES')], directories.map(cellsOf)],

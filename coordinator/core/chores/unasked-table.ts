@@ -112,7 +112,7 @@ const rows = {
   'count-waste': {
     by: 'chore',
     what: 'Count waste',
-    when: 'A volume is low, or has orphans',
+    when: 'Low space, or orphans',
     rests: { usual: hourMs, nearlyFull: usualRestMs, unfinished: minuteMs },
     stoppedBy: ['freeze'],
     harmless: 'Only reads',

@@ -2,7 +2,7 @@
 
 import { awaitsCount } from '../chores/count-waste.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
-import { describeWaste } from '../cluster/waste.ts';
+import { adviseFreeing, describeDiskWaste } from '../cluster/waste.ts';
 import { growthForWaste, isLowByWaste, mayGrowForWaste, waitAfterFreeing } from '../growth/weigh-waste.ts';
 import { type Answer, describeCrossing, type VolumeQuestion, waiting } from './question.ts';
 
@@ -19,7 +19,7 @@ export function whetherOnlyWaste(question: VolumeQuestion): Answer | null {
   const once = earlier === undefined ? '' : `, and ${earlier.plan.id} has already expanded it once`;
   return {
     kind: 'waiting',
-    sentence: `${describeCrossing(question)}, but its bricks have ${describeWaste(volume)}${once}. To free them: mortar repair space-wasted ${volume.volume.name}`,
+    sentence: `${describeCrossing(question)}, but its disks have ${describeDiskWaste(volume)}${once}. ${adviseFreeing(volume)}`,
   };
 }
 

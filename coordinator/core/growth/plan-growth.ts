@@ -7,7 +7,7 @@ import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { Candidate, Space } from '../../../shared/model/plan/plan.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
-import { describeWaste, hasMuchWaste } from '../cluster/waste.ts';
+import { adviseFreeing, describeDiskWaste, hasMuchWaste } from '../cluster/waste.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
@@ -148,7 +148,7 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
     growth.trigger,
     ...describeGain(growth, sets.length, after),
     hasMuchWaste(growth.volume)
-      ? `its bricks have ${describeWaste(growth.volume)}. To free them: mortar repair space-wasted ${volume.name}`
+      ? `its disks have ${describeDiskWaste(growth.volume)}. ${adviseFreeing(growth.volume)}`
       : null,
     ...effect.notes,
     ...limits,

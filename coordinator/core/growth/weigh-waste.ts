@@ -1,9 +1,12 @@
 // Only files are demand. A volume that would have enough room without its waste is not expanded, except once in an emergency.
+import { memoize } from '../../../shared/lib/memoize.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import { bricksOf } from '../cluster/cluster.ts';
+import type { State } from '../cluster/state.ts';
 import { hasMuchWaste, withoutWaste } from '../cluster/waste.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import type { CrossedVolume, Wait } from './hold-and-cooldown.ts';
-import { endedGrowths, plansOfKind } from './past-growths.ts';
+import { endedGrowths } from './past-growths.ts';
 import { outgrownSubvolume, type Weighed, weighLevels } from './weigh-levels.ts';
 
 /** Whether the volume needs space at `now` (ms since 1970), but would not without its waste. */
@@ -30,7 +33,8 @@ export function mayGrowForWaste(facts: CrossedVolume): boolean {
  */
 export function growthForWaste(facts: VolumeFacts): PlanRecord | undefined {
   const { state, volume, policy } = facts;
-  const repairedAt = lastFreedAt(facts);
+  const repairedAt =
+    freeingsIn(state.plans).find(({ step }) => step.volumeId === volume.volume.id)?.endedAt ?? 0;
   const { space } = withoutWaste(volume);
   if (space === null) return undefined;
   const usedBytes = space.sizeBytes - space.freeBytes;
@@ -47,18 +51,27 @@ export function growthForWaste(facts: VolumeFacts): PlanRecord | undefined {
 const freedWithinMs = 20_000;
 
 /** The wait until the servers report the space that a repair has freed; null if it is over. The old figures would look like demand. */
-export function waitAfterFreeing(facts: CrossedVolume): Wait | null {
-  const endedAt = lastFreedAt(facts);
-  if (Math.abs(facts.now - endedAt) >= freedWithinMs) return null;
-  return { words: 'waiting for the free space after its repair', endsAt: endedAt + freedWithinMs };
+export function waitAfterFreeing({ state, volume, now }: CrossedVolume): Wait | null {
+  // Other volumes may share the disks.
+  const last = freeingsIn(state.plans).find(
+    ({ step, endedAt }) =>
+      Math.abs(now - endedAt) < freedWithinMs &&
+      bricksOf(volume).some(({ server }) => server?.name === step.server),
+  );
+  return last
+    ? { words: 'waiting for the free space after a repair', endsAt: last.endedAt + freedWithinMs }
+    : null;
 }
 
-/** 0 if the volume has had no such repair. */
-function lastFreedAt({ state, volume }: VolumeFacts): number {
-  const ends = plansOfKind(state, volume.volume, 'repair').flatMap(({ plan, steps }) =>
-    steps.flatMap(({ status, endedAt }, at) =>
-      plan.steps[at]?.kind === 'free-waste' && status === 'done' ? (endedAt ?? []) : [],
-    ),
-  );
-  return Math.max(0, ...ends);
-}
+/** The finished steps that have freed waste, the last one first. */
+const freeingsIn = memoize((plans: State['plans']) =>
+  [...plans.values()]
+    .filter(({ plan }) => plan.goal.kind === 'repair')
+    .flatMap(({ plan, steps }) =>
+      steps.flatMap(({ status, endedAt }, at) => {
+        const step = plan.steps[at];
+        return step?.kind === 'free-waste' && status === 'done' ? { step, endedAt: endedAt ?? 0 } : [];
+      }),
+    )
+    .sort((a, b) => b.endedAt - a.endedAt),
+);

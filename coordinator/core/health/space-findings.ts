@@ -11,7 +11,7 @@ import { type GrowthConclusion, whyHeldBack } from '../cluster/conclusion.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
-import { describeWaste, hasMuchWaste, wasteOf } from '../cluster/waste.ts';
+import { describeDiskWaste, describeWaste, hasMuchWaste, mostWasteful, wasteOf } from '../cluster/waste.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { isHeldUp } from '../execution/concurrent-plans.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
@@ -74,7 +74,7 @@ function findFull(
   const detailsFor = (by: Trigger) => {
     const isPlanRunning = planned !== null && !planned.as.endsWith('proposed');
     if (!isPlanRunning && isLowByWaste({ state, volume: whole, policy }, cluster.now))
-      return { as: 'wasted' };
+      return detailsOfWaste(whole);
     // An obstacle also prevents the approval of a proposal.
     if (planned !== null && (isPlanRunning || obstacle === undefined)) return planned;
     if (whyUnsupported(whole.volume) !== null) return { as: 'unsupported' };
@@ -100,7 +100,7 @@ function findFull(
     const heldBack = obstacle === undefined ? '' : `, and cannot be changed now: ${obstacle}`;
     const staying = details.as === stayingAs ? `, and its files cannot be moved: ${whyStaying()}` : '';
     const hidden = [
-      hasMuchWaste(whole) ? describeWaste(whole) : [],
+      hasMuchWaste(whole) ? describeDiskWaste(whole) : [],
       describeDeletedFiles(whole) ?? [],
     ].flat();
     const deleted = hidden.length === 0 ? '' : `; the used space includes ${hidden.join(', and ')}`;
@@ -128,10 +128,16 @@ function findFull(
   return found('volume-low-on-space', crossed.words, crossed.by);
 }
 
+function detailsOfWaste(volume: ClusterVolume): { as: string; NAME: string } {
+  const NAME = mostWasteful(volume);
+  return { as: NAME === volume.volume.name ? 'wasted' : 'wasted-nearby', NAME };
+}
+
 function findWaste(volume: ClusterVolume): Finding[] {
   const { name } = volume.volume;
-  if (wasteOf(volume).inodes === 0) return [];
-  return [makeFinding('space-wasted', name, `the bricks of ${name} have ${describeWaste(volume)}`)];
+  const waste = wasteOf(volume);
+  if (waste.inodes === 0) return [];
+  return [makeFinding('space-wasted', name, `the bricks of ${name} have ${describeWaste(waste)}`)];
 }
 
 /** The advice for a volume whose current plan `id` gives it space, or null. */

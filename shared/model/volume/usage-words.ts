@@ -8,6 +8,18 @@ export const amountTitles = [
   ['orphans', 'Orphans'],
 ] as const;
 
+export const wasteTitle = 'Waste';
+
+export function describeWasteAmount({
+  inodes,
+  bytes,
+}: {
+  readonly inodes: number;
+  readonly bytes: number;
+}): string {
+  return inodes === 0 ? 'none' : `${formatBytes(bytes)} and ${counted(inodes, 'inode')}`;
+}
+
 export const diskPartTitles = [
   ['usedBytes', 'Used'],
   ['ownBytes', 'This volume'],

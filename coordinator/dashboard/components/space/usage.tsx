@@ -4,7 +4,9 @@ import {
   describeAmount,
   describeOrigin,
   describeUnscanned,
+  describeWasteAmount,
   diskPartTitles,
+  wasteTitle,
 } from '../../../../shared/model/volume/usage-words.ts';
 import type { DiskUsageView } from '../../../api/views/disk-usage-view.ts';
 import type { PathUsage, UsageView } from '../../../api/views/usage-view.ts';
@@ -46,6 +48,11 @@ function Scanned({ usage }: { usage: UsageView }) {
             {title}: {describeAmount(usage[key])}
           </span>
         ))}
+        {usage.waste && (
+          <span>
+            {wasteTitle}: {describeWasteAmount(usage.waste)}
+          </span>
+        )}
       </p>
       <Paths title="Largest directories" rows={usage.directories} />
       <Paths title="Largest files" rows={usage.largestFiles} />

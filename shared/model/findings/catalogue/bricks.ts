@@ -199,7 +199,7 @@ export const aboutBricks = {
     cause:
       'A user, a backup or another program wrote directly to the brick directory instead of through a mount. A write that failed on a full disk, or was interrupted by a crash of the brick, can leave the same signs.',
     remedy:
-      'Always write through a mount. The repair saves these copies and replaces them with those of the other bricks. It brings files that only this brick has into the volume.',
+      'Always write through a mount. The repair saves these copies and replaces them with those of the other bricks. It brings files that only this brick has into the volume, and frees the space of those that were deleted on all bricks.',
     ...byRepair,
   },
   'files-corrupt': {

@@ -117,6 +117,11 @@ const wasted: Advice = {
 
 const casesOfLowSpace: Readonly<Record<string, Advice>> = {
   wasted,
+  'wasted-nearby': {
+    cause: 'Another volume on the same disks keeps space that no file holds.',
+    remedy: 'Free it as the finding space-wasted says.',
+    command: 'mortar findings space-wasted NAME',
+  },
   unbalanced,
   cancelled,
   unmovable,

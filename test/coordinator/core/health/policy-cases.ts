@@ -1,6 +1,8 @@
 // What each finding about moving files, or leaving them where they are, follows from.
+
 import { autoBalance, autoPolicy, buildState } from '../../../support/clusters/cluster-builder.ts';
 import { uneven } from '../../../support/plans/decided-growth.ts';
+import { bricks } from './cause-states.ts';
 import { clusterWith, type findingCases, found } from './finding-cases.ts';
 
 export const policyCases: typeof findingCases = [
@@ -19,5 +21,14 @@ export const policyCases: typeof findingCases = [
         'vol1 has 9.0% free in subvolume 1, below 20%, but the volume has room for new files',
       ],
     ],
+  ],
+  [
+    'orphans that no brick has a name for',
+    () => {
+      const parts = [{ kind: 'orphans' as const, inodes: 2, bytes: 4096 }];
+      const waste = { count: { askedAt: 0, tookMs: 1, list: 'a', parts, examples: [] } };
+      return found(buildState(clusterWith(), { change: bricks('gluster1', { waste }) }));
+    },
+    [['space-wasted', 'vol1', 'the bricks of vol1 have 4.0 KiB and 2 inodes that no file holds']],
   ],
 ];
