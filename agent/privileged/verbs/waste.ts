@@ -12,7 +12,8 @@ import { expectBrick } from '../root-observers/read-brick-attributes.ts';
 import { deleteWaste, removeEmptyDirectories } from '../waste/delete-waste.ts';
 import { findOpen, findUnlinked } from '../waste/find-in-use.ts';
 import type { WasteWork } from '../waste/find-named.ts';
-import { amountOf, noWaste } from '../waste/list-waste.ts';
+import { listWaste } from '../waste/list-waste.ts';
+import { amountOf, noWaste } from '../waste/waste-list.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeToRearrange } from './volume-of-step.ts';
 
@@ -23,13 +24,16 @@ const batchLength = 5_000;
 /** No batch begins later, so that it ends before the order. */
 const lastBatchMs = 6 * minuteMs;
 
+/** The names of a slower brick cannot be searched within an order. Only shards depend on that, because no other copy of them remains. */
+const quickCountMs = minuteMs;
+
 const isDone = () => Promise.resolve(false);
 
 export const wasteVerbs: { [K in WasteStep['kind']]: Verb<K> } = {
   'count-waste': {
     isDone,
     async apply(step, edges) {
-      const ended = edges.waste.count(step, step.askedAt, await workFor(step, edges));
+      const ended = startCount(step, step.askedAt, await workFor(step, edges), edges);
       await new Promise<void>((resolve) => {
         const timer = edges.clock.after(countWaitMs, resolve);
         void ended.then(() => timer.cancel()).then(resolve);
@@ -43,8 +47,10 @@ export const wasteVerbs: { [K in WasteStep['kind']]: Verb<K> } = {
     async apply(step, edges) {
       edges.waste.stop(step);
       const work = await workFor(step, edges);
-      const open = await findOpen(edges.waste.listOf(step)?.entries ?? [], work);
-      const spared = [...new Set([...open, ...(work.isSharded ? await findUnlinked(work) : [])])];
+      const { entries = [], open = [], tookMs = 0 } = edges.waste.listOf(step) ?? {};
+      const used = await findOpen([...entries, ...open], work);
+      const unlinked = work.isSharded || tookMs < quickCountMs ? await findUnlinked(work) : [];
+      const spared = [...new Set([...used, ...unlinked])];
       if (spared.length > mostSpared)
         return refused(
           `more than ${mostSpared} files of ${step.path} are deleted but open, or lack their gfid link`,
@@ -57,13 +63,24 @@ export const wasteVerbs: { [K in WasteStep['kind']]: Verb<K> } = {
   'free-waste': { isDone, apply: freeWaste },
 };
 
+function startCount(step: WasteStep, askedAt: number, work: WasteWork, { waste }: StepEdges): Promise<void> {
+  return waste.count(step, askedAt, (signal) =>
+    listWaste({
+      ...work,
+      // The units of mounts must still be stopped.
+      runCommand: (command) =>
+        work.runCommand(command.file.endsWith('/systemctl') ? command : { ...command, signal }),
+    }),
+  );
+}
+
 async function freeWaste(step: StepOf<'free-waste'>, edges: StepEdges): Promise<Applied> {
   const { waste, clock } = edges;
   const beganAt = clock.elapsed();
   waste.stop(step);
   const work = await workFor(step, edges);
   const list = waste.listOf(step);
-  if (list?.id !== step.list || list.entries.length > step.inodes || step.spared === undefined)
+  if (list?.list !== step.list || list.entries.length > step.inodes || step.spared === undefined)
     return refused(`${step.path} was counted again since the plan was created; repeat the repair`);
   let freed = noWaste;
   for (let at = 0; at < list.entries.length; at += batchLength) {
@@ -75,7 +92,7 @@ async function freeWaste(step: StepOf<'free-waste'>, edges: StepEdges): Promise<
   }
   const directories = step.hasDirectories ? await removeEmptyDirectories(work) : 0;
   waste.reduce(step, { ...list, entries: [], ...(step.hasDirectories && { directories: noWaste }) });
-  if (list.unlisted.inodes > 0) void waste.count(step, list.askedAt, work);
+  if (list.unlisted.inodes > 0) void startCount(step, list.askedAt, work, edges);
   const left = list.entries.length - freed.inodes;
   const message = [
     `deleted ${counted(freed.inodes, 'entry', 'entries')} (${formatBytes(freed.bytes)})`,

@@ -55,7 +55,7 @@ export function isAmong({ gfid, files }: Identified, gfids: ReadonlySet<string>)
   return gfids.has(gfid ?? '') || files.some((file) => gfids.has(file));
 }
 
-/** The gfids of the files that have a name but no gfid link, as after a restore without `.glusterfs`. Their shards only seem abandoned. */
+/** The gfids of the files that have a name but no gfid link, as after a restore without `.glusterfs`. No lookup by gfid finds their names. */
 export async function findUnlinked({ root, runCommand }: WasteWork): Promise<string[]> {
   const skipped = ['(', '-samefile', `${root}/.glusterfs`, '-o', '-name', '.shard', ')', '-prune', '-o'];
   const read = ['getfattr', '--absolute-names', '-d', '-e', 'hex', '-m', '^trusted\\.gfid$', '{}', '+'];

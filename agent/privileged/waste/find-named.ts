@@ -1,4 +1,4 @@
-// Asks the bricks of a volume which files still have a name. Each brick is mounted by itself, because a set would hide a name that only
+// Asks the bricks of a volume which files still have a name. Each brick is mounted separately, because a set would hide a name that only
 // one of its bricks has.
 import { lstat } from 'node:fs/promises';
 import { systemCodeOf } from '../../../shared/lib/errors.ts';

@@ -56,7 +56,17 @@ async function runFind(
   runCommand: RunCommand,
 ): Promise<Remains[]> {
   const starts = directories.map((name) => `${root}/.glusterfs/${name}`);
-  const args = ['--idle', '0', 'find', ...starts, '-ignore_readdir_race', '-xdev', '-mindepth', '1', ...tests];
+  const args = [
+    '--idle',
+    '0',
+    'find',
+    ...starts,
+    '-ignore_readdir_race',
+    '-xdev',
+    '-mindepth',
+    '1',
+    ...tests,
+  ];
   const { code, stdout } = await runCommand({ file: 'chrt', args, ...limits });
   if (code === null || code > 1) throw new MortarError('command-failed', `cannot search ${root}/.glusterfs`);
   return stdout.split('\0').flatMap((line) => {

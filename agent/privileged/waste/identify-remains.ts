@@ -5,7 +5,7 @@ import { pathText } from '../../../shared/lib/path-text.ts';
 import { shardDirectory } from '../../../shared/model/report/file-parts.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { type EntryAttributes, gfidIn } from '../entries/entry-attributes.ts';
-import { pathOfDirectory } from '../entries/gfid-paths.ts';
+import { gfidLink, pathOfDirectory } from '../entries/gfid-paths.ts';
 import { withEntry } from '../entries/open-entry.ts';
 import { splitByPath } from '../walk/parse-entries.ts';
 import { ownerAt, type Remains } from './find-remains.ts';
@@ -16,6 +16,12 @@ export interface Identified extends Remains {
   readonly files: readonly string[];
   /** The last name of a file, or the path of a directory. */
   readonly name: string | null;
+}
+
+interface Identity {
+  readonly gfid: string | null;
+  /** Each is `GFID OF THE PARENT/NAME`. */
+  readonly places: readonly string[];
 }
 
 /** So many paths of 4 KiB fit in a command line. */
@@ -31,10 +37,13 @@ export async function identifyRemains(
 ): Promise<Identified[]> {
   const paths = found.flatMap(({ kind, path }) => (kind === 'links' ? [] : `${root}/${path}`));
   const identities = await readIdentities(paths, runCommand, ['-h']);
+  const replaced = await findReplaced(root, [...identities.values()], runCommand);
   const identified: Identified[] = [];
   for (const remains of found) {
     const { kind, path } = remains;
-    const { gfid = null, names = [] } = identities.get(`${root}/${path}`) ?? {};
+    const { gfid = null, places = [] } = identities.get(`${root}/${path}`) ?? {};
+    if (kind === 'orphans' && replaced.has(gfid)) continue;
+    const names = places.map((place) => pathText(Buffer.from(posix.basename(place))));
     const own = kind === 'shards' || kind === 'landfill' ? gfid : posix.basename(path);
     if (own !== null && (!gfidPattern.test(own) || own !== (gfid ?? own))) continue;
     const name = kind === 'links' ? await pathOfLost(root, own ?? '') : (names[0] ?? null);
@@ -49,6 +58,16 @@ export async function identifyRemains(
   return identified;
 }
 
+/** The gfids that are still found at a recorded place. If a copy with all attributes has replaced a file, GlusterFS still uses its link. */
+async function findReplaced(
+  root: string,
+  identities: readonly Identity[],
+  runCommand: RunCommand,
+): Promise<Set<string | null>> {
+  const paths = identities.flatMap(({ places }) => places.map((place) => `${root}/${gfidLink(place)}`));
+  return new Set([...(await readIdentities(paths, runCommand, ['-h'])).values()].map(({ gfid }) => gfid));
+}
+
 /** The path of a directory that is gone; null if it exists, or if the missing link of a parent hides that. */
 export async function pathOfLost(root: string, gfid: string): Promise<string | null> {
   const path = await pathOfDirectory(root, gfid);
@@ -60,8 +79,8 @@ export async function readIdentities(
   paths: readonly string[],
   runCommand: RunCommand,
   options: readonly string[] = [],
-): Promise<Map<string, { gfid: string | null; names: string[] }>> {
-  const identities = new Map<string, { gfid: string | null; names: string[] }>();
+): Promise<Map<string, Identity>> {
+  const identities = new Map<string, Identity>();
   const dump = [...options, '--absolute-names', '-d', '-e', 'hex', '-m', '^trusted\\.gfid', '--'];
   for (let at = 0; at < paths.length; at += pathsPerProgram) {
     const args = [...dump, ...paths.slice(at, at + pathsPerProgram)];
@@ -70,15 +89,14 @@ export async function readIdentities(
       throw new MortarError('command-failed', `cannot read the attributes of ${paths[at]}`);
     for (const [path, lines] of splitByPath(stdout)) {
       const attributes = Object.fromEntries(lines.split('\n').map((line) => line.split('=0x')));
-      identities.set(path, { gfid: gfidIn(attributes), names: namesIn(attributes) });
+      identities.set(path, { gfid: gfidIn(attributes), places: placesIn(attributes) });
     }
   }
   return identities;
 }
 
-/** Each value is `GFID OF THE PARENT/NAME`. */
-function namesIn(attributes: EntryAttributes): string[] {
-  return Object.entries(attributes).flatMap(([key, hex]) =>
-    key.startsWith('trusted.gfid2path.') ? posix.basename(pathText(Buffer.from(hex, 'hex'))) : [],
-  );
+function placesIn(attributes: EntryAttributes): string[] {
+  return Object.entries(attributes)
+    .flatMap(([key, hex]) => (key.startsWith('trusted.gfid2path.') ? Buffer.from(hex, 'hex').toString() : []))
+    .filter((place) => /^[0-9a-f-]{36}\/[^/\0]+$/.test(place));
 }

@@ -1,31 +1,19 @@
 // Counts the waste of a brick, and lists the largest entries for a repair.
+
 import { statfs } from 'node:fs/promises';
 import { compareText } from '../../../shared/lib/compare-text.ts';
-import {
-  sumWaste,
-  type WasteAmount,
-  type WastePart,
-  wasteKinds,
-} from '../../../shared/model/report/waste.ts';
+import { sumWaste } from '../../../shared/model/report/waste.ts';
 import { findOpen, isAmong } from './find-in-use.ts';
 import { namelessAmong, type WasteWork, withoutNamed } from './find-named.ts';
 import { findRemains, findShards, listShards, type Remains } from './find-remains.ts';
 import { type Identified, identifyRemains } from './identify-remains.ts';
-
-export interface WasteList {
-  /** In the order in which they can be deleted. */
-  readonly entries: readonly Identified[];
-  readonly directories: WasteAmount;
-  readonly unlisted: WasteAmount;
-}
+import { amountOf, noWaste, type WasteList } from './waste-list.ts';
 
 /** Some 20 MB of memory, for as long as the brick has that much waste. */
 const usualLength = 50_000;
 const mostOwners = 200_000;
 /** Of the inodes or the space of the filesystem. Fewer empty directories are normal, and GlusterFS would only create them again. */
 const leastDirectoryShare = 0.01;
-
-export const noWaste: WasteAmount = { inodes: 0, bytes: 0 };
 
 /** Throws unless all bricks that could have a name for the remains respond. */
 export async function listWaste(work: WasteWork, length = usualLength): Promise<WasteList> {
@@ -48,25 +36,28 @@ export async function listWaste(work: WasteWork, length = usualLength): Promise<
     if (largest.push(shard) > 2 * length) trim();
   trim();
 
-  const entries = await withoutUsed(await identifyRemains(root, largest, runCommand), work);
+  const remains = await identifyRemains(root, largest, runCommand);
+  const used = remains.length === 0 ? new Set<string>() : await findOpen(remains, work);
+  const { open = [], closed = [] } = Object.groupBy(remains, (each) =>
+    isAmong(each, used) ? 'open' : 'closed',
+  );
+  const entries = await withoutNamedFiles(closed, work);
   const share = entries.length / Math.max(1, largest.length);
   const matters =
     directories.inodes >= leastDirectoryShare * (disk.files || Infinity) ||
     directories.bytes >= leastDirectoryShare * disk.blocks * disk.bsize;
   return {
     entries: entries.sort((a, b) => depthOf(b) - depthOf(a)),
+    open,
     directories: matters ? directories : noWaste,
     unlisted: { inodes: Math.round(dropped.inodes * share), bytes: Math.round(dropped.bytes * share) },
   };
 }
 
 /** The names of other kinds are only asked by the repair: a lookup deletes a stale link, and GlusterFS empties the landfill in any case. */
-async function withoutUsed(remains: readonly Identified[], work: WasteWork): Promise<Identified[]> {
-  if (remains.length === 0) return [];
-  const open = await findOpen(remains, work);
-  const { asked = [], others = [] } = Object.groupBy(
-    remains.filter((each) => !isAmong(each, open)),
-    ({ kind }) => (kind === 'orphans' || kind === 'deleted' ? 'asked' : 'others'),
+async function withoutNamedFiles(remains: readonly Identified[], work: WasteWork): Promise<Identified[]> {
+  const { asked = [], others = [] } = Object.groupBy(remains, ({ kind }) =>
+    kind === 'orphans' || kind === 'deleted' ? 'asked' : 'others',
   );
   return [...(await withoutNamed(asked, work)), ...others];
 }
@@ -74,19 +65,4 @@ async function withoutUsed(remains: readonly Identified[], work: WasteWork): Pro
 /** A directory goes after its content. Without its link, those of its subdirectories could not be judged. */
 function depthOf({ kind, path, name }: Identified): number {
   return (kind === 'links' ? (name ?? '') : path).split('/').length;
-}
-
-export function amountOf(remains: readonly Remains[]): WasteAmount {
-  return { inodes: remains.length, bytes: remains.reduce((sum, { bytes }) => sum + bytes, 0) };
-}
-
-export function partsOf({ entries, ...others }: WasteList): WastePart[] {
-  return wasteKinds
-    .map((kind) => ({
-      kind,
-      ...(kind === 'directories' || kind === 'unlisted'
-        ? others[kind]
-        : amountOf(entries.filter((entry) => entry.kind === kind))),
-    }))
-    .filter(({ inodes }) => inodes > 0);
 }

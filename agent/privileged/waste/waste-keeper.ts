@@ -9,17 +9,19 @@ import {
   type BrickWaste,
   maxWasteExampleChars,
   mostWasteExamples,
+  type WasteCount,
 } from '../../../shared/model/report/waste.ts';
 import type { HostEdges } from '../host-edges.ts';
 import type { BrickKey } from '../walk/walk-store.ts';
-import type { WasteWork } from './find-named.ts';
-import { listWaste, partsOf, type WasteList } from './list-waste.ts';
+import { partsOf, type WasteList } from './waste-list.ts';
+
+type Search = (signal: AbortSignal) => Promise<WasteList>;
 
 export interface WasteKeeper {
   /** Starts a count, unless one is running. Resolves when that has ended, even with an error. */
-  count(brick: BrickKey, askedAt: number, work: WasteWork): Promise<void>;
+  count(brick: BrickKey, askedAt: number, search: Search): Promise<void>;
   /** What is left of the last count; null if there is none. */
-  listOf(brick: BrickKey): (WasteList & { readonly id: string; readonly askedAt: number }) | null;
+  listOf(brick: BrickKey): (WasteList & WasteCount) | null;
   /** Keeps the ID of the list. */
   reduce(brick: BrickKey, left: WasteList): void;
   noteCheck(brick: BrickKey, checked: NonNullable<BrickWaste['checked']>): void;
@@ -48,13 +50,16 @@ export function createWasteKeeper(
     return kept;
   }
 
-  async function run(kept: Kept, askedAt: number, work: WasteWork, signal: AbortSignal): Promise<void> {
+  async function run(
+    path: string,
+    kept: Kept,
+    askedAt: number,
+    search: Search,
+    signal: AbortSignal,
+  ): Promise<void> {
     const beganAt = clock.elapsed();
-    // The units of mounts must still be stopped.
-    const runCommand: WasteWork['runCommand'] = (command) =>
-      work.runCommand(command.file.endsWith('/systemctl') ? command : { ...command, signal });
     try {
-      const list = await listWaste({ ...work, runCommand });
+      const list = await search(signal);
       if (signal.aborted) throw new MortarError('conflict', 'it was stopped');
       const tookMs = Math.round(clock.elapsed() - beganAt);
       const id = hash('sha256', list.entries.map(({ inode, path }) => `${inode} ${path}`).join('\n'));
@@ -62,30 +67,27 @@ export function createWasteKeeper(
       kept.told = { ...kept.told, count: { askedAt, tookMs, list: id, ...summaryOf(list) } };
     } catch (error) {
       if (error instanceof AssertionError) throw error;
-      log.info(
-        { error: describeError(error), brick: work.root },
-        'cannot count the space that no file holds',
-      );
+      log.info({ error: describeError(error), path }, 'cannot count the space that no file holds');
     } finally {
       kept.running = undefined;
     }
   }
 
   return {
-    count(brick, askedAt, work) {
+    count(brick, askedAt, search) {
       const kept = keptFor(brick);
       const stopping = new AbortController();
-      kept.running ??= { stopping, ended: run(kept, askedAt, work, stopping.signal) };
+      kept.running ??= { stopping, ended: run(brick.path, kept, askedAt, search, stopping.signal) };
       return kept.running.ended;
     },
     listOf(brick) {
       const { list, told } = keptFor(brick);
-      return list && told.count ? { ...list, id: told.count.list, askedAt: told.count.askedAt } : null;
+      return list && told.count ? { ...list, ...told.count } : null;
     },
-    reduce(brick, { entries, directories, unlisted }) {
+    reduce(brick, { entries, open, directories, unlisted }) {
       const kept = keptFor(brick);
       const { count } = kept.told;
-      kept.list = { entries, directories, unlisted };
+      kept.list = { entries, open, directories, unlisted };
       if (count) kept.told = { ...kept.told, count: { ...count, ...summaryOf(kept.list) } };
     },
     noteCheck(brick, checked) {

@@ -67,7 +67,7 @@ function isDue(
   if (count === undefined || count.askedAt < orderedAt) return ageMs >= rests.unfinished;
   const isNews = orderedAt < (lowSince ?? 0) || removed > (ordered?.removed ?? 0);
   if (isNews && count.tookMs < quickMs) return true;
-  // Waste that has gone by itself must not hold an expansion back for long.
+  // Waste that has gone without a repair must not hold an expansion back for long.
   const whileLowMs = count.parts.length > 0 ? rests.nearlyFull : rests.usual;
   return (
     ageMs >= Math.max(restFactor * count.tookMs, isNews ? 0 : lowSince === undefined ? dayMs : whileLowMs)

@@ -1,4 +1,4 @@
-// Frees the space and the inodes that no file holds, on all bricks of a volume. It never starts by itself.
+// Frees the space and the inodes that no file holds, on all bricks of a volume. It always needs an approval.
 import { formatBytes } from '../../../../shared/lib/bytes.ts';
 import { sha256Hex } from '../../../../shared/lib/hash.ts';
 import type { Details } from '../../../../shared/model/plan/repair.ts';
@@ -82,7 +82,10 @@ function draftFreeing({ volume, on }: VolumeRepairContext): Draft | NoDraft {
   return {
     steps: [...checks, ...frees],
     details: [showParts(members)],
-    reasons: ['an entry stays if any brick has a name for its file, or knows that it is open'],
+    reasons: [
+      'an entry stays if any brick has a name for its file, or knows that it is open',
+      'with performance.open-behind, a file that a client on another host has opened but not yet read does not count as open',
+    ],
   };
 }
 

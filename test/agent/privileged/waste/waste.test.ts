@@ -1,11 +1,13 @@
 // Counts and deletes waste on a real directory. Another directory stands in for the mount of the second brick: it has the named gfids.
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, onTestFinished, test } from 'vitest';
 import { deleteWaste, removeEmptyDirectories } from '../../../../agent/privileged/waste/delete-waste.ts';
 import { findUnlinked } from '../../../../agent/privileged/waste/find-in-use.ts';
 import type { WasteWork } from '../../../../agent/privileged/waste/find-named.ts';
-import { listWaste, partsOf } from '../../../../agent/privileged/waste/list-waste.ts';
+import { listWaste } from '../../../../agent/privileged/waste/list-waste.ts';
+import { partsOf } from '../../../../agent/privileged/waste/waste-list.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { describeWithAttributes, scratchBrick } from '../entries/scratch-brick.ts';
 
@@ -49,6 +51,7 @@ describeWithAttributes('the waste of a brick', () => {
     const { kinds } =
       brickWith(`file remains 2; file .shard/$(gfid 3).1 4; touch ../other/.gfid/{$(gfid 2),$(gfid 3)}
       file image 5; file .shard/$(gfid 5).1 6; rm remains .shard/$(gfid 5).1
+      file copied 9; cp -a copied new; mv new copied
       mkdir -p a/b; adopt a 7; adopt a/b 8 7; rm .glusterfs/00/00/$(gfid 7)`);
     expect(await kinds()).toEqual([]);
   });

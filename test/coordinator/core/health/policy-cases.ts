@@ -29,6 +29,6 @@ export const policyCases: typeof findingCases = [
       const waste = { count: { askedAt: 0, tookMs: 1, list: 'a', parts, examples: [] } };
       return found(buildState(clusterWith(), { change: bricks('gluster1', { waste }) }));
     },
-    [['space-wasted', 'vol1', 'the bricks of vol1 have 4.0 KiB and 2 inodes that no file holds']],
+    [['space-wasted', 'vol1', 'the bricks of vol1 have 4 KiB and 2 inodes that no file holds']],
   ],
 ];
