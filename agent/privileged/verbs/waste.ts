@@ -1,7 +1,9 @@
 // Counts and frees the waste of a brick of this server.
+
+import { AssertionError } from '../../../shared/lib/assert.ts';
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
-import { MortarError } from '../../../shared/lib/errors.ts';
+import { describeError, errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { WasteStep } from '../../../shared/model/plan/waste-steps.ts';
@@ -60,7 +62,15 @@ export const wasteVerbs: { [K in WasteStep['kind']]: Verb<K> } = {
     },
   },
 
-  'free-waste': { isDone, apply: freeWaste },
+  'free-waste': {
+    isDone,
+    // A part may be deleted by then. The next attempt continues with the rest.
+    apply: (step, edges) =>
+      freeWaste(step, edges).catch((error: unknown): Applied => {
+        if (error instanceof AssertionError || errorCodeOf(error) === 'order-refused') throw error;
+        return { kind: 'busy', message: `not finished: ${describeError(error)}` };
+      }),
+  },
 };
 
 function startCount(step: WasteStep, askedAt: number, work: WasteWork, { waste }: StepEdges): Promise<void> {

@@ -2,7 +2,7 @@
 // for another count.
 import { hash } from 'node:crypto';
 import { AssertionError } from '../../../shared/lib/assert.ts';
-import { describeError, MortarError } from '../../../shared/lib/errors.ts';
+import { describeError } from '../../../shared/lib/errors.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import { largestFirst } from '../../../shared/model/report/brick-usage.ts';
 import {
@@ -60,13 +60,19 @@ export function createWasteKeeper(
     const beganAt = clock.elapsed();
     try {
       const list = await search(signal);
-      if (signal.aborted) throw new MortarError('conflict', 'it was stopped');
+      if (signal.aborted) return;
       const tookMs = Math.round(clock.elapsed() - beganAt);
       const id = hash('sha256', list.entries.map(({ inode, path }) => `${inode} ${path}`).join('\n'));
       kept.list = list;
-      kept.told = { ...kept.told, count: { askedAt, tookMs, list: id, ...summaryOf(list) } };
+      kept.told = {
+        ...kept.told,
+        hasFailed: false,
+        count: { askedAt, tookMs, list: id, ...summaryOf(list) },
+      };
     } catch (error) {
       if (error instanceof AssertionError) throw error;
+      if (signal.aborted) return;
+      kept.told = { ...kept.told, hasFailed: true };
       log.info({ error: describeError(error), path }, 'cannot count the space that no file holds');
     } finally {
       kept.running = undefined;

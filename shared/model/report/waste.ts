@@ -52,6 +52,8 @@ export const BrickWaste = Type.Object({
   /** The last complete one since the start of the agent. */
   count: Type.Optional(WasteCount),
   isCounting: Type.Optional(Type.Boolean()),
+  /** Whether a later count has failed. */
+  hasFailed: Type.Optional(Type.Boolean()),
   /** The answer to the last check: files that are in use, although a lookup on this brick finds no name. */
   checked: Type.Optional(Type.Object({ repair: WasteId, spared: SparedGfids })),
 });

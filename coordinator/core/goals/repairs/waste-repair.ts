@@ -65,6 +65,11 @@ function draftFreeing({ volume, on }: VolumeRepairContext): Draft | NoDraft {
       refusal: `no agent counts the space of ${listBricks(unable)}; start or upgrade it, and leave brick_walk on`,
     };
   const uncounted = members.filter(({ seen }) => seen?.waste?.count === undefined);
+  const failed = uncounted.filter(({ seen }) => seen?.waste?.hasFailed);
+  if (failed.length > 0)
+    return {
+      refusal: `the count of ${listBricks(failed)} has failed; see journalctl -u mortar-privileged there`,
+    };
   if (uncounted.length > 0) return { refusal: `the space of ${listBricks(uncounted)} is not counted yet` };
 
   const repair = sha256Hex(members.map(({ seen }) => seen?.waste?.count?.list).join());

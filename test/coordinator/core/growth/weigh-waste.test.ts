@@ -225,6 +225,7 @@ describe('the repair', () => {
   test.each<[string, Partial<Brick>, RegExp]>([
     ['an older agent', {}, /upgrade/],
     ['a brick without a count', { waste: {} }, /not counted yet/],
+    ['a count that has failed', { waste: { hasFailed: true } }, /has failed; see journalctl/],
     ['a brick that is down', { waste: counted(60), isUp: false }, /is down/],
   ])('is refused with %s', (_, second, why) => {
     const mixed = stateOf(cluster(12), (_, server) =>
