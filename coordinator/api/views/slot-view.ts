@@ -104,7 +104,7 @@ function viewSlot({ server, slot, tags, filesystem, isFresh, bricks }: ClusterSl
     sizeBytes: filesystem?.sizeBytes ?? null,
     freeBytes: filesystem?.freeBytes ?? null,
     ...(filesystem?.thinPool && { thinPool: filesystem.thinPool }),
-    inodesFree: isBlank ? null : (filesystem?.inodesFree ?? null),
+    inodesFree: !isBlank && filesystem?.inodes ? filesystem.inodesFree : null,
     bricks: bricks.map((brick) => ({ volume: brick.volume, path: brick.path as AbsolutePath })),
   };
 }

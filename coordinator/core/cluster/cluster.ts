@@ -88,6 +88,7 @@ export interface ClusterBrick extends SpaceIfKnown {
   readonly isUp: boolean | null;
   /** How many bricks of the volume share its filesystem, including this one. */
   readonly sharedBy: number;
+  /** Also null if its filesystem has no limit. */
   readonly inodesFree: number | null;
   /** Its filesystem, which no other brick of the volume should share; null if unknown. */
   readonly filesystem: Filesystem | null;

@@ -89,7 +89,7 @@ function viewBrick(
     ...place,
     filesystem,
     ...((filesystem && brickSpace(volume, filesystem, sharedBy)) ?? unknownSpace),
-    inodesFree: filesystem?.inodesFree ?? null,
+    inodesFree: filesystem?.inodes ? filesystem.inodesFree : null,
     sharedBy,
     isUp: isBrickUp(volume.id, place, owner?.isDead === true, condition),
   };
