@@ -31,6 +31,7 @@ export const slowLabTests = {
     ['lab/expansion/many-directories', 200, 'turn', 'privileged/directories/ directory-jobs parallel-directories'],
     ['lab/expansion/permissions', 126, 'turn', 'root-attributes acls-inherited mode-forced mark-directories'],
     ['lab/expansion/special-files', 203, 'turn', 'restore-directories directories-reset mode-forced'],
+    ['lab/expansion/waste', 240, 'turn', 'waste'],
     ['lab/expansion/zones', 112, 'turn', 'core/placement/'],
     ['lab/health/hanging-volumes', 89, 'turn', 'hanging-disks lookups-hang process-activity'],
     ['lab/health/quotas', 33, 'turn', 'quota'],
