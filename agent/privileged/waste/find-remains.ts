@@ -15,6 +15,7 @@ export interface Remains {
   readonly path: string;
   readonly inode: bigint;
   readonly bytes: number;
+  readonly isSymlink?: boolean;
 }
 
 const blockBytes = 512;
@@ -23,7 +24,7 @@ const inodesPerSearch = 100_000;
 const limits = { timeoutMs: hourMs, maxOutputBytes: 64 * 1024 ** 2, ignoresStderr: true };
 const markerDirectory = `${shardDirectory}/.remove_me`;
 
-const print = (kind: Remains['kind']): string[] => ['-printf', `${kind} %i %b %p\\0`];
+const print = (kind: Remains['kind']): string[] => ['-printf', `${kind} %y %i %b %p\\0`];
 
 /** Only the links of directories are followed, because that of a client can lead to a mount that hangs. */
 const inStore = [
@@ -70,12 +71,13 @@ async function runFind(
   const { code, stdout } = await runCommand({ file: 'chrt', args, ...limits });
   if (code === null || code > 1) throw new MortarError('command-failed', `cannot search ${root}/.glusterfs`);
   return stdout.split('\0').flatMap((line) => {
-    const [, kind, inode = '', blocks, path] = /^(\w+) (\d+) (\d+) (.+)$/s.exec(line) ?? [];
+    const [, kind, type, inode = '', blocks, path] = /^(\w+) (\w) (\d+) (\d+) (.+)$/s.exec(line) ?? [];
     if (path === undefined) return [];
     return {
       kind: kind as Remains['kind'],
       path: pathText(Buffer.from(path.slice(root.length + 1))),
       inode: BigInt(inode),
+      isSymlink: type === 'l',
       bytes: Number(blocks) * blockBytes,
     };
   });

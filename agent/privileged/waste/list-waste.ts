@@ -54,10 +54,10 @@ export async function listWaste(work: WasteWork, length = usualLength): Promise<
   };
 }
 
-/** The names of other kinds are only asked by the repair: a lookup deletes a stale link, and GlusterFS empties the landfill in any case. */
+/** Only the repair asks for the others: a lookup deletes a symbolic link without a name, and GlusterFS empties the landfill in any case. */
 async function withoutNamedFiles(remains: readonly Identified[], work: WasteWork): Promise<Identified[]> {
-  const { asked = [], others = [] } = Object.groupBy(remains, ({ kind }) =>
-    kind === 'orphans' || kind === 'deleted' ? 'asked' : 'others',
+  const { asked = [], others = [] } = Object.groupBy(remains, ({ kind, isSymlink }) =>
+    (kind === 'orphans' || kind === 'deleted') && !isSymlink ? 'asked' : 'others',
   );
   return [...(await withoutNamed(asked, work)), ...others];
 }
