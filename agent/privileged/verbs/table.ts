@@ -38,6 +38,7 @@ import { startVolume } from './start-volume.ts';
 import { extendThinPool, trimThinPool } from './thin-pool.ts';
 import { upkeepVerbs } from './upkeep.ts';
 import type { Verb } from './verb.ts';
+import { wasteVerbs } from './waste.ts';
 
 export const verbs: { [K in StepKind]: Verb<K> } = {
   'make-brick-directory': makeBrickDirectory,
@@ -88,4 +89,5 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'prove-expansion': proveExpansion,
   ...upkeepVerbs,
   ...savedVerbs,
+  ...wasteVerbs,
 };

@@ -108,7 +108,7 @@ function viewSlot({ server, slot, tags, filesystem, isFresh, bricks }: ClusterSl
     freeBytes: filesystem?.freeBytes ?? null,
     ...(filesystem?.thinPool && { thinPool: filesystem.thinPool }),
     ...(filesystem?.zfsPool && { zfsPool: filesystem.zfsPool }),
-    inodesFree: isBlank ? null : (filesystem?.inodesFree ?? null),
+    inodesFree: !isBlank && filesystem?.inodes ? filesystem.inodesFree : null,
     bricks: bricks.map((brick) => ({ volume: brick.volume, path: brick.path as AbsolutePath })),
   };
 }

@@ -42,6 +42,7 @@ import { setOptionRule, setThrottleRule, startVolumeRule } from './setting-rules
 import { createSnapshotRule, deleteSnapshotRule } from './snapshot-rules.ts';
 import type { StepRule } from './step-rule.ts';
 import { upkeepRules } from './upkeep-rules.ts';
+import { wasteRules } from './waste-rules.ts';
 
 export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'make-brick-directory': makeBrickDirectoryRule,
@@ -92,6 +93,7 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'mark-directories': markDirectoriesRule,
   'prove-expansion': proveExpansionRule,
   ...upkeepRules,
+  ...wasteRules,
 };
 
 export function ruleOf<K extends StepKind>({ kind }: StepOf<K> & Step): StepRule<K> {

@@ -1,4 +1,4 @@
-// Findings about low space in volumes, their quotas and their shares, and about expansions that are not possible.
+// Findings about low or wasted space in volumes, and about expansions that are not possible.
 
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
@@ -8,12 +8,14 @@ import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { type GrowthConclusion, whyHeldBack } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
+import { describeDiskWaste, describeWaste, hasMuchWaste, mostWasteful, wasteOf } from '../cluster/waste.ts';
 import { isHeldUp } from '../execution/concurrent-plans.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
 import { areInodesEven } from '../gates/spread-evenly.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { crossedLevels, describeFullest, fullPercent, type Trigger } from '../growth/level.ts';
 import { lastRefusedRebalance, whyUseless } from '../growth/past-rebalances.ts';
+import { isLowByWaste } from '../growth/weigh-waste.ts';
 import { assess } from '../hazards/assess.ts';
 import { describeDeletedFiles } from '../hazards/deleted-open-files.ts';
 import { recordedRisks } from '../plans/find-risks.ts';
@@ -29,9 +31,10 @@ export function spaceFindings(
 ): Finding[] {
   const byName = Map.groupBy(conclusions, ({ decision }) => decision.volume);
   return [
-    ...cluster.volumes.flatMap((volume) =>
-      findFull(state, cluster, volume, byName.get(volume.volume.name)?.[0]),
-    ),
+    ...cluster.volumes.flatMap((volume) => [
+      ...findFull(state, cluster, volume, byName.get(volume.volume.name)?.[0]),
+      ...findWaste(volume),
+    ]),
     ...conclusions.flatMap(findObstacle),
     ...quotaFindings(state, cluster),
   ];
@@ -65,8 +68,11 @@ function findFull(
   const stayingAs = isSharded(whole.volume) ? 'sharded' : 'unmovable';
   /** A rebalance adds no space for shares. */
   const detailsFor = (by: Trigger) => {
+    const isPlanRunning = planned !== null && !planned.as.endsWith('proposed');
+    if (!isPlanRunning && isLowByWaste({ state, volume: whole, policy }, cluster.now))
+      return detailsOfWaste(whole);
     // An obstacle also prevents the approval of a proposal.
-    if (planned !== null && (!planned.as.endsWith('proposed') || obstacle === undefined)) return planned;
+    if (planned !== null && (isPlanRunning || obstacle === undefined)) return planned;
     if (whyUnsupported(whole.volume) !== null) return { as: 'unsupported' };
     if (obstacle !== undefined) return { as: 'held-back' };
     const isForInodes = by === 'inodes';
@@ -89,8 +95,11 @@ function findFull(
     const { details, clause } = withAutomaticGrowth(detailsFor(by), state, conclusion, cluster.now);
     const heldBack = obstacle === undefined ? '' : `, and cannot be changed now: ${obstacle}`;
     const staying = details.as === stayingAs ? `, and its files cannot be moved: ${whyStaying()}` : '';
-    const files = describeDeletedFiles(whole);
-    const deleted = files === null ? '' : `; the used space includes ${files}`;
+    const hidden = [
+      hasMuchWaste(whole) ? describeDiskWaste(whole) : [],
+      describeDeletedFiles(whole) ?? [],
+    ].flat();
+    const deleted = hidden.length === 0 ? '' : `; the used space includes ${hidden.join(', and ')}`;
     return [
       makeFinding(
         code,
@@ -118,6 +127,18 @@ function findFull(
   const needsNothing = isSeen ? decision?.kind === 'nothing-to-do' : hasEnough;
   if (crossed === undefined || (needsNothing && !hasEmptierSubvolume(lastKnown))) return [];
   return found('volume-low-on-space', crossed.words, crossed.by);
+}
+
+function detailsOfWaste(volume: ClusterVolume): { as: string; NAME: string } {
+  const NAME = mostWasteful(volume);
+  return { as: NAME === volume.volume.name ? 'wasted' : 'wasted-nearby', NAME };
+}
+
+function findWaste(volume: ClusterVolume): Finding[] {
+  const { name } = volume.volume;
+  const waste = wasteOf(volume);
+  if (waste.inodes === 0) return [];
+  return [makeFinding('space-wasted', name, `the bricks of ${name} have ${describeWaste(waste)}`)];
 }
 
 /** The advice for a volume whose current plan `id` gives it space, or null. */

@@ -11,6 +11,7 @@ import { BrickDirectoryQuota, mostDirectoryQuotas } from './directory-quota.ts';
 import { HealInspection } from './heal-entries.ts';
 import { LostDisk } from './lost-disk.ts';
 import { BrickReplica, mostSessions } from './replication.ts';
+import { BrickWaste } from './waste.ts';
 
 /** The maximum in a report. */
 export const mostBricks = 1000;
@@ -129,6 +130,8 @@ export const Brick = Type.Object({
   sharers: Type.Optional(Type.Integer({ minimum: 2 })),
   /** Files that were written to the brick outside GlusterFS. Null before the first walk. */
   walk: Type.Optional(Nullable(BrickWalk)),
+  /** Missing if the agent does not count it: it is older, or its walk is turned off. */
+  waste: Type.Optional(BrickWaste),
   /** The former bricks on its filesystem. Only one brick of each filesystem has them, and none before the search has ended. */
   leftovers: Type.Optional(Type.Array(Leftover, { maxItems: mostUsageRows })),
   /**
