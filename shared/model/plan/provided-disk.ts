@@ -73,7 +73,8 @@ export function slotOfDisk({
     serial,
     sizeBytes: needsSize ? sizeBytes : null,
     hasPartition: false,
-    ...(isNew && { isNew }),
+    // Behind such a name, random data could be those of an operator's encrypted disk.
+    ...(isNew && !needsSize && { isNew }),
   };
   return { path: mountPoint, mountPoint, disk };
 }

@@ -153,6 +153,8 @@ const created = { ...listed, isNew: true };
 test.each<[string, ListedDisk[][], true | undefined]>([
   ['was created for this order', [[], [created]], true],
   ['is a spare that a program assigns', [[], [listed]], undefined],
+  ['has a lasting name', [[], [{ ...created, serial: null, device: '/dev/disk/by-id/virtio-1' }]], true],
+  ['has a name that another can get', [[], [{ ...created, serial: null, device: '/dev/sdb' }]], undefined],
   ['existed before', [[created]], undefined],
   ['existed before, and was detached', [[{ ...created, isReady: false }], [created]], undefined],
 ])('a disk that %s is offered as new or not', async (_, lists, isNew) => {
