@@ -23,27 +23,42 @@ type Edges = Pick<HostEdges, 'filesystem' | 'runCommand' | 'storeDirectory'>;
 const mostListed = 2 * mostDirectoryQuotas + mostShares;
 const maxListBytes = 4 * 1024 ** 2;
 const gfidBytes = 16;
+const tooDeep = Symbol('too deep');
+
+interface DirectoryQuotas {
+  readonly quotas: BrickDirectoryQuota[];
+  /** Whether some are left out, because there are too many or their directories are too deep. */
+  readonly isPartial: boolean;
+}
 
 /** Returns the limits on the brick at `path`, except those on the bytes of the root and of shares. Null, or an error, if they are unknown. */
 export async function readDirectoryQuotas(
   volume: string,
   path: string,
   edges: Edges,
-): Promise<BrickDirectoryQuota[] | null> {
+): Promise<DirectoryQuotas | null> {
   const listed = await readList(volume, edges);
-  if (listed.length === 0) return [];
+  if (listed.length === 0) return { quotas: [], isPartial: false };
   const root = await edges.filesystem.realpath(path);
   const limits: { link: string; path: string; unit: QuotaUnit }[] = [];
-  for (const { gfid, unit } of listed) {
-    if (limits.length === mostDirectoryQuotas) break;
+  let isPartial = listed.length > mostListed;
+  for (const { gfid, unit } of listed.slice(0, mostListed)) {
     const link = join(path, gfidLink(gfid));
     const directory = await directoryOf(link, root, edges);
-    if (directory !== null && !(unit === 'bytes' && isReadOtherwise(directory)))
+    if (directory === tooDeep) isPartial = true;
+    else if (directory !== null && !(unit === 'bytes' && isReadOtherwise(directory))) {
+      if (limits.length === mostDirectoryQuotas) {
+        isPartial = true;
+        break;
+      }
       limits.push({ link, path: directory, unit });
+    }
   }
-  if (limits.length === 0) return [];
+  if (limits.length === 0) return { quotas: [], isPartial };
   const found = await readQuotaNumbers(path, [...new Set(limits.map(({ link }) => link))], edges.runCommand);
-  return found && limits.map(({ link, path, unit }) => ({ path, unit, ...amountsOf(unit, found.get(link)) }));
+  if (found === null) return null;
+  const quotas = limits.map(({ link, path, unit }) => ({ path, unit, ...amountsOf(unit, found.get(link)) }));
+  return { quotas, isPartial };
 }
 
 /** After a line with the version, each limit has a GFID. Since version 1.2, a byte follows: 1 for bytes, and 2 for files. */
@@ -60,7 +75,7 @@ async function readList(
   const hasUnits = !bytes.toString('latin1', 0, start).includes('v1.1');
   const size = gfidBytes + Number(hasUnits);
   return Array.from(
-    { length: Math.min(mostListed, Math.floor((bytes.length - start) / size)) },
+    { length: Math.min(mostListed + 1, Math.floor((bytes.length - start) / size)) },
     (_, index) => {
       const record = bytes.subarray(start + index * size).subarray(0, size);
       return {
@@ -71,15 +86,22 @@ async function readList(
   );
 }
 
-/** The path in the volume of the directory to which `link` leads; null if the brick lacks it. */
-async function directoryOf(link: string, root: string, { filesystem }: Edges): Promise<string | null> {
+/** The path in the volume of the directory to which `link` leads; null if the brick lacks it. Linux follows 40 links, one for each level. */
+async function directoryOf(
+  link: string,
+  root: string,
+  { filesystem }: Edges,
+): Promise<string | typeof tooDeep | null> {
   const real = await filesystem.realpath(link).catch((error: unknown) => {
-    if (['ENOENT', 'ENOTDIR', 'ELOOP', 'ENAMETOOLONG'].includes(systemCodeOf(error) ?? '')) return null;
+    const code = systemCodeOf(error);
+    if (code === 'ENOENT' || code === 'ENOTDIR') return null;
+    if (code === 'ELOOP' || code === 'ENAMETOOLONG') return tooDeep;
     throw error;
   });
-  if (real === null || !isWithin(real, root)) return null;
+  if (typeof real !== 'string') return real;
+  if (!isWithin(real, root)) return null;
   const path = pathText(Buffer.from(`/${relative(root, real)}`));
-  return path.length <= longestQuotaPath ? path : null;
+  return path.length <= longestQuotaPath ? path : tooDeep;
 }
 
 function isReadOtherwise(path: string): boolean {

@@ -4,7 +4,7 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatAmount } from '../../../shared/lib/format-amount.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
-import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
+import { bricksOf, type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
 import { directoryQuotasOf, quotaSubject } from '../cluster/directory-quotas.ts';
 import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
@@ -19,6 +19,7 @@ export function quotaFindings(state: State, cluster: Cluster): Finding[] {
   return [
     ...cluster.volumes.flatMap((volume) => findLowQuota(state, volume)),
     ...cluster.volumes.flatMap((volume) => findFullDirectories(state, volume)),
+    ...cluster.volumes.flatMap(findUnreadQuotas),
     ...state.shares.flatMap((share) => findFullShare(share, cluster)),
   ];
 }
@@ -56,4 +57,11 @@ function findFullDirectories({ shares }: State, whole: ClusterVolume): Finding[]
     const sentence = `the directory ${path} of ${name} has ${inPercent(freePercent)} free of its quota of ${formatAmount(limit, unit)}`;
     return makeFinding(codeOfUnit[unit], quotaSubject(name, { path }), sentence, { VOLUME: name });
   });
+}
+
+function findUnreadQuotas(whole: ClusterVolume): Finding[] {
+  const { name } = whole.volume;
+  if (!bricksOf(whole).some(({ seen }) => seen?.hasUnreadQuotas === true)) return [];
+  const sentence = `some quotas of ${name} are not listed or watched: there are too many, or their directories are too deep`;
+  return [makeFinding('quotas-unwatched', name, sentence)];
 }

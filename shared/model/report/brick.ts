@@ -142,6 +142,8 @@ export const Brick = Type.Object({
   directoryQuotas: Type.Optional(
     Nullable(Type.Array(BrickDirectoryQuota, { maxItems: mostDirectoryQuotas, ...inPlace })),
   ),
+  /** Set if `directoryQuotas` leaves some out. */
+  hasUnreadQuotas: Type.Optional(Type.Boolean()),
   /** Only for volumes with geo-replication sessions: the worker of each. Null if unknown. */
   replicas: Type.Optional(Nullable(Type.Array(BrickReplica, { maxItems: mostSessions }))),
 });

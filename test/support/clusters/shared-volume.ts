@@ -57,6 +57,7 @@ export function stateWith(
 export function withDirectoryQuotas(
   sets: readonly (BrickDirectoryQuota[] | null)[],
   shape: Pick<VolumeSpec, 'kind' | 'redundancy' | 'shares'> = { kind: 'replicate' },
+  hasUnreadQuotas = false,
 ): State {
   const disks = sets.map((_, at) => `b${at}`);
   const bricks = disks.flatMap((disk) => [1, 2, 3].map((n) => `gluster${n}:${disk}/films`));
@@ -66,6 +67,7 @@ export function withDirectoryQuotas(
     const value = seenValue(report.sections.bricks).map((brick, at) => ({
       ...brick,
       directoryQuotas: sets[at] ?? null,
+      hasUnreadQuotas,
     }));
     return {
       ...report,

@@ -49,6 +49,11 @@ export const aboutQuotas = {
     ...byRepair,
     command: `${byRepair.command} --files NUMBER`,
   },
+  'quotas-unwatched': {
+    severity: 'info',
+    cause: 'Mortar reads up to 1,000 quotas of a volume, in directories less than 40 levels deep.',
+    remedy: 'Watch the others yourself, or remove quotas that are no longer needed.',
+  },
   'quotas-unsafe': {
     severity: 'warning',
     cause:

@@ -102,6 +102,17 @@ export const quotaCases: typeof findingCases = [
     ],
   ],
   [
+    'quotas that are not read',
+    () => found(withDirectoryQuotas([[]], undefined, true)),
+    [
+      [
+        'quotas-unwatched',
+        'films',
+        'some quotas of films are not listed or watched: there are too many, or their directories are too deep',
+      ],
+    ],
+  ],
+  [
     'a full share',
     () =>
       found(
