@@ -17,7 +17,7 @@ import { ExpiryQuery, requireExpiryConfirmed } from '../confirm-expiry.ts';
 import { refuseUnknownPlaces } from '../known-names.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
-import { outOfSpaceAt } from '../views/forecast-view.ts';
+import { firstFullAt, outOfSpaceAt } from '../views/forecast-view.ts';
 import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, passes, searchText } from '../views/page.ts';
 import { risksOfPolicy } from '../views/policy-preview-view.ts';
 import { PolicyWarning, viewWarning } from '../views/policy-warning.ts';
@@ -30,6 +30,8 @@ import {
   viewPolicy,
   viewVolume,
 } from '../views/volume-view.ts';
+
+const orders = ['name', 'fullest', 'full-in', 'out-of-space'] as const;
 
 const params = Strict({ name: VolumeName });
 
@@ -47,9 +49,9 @@ export function addVolumeRoutes(api: Api, coordination: Coordination): void {
       decision: Type.Optional(OneOf(decisionKinds, { description: 'Current decision.' })),
       search: Type.Optional(searchText),
       order: Type.Optional(
-        OneOf(['name', 'fullest', 'full-in'] as const, {
+        OneOf(orders, {
           description:
-            '`fullest`: by the free space of the fullest subvolume in percent, least first; `full-in`: by the forecast time until the volume is full, then as `fullest`',
+            '`fullest`: by the free space of the fullest subvolume in percent, least first; `full-in`: by the forecast time until the volume is full, then as `fullest`; `out-of-space`: the same by `outOfSpaceAt`',
         }),
       ),
     }),
@@ -140,10 +142,10 @@ export function addVolumeRoutes(api: Api, coordination: Coordination): void {
   }
 }
 
-function sortKey(snapshot: Snapshot, volume: ClusterVolume, order: 'name' | 'fullest' | 'full-in'): string {
+function sortKey(snapshot: Snapshot, volume: ClusterVolume, order: (typeof orders)[number]): string {
   if (order === 'name') return byName(volume);
   if (order === 'fullest') return fullestFirst(volume);
-  const at = outOfSpaceAt(snapshot, volume)?.likely ?? 8.64e15;
+  const at = (order === 'full-in' ? firstFullAt : outOfSpaceAt)(snapshot, volume)?.likely ?? 8.64e15;
   return keyOfParts(String(at).padStart(16, '0'), fullestFirst(volume));
 }
 

@@ -32,7 +32,7 @@ export function OverviewScreen() {
   const plans = useAnswer(questions.plans({ open: true }));
   const capacity = useAnswer(questions.capacity(useDays()));
   const servers = useAnswer(questions.serverMap());
-  const volumes = useAnswer(questions.volumes({ order: 'full-in', limit: shownVolumes }));
+  const volumes = useAnswer(questions.volumes({ order: 'out-of-space', limit: shownVolumes }));
   const events = useAnswer(questions.journal({ brief: true, limit: shownEvents }));
   // A map of a thousand servers takes long to draw.
   const areVolumesShown = useLater(volumes.value !== null || volumes.refusal !== null);

@@ -10,7 +10,7 @@ import { VolumeForm } from '../components/volumes/volume-form.tsx';
 import { NoVolumes, VolumeTable } from '../components/volumes/volume-table.tsx';
 
 export function VolumesScreen() {
-  const [{ search = '', order = 'full-in' }] = useFilters();
+  const [{ search = '', order = 'out-of-space' }] = useFilters();
   return (
     <>
       <Title text="Volumes">

@@ -91,7 +91,7 @@ export function VolumeTable({ volumes, isBrief = false, ...list }: Props) {
           ...(isBrief ? [] : [size]),
           {
             title: 'Full in',
-            order: 'full-in',
+            order: 'out-of-space',
             cell: ({ outOfSpaceAt = null }) => <FullWhen fullAt={outOfSpaceAt} />,
           },
           {
