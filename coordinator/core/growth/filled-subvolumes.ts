@@ -1,6 +1,7 @@
 // Finds the subvolumes that are nearly full but need nothing, as is usual after an expansion: new files have room elsewhere, and their own
 // files have room to grow.
 import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
+import { isSharded } from '../../../shared/model/volume/volume.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
 import { knownPartOf } from '../cluster/volume-space.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
@@ -11,6 +12,8 @@ import { freePercentOf } from './size-growth.ts';
 
 /** Those subvolumes at `now` (ms since 1970), in Gluster's order. */
 export function filledSubvolumes({ state, policy, volume: whole }: VolumeFacts, now: number): Headroom[] {
+  // Writes to shards that GlusterFS diverts can fail, in any subvolume.
+  if (isSharded(whole.volume)) return [];
   const volume = knownPartOf(whole);
   const { space, fullest, subvolumes } = volume;
   // Below the default threshold, a subvolume looks low under any policy.

@@ -19,6 +19,8 @@ const leastNoticeMs = 7 * dayMs;
 const leastFreePercent = 1;
 /** An almost full subvolume counts as growing until it was observed for this long. */
 const leastObservedMs = 10 * minuteMs;
+/** This suffices if its files have rested, as is usual right after an expansion. */
+const leastRestMs = 2 * minuteMs;
 /** Whole days cancel a nightly clean-up, and a week includes a weekly job. */
 const spansInHours = [24, 168];
 
@@ -70,7 +72,8 @@ function headroomOf(
   const rises = spans.map((hours) => growthOf(subvolume, hours));
   // A burst of minutes is not extrapolated to decide, but to tell how little time may be left.
   const lastsMs = lastsAt(rises, dayMs);
-  const isUnproven = freePercent < fullPercent && rises.every(({ ms }) => ms < leastObservedMs);
+  const neededMs = lastsAt(rises, minuteMs) > noticeMs ? leastRestMs : leastObservedMs;
+  const isUnproven = freePercent < fullPercent && rises.every(({ ms }) => ms < neededMs);
   const isShort = lastsMs <= noticeMs || freePercent < leastFreePercent || isUnproven;
   return {
     subvolume,

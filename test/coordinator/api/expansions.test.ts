@@ -2,12 +2,18 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { sumPerStep, wholeSince } from '../../../coordinator/api/views/whole-history.ts';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
+import type { SubvolumeKey } from '../../../coordinator/core/cluster/subvolume-key.ts';
 import type { Sample } from '../../../coordinator/core/forecast/sample.ts';
+import { filledSubvolumes } from '../../../coordinator/core/growth/filled-subvolumes.ts';
 import { concludedIn, newNotifications } from '../../../coordinator/core/notifications/new-notifications.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import { dayMs, hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
-import { GiB, morning } from '../../support/clusters/cluster-builder.ts';
+import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
+import { volumeIdOf } from '../../support/clusters/build-gluster.ts';
+import { alikeServers, buildState, GiB, morning } from '../../support/clusters/cluster-builder.ts';
+import { historyOf } from '../../support/clusters/history-of.ts';
+import { uneven } from '../../support/plans/decided-growth.ts';
 import { endedExpansion, expandedState, keyOfSubvolume } from '../../support/plans/expanded-volume.ts';
 import { removalApproved } from '../../support/plans/removal-in-flight.ts';
 import { quiet } from '../../support/plans/replacement-cases.ts';
@@ -63,6 +69,58 @@ test.each([
   ['beside one that is as full', 8, 8, [], []],
 ])('a subvolume %s', async (_, old, added, samples, filled) => {
   expect((await get(expandedState(old, added, { samples }))).filledSubvolumes).toEqual(filled);
+});
+
+test.each([
+  ['rested for a minute', 1, 0, 0],
+  ['rested for three minutes', 3, 0, 1],
+  ['grown slowly for three minutes', 3, 0.001, 0],
+])('an almost full subvolume whose files have %s', (_, minutes, perMinuteGiB, count) => {
+  // Samples of an earlier hour would be merged.
+  const now = morning + 20 * minuteMs;
+  const lately = (usedGiB: number, rateGiB: number): Sample[] =>
+    Array.from({ length: minutes + 1 }, (_, minute) => ({
+      at: now - (minutes - minute) * minuteMs,
+      usedBytes: Math.round((usedGiB - rateGiB * (minutes - minute)) * GiB),
+      sizeBytes: 100 * GiB,
+    }));
+  const state = expandedState(3, 90, { samples: [lately(97, perMinuteGiB), lately(10, 0)] });
+  const [volume] = viewCluster(state, morning).volumes;
+  expect(filledSubvolumes({ state, policy: defaultPolicy, volume: volume! }, now)).toHaveLength(count);
+});
+
+test('no filled subvolume of a sharded volume has room, because writes to its shards can fail', async () => {
+  const filledWith = async (options: Record<string, string>) => {
+    const servers = alikeServers(1, {
+      b1: { freePercent: 6 },
+      b2: { freePercent: 7 },
+      b3: { freePercent: 90 },
+    });
+    const bricks = [1, 2, 3].map((number) => `gluster1:b${number}/vol1-${number}`);
+    return (await get(buildState({ servers, volumes: { vol1: { kind: 'distribute', bricks, options } } })))
+      .filledSubvolumes;
+  };
+  expect(await filledWith({})).toEqual([0, 1]);
+  expect(await filledWith({ 'features.shard': 'on' })).toEqual([]);
+});
+
+test.each([
+  ['full-in', ['vol1', 'vol2']],
+  ['out-of-space', ['vol2', 'vol1']],
+])('the order %s follows its own forecast', async (order, names) => {
+  const cluster = uneven(9.9, 90, { freePercent: 40 });
+  const vol2 = { kind: 'distribute' as const, bricks: ['gluster1:b3/vol2'] };
+  const histories = new Map([
+    [keyOfSubvolume(1), historyOf(rising(90, 2))],
+    [`${volumeIdOf('vol2')} gluster1:/bricks/b3/vol2` as SubvolumeKey, historyOf(rising(60, 2))],
+  ]);
+  const { plans } = expandedState(9.9, 90);
+  const state = buildState(
+    { ...cluster, volumes: { ...cluster.volumes, vol2 } },
+    { rest: { plans, histories } },
+  );
+  const { items } = (await (await serveState(state)).api.inject(`/v1/volumes?order=${order}`)).json();
+  expect(items).toMatchObject(names.map((name) => ({ name })));
 });
 
 test('the trend of a filled subvolume does not say when the volume runs out of space', async () => {
