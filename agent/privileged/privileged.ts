@@ -19,6 +19,7 @@ import { type DiskEdges, disksOf } from './disks/disk-edges.ts';
 import { createLateBrickStarter } from './disks/late-bricks.ts';
 import { watchLateDisks } from './disks/late-disks.ts';
 import { followWsync } from './disks/mount-unit.ts';
+import { withNewDisks } from './disks/new-disks.ts';
 import { createGlusterCli } from './gluster-cli.ts';
 import { startSearcher } from './half-moved/start-searcher.ts';
 import { createHealInspector } from './heals/heal-inspector.ts';
@@ -36,6 +37,7 @@ import { openEpochStore } from './orders/epoch-store.ts';
 import { openJournal } from './orders/journal.ts';
 import { createObeyer } from './orders/obey-order.ts';
 import { createTickets } from './orders/tickets.ts';
+import type { TryVolume } from './proof/trial.ts';
 import { readMounts } from './read-mounts.ts';
 import { createComparer } from './replication/comparer.ts';
 import { createDirectoryCounter } from './root-observers/count-directories.ts';
@@ -62,6 +64,7 @@ import { createSavedLister } from './saved/list-parts.ts';
 import type { Entrance } from './socket/unix-socket.ts';
 import { createSystemctl } from './systemctl.ts';
 import { startWalker } from './walk/start-walker.ts';
+import { createWasteKeeper } from './waste/waste-keeper.ts';
 
 /** The unit allows 16 threads, and a hanging read blocks one forever. Four remain for orders. */
 const maxHungReads = 12;
@@ -86,6 +89,7 @@ export interface PrivilegedEdges
   glusterdVolfile: string;
   probeMount: ProbeMount;
   countInodes: CountInodes;
+  tryVolume?: TryVolume;
   /** Directories of the kernel, udev and systemd with data about disks. */
   disks: Omit<DiskEdges, 'declared' | keyof HostEdges> & Pick<HostEdges, 'unitDirectory' | 'fstabPath'>;
 }
@@ -126,7 +130,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const gluster = createGlusterCli({ ...host, command: edges.glusterCommand, workDirectory: scratch });
     const slots = () => withDeclared(config.slots, reconciler.slots());
     const declared = () => disksOf(slots());
-    const disks = withDeadDisks({ ...edges.disks, ...host, declared });
+    const disks = withNewDisks(withDeadDisks({ ...edges.disks, ...host, declared }));
     const readPublicKey = createKeyring(filesystem, config.publicKeyPath, stateDirectory);
     const tickets = createTickets(clock, filesystem.randomName);
     const directories = createDirectoryGuard(host, gluster);
@@ -134,7 +138,9 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     stack.defer('the work on directories', () => directories.stop());
     const censuses = await openCensusTaker(host);
     stack.defer('the verification of moves', () => censuses.stop());
-    const step = { ...host, gluster, disks, slots, directories, censuses };
+    const waste = createWasteKeeper(host, config.brickWalk.entriesPerSecond > 0);
+    stack.defer('the counts of waste', () => waste.stop());
+    const step = { ...host, gluster, disks, slots, directories, censuses, waste, tryVolume: edges.tryVolume };
     const obeyer = createObeyer({ server, readPublicKey, epochs, journal, tickets, clock, log, step });
     stack.defer('the order under way', () => obeyer.idle(), lastOrderLimitMs);
 
@@ -203,6 +209,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
             .then(inspector.withHeals)
             .then(syncNewBricks)
             .then(leftovers.withLeftovers)
+            .then(waste.withWaste)
             .then(rootMeter.noteBricks),
         clock,
       ),

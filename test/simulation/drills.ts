@@ -195,10 +195,14 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'save-copies': null,
   'discard-copies': null,
   'heal-entries': null,
+  'prove-expansion': null,
   'stage-saved': null,
   'restore-saved': null,
   'clear-restore': null,
   'delete-saved': null,
+  'count-waste': null,
+  'check-waste': null,
+  'free-waste': null,
   'detach-peer': 'retirement',
   'start-glusterd': 'declaration',
   'restore-peers': null,
@@ -219,6 +223,8 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'force-start': 'brick-and-heal',
   'request-heal': 'brick-and-heal',
   'set-quota': 'root-quota',
+  // Simulated bricks count no use of directories. The crash points have this step.
+  'set-directory-quota': null,
   'change-session': 'paused-session',
 };
 

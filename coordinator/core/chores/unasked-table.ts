@@ -109,6 +109,14 @@ const rows = {
     stoppedBy: ['freeze'],
     harmless: 'Only reads them',
   },
+  'count-waste': {
+    by: 'chore',
+    what: 'Count waste',
+    when: 'Low space, or orphans',
+    rests: { usual: hourMs, nearlyFull: usualRestMs, unfinished: minuteMs },
+    stoppedBy: ['freeze'],
+    harmless: 'Only reads',
+  },
 
   expand: {
     by: 'plan',

@@ -19,6 +19,8 @@ export interface GrowthConclusion extends Crossings {
   readonly changed: string | null;
   /** Why its open proposal cannot be approved now, if the decision is to wait or that expansions are off. */
   readonly whyProposalWaits?: string | undefined;
+  /** What a waiting decision waits for, as a clause; missing if only its sentence says so. */
+  readonly wait?: string | undefined;
   /** The limits that prevent a growth; one sentence each. */
   readonly limits: readonly string[];
   /** Whether a rebalance that an operator requests would free space, although the decision plans none. */
@@ -34,6 +36,8 @@ export interface GrowthConclusion extends Crossings {
     /** When the first appends fail, as a clause; null if no files are seen to grow. */
     readonly appends: string | null;
   };
+  /** Since when an automatic expansion waits for a count of waste, ms since 1970. */
+  readonly countAskedAt?: number;
   /** When the decision may change without a new report; null if it cannot. */
   readonly wakeAt: number | null;
 }

@@ -10,6 +10,7 @@ import { detachPeerRule } from './detach-peer-rule.ts';
 import { deleteVolumeRule, purgeBrickRule, stopVolumeRule } from './ending-rules.ts';
 import { healRule } from './heal-rule.ts';
 import { probePeerRule } from './probe-peer-rule.ts';
+import { proveExpansionRule } from './proof-rule.ts';
 import { fixLayoutRule, rebalanceRule } from './rebalance-rules.ts';
 import {
   rebalanceStopRule,
@@ -41,6 +42,7 @@ import { setOptionRule, setThrottleRule, startVolumeRule } from './setting-rules
 import { createSnapshotRule, deleteSnapshotRule } from './snapshot-rules.ts';
 import type { StepRule } from './step-rule.ts';
 import { upkeepRules } from './upkeep-rules.ts';
+import { wasteRules } from './waste-rules.ts';
 
 export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'make-brick-directory': makeBrickDirectoryRule,
@@ -89,7 +91,9 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'trim-thin-pool': trimThinPoolRule,
   'extend-thin-pool': extendThinPoolRule,
   'mark-directories': markDirectoriesRule,
+  'prove-expansion': proveExpansionRule,
   ...upkeepRules,
+  ...wasteRules,
 };
 
 export function ruleOf<K extends StepKind>({ kind }: StepOf<K> & Step): StepRule<K> {

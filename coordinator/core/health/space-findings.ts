@@ -1,29 +1,28 @@
-// Findings about low space in volumes, their quotas and their shares, and about expansions that are not possible.
+// Findings about low or wasted space in volumes, and about expansions that are not possible.
 
-import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
 import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
-import type { Share } from '../../../shared/model/share/share.ts';
 import { isSharded } from '../../../shared/model/volume/volume.ts';
-import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
+import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { type GrowthConclusion, whyHeldBack } from '../cluster/conclusion.ts';
-import { shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
-import { inPercent } from '../cluster/wording.ts';
+import { describeDiskWaste, describeWaste, hasMuchWaste, mostWasteful, wasteOf } from '../cluster/waste.ts';
 import { isHeldUp } from '../execution/concurrent-plans.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
 import { areInodesEven } from '../gates/spread-evenly.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { crossedLevels, describeFullest, fullPercent, type Trigger } from '../growth/level.ts';
 import { lastRefusedRebalance, whyUseless } from '../growth/past-rebalances.ts';
-import { describeLowQuota } from '../growth/weigh-quota.ts';
+import { isLowByWaste } from '../growth/weigh-waste.ts';
 import { assess } from '../hazards/assess.ts';
 import { describeDeletedFiles } from '../hazards/deleted-open-files.ts';
 import { recordedRisks } from '../plans/find-risks.ts';
 import { policyOf } from '../plans/policy-of.ts';
+import { withAutomaticGrowth } from './automatic-growth.ts';
 import { makeFinding } from './make-finding.ts';
+import { quotaFindings } from './quota-findings.ts';
 
 export function spaceFindings(
   state: State,
@@ -34,10 +33,10 @@ export function spaceFindings(
   return [
     ...cluster.volumes.flatMap((volume) => [
       ...findFull(state, cluster, volume, byName.get(volume.volume.name)?.[0]),
-      ...findLowQuota(state, volume),
+      ...findWaste(volume),
     ]),
     ...conclusions.flatMap(findObstacle),
-    ...state.shares.flatMap((share) => findFullShare(share, cluster)),
+    ...quotaFindings(state, cluster),
   ];
 }
 
@@ -69,8 +68,11 @@ function findFull(
   const stayingAs = isSharded(whole.volume) ? 'sharded' : 'unmovable';
   /** A rebalance adds no space for shares. */
   const detailsFor = (by: Trigger) => {
+    const isPlanRunning = planned !== null && !planned.as.endsWith('proposed');
+    if (!isPlanRunning && isLowByWaste({ state, volume: whole, policy }, cluster.now))
+      return detailsOfWaste(whole);
     // An obstacle also prevents the approval of a proposal.
-    if (planned !== null && (!planned.as.endsWith('proposed') || obstacle === undefined)) return planned;
+    if (planned !== null && (isPlanRunning || obstacle === undefined)) return planned;
     if (whyUnsupported(whole.volume) !== null) return { as: 'unsupported' };
     if (obstacle !== undefined) return { as: 'held-back' };
     const isForInodes = by === 'inodes';
@@ -90,13 +92,21 @@ function findFull(
       const sentence = `${name} has ${words}, but the volume has room for new files${appends}`;
       return [makeFinding('subvolume-filled', name, sentence)];
     }
-    const details = detailsFor(by);
+    const { details, clause } = withAutomaticGrowth(detailsFor(by), state, conclusion, cluster.now);
     const heldBack = obstacle === undefined ? '' : `, and cannot be changed now: ${obstacle}`;
     const staying = details.as === stayingAs ? `, and its files cannot be moved: ${whyStaying()}` : '';
-    const files = describeDeletedFiles(whole);
-    const deleted = files === null ? '' : `; the used space includes ${files}`;
+    const hidden = [
+      hasMuchWaste(whole) ? describeDiskWaste(whole) : [],
+      describeDeletedFiles(whole) ?? [],
+    ].flat();
+    const deleted = hidden.length === 0 ? '' : `; the used space includes ${hidden.join(', and ')}`;
     return [
-      makeFinding(code, name, `${name} has ${words}${heldBack}${staying}${appends}${deleted}`, details),
+      makeFinding(
+        code,
+        name,
+        `${name} has ${words}${heldBack}${clause}${staying}${appends}${deleted}`,
+        details,
+      ),
     ];
   };
   if (fullest !== null && (fullest.freePercent ?? 0) < fullPercent)
@@ -117,6 +127,18 @@ function findFull(
   const needsNothing = isSeen ? decision?.kind === 'nothing-to-do' : hasEnough;
   if (crossed === undefined || (needsNothing && !hasEmptierSubvolume(lastKnown))) return [];
   return found('volume-low-on-space', crossed.words, crossed.by);
+}
+
+function detailsOfWaste(volume: ClusterVolume): { as: string; NAME: string } {
+  const NAME = mostWasteful(volume);
+  return { as: NAME === volume.volume.name ? 'wasted' : 'wasted-nearby', NAME };
+}
+
+function findWaste(volume: ClusterVolume): Finding[] {
+  const { name } = volume.volume;
+  const waste = wasteOf(volume);
+  if (waste.inodes === 0) return [];
+  return [makeFinding('space-wasted', name, `the bricks of ${name} have ${describeWaste(waste)}`)];
 }
 
 /** The advice for a volume whose current plan `id` gives it space, or null. */
@@ -146,17 +168,6 @@ function hasEmptierSubvolume({ subvolumes, fullest }: ClusterVolume): boolean {
   return subvolumes.some(({ freePercent }) => freePercent !== null && freePercent >= least);
 }
 
-/** If the quota is used up, free space on the bricks does not help clients. */
-function findLowQuota(state: State, whole: ClusterVolume): Finding[] {
-  const volume = knownPartOf(whole);
-  const { name } = volume.volume;
-  const full = describeLowQuota(volume, fullPercent);
-  if (full !== null) return [makeFinding('quota-full', name, `${name} has ${full}`)];
-  const { freePercent } = policyOf(state, name).level;
-  const low = describeLowQuota(volume, freePercent);
-  return low === null ? [] : [makeFinding('quota-low', name, `${name} has ${low}, below ${freePercent}%`)];
-}
-
 function findObstacle(conclusion: GrowthConclusion): Finding[] {
   const code = obstacleOf(conclusion);
   if (code === null) return [];
@@ -171,15 +182,4 @@ function findObstacle(conclusion: GrowthConclusion): Finding[] {
 function obstacleOf({ decision, limits }: GrowthConclusion): 'no-room-to-grow' | 'limit-reached' | null {
   if (decision.kind === 'no-room') return 'no-room-to-grow';
   return decision.kind === 'blocked' && limits.length > 0 ? 'limit-reached' : null;
-}
-
-/** The clients of a full share cannot write, however much space the volume has. */
-function findFullShare({ name, volume, size }: Share, cluster: Cluster): Finding[] {
-  const real = volumeByName(cluster, volume);
-  const used = real === undefined ? null : (shareUseOf(real, name)?.usedBytes ?? null);
-  if (used === null) return [];
-  const freePercent = (100 * Math.max(0, size - used)) / size;
-  if (freePercent >= fullPercent) return [];
-  const sentence = `the share ${name} of ${volume} has ${inPercent(freePercent)} free of ${formatBytes(size)}`;
-  return [makeFinding('share-full', name, sentence, { VOLUME: volume, NAME: name })];
 }

@@ -9,6 +9,8 @@ import {
   expectedOn,
   isBlocked,
   type PartialSet,
+  sizeOf,
+  spreadOf,
   startSet,
 } from './partial-set.ts';
 import type { PlacementRequest } from './placement-request.ts';
@@ -83,7 +85,7 @@ function pickWithSmall(choice: Choice, arbiters: readonly UsableSlot[], small: n
 }
 
 function isSmallEnough({ mostBrickBytes }: Choice, data: readonly UsableSlot[]): boolean {
-  return data.some(({ leaf }) => leaf.sizeBytes <= mostBrickBytes);
+  return data.some((pick) => sizeOf(pick) <= mostBrickBytes);
 }
 
 /** The best slot for data below `node` that keeps law 3. Terminates, because each iteration excludes one child. */
@@ -130,8 +132,11 @@ function dataSlotsOn(
 ): UsableSlot[] {
   const usable = judge(server.name).filter(isUsable);
   return usable.filter(
-    ({ leaf, fits }) =>
-      fits === 'data' && !taken.has(leaf) && leaf.sizeBytes <= mostBytes && !(avoidsRoots && leaf.isRoot),
+    (pick) =>
+      pick.fits === 'data' &&
+      !taken.has(pick.leaf) &&
+      sizeOf(pick) <= mostBytes &&
+      !(avoidsRoots && pick.leaf.isRoot),
   );
 }
 
@@ -173,13 +178,18 @@ function chooseWithFewRoots(choice: Choice): SlotSet | null {
  * First tries arbiters on small slots, if the remaining ones have room for the data. Then data before arbiters, then arbiters on any slot
  * that leaves room for the data.
  *
- * Arbiters first use slots that are too small for data, then the smallest remaining ones, so they do not take slots from data bricks. If an
+ * Arbiters first use slots that cannot take data, then the smallest remaining ones, so they do not take slots from data bricks. If an
  * arbiter must block a zone for data, it uses the fullest zone. Law 3 allows one slot of each zone (or server) in a set, so a later set may
  * lack a zone that an earlier one has used up. `cap` reserves enough of them (choose-sets.ts).
  */
 function chooseWithArbiters(choice: Choice): SlotSet | null {
   if (choice.request.missing.data === 0) return dataFirst(choice);
-  return arbitersFirst(choice, 'arbiter') ?? dataFirst(choice) ?? arbitersFirst(choice, 'data');
+  const saving = arbitersFirst(choice, 'arbiter');
+  if (saving === null) return dataFirst(choice) ?? arbitersFirst(choice, 'data');
+  // Joining other arbiters saves a disk, but keeps the data off their server, whose slots may be the larger ones.
+  const other = saving.arbiters.some(({ arbitersThere }) => arbitersThere) ? dataFirst(choice) : null;
+  const sizeOfSet = ({ data }: SlotSet): number => Math.min(...data.map(sizeOf));
+  return other !== null && sizeOfSet(other) > sizeOfSet(saving) ? other : saving;
 }
 
 /** Places arbiters on slots for `fits`, then the data. */
@@ -258,13 +268,6 @@ function worstOf(servers: readonly TreeNode[], { expectedBytes }: PlacementReque
 function compareNames(a: readonly TreeNode[], b: readonly TreeNode[]): number {
   const at = a.findIndex((server, index) => server !== b[index]);
   return at < 0 ? 0 : compareText(a[at]?.name ?? '', b[at]?.name ?? '');
-}
-
-/** How unevenly the members are spread over the zones of all levels except the root. Rule 1 keeps this small. */
-function spreadOf({ members }: PartialSet): number {
-  let squares = 0;
-  for (const [node, count] of members) if (node.level > 0) squares += count * count;
-  return squares;
 }
 
 function rootsAmong(picks: readonly UsableSlot[]): number {

@@ -1,7 +1,8 @@
 // A set while it is being chosen: the places of its members, including remaining ones, and whether another member may be added by law 3 and
 // by the needs of later sets.
 import type { PlacementRequest } from './placement-request.ts';
-import { contentOf, type SlotJudge, type UsableSlot } from './slot-eligibility.ts';
+import { contentOf } from './shared-disks.ts';
+import type { SlotJudge, UsableSlot } from './slot-eligibility.ts';
 import type { BrickRole } from './slot-verdict.ts';
 import { placeOf, type TreeLeaf, type TreeNode, type ZoneTree } from './zone-tree.ts';
 
@@ -20,8 +21,10 @@ export interface Search {
 export interface Choice extends Search {
   /** Set while only slots outside root filesystems are tried. */
   readonly avoidsRoots?: true;
-  /** The filesystems that earlier sets use. */
+  /** The filesystems that earlier sets have used up. */
   readonly taken: ReadonlySet<TreeLeaf>;
+  /** How many bricks of earlier sets each filesystem has. */
+  readonly uses: ReadonlyMap<TreeLeaf, number>;
   /** One budget for bricks on slots that fit data, whatever their role, and one for all bricks. */
   readonly cap: { readonly data: Budget; readonly all: Budget } | null;
   /** The maximum size of the smallest data brick; ∞ if unlimited. */
@@ -104,4 +107,16 @@ export function* bestFirst<T>(
   yield best;
   const others = items.filter((item) => item !== best).sort(compare);
   yield* others.slice(0, most - 1);
+}
+
+/** A dataset of ZFS can be smaller than its leaf. */
+export function sizeOf({ slot }: UsableSlot): number {
+  return slot.filesystem?.sizeBytes ?? 0;
+}
+
+/** How unevenly the members are spread over the zones of all levels except the root. The ranking keeps this small. */
+export function spreadOf({ members }: PartialSet): number {
+  let squares = 0;
+  for (const [node, count] of members) if (node.level > 0) squares += count * count;
+  return squares;
 }

@@ -128,9 +128,11 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'save-copies':
     case 'discard-copies':
     case 'heal-entries':
+    case 'prove-expansion':
     case 'force-start':
     case 'request-heal':
     case 'set-quota':
+    case 'set-directory-quota':
     case 'change-session':
     case 'set-share':
     case 'repair-files':
@@ -142,6 +144,9 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'trim-thin-pool':
     case 'extend-thin-pool':
     case 'mark-directories':
+    case 'count-waste':
+    case 'check-waste':
+    case 'free-waste':
       // Never ordered: the simulation only expands volumes, which does not use these steps.
       return;
     default:

@@ -32,7 +32,7 @@ export function OverviewScreen() {
   const plans = useAnswer(questions.plans({ open: true }));
   const capacity = useAnswer(questions.capacity(useDays()));
   const servers = useAnswer(questions.serverMap());
-  const volumes = useAnswer(questions.volumes({ order: 'full-in', limit: shownVolumes }));
+  const volumes = useAnswer(questions.volumes({ order: 'out-of-space', limit: shownVolumes }));
   const events = useAnswer(questions.journal({ brief: true, limit: shownEvents }));
   // A map of a thousand servers takes long to draw.
   const areVolumesShown = useLater(volumes.value !== null || volumes.refusal !== null);
@@ -126,9 +126,13 @@ function ActionRequired({ health, plans }: { health: HealthView; plans: readonly
   const problems = problemsIn(findings, proposals);
   const rest = problems.length - shownProblems;
   const isComplete = counts.unlisted === undefined && proposals.length >= counts.plans.proposed;
+  const isAutomatic =
+    isComplete &&
+    problems.length > 0 &&
+    problems.every(({ finding, plan }) => plan === null && finding?.isAutomatic === true);
   return (
     <Section
-      title="Action required"
+      title={isAutomatic ? 'No action required' : 'Action required'}
       aside={
         <a href={linkTo('findings')}>
           {rest > 0 ? `${isComplete ? '' : 'At least '}${rest} more` : 'All findings'}

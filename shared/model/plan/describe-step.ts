@@ -13,6 +13,7 @@ import { describeSession } from './session-steps.ts';
 import { describeSetShare } from './set-share.ts';
 import type { Step } from './step.ts';
 import { describeUpkeep } from './upkeep-steps.ts';
+import { describeWasteStep } from './waste-steps.ts';
 
 /** Describes the step and its location in one line. */
 export function describeStep(step: Step): string {
@@ -92,6 +93,12 @@ export function describeStep(step: Step): string {
       return `reclaim the space that XFS has preallocated on ${step.server}:${step.mountPoint}`;
     case 'mark-directories':
       return `mark the directories of ${step.volume} for its first expansion`;
+    case 'prove-expansion':
+      return `check ${step.volume} and its new bricks through a new mount`;
+    case 'count-waste':
+    case 'check-waste':
+    case 'free-waste':
+      return describeWasteStep(step);
     case 'save-copies':
     case 'discard-copies':
     case 'heal-entries':
@@ -99,6 +106,7 @@ export function describeStep(step: Step): string {
     case 'force-start':
     case 'request-heal':
     case 'set-quota':
+    case 'set-directory-quota':
     case 'change-session':
       return describeUpkeep(step);
     case 'stage-saved':

@@ -24,6 +24,7 @@ import { DiscardCopies, HealEntries, SaveCopies } from './copy-steps.ts';
 import { FormatDisk, MountDisk, ReleaseDisk } from './disk-steps.ts';
 import { RestartGlusterd, RestorePeers } from './glusterd-steps.ts';
 import { BrickName, NewBrick } from './goal.ts';
+import { ProveExpansion } from './proof-step.ts';
 import { ProvideDisk } from './provided-disk.ts';
 import { RepairFiles } from './repair-files.ts';
 import { savedSteps } from './saved-steps.ts';
@@ -32,6 +33,7 @@ import { SetShare } from './set-share.ts';
 import { CreateSnapshot, DeleteSnapshot } from './snapshot-steps.ts';
 import { upkeepSteps } from './upkeep-steps.ts';
 import { volumeSteps } from './volume-steps.ts';
+import { wasteSteps } from './waste-steps.ts';
 
 /** One order of a heal starts the self-heal daemons of at most this many volumes. */
 export const mostDaemonsToStart = 100;
@@ -288,8 +290,10 @@ export const Step = Type.Union([
   ExtendThinPool,
   MarkDirectories,
   ...upkeepSteps,
+  ProveExpansion,
   ...savedSteps,
   ...volumeSteps,
+  ...wasteSteps,
 ]);
 export type Step = Static<typeof Step>;
 export type StepKind = Step['kind'];

@@ -1,4 +1,5 @@
 // A brick as its own server sees it: its process, its port, and whether its disk is really mounted.
+
 import { type Static, Type } from 'typebox';
 import { AbsolutePath, VolumeId, VolumeName } from '../names.ts';
 import { inPlace, Nullable } from '../schema.ts';
@@ -6,9 +7,11 @@ import { mostShares } from '../share/share.ts';
 import { Leftover, mostUsageRows } from './brick-usage.ts';
 import { BrickWalk } from './brick-walk.ts';
 import { DamagedFiles } from './damaged-files.ts';
+import { BrickDirectoryQuota, mostDirectoryQuotas } from './directory-quota.ts';
 import { HealInspection } from './heal-entries.ts';
 import { LostDisk } from './lost-disk.ts';
 import { BrickReplica, mostSessions } from './replication.ts';
+import { BrickWaste } from './waste.ts';
 
 /** The maximum in a report. */
 export const mostBricks = 1000;
@@ -127,6 +130,8 @@ export const Brick = Type.Object({
   sharers: Type.Optional(Type.Integer({ minimum: 2 })),
   /** Files that were written to the brick outside GlusterFS. Null before the first walk. */
   walk: Type.Optional(Nullable(BrickWalk)),
+  /** Missing if the agent does not count it: it is older, or its walk is turned off. */
+  waste: Type.Optional(BrickWaste),
   /** The former bricks on its filesystem. Only one brick of each filesystem has them, and none before the search has ended. */
   leftovers: Type.Optional(Type.Array(Leftover, { maxItems: mostUsageRows })),
   /**
@@ -140,6 +145,12 @@ export const Brick = Type.Object({
   quota: Type.Optional(Nullable(BrickQuota)),
   /** Only for volumes with a quota. Null if unknown. */
   shares: Type.Optional(Nullable(Type.Array(BrickShare, { maxItems: mostShares, ...inPlace }))),
+  /** The limits that neither `quota` nor `shares` has. Only for volumes with a quota, and not from older agents. Null if unknown. */
+  directoryQuotas: Type.Optional(
+    Nullable(Type.Array(BrickDirectoryQuota, { maxItems: mostDirectoryQuotas, ...inPlace })),
+  ),
+  /** Set if `directoryQuotas` leaves some out. */
+  hasUnreadQuotas: Type.Optional(Type.Boolean()),
   /** Only for volumes with geo-replication sessions: the worker of each. Null if unknown. */
   replicas: Type.Optional(Nullable(Type.Array(BrickReplica, { maxItems: mostSessions }))),
 });

@@ -31,7 +31,9 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   'save-copies': [],
   'discard-copies': [],
   'heal-entries': [],
+  'prove-expansion': [],
   ...{ 'stage-saved': [], 'restore-saved': [], 'clear-restore': [], 'delete-saved': [] },
+  ...{ 'count-waste': [], 'check-waste': [], 'free-waste': [] },
   'make-brick-directory': [
     {
       name: 'make a directory and the one above it',

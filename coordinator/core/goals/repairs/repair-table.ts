@@ -1,6 +1,8 @@
 // The repair of each code. A finding can be repaired if its case in the catalogue has the action `repair`.
+
 import type { Finding, FindingCode } from '../../../../shared/model/findings/finding.ts';
 import { addThirdBricks } from './add-third-bricks.ts';
+import { raiseDirectoryQuota, raiseFileQuota } from './directory-quota-repairs.ts';
 import { healCorrupt, healTampered, settleHalfMoved } from './file-repairs.ts';
 import { recountBricks, startGlusterd } from './glusterd-repairs.ts';
 import {
@@ -22,9 +24,10 @@ import { startBrick, startHealDaemon, startQuotaDaemon } from './start-repairs.t
 import { clearStuckHeals } from './stuck-heal-repair.ts';
 import { renewTask, stopRemoval } from './task-repairs.ts';
 import { extendPool } from './thin-pool-repair.ts';
+import { freeWaste, orFreeWaste } from './waste-repair.ts';
 
 export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
-  'brick-tampered': healTampered,
+  'brick-tampered': orFreeWaste(healTampered),
   'files-corrupt': healCorrupt,
   'files-half-moved': settleHalfMoved,
   'split-brain': resolveSplitBrain,
@@ -41,8 +44,13 @@ export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
   'mode-forced': stopForcingMode,
   'reserve-off': restoreReserve,
   'brick-on-root': reserveForSystem,
+  'space-wasted': freeWaste,
+  'volume-low-on-space': freeWaste,
+  'volume-full': freeWaste,
   'quota-full': raiseQuota,
   'quota-low': raiseQuota,
+  'directory-quota-full': raiseDirectoryQuota,
+  'file-quota-full': raiseFileQuota,
   'root-quota-missing': copyQuota,
   'removal-open': stopRemoval,
   'get-state-fails': renewTask,

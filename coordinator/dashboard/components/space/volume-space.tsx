@@ -4,21 +4,30 @@ import type { VolumeView } from '../../../api/views/volume-view.ts';
 import { questions } from '../../client/questions.ts';
 import { useAnswer } from '../../client/use-answer.ts';
 import { type Figure, Figures } from '../elements/figures.tsx';
-import { FullRange, FullWhen, Percent, Size } from '../elements/quantities.tsx';
+import { FullRange, FullWhen, Size } from '../elements/quantities.tsx';
+import { FreePercent, freePercentOf, spaceTone, UsedPercent } from './space-bar.tsx';
 
 export function VolumeSpace({ volume }: { volume: VolumeView }) {
   const { value: plans } = useAnswer(questions.plans({ volume: volume.name, open: true }));
   const growth = plans?.items.find(({ before, after }) => after.sizeBytes > before.sizeBytes);
-  const { space, quota, fullest } = volume;
+  const { space, quota, subvolumes, filledSubvolumes = [], outOfSpaceAt = null } = volume;
+  // Only a subvolume that needs room is named. They are sorted by their free space.
+  const low = subvolumes.find(({ index, freePercent }) =>
+    ['warning', 'critical'].includes(spaceTone(freePercent, filledSubvolumes.includes(index))),
+  );
   const figures: Figure[] = [
     { name: 'Size', value: <Size bytes={space?.sizeBytes ?? null} />, note: 'usable' },
-    { name: 'Used', value: <Size bytes={space?.usedBytes ?? null} /> },
+    {
+      name: 'Used',
+      value: <Size bytes={space?.usedBytes ?? null} />,
+      note: <UsedPercent freePercent={freePercentOf(space)} />,
+    },
     {
       name: 'Free',
       value: <Size bytes={space?.freeBytes ?? null} />,
-      note: (
+      note: low && subvolumes.length > 1 && (
         <>
-          <Percent value={fullest?.freePercent ?? null} /> on the fullest subvolume
+          <FreePercent value={low.freePercent} /> in subvolume {low.index + 1}
         </>
       ),
     },
@@ -53,13 +62,13 @@ export function VolumeSpace({ volume }: { volume: VolumeView }) {
     },
     {
       name: 'Full in',
-      value: <FullWhen fullAt={volume.fullAt} />,
+      value: <FullWhen fullAt={outOfSpaceAt} />,
       note:
-        volume.fullAt === null ? (
+        outOfSpaceAt === null ? (
           'no forecast'
         ) : (
           <>
-            <FullRange fullAt={volume.fullAt} /> by forecast
+            <FullRange fullAt={outOfSpaceAt} /> by forecast
           </>
         ),
     },

@@ -1,7 +1,7 @@
 // Findings about volumes that need space.
 
 import { riskOfMoves } from '../../policy/unattended-moves.ts';
-import type { Advice, FindingKind } from './finding-kind.ts';
+import { type Advice, byRepair, type FindingKind } from './finding-kind.ts';
 import { aboutQuotas } from './quotas.ts';
 import { aboutSnapshots } from './snapshots.ts';
 
@@ -65,6 +65,7 @@ const planned = {
     actions: ['show-plan'],
   },
   running: {
+    isAutomatic: true,
     cause: 'Clients have filled the volume. A plan that gives it space is in progress.',
     remedy: 'No action required, unless the plan fails. To see its progress: mortar plan show PLAN.',
     actions: ['show-plan'],
@@ -81,6 +82,31 @@ const planned = {
     remedy: 'Resume the plan.',
     command: 'mortar plan resume PLAN',
     actions: ['resume-plan'],
+  },
+} as const satisfies Record<string, Advice>;
+
+/** Cases of mode auto before its plan starts. */
+const automatic = {
+  automatic: {
+    isAutomatic: true,
+    cause:
+      'Clients have filled the volume. Its plan starts after the hold time of the policy, or within minutes.',
+    remedy:
+      'No action required. Mortar reports it if the expansion is not possible. To see what it waits for: mortar volumes VOLUME.',
+    actions: ['show-volume'],
+  },
+  'after-plan': {
+    cause: 'Clients have filled the volume. Its expansion waits for another plan, which is in progress.',
+    remedy:
+      'If the space may not last, delete files. To see the progress of that plan: mortar plan show PLAN.',
+    actions: ['show-plan'],
+  },
+  postponed: {
+    cause:
+      'Clients have filled the volume. A cooldown, a maintenance window or a cancelled plan postpones its automatic expansion.',
+    remedy: 'If the space may not last, delete files, or create a plan to expand the volume and approve it.',
+    command: 'mortar grow VOLUME',
+    actions: ['grow'],
   },
 } as const satisfies Record<string, Advice>;
 
@@ -108,13 +134,27 @@ const stuck = {
   },
 } as const satisfies Record<string, Advice>;
 
+const wasted: Advice = {
+  cause:
+    'GlusterFS keeps the remains of files that were deleted directly on the bricks, or whose deletion was interrupted. It also never removes its empty directories.',
+  remedy: 'Free this space. The repair deletes for good what no brick has a name for, and leaves open files.',
+  ...byRepair,
+};
+
 const casesOfLowSpace: Readonly<Record<string, Advice>> = {
+  wasted,
+  'wasted-nearby': {
+    cause: 'Another volume on the same disks keeps space that no file holds.',
+    remedy: 'Free it as the finding space-wasted says.',
+    command: 'mortar findings space-wasted NAME',
+  },
   unbalanced,
   cancelled,
   unmovable,
   sharded,
   unsupported,
   ...planned,
+  ...automatic,
   ...stuck,
   'held-back': heldBack,
   'deleted-files': {
@@ -185,6 +225,7 @@ export const aboutSpace = {
       'No action required. If the files of the subvolume are about to fill it, the finding volume-low-on-space follows. To see all subvolumes: mortar volumes VOLUME.',
     actions: ['show-volume'],
   },
+  'space-wasted': { severity: 'info', ...wasted },
   ...aboutQuotas,
   ...aboutSnapshots,
   'no-room-to-grow': {
