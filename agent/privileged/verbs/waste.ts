@@ -1,5 +1,6 @@
 // Counts and frees the waste of a brick of this server.
 
+import { lstat } from 'node:fs/promises';
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
@@ -7,7 +8,9 @@ import { describeError, errorCodeOf, MortarError } from '../../../shared/lib/err
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { WasteStep } from '../../../shared/model/plan/waste-steps.ts';
+import { shardDirectory } from '../../../shared/model/report/file-parts.ts';
 import { mostSpared } from '../../../shared/model/report/waste.ts';
+import { unlessMissing } from '../../../shared/runtime/files.ts';
 import { readGraph } from '../file-repair/volume-graph.ts';
 import { readStore } from '../read-store.ts';
 import { expectBrick } from '../root-observers/read-brick-attributes.ts';
@@ -51,7 +54,9 @@ export const wasteVerbs: { [K in WasteStep['kind']]: Verb<K> } = {
       const work = await workFor(step, edges);
       const { entries = [], open = [], tookMs = 0 } = edges.waste.listOf(step) ?? {};
       const used = await findOpen([...entries, ...open], work);
-      const unlinked = work.isSharded || tookMs < quickCountMs ? await findUnlinked(work) : [];
+      // Shards remain after their option was reset.
+      const hasShards = (await unlessMissing(lstat(`${work.root}/${shardDirectory}`))) !== null;
+      const unlinked = hasShards || tookMs < quickCountMs ? await findUnlinked(work) : [];
       const spared = [...new Set([...used, ...unlinked])];
       if (spared.length > mostSpared)
         return refused(
@@ -112,7 +117,7 @@ async function freeWaste(step: StepOf<'free-waste'>, edges: StepEdges): Promise<
   return { kind: 'begun', message: message.filter(Boolean).join('') };
 }
 
-async function workFor(step: WasteStep, edges: StepEdges): Promise<WasteWork & { isSharded: boolean }> {
+async function workFor(step: WasteStep, edges: StepEdges): Promise<WasteWork> {
   const { runCommand, procDirectory } = edges;
   const found = await volumeToRearrange(step, edges);
   if (!found.ok) throw new MortarError('order-refused', found.sentence);
@@ -123,7 +128,5 @@ async function workFor(step: WasteStep, edges: StepEdges): Promise<WasteWork & {
   );
   if (position < 0) throw new MortarError('order-refused', `${step.path} is no brick of ${step.volume}`);
   const graph = await readGraph(step.volume, edges, found.volume);
-  // Shards remain after the option was turned off.
-  const isSharded = 'features.shard' in found.volume.options;
-  return { root: step.path, position, graph, runCommand, procDirectory, isSharded };
+  return { root: step.path, position, graph, runCommand, procDirectory };
 }

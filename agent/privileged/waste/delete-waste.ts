@@ -1,12 +1,12 @@
 // Deletes listed waste from a brick. Each entry is judged again right before: by its names on all bricks, by who has it open, and by its
 // inode. Nothing is saved, because the purpose is to free the space.
-import { rmdir, statfs, unlink } from 'node:fs/promises';
+import { rmdir, unlink } from 'node:fs/promises';
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import { gfidLink } from '../entries/gfid-paths.ts';
 import { isSameInode, type OpenEntry, placeOf, withEntry } from '../entries/open-entry.ts';
 import { findOpen, isAmong } from './find-in-use.ts';
 import { type WasteWork, withoutNamed } from './find-named.ts';
-import { findRemains } from './find-remains.ts';
+import { findEmptyDirectories } from './find-remains.ts';
 import { type Identified, pathOfLost } from './identify-remains.ts';
 
 /** Returns the entries that were deleted. `spared` are the files that other servers use. Deletes nothing unless all bricks respond. */
@@ -44,10 +44,8 @@ async function deleteEntry({ kind, gfid, inode, bytes }: Identified, found: Open
 /** Returns their number. The kernel refuses a directory that has an entry by then, and GlusterFS creates those that it needs. */
 export async function removeEmptyDirectories({ root, runCommand }: WasteWork): Promise<number> {
   let count = 0;
-  const { files, ffree } = await statfs(root);
-  for await (const found of findRemains(root, files - ffree, runCommand))
-    for (const { kind, path } of found)
-      if (kind === 'directories' && (await withEntry(root, path, removeIfEmpty))) count += 1;
+  for (const { path } of await findEmptyDirectories(root, runCommand))
+    if (await withEntry(root, path, removeIfEmpty)) count += 1;
   return count;
 }
 

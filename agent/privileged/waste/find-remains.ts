@@ -26,9 +26,12 @@ const markerDirectory = `${shardDirectory}/.remove_me`;
 
 const print = (kind: Remains['kind']): string[] => ['-printf', `${kind} %y %i %b %p\\0`];
 
+const prefixes = Array.from({ length: 256 }, (_, at) => at.toString(16).padStart(2, '0'));
+const emptyDirectory = ['-type', 'd', '-name', '??', '-empty', ...print('directories')];
+
 /** Only the links of directories are followed, because that of a client can lead to a mount that hangs. */
 const inStore = [
-  ...['-maxdepth', '2', '-type', 'd', '-name', '??', '-empty', ...print('directories'), '-o'],
+  ...['-maxdepth', '2', ...emptyDirectory, '-o'],
   ...['!', '-type', 'd', '-links', '1', '('],
   ...['!', '-lname', '../../*', ...print('orphans'), '-o', '-xtype', 'l', ...print('links'), ')'],
 ];
@@ -43,10 +46,14 @@ export async function* findRemains(
     runFind(root, directories, tests, runCommand);
   yield await search(['unlink'], ['-maxdepth', '1', '-type', 'f', '-links', '1', ...print('deleted')]);
   yield await search(['landfill'], ['(', '-type', 'd', '-o', '-links', '-3', ')', ...print('landfill')]);
-  const prefixes = Array.from({ length: 256 }, (_, at) => at.toString(16).padStart(2, '0'));
   const step = usedInodes === 0 ? 4 : Math.ceil((prefixes.length * inodesPerSearch) / usedInodes);
   for (let at = 0; at < prefixes.length; at += step)
     yield await search(prefixes.slice(at, at + step), inStore);
+}
+
+/** Reads no inodes of files, so it ends within an order. */
+export function findEmptyDirectories(root: string, runCommand: RunCommand): Promise<Remains[]> {
+  return runFind(root, prefixes, ['-maxdepth', '1', ...emptyDirectory], runCommand);
 }
 
 /** Exit code 1 is accepted: a directory may be missing, and what is not found is only not deleted. */
@@ -103,12 +110,12 @@ export async function* listShards(root: string): AsyncGenerator<{ path: string; 
   }
 }
 
-/** The shards and markers of the files `owners`. */
+/** The shards and markers of the files `owners`. Those without a gfid link stay: their file may only have lost its link, too. */
 export async function* findShards(root: string, owners: ReadonlySet<string>): AsyncGenerator<Remains> {
   if (owners.size === 0) return;
   for await (const { path, owner } of listShards(root)) {
     const stats = owners.has(owner) ? await unlessMissing(lstat(`${root}/${path}`, { bigint: true })) : null;
-    if (stats?.isFile() && stats.nlink <= 2n)
+    if (stats?.isFile() && stats.nlink === 2n)
       yield { kind: 'shards', path, inode: stats.ino, bytes: Number(stats.blocks) * blockBytes };
   }
 }

@@ -56,6 +56,13 @@ describeWithAttributes('the waste of a brick', () => {
     expect(await kinds()).toEqual([]);
   });
 
+  test('is not the shards of a file with two names on a brick that was restored without its links', async () => {
+    const { kinds } = brickWith(
+      'file image 2; ln image second; file .shard/$(gfid 2).1 3; rm .glusterfs/00/00/{$(gfid 2),$(gfid 3)}',
+    );
+    expect(await kinds()).toEqual([]);
+  });
+
   test('is judged again before its deletion', async () => {
     const { brick, sh, work, links } = brickWith(
       'for n in 2 3 4 5 6 7; do file f $n; rm f; done; file later 8',
