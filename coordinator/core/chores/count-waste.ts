@@ -64,8 +64,9 @@ function isDue(
   if (orderedAt === undefined || orderedAt > now) return true;
   if (askedAt !== undefined && orderedAt < askedAt && isAwaited(waste, askedAt)) return true;
   const ageMs = now - orderedAt;
+  const isRefusedAgain = last?.isRetry && last.outcome?.kind !== 'done';
   if (count === undefined || count.askedAt < orderedAt)
-    return ageMs >= (waste.hasFailed ? rests.usual : rests.unfinished);
+    return ageMs >= (waste.hasFailed || isRefusedAgain ? rests.usual : rests.unfinished);
   const isNews = orderedAt < (lowSince ?? 0) || removed > (ordered?.removed ?? 0);
   if (isNews && count.tookMs < quickMs) return true;
   // Waste that has gone without a repair must not hold an expansion back for long.

@@ -1,0 +1,33 @@
+// When a brick is asked to count its waste.
+import { expect, test } from 'vitest';
+import { dueCounts } from '../../../../coordinator/core/chores/count-waste.ts';
+import { type Chore, subjectOf } from '../../../../coordinator/core/cluster/chore.ts';
+import type { State } from '../../../../coordinator/core/cluster/state.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import { minuteMs } from '../../../../shared/lib/time.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
+import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { cluster } from '../../../support/plans/decided-growth.ts';
+
+function uncounted(report: Report): Report {
+  const { bricks } = report.sections;
+  if (bricks.kind !== 'seen') return report;
+  const value = bricks.value.map((brick) => ({ ...brick, waste: {} }));
+  return { ...report, sections: { ...report.sections, bricks: { ...bricks, value } } };
+}
+
+test.each([
+  { isRetry: false, minutes: 2, due: 2 },
+  { isRetry: true, minutes: 2, due: 0 },
+  { isRetry: true, minutes: 60, due: 2 },
+])('a refused count is repeated soon only once: %o', ({ isRetry, minutes, due }) => {
+  const crossedSince = new Map([['vol1', 0]]) as unknown as State['crossedSince'];
+  const state = buildState(cluster(12), { now: morning, change: uncounted, rest: { crossedSince } });
+  const view = viewCluster(state, morning);
+  const chores = dueCounts(state, view, new Map()).map((step) => {
+    const order = { step: { ...step, askedAt: morning - minutes * minuteMs } };
+    return [subjectOf(step), { order, outcome: { kind: 'refused' }, isRetry } as Chore] as const;
+  });
+  expect(chores).toHaveLength(2);
+  expect(dueCounts(state, view, new Map(chores))).toHaveLength(due);
+});
