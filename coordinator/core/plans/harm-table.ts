@@ -15,7 +15,7 @@ import { overwriteStakes, replacingRisks, savedStakes } from './saved-risks.ts';
 import { startRisks } from './start-risks.ts';
 import type { StepHarm } from './step-harm.ts';
 import { unverifiedRisks } from './verified-moves.ts';
-import { wasteStakes } from './waste-stakes.ts';
+import { emptyDirectoryRisks, wasteStakes } from './waste-stakes.ts';
 
 const harmless = { destroys: null, risks: [], operations: [] } as const;
 
@@ -75,7 +75,7 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   'delete-saved': { destroys: { what: 'saved copies', stakes: savedStakes }, risks: [], operations: [] },
   'free-waste': {
     destroys: { what: 'the remains of files without a name', stakes: wasteStakes },
-    risks: [],
+    risks: [emptyDirectoryRisks],
     operations: [],
   },
   'count-waste': harmless,

@@ -43,6 +43,7 @@ export const riskCodes = [
   'snapshots-expired',
   'saved-copy-deleted',
   'file-replaced',
+  'create-fails',
   'snapshots-fill-pool',
   'restore-reverts-bricks',
   'moves-unattended',

@@ -87,10 +87,7 @@ function draftFreeing({ volume, on }: VolumeRepairContext): Draft | NoDraft {
   return {
     steps: [...checks, ...frees],
     details: [showParts(members)],
-    reasons: [
-      'an entry stays if any brick has a name for its file, or knows that it is open',
-      'with performance.open-behind, a file that a client on another host has opened but not yet read does not count as open',
-    ],
+    reasons: ['an entry stays if any brick has a name for its file, or knows that it is open'],
   };
 }
 

@@ -201,6 +201,15 @@ describe('the repair', () => {
     );
   });
 
+  test('warns of files that are open unnoticed, and of the removal of directories', () => {
+    const risksOf = (kind: WasteKind) =>
+      previewRepair(stateOf(cluster(12), { waste: counted(60, 4, kind) }), 'space-wasted', 'vol1').plan
+        ?.risks;
+    const loss = { code: 'only-copy-lost', sentence: expect.stringContaining('before its first read') };
+    expect(risksOf('orphans')).toEqual([loss, loss]);
+    expect(risksOf('directories')).toMatchObject([{ code: 'create-fails' }]);
+  });
+
   test('waits for the check of each brick, and spares what another one has open', () => {
     const viewWith = (checking: readonly string[]) =>
       viewCluster(
