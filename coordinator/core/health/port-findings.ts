@@ -2,7 +2,7 @@
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { glusterdPort } from '../../../shared/model/mesh/roster.ts';
 import { seen } from '../../../shared/model/report/section.ts';
-import { missedBricks } from '../clients/cut-off-clients.ts';
+import { lastingMissed } from '../clients/cut-off-clients.ts';
 import { type Cluster, type ClusterServer, onlineServers } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { plansOfKind } from '../growth/past-growths.ts';
@@ -66,14 +66,19 @@ function hasFailedProbes(server: ClusterServer): boolean {
   return checksOf(server).some(({ targets }) => targets.some(({ failed }) => failed.length > 0));
 }
 
-/** Until the newest expansion is done. A client that is cut off later has another finding. */
+/**
+ * Until the newest expansion is done. A client that is cut off later has another finding. Only a running plan has the servers look at once,
+ * so afterwards a client that is just mounting would seem to miss bricks.
+ */
 function findMissedBricks(state: State, cluster: Cluster): Finding[] {
   return cluster.volumes.flatMap((volume) => {
-    if (missedBricks(cluster, volume).size === 0) return [];
     const [newest] = plansOfKind(state, volume.volume, 'grow')
       .filter(({ startedAt }) => startedAt !== null)
       .sort((a, b) => (b.startedAt ?? 0) - (a.startedAt ?? 0));
-    const missed = newest === undefined || newest.status === 'done' ? null : missedNewBricks(newest, cluster);
+    if (newest === undefined || newest.status === 'done') return [];
+    const lasting =
+      newest.status === 'running' ? undefined : lastingMissed(state.cutOffSince ?? {}, cluster, volume);
+    const missed = missedNewBricks(newest, cluster, lasting);
     const { name } = volume.volume;
     return missed === null
       ? []
