@@ -7,7 +7,7 @@ import { seen } from '../../../shared/model/report/section.ts';
 import type { ClusterServer } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeBlock } from '../pool/mesh/blocking-rules.ts';
-import { addressesOf, type PortNeed, probersOf } from './port-needs.ts';
+import { addressesOf, isCheckable, type PortNeed, probersOf } from './port-needs.ts';
 
 export interface FailedProbe {
   readonly prober: string;
@@ -54,7 +54,8 @@ export function whyRangeClosed(need: PortNeed): string[] {
   const rules = describeRules(need, true);
   if (rules.length > 0) return rules;
   const failed = probersOf(need).flatMap((prober) => failedProbe(prober, target, host));
-  if (failed.length === 0) return [];
+  // A server whose glusterd is down is not probed again, and no firewall is to blame.
+  if (failed.length === 0 || !isCheckable(need)) return [];
   const [suspect = between] = describeRules(need, false);
   return [`${describeProbes(failed, host)}; ${failed[0]?.result === 'no-name' ? inHosts : suspect}`];
 }

@@ -1,5 +1,6 @@
 // Holds back a step with new bricks until all hosts have shown that they reach the ports of these bricks, and says what stays unproved.
 // A client that misses one subvolume can lose access to the old directories too.
+import { glusterdPort } from '../../../shared/model/mesh/roster.ts';
 import { type AddingStep, isAdding } from '../../../shared/model/plan/new-bricks.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
@@ -12,6 +13,7 @@ import {
   arePortsChecked,
   checkOption,
   checksPorts,
+  isCheckable,
   needsOfStep,
   type PortNeed,
   probersOf,
@@ -39,20 +41,28 @@ export function whyPortsUnchecked(step: Step, record: PlanRecord, cluster: Clust
   );
   // A time in the future was recorded before the clock was set back.
   const isPast = (time: number | null | undefined): time is number => time != null && time <= now;
-  const since = Math.max(now - validMs, ...[record.startedAt, ...changes].filter(isPast));
+  const changedAt = Math.max(...[record.startedAt, ...changes].filter(isPast));
+  const since = Math.max(now - validMs, changedAt);
   const hasChecked = (prober: ClusterServer, host: string): boolean =>
     checksOf(prober).some(
       ({ isRoutine, askedAt, targets }) =>
         !isRoutine && since <= askedAt && askedAt <= now && targets.some((target) => target.host === host),
     );
-  const silent = needsOfStep(step, cluster)
+  const needs = needsOfStep(step, cluster);
+  const starting = needs.find(({ target }) => checksPorts(target) && !showsGlusterd(target));
+  if (starting !== undefined) return `${starting.target.name} does not report the ports of its glusterd yet`;
+  const silent = needs
     .filter(isCheckable)
     .flatMap((need) => probersOf(need).filter((prober) => !hasChecked(prober, need.host)));
-  return silent.length === 0 ? null : 'the hosts are checking that they reach the ports of the new bricks';
+  if (silent.length === 0) return null;
+  // Names would change with each of the first answers.
+  const late = changedAt < since ? `: no answer yet from ${listNames([...new Set(silent)])}` : '';
+  return `the hosts are checking that they reach the ports of the new bricks${late}`;
 }
 
-function isCheckable({ target }: PortNeed): boolean {
-  return checksPorts(target) && rangeOf(target) !== undefined;
+/** After a restart of glusterd, the other sections of a report can show it first. The check must not be skipped then. */
+function showsGlusterd({ state }: ClusterServer): boolean {
+  return seen(state.report.sections.ports)?.some(({ port }) => port === glusterdPort) === true;
 }
 
 /** For all steps of a plan. A cluster in which no agent checks ports has no such risk, because Mortar claims nothing there. */

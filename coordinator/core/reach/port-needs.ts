@@ -54,6 +54,10 @@ export function rangeOf({ state }: ClusterServer): BrickRange | undefined {
   return seen(state.report.sections.ports)?.find(({ brickRange }) => brickRange)?.brickRange;
 }
 
+export function isCheckable({ target }: PortNeed): boolean {
+  return checksPorts(target) && rangeOf(target) !== undefined;
+}
+
 export function onlineAmong(members: readonly PoolMember[]): ClusterServer[] {
   return members.flatMap(({ server }) => (server?.isFresh === true ? server : []));
 }

@@ -1,5 +1,6 @@
 // Steps with new bricks wait until their ports are proved open, and an expansion ends with a proof.
 import { expect, test } from 'vitest';
+import { whyPortsClosed } from '../../../../coordinator/core/reach/port-gate.ts';
 import {
   inquiriesForPlans,
   routineInquiries,
@@ -13,6 +14,8 @@ import {
   buildState,
   type ClusterSpec,
   morning,
+  onServer,
+  seenValue,
 } from '../../../support/clusters/cluster-builder.ts';
 import { addBrick, fillingCluster, policies, recordOf } from '../../../support/plans/plan-in-flight.ts';
 import { run as runReplacement, started } from '../../../support/plans/running-replacement.ts';
@@ -106,6 +109,36 @@ test('an answer from before the start of the plan does not count', () => {
   });
   run({}, unchanged, 1);
   expect(isAdded()).toBe(true);
+});
+
+test('hosts that do not answer for long are named', () => {
+  const { pool, run } = expansion();
+  run({ askedAt: morning - 1 });
+  pool.now += minuteMs;
+  expect(run({ askedAt: morning - 1 }).steps[addBrick]?.message).toMatch(
+    /no answer yet from gluster. and gluster.$/,
+  );
+});
+
+test('a probe that has missed a stopped glusterd blames no firewall', () => {
+  const { pool, run } = expansion();
+  const checked = checking({ askedAt: pool.now, failed: [24_007, 'refused'] });
+  const step = run({}, unchanged, 1).plan.steps[addBrick]!;
+  const why = (change: Change) => whyPortsClosed(step, viewCluster(stateOf(pool, { change }), pool.now));
+  const stopped = onServer('gluster2', ({ ports }) => ({ ports: { ...ports, value: [] } as never }));
+  expect([why(checked), why(all(checked, stopped))]).toEqual([expect.stringContaining('24007'), null]);
+});
+
+test('a server whose glusterd has just restarted is not left unchecked', () => {
+  const { pool, run, isAdded } = expansion();
+  const restarted = onServer('gluster2', ({ ports }) => ({
+    ports: { ...ports, value: seenValue(ports).filter(({ port }) => port !== 24_007) } as never,
+  }));
+  for (let turn = 0; turn < 8; turn += 1)
+    activate(pool, { policies, change: all(checking({ askedAt: pool.now }), restarted) });
+  expect(recordOf(pool).steps[addBrick]?.message).toContain('does not report the ports of its glusterd');
+  expect(isAdded()).toBe(false);
+  expect(run().status).toBe('done');
 });
 
 test('an operator can turn the check off, and the plan says so', () => {
