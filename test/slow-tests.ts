@@ -25,10 +25,10 @@ export const slowTests = {
     ['simulation/proof/killed-programs', 200, 'turn', 'core/execution/ privileged/orders/ coordinator/store/'],
     ['simulation/proof/mesh', 40, 'turn', 'mesh/'],
     ['simulation/proof/mutations', 80, 'turn', 'test/simulation/'],
-    ['simulation/proof/power-cuts', 60, 'turn', 'privileged/verbs/ privileged/orders/'],
+    ['simulation/proof/power-cuts', 484, 'turn', 'privileged/verbs/ privileged/orders/'],
     ['simulation/proof/seeds', 260, 'gate', 'coordinator/core/ coordinator/loop/ shared/model/ shared/protocol/'],
-    ['simulation/proof/seeds-to-260', 260, 'turn', 'core/decisions/ core/plans/'],
-    ['simulation/proof/seeds-to-400', 260, 'turn', 'core/decisions/ core/plans/'],
+    ['simulation/proof/seeds-to-260', 727, 'turn', 'core/decisions/ core/plans/'],
+    ['simulation/proof/seeds-to-400', 727, 'turn', 'core/decisions/ core/plans/'],
   ],
   browser: [
     ['browser/act', 50, 'turn', 'components/plans/ components/findings/ components/forms/'],
