@@ -8,13 +8,14 @@ import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { quotaKey, subvolumeKeyAt } from '../cluster/subvolume-key.ts';
+import { quotaKey } from '../cluster/subvolume-key.ts';
 import { type History, noHistory } from '../forecast/fold-history.ts';
 import { type Forecast, forecastFull } from '../forecast/forecast-full.ts';
 import { isGrowthDue, judgeForecast } from '../forecast/judge-forecast.ts';
 import { directoryMsOf } from '../plans/directory-time.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { type Crossed, describeFullest, judgeLevel, type Level } from './level.ts';
+import { historyAfterFreeing } from './waste-history.ts';
 
 /** The threshold that `volume` has crossed at `now` (ms since 1970); if it has crossed none, its forecast. */
 export function judgeTrigger(facts: VolumeFacts, now: number): Level {
@@ -86,15 +87,14 @@ function forecastsOf({ state, volume, policy }: VolumeFacts): { subvolume: Subvo
  * short.
  */
 export function forecastSubvolume(
-  { histories }: Pick<State, 'histories'>,
+  state: Pick<State, 'histories'> & Partial<Pick<State, 'plans'>>,
   volume: Volume,
   subvolume: Subvolume,
   minimumHistoryMs: number,
 ): Forecast | null {
   const { sizeBytes } = subvolume;
   if (sizeBytes === null) return null;
-  const history = histories.get(subvolumeKeyAt(volume, subvolume.index)) ?? noHistory;
-  return forecastOf(history, sizeBytes, minimumHistoryMs);
+  return forecastOf(historyAfterFreeing(state, volume, subvolume), sizeBytes, minimumHistoryMs);
 }
 
 /** Cached, because an activation asks several times for each subvolume. */

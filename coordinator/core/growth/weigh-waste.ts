@@ -1,21 +1,35 @@
 // Only files are demand. A volume that would have enough room without its waste is not expanded, except once in an emergency.
-import { memoize } from '../../../shared/lib/memoize.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { bricksOf } from '../cluster/cluster.ts';
-import type { State } from '../cluster/state.ts';
+import { subvolumeKeyAt } from '../cluster/subvolume-key.ts';
 import { hasMuchWaste, withoutWaste } from '../cluster/waste.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import type { CrossedVolume, Wait } from './hold-and-cooldown.ts';
 import { endedGrowths } from './past-growths.ts';
+import { freeingsIn, historyWithout } from './waste-history.ts';
 import { outgrownSubvolume, type Weighed, weighLevels } from './weigh-levels.ts';
 
 /** Whether the volume needs space at `now` (ms since 1970), but would not without its waste. */
 export function isLowByWaste(facts: VolumeFacts, now: number): boolean {
   if (!hasMuchWaste(facts.volume)) return false;
-  const cleaned = { ...facts, volume: withoutWaste(facts.volume) };
-  const [real, clean] = [weighLevels(facts, now), weighLevels(cleaned, now)];
+  const real = weighLevels(facts, now);
   if (real.level.kind !== 'below') return false;
+  const cleaned = factsWithoutWaste(facts);
+  const clean = weighLevels(cleaned, now);
   return clean.level.kind === 'above' || (needsSpace(facts, real) && !needsSpace(cleaned, clean));
+}
+
+function factsWithoutWaste(facts: VolumeFacts): VolumeFacts {
+  const volume = withoutWaste(facts.volume);
+  const histories = new Map(facts.state.histories);
+  for (const { index, freeBytes } of facts.volume.subvolumes) {
+    const key = subvolumeKeyAt(volume.volume, index);
+    const history = histories.get(key);
+    const newest = history?.recent.at(-1) ?? history?.hours.at(-1);
+    const bytes = (volume.subvolumes[index]?.freeBytes ?? 0) - (freeBytes ?? 0);
+    if (history && newest) histories.set(key, historyWithout(history, bytes, newest.at));
+  }
+  return { ...facts, volume, state: { ...facts.state, histories } };
 }
 
 function needsSpace(facts: VolumeFacts, weighed: Weighed): boolean {
@@ -62,16 +76,3 @@ export function waitAfterFreeing({ state, volume, now }: CrossedVolume): Wait | 
     ? { words: 'waiting for the free space after a repair', endsAt: last.endedAt + freedWithinMs }
     : null;
 }
-
-/** The finished steps that have freed waste, the last one first. */
-const freeingsIn = memoize((plans: State['plans']) =>
-  [...plans.values()]
-    .filter(({ plan }) => plan.goal.kind === 'repair')
-    .flatMap(({ plan, steps }) =>
-      steps.flatMap(({ status, endedAt }, at) => {
-        const step = plan.steps[at];
-        return step?.kind === 'free-waste' && status === 'done' ? { step, endedAt: endedAt ?? 0 } : [];
-      }),
-    )
-    .sort((a, b) => b.endedAt - a.endedAt),
-);

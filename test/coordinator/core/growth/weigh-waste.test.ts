@@ -23,49 +23,10 @@ import {
 } from '../../../support/clusters/cluster-builder.ts';
 import { cluster, decideIn, uneven } from '../../../support/plans/decided-growth.ts';
 import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
+import { counted, stateOf } from '../../../support/reports/waste-counts.ts';
 
 const gfid = 'aaaaaaaa-bbbb-4ccc-8ddd-eeeeeeeeeeee';
-const counted = (
-  gibibytes: number,
-  inodes = 4,
-  kind: WasteKind = 'orphans',
-  askedAt = morning,
-): BrickWaste => ({
-  count: {
-    askedAt,
-    tookMs: 50,
-    list: 'a',
-    parts: inodes ? [{ kind, inodes, bytes: gibibytes * GiB }] : [],
-    examples: [],
-  },
-});
 const clean = (askedAt: number): BrickWaste => counted(0, 0, 'orphans', askedAt);
-
-type OnBricks = Partial<Brick> | ((brick: Brick, server: string) => Partial<Brick>);
-
-function stateOf(of: ClusterSpec, fields: OnBricks, rest: Partial<State> = {}, now = morning): State {
-  const change = (report: Report): Report => {
-    const section = report.sections.bricks;
-    if (section.kind !== 'seen') return report;
-    const value = section.value.map((brick) => ({
-      ...brick,
-      ...(typeof fields === 'function' ? fields(brick, report.server) : fields),
-    }));
-    return {
-      ...report,
-      ticket: 'a'.repeat(16),
-      sections: { ...report.sections, bricks: { ...section, value } },
-    };
-  };
-  const since = new Map([['vol1', morning - 3_600_000]]) as unknown as State['crossedSince'];
-  const policies = { vol1: { ...autoPolicy, cooldownSeconds: 0 } };
-  return buildState(of, {
-    now,
-    change,
-    policies,
-    rest: { crossedSince: since, emergencySince: since, ...rest },
-  });
-}
 
 const fewInodes: ClusterSpec = {
   ...cluster(90),
