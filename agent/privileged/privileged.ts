@@ -221,7 +221,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       thinPools: shareLook('thin pools', () => lookAtThinPools(runCommand), clock),
       volumeGroups: shareLook('volume groups', () => lookAtVolumeGroups(runCommand), clock),
       epoch: async () => epochs.highest(),
-      mounts: shareLook('mounts', () => parts.mounts.watched(), clock),
+      mounts: shareLook('mounts', () => parts.mounts.watched().then(waste.withOpenFiles), clock),
       unmounted: shareLook('unmounted', () => findUnmountedLines(host), clock),
       configuration: shareLook('configuration', () => reconciler.look(), clock),
       firewall: shareLook(

@@ -202,6 +202,7 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'delete-saved': null,
   'count-waste': null,
   'check-waste': null,
+  'check-open-files': null,
   'free-waste': null,
   'detach-peer': 'retirement',
   'start-glusterd': 'declaration',

@@ -7,17 +7,18 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { describeError, errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
-import type { WasteStep } from '../../../shared/model/plan/waste-steps.ts';
+import type { BrickWasteStep, WasteStep } from '../../../shared/model/plan/waste-steps.ts';
 import { shardDirectory } from '../../../shared/model/report/file-parts.ts';
-import { mostSpared } from '../../../shared/model/report/waste.ts';
+import { mostOpenInodes, mostSpared } from '../../../shared/model/report/waste.ts';
 import { unlessMissing } from '../../../shared/runtime/files.ts';
 import { readGraph } from '../file-repair/volume-graph.ts';
 import { readStore } from '../read-store.ts';
 import { expectBrick } from '../root-observers/read-brick-attributes.ts';
 import { deleteWaste, removeEmptyDirectories } from '../waste/delete-waste.ts';
-import { findOpen, findUnlinked } from '../waste/find-in-use.ts';
+import { filesWithInodes, findOpen, findUnlinked } from '../waste/find-in-use.ts';
 import type { WasteWork } from '../waste/find-named.ts';
 import { listWaste } from '../waste/list-waste.ts';
+import { findOpenInodes, isOfGluster } from '../waste/open-inodes.ts';
 import { amountOf, noWaste } from '../waste/waste-list.ts';
 import { type Applied, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeToRearrange } from './volume-of-step.ts';
@@ -67,6 +68,17 @@ export const wasteVerbs: { [K in WasteStep['kind']]: Verb<K> } = {
     },
   },
 
+  'check-open-files': {
+    isDone,
+    async apply({ server, volume, repair }, { procDirectory, waste }) {
+      const inodes = [...(await findOpenInodes(procDirectory))].filter(isOfGluster);
+      if (inodes.length > mostOpenInodes)
+        return refused(`more than ${mostOpenInodes} files of volumes are open on ${server}; close some`);
+      waste.noteOpen(volume, { repair, inodes });
+      return { kind: 'begun', message: `found ${counted(inodes.length, 'open file')}` };
+    },
+  },
+
   'free-waste': {
     isDone,
     // A part may be deleted by then. The next attempt continues with the rest.
@@ -78,7 +90,12 @@ export const wasteVerbs: { [K in WasteStep['kind']]: Verb<K> } = {
   },
 };
 
-function startCount(step: WasteStep, askedAt: number, work: WasteWork, { waste }: StepEdges): Promise<void> {
+function startCount(
+  step: BrickWasteStep,
+  askedAt: number,
+  work: WasteWork,
+  { waste }: StepEdges,
+): Promise<void> {
   return waste.count(step, askedAt, (signal) =>
     listWaste({
       ...work,
@@ -97,11 +114,12 @@ async function freeWaste(step: StepOf<'free-waste'>, edges: StepEdges): Promise<
   const list = waste.listOf(step);
   if (list?.list !== step.list || list.entries.length > step.inodes || step.spared === undefined)
     return refused(`${step.path} was counted again since the plan was created; repeat the repair`);
+  const spared = [...step.spared, ...filesWithInodes(list.entries, new Set(step.open))];
   let freed = noWaste;
   for (let at = 0; at < list.entries.length; at += batchLength) {
     if (clock.elapsed() - beganAt > lastBatchMs)
       return { kind: 'busy', message: `${list.entries.length - at} entries are left for the next attempt` };
-    const deleted = amountOf(await deleteWaste(list.entries.slice(at, at + batchLength), step.spared, work));
+    const deleted = amountOf(await deleteWaste(list.entries.slice(at, at + batchLength), spared, work));
     freed = { inodes: freed.inodes + deleted.inodes, bytes: freed.bytes + deleted.bytes };
     waste.reduce(step, { ...list, entries: list.entries.slice(at + batchLength) });
   }
@@ -117,7 +135,7 @@ async function freeWaste(step: StepOf<'free-waste'>, edges: StepEdges): Promise<
   return { kind: 'begun', message: message.filter(Boolean).join('') };
 }
 
-async function workFor(step: WasteStep, edges: StepEdges): Promise<WasteWork> {
+async function workFor(step: BrickWasteStep, edges: StepEdges): Promise<WasteWork> {
   const { runCommand, procDirectory } = edges;
   const found = await volumeToRearrange(step, edges);
   if (!found.ok) throw new MortarError('order-refused', found.sentence);

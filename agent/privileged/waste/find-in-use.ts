@@ -1,19 +1,15 @@
 // Finds the files that are in use although a lookup on this brick shows no name for them. A file without a name cannot be opened again, so
 // the answer stays valid for all that had no name before.
-import { readFileSync } from 'node:fs';
 import { realpath, stat } from 'node:fs/promises';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
-import { tryOrNull } from '../../../shared/runtime/failures.ts';
 import { unlessMissing } from '../../../shared/runtime/files.ts';
 import { gfidIn } from '../entries/entry-attributes.ts';
 import { inodeInMount } from '../entries/entry-parts.ts';
-import { listFileLinks, listProcesses, readFileLink, readProcessName } from '../root-observers/open-files.ts';
+import { listFileLinks, listProcessesNamed, readFileLink } from '../root-observers/open-files.ts';
 import type { WasteWork } from './find-named.ts';
 import { type Identified, readIdentities } from './identify-remains.ts';
-
-/** Of each program. */
-const mostFiles = 10_000;
+import { findOpenInodes } from './open-inodes.ts';
 
 /** The gfids of the open files: of all that have no name on this brick, and of those to which `remains` belong. */
 export async function findOpen(remains: readonly Identified[], work: WasteWork): Promise<Set<string>> {
@@ -22,13 +18,8 @@ export async function findOpen(remains: readonly Identified[], work: WasteWork):
   const inodes = new Set(remains.map(({ inode }) => inode));
   const links: string[] = [];
   const openInodes = new Set<bigint>();
-  const ofPrograms = new Set<string>();
-  for (const pid of listProcesses(procDirectory)) {
+  for (const pid of listProcessesNamed(procDirectory, 'glusterfsd')) {
     const files = listFileLinks(procDirectory, pid);
-    if (readProcessName(procDirectory, pid) !== 'glusterfsd') {
-      for (const link of files.take(mostFiles)) ofPrograms.add(inodeAt(link));
-      continue;
-    }
     // The disk of another brick may hang.
     for (const link of files.filter((each) => readFileLink(each)?.startsWith(`${root}/`))) {
       const stats = await unlessMissing(stat(link, { bigint: true }));
@@ -37,18 +28,14 @@ export async function findOpen(remains: readonly Identified[], work: WasteWork):
     }
   }
   const onBrick = [...(await readIdentities(links, runCommand)).values()].flatMap(({ gfid }) => gfid ?? []);
-  // With performance.open-behind, a client does not tell the bricks of a file that it has not read yet.
-  const unread = remains
-    .flatMap(({ files }) => files)
-    .filter((gfid) => ofPrograms.has(`${inodeInMount(gfid)}`));
+  const unread = filesWithInodes(remains, await findOpenInodes(procDirectory));
   const listed = remains.flatMap(({ inode, files }) => (openInodes.has(inode) ? files : []));
   return new Set([...listed, ...onBrick, ...unread]);
 }
 
-/** Reads no mount, because one may hang. */
-function inodeAt(link: string): string {
-  const text = tryOrNull(() => readFileSync(link.replace('/fd/', '/fdinfo/'), 'utf8'));
-  return /\nino:\t(\d+)\n/.exec(text ?? '')?.[1] ?? '';
+/** The gfids of the files to which `remains` belong, if a mount shows them with one of `inodes`. */
+export function filesWithInodes(remains: readonly Identified[], inodes: ReadonlySet<string>): string[] {
+  return remains.flatMap(({ files }) => files).filter((gfid) => inodes.has(`${inodeInMount(gfid)}`));
 }
 
 export function isAmong({ gfid, files }: Identified, gfids: ReadonlySet<string>): boolean {

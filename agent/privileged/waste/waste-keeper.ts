@@ -3,19 +3,26 @@
 import { hash } from 'node:crypto';
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
+import { hourMs } from '../../../shared/lib/time.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import { largestFirst } from '../../../shared/model/report/brick-usage.ts';
+import type { GlusterMount } from '../../../shared/model/report/gluster-mount.ts';
 import {
   type BrickWaste,
   maxWasteExampleChars,
   mostWasteExamples,
+  type OpenFiles,
   type WasteCount,
 } from '../../../shared/model/report/waste.ts';
 import type { HostEdges } from '../host-edges.ts';
 import type { BrickKey } from '../walk/walk-store.ts';
+import { showsInodes } from './open-inodes.ts';
 import { partsOf, type WasteList } from './waste-list.ts';
 
 type Search = (signal: AbortSignal) => Promise<WasteList>;
+
+/** A list of open files can be long, and is in every report meanwhile. */
+const openKeptMs = 3 * hourMs;
 
 export interface WasteKeeper {
   /** Starts a count, unless one is running. Resolves when that has ended, even with an error. */
@@ -25,9 +32,11 @@ export interface WasteKeeper {
   /** Keeps the ID of the list. */
   reduce(brick: BrickKey, left: WasteList): void;
   noteCheck(brick: BrickKey, checked: NonNullable<BrickWaste['checked']>): void;
+  noteOpen(volume: string, checked: NonNullable<OpenFiles['checked']>): void;
   /** Ends the running count of a brick, or those of all. The last result stays. */
   stop(brick?: BrickKey): void;
   withWaste(bricks: Brick[]): Brick[];
+  withOpenFiles(mounts: GlusterMount[]): GlusterMount[];
 }
 
 interface Kept {
@@ -38,10 +47,11 @@ interface Kept {
 
 /** Unless `isOn`, the reports do not offer counts. */
 export function createWasteKeeper(
-  { clock, log }: Pick<HostEdges, 'clock' | 'log'>,
+  { clock, log, procDirectory }: Pick<HostEdges, 'clock' | 'log' | 'procDirectory'>,
   isOn: boolean,
 ): WasteKeeper {
   const known = new Map<string, Kept>();
+  const opened = new Map<string | null, { at: number; told: OpenFiles }>();
   const keyOf = ({ volumeId, path }: BrickKey): string => `${volumeId} ${path}`;
 
   function keptFor(brick: BrickKey): Kept {
@@ -99,6 +109,18 @@ export function createWasteKeeper(
     noteCheck(brick, checked) {
       const kept = keptFor(brick);
       kept.told = { ...kept.told, checked };
+    },
+    noteOpen(volume, checked) {
+      opened.set(volume, { at: clock.elapsed(), told: { checked } });
+    },
+    withOpenFiles(mounts) {
+      for (const [volume, { at }] of opened) if (clock.elapsed() - at > openKeptMs) opened.delete(volume);
+      if (mounts.length === 0 || !showsInodes(procDirectory)) return mounts;
+      return mounts.map((mount) =>
+        mount === mounts.find(({ volume }) => volume === mount.volume)
+          ? { ...mount, openFiles: opened.get(mount.volume)?.told ?? {} }
+          : mount,
+      );
     },
     stop(brick) {
       for (const { running } of brick ? [keptFor(brick)] : known.values()) running?.stopping.abort();

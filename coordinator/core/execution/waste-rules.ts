@@ -1,8 +1,9 @@
 // The rules of the steps that count and free waste.
 import type { StepOf } from '../../../shared/model/plan/step.ts';
-import type { WasteStep } from '../../../shared/model/plan/waste-steps.ts';
-import { mostSpared } from '../../../shared/model/report/waste.ts';
-import { bricksOf, type Cluster, type ClusterBrick } from '../cluster/cluster.ts';
+import type { BrickWasteStep } from '../../../shared/model/plan/waste-steps.ts';
+import { mostOpenInodes, mostSpared } from '../../../shared/model/report/waste.ts';
+import { bricksOf, type Cluster, type ClusterBrick, serverNamed } from '../cluster/cluster.ts';
+import { mountsOn } from '../cluster/waste-users.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { isMoving } from '../hazards/files-half-moved.ts';
 import { serverRule } from './server-rules.ts';
@@ -16,6 +17,7 @@ const limitMs = 660_000;
 export const wasteRules = {
   'count-waste': serverRule<'count-waste'>({ limitMs: 30_000 }),
   'check-waste': serverRule<'check-waste'>({ limitMs, whyNotYet: whyNamesUnknown }),
+  'check-open-files': serverRule<'check-open-files'>({ limitMs: 120_000 }),
   'free-waste': serverRule<'free-waste'>({
     limitMs,
     whyNotYet: (step, cluster) => whyNamesUnknown(step, cluster) ?? whyUnchecked(step, cluster),
@@ -23,32 +25,45 @@ export const wasteRules = {
       const { waste } = brickOfStep(step, cluster)?.seen ?? {};
       if (waste !== undefined && waste.count?.list !== step.list)
         return `${step.server} no longer has the list that was approved; repeat the repair`;
-      return withSpared(step, cluster).spared.length > mostSpared
+      const { spared, open } = withSpared(step, cluster);
+      if (open.length > mostOpenInodes)
+        return `the clients of ${step.volume} have more than ${mostOpenInodes} files open; close some, and repeat the repair`;
+      return spared.length > mostSpared
         ? `more than ${mostSpared} files of ${step.volume} are deleted but open, or lack their gfid link`
         : null;
     },
   }),
 };
 
-/** Adds the files that the checks of all bricks have found in use. */
-export function withSpared(step: FreeWaste, cluster: Cluster): Required<FreeWaste> {
+/** Adds the files that the checks of all bricks and hosts have found in use. */
+export function withSpared(
+  step: FreeWaste,
+  cluster: Cluster,
+): FreeWaste & { spared: string[]; open: string[] } {
   const spared = membersOf(step, cluster).flatMap(({ seen }) => seen?.waste?.checked?.spared ?? []);
-  return { ...step, spared: [...new Set(spared)].sort() };
+  const open = (step.hosts ?? []).flatMap((host) => openOn(host, step, cluster) ?? []);
+  return { ...step, spared: [...new Set(spared)].sort(), open: [...new Set(open)].sort() };
 }
 
-export function brickOfStep(step: WasteStep, cluster: Cluster): ClusterBrick | undefined {
+function openOn(host: string, { volume, repair }: FreeWaste, cluster: Cluster): string[] | undefined {
+  return mountsOn(serverNamed(cluster, host), volume)
+    .map(({ openFiles }) => openFiles?.checked)
+    .find((checked) => checked?.repair === repair)?.inodes;
+}
+
+export function brickOfStep(step: BrickWasteStep, cluster: Cluster): ClusterBrick | undefined {
   return membersOf(step, cluster).find(
     ({ server, brick }) => server?.name === step.server && brick.path === step.path,
   );
 }
 
-function membersOf(step: WasteStep, cluster: Cluster): ClusterBrick[] {
+function membersOf(step: BrickWasteStep, cluster: Cluster): ClusterBrick[] {
   const volume = volumeOfStep(step, cluster);
   return volume === undefined ? [] : [...bricksOf(volume)];
 }
 
 /** The bricks are asked one after the other, and would all miss a file that is moved meanwhile. Pending heals hide no name. */
-function whyNamesUnknown(step: WasteStep, cluster: Cluster): string | null {
+function whyNamesUnknown(step: BrickWasteStep, cluster: Cluster): string | null {
   const whole = volumeOfStep(step, cluster);
   if (whole?.subvolumes.some((subvolume) => isMoving(whole.volume, subvolume)))
     return `files of ${step.volume} are being moved`;
@@ -57,5 +72,7 @@ function whyNamesUnknown(step: WasteStep, cluster: Cluster): string | null {
 
 function whyUnchecked(step: FreeWaste, cluster: Cluster): string | null {
   const missing = membersOf(step, cluster).filter(({ seen }) => seen?.waste?.checked?.repair !== step.repair);
-  return missing.length === 0 ? null : `no report shows which files are in use on ${listBricks(missing)}`;
+  const place =
+    missing.length > 0 ? listBricks(missing) : step.hosts?.find((host) => !openOn(host, step, cluster));
+  return place === undefined ? null : `no report shows which files are in use on ${place}`;
 }

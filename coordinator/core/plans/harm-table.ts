@@ -80,6 +80,7 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   },
   'count-waste': harmless,
   'check-waste': harmless,
+  'check-open-files': harmless,
   'stage-saved': harmless,
   'clear-restore': harmless,
   'save-copies': harmless,

@@ -146,6 +146,7 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'mark-directories':
     case 'count-waste':
     case 'check-waste':
+    case 'check-open-files':
     case 'free-waste':
       // Never ordered: the simulation only expands volumes, which does not use these steps.
       return;

@@ -97,6 +97,7 @@ export function describeStep(step: Step): string {
       return `check ${step.volume} and its new bricks through a new mount`;
     case 'count-waste':
     case 'check-waste':
+    case 'check-open-files':
     case 'free-waste':
       return describeWasteStep(step);
     case 'save-copies':

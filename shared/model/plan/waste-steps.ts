@@ -1,10 +1,10 @@
-// The steps that count and free the waste of a brick (report/waste.ts). A repair takes `check-waste` on all bricks of the volume, because
-// only each server knows what is open there, and then `free-waste`.
+// The steps that count and free the waste of a brick (report/waste.ts). A repair takes `check-waste` on all bricks of the volume and
+// `check-open-files` on the other hosts that mount it, because only each host knows what is open there, and then `free-waste`.
 import { type Static, Type } from 'typebox';
 import { formatBytes } from '../../lib/bytes.ts';
 import { counted } from '../../lib/counted.ts';
 import { AbsolutePath, ServerName, VolumeId, VolumeName } from '../names.ts';
-import { SparedGfids, WasteAmount, WasteId } from '../report/waste.ts';
+import { OpenInodes, SparedGfids, WasteAmount, WasteId } from '../report/waste.ts';
 
 const onBrick = { server: ServerName, volume: VolumeName, volumeId: VolumeId, path: AbsolutePath };
 
@@ -20,6 +20,12 @@ export const wasteSteps = [
   }),
   Type.Object({ kind: Type.Literal('check-waste'), ...onBrick, repair: WasteId }),
   Type.Object({
+    kind: Type.Literal('check-open-files'),
+    server: ServerName,
+    volume: VolumeName,
+    repair: WasteId,
+  }),
+  Type.Object({
     kind: Type.Literal('free-waste'),
     ...onBrick,
     repair: WasteId,
@@ -30,11 +36,18 @@ export const wasteSteps = [
     hasDirectories: Type.Boolean(),
     /** What the checks of all bricks have found. Set when it is ordered. */
     spared: Type.Optional(SparedGfids),
+    /** The hosts that take `check-open-files`. */
+    hosts: Type.Optional(Type.Array(ServerName, { maxItems: 1_000 })),
+    /** What they have found. Set when it is ordered. */
+    open: Type.Optional(OpenInodes),
   }),
 ] as const;
 export type WasteStep = Static<(typeof wasteSteps)[number]>;
+export type BrickWasteStep = Extract<WasteStep, { path: string }>;
 
 export function describeWasteStep(step: WasteStep): string {
+  if (step.kind === 'check-open-files')
+    return `find the files of ${step.volume} that are open on ${step.server}`;
   const brick = `${step.server}:${step.path}`;
   if (step.kind === 'count-waste') return `count the space that no file holds on ${brick}`;
   if (step.kind === 'check-waste') return `find the files without a name that are in use on ${brick}`;

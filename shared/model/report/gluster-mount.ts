@@ -3,6 +3,7 @@ import { type Static, Type } from 'typebox';
 import { AbsolutePath, VolumeName } from '../names.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { mountAnswers } from './mount-words.ts';
+import { OpenFiles } from './waste.ts';
 
 /** The maximum number of mounts to check. */
 export const mostGlusterMounts = 128;
@@ -53,6 +54,8 @@ export const GlusterMount = Type.Object({
   hidesFiles: Type.Optional(Type.Boolean()),
   /** Missing if unknown, and in reports of older agents. */
   connections: Type.Optional(MountConnections),
+  /** On the first mount of each volume. Missing if the agent or the kernel is too old for the step `check-open-files`. */
+  openFiles: Type.Optional(OpenFiles),
 });
 export type GlusterMount = Static<typeof GlusterMount>;
 

@@ -24,10 +24,19 @@ export type WasteKind = (typeof wasteKinds)[number];
 export const mostWasteExamples = 3;
 export const maxWasteExampleChars = 256;
 export const mostSpared = 1_000;
+export const mostOpenInodes = 5_000;
 
 const Count = Type.Integer({ minimum: 0 });
 export const WasteId = Type.String({ maxLength: 64 });
 export const SparedGfids = Type.Array(Gfid, { maxItems: mostSpared });
+/** As a mount shows them, in decimal. */
+export const OpenInodes = Type.Array(Type.String({ pattern: '^[0-9]{1,20}$' }), { maxItems: mostOpenInodes });
+
+/** The answer of a host to the last check: the files that its programs have open, with or without a name. */
+export const OpenFiles = Type.Object({
+  checked: Type.Optional(Type.Object({ repair: WasteId, inodes: OpenInodes })),
+});
+export type OpenFiles = Static<typeof OpenFiles>;
 
 export const WasteAmount = Type.Object({ inodes: Count, bytes: Count });
 export type WasteAmount = Static<typeof WasteAmount>;

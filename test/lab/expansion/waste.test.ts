@@ -30,8 +30,8 @@ for (const distribution of triedDistributions()) {
     const on = (server: number, script: string) => mortar.lab.server(server).sh(`${prelude}\n${script}`);
     const onAll = (script: string) => Promise.all([1, 2, 3].map((server) => on(server, script)));
     const say = async (...words: string[]) => (await runMortar(words, { url: mortar.url })).stdout;
-    const mount = (name: string) =>
-      `umount /mnt/${name} 2>/dev/null || true; mkdir -p /mnt/${name}; mount -t glusterfs localhost:/${name} /mnt/${name}; cd /mnt/${name}`;
+    const mount = (name: string, host = 'localhost') =>
+      `umount /mnt/${name} 2>/dev/null || true; mkdir -p /mnt/${name}; mount -t glusterfs ${host}:/${name} /mnt/${name}; cd /mnt/${name}`;
 
     async function create(
       name: string,
@@ -77,7 +77,8 @@ for (const distribution of triedDistributions()) {
       mortar = await startMortarLab({
         name: `waste-${distribution}`,
         distribution,
-        servers: 3,
+        servers: 4,
+        clients: 1,
         disks: 3,
         diskSizeBytes: 400 * MiB,
         agentLines: quickScan,
@@ -96,16 +97,18 @@ for (const distribution of triedDistributions()) {
         1,
         `${mount('media')}; mkdir -p old/deep
         for n in 1 2 3 4; do fallocate -l 45M old/film$n; done; ln -s /nowhere old/deep/link
-        for name in kept half old/read old/unread; do head -c 1M /dev/urandom >$name; done; md5sum kept half >~/sums`,
+        for name in kept half old/read old/unread old/far; do head -c 1M /dev/urandom >$name; done; md5sum kept half >~/sums`,
       );
       const sums = await on(1, 'for name in read unread; do md5sum </mnt/media/old/$name; done');
       await on(
         2,
         `${mount('media')}; hold read 'exec 3<>/mnt/media/old/read; sync /dev/fd/3'; hold unread 'exec 3</mnt/media/old/unread'`,
       );
+      const farSum = await on(1, 'md5sum </mnt/media/old/far');
+      await on(4, `${mount('media', 'gluster1')}; hold far 'exec 3</mnt/media/old/far'`);
       const links = await on(
         1,
-        `cd ${brick}; for name in half old/read old/unread; do link_of $name; done | xargs`,
+        `cd ${brick}; for name in half old/read old/unread old/far; do link_of $name; done | xargs`,
       );
       await onAll(`rm -rf ${brick}/old`);
       for (const server of [1, 2]) await on(server, `rm ${brick}/half`);
@@ -114,17 +117,20 @@ for (const distribution of triedDistributions()) {
       const finding = await untilHeldBack('media');
       expect(finding.sentence).toMatch(/includes 18\d(\.\d)? MiB and \d+ inodes that no file holds/);
       expect(finding.remedy).toContain('mortar repair volume-low-on-space media');
+      await untilShown(mortar, ['space-wasted', 'media'], (shown) => /that are open on gluster4/.test(shown));
       const preview = await runRepair(mortar, ['brick-tampered', `gluster3:${brick}`]);
       expect(preview).toMatch(/film\d.*loses \d+ entries without a name \(18\d MiB\) for good/s);
+      expect(preview).not.toContain('cannot check');
       await expectNeverExpanded('media');
 
-      for (const server of mortar.lab.servers) {
+      for (const server of mortar.lab.servers.slice(0, 3)) {
         const { freeBytes, sizeBytes } = await spaceOf(server, '/bricks/b1');
         expect(freeBytes / sizeBytes).toBeGreaterThan(0.75);
       }
       await expectIntact(() => onAll(`cd ${brick}; ls ${links}`));
       expect(await on(3, `find ${brick}/.glusterfs/?? -xtype l`)).toBe('');
       await expectIntact(async () => expect(await on(2, 'release read; release unread')).toBe(sums));
+      await expectIntact(async () => expect(await on(4, 'release far')).toBe(farSum));
       await expectIntact(() => on(1, `${mount('media')}; grep kept ~/sums | md5sum -c`));
     }, 300_000);
 

@@ -33,7 +33,7 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   'heal-entries': [],
   'prove-expansion': [],
   ...{ 'stage-saved': [], 'restore-saved': [], 'clear-restore': [], 'delete-saved': [] },
-  ...{ 'count-waste': [], 'check-waste': [], 'free-waste': [] },
+  ...{ 'count-waste': [], 'check-waste': [], 'check-open-files': [], 'free-waste': [] },
   'make-brick-directory': [
     {
       name: 'make a directory and the one above it',

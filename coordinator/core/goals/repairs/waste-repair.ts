@@ -7,15 +7,18 @@ import { listedWaste, sumWaste, type WasteKind } from '../../../../shared/model/
 import { removedOn } from '../../chores/count-waste.ts';
 import { brickBySpec } from '../../cluster/brick-by-spec.ts';
 import { brickSpec, bricksOf, type ClusterBrick } from '../../cluster/cluster.ts';
+import { wasteUsersOf } from '../../cluster/waste-users.ts';
 import { listBricks } from '../../cluster/wording.ts';
 import { brickOfStep } from '../../execution/waste-rules.ts';
 import type { PlanFor } from '../../plans/goal-rule.ts';
 import type { Draft, NoDraft, Repair } from './repair.ts';
 import { draftForVolume, type VolumeRepairContext } from './volume-parts.ts';
 
+const mostNamed = 20;
+
 export const freeWaste: Repair = {
   summary: 'Free the space that no file holds',
-  steps: ['check-waste', 'free-waste'],
+  steps: ['check-waste', 'check-open-files', 'free-waste'],
   draft: draftForVolume(draftFreeing),
   // Files may fill the volume as well, and open ones stay.
   isPartial: () => true,
@@ -57,7 +60,7 @@ export function hasOrphans({ seen }: ClusterBrick): boolean {
   return seen?.waste?.count?.parts.some(({ kind }) => kind === 'orphans') ?? false;
 }
 
-function draftFreeing({ volume, on }: VolumeRepairContext): Draft | NoDraft {
+function draftFreeing({ cluster, volume, on }: VolumeRepairContext): Draft | NoDraft {
   const members = bricksOf(volume);
   const unable = members.filter(({ server, seen }) => server === null || seen?.waste === undefined);
   if (unable.length > 0)
@@ -73,7 +76,11 @@ function draftFreeing({ volume, on }: VolumeRepairContext): Draft | NoDraft {
   if (uncounted.length > 0) return { refusal: `the space of ${listBricks(uncounted)} is not counted yet` };
 
   const repair = sha256Hex(members.map(({ seen }) => seen?.waste?.count?.list).join());
-  const [checks, frees]: [Step[], Step[]] = [[], []];
+  const { asked: hosts, unchecked } = wasteUsersOf(cluster, volume);
+  const checks = hosts.map(
+    (server): Step => ({ kind: 'check-open-files', server, volume: on.volume, repair }),
+  );
+  const frees: Step[] = [];
   for (const { server, brick, seen } of members) {
     const { list = '', parts = [] } = seen?.waste?.count ?? {};
     const place = { ...on, server: server?.name ?? on.server, path: brick.path, repair };
@@ -81,14 +88,22 @@ function draftFreeing({ volume, on }: VolumeRepairContext): Draft | NoDraft {
     const hasDirectories = parts.some(({ kind }) => kind === 'directories');
     checks.push({ kind: 'check-waste', ...place });
     if (amount.inodes > 0 || hasDirectories)
-      frees.push({ kind: 'free-waste', ...place, list, ...amount, hasDirectories });
+      frees.push({ kind: 'free-waste', ...place, list, ...amount, hasDirectories, hosts });
   }
   if (frees.length === 0) return { refusal: `the last count of ${on.volume} has found nothing to free` };
   return {
     steps: [...checks, ...frees],
     details: [showParts(members)],
-    reasons: ['an entry stays if any brick has a name for its file, or knows that it is open'],
+    reasons: [
+      'an entry stays if any brick has a name for its file, or a brick or a checked host shows that it is open',
+      ...(unchecked.length === 0 ? [] : [describeUnchecked(unchecked)]),
+    ],
   };
+}
+
+function describeUnchecked(hosts: readonly string[]): string {
+  const more = hosts.length > mostNamed ? ` and ${hosts.length - mostNamed} more` : '';
+  return `Mortar cannot check ${hosts.slice(0, mostNamed).join(', ')}${more}: a deleted file that is open there can be lost, so close it first. The check needs a mount, a running agent of this version and Linux 5.14`;
 }
 
 const kindWords: Record<WasteKind, string> = {

@@ -137,7 +137,8 @@ const stuck = {
 const wasted: Advice = {
   cause:
     'GlusterFS keeps the remains of files that were deleted directly on the bricks, or whose deletion was interrupted. It also never removes its empty directories.',
-  remedy: 'Free this space. The repair deletes for good what no brick has a name for, and leaves open files.',
+  remedy:
+    'Free this space. The repair deletes for good what no brick has a name for, except files that it finds open. Its plan names the clients that it cannot check.',
   ...byRepair,
 };
 

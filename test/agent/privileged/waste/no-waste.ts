@@ -4,6 +4,6 @@ import { recordLog } from '../../../support/runtime/log-recorder.ts';
 import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 
 export const noWaste: WasteKeeper = createWasteKeeper(
-  { clock: createManualClock(), log: recordLog().log },
+  { clock: createManualClock(), log: recordLog().log, procDirectory: '/proc' },
   false,
 );

@@ -1,0 +1,48 @@
+// A repair of waste asks the hosts that mount the volume for their open files, and names those that it cannot ask.
+import { expect, test } from 'vitest';
+import type { State } from '../../../../coordinator/core/cluster/state.ts';
+import { ruleOf } from '../../../../coordinator/core/execution/step-rules.ts';
+import { withSpared } from '../../../../coordinator/core/execution/waste-rules.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
+import type { OpenFiles } from '../../../../shared/model/report/waste.ts';
+import { alikeServers, morning } from '../../../support/clusters/cluster-builder.ts';
+import { cluster } from '../../../support/plans/decided-growth.ts';
+import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
+import { counted, stateOf } from '../../../support/reports/waste-counts.ts';
+
+/** gluster3 has no brick, and mounts the volume. */
+function mounting(openFiles?: OpenFiles, repair = ''): State {
+  const of = { ...cluster(12), servers: alikeServers(3, { b1: { freePercent: 12 } }) };
+  const state = stateOf(of, { waste: { ...counted(60), checked: { repair, spared: [] } } });
+  const mount = {
+    ...{ mountPoint: '/mnt', source: 'gluster1:/vol1', volume: 'vol1', isOwn: false, isReadOnly: false },
+    ...{ answer: 'answers', error: null, since: 0, mended: null, ...(openFiles && { openFiles }) },
+  };
+  const servers = [...state.servers].map(([name, server]) => {
+    const { sections } = server.report;
+    const mounts = { ...sections.bricks, value: name === 'gluster3' ? [mount] : [] };
+    return [name, { ...server, report: { ...server.report, sections: { ...sections, mounts } } }] as const;
+  });
+  return { ...state, servers: new Map(servers) as State['servers'] };
+}
+
+test('nothing is deleted before a host without bricks has answered, and its files are spared', () => {
+  const state = mounting({});
+  const { plan } = approveRepair(state, previewRepair(state, 'space-wasted', 'vol1'));
+  expect(plan.steps[0]).toMatchObject({ kind: 'check-open-files', server: 'gluster3' });
+  expect(plan.reasons.join()).not.toContain('cannot check gluster3');
+
+  const free = plan.steps.at(-1) as StepOf<'free-waste'>;
+  const after = (repair: string) =>
+    viewCluster(mounting({ checked: { repair, inodes: ['9223372036854775809'] } }, free.repair), morning);
+  expect(ruleOf(free).whyNotYet(free, after('another'))).toMatch(/in use on gluster3$/);
+  expect(ruleOf(free).whyNotYet(free, after(free.repair))).toBeNull();
+  expect(withSpared(free, after(free.repair)).open).toEqual(['9223372036854775809']);
+});
+
+test('a host with an older agent or kernel gets no step, and is named', () => {
+  const { plan } = previewRepair(mounting(), 'space-wasted', 'vol1');
+  expect(plan?.steps.map(({ server }) => server)).not.toContain('gluster3');
+  expect(plan?.reasons.join()).toContain('cannot check gluster3');
+});
