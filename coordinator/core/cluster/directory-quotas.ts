@@ -75,7 +75,7 @@ function limitsOn({ seen }: ClusterBrick, managed: ReadonlySet<string>): BrickDi
   ];
 }
 
-/** The subject of findings about a quota: `home/team`, or `home/` for the root. */
+/** The subject of findings about a quota: `home/team`, or `home` for the root. */
 export function quotaSubject(volume: string, { path }: Pick<DirectoryQuota, 'path'>): string {
-  return `${volume}${path}`;
+  return path === '/' ? volume : `${volume}${path}`;
 }

@@ -20,6 +20,7 @@ import { assess } from '../hazards/assess.ts';
 import { describeDeletedFiles } from '../hazards/deleted-open-files.ts';
 import { recordedRisks } from '../plans/find-risks.ts';
 import { policyOf } from '../plans/policy-of.ts';
+import { whyPortsClosed } from '../reach/port-gate.ts';
 import { withAutomaticGrowth } from './automatic-growth.ts';
 import { makeFinding } from './make-finding.ts';
 import { quotaFindings } from './quota-findings.ts';
@@ -57,7 +58,7 @@ function findFull(
   const decision = conclusion?.decision;
   const headroom = conclusion?.headroom;
   const appends = headroom?.appends == null ? '' : `; ${headroom.appends}`;
-  const planned = detailsOfPlan(state, cluster.now, decision?.plan);
+  const planned = detailsOfPlan(state, cluster, decision?.plan);
   const obstacle = conclusion && whyHeldBack(conclusion);
   // The version of an offline server is unknown, which is no lasting obstacle.
   const whyStaying = () =>
@@ -144,7 +145,7 @@ function findWaste(volume: ClusterVolume): Finding[] {
 /** The advice for a volume whose current plan `id` gives it space, or null. */
 function detailsOfPlan(
   { plans }: State,
-  now: number,
+  cluster: Cluster,
   id: PlanId | null = null,
 ): { as: string; PLAN: PlanId } | null {
   const record = id === null ? undefined : plans.get(id);
@@ -156,8 +157,13 @@ function detailsOfPlan(
     const isMove = plan.goal.kind === 'rebalance' && !plan.goal.isLayoutOnly;
     return { as: isMove ? 'move-proposed' : 'risk-proposed', PLAN: plan.id };
   }
-  const isStalled = status === 'running' && steps.some((progress) => isHeldUp(progress, now));
-  return isOpen && givesSpace ? { as: isStalled ? 'stalled' : status, PLAN: plan.id } : null;
+  if (!isOpen || !givesSpace) return null;
+  if (status !== 'running') return { as: status, PLAN: plan.id };
+  const next = plan.steps[steps.findIndex((progress) => progress.status !== 'done')];
+  if (next !== undefined && whyPortsClosed(next, cluster) !== null)
+    return { as: 'ports-closed', PLAN: plan.id };
+  const isStalled = steps.some((progress) => isHeldUp(progress, cluster.now));
+  return { as: isStalled ? 'stalled' : status, PLAN: plan.id };
 }
 
 /** A subvolume with this many percentage points more free space could take files of the fullest one. */

@@ -1,10 +1,8 @@
 // Finds the clients that have not connected to the bricks which an expansion has added.
 import { includesBrick } from '../../../shared/model/plan/goal.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
-import { mostConnected } from '../../../shared/model/report/network.ts';
-import { clientAtIn, clientsAmong, connectionsIn } from '../clients/client-connections.ts';
 import { type MissedBricks, missedBricks } from '../clients/cut-off-clients.ts';
-import { brickSpec, type Cluster, type ClusterVolume, serverNamed, volumeById } from '../cluster/cluster.ts';
+import { brickSpec, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
 
 /** The clients that miss a brick after the first `brickCountBefore`, in one sentence; null if none is known. */
@@ -12,7 +10,7 @@ export function whyNewBricksMissed(
   cluster: Cluster,
   volume: ClusterVolume,
   brickCountBefore: number,
-  known: MissedBricks = new Map([...missedByAgents(cluster, volume), ...missedBricks(cluster, volume)]),
+  known: MissedBricks = missedBricks(cluster, volume),
 ): string | null {
   const added = volume.volume.bricks.slice(brickCountBefore);
   const missed = [...known].flatMap(([client, bricks]) =>
@@ -38,22 +36,4 @@ export function missedNewBricks(
   const volume = volumeById(cluster, step.volumeId);
   const sentence = volume && whyNewBricksMissed(cluster, volume, step.brickCountBefore, known);
   return volume && sentence ? { volume, sentence } : null;
-}
-
-/** `missedBricks` needs two servers as witnesses, which a volume on one server has never had. A host with an agent is no container. */
-function missedByAgents(cluster: Cluster, volume: ClusterVolume): MissedBricks {
-  const clientAt = clientAtIn(cluster);
-  const all = connectionsIn(volume);
-  const clients = all.flatMap(({ addresses, isShared }) =>
-    isShared ? [] : [...clientsAmong(addresses, clientAt)],
-  );
-  const most = Math.max(0, ...all.map(({ addresses }) => clientsAmong(addresses, clientAt).size));
-  // Behind NAT, a client is on another brick under an unknown address.
-  const short = all.filter(
-    ({ addresses }) => addresses.length < mostConnected && clientsAmong(addresses, clientAt).size < most,
-  );
-  const bricksMissedBy = (client: string) =>
-    short.filter(({ addresses }) => !clientsAmong(addresses, clientAt).has(client)).map(({ brick }) => brick);
-  const agents = [...new Set(clients)].filter((client) => serverNamed(cluster, client)?.isFresh);
-  return new Map(agents.map((client) => [client, bricksMissedBy(client)]));
 }

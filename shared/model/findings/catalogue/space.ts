@@ -77,6 +77,12 @@ const planned = {
     command: 'mortar plan show PLAN',
     actions: ['show-plan'],
   },
+  'ports-closed': {
+    cause: 'Clients have filled the volume. A firewall closes ports that its new bricks may get.',
+    remedy: 'Open the ports that the plan names. It then continues by itself.',
+    command: 'mortar plan show PLAN',
+    actions: ['show-plan'],
+  },
   paused: {
     cause: 'Clients have filled the volume. A plan that gives it space is paused.',
     remedy: 'Resume the plan.',

@@ -105,6 +105,12 @@ test.each([
   expect(plan.steps).toMatchObject([{ kind: 'set-directory-quota', path: '/team', ...step }]);
 });
 
+test('a limit on the root is repaired by the name of the volume', () => {
+  const state = withDirectoryQuotas([[{ ...files, path: '/', used: 95 }]]);
+  const { plan } = previewRepair(state, 'file-quota-full', 'films', { files: 200 });
+  expect(plan?.steps).toMatchObject([{ kind: 'set-directory-quota', path: '/' }]);
+});
+
 test.each([{}, { files: 50 }, { files: 103 }])('the choice %j would leave it full', (choices) => {
   expect(previewRepair(full, 'file-quota-full', 'films/team', choices).decision.sentence).toContain(
     'more than 106 files',

@@ -13,9 +13,11 @@ import { seenAt } from '../../../support/reports/seen-at.ts';
 import { all } from '../health/cause-states.ts';
 
 const address = '192.0.2.1';
+const inNetwork = onServer('gluster2', () => ({ addresses: seenAt(morning)(['10.0.0.2']) }));
 
 test.each([
   [[address], [], 'web has not connected to the new brick gluster2:/bricks/b1/vol1-2 of vol1'],
+  [['10.0.0.9'], [], '10.0.0.9 has not connected to the new brick gluster2:/bricks/b1/vol1-2 of vol1'],
   [[address], [address], null],
   [[address], ['198.51.100.1'], null],
   [['172.17.0.2'], [], null],
@@ -23,7 +25,7 @@ test.each([
   const bricks = ['gluster1:b1/vol1-1', 'gluster2:b1/vol1-2'];
   const state = buildState(
     { servers: alikeServers(2, { b1: {} }), volumes: { vol1: { kind: 'distribute', members: 1, bricks } } },
-    { change: connectedTo(old, added) },
+    { change: all(connectedTo(old, added), inNetwork) },
   );
   const sections = { addresses: seenAt(morning)([address]) };
   const cluster = viewCluster(withClient(state, 'web', { sections }), morning);

@@ -95,6 +95,17 @@ test.each<[string, Checked]>([
   expect(expansion().run(checked).status).toBe('done');
 });
 
+test('the alert about low space asks to open the ports', () => {
+  const { pool, run } = expansion();
+  const rules = { gluster2: closedRange };
+  run({ rules });
+  const { findings } = activate(pool, { policies, change: checking({ askedAt: pool.now, rules }) });
+  expect(findings?.find(({ code }) => code === 'volume-low-on-space')).toMatchObject({
+    sentence: expect.stringContaining('its expansion waits for a firewall'),
+    remedy: expect.stringContaining('Open the ports'),
+  });
+});
+
 test('an answer from before the start of the plan does not count', () => {
   const { pool, run, isAdded } = expansion();
   const record = run({ askedAt: morning - 1 });
