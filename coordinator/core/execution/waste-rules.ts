@@ -2,8 +2,8 @@
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { BrickWasteStep } from '../../../shared/model/plan/waste-steps.ts';
 import { mostOpenInodes, mostSpared } from '../../../shared/model/report/waste.ts';
+import { mountsOn } from '../clients/waste-users.ts';
 import { bricksOf, type Cluster, type ClusterBrick, serverNamed } from '../cluster/cluster.ts';
-import { mountsOn } from '../cluster/waste-users.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { isMoving } from '../hazards/files-half-moved.ts';
 import { serverRule } from './server-rules.ts';

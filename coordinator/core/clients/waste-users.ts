@@ -2,8 +2,8 @@
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { GlusterMount } from '../../../shared/model/report/gluster-mount.ts';
 import { seen } from '../../../shared/model/report/section.ts';
-import { areClientsKnown, clientsOf } from '../clients/lost-clients.ts';
-import { bricksOf, type Cluster, type ClusterServer, type ClusterVolume } from './cluster.ts';
+import { bricksOf, type Cluster, type ClusterServer, type ClusterVolume } from '../cluster/cluster.ts';
+import { areClientsKnown, clientsOf } from './lost-clients.ts';
 
 export interface WasteUsers {
   /** Without the servers of the bricks, whose own check includes their programs. */
