@@ -84,7 +84,7 @@ function otherMachines(
   clientsOf: (connections: Connections) => ReadonlySet<string>,
   hosts: readonly Host[],
 ): ReadonlySet<string> {
-  const names = new Set(hosts.map(({ name }) => name));
+  const names = new Set<string>(hosts.map(({ name }) => name));
   const servers = hosts.filter(({ name }) => all.some(({ server }) => server === name));
   const places = servers.flatMap(({ name, addresses }) => addresses.map((address) => ({ name, address })));
   const byNetwork = Map.groupBy(places, ({ address }) => networkOf(address));

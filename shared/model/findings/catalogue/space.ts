@@ -79,7 +79,7 @@ const planned = {
   },
   'ports-closed': {
     cause: 'Clients have filled the volume. A firewall closes ports that its new bricks may get.',
-    remedy: 'Open the ports that the plan names. It then continues by itself.',
+    remedy: 'Open the ports that the plan names. It then continues automatically.',
     command: 'mortar plan show PLAN',
     actions: ['show-plan'],
   },
