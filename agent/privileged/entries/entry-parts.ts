@@ -23,10 +23,15 @@ export function isFragment({ attributes }: Entry): boolean {
   return 'trusted.ec.size' in attributes;
 }
 
+/** Null unless the file was created with sharding. */
+export function blockSizeOf(entry: Entry): number | null {
+  return numberIn(entry, 'trusted.glusterfs.shard.block-size') || null;
+}
+
 /** Null unless the file is larger than its first shard. */
 export function shardedSizeOf(entry: Entry): ShardedSize | null {
   const sizeBytes = numberIn(entry, 'trusted.glusterfs.shard.file-size');
-  const blockBytes = numberIn(entry, 'trusted.glusterfs.shard.block-size');
+  const blockBytes = blockSizeOf(entry);
   return sizeBytes !== null && blockBytes && sizeBytes > blockBytes ? { sizeBytes, blockBytes } : null;
 }
 

@@ -1,13 +1,16 @@
-// Saves and deletes the shards that one brick has of a file. Each has an archive of its own, so a repeated step continues where it has ended.
-import { opendir } from 'node:fs/promises';
+// Saves, deletes and uncovers the shards of a file. Each has an archive of its own, so a repeated step continues where it has ended.
+import { opendir, truncate } from 'node:fs/promises';
 import { basename } from 'node:path';
+import { counted } from '../../../shared/lib/counted.ts';
+import type { ChosenFile } from '../../../shared/model/plan/copy-steps.ts';
 import { type ShardedSize, shardAt, shardDirectory } from '../../../shared/model/report/file-parts.ts';
-import type { EntryName } from '../../../shared/model/report/heal-entries.ts';
+import { describeEntry, type EntryName } from '../../../shared/model/report/heal-entries.ts';
+import { blockSizeOf, realSizeOf } from '../entries/entry-parts.ts';
 import { withEntry } from '../entries/open-entry.ts';
 import { removeName } from '../entries/remove-copy.ts';
 import { type SaveEdges, saveCopy, saveShardList } from '../entries/save-copy.ts';
 import { type GraphBrick, subvolumesIn } from '../gluster/parse-client-graph.ts';
-import { type MountWork, withMounted } from './fresh-mounts.ts';
+import { hasGfid, type MountWork, withMounted } from './fresh-mounts.ts';
 import type { MountEdges } from './volume-graph.ts';
 
 interface Place {
@@ -56,6 +59,35 @@ export async function removeShards(
   for (const { client } of work.graph.bricks)
     if (await withMounted(client, { path: null, gfid }, work, () => true)) return;
   for (const { path } of shards) await withEntry(brick, path, (shard) => removeName(shard, volume, work));
+}
+
+/**
+ * Gives a chosen file whose first shard is longer than its size the size of all its shards. Returns that in words, or null if the size
+ * hides nothing. To extend a sharded file changes no shard.
+ */
+export async function uncoverShards(file: ChosenFile, work: MountWork): Promise<string | null> {
+  const { top, bricks } = work.graph;
+  const client = bricks.find(({ spec }) => spec === file.brick)?.client;
+  const kept = client === undefined ? null : await withMounted(client, file, work, (copy) => copy);
+  const blockBytes = kept && blockSizeOf(kept);
+  if (!kept || !blockBytes || !hasGfid(kept, file.gfid) || kept.stats.size <= realSizeOf(kept)) return null;
+  let endBytes = Math.min(Number(kept.stats.size), blockBytes);
+  const found = new Set([0]);
+  for (const { client } of bricks.filter(({ isArbiter }) => !isArbiter)) {
+    const root = await work.rootOf(client);
+    for (const { path, index } of await shardsOf(file.gfid, root)) {
+      const bytes = await withEntry(root, path, async ({ stats }) => Number(stats.size));
+      if (!bytes) continue;
+      found.add(index);
+      endBytes = Math.max(endBytes, index * blockBytes + bytes);
+    }
+  }
+  await withMounted(top, file, work, async (seen) => {
+    if (hasGfid(seen, file.gfid) && seen.stats.size < endBytes) await truncate(seen.pinned, endBytes);
+  });
+  const missing = Math.ceil(endBytes / blockBytes) - found.size;
+  const holes = missing > 0 ? `, with zeros for ${counted(missing, 'missing shard')}` : '';
+  return `extended ${describeEntry(file)} to ${endBytes} B${holes}`;
 }
 
 async function shardsOf(gfid: string, brick: string): Promise<{ path: string; index: number }[]> {

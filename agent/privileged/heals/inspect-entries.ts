@@ -7,7 +7,7 @@ import {
   mostNames,
 } from '../../../shared/model/report/heal-entries.ts';
 import { gfidIn } from '../entries/entry-attributes.ts';
-import { isLinkFile, realSizeOf, shardedSizeOf, typeOf } from '../entries/entry-parts.ts';
+import { blockSizeOf, isLinkFile, realSizeOf, shardedSizeOf, typeOf } from '../entries/entry-parts.ts';
 import { pathsOfFile } from '../entries/gfid-paths.ts';
 import { type BlameKeys, blamesIn } from './blames.ts';
 import type { BrickReader, ReadEntry } from './brick-reader.ts';
@@ -65,6 +65,7 @@ function copyOf(gfid: string | null, entry: ReadEntry | undefined, keys: BlameKe
     ([name]) => !/^(trusted\.|security\.selinux$)/.test(name),
   );
   const sharded = shardedSizeOf(entry);
+  const blockBytes = blockSizeOf(entry);
   const realBytes = realSizeOf(entry);
   return {
     gfid,
@@ -81,6 +82,7 @@ function copyOf(gfid: string | null, entry: ReadEntry | undefined, keys: BlameKe
     nameCount: stats.isDirectory() ? 1 : Number(stats.nlink) - 1,
     ...(isLinkFile(entry) && { isLinkFile: true }),
     ...(sharded && { sharded }),
+    ...(blockBytes !== null && { blockBytes }),
     ...(realBytes !== Number(stats.size) && { realBytes }),
   };
 }

@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { gfidIn } from '../entries/entry-attributes.ts';
-import { isFragment, isLinkFile, realSizeOf, shardedSizeOf } from '../entries/entry-parts.ts';
+import { blockSizeOf, isFragment, isLinkFile, realSizeOf, shardedSizeOf } from '../entries/entry-parts.ts';
 import { asClientsSee, asEntry, wholeSizeOf } from './brick-attributes.ts';
 import type { Member } from './read-archive.ts';
 
@@ -104,12 +104,20 @@ function contentOf(
   if (kind !== 'file') return { sizeBytes: first.sizeBytes, extents, isWhole: true };
   const entry = asEntry(first);
   if (isFragment(entry)) return { sizeBytes: 0, extents: [], isWhole: realSizeOf(entry) === 0 };
-  const sizeBytes = wholeSizeOf(first);
-  const blockBytes = shardedSizeOf(entry)?.blockBytes;
-  if (blockBytes === undefined) return { sizeBytes, extents, isWhole: true };
+  const blockBytes = blockSizeOf(entry);
   const lists = all.filter(({ gfid }) => gfid === gfidIn(attributes));
-  const ofShards = lists
-    .flatMap(({ shards }) => shards.filter(({ member }) => !isLinkFile(asEntry(member))))
+  if (blockBytes === null || (shardedSizeOf(entry) === null && lists.length === 0))
+    return { sizeBytes: wholeSizeOf(first), extents, isWhole: true };
+  const shards = lists.flatMap((list) => list.shards.filter(({ member }) => !isLinkFile(asEntry(member))));
+  // A heal may have brought the size of a truncated copy. Only a first shard that ends at that size shows that it is this copy.
+  const mayBeCut = first.sizeBytes >= blockBytes || first.sizeBytes > realSizeOf(entry);
+  const sizeBytes = shards
+    .filter(({ index }) => mayBeCut && index * blockBytes >= realSizeOf(entry))
+    .reduce(
+      (end, { index, member }) => Math.max(end, index * blockBytes + member.sizeBytes),
+      wholeSizeOf(first),
+    );
+  const ofShards = shards
     .flatMap(({ index, member }) =>
       member.extents.map((extent) => ({ ...extent, offset: index * blockBytes + extent.offset })),
     )

@@ -3,12 +3,15 @@
 import { counted } from '../../../shared/lib/counted.ts';
 import type { ChosenFile } from '../../../shared/model/plan/copy-steps.ts';
 import { shardAt } from '../../../shared/model/report/file-parts.ts';
+import { describeEntry } from '../../../shared/model/report/heal-entries.ts';
 import { realSizeOf } from '../entries/entry-parts.ts';
 import { type Comparer, createComparer } from '../file-repair/compare-copies.ts';
 import { type BrickCopy, leave, tryEach, withinLimit } from '../file-repair/file-work.ts';
 import { hasGfid, type MountWork, withMounted, withMounts } from '../file-repair/fresh-mounts.ts';
 import { proveFiles } from '../file-repair/prove-files.ts';
+import { uncoverShards } from '../file-repair/shards.ts';
 import { readGraph } from '../file-repair/volume-graph.ts';
+import { mendDirectoryTimes } from '../heals/directory-times.ts';
 import { problemOfChange, refused, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';
 
@@ -31,6 +34,14 @@ export const healEntries: Verb<'heal-entries'> = {
         (entry) => withMounted(shardAt(entry.path) ? graph.distribute : graph.top, entry, work, () => null),
       ),
     );
+    const uncovered = await withMounts(mountable, (work) =>
+      tryEach(
+        chosen.filter(({ isCut }) => isCut).map((file) => ({ file, path: describeEntry(file) })),
+        ({ file }) => uncoverShards(file, work),
+      ),
+    );
+    if (uncovered.problems.length > 0)
+      return { kind: 'busy', message: `not extended: ${uncovered.problems.join('; ')}` };
     const unstarted = await problemOfChange(['volume', 'heal', step.volume], edges);
     if (unstarted?.kind === 'busy') return unstarted;
     const wrong = await withMounts(mountable, (work) =>
@@ -41,15 +52,19 @@ export const healEntries: Verb<'heal-entries'> = {
     );
     // A heal that is under way can still put it right.
     if (wrong.length > 0) return { kind: 'busy', message: `not repaired: ${wrong.join('; ')}` };
+    const splitNames = chosen.length > 0 ? step.paths : [];
+    const times = await withMounts(mountable, (work) => mendDirectoryTimes(splitNames, work));
     const proof =
       chosen.length > 0
         ? [`a new mount shows ${counted(chosen.length, 'entry', 'entries')} as chosen`, comparer.describe()]
         : [];
     // The request also fails if a brick of another subvolume is down. Only the reports show whether the entries can heal.
-    const problems = [...lookups.problems, unstarted?.message ?? []].flat();
+    const problems = [...lookups.problems, ...times, unstarted?.message ?? []].flat();
     return {
       kind: 'begun',
-      message: [`requested the heal of ${step.volume}`, ...proof, ...problems].join('; '),
+      message: [`requested the heal of ${step.volume}`, ...uncovered.results, ...proof, ...problems].join(
+        '; ',
+      ),
     };
   },
 };
@@ -69,6 +84,7 @@ async function expectChosen(
   });
   if (!isKept) leave(`${brick} no longer has the chosen copy`);
   const isWritten = shown !== null && Number(seen.stats.mtimeMs) > shown.modifiedAt + clockErrorMs;
-  if (shown !== null && !isWritten && realSizeOf(seen) !== shown.sizeBytes)
+  if (shown === null || isWritten) return;
+  if (file.isCut ? realSizeOf(seen) < shown.sizeBytes : realSizeOf(seen) !== shown.sizeBytes)
     leave(`it has ${realSizeOf(seen)} B, but the chosen copy had ${shown.sizeBytes} B`);
 }

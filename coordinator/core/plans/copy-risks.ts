@@ -75,7 +75,14 @@ export function mixtureRisks(
   const saved = steps.flatMap((step) => (step.kind === 'save-copies' ? step.copies : []));
   const files = saved.filter(({ loses, group }) => loses.kind === 'shards' && groups.includes(group ?? ''));
   const names = [...new Set(files.map(describeEntry))];
-  const sentence = `${firstOf(names)} can be a mixture that neither side ever had: GlusterFS has already healed the shards that only one side wrote, also into the copy that is saved. Check the content before you use it, or restore a backup`;
+  const cut = steps
+    .flatMap((step) => (step.kind === 'heal-entries' ? (step.chosen ?? []) : []))
+    .filter(({ isCut }) => isCut);
+  const regrown =
+    cut.length > 0
+      ? `The plan extends ${firstOf(cut.map(describeEntry))} to the last shard that is left, with zeros for missing ones`
+      : 'Those that are left are saved, and "truncate -s" with the old size shows them again';
+  const sentence = `${firstOf(names)} can be a mixture that neither side ever had: GlusterFS has already healed the shards that only one side wrote, also into the copy that is saved. Check the content before you use it, or restore a backup. If only one side changed the size, both have that size, and shards that it cut off may be gone. ${regrown}`;
   return riskOf('shards-mixed', names.length > 0 ? sentence : null);
 }
 

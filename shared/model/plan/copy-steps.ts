@@ -76,6 +76,8 @@ const ChosenFile = Type.Object({
   brick: BrickSpec,
   /** The size that the operator has chosen. It may only differ after a write that is later than `modifiedAt`. */
   shown: Nullable(Type.Object({ sizeBytes: Type.Number(), modifiedAt: Type.Number() })),
+  /** Set if a heal has given it the size of a shorter copy. It grows to the end of its shards, so `shown` is its least size. */
+  isCut: Type.Optional(Type.Boolean()),
 });
 export type ChosenFile = Static<typeof ChosenFile>;
 

@@ -44,12 +44,19 @@ export const Copy = Type.Object({
   sharded: Type.Optional(ShardedSize),
   /** As clients see it, if that is not `sizeBytes`. */
   realBytes: Type.Optional(Type.Number({ minimum: 0 })),
+  /** The size of its shards, also if it is too small to have any. */
+  blockBytes: Type.Optional(Type.Number({ minimum: 0 })),
 });
 export type Copy = Static<typeof Copy>;
 
 /** The size that clients see. */
 export function realBytesOf(copy: Pick<Copy, 'sizeBytes' | 'sharded' | 'realBytes'>): number {
   return copy.realBytes ?? copy.sharded?.sizeBytes ?? copy.sizeBytes;
+}
+
+/** Whether its first shard is longer than the size that clients see. A heal has then brought the size of a copy that was truncated. */
+export function isCut(copy: Copy): boolean {
+  return copy.blockBytes !== undefined && copy.sizeBytes > realBytesOf(copy);
 }
 
 export const HealEntry = Type.Object({

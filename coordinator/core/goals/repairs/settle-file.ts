@@ -4,7 +4,12 @@ import { sha256Hex } from '../../../../shared/lib/hash.ts';
 import type { ChosenFile, LosingCopy } from '../../../../shared/model/plan/copy-steps.ts';
 import { mostSavedEntries } from '../../../../shared/model/plan/saved-copies.ts';
 import { mostShardedInTree, type ShardedSize, shardAt } from '../../../../shared/model/report/file-parts.ts';
-import { describeEntry, type EntryName, realBytesOf } from '../../../../shared/model/report/heal-entries.ts';
+import {
+  describeEntry,
+  type EntryName,
+  isCut,
+  realBytesOf,
+} from '../../../../shared/model/report/heal-entries.ts';
 import { isNameSplit } from '../../../../shared/model/report/heal-reasons.ts';
 import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../../cluster/cluster.ts';
 import { blames, chooseCopy, contentOf, type Rival } from '../../redundancy/heals/choose-copy.ts';
@@ -132,7 +137,10 @@ function restOfVersion(
   const firsts = file.firstShards.filter(({ member }) => holders.includes(member));
   const size =
     firsts.map(({ copy }) => copy?.sharded).find(Boolean) ??
-    file.firstShards.map(({ copy }) => copy?.sharded).find(Boolean);
+    file.firstShards.map(({ copy }) => copy?.sharded).find(Boolean) ??
+    firsts
+      .map(({ copy }) => copy?.blockBytes && { sizeBytes: realBytesOf(copy), blockBytes: copy.blockBytes })
+      .find(Boolean);
   const isInDispute = (member: ClusterBrick): boolean =>
     losers.some(
       ({ copy, ...loser }) =>
@@ -175,8 +183,17 @@ function chosenOf({ path, fault, winner, rivals }: Decided): ChosenFile {
   const { gfid, type, member } = content;
   const modifiedAt = Math.max(...rivals.map((rival) => rival.modifiedAt));
   const isOfContent = type === 'file' && fault !== 'metadata-split';
+  const brick = brickSpec(member.brick);
+  if (fault === 'data-split' && isCut(content))
+    return {
+      gfid,
+      path,
+      brick,
+      shown: { sizeBytes: Math.min(content.sizeBytes, content.blockBytes ?? 0), modifiedAt },
+      isCut: true,
+    };
   const shown = isOfContent ? { sizeBytes: realBytesOf(content), modifiedAt } : null;
-  return { gfid, path, brick: brickSpec(member.brick), shown };
+  return { gfid, path, brick, shown };
 }
 
 /** If only its other shards are in conflict, the file itself must be readable too. */

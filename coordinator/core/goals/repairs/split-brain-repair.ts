@@ -2,7 +2,7 @@
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { Details } from '../../../../shared/model/plan/repair.ts';
 import { shardAt } from '../../../../shared/model/report/file-parts.ts';
-import { describeEntry } from '../../../../shared/model/report/heal-entries.ts';
+import { describeEntry, isCut, realBytesOf } from '../../../../shared/model/report/heal-entries.ts';
 import { healReasons } from '../../../../shared/model/report/heal-reasons.ts';
 import { brickSpec, bricksOf } from '../../cluster/cluster.ts';
 import {
@@ -104,7 +104,7 @@ function showFile(file: SplitFile, losers: Settlement['losers'] | null): Details
         ? '; a heal may have copied the time'
         : '';
     const copies = {
-      title: `${titleOf(file, conflict)} (${healReasons[conflict.fault]}${doubt})`,
+      title: `${titleOf(file, conflict)} (${healReasons[conflict.fault]}${doubt}${doubtOfSize(conflict)})`,
       columns: ['Brick', ...copyColumns, 'Keep'],
       rows: conflict.rivals.map((rival) => [
         brickSpec(rival.member.brick),
@@ -131,6 +131,18 @@ function showFile(file: SplitFile, losers: Settlement['losers'] | null): Details
   });
 }
 
+function doubtOfSize({ fault, rivals }: Conflict): string {
+  const odd = rivals.find(
+    (rival) =>
+      !rival.member.brick.isArbiter &&
+      rival.blockBytes !== undefined &&
+      rival.sizeBytes !== Math.min(realBytesOf(rival), rival.blockBytes),
+  );
+  return fault === 'data-split' && odd !== undefined
+    ? `; a heal may have copied the size of ${realBytesOf(odd)} B, because the first shard on ${brickSpec(odd.member.brick)} has ${odd.sizeBytes} B`
+    : '';
+}
+
 function titleOf(file: SplitFile, conflict: Conflict): string {
   const shard = shardAt(conflict.path);
   if (shard !== null && file.path !== conflict.path) {
@@ -144,12 +156,13 @@ function titleOf(file: SplitFile, conflict: Conflict): string {
 }
 
 /** A link file shows the file that it leads to. */
-function cellsOf(rival: Rival, { rivals }: Conflict): string[] {
+function cellsOf(rival: Rival, { fault, rivals }: Conflict): string[] {
   const { tree, isLinkFile } = rival;
   const [type = '', size = '', ...rest] = copyCells(contentOf(rival, rivals));
+  const least = fault === 'data-split' && isCut(rival) ? `at least ${rival.sizeBytes} B` : null;
   return [
     isLinkFile ? 'link file' : type,
-    tree ? `${tree.bytes} B in ${counted(tree.files, 'file')}` : size,
+    tree ? `${tree.bytes} B in ${counted(tree.files, 'file')}` : (least ?? size),
     ...rest,
   ];
 }

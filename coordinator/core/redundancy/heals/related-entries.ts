@@ -2,11 +2,12 @@
 // directory, a file or a link file, and so can the file that a shard belongs to.
 import { type DamagedFile, namedSigns } from '../../../../shared/model/report/damaged-files.ts';
 import { shardAt } from '../../../../shared/model/report/file-parts.ts';
-import type { EntryName } from '../../../../shared/model/report/heal-entries.ts';
+import { type EntryName, realBytesOf } from '../../../../shared/model/report/heal-entries.ts';
 import { isNameSplit, isSplitBrain } from '../../../../shared/model/report/heal-reasons.ts';
 import { bricksOf, type ClusterBrick, type ClusterVolume } from '../../cluster/cluster.ts';
 import { type Answer, answersAbout, inspectionOf } from './compared-entries.ts';
-import { faultyEntries } from './faulty-entries.ts';
+import { type FaultyEntry, faultyEntries } from './faulty-entries.ts';
+import { lacksSource } from './find-fault.ts';
 
 /** For a question about a path alone. */
 const noGfid = '00000000-0000-0000-0000-000000000000';
@@ -22,9 +23,9 @@ export function relatedEntries(volume: ClusterVolume): RelatedEntries {
   const names = splits.filter(({ fault }) => isNameSplit(fault));
   // Each subvolume has its own conflict about a directory.
   const directories = splits.filter(({ fault }) => fault === 'metadata-split');
-  const files = splits.flatMap(({ path }): EntryName[] => {
-    const gfid = shardAt(path)?.gfid;
-    if (gfid === undefined) return [];
+  const files = splits.flatMap((entry): EntryName[] => {
+    const gfid = shardAt(entry.path)?.gfid;
+    if (gfid === undefined) return mayHaveShards(volume, entry) ? [entry] : [];
     return [splits.find((each) => each.gfid === gfid) ?? { gfid, path: null }];
   });
   const strays = bricksOf(volume).flatMap(({ seen }) => {
@@ -44,6 +45,21 @@ export function relatedEntries(volume: ClusterVolume): RelatedEntries {
     asked: [...names, ...directories, ...files, ...strays, ...parts],
     counted: new Set([...names, ...strays].map(({ path }) => path)),
   };
+}
+
+/**
+ * Whether the choice among the copies of a file affects its shards. Its size is metadata, which GlusterFS heals apart from the content: if
+ * only one side has changed it, all copies have that size, and any of them can have shards beyond it.
+ */
+export function mayHaveShards(volume: ClusterVolume, entry: FaultyEntry): boolean {
+  const answers = answersAbout(entry, volume.subvolumes[entry.subvolume]?.bricks ?? []);
+  const copies = answers.flatMap(({ copy, member }) => (copy && !member.brick.isArbiter ? copy : []));
+  const hasBlocks = copies.some(({ blockBytes }) => blockBytes !== undefined);
+  if (entry.fault === 'metadata-split') return hasBlocks && new Set(copies.map(realBytesOf)).size > 1;
+  return (
+    entry.fault === 'data-split' &&
+    (copies.some(({ sharded }) => sharded) || (hasBlocks && !lacksSource(answers, 'metadata')))
+  );
 }
 
 /** What shows whether other bricks have a tampered file. Null if its sign means that they have. */

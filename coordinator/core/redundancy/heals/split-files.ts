@@ -7,7 +7,7 @@ import { bricksOf, type ClusterVolume } from '../../cluster/cluster.ts';
 import { type Rival, rivalsOf } from './choose-copy.ts';
 import { type Answer, inspectionOf, isFullyInspected } from './compared-entries.ts';
 import { type FaultyEntry, faultyEntries, splitEntries } from './faulty-entries.ts';
-import { answersByGfid } from './related-entries.ts';
+import { answersByGfid, mayHaveShards } from './related-entries.ts';
 
 export interface Conflict extends FaultyEntry {
   readonly rivals: readonly Rival[];
@@ -29,10 +29,7 @@ export function splitFiles(volume: ClusterVolume): SplitFile[] {
   return [...Map.groupBy(conflicts, fileOf)].flatMap(([key, parts]): SplitFile[] => {
     const [first] = parts;
     if (first === undefined) return [];
-    const hasShards = parts.some(
-      ({ path, fault, rivals }) =>
-        shardAt(path) !== null || (fault === 'data-split' && rivals.some(({ sharded }) => sharded)),
-    );
+    const hasShards = parts.some((part) => shardAt(part.path) !== null || mayHaveShards(volume, part));
     const firstShards = hasShards
       ? answersByGfid(key, volume).filter(({ copy }) => copy && !copy.isLinkFile)
       : [];

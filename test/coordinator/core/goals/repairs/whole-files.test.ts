@@ -153,6 +153,42 @@ describe('a sharded file', () => {
     expect(risksOf(found)).toMatch(/shards-mixed.*\/a can be a mixture/);
   });
 
+  describe('whose size was healed from a truncated copy', () => {
+    const copies = [
+      entry({ data: [2] }, { sizeBytes: 10, realBytes: 3, blockBytes: 10 }),
+      entry({ data: [1] }, { sizeBytes: 3, blockBytes: 10 }),
+    ];
+    const state = inspectedState([...copies, absent, absent], ofImages);
+
+    test('is looked for on all subvolumes', () => {
+      const inquiries = askedOf(inspectedState([...copies, [], []], ofImages));
+      expect(inquiries.map((inquiry) => inquiry?.asked)).toEqual(
+        Array(4).fill([{ gfid: gfidOf(2), path: 'a' }]),
+      );
+    });
+
+    test('is extended if the longer copy is kept', () => {
+      const found = preview(state, { keep: 'gluster1' });
+      expect(rowsOf(found)[0]).toContain('at least 10 B');
+      expect(risksOf(found)).toMatch(/shards-mixed.*The plan extends \/a /);
+      expect(found.plan?.steps.at(-1)).toMatchObject({ chosen: [{ isCut: true, shown: { sizeBytes: 10 } }] });
+    });
+
+    test('is saved with its shards if that copy loses', () => {
+      const found = preview(state, { keep: 'gluster2' });
+      expect(workOf(found)).toEqual(['save 1 content shards', 'save 3 shards', 'discard 1 content']);
+      expect(risksOf(found)).toMatch(/shards-mixed.*truncate -s/);
+    });
+  });
+
+  test('has no shards to save if it is small, and each side has its own size', () => {
+    const copies = [2, 1].map((other) =>
+      entry({ data: [other], metadata: [other] }, { sizeBytes: other, blockBytes: 10 }),
+    );
+    const found = preview(inspectedState([...copies, [], []], ofImages), { keep: 'gluster1' });
+    expect(workOf(found)).toEqual(['save 2 content', 'discard 2 content']);
+  });
+
   test('waits for the heal of its other shards', () => {
     const healing = entry({ data: [2] }, {}, { gfid: gfidOf(6), path: `.shard/${gfidOf(2)}.5` });
     expect(preview(withShards(healing), { keep: 'gluster3' }).decision.sentence).toContain(
