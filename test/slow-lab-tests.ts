@@ -68,6 +68,7 @@ export const slowLabTests = {
     ['lab/remedies/bad-copies', 400, 'turn', 'file-repair/ file-repairs repair-files privileged/entries/'],
     ['lab/remedies/half-moved', 199, 'turn', 'half-moved settle-moves judge-move'],
     ['lab/remedies/move-states', 150, 'turn', 'half-moved settle-moves judge-move'],
+    ['lab/remedies/healed-sizes', 180, 'turn', 'file-repair/shards heal-entries directory-times split-files settle-file'],
     ['lab/remedies/only-copies', 300, 'turn', 'file-repair/ file-repairs repair-files'],
     ['lab/remedies/saved-copies', 270, 'turn', 'saved'],
     ['lab/remedies/whole-files', 460, 'turn', 'file-repair/ privileged/heals/ split-brain losing-copies copy-parts'],
