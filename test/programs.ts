@@ -7,6 +7,7 @@ export const programs = {
     acl: 'getfacl setfacl',
     attr: 'getfattr setfattr',
     bash: 'bash',
+    'btrfs-progs': 'mkfs.btrfs',
     coreutils: `base64 basename cat chgrp chmod chown cp cut date dd dirname du echo env false head id install ln ls md5sum mkdir mkfifo mknod
       mktemp mv od printf readlink rm rmdir seq sha256sum shuf sleep sort stat sync tail tee timeout touch tr true truncate uname wc yes`,
     dash: 'sh',
@@ -26,6 +27,7 @@ export const programs = {
     systemd: 'systemctl systemd-escape systemd-notify timedatectl',
     tar: 'tar',
     'util-linux': 'addpart blkid chrt flock mkswap mountpoint nsenter prlimit setpriv setsid unshare wipefs',
+    xfsprogs: 'mkfs.xfs',
   },
   lab: {
     'debian-archive-keyring': '/usr/share/keyrings/debian-archive-keyring.gpg',
@@ -77,6 +79,7 @@ export const usesOf: Readonly<Record<Project, readonly Use[]>> = {
  */
 export const skippedWithout: Readonly<Record<string, readonly string[]>> = {
   attr: ['agent/privileged/verbs/purge-brick'],
+  'btrfs-progs': ['agent/privileged/disks/filesystem-remains'],
   flake8: ['python'],
   git: ['packaging/packages/build-suffix', 'support/runner/plan-run'],
   mypy: ['python'],
@@ -94,4 +97,5 @@ export const skippedWithout: Readonly<Record<string, readonly string[]>> = {
     'shared/runtime/nats-bus',
   ],
   systemd: ['coordinator/cli/first-lines'],
+  xfsprogs: ['agent/privileged/disks/filesystem-remains'],
 };

@@ -1,5 +1,6 @@
 // Keeps dead disks from counting as blank. A damaged first sector hides the signature of a filesystem that xfs_repair could restore. While
-// its bricks are in their volumes, such a disk is known by its serial number or name. The UUID in its other blocks also shows it later.
+// its bricks are in their volumes, such a disk is known by its serial number or name. The UUID in its other blocks also shows it later, and
+// the copies of its superblock show any damaged filesystem.
 import { join } from 'node:path';
 import { Type } from 'typebox';
 import { Compile } from '../../../shared/model/compile.ts';
@@ -9,6 +10,7 @@ import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.
 import type { HostEdges } from '../host-edges.ts';
 import type { Devices } from './devices.ts';
 import type { DeadDisk, DiskEdges } from './disk-edges.ts';
+import { findRemains } from './filesystem-remains.ts';
 import type { BlockDevice } from './find-block-device.ts';
 import { type KnownDisk, readKnownDisks } from './known-disks.ts';
 
@@ -51,22 +53,27 @@ export async function rememberDead(disks: readonly KnownDisk[], edges: StoreEdge
   await writeFileDurably(edges.filesystem, join(edges.stateDirectory, fileName), text, { mode: 0o600 });
 }
 
-/** Returns why a disk without signatures is not blank, as a part of a sentence; null if it is none of `dead`. */
+/** Returns why a disk without signatures is not blank, as a part of a sentence; null if it is none of `dead` and has no damaged filesystem. */
 export async function whyDeadDisk(
-  { path, serials }: BlockDevice,
+  device: BlockDevice,
   dead: readonly DeadDisk[] | undefined,
   devices: Devices,
 ): Promise<string | null> {
-  if (dead === undefined || dead.length === 0) return null;
-  const start = await devices.read(path, 0, searchedMebibytes * 1024 ** 2);
-  const same = dead.find(
+  const { path, serials } = device;
+  const start = dead?.length ? await devices.read(path, 0, searchedMebibytes * 1024 ** 2) : Buffer.alloc(0);
+  const same = dead?.find(
     (disk) =>
       disk.devices.some((last) => mayBeSameDisk(last, { paths: [path], serials })) || hasUuid(start, disk),
   );
-  if (same === undefined) return null;
-  return same.devices.length > 0
-    ? describeSameDisk('it', same.mountPoint)
-    : `it has the damaged filesystem that was mounted on ${same.mountPoint}, which xfs_repair may restore; if its data is no longer needed: dd if=/dev/zero of=${path} bs=1M count=${searchedMebibytes}`;
+  if (same !== undefined && same.devices.length > 0) return describeSameDisk('it', same.mountPoint);
+  const remains = await findRemains(device, devices);
+  if (same === undefined && remains === null) return null;
+  const what = same
+    ? `the damaged filesystem that was mounted on ${same.mountPoint}`
+    : `a damaged ${remains?.name} filesystem`;
+  // Zeros at the start leave the copies of the superblock. A wiped signature says that they are given up.
+  const release = `dd if=/dev/zero of=${path} bs=1M count=${searchedMebibytes} && mkfs.xfs -f ${path} && wipefs -a ${path}`;
+  return `it has ${what}, which ${remains?.checker ?? 'xfs_repair or e2fsck'} may restore; if its data is no longer needed: ${release}`;
 }
 
 function hasUuid(bytes: Buffer, { uuid }: DeadDisk): boolean {

@@ -96,6 +96,9 @@ describe.skipIf(!canMakeLoopDisks())('a disk of a brick', () => {
     await watchLostDisks(edges)([]);
     expect(await judge()).toMatchObject(refusal(`dd if=/dev/zero of=${disk.device} bs=1M count=4`));
     zero();
+    expect(await judge()).toMatchObject(refusal('a damaged ext4 filesystem, which e2fsck'));
+    run('mkfs.ext4', '-q', disk.device);
+    run('wipefs', '--all', '--force', disk.device);
     expect(await judge()).toMatchObject({ kind: 'blank' });
   });
 });
