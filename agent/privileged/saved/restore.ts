@@ -1,4 +1,5 @@
 // Restores a saved copy through a mount. The entry gets its name only when it is complete and checked, so this may be killed at any line.
+import type { BigIntStats } from 'node:fs';
 import { link, lstat, open, readlink, rename, symlink, unlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { counted } from '../../../shared/lib/counted.ts';
@@ -10,7 +11,7 @@ import { unlessMissing } from '../../../shared/runtime/files.ts';
 import { runCommand } from '../../../shared/runtime/run-command.ts';
 import { gfidIn, readAttributes, writeAttribute } from '../entries/entry-attributes.ts';
 import { inodeInMount } from '../entries/entry-parts.ts';
-import { type OpenEntry, withEntry } from '../entries/open-entry.ts';
+import { type OpenEntry, placeOf, withEntry } from '../entries/open-entry.ts';
 import { saveAttributes } from '../entries/save-copy.ts';
 import { type Assembly, assemble, type ShardList, shown, top } from './assemble.ts';
 import { asClientsSee, clientAttributes } from './brick-attributes.ts';
@@ -43,6 +44,10 @@ const mostReplaced = 100;
 export function restore(step: RestoreSaved, places: Places): Promise<string> {
   const { destination, contentOf } = step;
   return withWorkDirectory(step, places, async (work) => {
+    await withEntry(places.mount, destination, async (entry) => {
+      if (entry.stats.isSymbolicLink() && (await readlink(placeOf(entry))) === placeholderOf(step))
+        await unlink(placeOf(entry));
+    });
     const present = await withEntry(places.mount, destination, async ({ stats }) => `${stats.ino}`);
     if (present !== null && present === (await unlessMissing(readlink(join(work, finished)))))
       return `restored /${destination}`;
@@ -119,7 +124,7 @@ async function build(step: RestoreSaved, places: Places, work: string, assembly:
   );
   const stats = await lstat(join(work, top), { bigint: true });
   await symlink(`${stats.ino}`, join(work, finished));
-  const replaced = await putInPlace(join(work, top), stats.isDirectory(), step, places.mount);
+  const replaced = await putInPlace(join(work, top), stats, step, places.mount);
   if (!(await withEntry(places.freshMount, step.destination, async (found) => found.stats.ino === stats.ino)))
     throw new MortarError(
       'conflict',
@@ -138,14 +143,23 @@ async function build(step: RestoreSaved, places: Places, work: string, assembly:
 /** Returns the new name of the entry that was there. */
 async function putInPlace(
   from: string,
-  isDirectory: boolean,
+  stats: BigIntStats,
   step: RestoreSaved,
   mount: string,
 ): Promise<string | null> {
   const { destination } = step;
   return withPlace(mount, destination, async (place) => {
     // GlusterFS has no rename that refuses to overwrite. But a link does, and a directory can only replace an empty one.
-    const put = () => (isDirectory ? rename(from, place) : link(from, place));
+    async function put(): Promise<void> {
+      if (stats.isFile()) return link(from, place);
+      if (stats.isDirectory()) return rename(from, place);
+      // A sharded volume only links files, so the others replace a placeholder, whose creation refuses as well.
+      await symlink(placeholderOf(step), place);
+      await rename(from, place).catch(async (error: unknown) => {
+        if ((await readlink(place)) === placeholderOf(step)) await unlink(place);
+        throw error;
+      });
+    }
     let aside: string | null = null;
     if ((await unlessMissing(lstat(place))) === null) await put();
     else if (!step.isReplacing) throw taken(destination);
@@ -159,9 +173,14 @@ async function putInPlace(
         });
       });
     }
-    if (!isDirectory) await unlink(from);
+    if (stats.isFile()) await unlink(from);
     return aside;
   });
+}
+
+/** The target of the symbolic link that holds a name. By it, a repeated step recognises that link. */
+function placeholderOf({ copy }: RestoreSaved): string {
+  return `being restored in ${workDirectoryOf(copy)}`;
 }
 
 async function freeName({ destination, copy }: RestoreSaved, mount: string): Promise<string> {

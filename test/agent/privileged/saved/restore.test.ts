@@ -115,6 +115,19 @@ describeWithAttributes('a restore', () => {
     );
   });
 
+  test.each(['ln -s nowhere f', 'mkfifo f'])(
+    'takes over its placeholder after %s, and no other link',
+    async (setup) => {
+      const { sh, restore } = await saved(
+        `${setup}; ln -s 'being restored in .mortar-restore-0123456789' ../mount/back; ln -s mine ../mount/other`,
+        'f',
+      );
+      await expect(restore({ destination: 'other' })).rejects.toThrow('/other exists');
+      expect(await restore()).toBe('restored /back');
+      expect(sh("find ../mount/back -printf '%y %l'")).toBe(sh("find f -printf '%y %l'"));
+    },
+  );
+
   test('starts again after an interruption, and its directory can be deleted', async () => {
     const { sh, restore, places } = await saved(
       `echo a >f; mkdir -m 700 ${work}; mkdir ${work}/entry; : >${work}/entry/half`,
