@@ -67,6 +67,7 @@ export const slowLabTests = {
     ['lab/network/storage-network', 240, 'turn', 'used-hosts observe/names loopback-findings'],
     ['lab/remedies/bad-copies', 400, 'turn', 'file-repair/ file-repairs repair-files privileged/entries/'],
     ['lab/remedies/half-moved', 199, 'turn', 'half-moved settle-moves judge-move'],
+    ['lab/remedies/merged-bricks', 180, 'turn', 'join-files join-steps adopt-files'],
     ['lab/remedies/move-states', 150, 'turn', 'half-moved settle-moves judge-move'],
     ['lab/remedies/only-copies', 300, 'turn', 'file-repair/ file-repairs repair-files'],
     ['lab/remedies/saved-copies', 270, 'turn', 'saved'],

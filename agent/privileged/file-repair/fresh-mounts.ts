@@ -27,6 +27,7 @@ const neededAttributes =
 export async function withMounts<Edges extends MountEdges, T>(
   edges: Edges,
   use: (work: Edges & MountWork) => Promise<T>,
+  options: readonly string[] = [],
 ): Promise<T> {
   const { graph, runCommand } = edges;
   const units: string[] = [];
@@ -54,7 +55,7 @@ export async function withMounts<Edges extends MountEdges, T>(
           '-c',
           mountScript,
           'sh',
-          ...mountArguments(graph, part, ['--no-root-squash', ...search]),
+          ...mountArguments(graph, part, ['--no-root-squash', ...search, ...options]),
         ],
       ],
       ...limits,
