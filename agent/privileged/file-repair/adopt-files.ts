@@ -3,8 +3,10 @@
 import { dirname } from 'node:path';
 import { counted } from '../../../shared/lib/counted.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
+import { nameOfVersion } from '../../../shared/model/plan/repair-files.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import { gfidIn } from '../entries/entry-attributes.ts';
+import { isLinkFile } from '../entries/entry-parts.ts';
 import { withEntry } from '../entries/open-entry.ts';
 import { partnersOf, subvolumesIn } from '../gluster/parse-client-graph.ts';
 import { createBrickReader, type ReadEntry } from '../heals/brick-reader.ts';
@@ -36,15 +38,21 @@ export async function adoptFiles(work: Work): Promise<Applied> {
   const comparer = createComparer(clock);
   const endsAt = clock.elapsed() + patienceMs;
   const spent = new Set<string>();
-  const { results: tops, problems } = await withMounts(work, (mounted) =>
-    tryEach(step.files, async ({ path }) => {
-      const isForeign = await withCopy({ path }, work, ({ attributes }) => gfidIn(attributes) === null);
-      if (isForeign) await expectUnknown(path, mounted);
-      if (isCopied) for (const key of await copyIn(path, mounted)) spent.add(key);
-      else if (isForeign === null) leave('it is gone');
-      else await lookUpAll(path, endsAt, mounted);
-      return path;
-    }),
+  // With a quorum, a lookup does not create a name that most bricks have.
+  const options = step.holders ? [`--xlator-option=${own.subvolume}.quorum-type=none`] : [];
+  const files = step.holders ? await leftByJoin(work) : step.files;
+  const { results: tops, problems } = await withMounts(
+    work,
+    (mounted) =>
+      tryEach(files, async ({ path }) => {
+        const isForeign = await withCopy({ path }, work, ({ attributes }) => gfidIn(attributes) === null);
+        if (isForeign) await expectUnknown(path, mounted);
+        if (isCopied) for (const key of await copyIn(path, mounted)) spent.add(key);
+        else if (isForeign === null) leave('it is gone');
+        else await lookUpAll(path, endsAt, mounted);
+        return path;
+      }),
+    options,
   );
   if (isCopied) {
     const proofs = tops.map((path) => ({ path, gfid: null, judge: comparer.expectReadable }));
@@ -68,6 +76,14 @@ export async function adoptFiles(work: Work): Promise<Applied> {
     await wait(clock, pauseMs + count);
   }
   return { kind: 'busy', message: 'the other bricks do not have all files yet' };
+}
+
+/** A join may have renamed an entry, or deleted it as a duplicate. */
+async function leftByJoin({ step }: Work): Promise<{ path: string }[]> {
+  const left: { path: string }[] = [];
+  for (const path of step.files.flatMap((file) => [file.path, nameOfVersion(file.path, step)]))
+    if (await withEntry(step.path, path, async () => true)) left.push({ path });
+  return left;
 }
 
 /** A lookup would give the gfid of a namesake to the file, and delete it if this brick has missed changes of its directory. */
@@ -96,7 +112,7 @@ async function lookUpAll(top: string, endsAt: number, work: Work & MountWork): P
     if (sign !== null && sign !== 'foreign' && sign !== 'changed')
       leave(`${entry.path} was moved or copied with the attributes of another file; undo that`);
     count += 1;
-    if (sign !== 'foreign' && count > mostCompared) continue;
+    if (sign !== 'foreign' && count > mostCompared && !work.step.holders) continue;
     for (const part of parts)
       if (!(await withEntry(await work.rootOf(part), entry.path, async () => true)))
         leave(`a mount does not find ${entry.path}`);
@@ -127,6 +143,8 @@ async function* entriesFrom(top: string, { step, runCommand }: Work): AsyncGener
   while (waiting.length > 0) {
     const reader = createBrickReader(step.path, runCommand);
     for (const entry of (await reader.byPath(waiting.splice(-entriesPerRead))).values()) {
+      // Its file is on another subvolume.
+      if (isLinkFile(entry) && gfidIn(entry.attributes) !== null) continue;
       yield entry;
       const names = entry.stats.isDirectory() ? ((await reader.namesIn(entry.path, mostNames)) ?? []) : [];
       if (names.length === mostNames) leave(`${entry.path} has too many entries; copy it through a mount`);

@@ -8,6 +8,7 @@ import { createComparer } from '../file-repair/compare-copies.ts';
 import { conclude, namesOf, type WholeWork, withCopy, withinLimit } from '../file-repair/file-work.ts';
 import { withMounts } from '../file-repair/fresh-mounts.ts';
 import { healCopies } from '../file-repair/heal-copies.ts';
+import { joinFiles } from '../file-repair/join-files.ts';
 import { findMislisted, isOnNoSubvolume, proveFiles } from '../file-repair/prove-files.ts';
 import { saveFragments, settleMoves } from '../file-repair/settle-moves.ts';
 import { readGraph } from '../file-repair/volume-graph.ts';
@@ -21,6 +22,7 @@ const stages: Record<RepairFiles['stage'], (work: WholeWork & StepEdges) => Prom
   heal: healCopies,
   save: saveFragments,
   settle: settleAndProve,
+  join: joinFiles,
   adopt: adoptFiles,
   'save-bad': saveBadCopies,
   'discard-shards': discardShards,

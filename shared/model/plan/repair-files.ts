@@ -1,6 +1,6 @@
 // The work of one brick in a repair of files. A bad copy takes `check` on the other bricks, `discard` on its own, and `heal` on another.
 // A half-moved file takes `settle` on one brick, after `save` on the others if they have different fragments. A file that only
-// one brick has takes `adopt` there. Before that, and before shards are saved, the bad copies take `save-bad`. A sharded file that
+// one brick has takes `adopt` there, after `join` if others have its name. Before that, and before shards are saved, the bad copies take `save-bad`. A sharded file that
 // leaves the volume ends with `discard-shards` on all bricks.
 import { type Static, Type } from 'typebox';
 import { counted } from '../../lib/counted.ts';
@@ -9,6 +9,7 @@ import { AbsolutePath, ServerName, VolumeId, VolumeName } from '../names.ts';
 import { DamagedFiles, mostDamagedFiles } from '../report/damaged-files.ts';
 import { OneOf } from '../schema.ts';
 import { describeSavedPlace } from './saved-copies.ts';
+import { nameBeside } from './saved-names.ts';
 
 /** `position` counts the bricks of the volume from 0. */
 const brick = { server: ServerName, path: AbsolutePath, position: Type.Integer({ minimum: 0 }) };
@@ -37,6 +38,7 @@ export const RepairFiles = Type.Object({
     'heal',
     'save',
     'settle',
+    'join',
     'adopt',
     'save-bad',
     'discard-shards',
@@ -50,6 +52,8 @@ export const RepairFiles = Type.Object({
   /** For all other files, a discard needs another brick that has them. */
   lost: Type.Optional(Type.Array(LostEntry, { maxItems: mostDamagedFiles })),
   sharded: Type.Optional(Type.Array(ShardedPart, { maxItems: mostDamagedFiles })),
+  /** The positions of the bricks that have the names of `files`. Of different versions, the first keeps the name. */
+  holders: Type.Optional(Type.Array(brick.position, { maxItems: 1024 })),
   /** Whether the finding may have more files than these. */
   isPartial: Type.Boolean(),
 });
@@ -61,6 +65,11 @@ export function healAfter(step: RepairFiles): RepairFiles {
   return { ...step, ...partner, stage: 'heal', partner: { server, path, position } };
 }
 
+/** Where `join` keeps the version of a brick that differs from an earlier one. */
+export function nameOfVersion(path: string, { position }: Pick<RepairFiles, 'position'>): string {
+  return nameBeside(path, `.from-brick-${position + 1}`);
+}
+
 export function describeRepairFiles({ stage, server, path, volume, files }: RepairFiles): string {
   const what = counted(files.length, 'file');
   const brick = `${server}:${path}`;
@@ -69,6 +78,7 @@ export function describeRepairFiles({ stage, server, path, volume, files }: Repa
     check: `check the copies of ${what} on ${brick}`,
     discard: `delete ${what} from ${brick}, after saving to ${place}`,
     heal: `heal the deleted files that ${brick} has`,
+    join: `compare ${what} of ${brick} with the other bricks: join what is identical, and rename what differs`,
     adopt: `bring ${what} of ${brick} into the volume, and verify the copies`,
     'save-bad': `save ${what} of ${brick} to ${place}`,
     'discard-shards': `delete the shards of ${what} from ${brick}, unless a brick still has the file`,

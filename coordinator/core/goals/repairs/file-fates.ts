@@ -16,6 +16,12 @@ export type Fate = {
   readonly parts?: FileParts;
 } & (
   | { readonly kind: 'heal' | 'adopt' }
+  /** `inside` have the name in the volume, and `outside` as a foreign entry. */
+  | {
+      readonly kind: 'join';
+      readonly inside: readonly ClusterBrick[];
+      readonly outside: readonly ClusterBrick[];
+    }
   | { readonly kind: 'lose'; readonly lost: LostEntry }
   | { readonly kind: 'skip'; readonly why: string; readonly mayLeave?: true }
 );
@@ -98,10 +104,23 @@ function fateOf(file: DamagedFile, own: ClusterBrick, volume: ClusterVolume, may
   }
   const rival = others.find(({ foreign, atPath }) => foreign ?? atPath);
   if (file.sign === 'foreign' && rival === undefined) return { ...known, kind: 'adopt' };
+  const inside = namesakes.map(({ member }) => member);
+  const outside = [own, ...others.flatMap(({ member, foreign }) => (foreign ? member : []))];
+  // An arbiter and a dispersed set cannot serve a foreign file, and a link file points to another one.
+  const canJoin =
+    volume.volume.kind !== 'disperse' &&
+    !outside.some(({ brick }) => brick.isArbiter) &&
+    !others.some(({ atPath }) => atPath?.isLinkFile) &&
+    inside.length + outside.length > 1;
+  if (file.sign === 'foreign' && canJoin) return { ...known, kind: 'join', inside, outside };
   const cause =
     rival === undefined
       ? 'no other brick has it, and it has the attributes of another file'
       : `${brickSpec(rival.member.brick)} has another entry of that name`;
-  const why = `${cause}. Copy what you need through a mount, and add --discard ${file.path}`;
+  const remedy =
+    file.sign === 'foreign'
+      ? 'To keep both, rename it on this brick and repeat the repair; otherwise'
+      : 'Copy what you need from the brick to a free name in a mount, and';
+  const why = `${cause}. ${remedy} add --discard ${file.path}`;
   return { ...known, kind: 'skip', why, mayLeave: true };
 }

@@ -16,6 +16,7 @@ import type { PlanFor } from '../../plans/goal-rule.ts';
 import { topOf } from '../../redundancy/heals/related-entries.ts';
 import { areOneFile } from './damaged-parts.ts';
 import { type Fate, fatesOf } from './file-fates.ts';
+import { aboutVersions, joinSteps } from './join-steps.ts';
 import type { Draft, NoDraft, Repair } from './repair.ts';
 import { placeOf, shardSteps } from './shard-steps.ts';
 import { draftForVolume, proofInVolume, type VolumeRepairContext } from './volume-parts.ts';
@@ -156,13 +157,14 @@ function replaceCopies({ cluster, volume, choices, member, others, files, stepOn
     fate.kind === 'skip' ? `${fate.file.path} is skipped: ${fate.why}` : [],
   );
   const discard = fates.flatMap((fate) =>
-    fate.kind === 'adopt' || 'mayLeave' in fate ? fate.file.path : [],
+    fate.kind === 'adopt' || fate.kind === 'join' || 'mayLeave' in fate ? fate.file.path : [],
   );
   const hints = { details: showFates(fates), offers: { discard } };
-  if (deleted.length + adopted.length === 0)
+  const joins = joinSteps(fates, volume, stepOn);
+  if (deleted.length + adopted.length + joins.length === 0)
     return { ...hints, refusal: skipped[0] ?? 'no file is selected' };
   // First, because a heal can delete foreign files.
-  const steps: Step[] = adopted.length > 0 ? [stepOn(member, 'adopt', adopted)] : [];
+  const steps: Step[] = [...joins, ...(adopted.length > 0 ? [stepOn(member, 'adopt', adopted)] : [])];
   if (deleted.length > 0) {
     const [source] = others;
     if (source === undefined)
@@ -186,7 +188,7 @@ function replaceCopies({ cluster, volume, choices, member, others, files, stepOn
     const checks = checked.map((other) => stepOn(other, 'check', healed));
     const { saves, discard, sweeps } = shardSteps(fates, step, volume);
     // An adoption starts a heal, which can overwrite a copy that has a mark. And shards must not be saved while their file is open.
-    if (adopted.length + saves.length > 0) steps.unshift({ ...discard, stage: 'save-bad' }, ...saves);
+    if (steps.length + saves.length > 0) steps.unshift({ ...discard, stage: 'save-bad' }, ...saves);
     steps.push(...checks, discard, healAfter(step), ...sweeps);
   }
   const remarks = fates.flatMap(({ kind, parts }) => (kind === 'skip' ? [] : (parts?.remark ?? [])));
@@ -198,6 +200,7 @@ function replaceCopies({ cluster, volume, choices, member, others, files, stepOn
     ),
     reasons: [
       ...(adopted.length > 0 ? [only] : []),
+      ...(joins.length > 0 ? [aboutVersions] : []),
       ...[...skipped, ...new Set(remarks)].slice(0, mostSkipped),
     ],
     obstacles: closedFileGates(cluster, volume, 'discard'),
@@ -207,6 +210,7 @@ function replaceCopies({ cluster, volume, choices, member, others, files, stepOn
 const fateWords: Record<Fate['kind'], string> = {
   heal: 'save, and replace with the copy of the other bricks',
   adopt: 'only copy: bring into the volume',
+  join: 'merge with the other bricks, and keep each version',
   lose: 'only copy: save and delete',
   skip: 'skip',
 };

@@ -233,11 +233,21 @@ describe('a tampered file', () => {
     );
   });
 
+  test.each<[string, Preview, string[]]>([
+    ['is foreign too', repair([directory], directory), ['join 0 1,0', 'adopt 1 1,0', 'adopt 0 1,0']],
+    ['is in the volume', repair([good], directory), ['join 1 0,1', 'adopt 1 0,1']],
+  ])('is merged with a namesake that %s', (_, { plan }, expected) => {
+    expect(
+      plan?.steps.map(
+        (step) => step.kind === 'repair-files' && `${step.stage} ${step.position} ${step.holders}`,
+      ),
+    ).toEqual(expected);
+  });
+
   test.each<[string, Preview]>([
     ['not all bricks are compared', repair([], foreign)],
     ['needs an upgrade', repair([nowhere], nowhere)],
-    ['has another entry of that name', repair([foreign], foreign)],
-    ['add --discard a', repair([good], directory)],
+    ['rename it on this brick', repair([entry({}, { gfid: gfidOf(2), isLinkFile: true }, asked)], directory)],
     ['no other brick has it', repair([nowhere], good, {}, 'replaced')],
   ])('is skipped: %s', (why, found) => {
     expect(found).toMatchObject({ plan: null, decision: { sentence: expect.stringContaining(why) } });
