@@ -77,6 +77,12 @@ const planned = {
     command: 'mortar plan show PLAN',
     actions: ['show-plan'],
   },
+  'ports-closed': {
+    cause: 'Clients have filled the volume. A firewall closes ports that its new bricks may get.',
+    remedy: 'Open the ports that the plan names. It then continues automatically.',
+    command: 'mortar plan show PLAN',
+    actions: ['show-plan'],
+  },
   paused: {
     cause: 'Clients have filled the volume. A plan that gives it space is paused.',
     remedy: 'Resume the plan.',
@@ -137,7 +143,8 @@ const stuck = {
 const wasted: Advice = {
   cause:
     'GlusterFS keeps the remains of files that were deleted directly on the bricks, or whose deletion was interrupted. It also never removes its empty directories.',
-  remedy: 'Free this space. The repair deletes for good what no brick has a name for, and leaves open files.',
+  remedy:
+    'Free this space. The repair deletes for good what no brick has a name for, except files that it finds open. Its plan names the clients that it cannot check.',
   ...byRepair,
 };
 
