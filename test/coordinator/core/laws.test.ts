@@ -1,5 +1,6 @@
 // The laws over random clusters: what is planned keeps law 3, what is carried out keeps it too whatever becomes of the
 // orders, the same state gives the same conclusion in any order, and an ended plan leaves the cluster quiet.
+import { dirname } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkPlan } from '../../../coordinator/core/decisions/approve-plan.ts';
@@ -50,8 +51,10 @@ test('every slot has one verdict and a reason', () => {
       expect(preview?.decision.candidates.map(({ server, slot }) => `${server}:${slot}`)).toEqual(slots);
       expect(preview?.decision.candidates.filter(({ reason }) => reason.length < 5)).toEqual([]);
       const chosen = preview?.decision.candidates.filter(({ verdict }) => verdict === 'chosen') ?? [];
-      const directories = preview?.plan?.steps.filter(({ kind }) => kind === 'make-brick-directory') ?? [];
-      expect(chosen).toHaveLength(directories.length);
+      const directories = preview?.plan?.steps.filter((step) => step.kind === 'make-brick-directory') ?? [];
+      // Several arbiters can share a slot.
+      const used = new Set(directories.map(({ server, path }) => `${server}:${dirname(path)}`));
+      expect(new Set(chosen.map(({ server, slot }) => `${server}:${slot}`))).toEqual(used);
     }),
     runs,
   );
