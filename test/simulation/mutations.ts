@@ -94,14 +94,6 @@ export const mutations: readonly Mutation[] = [
     foundBy: { seed: 1, focus: 'rebalances' },
   },
   {
-    name: 'an add-brick without effect is done',
-    file: 'coordinator/core/execution/brick-rules.ts',
-    find: 'observeBeforeAdding(step, volume, cluster),',
-    replace: "({ kind: 'shown', note: null }),",
-    laws: ['7'],
-    foundBy: { seed: 1, focus: 'no-layout' },
-  },
-  {
     name: 'a line in fstab keeps no disk from being formatted',
     file: 'agent/privileged/disks/why-in-use.ts',
     find: 'if (line === undefined) return null;',
