@@ -1,4 +1,5 @@
 // A focus fixes some parts of a scenario, so that a rare situation occurs in many of its runs. The seed determines the rest.
+import type { VolumeName } from '../../shared/model/names.ts';
 import type { Policy } from '../../shared/model/policy/policy.ts';
 import { drills } from './drills.ts';
 import { groupFaultKinds } from './fault-kinds.ts';
@@ -59,6 +60,12 @@ export const focuses = {
   operators: { ...growth, operatorEveryMs: 2_000, isCrowded: true, faults: ['delay-messages'] },
   approvals: { ...growth, operatorEveryMs: 1_000, policy: { mode: 'plan', rebalance: 'data' } },
   'closed-window': { ...growth, operatorEveryMs: 3_000, policy: { mode: 'auto', ...closedWindow } },
+  // No operator replaces the policy before the long work is due.
+  'work-outside-window': {
+    ...growth,
+    policy: { mode: 'plan', rebalance: 'layout', ...closedWindow },
+    jobs: [{ kind: 'request', choices: [{ kind: 'grow', volume: 'vol1' as VolumeName }] }],
+  },
   'daily-limit': {
     ...growth,
     policy: { ...growth.policy, limits: { maxBricks: 30, maxSizeBytes: null, maxGrowthsPerDay: 1 } },

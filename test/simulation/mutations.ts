@@ -123,7 +123,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (still.length === reports.length) return observeAbsent(volume, step.brickCountBefore);',
     replace: "if (still.length === reports.length) return { kind: 'shown', note: null };",
     laws: ['7'],
-    foundBy: { seed: 2, focus: 'rearranging' },
+    foundBy: { seed: 1, focus: 'move-and-shrink' },
   },
   {
     name: 'a heal is done when it was asked for',
@@ -139,7 +139,7 @@ export const mutations: readonly Mutation[] = [
     find: "return waitForWindow(seen) ?? { kind: 'order' };",
     replace: "return { kind: 'order' };",
     laws: ['window'],
-    foundBy: { seed: 5, focus: 'closed-window' },
+    foundBy: { seed: 1, focus: 'work-outside-window' },
   },
   {
     name: 'a growth starts automatically whatever the window says',
@@ -155,7 +155,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (now < start + opensAt + lengthMs) return null;',
     replace: 'if (now < start + dayMs) return null;',
     laws: ['window'],
-    foundBy: { seed: 3, focus: 'closed-window' },
+    foundBy: { seed: 1, focus: 'work-outside-window' },
   },
   {
     name: 'a throttle that was not set counts as set',
@@ -171,7 +171,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (planned === throttle) return [];',
     replace: 'return [];',
     laws: ['throttle'],
-    foundBy: { seed: 10, focus: 'approvals' },
+    foundBy: { seed: 3, focus: 'approvals' },
   },
   {
     name: 'after a restore a coordinator stays below an epoch that a server has obeyed',
@@ -221,7 +221,7 @@ export const mutations: readonly Mutation[] = [
     replace:
       "if (steps.length === 0) {\n    return { record: { ...record, status: 'failed', message: sentence, endedAt: now }, orders: [], wakeAt: null };",
     laws: ['2', '12'],
-    foundBy: { seed: 2, focus: 'changes-by-hand' },
+    foundBy: { seed: 18, focus: 'changes-by-hand' },
   },
   {
     name: 'orders go by the clocks of their servers',
@@ -245,7 +245,7 @@ export const mutations: readonly Mutation[] = [
     find: 'return at < steadySince || at > now + mostAheadMs ? steadySince : at;',
     replace: 'return at > now + mostAheadMs ? steadySince : at;',
     laws: ['2', '12'],
-    foundBy: { seed: 2, focus: 'clocks' },
+    foundBy: { seed: 5, focus: 'clocks' },
   },
   {
     name: 'the gate of the names is open where their resolution is unknown',
@@ -253,7 +253,7 @@ export const mutations: readonly Mutation[] = [
     find: "'names-agree': ['gluster', 'names'],",
     replace: "'names-agree': ['gluster'],",
     laws: ['6'],
-    foundBy: { seed: 1, focus: 'unknown-network' },
+    foundBy: { seed: 2, focus: 'unknown-network' },
   },
   {
     name: 'the gate of the ports is open where reachability is unknown',
@@ -261,7 +261,7 @@ export const mutations: readonly Mutation[] = [
     find: "'ports-reachable': ['gluster', 'reach'],",
     replace: "'ports-reachable': ['gluster'],",
     laws: ['6'],
-    foundBy: { seed: 4, focus: 'unknown-network' },
+    foundBy: { seed: 10, focus: 'unknown-network' },
   },
   {
     name: 'a server is said to be off the bus although the bus was not told',
@@ -277,7 +277,7 @@ export const mutations: readonly Mutation[] = [
     find: 'pauseMs = restMs;',
     replace: 'pauseMs = 0;',
     laws: ['load'],
-    foundBy: { seed: 1, focus: 'unknown-network' },
+    foundBy: { seed: 5, focus: 'unknown-network' },
   },
   {
     name: 'histories are kept of what is gone',
