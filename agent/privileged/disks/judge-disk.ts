@@ -43,7 +43,7 @@ export async function judgeDisk(declared: DeclaredDisk, edges: DiskEdges): Promi
   const { device } = found;
   const refused = (sentence: string): DiskJudgement => ({ kind: 'refused', device, sentence });
   // Before all other checks, so that a disk that is first seen in use does not count as unwritten later.
-  const isUnwritten = declared.isNew === true && (await edges.isUnwritten?.(declared, device.path)) === true;
+  const isUnwritten = (await edges.isUnwritten?.(declared, device.path)) === true;
   const unit = await readMountUnit(mountPoint, edges);
   const mount = (await edges.readMounts()).mountAt(mountPoint);
   if (mount !== null) {

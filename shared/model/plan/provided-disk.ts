@@ -64,7 +64,10 @@ export function slotOfDisk({
   serial,
   sizeBytes,
   isNew,
-}: Pick<ProvidedDisk, 'mountPoint' | 'device' | 'serial' | 'sizeBytes' | 'isNew'>): OfferedSlot {
+  changedAt = 0,
+}: Pick<ProvidedDisk, 'mountPoint' | 'device' | 'serial' | 'sizeBytes' | 'isNew'> & {
+  changedAt?: number;
+}): OfferedSlot {
   // Names such as /dev/sdb may belong to another disk after a reboot, so the size must match too. A size alone would match
   // the disks of an operator: without a serial and a device, the slot names no disk and is invalid.
   const needsSize = serial === null && device !== null && !device.startsWith('/dev/disk/by-id/');
@@ -74,7 +77,7 @@ export function slotOfDisk({
     sizeBytes: needsSize ? sizeBytes : null,
     hasPartition: false,
     // Behind such a name, random data could be those of an operator's encrypted disk.
-    ...(isNew && !needsSize && { isNew }),
+    ...(isNew && !needsSize && { newSince: changedAt }),
   };
   return { path: mountPoint, mountPoint, disk };
 }

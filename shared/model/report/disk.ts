@@ -29,8 +29,8 @@ export const DiskDeclaration = Type.Object({
   hasPartition: Type.Boolean(),
   /** Whether its mount unit has this option. If missing, the unit stays as it is. Older agents ignore it. */
   wsync: Type.Optional(Type.Boolean()),
-  /** Set for a disk that a provider has just created, until its first brick. If it is encrypted, it reads as random data. Older agents ignore it. */
-  isNew: Type.Optional(Type.Literal(true)),
+  /** When a provider attached this new disk, until its first brick. If it is encrypted, it reads as random data. Older agents ignore it. */
+  newSince: Type.Optional(Type.Integer({ minimum: 0 })),
 });
 export type DiskDeclaration = Static<typeof DiskDeclaration>;
 

@@ -161,7 +161,7 @@ test.each<[string, ListedDisk[][], true | undefined]>([
   const { order, stored } = setUp(undefined, ...lists);
   await order(100 * GiB);
   expect(stored()?.state).toBe('attached');
-  expect(slotOfDisk(stored() as ProvidedDisk).disk?.isNew).toBe(isNew);
+  expect(slotOfDisk(stored() as ProvidedDisk).disk?.newSince).toBe(isNew && stored()?.changedAt);
 });
 
 test('a disk is never new again after its first brick', async () => {

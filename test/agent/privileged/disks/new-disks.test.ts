@@ -7,6 +7,7 @@ import { judgeDisk } from '../../../../agent/privileged/disks/judge-disk.ts';
 import { withNewDisks } from '../../../../agent/privileged/disks/new-disks.ts';
 import { readMounts } from '../../../../agent/privileged/read-mounts.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
+import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { canMakeLoopDisks, type LoopDisk, makeLoopDisk, run } from './loop-disk.ts';
 import { noDisks } from './no-disks.ts';
@@ -17,14 +18,15 @@ describe.skipIf(!canMakeLoopDisks())('a disk with random content', () => {
   let disk: LoopDisk;
 
   /** Each judgement is that of a restarted process. */
-  const judge = (isNew = true) =>
+  const judge = (isNew = true, ageMs = 0) =>
     judgeDisk(
       {
         ...{ mountPoint: join(root, 'slot') as AbsolutePath, device: disk.device as AbsolutePath },
-        ...{ serial: null, sizeBytes, hasPartition: false, ...(isNew && { isNew }) },
+        ...{ serial: null, sizeBytes, hasPartition: false, ...(isNew && { newSince: Date.now() - ageMs }) },
       },
       withNewDisks({
         ...noDisks,
+        clock: systemClock,
         ...{ stateDirectory: root, unitDirectory: root, udevDirectory: root, fstabPath: join(root, 'fstab') },
         readMounts: () => readMounts(systemFilesystem),
       }),
@@ -47,6 +49,12 @@ describe.skipIf(!canMakeLoopDisks())('a disk with random content', () => {
     expect(await judge()).toMatchObject({ kind: 'blank' });
     expect(await judge(false)).toMatchObject(refusal('random data'));
     expect(await judge()).toMatchObject({ kind: 'blank' });
+  });
+
+  test('is not blank for an agent that first sees it an hour later', async () => {
+    expect(await judge(true, 3_600_000)).toMatchObject(refusal('random data'));
+    await judge();
+    expect(await judge(true, 3_600_000)).toMatchObject({ kind: 'blank' });
   });
 
   test('is not blank after an operator has encrypted data on it', async () => {
