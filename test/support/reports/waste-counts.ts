@@ -1,7 +1,9 @@
 // Clusters in mode `auto` whose bricks report a count of waste.
+
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import type { BrickWaste, WasteKind } from '../../../shared/model/report/waste.ts';
 import { autoPolicy, buildState, type ClusterSpec, GiB, morning } from '../clusters/cluster-builder.ts';
 
@@ -30,10 +32,11 @@ export function stateOf(of: ClusterSpec, fields: OnBricks, rest: Partial<State> 
       ...brick,
       ...(typeof fields === 'function' ? fields(brick, report.server) : fields),
     }));
+    const ports = (seen(report.sections.ports) ?? []).map((port) => ({ ...port, connected: [] }));
     return {
       ...report,
       ticket: 'a'.repeat(16),
-      sections: { ...report.sections, bricks: { ...section, value } },
+      sections: { ...report.sections, bricks: { ...section, value }, ports: { ...section, value: ports } },
     };
   };
   const since = new Map([['vol1', morning - 3_600_000]]) as unknown as State['crossedSince'];

@@ -15,6 +15,8 @@ import type { Draft, NoDraft, Repair } from './repair.ts';
 import { draftForVolume, type VolumeRepairContext } from './volume-parts.ts';
 
 const mostNamed = 20;
+/** Bricks do not know of a file that a client has opened, but not yet read. */
+const mayBeOpen: readonly WasteKind[] = ['orphans', 'shards', 'deleted'];
 
 export const freeWaste: Repair = {
   summary: 'Free the space that no file holds',
@@ -77,6 +79,9 @@ function draftFreeing({ cluster, volume, on }: VolumeRepairContext): Draft | NoD
 
   const repair = sha256Hex(members.map(({ seen }) => seen?.waste?.count?.list).join());
   const { asked: hosts, unchecked } = wasteUsersOf(cluster, volume);
+  const found = members.flatMap(({ seen }) => seen?.waste?.count?.parts ?? []);
+  if (unchecked.length > 0 && found.some(({ kind }) => mayBeOpen.includes(kind)))
+    return { refusal: describeUnchecked(unchecked) };
   const checks = hosts.map(
     (server): Step => ({ kind: 'check-open-files', server, volume: on.volume, repair }),
   );
@@ -95,15 +100,14 @@ function draftFreeing({ cluster, volume, on }: VolumeRepairContext): Draft | NoD
     steps: [...checks, ...frees],
     details: [showParts(members)],
     reasons: [
-      'an entry stays if any brick has a name for its file, or a brick or a checked host shows that it is open',
-      ...(unchecked.length === 0 ? [] : [describeUnchecked(unchecked)]),
+      'an entry stays if any brick has a name for its file, or a brick or a client shows that it is open',
     ],
   };
 }
 
 function describeUnchecked(hosts: readonly string[]): string {
   const more = hosts.length > mostNamed ? ` and ${hosts.length - mostNamed} more` : '';
-  return `Mortar cannot check ${hosts.slice(0, mostNamed).join(', ')}${more}: a deleted file that is open there can be lost, so close it first. The check needs a mount, a running agent of this version and Linux 5.14`;
+  return `Mortar cannot check ${hosts.slice(0, mostNamed).join(', ')}${more}: a deleted file that is open there would be lost. Unmount the volume there for the repair, or run an agent of this version on Linux 5.14 or later`;
 }
 
 const kindWords: Record<WasteKind, string> = {

@@ -144,7 +144,7 @@ const wasted: Advice = {
   cause:
     'GlusterFS keeps the remains of files that were deleted directly on the bricks, or whose deletion was interrupted. It also never removes its empty directories.',
   remedy:
-    'Free this space. The repair deletes for good what no brick has a name for, except files that it finds open. Its plan names the clients that it cannot check.',
+    'Free this space. The repair deletes for good what no brick has a name for, except files that it finds open. Clients without an agent must unmount first.',
   ...byRepair,
 };
 

@@ -1,4 +1,4 @@
-// A repair of waste asks the hosts that mount the volume for their open files, and names those that it cannot ask.
+// A repair of waste asks the hosts that mount the volume for their open files, and is refused while it cannot ask one.
 import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { ruleOf } from '../../../../coordinator/core/execution/step-rules.ts';
@@ -31,7 +31,6 @@ test('nothing is deleted before a host without bricks has answered, and its file
   const state = mounting({});
   const { plan } = approveRepair(state, previewRepair(state, 'space-wasted', 'vol1'));
   expect(plan.steps[0]).toMatchObject({ kind: 'check-open-files', server: 'gluster3' });
-  expect(plan.reasons.join()).not.toContain('cannot check gluster3');
 
   const free = plan.steps.at(-1) as StepOf<'free-waste'>;
   const after = (repair: string) =>
@@ -41,8 +40,8 @@ test('nothing is deleted before a host without bricks has answered, and its file
   expect(withSpared(free, after(free.repair)).open).toEqual(['9223372036854775809']);
 });
 
-test('a host with an older agent or kernel gets no step, and is named', () => {
-  const { plan } = previewRepair(mounting(), 'space-wasted', 'vol1');
-  expect(plan?.steps.map(({ server }) => server)).not.toContain('gluster3');
-  expect(plan?.reasons.join()).toContain('cannot check gluster3');
+test('a host with an older agent or kernel prevents the repair, and is named', () => {
+  const preview = previewRepair(mounting(), 'space-wasted', 'vol1');
+  expect(preview.plan).toBeNull();
+  expect(JSON.stringify(preview)).toMatch(/cannot check gluster3.*Unmount/);
 });
