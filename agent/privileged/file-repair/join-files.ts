@@ -1,5 +1,5 @@
 // Prepares the adoption of foreign entries that several bricks have, as after a copy with rsync. Each brick in turn compares its entries
-// with those of the bricks before it. Directories and identical files get one gfid, and all others a free name, so every version stays.
+// with those of the bricks before it. Entries that are alike get one gfid, and all others a free name, so every version stays.
 // Only single bricks are mounted: a lookup in a set would give one gfid to different files, and the larger would overwrite the other.
 import { readlink, rename } from 'node:fs/promises';
 import { posix } from 'node:path';
@@ -100,18 +100,27 @@ async function join(own: BrickCopy, other: BrickCopy, isPartner: boolean, work: 
   const areDirectories = own.stats.isDirectory() && other.stats.isDirectory();
   // All names of a file share its gfid.
   const areLinkedAlike = !isPartner || own.stats.nlink === other.stats.nlink;
-  if (!areDirectories && !(areLinkedAlike && (await areIdentical(own, other)))) return setAside(own, work);
+  const areAlike =
+    haveSameAccess(own, other) && (areDirectories || (areLinkedAlike && (await haveSameContent(own, other))));
+  if (!areAlike) return setAside(own, work);
   if (areDirectories || isPartner) return takeGfid(own, other, work);
   // A file belongs on one subvolume.
   await removeName(own, work.step.volume, work);
   return 'deleted';
 }
 
+/** A joined directory would keep only one owner, mode and ACL, and could open the files of the other to everybody. */
+function haveSameAccess(own: BrickCopy, other: BrickCopy): boolean {
+  const fields = ['mode', 'uid', 'gid'] as const;
+  return (
+    fields.every((field) => own.stats[field] === other.stats[field]) &&
+    attributesOfUsers(own) === attributesOfUsers(other)
+  );
+}
+
 /** Reads all content. Times may differ. */
-async function areIdentical(own: BrickCopy, other: BrickCopy): Promise<boolean> {
-  const fields = ['mode', 'uid', 'gid', 'rdev', 'size'] as const;
-  if (fields.some((field) => own.stats[field] !== other.stats[field])) return false;
-  if (attributesOfUsers(own) !== attributesOfUsers(other)) return false;
+async function haveSameContent(own: BrickCopy, other: BrickCopy): Promise<boolean> {
+  if (own.stats.rdev !== other.stats.rdev || own.stats.size !== other.stats.size) return false;
   if (own.stats.isSymbolicLink())
     return (await readlink(placeOf(own), 'hex')) === (await readlink(placeOf(other), 'hex'));
   if (!own.stats.isFile()) return true;

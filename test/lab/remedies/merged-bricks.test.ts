@@ -26,11 +26,12 @@ const volumes: (FileVolume & { readonly copies: readonly number[] })[] = [
   { name: 'judged', shape: 'replica 3 arbiter 1', servers: [1, 2, 3], copies: [1, 2] },
 ];
 
-const same = `mkdir -p d/deep; fill same 5M >d/deep/same; own d/deep/same; echo twin >twin; ln -s ../twin d/link
+const same = `mkdir -p d/deep; fill same 5M >d/deep/same; own d/deep d/deep/same; echo twin >twin; ln -s ../twin d/link
   mkfifo d/pipe; echo hard >d/hard1; ln d/hard1 d/hard2`;
 /** `d/clash` has one size everywhere, and `top` is smallest on the first brick. */
 const different = (n: number): string => `echo ${n} >d/clash; seq ${n} | xargs >top; echo ${n} >d/only${n}
-  ${n === 2 ? 'mkdir d/kind; echo 2 >d/kind/in' : `echo ${n} >d/kind`}`;
+  ${n === 2 ? 'mkdir d/kind; echo 2 >d/kind/in' : `echo ${n} >d/kind`}
+  mkdir -m 7${n}0 d/private; chown 100${n} d/private; echo ${n} >d/private/in`;
 const listing = `find . -type f -size -9 -exec grep -H . {} + | sort; find . ! -type d ! -type f | sort`;
 
 function expectedOf(copies: readonly number[]): string[] {
@@ -38,7 +39,13 @@ function expectedOf(copies: readonly number[]): string[] {
     const suffix = n === 1 ? '' : `.from-brick-${n}`;
     const top = Array.from({ length: n }, (_, at) => at + 1).join(' ');
     const kind = `d/kind${suffix}${n === 2 ? '/in' : ''}`;
-    return [`d/clash${suffix}:${n}`, `d/only${n}:${n}`, `${kind}:${n}`, `top${suffix}:${top}`];
+    return [
+      `d/clash${suffix}:${n}`,
+      `d/only${n}:${n}`,
+      `${kind}:${n}`,
+      `top${suffix}:${top}`,
+      `d/private${suffix}/in:${n}`,
+    ];
   });
   return [...own, 'd/hard1:hard', 'd/hard2:hard', 'd/link', 'd/pipe', 'twin:twin'].map((line) => `./${line}`);
 }
@@ -86,6 +93,8 @@ for (const distribution of triedDistributions()) {
         await expectIntact(async () => {
           const found = await on(server, `${mountAgain(volume)}; ${listing}`);
           expect(found.trim().split('\n').sort()).toEqual(expectedOf(copies).sort());
+          const access = await on(server, `stat -c '%a %u' /mnt/${name}/d/private*`);
+          expect(access).toBe(copies.map((n) => `7${n}0 100${n}\n`).join(''));
           expect(await describeTree(mortar.lab.server(server), `/mnt/${name}/d/deep/same`)).toBe(
             written.get('d/deep/same'),
           );

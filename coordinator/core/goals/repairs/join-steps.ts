@@ -5,7 +5,7 @@ import { bricksOf, type ClusterBrick, type ClusterVolume } from '../../cluster/c
 import type { Fate } from './file-fates.ts';
 
 export const aboutVersions =
-  'where bricks have different files of one name, that of the volume keeps it, or else that of this brick; the others become NAME.from-brick-NUMBER';
+  'where bricks have different files of one name, or directories with different permissions, that of the volume keeps it, or else that of this brick; the others become NAME.from-brick-NUMBER';
 
 export function joinSteps(
   fates: readonly Fate[],
