@@ -201,6 +201,7 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'clear-restore': null,
   'delete-saved': null,
   'count-waste': null,
+  'scrub-brick': null,
   'check-waste': null,
   'check-open-files': null,
   'free-waste': null,

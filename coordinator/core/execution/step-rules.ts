@@ -33,6 +33,7 @@ import {
   releaseDiskRule,
   restartGlusterdRule,
   restorePeersRule,
+  serverRule,
   startGlusterdRule,
   trimThinPoolRule,
 } from './server-rules.ts';
@@ -58,6 +59,7 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'record-files': recordFilesRule,
   'verify-files': verifyFilesRule,
   'take-census': takeCensusRule,
+  'scrub-brick': serverRule<'scrub-brick'>({ limitMs: 30_000 }),
   'check-emptied': checkEmptiedRule,
   'remove-brick-commit': removeBrickCommitRule,
   'remove-brick-stop': removeBrickStopRule,

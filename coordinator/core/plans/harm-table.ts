@@ -53,6 +53,7 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   'record-files': harmless,
   'verify-files': harmless,
   'take-census': harmless,
+  'scrub-brick': harmless,
   'mark-directories': harmless,
   'prove-expansion': harmless,
 

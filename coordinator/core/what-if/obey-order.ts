@@ -106,6 +106,7 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'record-files':
     case 'verify-files':
     case 'take-census':
+    case 'scrub-brick':
     case 'check-emptied':
     case 'remove-brick-commit':
     case 'remove-brick-stop':

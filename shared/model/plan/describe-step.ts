@@ -9,6 +9,7 @@ import { describeGlusterdStep } from './glusterd-steps.ts';
 import type { BrickName } from './goal.ts';
 import { describeRepairFiles } from './repair-files.ts';
 import { describeSavedStep } from './saved-steps.ts';
+import { describeScrubStep } from './scrub-steps.ts';
 import { describeSession } from './session-steps.ts';
 import { describeSetShare } from './set-share.ts';
 import type { Step } from './step.ts';
@@ -44,6 +45,8 @@ export function describeStep(step: Step): string {
     case 'verify-files':
     case 'take-census':
       return describeCensusStep(step);
+    case 'scrub-brick':
+      return describeScrubStep(step);
     case 'check-emptied':
       return `check that no file is left on ${step.isRemoved ? 'the removed brick ' : ''}${step.server}:${step.path}`;
     case 'remove-brick-commit':

@@ -28,6 +28,7 @@ import { ProveExpansion } from './proof-step.ts';
 import { ProvideDisk } from './provided-disk.ts';
 import { RepairFiles } from './repair-files.ts';
 import { savedSteps } from './saved-steps.ts';
+import { ScrubBrick } from './scrub-steps.ts';
 import { CreateSession, StartSession } from './session-steps.ts';
 import { SetShare } from './set-share.ts';
 import { CreateSnapshot, DeleteSnapshot } from './snapshot-steps.ts';
@@ -261,6 +262,7 @@ export const Step = Type.Union([
   RecordFiles,
   VerifyFiles,
   TakeCensus,
+  ScrubBrick,
   RemoveBrickCommit,
   RemoveBrickStop,
   RebalanceStop,

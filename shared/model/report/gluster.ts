@@ -8,6 +8,7 @@ import { FoundFiles } from './brick-walk.ts';
 import { BrickCensus } from './census.ts';
 import { DamagedFiles } from './damaged-files.ts';
 import { DirectoryJob } from './directory-job.ts';
+import { BrickScrub } from './scrub.ts';
 
 /** The directory with glusterd's configuration. */
 export const glusterdStore = '/var/lib/glusterd';
@@ -79,6 +80,8 @@ export const Gluster = Type.Object({
   directoryJobs: Type.Optional(Type.Array(DirectoryJob, { minItems: 1, maxItems: mostEntries })),
   /** Missing as above. */
   censuses: Type.Optional(Type.Array(BrickCensus, { minItems: 1, maxItems: mostEntries })),
+  /** Missing as above. */
+  scrubs: Type.Optional(Type.Array(BrickScrub, { minItems: 1, maxItems: mostEntries })),
   /** Missing as above. */
   tlsProblems: Type.Optional(Type.Array(TlsProblem, { minItems: 1, maxItems: mostEntries + 1 })),
   /**

@@ -105,6 +105,8 @@ export const Report = Type.Object({
   fixesLayouts: Type.Optional(Type.Boolean()),
   /** Whether it knows the steps of plan/census-steps.ts. Missing for older agents. */
   verifiesMoves: Type.Optional(Type.Boolean()),
+  /** Whether it knows the step `scrub-brick`. Missing for older agents. */
+  scrubsBricks: Type.Optional(Type.Boolean()),
   /** Whether it answers inquiries about pending heals. Missing in reports of older agents. */
   inspectsHeals: Type.Optional(Type.Boolean()),
   /** Whether it knows the step `prove-expansion`. Missing in reports of older agents. */

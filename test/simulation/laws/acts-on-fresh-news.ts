@@ -94,6 +94,7 @@ const localKinds: ReadonlySet<StepKind> = new Set([
   'request-heal',
   'check-emptied',
   'take-census',
+  'scrub-brick',
   'prove-expansion',
   'remove-brick-stop',
   'rebalance-stop',

@@ -1,0 +1,105 @@
+// A scrub compares the copies in one subvolume, in rounds (agent/scrub/README.md). This is what its bricks report.
+import { type Static, Type } from 'typebox';
+import { AbsolutePath, VolumeId, VolumeName } from '../names.ts';
+import { Nullable, OneOf } from '../schema.ts';
+import { CensusId, CensusKey } from './census.ts';
+
+/** A result names at most this many differences, and fewer if their paths are long. */
+export const mostDifferences = 200;
+export const mostBricksInSet = 64;
+
+const Count = Type.Integer({ minimum: 0 });
+const Digest = Type.String({ maxLength: 64 });
+/** From the root of the brick, with a leading slash (lib/path-text.ts). */
+const PathText = Type.String({ minLength: 1, maxLength: 16_384 });
+
+/** What one brick has under a name. */
+export const ScrubCopy = Type.Object({
+  type: OneOf(['file', 'directory', 'link', 'special']),
+  /** Null if it has none, as after a write to the brick. */
+  gfid: Nullable(Type.String({ maxLength: 36 })),
+  /** On the brick: of the fragment if dispersed. 0 on an arbiter, and for all but files. */
+  size: Count,
+  /** The permission bits. */
+  mode: Count,
+  uid: Count,
+  gid: Count,
+  /** Of the attributes and ACLs of users, the target of a link, the number of a device, and the size of a sharded file. */
+  attributes: Digest,
+  /** `trusted.ec.version` and `trusted.ec.size` of a fragment. */
+  version: Type.Optional(Digest),
+  /** SHA-256 of a replica. Null if it was not read whole, and for arbiters and fragments. */
+  digest: Nullable(Digest),
+  /** Of the brick's inode, in ms since 1970. Marks for a heal also change the ctime. */
+  mtime: Type.Number(),
+  ctime: Type.Number(),
+});
+export type ScrubCopy = Static<typeof ScrubCopy>;
+
+/** `name`: some bricks lack it. `gfid`: it names different files. `metadata`: owner, mode or attributes. */
+export const aspects = ['name', 'gfid', 'size', 'version', 'content', 'metadata'] as const;
+export type Aspect = (typeof aspects)[number];
+
+export const Difference = Type.Object({
+  path: PathText,
+  /** For `/.shard/GFID.N`: the path of its file, if this subvolume has it. */
+  shardOf: Type.Optional(PathText),
+  aspects: Type.Array(OneOf(aspects), { minItems: 1, maxItems: aspects.length }),
+  /** In the order of the subvolume. Null where the name is missing. */
+  copies: Type.Array(Nullable(ScrubCopy), { maxItems: mostBricksInSet }),
+  /** The positions in `copies` that disagree with a majority, or with enough fragments. Empty if none can be named. */
+  outliers: Type.Array(Count, { maxItems: mostBricksInSet }),
+});
+export type Difference = Static<typeof Difference>;
+
+const Unjudged = Type.Object({
+  count: Count,
+  /** Of a long path, only the end. */
+  examples: Type.Array(Type.String({ maxLength: 512 }), { maxItems: 5 }),
+});
+
+export const ScrubResult = Type.Object({
+  round: Type.Integer({ minimum: 1 }),
+  /** How many names were compared, and how many bytes of one brick. */
+  names: Count,
+  bytes: Count,
+  /** Names that need another round. The rest of the result is final only without them. */
+  suspects: Count,
+  differing: Count,
+  /** The first of them. Those with outliers come first, and a directory before its content. */
+  differences: Type.Array(Difference, { maxItems: mostDifferences }),
+  /** Not known to be equal: changed between all looks, marked for a heal, or not readable on a brick. */
+  busy: Unjudged,
+  healing: Unjudged,
+  unreadable: Unjudged,
+  /** The file on this server with all paths, which exists if there are any. */
+  report: AbsolutePath,
+});
+export type ScrubResult = Static<typeof ScrubResult>;
+
+export const ScrubProgress = Type.Object({
+  entries: Count,
+  bytes: Count,
+  /** Estimates for the first round, which takes nearly all of the time. */
+  percent: Type.Integer({ minimum: 0, maximum: 100 }),
+  leftMs: Nullable(Count),
+});
+export type ScrubProgress = Static<typeof ScrubProgress>;
+
+/** The part of one brick, from its first `list` until `close`. */
+export const BrickScrub = Type.Object({
+  id: CensusId,
+  volume: VolumeName,
+  volumeId: VolumeId,
+  path: AbsolutePath,
+  key: CensusKey,
+  /** The round of its newest complete list, or 0. */
+  listed: Count,
+  running: Nullable(OneOf(['list', 'compare', 'close'])),
+  progress: Nullable(ScrubProgress),
+  /** Why the last task has failed. Another order tries it again. */
+  problem: Nullable(Type.String({ maxLength: 512 })),
+  /** Only on the first brick of the subvolume. */
+  result: Nullable(ScrubResult),
+});
+export type BrickScrub = Static<typeof BrickScrub>;
