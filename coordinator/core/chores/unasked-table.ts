@@ -46,6 +46,24 @@ const schedule = {
 const snapshotRests = { usual: usualRestMs, busy: minuteMs };
 
 const rows = {
+  'mark-changes': {
+    by: 'chore',
+    what: 'Heal recent changes',
+    when: 'A brick has crashed',
+    rests: { unfinished: 20_000, failed: minuteMs },
+    stoppedBy: ['freeze', 'mode=off'],
+    isGated: true,
+    harmless: 'Only from complete copies',
+  },
+  'settle-crash': {
+    by: 'chore',
+    what: 'End `brick-crashed`',
+    when: 'Its copies are proved',
+    rests: { unfinished: 20_000 },
+    stoppedBy: ['freeze'],
+    isGated: true,
+    harmless: 'Changes no file',
+  },
   'reclaim-space': {
     by: 'chore',
     what: 'Free preallocated space',

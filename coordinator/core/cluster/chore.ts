@@ -9,6 +9,8 @@ import { poolSubject } from './pools-in-use.ts';
 
 type PoolChoreKind = 'trim-thin-pool' | 'extend-thin-pool';
 export type ChoreStep = StepOf<
+  | 'mark-changes'
+  | 'settle-crash'
   | 'reclaim-space'
   | 'mark-directories'
   | 'create-snapshot'
@@ -43,6 +45,8 @@ export function poolChoreSubject(kind: PoolChoreKind, pool: string): string {
 }
 
 export function subjectOf(step: ChoreStep): string {
+  if (step.kind === 'mark-changes' || step.kind === 'settle-crash')
+    return `${step.kind} ${step.server}:${step.path}`;
   if ('snapshot' in step) return `${step.kind} ${step.volumeId}`;
   if (step.kind === 'take-census') return `census ${step.server}:${step.path}`;
   if (step.kind === 'count-waste') return `waste ${step.server}:${step.path}`;

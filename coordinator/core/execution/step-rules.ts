@@ -6,6 +6,7 @@ import { addCopiesRule } from './add-copies-rule.ts';
 import { addBrickRule, createVolumeRule, replaceBrickRule } from './brick-rules.ts';
 import { recordFilesRule, takeCensusRule, verifyFilesRule } from './census-rules.ts';
 import { discardCopiesRule, healEntriesRule, saveCopiesRule } from './copy-rules.ts';
+import { crashRules } from './crash-rules.ts';
 import { detachPeerRule } from './detach-peer-rule.ts';
 import { deleteVolumeRule, purgeBrickRule, stopVolumeRule } from './ending-rules.ts';
 import { healRule } from './heal-rule.ts';
@@ -95,6 +96,7 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'mark-directories': markDirectoriesRule,
   'prove-expansion': proveExpansionRule,
   ...upkeepRules,
+  ...crashRules,
   ...wasteRules,
 };
 

@@ -84,6 +84,9 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   'check-open-files': harmless,
   'stage-saved': harmless,
   'clear-restore': harmless,
+  'mark-changes': harmless,
+  'approve-heal': harmless,
+  'settle-crash': harmless,
   'save-copies': harmless,
   'heal-entries': harmless,
 

@@ -145,6 +145,9 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'trim-thin-pool':
     case 'extend-thin-pool':
     case 'mark-directories':
+    case 'mark-changes':
+    case 'approve-heal':
+    case 'settle-crash':
     case 'count-waste':
     case 'check-waste':
     case 'check-open-files':

@@ -5,6 +5,7 @@ import { describeVolumeType } from '../volume/volume-type.ts';
 import { typeWithCopies } from './add-copies.ts';
 import { describeCensusStep } from './census-steps.ts';
 import { describeCopyStep } from './copy-steps.ts';
+import { describeCrashStep } from './crash-steps.ts';
 import { describeGlusterdStep } from './glusterd-steps.ts';
 import type { BrickName } from './goal.ts';
 import { describeRepairFiles } from './repair-files.ts';
@@ -103,6 +104,10 @@ export function describeStep(step: Step): string {
     case 'check-open-files':
     case 'free-waste':
       return describeWasteStep(step);
+    case 'mark-changes':
+    case 'approve-heal':
+    case 'settle-crash':
+      return describeCrashStep(step);
     case 'save-copies':
     case 'discard-copies':
     case 'heal-entries':

@@ -21,6 +21,7 @@ import { AddCopies } from './add-copies.ts';
 import { RecordFiles, TakeCensus, VerifyFiles } from './census-steps.ts';
 import { ExtendThinPool, MarkDirectories, ReclaimSpace, TrimThinPool } from './chore-steps.ts';
 import { DiscardCopies, HealEntries, SaveCopies } from './copy-steps.ts';
+import { crashSteps } from './crash-steps.ts';
 import { FormatDisk, MountDisk, ReleaseDisk } from './disk-steps.ts';
 import { RestartGlusterd, RestorePeers } from './glusterd-steps.ts';
 import { BrickName, NewBrick } from './goal.ts';
@@ -295,6 +296,7 @@ export const Step = Type.Union([
   ProveExpansion,
   ...savedSteps,
   ...volumeSteps,
+  ...crashSteps,
   ...wasteSteps,
 ]);
 export type Step = Static<typeof Step>;

@@ -6,6 +6,7 @@ import { inPlace, Nullable } from '../schema.ts';
 import { mostShares } from '../share/share.ts';
 import { Leftover, mostUsageRows } from './brick-usage.ts';
 import { BrickWalk } from './brick-walk.ts';
+import { BrickCrash, Marking } from './crash.ts';
 import { DamagedFiles } from './damaged-files.ts';
 import { BrickDirectoryQuota, mostDirectoryQuotas } from './directory-quota.ts';
 import { HealInspection } from './heal-entries.ts';
@@ -82,6 +83,11 @@ export const Brick = Type.Object({
   lostDisk: Type.Optional(LostDisk),
   /** Only while it cannot be read. The coordinator adds it to the reports of older agents. */
   lastKnown: Type.Optional(LastKnown),
+  /** Set while its copies are unproved after a crash. */
+  crash: Type.Optional(BrickCrash),
+  /** When its process was first seen after its last interruption, ms since 1970. Missing if none is known. */
+  restartedAt: Type.Optional(Type.Integer({ minimum: 0 })),
+  marking: Type.Optional(Marking),
   /** Whether trusted.glusterfs.volume-id on `path` matches the volume. Null if the attribute is unreadable. */
   hasVolumeId: Nullable(Type.Boolean()),
   /** Entries in .glusterfs/indices/xattrop: the pending heals from this brick. Null if unknown. */

@@ -107,6 +107,8 @@ export const Report = Type.Object({
   verifiesMoves: Type.Optional(Type.Boolean()),
   /** Whether it knows the step `scrub-brick`. Missing for older agents. */
   scrubsBricks: Type.Optional(Type.Boolean()),
+  /** Whether it reports crashes, and knows the steps of plan/crash-steps.ts. Missing for older agents. */
+  watchesCrashes: Type.Optional(Type.Boolean()),
   /** Whether it answers inquiries about pending heals. Missing in reports of older agents. */
   inspectsHeals: Type.Optional(Type.Boolean()),
   /** Whether it knows the step `prove-expansion`. Missing in reports of older agents. */

@@ -31,6 +31,7 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   'save-copies': [],
   'discard-copies': [],
   'heal-entries': [],
+  ...{ 'mark-changes': [], 'approve-heal': [], 'settle-crash': [] },
   'prove-expansion': [],
   ...{ 'stage-saved': [], 'restore-saved': [], 'clear-restore': [], 'delete-saved': [] },
   ...{ 'count-waste': [], 'check-waste': [], 'check-open-files': [], 'free-waste': [] },
