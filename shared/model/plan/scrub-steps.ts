@@ -14,7 +14,7 @@ export const scrubBytesPerEntry = 32 * 1024;
 /** The same in all orders of a scrub of a subvolume, except for the rate and the keys. */
 export const ScrubScope = Type.Object({
   readsContent: Type.Boolean(),
-  /** Only entries with a later ctime on any brick, in ms since 1970 by the clocks of the bricks. Null for all. */
+  /** Content is only read if a brick has a later ctime, in ms since 1970 by the clocks of the bricks. Null for all. */
   since: Nullable(Type.Integer({ minimum: 0 })),
   /** Null for no limit. */
   bytesPerSecond: Nullable(Type.Integer({ minimum: 1 })),

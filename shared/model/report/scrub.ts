@@ -28,10 +28,15 @@ export const ScrubCopy = Type.Object({
   attributes: Digest,
   /** `trusted.ec.version` and `trusted.ec.size` of a fragment. */
   version: Type.Optional(Digest),
-  /** SHA-256 of a replica. Null if it was not read whole, and for arbiters and fragments. */
+  /** SHA-256 of a replica. Null if it was not read whole, as a large file in a scrub of metadata, and for arbiters and fragments. */
   digest: Nullable(Digest),
-  /** Of the brick's inode, in ms since 1970. Marks for a heal also change the ctime. */
+  /** The size that clients see, for a fragment and for the first part of a sharded file. */
+  fileSize: Type.Optional(Count),
+  /** It only points to another subvolume. That differs from a file, but not from a missing name. */
+  isLinkFile: Type.Optional(Type.Literal(true)),
+  /** As clients see it, in ms since 1970. */
   mtime: Type.Number(),
+  /** Of the inode on the brick. Marks for a heal also change it. */
   ctime: Type.Number(),
 });
 export type ScrubCopy = Static<typeof ScrubCopy>;
@@ -44,6 +49,8 @@ export const Difference = Type.Object({
   path: PathText,
   /** For `/.shard/GFID.N`: the path of its file, if this subvolume has it. */
   shardOf: Type.Optional(PathText),
+  /** For a directory that some bricks lack: what else they lack below it. These names are not counted as differences. */
+  below: Type.Optional(Type.Object({ names: Count, bytes: Count })),
   aspects: Type.Array(OneOf(aspects), { minItems: 1, maxItems: aspects.length }),
   /** In the order of the subvolume. Null where the name is missing. */
   copies: Type.Array(Nullable(ScrubCopy), { maxItems: mostBricksInSet }),
