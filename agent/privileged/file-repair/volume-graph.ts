@@ -43,12 +43,16 @@ export const graphWriter = `
   BEGIN { RS = "" }
   { text[$2] = $0; children[$2] = listAfter("\\n    subvolumes ") }`;
 
+/** Given to a mount as the path of a brick that it must not reach. */
+export const absentBrick = '/.mortar-absent';
+
 /** Defines `unconnected MOUNT`, which prints the bricks that it has not reached. The name of a translator does not show its type. */
 export const listUnconnected = `
 unconnected() {
   for type in $(grep -lsx protocol/client "$1"/.meta/graphs/active/*/type || echo unknown/type); do
     client=$(dirname "$type")
-    grep -qs '^snapd-' "$client/options/remote-subvolume" || grep -qsx 'connected = 1' "$client/private" || echo "$client"
+    grep -qs -e '^snapd-' -e '^${absentBrick}$' "$client/options/remote-subvolume" ||
+      grep -qsx 'connected = 1' "$client/private" || echo "$client"
   done
 }`;
 
