@@ -1,5 +1,5 @@
 // npm run bundle [-- DIRECTORY]: bundles each program into one file, as in the packages. This uses less memory and starts faster than many
-// TypeScript files, and no dependency can be missing. Only SQLite is not included: it is machine code and stays a separate package. The
+// TypeScript files, and no dependency can be missing. Only SQLite and koffi are not included: they have machine code. The
 // `mortar` command has further files for what few commands need (`commandParts`), because each start would have to read them.
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -11,6 +11,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const entryPoints = {
   agent: 'agent/main.ts',
   privileged: 'agent/privileged/main.ts',
+  reader: 'agent/privileged/reader/main.ts',
   coordinator: 'coordinator/main.ts',
   mortar: 'coordinator/cli/main.ts',
 };
@@ -18,6 +19,8 @@ const entryPoints = {
 export type ProgramName = keyof typeof entryPoints;
 
 export const programNames = Object.keys(entryPoints) as ProgramName[];
+
+export const agentPrograms: readonly ProgramName[] = ['agent', 'privileged', 'reader'];
 
 /** The directory beside mortar.mjs with the files that it loads when it needs them. */
 export const commandParts = 'mortar-parts';
@@ -59,7 +62,7 @@ async function bundle(
     target: 'node24',
     format: 'esm',
     define: { buildSuffix: JSON.stringify(suffix) },
-    external: ['better-sqlite3'],
+    external: ['better-sqlite3', 'koffi'],
     // pino and nats load parts of themselves with require.
     banner: {
       js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",
@@ -86,4 +89,4 @@ export function packagesIn({ inputs }: Metafile): string[] {
     .map((name) => join(root, 'node_modules', name));
 }
 
-if (import.meta.main) await bundlePrograms(['agent', 'privileged'], resolve(process.argv[2] ?? 'dist'));
+if (import.meta.main) await bundlePrograms(agentPrograms, resolve(process.argv[2] ?? 'dist'));

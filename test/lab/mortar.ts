@@ -67,6 +67,13 @@ export interface MortarLabOptions extends LabOptions {
 export async function startMortarLab(options: MortarLabOptions): Promise<MortarLab> {
   const slots = options.slots ?? ['/bricks/b1', '/bricks/b2'];
   const node = await realpath(join(root, 'node_modules/.bin/node'));
+  const libraries = await Promise.all(
+    ['node_modules/koffi', 'node_modules/@koromix'].map(async (path) => ({
+      host: await realpath(join(root, path)),
+      server: `/usr/lib/mortar/${path}`,
+      readOnly: true,
+    })),
+  );
   const lab = createLab({
     disks: slots.length + (options.blankSlots?.length ?? 0),
     ...options,
@@ -77,6 +84,7 @@ export async function startMortarLab(options: MortarLabOptions): Promise<MortarL
         server: '/usr/lib/mortar/test/writer.ts',
         readOnly: true,
       },
+      ...libraries,
       ...(options.binds ?? []),
     ],
   });
@@ -191,7 +199,7 @@ async function installAgent(
     ...agentLines,
   ];
   await server.writeFile('/etc/mortar/agent.toml', `${config.join('\n')}\n`);
-  for (const file of ['agent.mjs', 'privileged.mjs']) {
+  for (const file of ['agent.mjs', 'privileged.mjs', 'reader.mjs']) {
     await server.writeFile(`/usr/lib/mortar/${file}`, await readFile(join(bundles, file)));
   }
   for (const file of await readdir(join(root, 'agent/census')))

@@ -113,6 +113,7 @@ const packageHomes: Record<string, string[]> = {
   esbuild: ['packaging'],
   fastify: ['coordinator/api'],
   helmet: ['coordinator/api'],
+  koffi: ['agent/privileged/reader/system-calls.ts'],
   nats: ['shared/runtime'],
   nodemailer: ['coordinator/notify'],
   pino: ['shared/runtime'],

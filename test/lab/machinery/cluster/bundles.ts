@@ -2,12 +2,12 @@
 import { mkdtemp, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { bundlePrograms } from '../../../../packaging/bundle.ts';
+import { agentPrograms, bundlePrograms } from '../../../../packaging/bundle.ts';
 
 /** Returns a directory with the bundles of the agent: that of this run of vitest, or else `directory`. */
 export async function bundleAgent(directory: string): Promise<string> {
   const shared = process.env.MORTAR_LAB_BUNDLES;
-  if (shared === undefined) await bundlePrograms(['agent', 'privileged'], directory);
+  if (shared === undefined) await bundlePrograms(agentPrograms, directory);
   return shared ?? directory;
 }
 
@@ -21,7 +21,7 @@ export function bundledCoordinator(): string[] | undefined {
 export async function setup(): Promise<() => Promise<void>> {
   if (process.env.MORTAR_LAB_BUNDLES !== undefined) return async () => {};
   const directory = await mkdtemp(join(tmpdir(), 'mortar-bundles-'));
-  await bundlePrograms(['agent', 'privileged', 'coordinator'], directory);
+  await bundlePrograms([...agentPrograms, 'coordinator'], directory);
   // SQLite is not bundled.
   await symlink(join(import.meta.dirname, '../../../../node_modules'), join(directory, 'node_modules'));
   process.env.MORTAR_LAB_BUNDLES = directory;

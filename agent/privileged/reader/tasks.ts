@@ -1,0 +1,7 @@
+// What the reader can be asked to do. A task takes one value and returns one, both as JSON. It may be killed at any line and run again.
+
+export const tasks = {} satisfies Record<string, (input: never) => unknown>;
+
+export type TaskName = keyof typeof tasks;
+export type InputOf<Name extends TaskName> = Parameters<(typeof tasks)[Name]>[0];
+export type ResultOf<Name extends TaskName> = Awaited<ReturnType<(typeof tasks)[Name]>>;
