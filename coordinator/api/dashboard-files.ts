@@ -46,11 +46,15 @@ export async function readDashboard(directory: string): Promise<DashboardFile[]>
 /** The files need no token, because they are the same in every installation. The page asks for one when the API requires it. */
 export function addDashboardRoutes(api: Api, files: readonly DashboardFile[]): void {
   for (const { path, type, body, etag } of files) {
-    api.get(path, { schema: { hide: true, operationId: 'getDashboard' } }, (request, reply) => {
-      // Browsers revalidate the files at each visit, and download them only after an update of Mortar.
-      void reply.headers({ 'cache-control': 'no-cache', etag });
-      if (request.headers['if-none-match'] === etag) return reply.code(304).send();
-      return reply.type(type).send(body);
-    });
+    api.get(
+      path,
+      { schema: { hide: true, operationId: 'getDashboard' }, config: { neededRole: null } },
+      (request, reply) => {
+        // Browsers revalidate the files at each visit, and download them only after an update of Mortar.
+        void reply.headers({ 'cache-control': 'no-cache', etag });
+        if (request.headers['if-none-match'] === etag) return reply.code(304).send();
+        return reply.type(type).send(body);
+      },
+    );
   }
 }

@@ -8,7 +8,6 @@ import { type AccessRole, isAllowed } from '../../shared/model/access-roles.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { addressOf, type Caller, type Recognise } from './callers.ts';
 import { requestPath } from './errors.ts';
-import { neededRoles } from './needed-roles.ts';
 import type { Access, Api } from './typed-instance.ts';
 
 declare module 'fastify' {
@@ -44,10 +43,8 @@ export function guardAccess(api: Api, { recognise, audit, log, now }: AccessEdge
     return neededRole === null || (typeof caller !== 'string' && isAllowed(caller.role, neededRole));
   });
   api.addHook('onRoute', (route) => {
-    const operation = route.schema?.operationId ?? '';
-    const neededRole = neededRoles[operation];
-    assert(neededRole !== undefined, `${route.url}: needed-roles.ts does not name "${operation}"`);
-    route.config = { ...route.config, neededRole };
+    const neededRole = route.config?.neededRole;
+    assert(neededRole !== undefined, `${route.url} declares no role`);
     route.schema = { ...route.schema, security: neededRole === null ? [] : [{ token: [neededRole] }] };
     // Before the body is read, and after the rate limit, which also counts the requests refused here.
     if (neededRole !== null) route.preParsing = [guardFor(neededRole, log), route.preParsing ?? []].flat();

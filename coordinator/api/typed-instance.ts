@@ -13,6 +13,7 @@ import type {
   RouteOptions,
 } from 'fastify';
 import { assert } from '../../shared/lib/assert.ts';
+import type { AccessRole } from '../../shared/model/access-roles.ts';
 import type { GroupRequests } from '../standby/group-requests.ts';
 import type { Store } from '../store/open-store.ts';
 import { type ApiPort, type Caller, describeCaller } from './callers.ts';
@@ -28,6 +29,8 @@ export type Api = FastifyInstance<
 /** One operation of the API: its entry in the OpenAPI document, its options and its handler. */
 interface Route<Params, Query, Body, Response> extends Pick<FastifyContextConfig, 'isShared'> {
   readonly operationId: string;
+  /** The least role of a caller. Null if it needs no token. */
+  readonly role: AccessRole | null;
   readonly summary: string;
   readonly description?: string;
   readonly params?: Params;
@@ -51,17 +54,25 @@ interface Route<Params, Query, Body, Response> extends Pick<FastifyContextConfig
 }
 
 type Method = 'get' | 'post' | 'put' | 'patch' | 'delete';
-type AddRoute = <Params, Query, Body, Response>(
-  url: string,
+type AddRoute<M extends Method> = <Url extends string, Params, Query, Body, Response>(
+  url: Url,
   route: Route<Params, Query, Body, Response>,
-) => void;
+) => NoInfer<{ method: Uppercase<M>; url: Url; response: Response }>;
 
 /** Returns the functions that add routes to `api`, in the section `tag` of the OpenAPI document. */
-export function routesOf(api: Api, tag: string): Record<Method, AddRoute> {
-  function adding(method: Method): AddRoute {
-    return (url, { isShared, bodyLimit, exposeHeadRoute, preValidation, handler, ...schema }) => {
-      const options = { bodyLimit, exposeHeadRoute, preValidation, handler, config: { isShared } };
+export function routesOf(api: Api, tag: string): { [M in Method]: AddRoute<M> } {
+  function adding<M extends Method>(verb: M): AddRoute<M> {
+    const method = verb.toUpperCase() as Uppercase<M>;
+    return (url, { role, isShared, bodyLimit, exposeHeadRoute, preValidation, handler, ...schema }) => {
+      const options = {
+        bodyLimit,
+        exposeHeadRoute,
+        preValidation,
+        handler,
+        config: { isShared, neededRole: role },
+      };
       api.route({ ...options, method, url, schema: { ...schema, tags: [tag] } } as RouteOptions);
+      return { method, url, response: schema.response };
     };
   }
   return {

@@ -2,6 +2,7 @@
 // coordinator. Responses have the types of the API's views, but a field may be missing in that of an older coordinator.
 import { type ErrorCode, errorCodes, MortarError } from '../../shared/lib/errors.ts';
 import { pathOf } from '../../shared/lib/json-pointer.ts';
+import type { AnswerOf, ChangeMethod, ItemOf, PathOf } from '../api/contract.ts';
 import type { Problem } from '../api/errors.ts';
 import { type Answered, exchange, openExchange, type Request } from './exchange.ts';
 import { readAddress, readFingerprint, readToken } from './read-access.ts';
@@ -27,10 +28,15 @@ export interface Page<T> {
 }
 
 export interface Client {
-  get<T>(path: string, query?: Query): Promise<T>;
+  get<Path extends PathOf<'GET'>>(path: Path, query?: Query): Promise<AnswerOf<'GET', Path>>;
   /** Returns the items of all pages. */
-  list<T>(path: string, query?: Query): Promise<T[]>;
-  send<T>(method: 'POST' | 'PUT' | 'PATCH' | 'DELETE', path: string, body?: unknown): Promise<T>;
+  list<Path extends PathOf<'GET'>>(path: Path, query?: Query): Promise<ItemOf<Path>[]>;
+  send<M extends ChangeMethod, Path extends PathOf<M>>(
+    method: M,
+    path: Path,
+    body?: unknown,
+    query?: Query,
+  ): Promise<AnswerOf<M, Path>>;
   /**
    * Calls `hear` for each change, and every few seconds as a sign of life. Resolves when the coordinator ends the stream, and rejects if
    * the connection fails. `signal` ends it.
@@ -122,7 +128,7 @@ export function createClient(address: string, settings: Credentials = {}, limitM
 
   return {
     get,
-    async list<T>(path: string, query: Query = {}) {
+    async list<T>(path: string, query: Query = {}): Promise<T[]> {
       const items: T[] = [];
       let cursor: string | undefined;
       for (let count = 0; count < maxPages; count += 1) {
@@ -133,7 +139,7 @@ export function createClient(address: string, settings: Credentials = {}, limitM
       }
       return items;
     },
-    send: request,
+    send: (method, path, body, query = {}) => request(method, withQuery(path, query), body),
     async isReady(signal) {
       const answered = await ask('GET', '/readyz', undefined, signal);
       const { status, code } = (parse(base, answered) ?? {}) as Record<string, unknown>;

@@ -1,9 +1,11 @@
 // Asks before a change cuts off clients, raises a reserve or deletes a snapshot. A script cannot answer, so its command is the consent. The
 // exception is a policy that expires snapshots, which its command does not name: the API refuses that without `--yes`.
+
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { Risk, RiskCode } from '../../shared/model/plan/risk.ts';
 import { unrequestedLosses } from '../../shared/model/plan/unrequested-losses.ts';
 import type { PlanSummary } from '../api/views/plan-view.ts';
+import type { Query } from './client.ts';
 import { renderRisks } from './render-risks.ts';
 import type { Run } from './run.ts';
 
@@ -22,8 +24,8 @@ const askedRisks: readonly RiskCode[] = [
 ];
 
 /** The query that confirms expired snapshots if `risks` name some. Older coordinators know neither. */
-export function expiryQuery(risks: readonly Risk[] = []): string {
-  return risks.some(({ code }) => code === 'snapshots-expired') ? '?expireSnapshots=true' : '';
+export function expiryQuery(risks: readonly Risk[] = []): Query {
+  return risks.some(({ code }) => code === 'snapshots-expired') ? { expireSnapshots: 'true' } : {};
 }
 
 const notConfirmed = 'not confirmed: nothing was changed';
@@ -67,11 +69,11 @@ export async function chooseLosses(
 export async function confirmPolicy(
   { command, terminal }: Run,
   look: () => Promise<Pick<Preview, 'risks'>>,
-): Promise<string> {
+): Promise<Query> {
   const { yes } = command.opts<{ yes?: true }>();
-  if (yes !== true && terminal.ask === undefined) return '';
+  if (yes !== true && terminal.ask === undefined) return {};
   const { risks = [] } = await look();
-  if (risks.length === 0) return '';
+  if (risks.length === 0) return {};
   terminal.complain(renderRisks(risks));
   if (yes !== true && !(await isConfirmed(terminal))) throw new MortarError('conflict', notConfirmed);
   return expiryQuery(risks);

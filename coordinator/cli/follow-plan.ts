@@ -14,12 +14,12 @@ export async function followPlan(
 ): Promise<void> {
   let plan: PlanView | undefined;
   await follow(run, async () => {
-    plan = await run.client.get<PlanView>(planPath(id), { limit: 1 });
+    plan = await run.client.get(planPath(id), { limit: 1 });
     return { ...describeProgress(plan), isOver: ['done', 'failed', 'cancelled'].includes(plan.status) };
   });
   if (plan === undefined) return;
   // The result is in the journal, which the polls leave out.
-  const result = renderResult?.(await run.client.get<PlanView>(planPath(id), { limit: 500 })) ?? '';
+  const result = renderResult?.(await run.client.get(planPath(id), { limit: 500 })) ?? '';
   run.show(
     plan,
     (ended) => planLine(ended) + (ended.message === null ? '' : `  ${printable(ended.message)}\n`) + result,

@@ -32,9 +32,9 @@ export function createGroupClient(
   }
 
   return {
-    get: <T>(...wanted: Parameters<Client['get']>) => use((client) => client.get<T>(...wanted), 1),
-    list: <T>(...wanted: Parameters<Client['list']>) => use((client) => client.list<T>(...wanted), 1),
-    send: <T>(...wanted: Parameters<Client['send']>) => use((client) => client.send<T>(...wanted), 0),
+    get: (...wanted) => use((client) => client.get(...wanted), 1),
+    list: (...wanted) => use((client) => client.list(...wanted), 1),
+    send: (...wanted) => use((client) => client.send(...wanted), 0),
     listen: (...wanted) => use((client) => client.listen(...wanted), 0),
     within: (ms) => createGroupClient(addresses, settings, ms),
   };

@@ -4,7 +4,7 @@ import { describeError, MortarError, systemCodeOf } from '../../shared/lib/error
 import { causesAmong } from '../../shared/model/findings/root-causes.ts';
 import type { HealthView } from '../api/views/health-view.ts';
 import type { VolumeSummary } from '../api/views/volume-view.ts';
-import type { Client, Page } from './client.ts';
+import type { Client } from './client.ts';
 import { printable } from './table.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -22,8 +22,8 @@ export async function checkHealth(
 ): Promise<void> {
   try {
     const [health, volumes] = await Promise.all([
-      client.get<HealthView>('/v1/health'),
-      client.get<Page<VolumeSummary>>('/v1/volumes', { limit: most.volumes }),
+      client.get('/v1/health'),
+      client.get('/v1/volumes', { limit: most.volumes }),
     ]);
     const details = causesAmong(health.findings)
       .filter(({ severity }) => severity !== 'info')

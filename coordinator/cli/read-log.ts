@@ -1,6 +1,8 @@
 // Reads the newest entries of a log, or those of a period: `--limit`, `--since` and `--until`.
+
 import { InvalidArgumentError } from 'commander';
 import { MortarError } from '../../shared/lib/errors.ts';
+import type { ItemOf } from '../api/contract.ts';
 import { type Page, pageLimit, type Query } from './client.ts';
 import { readTime } from './list/kinds.ts';
 import type { MortarCommand } from './mortar-command.ts';
@@ -20,13 +22,14 @@ export function withPeriod(command: MortarCommand): MortarCommand {
 }
 
 /** Returns the newest entries of the log at `path` within the period, newest first. Throws MortarError('bad-input') for an invalid time. */
-export async function readLog<Entry>(
+export async function readLog<Path extends '/v1/journal' | '/v1/audit'>(
   { command, client, terminal }: Run,
-  path: string,
+  path: Path,
   query: Query = {},
-): Promise<Page<Entry>> {
+): Promise<Page<ItemOf<Path>>> {
   const { limit, since, until } = command.opts<Period>();
-  if (since === undefined && until === undefined) return client.get(path, { ...query, limit });
+  const read = (wanted: Query) => client.get(path, wanted) as Promise<Page<ItemOf<Path>>>;
+  if (since === undefined && until === undefined) return read({ ...query, limit });
   const now = Date.now();
   const timeOf = (text?: string) => (text === undefined ? undefined : Math.max(0, readTime(text, now)));
   const [from, to] = [timeOf(since), timeOf(until)];
@@ -34,10 +37,10 @@ export async function readLog<Entry>(
     throw new MortarError('bad-input', `--since ${since} is not before --until ${until}`);
   const wanted = { ...query, since: from, until: to, limit: pageLimit };
   const most = command.getOptionValueSource('limit') === 'default' ? pageLimit : limit;
-  const items: Entry[] = [];
+  const items: ItemOf<Path>[] = [];
   let cursor: string | undefined;
   do {
-    const page: Page<Entry> = await client.get(path, { ...wanted, cursor });
+    const page = await read({ ...wanted, cursor });
     items.push(...page.items);
     cursor = page.next ?? undefined;
   } while (cursor !== undefined && items.length <= most);

@@ -1,7 +1,9 @@
 // The context in which a command runs: the client of its coordinator, and the form of its output.
+
 import type { Command } from 'commander';
 import { didYouMean } from '../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
+import type { ItemOf, PathOf } from '../api/contract.ts';
 import { type Client, type Credentials, createClient, type Query } from './client.ts';
 import { findCoordinator } from './coordinator-address.ts';
 import { fold } from './fold.ts';
@@ -26,7 +28,7 @@ export interface Run {
   /** Writes the items of `answer`, as a table by default. */
   showList<Item>(answer: Listed<Item>, list: List<Item>): Promise<void>;
   /** Does the same for all pages of the list at `path`. */
-  showAll<Item>(path: string, list: List<Item>, query?: Query): Promise<void>;
+  showAll<Path extends PathOf<'GET'>>(path: Path, list: List<ItemOf<Path>>, query?: Query): Promise<void>;
 }
 
 interface Listed<Item> {
@@ -36,7 +38,7 @@ interface Listed<Item> {
 }
 
 /** Lists that refuse a filter with an unknown name. */
-const listsByName: Record<NamedThing, string> = {
+const listsByName: Record<NamedThing, PathOf<'GET'>> = {
   volume: '/v1/bricks',
   server: '/v1/slots',
   code: '/v1/findings',
@@ -164,8 +166,8 @@ export async function openRun(
       const notes = headers && options.columns === undefined ? (list.notes?.(items) ?? '') : '';
       terminal.write(fold(table + notes + advice + footer, sheet.width));
     },
-    async showAll<Item>(path: string, list: List<Item>, query?: Query) {
-      await run.showList({ items: await client.list<Item>(path, query) }, list);
+    async showAll(path, list, query) {
+      await run.showList({ items: await client.list(path, query) }, list);
     },
   };
   return run;

@@ -3,7 +3,6 @@
 import { MortarError } from '../../shared/lib/errors.ts';
 import { noSuchTag } from '../../shared/model/declared/unknown-tag.ts';
 import type { Policy } from '../../shared/model/policy/policy.ts';
-import type { SlotView } from '../api/views/slot-view.ts';
 import type { Run } from './run.ts';
 import { warn } from './terminal.ts';
 
@@ -36,7 +35,7 @@ export async function warnOfUnknownTags(
     const before = await tagsBefore();
     const added = tags.filter((tag) => !before.includes(tag));
     if (added.length === 0) return;
-    const slots = await client.list<SlotView>('/v1/slots');
+    const slots = await client.list('/v1/slots');
     for (const sentence of describeUnknownTags(added, slots)) warn(terminal, sentence);
   } catch (error) {
     if (!(error instanceof MortarError)) throw error;

@@ -14,77 +14,86 @@ import { pageQuery, writeCursor } from '../views/page.ts';
 import { NewTokenView, TokenId, TokenName, TokenView, viewToken } from '../views/token-view.ts';
 import { journalPage, timeQuery } from './journal.ts';
 
-export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now, port }: Access): void {
+export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now, port }: Access) {
   const routes = routesOf(api, 'access');
 
-  routes.get('/v1/tokens', {
-    operationId: 'listTokens',
-    summary: 'List tokens by name, including those that expired within the last 30 days',
-    response: { 200: Type.Object({ items: Type.Array(TokenView) }) },
-    handler: () => ({ items: tokens.list(now()).map(viewToken) }),
-  });
-
-  routes.post('/v1/tokens', {
-    operationId: 'createToken',
-    summary: 'Create a token. Its text is only in this response',
-    body: Strict({
-      name: TokenName,
-      role: OneOf(accessRoles),
-      lifeSeconds: Type.Integer({ minimum: 1, maximum: mostLifeSeconds, 'x-kind': 'seconds' }),
+  return [
+    routes.get('/v1/tokens', {
+      operationId: 'listTokens',
+      role: 'admin',
+      summary: 'List tokens by name, including those that expired within the last 30 days',
+      response: { 200: Type.Object({ items: Type.Array(TokenView) }) },
+      handler: () => ({ items: tokens.list(now()).map(viewToken) }),
     }),
-    response: { 201: NewTokenView },
-    handler(request, reply) {
-      const { name, role, lifeSeconds } = request.body;
-      const { text, id, secretHash } = makeTokenText();
-      const createdAt = now();
-      const expiresAt = createdAt + lifeSeconds * 1000;
-      const token = { id, name, role, createdAt, createdBy: askerOf(request), expiresAt };
-      tokens.add({ ...token, secretHash });
-      void reply.code(201);
-      return { ...viewToken(token), text, ...(callerOf(request).port ?? port) };
-    },
-  });
 
-  routes.delete('/v1/tokens/:id', {
-    operationId: 'revokeToken',
-    summary: 'Revoke a token, with immediate effect',
-    params: Strict({ id: TokenId }),
-    response: { 200: TokenView },
-    handler({ params: { id } }) {
-      const token = tokens.remove(id);
-      if (token === null) throw new MortarError('not-found', `unknown token ${id}`);
-      return viewToken(token);
-    },
-  });
-
-  routes.get('/v1/caller', {
-    operationId: 'getCaller',
-    summary: 'Get the name and role of the caller',
-    response: { 200: CallerView },
-    handler(request) {
-      const { name, role } = callerOf(request);
-      return { name, role };
-    },
-  });
-
-  routes.get('/v1/audit', {
-    operationId: 'readAudit',
-    summary: 'List requested changes with caller and result, newest first',
-    querystring: Strict({
-      ...pageQuery,
-      ...timeQuery,
-      who: Type.Optional(
-        Type.String({ maxLength: 255, description: 'Only callers with this text in the name.' }),
-      ),
-      path: Type.Optional(Type.String({ maxLength: 255, description: 'Only paths that contain this text.' })),
+    routes.post('/v1/tokens', {
+      operationId: 'createToken',
+      role: 'admin',
+      summary: 'Create a token. Its text is only in this response',
+      body: Strict({
+        name: TokenName,
+        role: OneOf(accessRoles),
+        lifeSeconds: Type.Integer({ minimum: 1, maximum: mostLifeSeconds, 'x-kind': 'seconds' }),
+      }),
+      response: { 201: NewTokenView },
+      handler(request, reply) {
+        const { name, role, lifeSeconds } = request.body;
+        const { text, id, secretHash } = makeTokenText();
+        const createdAt = now();
+        const expiresAt = createdAt + lifeSeconds * 1000;
+        const token = { id, name, role, createdAt, createdBy: askerOf(request), expiresAt };
+        tokens.add({ ...token, secretHash });
+        void reply.code(201);
+        return { ...viewToken(token), text, ...(callerOf(request).port ?? port) };
+      },
     }),
-    response: { 200: AuditView },
-    async handler({ query }) {
-      const { items, next } = await readLog(
-        (position) => audit.page({ ...query, ...position }),
-        journalPage(query),
-      );
-      return { items, next: next === null ? null : writeCursor(String(next)) };
-    },
-  });
+
+    routes.delete('/v1/tokens/:id', {
+      operationId: 'revokeToken',
+      role: 'admin',
+      summary: 'Revoke a token, with immediate effect',
+      params: Strict({ id: TokenId }),
+      response: { 200: TokenView },
+      handler({ params: { id } }) {
+        const token = tokens.remove(id);
+        if (token === null) throw new MortarError('not-found', `unknown token ${id}`);
+        return viewToken(token);
+      },
+    }),
+
+    routes.get('/v1/caller', {
+      operationId: 'getCaller',
+      role: 'viewer',
+      summary: 'Get the name and role of the caller',
+      response: { 200: CallerView },
+      handler(request) {
+        const { name, role } = callerOf(request);
+        return { name, role };
+      },
+    }),
+
+    routes.get('/v1/audit', {
+      operationId: 'readAudit',
+      role: 'admin',
+      summary: 'List requested changes with caller and result, newest first',
+      querystring: Strict({
+        ...pageQuery,
+        ...timeQuery,
+        who: Type.Optional(
+          Type.String({ maxLength: 255, description: 'Only callers with this text in the name.' }),
+        ),
+        path: Type.Optional(
+          Type.String({ maxLength: 255, description: 'Only paths that contain this text.' }),
+        ),
+      }),
+      response: { 200: AuditView },
+      async handler({ query }) {
+        const { items, next } = await readLog(
+          (position) => audit.page({ ...query, ...position }),
+          journalPage(query),
+        );
+        return { items, next: next === null ? null : writeCursor(String(next)) };
+      },
+    }),
+  ];
 }

@@ -7,31 +7,35 @@ import type { Backup } from '../../store/backups.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { Count } from '../views/page.ts';
 
-export function addBackupRoutes(api: Api, coordination: Coordination): void {
+export function addBackupRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'cluster');
   function view(backup: Backup): BackupView {
     const { group } = coordination.snapshot().state.own;
     return { ...viewBackup(backup), ...(group && { coordinator: group.self }) };
   }
 
-  routes.get('/v1/backups', {
-    operationId: 'listBackups',
-    summary: 'List the backups on the coordinator host, newest first; at most 30',
-    response: { 200: Type.Object({ items: Type.Array(BackupView) }) },
-    handler: () => ({ items: coordination.backups().map(view) }),
-  });
+  return [
+    routes.get('/v1/backups', {
+      operationId: 'listBackups',
+      role: 'operator',
+      summary: 'List the backups on the coordinator host, newest first; at most 30',
+      response: { 200: Type.Object({ items: Type.Array(BackupView) }) },
+      handler: () => ({ items: coordination.backups().map(view) }),
+    }),
 
-  routes.post('/v1/backups', {
-    operationId: 'writeBackup',
-    summary: 'Back up policies, plans, journal and keys to the state directory',
-    body: Strict({}),
-    response: { 201: BackupView },
-    async handler(request, reply) {
-      const backup = await coordination.backUp(askerOf(request));
-      void reply.code(201);
-      return view(backup);
-    },
-  });
+    routes.post('/v1/backups', {
+      operationId: 'writeBackup',
+      role: 'operator',
+      summary: 'Back up policies, plans, journal and keys to the state directory',
+      body: Strict({}),
+      response: { 201: BackupView },
+      async handler(request, reply) {
+        const backup = await coordination.backUp(askerOf(request));
+        void reply.code(201);
+        return view(backup);
+      },
+    }),
+  ];
 }
 
 export const BackupView = Type.Object({

@@ -10,33 +10,38 @@ import { nameKey, Page, pageQuery, paginate, passes } from '../views/page.ts';
 
 const states = { up: true, down: false, unknown: null } as const;
 
-export function addBrickRoutes(api: Api, coordination: Coordination): void {
+export function addBrickRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'bricks');
 
-  routes.get('/v1/bricks', {
-    operationId: 'listBricks',
-    summary: 'List bricks by volume, host and path',
-    querystring: Strict({
-      ...pageQuery,
-      volume: Type.Optional(VolumeName),
-      server: Type.Optional(ServerName),
-      state: Type.Optional(OneOf(['up', 'down', 'unknown'], { description: 'State of the brick process.' })),
+  return [
+    routes.get('/v1/bricks', {
+      operationId: 'listBricks',
+      role: 'viewer',
+      summary: 'List bricks by volume, host and path',
+      querystring: Strict({
+        ...pageQuery,
+        volume: Type.Optional(VolumeName),
+        server: Type.Optional(ServerName),
+        state: Type.Optional(
+          OneOf(['up', 'down', 'unknown'], { description: 'State of the brick process.' }),
+        ),
+      }),
+      response: { 200: Page(BrickView) },
+      isShared: true,
+      handler(request) {
+        const { query } = request;
+        const snapshot = coordination.snapshot();
+        const wanted = snapshot.cluster.volumes
+          .flatMap(viewBricks)
+          .filter(
+            (brick) =>
+              passes(brick.volume, query.volume) &&
+              passes(brick.server, query.server) &&
+              passes(brick.isUp, query.state && states[query.state]),
+          );
+        const keyOf = ({ volume, host, path }: BrickView) => nameKey(volume, host, path);
+        return paginate(foundBy(request, snapshot, wanted), keyOf, query);
+      },
     }),
-    response: { 200: Page(BrickView) },
-    isShared: true,
-    handler(request) {
-      const { query } = request;
-      const snapshot = coordination.snapshot();
-      const wanted = snapshot.cluster.volumes
-        .flatMap(viewBricks)
-        .filter(
-          (brick) =>
-            passes(brick.volume, query.volume) &&
-            passes(brick.server, query.server) &&
-            passes(brick.isUp, query.state && states[query.state]),
-        );
-      const keyOf = ({ volume, host, path }: BrickView) => nameKey(volume, host, path);
-      return paginate(foundBy(request, snapshot, wanted), keyOf, query);
-    },
-  });
+  ];
 }

@@ -34,7 +34,7 @@ const ClusterChange = Strict({
 
 const ChangedCluster = Type.Object({ ...ClusterIntent.properties, ...PolicyWarning });
 
-export function addClusterRoutes(api: Api, coordination: Coordination): void {
+export function addClusterRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'cluster');
   const present = () => coordination.snapshot().state.intent;
 
@@ -57,53 +57,58 @@ export function addClusterRoutes(api: Api, coordination: Coordination): void {
     return { ...withVersion(reply, after), ...viewWarning(after.defaults, null) };
   }
 
-  routes.get('/v1/cluster', {
-    operationId: 'getCluster',
-    summary: 'Get the default policy, and whether the cluster is frozen',
-    response: { 200: ClusterIntent },
-    handler: (_, reply) => withVersion(reply, present()),
-  });
+  return [
+    routes.get('/v1/cluster', {
+      operationId: 'getCluster',
+      role: 'viewer',
+      summary: 'Get the default policy, and whether the cluster is frozen',
+      response: { 200: ClusterIntent },
+      handler: (_, reply) => withVersion(reply, present()),
+    }),
 
-  routes.patch('/v1/cluster', {
-    operationId: 'changeCluster',
-    summary:
-      'Change only the given settings, for example the freeze. When this returns, a freeze applies to all orders that are not sent yet',
-    querystring: ExpiryQuery,
-    headers: versionHeaders,
-    body: ClusterChange,
-    response: { 200: ChangedCluster },
-    handler(request, reply) {
-      const { defaults = {}, isFrozen, freezeReason } = request.body;
-      const before = present();
-      const wanted = {
-        defaults: changedPolicy(before.defaults, defaults),
-        isFrozen: isFrozen ?? before.isFrozen,
-        freezeReason: freezeReason === undefined ? before.freezeReason : freezeReason,
-      };
-      if (typeof freezeReason === 'string' && !wanted.isFrozen)
-        throw new MortarError(
-          'bad-input',
-          'freezeReason requires a frozen cluster: also set isFrozen to true',
-        );
-      return set(request, reply, wanted);
-    },
-  });
+    routes.patch('/v1/cluster', {
+      operationId: 'changeCluster',
+      role: 'operator',
+      summary:
+        'Change only the given settings, for example the freeze. When this returns, a freeze applies to all orders that are not sent yet',
+      querystring: ExpiryQuery,
+      headers: versionHeaders,
+      body: ClusterChange,
+      response: { 200: ChangedCluster },
+      handler(request, reply) {
+        const { defaults = {}, isFrozen, freezeReason } = request.body;
+        const before = present();
+        const wanted = {
+          defaults: changedPolicy(before.defaults, defaults),
+          isFrozen: isFrozen ?? before.isFrozen,
+          freezeReason: freezeReason === undefined ? before.freezeReason : freezeReason,
+        };
+        if (typeof freezeReason === 'string' && !wanted.isFrozen)
+          throw new MortarError(
+            'bad-input',
+            'freezeReason requires a frozen cluster: also set isFrozen to true',
+          );
+        return set(request, reply, wanted);
+      },
+    }),
 
-  routes.put('/v1/cluster', {
-    operationId: 'setCluster',
-    summary:
-      'Replace all settings. Missing policy settings get their defaults. To change single settings, use PATCH',
-    querystring: ExpiryQuery,
-    headers: versionHeaders,
-    body: ClusterBody,
-    response: { 200: ChangedCluster },
-    handler(request, reply) {
-      const { defaults, isFrozen, freezeReason = null } = request.body;
-      return set(request, reply, {
-        defaults: changedPolicy(defaultPolicy, defaults),
-        isFrozen,
-        freezeReason,
-      });
-    },
-  });
+    routes.put('/v1/cluster', {
+      operationId: 'setCluster',
+      role: 'operator',
+      summary:
+        'Replace all settings. Missing policy settings get their defaults. To change single settings, use PATCH',
+      querystring: ExpiryQuery,
+      headers: versionHeaders,
+      body: ClusterBody,
+      response: { 200: ChangedCluster },
+      handler(request, reply) {
+        const { defaults, isFrozen, freezeReason = null } = request.body;
+        return set(request, reply, {
+          defaults: changedPolicy(defaultPolicy, defaults),
+          isFrozen,
+          freezeReason,
+        });
+      },
+    }),
+  ];
 }

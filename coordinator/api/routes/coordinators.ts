@@ -12,62 +12,69 @@ import { CoordinatorView, viewCoordinator } from '../views/coordinator-view.ts';
 
 const usualTtlSeconds = 900;
 
-export function addCoordinatorRoutes(api: Api, _: Coordination, { groupRequests }: Access): void {
+export function addCoordinatorRoutes(api: Api, _: Coordination, { groupRequests }: Access) {
   const routes = routesOf(api, 'cluster');
   const group = (): GroupRequests => present(groupRequests, 'the requests of the group');
 
-  routes.get('/v1/coordinators', {
-    operationId: 'listCoordinators',
-    summary: 'List the members of the group of coordinators; empty for a single coordinator',
-    response: { 200: Type.Object({ items: Type.Array(CoordinatorView) }) },
-    handler: () => ({ items: groupRequests?.list().map(viewCoordinator) ?? [] }),
-  });
-
-  routes.post('/v1/coordinator-tokens', {
-    operationId: 'createCoordinatorToken',
-    summary:
-      'Create a token that adds one coordinator, which gets all keys. Its text is only in this response',
-    body: Strict({
-      ttlSeconds: Type.Optional(
-        Type.Integer({
-          minimum: 1,
-          maximum: longestCoordinatorTtlSeconds,
-          default: usualTtlSeconds,
-          'x-kind': 'seconds',
-        }),
-      ),
+  return [
+    routes.get('/v1/coordinators', {
+      operationId: 'listCoordinators',
+      role: 'viewer',
+      summary: 'List the members of the group of coordinators; empty for a single coordinator',
+      response: { 200: Type.Object({ items: Type.Array(CoordinatorView) }) },
+      handler: () => ({ items: groupRequests?.list().map(viewCoordinator) ?? [] }),
     }),
-    response: {
-      201: Strict({ token: Type.String(), expiresAt: Type.Number({ description: 'ms since 1970.' }) }),
-    },
-    async handler(request, reply) {
-      const { ttlSeconds = usualTtlSeconds } = request.body;
-      const { text, expiresAt } = await group().createToken(ttlSeconds * 1_000, askerOf(request));
-      void reply.code(201);
-      return { token: text, expiresAt };
-    },
-  });
 
-  routes.post('/v1/coordinators/join', {
-    operationId: 'joinCoordinators',
-    summary:
-      'Make the coordinator that answers a standby of the cluster that created the token. It sets its own state aside and restarts',
-    body: Strict({ token: Type.String({ minLength: 1, maxLength: mostTokenChars, writeOnly: true }) }),
-    response: { 200: CoordinatorView },
-    async handler({ body, socket }) {
-      // The download may take longer than a connection may be idle. Injected requests have no such limit.
-      socket.setTimeout?.(0);
-      return viewCoordinator(await group().join(body.token));
-    },
-  });
+    routes.post('/v1/coordinator-tokens', {
+      operationId: 'createCoordinatorToken',
+      role: 'admin',
+      summary:
+        'Create a token that adds one coordinator, which gets all keys. Its text is only in this response',
+      body: Strict({
+        ttlSeconds: Type.Optional(
+          Type.Integer({
+            minimum: 1,
+            maximum: longestCoordinatorTtlSeconds,
+            default: usualTtlSeconds,
+            'x-kind': 'seconds',
+          }),
+        ),
+      }),
+      response: {
+        201: Strict({ token: Type.String(), expiresAt: Type.Number({ description: 'ms since 1970.' }) }),
+      },
+      async handler(request, reply) {
+        const { ttlSeconds = usualTtlSeconds } = request.body;
+        const { text, expiresAt } = await group().createToken(ttlSeconds * 1_000, askerOf(request));
+        void reply.code(201);
+        return { token: text, expiresAt };
+      },
+    }),
 
-  routes.delete('/v1/coordinators/:name', {
-    operationId: 'removeCoordinator',
-    summary:
-      'Remove a coordinator, even if it is offline or leads. Refused if the rest would have no majority',
-    params: Strict({ name: CoordinatorName }),
-    body: Strict({}),
-    response: { 200: CoordinatorView },
-    handler: async (request) => viewCoordinator(await group().remove(request.params.name, askerOf(request))),
-  });
+    routes.post('/v1/coordinators/join', {
+      operationId: 'joinCoordinators',
+      role: 'admin',
+      summary:
+        'Make the coordinator that answers a standby of the cluster that created the token. It sets its own state aside and restarts',
+      body: Strict({ token: Type.String({ minLength: 1, maxLength: mostTokenChars, writeOnly: true }) }),
+      response: { 200: CoordinatorView },
+      async handler({ body, socket }) {
+        // The download may take longer than a connection may be idle. Injected requests have no such limit.
+        socket.setTimeout?.(0);
+        return viewCoordinator(await group().join(body.token));
+      },
+    }),
+
+    routes.delete('/v1/coordinators/:name', {
+      operationId: 'removeCoordinator',
+      role: 'admin',
+      summary:
+        'Remove a coordinator, even if it is offline or leads. Refused if the rest would have no majority',
+      params: Strict({ name: CoordinatorName }),
+      body: Strict({}),
+      response: { 200: CoordinatorView },
+      handler: async (request) =>
+        viewCoordinator(await group().remove(request.params.name, askerOf(request))),
+    }),
+  ];
 }

@@ -57,7 +57,7 @@ async function fillIn(request: FastifyRequest): Promise<void> {
   request.body = Value.Default(Body, request.body);
 }
 
-export function addDeclarationRoutes(api: Api, coordination: Coordination): void {
+export function addDeclarationRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'cluster');
 
   function present(): DeclaredView {
@@ -72,95 +72,104 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination): void
     return expiryRisks(state, { ...state, policies: new Map([...state.policies, ...changed]) }, cluster);
   }
 
-  routes.get('/v1/cluster/declared', {
-    operationId: 'getDeclaredCluster',
-    summary: 'Get the declared cluster',
-    response: { 200: DeclaredView },
-    handler: (_, reply) => withVersion(reply, present()),
-  });
+  return [
+    routes.get('/v1/cluster/declared', {
+      operationId: 'getDeclaredCluster',
+      role: 'viewer',
+      summary: 'Get the declared cluster',
+      response: { 200: DeclaredView },
+      handler: (_, reply) => withVersion(reply, present()),
+    }),
 
-  routes.put('/v1/cluster/declared', {
-    operationId: 'declareCluster',
-    summary:
-      'Declare the cluster. Hosts and mounts to remove must be listed in `remove`. Missing settings get their defaults',
-    querystring: ExpiryQuery,
-    headers: versionHeaders,
-    body: Body,
-    response: { 200: DeclarationPreviewView },
-    bodyLimit,
-    preValidation: (request) => fillIn(request).then(coordination.renewReports),
-    handler(request, reply) {
-      requireVersion(request, present());
-      const wanted = checked(request.body);
-      // The hash of a preview covers its risks.
-      if (wanted.shown === undefined) requireExpiryConfirmed(request.query, risksOfDeclared(wanted.cluster));
-      const answer = coordination.declare(wanted, askerOf(request));
-      if (answer.refusals.length > 0) {
-        const reasons = answer.refusals.map(({ pointer, sentence }) =>
-          pointer === null ? sentence : `${keyAt(pointer)}: ${sentence}`,
-        );
-        throw new RefusedError({ code: 'conflict', reasons });
-      }
-      request.changes = answer.changes.map(({ sentence }) => sentence);
-      withVersion(reply, present());
-      return viewDeclarationPreview(answer);
-    },
-  });
+    routes.put('/v1/cluster/declared', {
+      operationId: 'declareCluster',
+      role: 'operator',
+      summary:
+        'Declare the cluster. Hosts and mounts to remove must be listed in `remove`. Missing settings get their defaults',
+      querystring: ExpiryQuery,
+      headers: versionHeaders,
+      body: Body,
+      response: { 200: DeclarationPreviewView },
+      bodyLimit,
+      preValidation: (request) => fillIn(request).then(coordination.renewReports),
+      handler(request, reply) {
+        requireVersion(request, present());
+        const wanted = checked(request.body);
+        // The hash of a preview covers its risks.
+        if (wanted.shown === undefined)
+          requireExpiryConfirmed(request.query, risksOfDeclared(wanted.cluster));
+        const answer = coordination.declare(wanted, askerOf(request));
+        if (answer.refusals.length > 0) {
+          const reasons = answer.refusals.map(({ pointer, sentence }) =>
+            pointer === null ? sentence : `${keyAt(pointer)}: ${sentence}`,
+          );
+          throw new RefusedError({ code: 'conflict', reasons });
+        }
+        request.changes = answer.changes.map(({ sentence }) => sentence);
+        withVersion(reply, present());
+        return viewDeclarationPreview(answer);
+      },
+    }),
 
-  routes.post('/v1/cluster/declared/preview', {
-    operationId: 'previewDeclaration',
-    summary: 'Preview the changes of a declaration, or why it would be refused. Changes nothing',
-    body: Body,
-    response: { 200: DeclarationPreviewView },
-    bodyLimit,
-    preValidation: (request) => fillIn(request).then(coordination.renewReports),
-    handler(request) {
-      request.isQuestion = true;
-      return viewDeclarationPreview(coordination.previewDeclaration(checked(request.body)));
-    },
-  });
+    routes.post('/v1/cluster/declared/preview', {
+      operationId: 'previewDeclaration',
+      role: 'operator',
+      summary: 'Preview the changes of a declaration, or why it would be refused. Changes nothing',
+      body: Body,
+      response: { 200: DeclarationPreviewView },
+      bodyLimit,
+      preValidation: (request) => fillIn(request).then(coordination.renewReports),
+      handler(request) {
+        request.isQuestion = true;
+        return viewDeclarationPreview(coordination.previewDeclaration(checked(request.body)));
+      },
+    }),
 
-  routes.get('/v1/cluster/export', {
-    operationId: 'exportCluster',
-    summary: 'Get a declaration of the existing cluster: declared hosts, and all other servers that report',
-    response: { 200: ExportView },
-    isShared: true,
-    handler: () => viewExport(coordination.snapshot()),
-  });
+    routes.get('/v1/cluster/export', {
+      operationId: 'exportCluster',
+      role: 'viewer',
+      summary: 'Get a declaration of the existing cluster: declared hosts, and all other servers that report',
+      response: { 200: ExportView },
+      isShared: true,
+      handler: () => viewExport(coordination.snapshot()),
+    }),
 
-  routes.get('/v1/cluster/file', {
-    operationId: 'writeClusterFile',
-    summary: 'Get the text of a cluster.toml that declares the existing cluster',
-    response: { 200: Type.Object({ text: Type.String() }) },
-    isShared: true,
-    handler() {
-      const { cluster, omissions } = viewExport(coordination.snapshot());
-      return { text: writeClusterToml(cluster, omissions) };
-    },
-  });
+    routes.get('/v1/cluster/file', {
+      operationId: 'writeClusterFile',
+      role: 'viewer',
+      summary: 'Get the text of a cluster.toml that declares the existing cluster',
+      response: { 200: Type.Object({ text: Type.String() }) },
+      isShared: true,
+      handler() {
+        const { cluster, omissions } = viewExport(coordination.snapshot());
+        return { text: writeClusterToml(cluster, omissions) };
+      },
+    }),
 
-  routes.post('/v1/cluster/file', {
-    operationId: 'readClusterFile',
-    summary:
-      'Read the text of a cluster.toml (TOML, JSON or YAML), and preview its changes, or why it would be refused. Changes nothing. Errors have line and column',
-    body: Strict({ text: Type.String({ minLength: 1 }), remove: Type.Optional(Removals) }),
-    response: { 200: ClusterFileView },
-    // In JSON, each quote and line end of the text takes two bytes.
-    bodyLimit: 2 * bodyLimit,
-    preValidation: coordination.renewReports,
-    async handler(request) {
-      request.isQuestion = true;
-      const { text, remove = [] } = request.body;
-      const { cluster, warning, locate } = await parse(text);
-      const preview = viewDeclarationPreview(coordination.previewDeclaration({ cluster, remove }));
-      const refusals = preview.refusals.map(({ pointer, sentence, ...rest }) => ({
-        pointer,
-        ...rest,
-        sentence: pointer === null ? sentence : locate({ pointer, sentence }),
-      }));
-      return { cluster, preview: { ...preview, refusals }, ...(warning !== null && { warning }) };
-    },
-  });
+    routes.post('/v1/cluster/file', {
+      operationId: 'readClusterFile',
+      role: 'operator',
+      summary:
+        'Read the text of a cluster.toml (TOML, JSON or YAML), and preview its changes, or why it would be refused. Changes nothing. Errors have line and column',
+      body: Strict({ text: Type.String({ minLength: 1 }), remove: Type.Optional(Removals) }),
+      response: { 200: ClusterFileView },
+      // In JSON, each quote and line end of the text takes two bytes.
+      bodyLimit: 2 * bodyLimit,
+      preValidation: coordination.renewReports,
+      async handler(request) {
+        request.isQuestion = true;
+        const { text, remove = [] } = request.body;
+        const { cluster, warning, locate } = await parse(text);
+        const preview = viewDeclarationPreview(coordination.previewDeclaration({ cluster, remove }));
+        const refusals = preview.refusals.map(({ pointer, sentence, ...rest }) => ({
+          pointer,
+          ...rest,
+          sentence: pointer === null ? sentence : locate({ pointer, sentence }),
+        }));
+        return { cluster, preview: { ...preview, refusals }, ...(warning !== null && { warning }) };
+      },
+    }),
+  ];
 }
 
 function checked(body: Static<typeof Body>): Static<typeof Body> {

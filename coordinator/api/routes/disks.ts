@@ -26,7 +26,7 @@ const disks = Type.Array(
   { minItems: 1, maxItems: 256 },
 );
 
-export function addDiskRoutes(api: Api, coordination: Coordination): void {
+export function addDiskRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'slots');
 
   function declarationWith(wanted: readonly WantedDisk[]): DeclaredDisks {
@@ -36,65 +36,70 @@ export function addDiskRoutes(api: Api, coordination: Coordination): void {
     return answer;
   }
 
-  routes.get('/v1/disks', {
-    operationId: 'listDisks',
-    summary: 'List disks by server and device, with their use and SMART health',
-    querystring: Strict({ ...pageQuery, server: Type.Optional(ServerName) }),
-    response: {
-      200: Type.Object({
-        ...Page(DiskView).properties,
-        unknownServers: Type.Array(ServerName, { description: 'Servers that do not report their disks' }),
-      }),
-    },
-    isShared: true,
-    handler(request) {
-      const { query } = request;
-      const snapshot = coordination.snapshot();
-      const servers = snapshot.cluster.servers.filter(({ name, role }) =>
-        query.server === undefined ? role === 'server' : name === query.server,
-      );
-      const wanted = foundBy(request, snapshot, servers.flatMap(listedDisks));
-      const { items, next } = paginate(
-        wanted,
-        ({ server, disk }) => nameKey(server.name, disk.device),
-        query,
-      );
-      const unknownServers = servers.filter(areDisksUnknown).map(({ name }) => name);
-      return { items: items.map((item) => viewDisk(item, snapshot.cluster)), next, unknownServers };
-    },
-  });
+  return [
+    routes.get('/v1/disks', {
+      operationId: 'listDisks',
+      role: 'viewer',
+      summary: 'List disks by server and device, with their use and SMART health',
+      querystring: Strict({ ...pageQuery, server: Type.Optional(ServerName) }),
+      response: {
+        200: Type.Object({
+          ...Page(DiskView).properties,
+          unknownServers: Type.Array(ServerName, { description: 'Servers that do not report their disks' }),
+        }),
+      },
+      isShared: true,
+      handler(request) {
+        const { query } = request;
+        const snapshot = coordination.snapshot();
+        const servers = snapshot.cluster.servers.filter(({ name, role }) =>
+          query.server === undefined ? role === 'server' : name === query.server,
+        );
+        const wanted = foundBy(request, snapshot, servers.flatMap(listedDisks));
+        const { items, next } = paginate(
+          wanted,
+          ({ server, disk }) => nameKey(server.name, disk.device),
+          query,
+        );
+        const unknownServers = servers.filter(areDisksUnknown).map(({ name }) => name);
+        return { items: items.map((item) => viewDisk(item, snapshot.cluster)), next, unknownServers };
+      },
+    }),
 
-  routes.post('/v1/disks/preview', {
-    operationId: 'previewDisks',
-    summary: 'Preview adding blank disks as slots. Changes nothing',
-    body: Strict({ disks }),
-    response: { 200: AddedDisksView },
-    preValidation: coordination.renewReports,
-    handler(request) {
-      request.isQuestion = true;
-      const edit = declarationWith(request.body.disks);
-      return viewAccepted(coordination.previewDeclaration({ ...edit, remove: [] }), edit);
-    },
-  });
+    routes.post('/v1/disks/preview', {
+      operationId: 'previewDisks',
+      role: 'operator',
+      summary: 'Preview adding blank disks as slots. Changes nothing',
+      body: Strict({ disks }),
+      response: { 200: AddedDisksView },
+      preValidation: coordination.renewReports,
+      handler(request) {
+        request.isQuestion = true;
+        const edit = declarationWith(request.body.disks);
+        return viewAccepted(coordination.previewDeclaration({ ...edit, remove: [] }), edit);
+      },
+    }),
 
-  routes.post('/v1/disks', {
-    operationId: 'addDisks',
-    summary:
-      'Declare blank disks as slots, which formats and mounts them. With `shown`, only if the preview still has that hash',
-    body: Strict({ disks, shown: Type.Optional(Type.String({ maxLength: 64, 'x-kind': 'hash' })) }),
-    response: { 200: AddedDisksView },
-    preValidation: coordination.renewReports,
-    handler(request) {
-      const { disks: wanted, ...consent } = request.body;
-      const edit = declarationWith(wanted);
-      const view = viewAccepted(
-        coordination.declare({ ...edit, remove: [], ...consent }, askerOf(request)),
-        edit,
-      );
-      request.changes = view.changes.map(({ sentence }) => sentence);
-      return view;
-    },
-  });
+    routes.post('/v1/disks', {
+      operationId: 'addDisks',
+      role: 'operator',
+      summary:
+        'Declare blank disks as slots, which formats and mounts them. With `shown`, only if the preview still has that hash',
+      body: Strict({ disks, shown: Type.Optional(Type.String({ maxLength: 64, 'x-kind': 'hash' })) }),
+      response: { 200: AddedDisksView },
+      preValidation: coordination.renewReports,
+      handler(request) {
+        const { disks: wanted, ...consent } = request.body;
+        const edit = declarationWith(wanted);
+        const view = viewAccepted(
+          coordination.declare({ ...edit, remove: [], ...consent }, askerOf(request)),
+          edit,
+        );
+        request.changes = view.changes.map(({ sentence }) => sentence);
+        return view;
+      },
+    }),
+  ];
 }
 
 function viewAccepted(preview: DeclarationPreview, { slots, sideEffects }: DeclaredDisks): AddedDisksView {

@@ -27,10 +27,14 @@ export function addDocumentRoutes(api: Api): void {
     referenceOf(api);
     done();
   });
-  api.get('/openapi.json', { schema: { hide: true, operationId: 'getDocument' } }, (_, reply) =>
-    reply.type('application/json; charset=utf-8').send(referenceOf(api).document),
+  api.get(
+    '/openapi.json',
+    { schema: { hide: true, operationId: 'getDocument' }, config: { neededRole: null } },
+    (_, reply) => reply.type('application/json; charset=utf-8').send(referenceOf(api).document),
   );
-  api.get('/docs', { schema: { hide: true, operationId: 'readDocumentation' } }, (_, reply) =>
-    reply.type('text/html; charset=utf-8').send(referenceOf(api).page),
+  api.get(
+    '/docs',
+    { schema: { hide: true, operationId: 'readDocumentation' }, config: { neededRole: null } },
+    (_, reply) => reply.type('text/html; charset=utf-8').send(referenceOf(api).page),
   );
 }

@@ -31,7 +31,7 @@ const description = `\`event: changed\` is sent at most once per second, with \`
 
 const Events = Type.Unsafe<Readable>({ type: 'string' });
 
-export function addEventRoutes(api: Api, { changes }: Coordination): void {
+export function addEventRoutes(api: Api, { changes }: Coordination) {
   const routes = routesOf(api, 'health');
 
   /** Oldest first. */
@@ -63,33 +63,36 @@ export function addEventRoutes(api: Api, { changes }: Coordination): void {
     end(oldest[0]);
   }
 
-  routes.get('/v1/events', {
-    operationId: 'followEvents',
-    summary: 'Stream notices of changed data as server-sent events',
-    description,
-    response: { 200: { description: 'Events', content: { 'text/event-stream': { schema: Events } } } },
-    exposeHeadRoute: false,
-    handler(request, reply) {
-      const who = listenerOf(callerOf(request));
-      if (streams.size >= maxListeners) makeRoom(who);
-      const stream = new Readable({ highWaterMark: maxWaitingBytes, read() {} });
-      streams.set(stream, { who, answer: reply.raw });
-      keepConnection(reply.raw);
-      const leave = changes.follow((change) => {
-        if (!streams.has(stream)) return;
-        if (!request.isStillAllowed()) end(stream);
-        else if (!stream.push(eventOf(change))) stream.destroy();
-      });
-      stream.once('close', () => {
-        streams.delete(stream);
-        leave();
-      });
-      void reply.headers({ 'content-type': 'text/event-stream', connection: 'close' });
-      // Disables the buffering of nginx, which would delay events.
-      void reply.header('x-accel-buffering', 'no');
-      return stream;
-    },
-  });
+  return [
+    routes.get('/v1/events', {
+      operationId: 'followEvents',
+      role: 'viewer',
+      summary: 'Stream notices of changed data as server-sent events',
+      description,
+      response: { 200: { description: 'Events', content: { 'text/event-stream': { schema: Events } } } },
+      exposeHeadRoute: false,
+      handler(request, reply) {
+        const who = listenerOf(callerOf(request));
+        if (streams.size >= maxListeners) makeRoom(who);
+        const stream = new Readable({ highWaterMark: maxWaitingBytes, read() {} });
+        streams.set(stream, { who, answer: reply.raw });
+        keepConnection(reply.raw);
+        const leave = changes.follow((change) => {
+          if (!streams.has(stream)) return;
+          if (!request.isStillAllowed()) end(stream);
+          else if (!stream.push(eventOf(change))) stream.destroy();
+        });
+        stream.once('close', () => {
+          streams.delete(stream);
+          leave();
+        });
+        void reply.headers({ 'content-type': 'text/event-stream', connection: 'close' });
+        // Disables the buffering of nginx, which would delay events.
+        void reply.header('x-accel-buffering', 'no');
+        return stream;
+      },
+    }),
+  ];
 }
 
 /** Anonymous callers from one network share an identity. */

@@ -25,83 +25,92 @@ export const Code = OneOf(findingCodes, {
 });
 const params = Strict({ code: Code });
 
-export function addFindingRoutes(api: Api, coordination: Coordination): void {
+export function addFindingRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'health');
   const { muting } = coordination;
 
-  routes.get('/v1/findings', {
-    operationId: 'listFindings',
-    summary: 'List findings, most severe first, including muted ones',
-    querystring: Strict({
-      ...pageQuery,
-      code: Type.Optional(Code),
-      severity: Type.Optional(OneOf(severities, { description: 'Severity of the findings.' })),
-      subject: Type.Optional(
-        Type.String({ maxLength: 4096, 'x-kind': 'place', description: 'Subject of the findings.' }),
-      ),
-      causes: Type.Optional(Type.Boolean({ description: 'Leave out the consequences of other findings.' })),
-      server: Type.Optional(
-        Type.Unsafe<ServerName>({
-          ...ServerName,
-          description: 'Only findings about this server or anything on it.',
-        }),
-      ),
-    }),
-    response: { 200: Page(ListedFinding) },
-    isShared: true,
-    handler(request) {
-      const { query } = request;
-      const snapshot = coordination.snapshot();
-      const findings = query.causes === true ? causesAmong(snapshot.findings) : snapshot.findings;
-      const wanted = findings.filter(
-        (finding) =>
-          passes(finding.code, query.code) &&
-          passes(finding.severity, query.severity) &&
-          passes(finding.subject, query.subject) &&
-          (query.server === undefined || serverIn(finding.subject) === query.server),
-      );
-      return paginate(foundBy(request, snapshot, wanted), findingKey, query);
-    },
-  });
-
-  routes.get('/v1/mutes', {
-    operationId: 'listMutes',
-    summary: 'List mutes, including those without a current finding',
-    response: { 200: Type.Object({ items: Type.Array(Mute) }) },
-    handler: () => ({ items: muting.mutes() }),
-  });
-
-  routes.post('/v1/findings/:code/mute', {
-    operationId: 'muteFinding',
-    summary:
-      'Mute findings with a code for a limited time: they do not affect the health, and no notifications are sent',
-    params,
-    body: Strict({
-      subject: Type.Optional(Subject),
-      forMs: Type.Integer({
-        minimum: 1,
-        maximum: longestMuteMs,
-        'x-kind': 'milliseconds',
-        description: 'At most 90 days.',
+  return [
+    routes.get('/v1/findings', {
+      operationId: 'listFindings',
+      role: 'viewer',
+      summary: 'List findings, most severe first, including muted ones',
+      querystring: Strict({
+        ...pageQuery,
+        code: Type.Optional(Code),
+        severity: Type.Optional(OneOf(severities, { description: 'Severity of the findings.' })),
+        subject: Type.Optional(
+          Type.String({ maxLength: 4096, 'x-kind': 'place', description: 'Subject of the findings.' }),
+        ),
+        causes: Type.Optional(Type.Boolean({ description: 'Leave out the consequences of other findings.' })),
+        server: Type.Optional(
+          Type.Unsafe<ServerName>({
+            ...ServerName,
+            description: 'Only findings about this server or anything on it.',
+          }),
+        ),
       }),
-      reason: Type.Optional(Type.String({ minLength: 1, maxLength: 1000 })),
+      response: { 200: Page(ListedFinding) },
+      isShared: true,
+      handler(request) {
+        const { query } = request;
+        const snapshot = coordination.snapshot();
+        const findings = query.causes === true ? causesAmong(snapshot.findings) : snapshot.findings;
+        const wanted = findings.filter(
+          (finding) =>
+            passes(finding.code, query.code) &&
+            passes(finding.severity, query.severity) &&
+            passes(finding.subject, query.subject) &&
+            (query.server === undefined || serverIn(finding.subject) === query.server),
+        );
+        return paginate(foundBy(request, snapshot, wanted), findingKey, query);
+      },
     }),
-    response: { 200: Mute },
-    handler(request) {
-      const { subject = null, reason = null, forMs } = request.body;
-      if (subject !== null)
-        refuseMisspeltSubject(request, coordination.snapshot(), request.params.code, subject);
-      return muting.mute({ code: request.params.code, subject, reason, forMs }, askerOf(request));
-    },
-  });
 
-  routes.delete('/v1/findings/:code/mute', {
-    operationId: 'unmuteFinding',
-    summary: 'Remove a mute: for one subject, or for all findings with the code',
-    params,
-    querystring: Strict({ subject: Type.Optional(Subject) }),
-    response: { 200: Mute },
-    handler: (request) =>
-      muting.unmute({ code: request.params.code, subject: request.query.subject ?? null }, askerOf(request)),
-  });
+    routes.get('/v1/mutes', {
+      operationId: 'listMutes',
+      role: 'viewer',
+      summary: 'List mutes, including those without a current finding',
+      response: { 200: Type.Object({ items: Type.Array(Mute) }) },
+      handler: () => ({ items: muting.mutes() }),
+    }),
+
+    routes.post('/v1/findings/:code/mute', {
+      operationId: 'muteFinding',
+      role: 'operator',
+      summary:
+        'Mute findings with a code for a limited time: they do not affect the health, and no notifications are sent',
+      params,
+      body: Strict({
+        subject: Type.Optional(Subject),
+        forMs: Type.Integer({
+          minimum: 1,
+          maximum: longestMuteMs,
+          'x-kind': 'milliseconds',
+          description: 'At most 90 days.',
+        }),
+        reason: Type.Optional(Type.String({ minLength: 1, maxLength: 1000 })),
+      }),
+      response: { 200: Mute },
+      handler(request) {
+        const { subject = null, reason = null, forMs } = request.body;
+        if (subject !== null)
+          refuseMisspeltSubject(request, coordination.snapshot(), request.params.code, subject);
+        return muting.mute({ code: request.params.code, subject, reason, forMs }, askerOf(request));
+      },
+    }),
+
+    routes.delete('/v1/findings/:code/mute', {
+      operationId: 'unmuteFinding',
+      role: 'operator',
+      summary: 'Remove a mute: for one subject, or for all findings with the code',
+      params,
+      querystring: Strict({ subject: Type.Optional(Subject) }),
+      response: { 200: Mute },
+      handler: (request) =>
+        muting.unmute(
+          { code: request.params.code, subject: request.query.subject ?? null },
+          askerOf(request),
+        ),
+    }),
+  ];
 }

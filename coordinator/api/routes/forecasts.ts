@@ -37,108 +37,113 @@ const params = Strict({ name: VolumeName });
 const Time = (description: string) =>
   Type.Optional(Type.Integer({ minimum: 0, maximum: 8.64e15, description }));
 
-export function addForecastRoutes(api: Api, coordination: Coordination): void {
+export function addForecastRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'volumes');
 
-  routes.get('/v1/capacity', {
-    operationId: 'getCapacity',
-    summary: 'Get the size and usage of all volumes together: now, in the past, and their trend',
-    querystring: Strict({
-      days: Type.Optional(
-        Type.Integer({
-          minimum: 1,
-          maximum: 366,
-          description: `Days of history; default: ${daysInMemory}. The more subvolumes, the fewer points before that.`,
-        }),
-      ),
+  return [
+    routes.get('/v1/capacity', {
+      operationId: 'getCapacity',
+      role: 'viewer',
+      summary: 'Get the size and usage of all volumes together: now, in the past, and their trend',
+      querystring: Strict({
+        days: Type.Optional(
+          Type.Integer({
+            minimum: 1,
+            maximum: 366,
+            description: `Days of history; default: ${daysInMemory}. The more subvolumes, the fewer points before that.`,
+          }),
+        ),
+      }),
+      response: { 200: CapacityView },
+      isShared: true,
+      async handler({ query: { days = daysInMemory } }) {
+        const snapshot = coordination.snapshot();
+        if (days <= daysInMemory) return viewCapacity(snapshot, days);
+        const subvolumes = subvolumesIn(snapshot);
+        const [from, to] = [snapshot.now - days * dayMs, snapshot.now - daysInMemory * dayMs];
+        const mostRead = Math.min(capacityPoints, Math.ceil(mostReadInAll / Math.max(1, subvolumes.length)));
+        const past = new Map<SubvolumeKey, readonly Sample[]>();
+        for (const { key } of subvolumes) {
+          const hours = coordination.sparseUsage(key, from, to, (to - from) / mostRead);
+          past.set(key, [...hours, ...(snapshot.state.histories.get(key)?.hours ?? [])]);
+          await nextTurn();
+        }
+        return viewCapacity(snapshot, days, (key) => past.get(key) ?? []);
+      },
     }),
-    response: { 200: CapacityView },
-    isShared: true,
-    async handler({ query: { days = daysInMemory } }) {
-      const snapshot = coordination.snapshot();
-      if (days <= daysInMemory) return viewCapacity(snapshot, days);
-      const subvolumes = subvolumesIn(snapshot);
-      const [from, to] = [snapshot.now - days * dayMs, snapshot.now - daysInMemory * dayMs];
-      const mostRead = Math.min(capacityPoints, Math.ceil(mostReadInAll / Math.max(1, subvolumes.length)));
-      const past = new Map<SubvolumeKey, readonly Sample[]>();
-      for (const { key } of subvolumes) {
-        const hours = coordination.sparseUsage(key, from, to, (to - from) / mostRead);
-        past.set(key, [...hours, ...(snapshot.state.histories.get(key)?.hours ?? [])]);
-        await nextTurn();
-      }
-      return viewCapacity(snapshot, days, (key) => past.get(key) ?? []);
-    },
-  });
 
-  routes.get('/v1/volumes/:name/forecast', {
-    operationId: 'getForecast',
-    summary: 'Get when each subvolume and each share will be full, with a range, earliest first',
-    params,
-    response: { 200: ForecastView },
-    handler(request) {
-      const snapshot = coordination.snapshot();
-      return viewForecast(snapshot, findVolume(snapshot, request.params.name));
-    },
-  });
-
-  routes.get('/v1/volumes/:name/history', {
-    operationId: 'getHistory',
-    summary: `Get the usage history of each subvolume: one day by minute, one year by hour; at most ${mostPoints} points each and ${mostPointsInAll} in total`,
-    params,
-    querystring: Strict({
-      from: Time('ms since 1970; default: one day before `to`'),
-      to: Time('ms since 1970; default: now'),
-      step: Type.Optional(
-        Type.Integer({
-          minimum: minuteMs,
-          maximum: 366 * dayMs,
-          description: `ms between two points; default: a step that gives ${usualPoints} points`,
-        }),
-      ),
-      subvolume: Type.Optional(
-        Type.Integer({ minimum: 0, description: 'Only this subvolume, counted from 0' }),
-      ),
-      whole: Type.Optional(Type.Boolean({ description: 'Only the sum of all subvolumes' })),
+    routes.get('/v1/volumes/:name/forecast', {
+      operationId: 'getForecast',
+      role: 'viewer',
+      summary: 'Get when each subvolume and each share will be full, with a range, earliest first',
+      params,
+      response: { 200: ForecastView },
+      handler(request) {
+        const snapshot = coordination.snapshot();
+        return viewForecast(snapshot, findVolume(snapshot, request.params.name));
+      },
     }),
-    response: { 200: HistoryView },
-    async handler({ params: { name }, query }) {
-      const snapshot = coordination.snapshot();
-      const found = findVolume(snapshot, name);
-      const { volume, subvolumes, quota } = found;
-      const { from, to, stepMs } = rangeOf(query, snapshot.now);
-      if (query.whole === true) {
-        if (query.subvolume !== undefined)
-          throw new MortarError('bad-input', 'request either one subvolume or the whole volume');
-        const since = Math.max(from, wholeSince(snapshot.state, found));
-        const past = await sumUsage(coordination, found, { from: since, to, stepMs });
-        const isShown = to >= snapshot.now && (past.at(-1)?.at ?? from - 1) < snapshot.now;
-        const whole = [...past, ...(isShown ? presentPoint(found, snapshot.now) : [])];
-        return { volume: name, from, to, stepMs, subvolumes: [], whole, quota: null };
-      }
-      const wanted = subvolumes.filter(({ index }) => index === (query.subvolume ?? index));
-      if (wanted.length * ((to - from) / stepMs) > mostPointsInAll) {
-        throw new MortarError(
-          'bad-input',
-          `${wanted.length} subvolumes with ${Math.ceil((to - from) / stepMs)} points each exceed the limit of ${mostPointsInAll} points: request one subvolume, a shorter time or a longer step`,
-        );
-      }
-      const pointsOf = (key: SubvolumeKey) => pointsPerStep(coordination.usage(key, from, to), stepMs);
-      const histories: HistoryView['subvolumes'] = [];
-      for (const subvolume of wanted) {
-        histories.push({ index: subvolume.index, points: pointsOf(subvolumeKey(volume.id, subvolume)) });
-        // A year of a hundred subvolumes takes a second, so other work runs between them.
-        await nextTurn();
-      }
-      return {
-        volume: name,
-        from,
-        to,
-        stepMs,
-        subvolumes: histories,
-        quota: quota.kind === 'set' && query.subvolume === undefined ? pointsOf(quotaKey(volume.id)) : null,
-      };
-    },
-  });
+
+    routes.get('/v1/volumes/:name/history', {
+      operationId: 'getHistory',
+      role: 'viewer',
+      summary: `Get the usage history of each subvolume: one day by minute, one year by hour; at most ${mostPoints} points each and ${mostPointsInAll} in total`,
+      params,
+      querystring: Strict({
+        from: Time('ms since 1970; default: one day before `to`'),
+        to: Time('ms since 1970; default: now'),
+        step: Type.Optional(
+          Type.Integer({
+            minimum: minuteMs,
+            maximum: 366 * dayMs,
+            description: `ms between two points; default: a step that gives ${usualPoints} points`,
+          }),
+        ),
+        subvolume: Type.Optional(
+          Type.Integer({ minimum: 0, description: 'Only this subvolume, counted from 0' }),
+        ),
+        whole: Type.Optional(Type.Boolean({ description: 'Only the sum of all subvolumes' })),
+      }),
+      response: { 200: HistoryView },
+      async handler({ params: { name }, query }) {
+        const snapshot = coordination.snapshot();
+        const found = findVolume(snapshot, name);
+        const { volume, subvolumes, quota } = found;
+        const { from, to, stepMs } = rangeOf(query, snapshot.now);
+        if (query.whole === true) {
+          if (query.subvolume !== undefined)
+            throw new MortarError('bad-input', 'request either one subvolume or the whole volume');
+          const since = Math.max(from, wholeSince(snapshot.state, found));
+          const past = await sumUsage(coordination, found, { from: since, to, stepMs });
+          const isShown = to >= snapshot.now && (past.at(-1)?.at ?? from - 1) < snapshot.now;
+          const whole = [...past, ...(isShown ? presentPoint(found, snapshot.now) : [])];
+          return { volume: name, from, to, stepMs, subvolumes: [], whole, quota: null };
+        }
+        const wanted = subvolumes.filter(({ index }) => index === (query.subvolume ?? index));
+        if (wanted.length * ((to - from) / stepMs) > mostPointsInAll) {
+          throw new MortarError(
+            'bad-input',
+            `${wanted.length} subvolumes with ${Math.ceil((to - from) / stepMs)} points each exceed the limit of ${mostPointsInAll} points: request one subvolume, a shorter time or a longer step`,
+          );
+        }
+        const pointsOf = (key: SubvolumeKey) => pointsPerStep(coordination.usage(key, from, to), stepMs);
+        const histories: HistoryView['subvolumes'] = [];
+        for (const subvolume of wanted) {
+          histories.push({ index: subvolume.index, points: pointsOf(subvolumeKey(volume.id, subvolume)) });
+          // A year of a hundred subvolumes takes a second, so other work runs between them.
+          await nextTurn();
+        }
+        return {
+          volume: name,
+          from,
+          to,
+          stepMs,
+          subvolumes: histories,
+          quota: quota.kind === 'set' && query.subvolume === undefined ? pointsOf(quotaKey(volume.id)) : null,
+        };
+      },
+    }),
+  ];
 }
 
 async function sumUsage(

@@ -9,18 +9,21 @@ import { findVolume } from './volumes.ts';
 
 const mostEntries = { ofOne: 200, ofEach: 5 };
 
-export function addHealRoutes(api: Api, coordination: Coordination): void {
-  routesOf(api, 'volumes').get('/v1/heals', {
-    operationId: 'listHeals',
-    summary: `List volumes with pending heals and their ${mostEntries.ofEach} oldest entries, or ${mostEntries.ofOne} of one volume`,
-    querystring: Strict({ volume: Type.Optional(VolumeName) }),
-    response: { 200: Type.Object({ items: Type.Array(HealView) }) },
-    isShared: true,
-    handler({ query: { volume } }) {
-      const snapshot = coordination.snapshot();
-      const volumes = volume === undefined ? snapshot.cluster.volumes : [findVolume(snapshot, volume)];
-      const most = volume === undefined ? mostEntries.ofEach : mostEntries.ofOne;
-      return { items: volumes.filter(hasHeals).map((each) => viewHeals(each, most)) };
-    },
-  });
+export function addHealRoutes(api: Api, coordination: Coordination) {
+  return [
+    routesOf(api, 'volumes').get('/v1/heals', {
+      operationId: 'listHeals',
+      role: 'viewer',
+      summary: `List volumes with pending heals and their ${mostEntries.ofEach} oldest entries, or ${mostEntries.ofOne} of one volume`,
+      querystring: Strict({ volume: Type.Optional(VolumeName) }),
+      response: { 200: Type.Object({ items: Type.Array(HealView) }) },
+      isShared: true,
+      handler({ query: { volume } }) {
+        const snapshot = coordination.snapshot();
+        const volumes = volume === undefined ? snapshot.cluster.volumes : [findVolume(snapshot, volume)];
+        const most = volume === undefined ? mostEntries.ofEach : mostEntries.ofOne;
+        return { items: volumes.filter(hasHeals).map((each) => viewHeals(each, most)) };
+      },
+    }),
+  ];
 }

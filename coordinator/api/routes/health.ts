@@ -10,44 +10,49 @@ const Live = Type.Object({ status: Type.Literal('live') });
 const Ready = Type.Object({ status: Type.Literal('ready') });
 const Unready = Type.Object({ status: Type.Literal('not-ready'), reasons: Type.Array(Type.String()) });
 
-export function addHealthRoutes(api: Api, coordination: Coordination, { whyLeaderless }: Access): void {
+export function addHealthRoutes(api: Api, coordination: Coordination, { whyLeaderless }: Access) {
   const routes = routesOf(api, 'health');
 
-  routes.get('/v1/health', {
-    operationId: 'getHealth',
-    summary: 'Get the health of the cluster: the severity of its worst finding',
-    // Not strict: monitors add parameters to get past caches.
-    querystring: Type.Object({
-      failOn: Type.Optional(
-        OneOf(['warning', 'critical'], { description: 'Return 503 if the health is this or worse.' }),
-      ),
+  return [
+    routes.get('/v1/health', {
+      operationId: 'getHealth',
+      role: 'viewer',
+      summary: 'Get the health of the cluster: the severity of its worst finding',
+      // Not strict: monitors add parameters to get past caches.
+      querystring: Type.Object({
+        failOn: Type.Optional(
+          OneOf(['warning', 'critical'], { description: 'Return 503 if the health is this or worse.' }),
+        ),
+      }),
+      response: { 200: HealthView, 503: HealthView },
+      isShared: true,
+      handler({ query: { failOn } }, reply) {
+        const health = viewHealth(coordination.snapshot());
+        if (failOn !== undefined && [failOn, 'critical'].includes(health.status)) void reply.code(503);
+        return health;
+      },
     }),
-    response: { 200: HealthView, 503: HealthView },
-    isShared: true,
-    handler({ query: { failOn } }, reply) {
-      const health = viewHealth(coordination.snapshot());
-      if (failOn !== undefined && [failOn, 'critical'].includes(health.status)) void reply.code(503);
-      return health;
-    },
-  });
 
-  routes.get('/livez', {
-    operationId: 'getLiveness',
-    summary: 'Check whether the process responds',
-    response: { 200: Live },
-    handler: () => ({ status: 'live' as const }),
-  });
+    routes.get('/livez', {
+      operationId: 'getLiveness',
+      role: null,
+      summary: 'Check whether the process responds',
+      response: { 200: Live },
+      handler: () => ({ status: 'live' as const }),
+    }),
 
-  routes.get('/readyz', {
-    operationId: 'getReadiness',
-    summary: 'Check whether the coordinator is ready: connected to the bus, with a first evaluation done',
-    description: 'In a group, it must also lead or reach the leader.',
-    response: { 200: Ready, 503: Unready },
-    async handler(_, reply) {
-      const reasons = [...coordination.unreadiness(), ...((await whyLeaderless?.()) ?? [])];
-      if (reasons.length === 0) return { status: 'ready' as const };
-      void reply.code(503);
-      return { status: 'not-ready' as const, reasons };
-    },
-  });
+    routes.get('/readyz', {
+      operationId: 'getReadiness',
+      role: null,
+      summary: 'Check whether the coordinator is ready: connected to the bus, with a first evaluation done',
+      description: 'In a group, it must also lead or reach the leader.',
+      response: { 200: Ready, 503: Unready },
+      async handler(_, reply) {
+        const reasons = [...coordination.unreadiness(), ...((await whyLeaderless?.()) ?? [])];
+        if (reasons.length === 0) return { status: 'ready' as const };
+        void reply.code(503);
+        return { status: 'not-ready' as const, reasons };
+      },
+    }),
+  ];
 }

@@ -20,7 +20,7 @@ function Limit(usual: number, maximum: number) {
   return Type.Optional(Type.Integer({ minimum: 1, maximum, description }));
 }
 
-export function addIostatRoutes(api: Api, coordination: Coordination): void {
+export function addIostatRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'health');
 
   /** Throws if a filter names nothing. */
@@ -31,26 +31,30 @@ export function addIostatRoutes(api: Api, coordination: Coordination): void {
     return snapshot;
   }
 
-  routes.get('/v1/iostat', {
-    operationId: 'getIostat',
-    summary: 'Show the load of disks, bricks and mounts',
-    querystring: Strict({ ...filters, limit: Limit(usualRows, 2_000) }),
-    response: { 200: IostatView },
-    isShared: true,
-    handler: ({ query }) => viewIostat(snapshotWith(query), query, query.limit ?? usualRows),
-  });
-
-  routes.get('/v1/iostat/history', {
-    operationId: 'getIostatHistory',
-    summary: 'Show the busiest disks and largest processes over time',
-    querystring: Strict({
-      ...filters,
-      range: Type.Optional(OneOf(['hour', 'day'] as const, { description: 'Default: hour.' })),
-      limit: Limit(usualLines, 100),
+  return [
+    routes.get('/v1/iostat', {
+      operationId: 'getIostat',
+      role: 'viewer',
+      summary: 'Show the load of disks, bricks and mounts',
+      querystring: Strict({ ...filters, limit: Limit(usualRows, 2_000) }),
+      response: { 200: IostatView },
+      isShared: true,
+      handler: ({ query }) => viewIostat(snapshotWith(query), query, query.limit ?? usualRows),
     }),
-    response: { 200: IostatHistoryView },
-    isShared: true,
-    handler: ({ query }) =>
-      viewIostatHistory(snapshotWith(query), query, query.range ?? 'hour', query.limit ?? usualLines),
-  });
+
+    routes.get('/v1/iostat/history', {
+      operationId: 'getIostatHistory',
+      role: 'viewer',
+      summary: 'Show the busiest disks and largest processes over time',
+      querystring: Strict({
+        ...filters,
+        range: Type.Optional(OneOf(['hour', 'day'] as const, { description: 'Default: hour.' })),
+        limit: Limit(usualLines, 100),
+      }),
+      response: { 200: IostatHistoryView },
+      isShared: true,
+      handler: ({ query }) =>
+        viewIostatHistory(snapshotWith(query), query, query.range ?? 'hour', query.limit ?? usualLines),
+    }),
+  ];
 }

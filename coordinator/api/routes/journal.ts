@@ -34,43 +34,46 @@ const details: readonly JournalEvent[] = ['decided', 'order-sent', 'outcome', 's
 /** Default page size, enough for a plan with dozens of steps. */
 const defaultLimit = 500;
 
-export function addJournalRoutes(api: Api, coordination: Coordination): void {
+export function addJournalRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'journal');
 
-  routes.get('/v1/journal', {
-    operationId: 'readJournal',
-    summary: 'List events, newest first: decisions, plans, orders, results and requested changes',
-    querystring: Strict({
-      ...pageQuery,
-      ...timeQuery,
-      plan: Type.Optional(PlanId),
-      volume: Type.Optional(VolumeName),
-      server: Type.Optional(ServerName),
-      event: Type.Optional(OneOf(journalEvents, { description: 'Kind of event.' })),
-      brief: Type.Optional(
-        Type.Boolean({
-          description: 'Leave out decisions, completed steps and other details of plans.',
-        }),
-      ),
+  return [
+    routes.get('/v1/journal', {
+      operationId: 'readJournal',
+      role: 'viewer',
+      summary: 'List events, newest first: decisions, plans, orders, results and requested changes',
+      querystring: Strict({
+        ...pageQuery,
+        ...timeQuery,
+        plan: Type.Optional(PlanId),
+        volume: Type.Optional(VolumeName),
+        server: Type.Optional(ServerName),
+        event: Type.Optional(OneOf(journalEvents, { description: 'Kind of event.' })),
+        brief: Type.Optional(
+          Type.Boolean({
+            description: 'Leave out decisions, completed steps and other details of plans.',
+          }),
+        ),
+      }),
+      response: { 200: JournalView },
+      async handler(request) {
+        const { limit: _, cursor, brief, ...filter } = request.query;
+        const page = journalPage(request.query);
+        const read = (query: JournalQuery) =>
+          readLog((position) => coordination.journal({ ...query, ...position }), query);
+        const found = await read({ ...filter, ...page, ...(brief && { without: details }) });
+        if (cursor === undefined && found.items.length === 0 && isStrict(request)) {
+          // A server, volume or plan that is gone has entries, perhaps of another time or kind.
+          const { event: _event, since: _since, until: _until, ...names } = filter;
+          const anyOfThem = await read({ ...names, limit: 1, from: null });
+          const isStored = names.plan !== undefined && coordination.storedPlan(names.plan) !== null;
+          const query = { ...names, plan: isStored ? undefined : names.plan };
+          foundBy({ headers: request.headers, query }, coordination.snapshot(), anyOfThem.items);
+        }
+        return viewJournal(found);
+      },
     }),
-    response: { 200: JournalView },
-    async handler(request) {
-      const { limit: _, cursor, brief, ...filter } = request.query;
-      const page = journalPage(request.query);
-      const read = (query: JournalQuery) =>
-        readLog((position) => coordination.journal({ ...query, ...position }), query);
-      const found = await read({ ...filter, ...page, ...(brief && { without: details }) });
-      if (cursor === undefined && found.items.length === 0 && isStrict(request)) {
-        // A server, volume or plan that is gone has entries, perhaps of another time or kind.
-        const { event: _event, since: _since, until: _until, ...names } = filter;
-        const anyOfThem = await read({ ...names, limit: 1, from: null });
-        const isStored = names.plan !== undefined && coordination.storedPlan(names.plan) !== null;
-        const query = { ...names, plan: isStored ? undefined : names.plan };
-        foundBy({ headers: request.headers, query }, coordination.snapshot(), anyOfThem.items);
-      }
-      return viewJournal(found);
-    },
-  });
+  ];
 }
 
 /** Returns the requested page of the journal. Throws MortarError('bad-input') for a cursor of another list. */

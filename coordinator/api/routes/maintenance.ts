@@ -17,79 +17,86 @@ const usualLimitMs = 4 * hourMs;
 const Answer = Type.Object({ maintenance: Nullable(MaintenanceView) });
 const { limitMs, reason } = Maintenance.properties;
 
-export function addMaintenanceRoutes(api: Api, coordination: Coordination): void {
+export function addMaintenanceRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'servers');
   const present = () => ({ maintenance: viewMaintenance(coordination.snapshot()) });
 
-  routes.get('/v1/servers/:name/outage', {
-    operationId: 'checkOutage',
-    summary: 'Check whether a server can go offline now, and the effects on volumes and clients',
-    params: Strict({ name: ServerName }),
-    response: { 200: OutageView },
-    preValidation: coordination.renewReports,
-    handler({ params: { name } }) {
-      const snapshot = coordination.snapshot();
-      return viewOutage(snapshot.state, snapshot.cluster, findServer(snapshot, name).name);
-    },
-  });
-
-  routes.get('/v1/maintenance', {
-    operationId: 'getMaintenance',
-    summary: 'Get the current maintenance and what it waits for; null if there is none',
-    response: { 200: Answer },
-    isShared: true,
-    handler: present,
-  });
-
-  routes.post('/v1/maintenance', {
-    operationId: 'startMaintenance',
-    summary:
-      'Start the maintenance of servers, one at a time: plans are paused, and expected findings are muted',
-    body: Strict({
-      servers: Type.Array(ServerName, {
-        minItems: 1,
-        maxItems: 1000,
-        uniqueItems: true,
-        description: 'In this order; the next server follows when the last one is online and healed.',
-      }),
-      limitMs: Type.Optional(
-        Type.Integer({
-          ...limitMs,
-          description: 'Time limit for each server in ms; default: 4 hours.',
-        }),
-      ),
-      reason: Type.Optional(reason),
+  return [
+    routes.get('/v1/servers/:name/outage', {
+      operationId: 'checkOutage',
+      role: 'viewer',
+      summary: 'Check whether a server can go offline now, and the effects on volumes and clients',
+      params: Strict({ name: ServerName }),
+      response: { 200: OutageView },
+      preValidation: coordination.renewReports,
+      handler({ params: { name } }) {
+        const snapshot = coordination.snapshot();
+        return viewOutage(snapshot.state, snapshot.cluster, findServer(snapshot, name).name);
+      },
     }),
-    response: { 200: Answer },
-    preValidation: coordination.renewReports,
-    handler(request) {
-      const { servers, limitMs = usualLimitMs, reason = null } = request.body;
-      const [first, ...others] = servers;
-      if (first === undefined) throw new MortarError('bad-input', 'servers must name at least one server');
-      coordination.startMaintenance({ servers: [first, ...others], limitMs, reason }, askerOf(request));
-      return present();
-    },
-  });
 
-  routes.patch('/v1/maintenance', {
-    operationId: 'finishMaintenanceWork',
-    summary: 'Report the work on the server as done, which ends its maintenance without a restart',
-    body: Strict({ server: ServerName, isDone: Type.Literal(true) }),
-    response: { 200: Answer },
-    handler(request) {
-      coordination.finishWork(request.body.server, askerOf(request));
-      return present();
-    },
-  });
+    routes.get('/v1/maintenance', {
+      operationId: 'getMaintenance',
+      role: 'viewer',
+      summary: 'Get the current maintenance and what it waits for; null if there is none',
+      response: { 200: Answer },
+      isShared: true,
+      handler: present,
+    }),
 
-  routes.delete('/v1/maintenance', {
-    operationId: 'endMaintenance',
-    summary: 'End the maintenance now, including that of the remaining servers',
-    body: Strict({}),
-    response: { 200: Answer },
-    handler(request) {
-      coordination.endMaintenance(askerOf(request));
-      return present();
-    },
-  });
+    routes.post('/v1/maintenance', {
+      operationId: 'startMaintenance',
+      role: 'operator',
+      summary:
+        'Start the maintenance of servers, one at a time: plans are paused, and expected findings are muted',
+      body: Strict({
+        servers: Type.Array(ServerName, {
+          minItems: 1,
+          maxItems: 1000,
+          uniqueItems: true,
+          description: 'In this order; the next server follows when the last one is online and healed.',
+        }),
+        limitMs: Type.Optional(
+          Type.Integer({
+            ...limitMs,
+            description: 'Time limit for each server in ms; default: 4 hours.',
+          }),
+        ),
+        reason: Type.Optional(reason),
+      }),
+      response: { 200: Answer },
+      preValidation: coordination.renewReports,
+      handler(request) {
+        const { servers, limitMs = usualLimitMs, reason = null } = request.body;
+        const [first, ...others] = servers;
+        if (first === undefined) throw new MortarError('bad-input', 'servers must name at least one server');
+        coordination.startMaintenance({ servers: [first, ...others], limitMs, reason }, askerOf(request));
+        return present();
+      },
+    }),
+
+    routes.patch('/v1/maintenance', {
+      operationId: 'finishMaintenanceWork',
+      role: 'operator',
+      summary: 'Report the work on the server as done, which ends its maintenance without a restart',
+      body: Strict({ server: ServerName, isDone: Type.Literal(true) }),
+      response: { 200: Answer },
+      handler(request) {
+        coordination.finishWork(request.body.server, askerOf(request));
+        return present();
+      },
+    }),
+
+    routes.delete('/v1/maintenance', {
+      operationId: 'endMaintenance',
+      role: 'operator',
+      summary: 'End the maintenance now, including that of the remaining servers',
+      body: Strict({}),
+      response: { 200: Answer },
+      handler(request) {
+        coordination.endMaintenance(askerOf(request));
+        return present();
+      },
+    }),
+  ];
 }

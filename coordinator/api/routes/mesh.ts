@@ -9,29 +9,32 @@ import { MeshView, viewConclusions, viewObservers } from '../views/mesh-view.ts'
 import { nameKey, pageQuery, paginate } from '../views/page.ts';
 import { findServer } from './servers.ts';
 
-export function addMeshRoutes(api: Api, coordination: Coordination): void {
+export function addMeshRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'servers');
 
-  routes.get('/v1/mesh', {
-    operationId: 'getMesh',
-    summary: 'Get the connectivity between servers, and the conclusions',
-    querystring: Strict({
-      ...pageQuery,
-      server: Type.Optional(ServerName),
-      trouble: Type.Optional(Type.Boolean({ description: 'Only failed probes.' })),
+  return [
+    routes.get('/v1/mesh', {
+      operationId: 'getMesh',
+      role: 'viewer',
+      summary: 'Get the connectivity between servers, and the conclusions',
+      querystring: Strict({
+        ...pageQuery,
+        server: Type.Optional(ServerName),
+        trouble: Type.Optional(Type.Boolean({ description: 'Only failed probes.' })),
+      }),
+      response: { 200: MeshView },
+      isShared: true,
+      handler({ query }) {
+        const snapshot = coordination.snapshot();
+        const { cluster } = snapshot;
+        // An unknown server is an error (404), not an empty result.
+        const about = query.server === undefined ? undefined : findServer(snapshot, query.server).name;
+        const rows = viewObservers(cluster, { about, onlyTrouble: query.trouble === true });
+        return {
+          ...viewConclusions(cluster, about),
+          ...paginate(rows, ({ server }) => nameKey(server), query),
+        };
+      },
     }),
-    response: { 200: MeshView },
-    isShared: true,
-    handler({ query }) {
-      const snapshot = coordination.snapshot();
-      const { cluster } = snapshot;
-      // An unknown server is an error (404), not an empty result.
-      const about = query.server === undefined ? undefined : findServer(snapshot, query.server).name;
-      const rows = viewObservers(cluster, { about, onlyTrouble: query.trouble === true });
-      return {
-        ...viewConclusions(cluster, about),
-        ...paginate(rows, ({ server }) => nameKey(server), query),
-      };
-    },
-  });
+  ];
 }

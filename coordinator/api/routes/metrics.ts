@@ -7,39 +7,38 @@ import { type Api, routesOf } from '../typed-instance.ts';
 import { exposeCluster } from '../views/cluster-metrics.ts';
 
 /** `exposeProcess` returns the metrics of the process in the Prometheus text format. */
-export function addMetricRoutes(
-  api: Api,
-  coordination: Coordination,
-  exposeProcess: () => Promise<string>,
-): void {
+export function addMetricRoutes(api: Api, coordination: Coordination, exposeProcess: () => Promise<string>) {
   const routes = routesOf(api, 'health');
 
-  routes.get('/metrics', {
-    operationId: 'getMetrics',
-    summary: 'Get metrics for Prometheus',
-    querystring: Type.Object({
-      cluster: Type.Optional(
-        OneOf(['if-leading'], {
-          description:
-            'A follower returns only the metrics of its process. For scraping all coordinators of a group.',
-        }),
-      ),
+  return [
+    routes.get('/metrics', {
+      operationId: 'getMetrics',
+      role: 'viewer',
+      summary: 'Get metrics for Prometheus',
+      querystring: Type.Object({
+        cluster: Type.Optional(
+          OneOf(['if-leading'], {
+            description:
+              'A follower returns only the metrics of its process. For scraping all coordinators of a group.',
+          }),
+        ),
+      }),
+      response: {
+        200: { description: 'Metrics', content: { 'text/plain': { schema: Type.String() } } },
+      },
+      async handler({ query }, reply) {
+        void reply.type('text/plain; version=0.0.4; charset=utf-8');
+        const snapshot = coordination.snapshot();
+        const { group } = snapshot.state.own;
+        if (query.cluster !== undefined && group !== undefined && group.leader !== group.self)
+          return exposeProcess();
+        const parts: string[] = [];
+        for (const part of exposeCluster(snapshot)) {
+          parts.push(part);
+          await nextTurn();
+        }
+        return parts.join('') + (await exposeProcess());
+      },
     }),
-    response: {
-      200: { description: 'Metrics', content: { 'text/plain': { schema: Type.String() } } },
-    },
-    async handler({ query }, reply) {
-      void reply.type('text/plain; version=0.0.4; charset=utf-8');
-      const snapshot = coordination.snapshot();
-      const { group } = snapshot.state.own;
-      if (query.cluster !== undefined && group !== undefined && group.leader !== group.self)
-        return exposeProcess();
-      const parts: string[] = [];
-      for (const part of exposeCluster(snapshot)) {
-        parts.push(part);
-        await nextTurn();
-      }
-      return parts.join('') + (await exposeProcess());
-    },
-  });
+  ];
 }

@@ -8,26 +8,29 @@ import { type Api, routesOf } from '../typed-instance.ts';
 import { MountView, viewMounts } from '../views/mount-view.ts';
 import { nameKey, Page, pageQuery, paginate, passes } from '../views/page.ts';
 
-export function addMountRoutes(api: Api, coordination: Coordination): void {
+export function addMountRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'servers');
 
-  routes.get('/v1/mounts', {
-    operationId: 'listMounts',
-    summary: 'List volume mounts and their state',
-    querystring: Strict({
-      ...pageQuery,
-      volume: Type.Optional(VolumeName),
-      server: Type.Optional(ServerName),
+  return [
+    routes.get('/v1/mounts', {
+      operationId: 'listMounts',
+      role: 'viewer',
+      summary: 'List volume mounts and their state',
+      querystring: Strict({
+        ...pageQuery,
+        volume: Type.Optional(VolumeName),
+        server: Type.Optional(ServerName),
+      }),
+      response: { 200: Page(MountView) },
+      isShared: true,
+      handler(request) {
+        const { query } = request;
+        const snapshot = coordination.snapshot();
+        const wanted = snapshot.cluster.servers
+          .flatMap(viewMounts)
+          .filter(({ volume, machine }) => passes(volume, query.volume) && passes(machine, query.server));
+        return paginate(foundBy(request, snapshot, wanted), ({ machine, at }) => nameKey(machine, at), query);
+      },
     }),
-    response: { 200: Page(MountView) },
-    isShared: true,
-    handler(request) {
-      const { query } = request;
-      const snapshot = coordination.snapshot();
-      const wanted = snapshot.cluster.servers
-        .flatMap(viewMounts)
-        .filter(({ volume, machine }) => passes(volume, query.volume) && passes(machine, query.server));
-      return paginate(foundBy(request, snapshot, wanted), ({ machine, at }) => nameKey(machine, at), query);
-    },
-  });
+  ];
 }

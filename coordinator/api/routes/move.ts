@@ -33,25 +33,28 @@ function readHost(text: string): string {
   return address;
 }
 
-export function addMoveRoutes(api: Api, coordination: Coordination, { groupRequests }: Access): void {
+export function addMoveRoutes(api: Api, coordination: Coordination, { groupRequests }: Access) {
   const routes = routesOf(api, 'cluster');
 
-  routes.post('/v1/move', {
-    operationId: 'moveCoordinator',
-    summary:
-      'Tell all servers the new address of the coordinator. `untold` lists servers that do not know it. `isHere` is true if the coordinator already has that address, which cancels an earlier move',
-    body: Strict({ address: CoordinatorAddress.properties.host }),
-    response: {
-      200: Strict({ address: Type.String(), isHere: Type.Boolean(), untold: Type.Array(ServerName) }),
-    },
-    async handler({ body }) {
-      const address = readHost(body.address);
-      if (groupRequests?.list().length)
-        throw new MortarError(
-          'conflict',
-          'a group of coordinators is not moved: add the new host (mortar coordinator token), then remove the old one (mortar coordinator remove NAME)',
-        );
-      return { address, ...(await coordination.moveTo(address)) };
-    },
-  });
+  return [
+    routes.post('/v1/move', {
+      operationId: 'moveCoordinator',
+      role: 'admin',
+      summary:
+        'Tell all servers the new address of the coordinator. `untold` lists servers that do not know it. `isHere` is true if the coordinator already has that address, which cancels an earlier move',
+      body: Strict({ address: CoordinatorAddress.properties.host }),
+      response: {
+        200: Strict({ address: Type.String(), isHere: Type.Boolean(), untold: Type.Array(ServerName) }),
+      },
+      async handler({ body }) {
+        const address = readHost(body.address);
+        if (groupRequests?.list().length)
+          throw new MortarError(
+            'conflict',
+            'a group of coordinators is not moved: add the new host (mortar coordinator token), then remove the old one (mortar coordinator remove NAME)',
+          );
+        return { address, ...(await coordination.moveTo(address)) };
+      },
+    }),
+  ];
 }

@@ -33,71 +33,8 @@ const params = Strict({
 const salt = randomUUID();
 const versioned = (settings: TargetSettings) => ({ settings, salt });
 
-export function addNotificationRoutes(api: Api, { notifications }: Coordination): void {
+export function addNotificationRoutes(api: Api, { notifications }: Coordination) {
   const routes = routesOf(api, 'health');
-
-  routes.get('/v1/notifications', {
-    operationId: 'listNotified',
-    summary: 'List notification targets and their delivery status',
-    response: { 200: Type.Object({ items: Type.Array(ListedTarget) }) },
-    handler: () => ({
-      items: notifications.targets().map((one) => ({ ...one, isEditable: isOwn(one.name) })),
-    }),
-  });
-
-  routes.get('/v1/notifications/:name', {
-    operationId: 'getNotificationTarget',
-    summary: 'Get the settings of a notification target that was added here, without its secrets',
-    params,
-    response: { 200: ShownTarget },
-    handler({ params: { name } }, reply) {
-      const settings = find(name);
-      return withVersion(reply, withoutSecrets(settings), versioned(settings));
-    },
-  });
-
-  routes.put('/v1/notifications/:name', {
-    operationId: 'setNotificationTarget',
-    summary:
-      'Add a notification target, or change it: either `webhook` or `email`. Secrets that are left out stay as they are, including the URL of a webhook',
-    params,
-    headers: versionHeaders,
-    body: TargetChange,
-    response: { 200: ShownTarget },
-    preValidation: fillIn,
-    handler(request, reply) {
-      const { name } = request.params;
-      const before = notifications.own().get(name) ?? {};
-      requireVersion(request, versioned(before));
-      const settings = withKnownSecrets(request.body, before);
-      notifications.setOwn(name, settings);
-      request.changes = [
-        ...changedSettings(withoutSecrets(before), withoutSecrets(settings)),
-        ...changedSecrets(before, settings),
-      ];
-      return withVersion(reply, withoutSecrets(settings), versioned(settings));
-    },
-  });
-
-  routes.delete('/v1/notifications/:name', {
-    operationId: 'removeNotificationTarget',
-    summary: 'Remove a notification target that was added here, and what waits for it',
-    params,
-    response: { 200: ShownTarget },
-    handler({ params: { name } }) {
-      const settings = find(name);
-      notifications.setOwn(name, null);
-      return withoutSecrets(settings);
-    },
-  });
-
-  routes.post('/v1/notifications/test', {
-    operationId: 'testNotifications',
-    summary: 'Send a test notification to one target, or to all, and return the results',
-    body: Strict({ name: Type.Optional(Type.String({ minLength: 1, maxLength: 63 })) }),
-    response: { 200: Type.Object({ items: Type.Array(Tested) }) },
-    handler: async ({ body }) => ({ items: await notifications.test(body.name ?? null) }),
-  });
 
   function isOwn(name: string): boolean {
     return notifications.own().has(name);
@@ -111,6 +48,76 @@ export function addNotificationRoutes(api: Api, { notifications }: Coordination)
     const known = didYouMean(name, [...notifications.own().keys()]);
     throw new MortarError('not-found', `unknown notification target ${name}${known}`);
   }
+
+  return [
+    routes.get('/v1/notifications', {
+      operationId: 'listNotified',
+      role: 'viewer',
+      summary: 'List notification targets and their delivery status',
+      response: { 200: Type.Object({ items: Type.Array(ListedTarget) }) },
+      handler: () => ({
+        items: notifications.targets().map((one) => ({ ...one, isEditable: isOwn(one.name) })),
+      }),
+    }),
+
+    routes.get('/v1/notifications/:name', {
+      operationId: 'getNotificationTarget',
+      role: 'admin',
+      summary: 'Get the settings of a notification target that was added here, without its secrets',
+      params,
+      response: { 200: ShownTarget },
+      handler({ params: { name } }, reply) {
+        const settings = find(name);
+        return withVersion(reply, withoutSecrets(settings), versioned(settings));
+      },
+    }),
+
+    routes.put('/v1/notifications/:name', {
+      operationId: 'setNotificationTarget',
+      role: 'admin',
+      summary:
+        'Add a notification target, or change it: either `webhook` or `email`. Secrets that are left out stay as they are, including the URL of a webhook',
+      params,
+      headers: versionHeaders,
+      body: TargetChange,
+      response: { 200: ShownTarget },
+      preValidation: fillIn,
+      handler(request, reply) {
+        const { name } = request.params;
+        const before = notifications.own().get(name) ?? {};
+        requireVersion(request, versioned(before));
+        const settings = withKnownSecrets(request.body, before);
+        notifications.setOwn(name, settings);
+        request.changes = [
+          ...changedSettings(withoutSecrets(before), withoutSecrets(settings)),
+          ...changedSecrets(before, settings),
+        ];
+        return withVersion(reply, withoutSecrets(settings), versioned(settings));
+      },
+    }),
+
+    routes.delete('/v1/notifications/:name', {
+      operationId: 'removeNotificationTarget',
+      role: 'admin',
+      summary: 'Remove a notification target that was added here, and what waits for it',
+      params,
+      response: { 200: ShownTarget },
+      handler({ params: { name } }) {
+        const settings = find(name);
+        notifications.setOwn(name, null);
+        return withoutSecrets(settings);
+      },
+    }),
+
+    routes.post('/v1/notifications/test', {
+      operationId: 'testNotifications',
+      role: 'operator',
+      summary: 'Send a test notification to one target, or to all, and return the results',
+      body: Strict({ name: Type.Optional(Type.String({ minLength: 1, maxLength: 63 })) }),
+      response: { 200: Type.Object({ items: Type.Array(Tested) }) },
+      handler: async ({ body }) => ({ items: await notifications.test(body.name ?? null) }),
+    }),
+  ];
 }
 
 /** Missing settings get their defaults, and invalid ones the same errors as in coordinator.toml. */

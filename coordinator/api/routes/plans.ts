@@ -39,104 +39,14 @@ import { findVolume } from './volumes.ts';
 
 const params = Strict({ id: PlanId });
 
-export function addPlanRoutes(api: Api, coordination: Coordination): void {
+export function addPlanRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'plans');
 
-  routes.post('/v1/volumes/:name/plans', {
-    operationId: 'planVolume',
-    summary:
-      'Preview a plan that expands, shrinks, rebalances, starts, stops or deletes the volume, sets its options, or replaces a brick, with a reason for every slot. The plan is created only if `propose` is true',
-    params: Strict({ name: VolumeName }),
-    body: PlanRequestBody,
-    response: { 200: PreviewView, 201: PreviewView },
-    preValidation: coordination.renewReports,
-    handler(request, reply) {
-      const { name } = findVolume(coordination.snapshot(), request.params.name).volume;
-      return answerRequest(coordination, planRequestIn(name, request.body), request, reply);
-    },
-  });
-
-  routes.post('/v1/servers/:name/plans', {
-    operationId: 'planServer',
-    summary:
-      'Preview a plan that retires the server (moves its bricks and detaches it from the pool), prepares one of its declared disks, or enlarges or removes a disk that Mortar has created. The plan is created only if `propose` is true',
-    params: Strict({ name: ServerName }),
-    body: ServerPlanRequestBody,
-    response: { 200: PreviewView, 201: PreviewView },
-    preValidation: coordination.renewReports,
-    handler: (request, reply) =>
-      answerRequest(coordination, serverPlanRequestIn(request.params.name, request.body), request, reply),
-  });
-
-  routes.get('/v1/plans', {
-    operationId: 'listPlans',
-    summary: 'List plans, newest first',
-    querystring: Strict({
-      ...pageQuery,
-      volume: Type.Optional(VolumeName),
-      status: Type.Optional(OneOf(planStatuses, { description: 'Status of the plans.' })),
-      open: Type.Optional(
-        Type.Boolean({
-          description: 'Whether the plan is pending approval or in progress.',
-        }),
-      ),
-    }),
-    response: { 200: Page(ListedPlan) },
-    isShared: true,
-    handler(request) {
-      const { query } = request;
-      const snapshot = coordination.snapshot();
-      const wanted = [...snapshot.state.plans.values()].filter(
-        ({ plan, status }) =>
-          (query.volume === undefined ||
-            volumesOf(plan.goal).some(({ volume }) => volume === query.volume)) &&
-          (query.status === undefined || status === query.status) &&
-          (query.open === undefined || isOpen(status) === query.open),
-      );
-      const { items, next } = paginate(foundBy(request, snapshot, wanted), newestFirst, query);
-      return { items: items.map((record) => listPlan(record, snapshot)), next };
-    },
-  });
-
-  routes.get('/v1/plans/:id', {
-    operationId: 'getPlan',
-    summary: 'Get one plan with its steps, the slots considered, and its events',
-    params,
-    querystring: Strict(pageQuery),
-    response: { 200: PlanView },
-    async handler(request) {
-      const snapshot = coordination.snapshot();
-      const record = findPlan(coordination, request.params.id);
-      const page = journalPage(request.query);
-      const read = (position: typeof page) =>
-        coordination.journal({ plan: record.plan.id, order: 'oldest-first', ...position });
-      return viewPlan(record, snapshot, await readLog(read, page));
-    },
-  });
-
-  routes.post('/v1/plans/:id/approve', {
-    operationId: 'approvePlan',
-    summary: 'Approve a proposed plan. `hash` must be its hash, so only the plan that was shown can run',
-    params,
-    body: Strict({ hash: Plan.properties.hash }),
-    response: { 200: PlanSummary },
-    preValidation: coordination.renewReports,
-    handler(request) {
-      const { plan } = findPlanToChange(coordination, request.params.id);
-      if (isDeletion(plan.goal.kind)) requireRole(request, 'admin');
-      const record = recordOf(coordination.approve(plan.id, request.body.hash, askerOf(request)));
-      return summarizePlan(record, coordination.snapshot());
-    },
-  });
-
-  // The operations without parameters differ only in their verb.
-  for (const [verb, summary] of [
-    ['cancel', 'Cancel a proposed or running plan'],
-    ['pause', 'Pause a running plan; steps in progress are completed'],
-    ['resume', 'Resume a paused plan from the reported state of the servers'],
-  ] as const) {
+  /** The operations without parameters differ only in their verb. */
+  const addVerb = <Verb extends 'cancel' | 'pause' | 'resume'>(verb: Verb, summary: string) =>
     routes.post(`/v1/plans/:id/${verb}`, {
       operationId: `${verb}Plan`,
+      role: 'operator',
       summary,
       params,
       body: Strict({}),
@@ -148,7 +58,104 @@ export function addPlanRoutes(api: Api, coordination: Coordination): void {
         return summarizePlan(record, coordination.snapshot());
       },
     });
-  }
+
+  return [
+    routes.post('/v1/volumes/:name/plans', {
+      operationId: 'planVolume',
+      role: 'operator',
+      summary:
+        'Preview a plan that expands, shrinks, rebalances, starts, stops or deletes the volume, sets its options, or replaces a brick, with a reason for every slot. The plan is created only if `propose` is true',
+      params: Strict({ name: VolumeName }),
+      body: PlanRequestBody,
+      response: { 200: PreviewView, 201: PreviewView },
+      preValidation: coordination.renewReports,
+      handler(request, reply) {
+        const { name } = findVolume(coordination.snapshot(), request.params.name).volume;
+        return answerRequest(coordination, planRequestIn(name, request.body), request, reply);
+      },
+    }),
+
+    routes.post('/v1/servers/:name/plans', {
+      operationId: 'planServer',
+      role: 'operator',
+      summary:
+        'Preview a plan that retires the server (moves its bricks and detaches it from the pool), prepares one of its declared disks, or enlarges or removes a disk that Mortar has created. The plan is created only if `propose` is true',
+      params: Strict({ name: ServerName }),
+      body: ServerPlanRequestBody,
+      response: { 200: PreviewView, 201: PreviewView },
+      preValidation: coordination.renewReports,
+      handler: (request, reply) =>
+        answerRequest(coordination, serverPlanRequestIn(request.params.name, request.body), request, reply),
+    }),
+
+    routes.get('/v1/plans', {
+      operationId: 'listPlans',
+      role: 'viewer',
+      summary: 'List plans, newest first',
+      querystring: Strict({
+        ...pageQuery,
+        volume: Type.Optional(VolumeName),
+        status: Type.Optional(OneOf(planStatuses, { description: 'Status of the plans.' })),
+        open: Type.Optional(
+          Type.Boolean({
+            description: 'Whether the plan is pending approval or in progress.',
+          }),
+        ),
+      }),
+      response: { 200: Page(ListedPlan) },
+      isShared: true,
+      handler(request) {
+        const { query } = request;
+        const snapshot = coordination.snapshot();
+        const wanted = [...snapshot.state.plans.values()].filter(
+          ({ plan, status }) =>
+            (query.volume === undefined ||
+              volumesOf(plan.goal).some(({ volume }) => volume === query.volume)) &&
+            (query.status === undefined || status === query.status) &&
+            (query.open === undefined || isOpen(status) === query.open),
+        );
+        const { items, next } = paginate(foundBy(request, snapshot, wanted), newestFirst, query);
+        return { items: items.map((record) => listPlan(record, snapshot)), next };
+      },
+    }),
+
+    routes.get('/v1/plans/:id', {
+      operationId: 'getPlan',
+      role: 'viewer',
+      summary: 'Get one plan with its steps, the slots considered, and its events',
+      params,
+      querystring: Strict(pageQuery),
+      response: { 200: PlanView },
+      async handler(request) {
+        const snapshot = coordination.snapshot();
+        const record = findPlan(coordination, request.params.id);
+        const page = journalPage(request.query);
+        const read = (position: typeof page) =>
+          coordination.journal({ plan: record.plan.id, order: 'oldest-first', ...position });
+        return viewPlan(record, snapshot, await readLog(read, page));
+      },
+    }),
+
+    routes.post('/v1/plans/:id/approve', {
+      operationId: 'approvePlan',
+      role: 'operator',
+      summary: 'Approve a proposed plan. `hash` must be its hash, so only the plan that was shown can run',
+      params,
+      body: Strict({ hash: Plan.properties.hash }),
+      response: { 200: PlanSummary },
+      preValidation: coordination.renewReports,
+      handler(request) {
+        const { plan } = findPlanToChange(coordination, request.params.id);
+        if (isDeletion(plan.goal.kind)) requireRole(request, 'admin');
+        const record = recordOf(coordination.approve(plan.id, request.body.hash, askerOf(request)));
+        return summarizePlan(record, coordination.snapshot());
+      },
+    }),
+
+    addVerb('cancel', 'Cancel a proposed or running plan'),
+    addVerb('pause', 'Pause a running plan; steps in progress are completed'),
+    addVerb('resume', 'Resume a paused plan from the reported state of the servers'),
+  ];
 }
 
 /** Returns the preview of `wanted`. With `propose`, also creates its plan in the name of the caller. */

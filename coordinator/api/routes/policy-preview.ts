@@ -12,25 +12,29 @@ import {
   previewPolicy,
 } from '../views/policy-preview-view.ts';
 
-export function addPolicyPreviewRoutes(api: Api, coordination: Coordination): void {
+export function addPolicyPreviewRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'volumes');
 
-  routes.get('/v1/policy-settings', {
-    operationId: 'listPolicySettings',
-    summary: 'List all settings of a policy with their defaults and explanations',
-    response: { 200: Type.Object({ items: Type.Array(PolicySettingView) }) },
-    handler: () => ({ items: policyFields().map((field) => ({ ...field, choices: [...field.choices] })) }),
-  });
+  return [
+    routes.get('/v1/policy-settings', {
+      operationId: 'listPolicySettings',
+      role: 'viewer',
+      summary: 'List all settings of a policy with their defaults and explanations',
+      response: { 200: Type.Object({ items: Type.Array(PolicySettingView) }) },
+      handler: () => ({ items: policyFields().map((field) => ({ ...field, choices: [...field.choices] })) }),
+    }),
 
-  routes.post('/v1/policy-preview', {
-    operationId: 'previewPolicy',
-    summary:
-      'Preview the effect of changed settings on a volume, or on all volumes with the default policy. Nothing is changed',
-    body: Strict(PolicyPreviewRequest),
-    response: { 200: PolicyPreviewView },
-    handler(request) {
-      request.isQuestion = true;
-      return previewPolicy(coordination.snapshot(), request.body, nextTurn);
-    },
-  });
+    routes.post('/v1/policy-preview', {
+      operationId: 'previewPolicy',
+      role: 'operator',
+      summary:
+        'Preview the effect of changed settings on a volume, or on all volumes with the default policy. Nothing is changed',
+      body: Strict(PolicyPreviewRequest),
+      response: { 200: PolicyPreviewView },
+      handler(request) {
+        request.isQuestion = true;
+        return previewPolicy(coordination.snapshot(), request.body, nextTurn);
+      },
+    }),
+  ];
 }

@@ -9,28 +9,32 @@ import { RepairRequestBody, RepairView, repairRequestIn, viewRepairs } from '../
 import { Code } from './findings.ts';
 import { answerRequest } from './plans.ts';
 
-export function addRepairRoutes(api: Api, coordination: Coordination): void {
+export function addRepairRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'plans');
 
-  routes.get('/v1/repairs', {
-    operationId: 'listRepairs',
-    summary: 'List the findings that Mortar can repair, most severe first, including muted ones',
-    querystring: Strict(pageQuery),
-    response: { 200: Page(RepairView) },
-    isShared: true,
-    handler: ({ query }) => paginate(viewRepairs(coordination.snapshot()), findingKey, query),
-  });
+  return [
+    routes.get('/v1/repairs', {
+      operationId: 'listRepairs',
+      role: 'viewer',
+      summary: 'List the findings that Mortar can repair, most severe first, including muted ones',
+      querystring: Strict(pageQuery),
+      response: { 200: Page(RepairView) },
+      isShared: true,
+      handler: ({ query }) => paginate(viewRepairs(coordination.snapshot()), findingKey, query),
+    }),
 
-  routes.post('/v1/findings/:code/plans', {
-    operationId: 'planRepair',
-    summary: 'Preview a plan that repairs a finding. The plan is created only if `propose` is true',
-    params: Strict({ code: Code }),
-    body: RepairRequestBody,
-    response: { 200: PreviewView, 201: PreviewView },
-    preValidation: coordination.renewReports,
-    handler(request, reply) {
-      const wanted = repairRequestIn(request.params.code, request.body, coordination.snapshot());
-      return answerRequest(coordination, wanted, request, reply);
-    },
-  });
+    routes.post('/v1/findings/:code/plans', {
+      operationId: 'planRepair',
+      role: 'operator',
+      summary: 'Preview a plan that repairs a finding. The plan is created only if `propose` is true',
+      params: Strict({ code: Code }),
+      body: RepairRequestBody,
+      response: { 200: PreviewView, 201: PreviewView },
+      preValidation: coordination.renewReports,
+      handler(request, reply) {
+        const wanted = repairRequestIn(request.params.code, request.body, coordination.snapshot());
+        return answerRequest(coordination, wanted, request, reply);
+      },
+    }),
+  ];
 }

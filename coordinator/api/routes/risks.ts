@@ -7,17 +7,20 @@ import { type Api, routesOf } from '../typed-instance.ts';
 import { HazardView, viewHazards } from '../views/hazard-view.ts';
 import { findVolume } from './volumes.ts';
 
-export function addRiskRoutes(api: Api, coordination: Coordination): void {
-  routesOf(api, 'volumes').get('/v1/risks', {
-    operationId: 'listRisks',
-    summary: 'List the known bugs of GlusterFS that apply to one volume, or to any',
-    querystring: Strict({ volume: Type.Optional(VolumeName) }),
-    response: { 200: Type.Object({ items: Type.Array(HazardView) }) },
-    isShared: true,
-    handler({ query: { volume } }) {
-      const snapshot = coordination.snapshot();
-      const volumes = volume === undefined ? snapshot.cluster.volumes : [findVolume(snapshot, volume)];
-      return { items: viewHazards(snapshot, volumes) };
-    },
-  });
+export function addRiskRoutes(api: Api, coordination: Coordination) {
+  return [
+    routesOf(api, 'volumes').get('/v1/risks', {
+      operationId: 'listRisks',
+      role: 'viewer',
+      summary: 'List the known bugs of GlusterFS that apply to one volume, or to any',
+      querystring: Strict({ volume: Type.Optional(VolumeName) }),
+      response: { 200: Type.Object({ items: Type.Array(HazardView) }) },
+      isShared: true,
+      handler({ query: { volume } }) {
+        const snapshot = coordination.snapshot();
+        const volumes = volume === undefined ? snapshot.cluster.volumes : [findVolume(snapshot, volume)];
+        return { items: viewHazards(snapshot, volumes) };
+      },
+    }),
+  ];
 }

@@ -16,76 +16,82 @@ import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, passes, searchText } from '../views/page.ts';
 import { ServerSummary, ServerView, summarizeServer, viewServer } from '../views/server-view.ts';
 
-export function addServerRoutes(api: Api, coordination: Coordination): void {
+export function addServerRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'servers');
 
-  routes.get('/v1/servers', {
-    operationId: 'listServers',
-    summary: 'List servers by name',
-    querystring: Strict({
-      ...pageQuery,
-      fresh: Type.Optional(Type.Boolean({ description: 'Whether they are online, with recent data.' })),
-      search: Type.Optional(searchText),
-      zone: Type.Optional(
-        Type.Unsafe<Zone>({ ...Zone, description: 'Only servers in this zone or in one within it.' }),
-      ),
-      order: Type.Optional(
-        OneOf(['name', 'worst', 'fullest'] as const, {
-          description:
-            '`worst`: offline servers first, then by critical findings and warnings; `fullest`: least free space on a filesystem first',
-        }),
-      ),
-    }),
-    response: { 200: Page(ServerSummary) },
-    isShared: true,
-    handler(request) {
-      const { query } = request;
-      const snapshot = coordination.snapshot();
-      const trouble = troubleByServer(snapshot.findings);
-      const wanted = snapshot.cluster.servers.filter(
-        (server) =>
-          (query.zone === undefined || `${server.zone}/`.startsWith(`${query.zone}/`)) &&
-          passes(server.isFresh, query.fresh) &&
-          isLike(server.name, query.search),
-      );
-      const keyOf = (server: ClusterServer) =>
-        keyOfParts(
-          rankOf(query.order, server, snapshot.cluster, trouble.get(server.name)),
-          nameKeyOf(server.state.report),
+  return [
+    routes.get('/v1/servers', {
+      operationId: 'listServers',
+      role: 'viewer',
+      summary: 'List servers by name',
+      querystring: Strict({
+        ...pageQuery,
+        fresh: Type.Optional(Type.Boolean({ description: 'Whether they are online, with recent data.' })),
+        search: Type.Optional(searchText),
+        zone: Type.Optional(
+          Type.Unsafe<Zone>({ ...Zone, description: 'Only servers in this zone or in one within it.' }),
+        ),
+        order: Type.Optional(
+          OneOf(['name', 'worst', 'fullest'] as const, {
+            description:
+              '`worst`: offline servers first, then by critical findings and warnings; `fullest`: least free space on a filesystem first',
+          }),
+        ),
+      }),
+      response: { 200: Page(ServerSummary) },
+      isShared: true,
+      handler(request) {
+        const { query } = request;
+        const snapshot = coordination.snapshot();
+        const trouble = troubleByServer(snapshot.findings);
+        const wanted = snapshot.cluster.servers.filter(
+          (server) =>
+            (query.zone === undefined || `${server.zone}/`.startsWith(`${query.zone}/`)) &&
+            passes(server.isFresh, query.fresh) &&
+            isLike(server.name, query.search),
         );
-      const { items, next } = paginate(foundBy(request, snapshot, wanted), keyOf, query);
-      return {
-        items: items.map((server) => summarizeServer(server, snapshot, trouble.get(server.name))),
-        next,
-      };
-    },
-  });
+        const keyOf = (server: ClusterServer) =>
+          keyOfParts(
+            rankOf(query.order, server, snapshot.cluster, trouble.get(server.name)),
+            nameKeyOf(server.state.report),
+          );
+        const { items, next } = paginate(foundBy(request, snapshot, wanted), keyOf, query);
+        return {
+          items: items.map((server) => summarizeServer(server, snapshot, trouble.get(server.name))),
+          next,
+        };
+      },
+    }),
 
-  routes.get('/v1/servers/:name', {
-    operationId: 'getServer',
-    summary: 'Get one server in detail',
-    params: Strict({ name: ServerName }),
-    response: { 200: ServerView },
-    isShared: true,
-    handler({ params }) {
-      const snapshot = coordination.snapshot();
-      const server = findServer(snapshot, params.name);
-      return viewServer(server, snapshot, troubleByServer(snapshot.findings).get(params.name));
-    },
-  });
+    routes.get('/v1/servers/:name', {
+      operationId: 'getServer',
+      role: 'viewer',
+      summary: 'Get one server in detail',
+      params: Strict({ name: ServerName }),
+      response: { 200: ServerView },
+      isShared: true,
+      handler({ params }) {
+        const snapshot = coordination.snapshot();
+        const server = findServer(snapshot, params.name);
+        return viewServer(server, snapshot, troubleByServer(snapshot.findings).get(params.name));
+      },
+    }),
 
-  routes.delete('/v1/servers/:name', {
-    operationId: 'forgetServer',
-    summary: 'Remove a server from the bus and the database until it joins again. Changes nothing in Gluster',
-    params: Strict({ name: ServerName }),
-    body: Strict({}),
-    response: { 200: Strict({ name: ServerName }) },
-    async handler(request) {
-      const { name } = request.params;
-      await coordination.membership.retire(name, askerOf(request));
-      return { name };
-    },
-  });
+    routes.delete('/v1/servers/:name', {
+      operationId: 'forgetServer',
+      role: 'admin',
+      summary:
+        'Remove a server from the bus and the database until it joins again. Changes nothing in Gluster',
+      params: Strict({ name: ServerName }),
+      body: Strict({}),
+      response: { 200: Strict({ name: ServerName }) },
+      async handler(request) {
+        const { name } = request.params;
+        await coordination.membership.retire(name, askerOf(request));
+        return { name };
+      },
+    }),
+  ];
 }
 
 /** Cached, because every page needs the keys of all servers. */

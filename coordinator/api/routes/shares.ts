@@ -86,7 +86,7 @@ function accepted(answer: SharePreview | Refusal): SharePreview {
   return answer;
 }
 
-export function addShareRoutes(api: Api, coordination: Coordination, { now }: Access): void {
+export function addShareRoutes(api: Api, coordination: Coordination, { now }: Access) {
   const routes = routesOf(api, 'shares');
 
   function find(name: string): ShareView {
@@ -103,134 +103,144 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
     return risks.length === 0 ? {} : { risks: [...risks] };
   }
 
-  routes.get('/v1/shares', {
-    operationId: 'listShares',
-    summary: 'List shares with their use, their clients and the commands that mount them',
-    querystring: Strict({ ...pageQuery, volume: Type.Optional(VolumeName) }),
-    response: { 200: Page(ShareView) },
-    isShared: true,
-    handler(request) {
-      const { query } = request;
-      const snapshot = coordination.snapshot();
-      const wanted = viewShares(snapshot).filter(({ volume }) => passes(volume, query.volume));
-      return paginate(foundBy(request, snapshot, wanted), ({ name }) => name, query);
-    },
-  });
-
-  routes.get('/v1/shares/:name', {
-    operationId: 'getShare',
-    summary: 'Get one share',
-    params,
-    response: { 200: ShareView },
-    isShared: true,
-    handler: (request) => find(request.params.name),
-  });
-
-  routes.post('/v1/shares', {
-    operationId: 'createShare',
-    summary: 'Create a share. Its `state` is `ready` as soon as clients can mount it',
-    body: Strict({ name: ShareName, ...Creation.properties, shown }),
-    response: { 201: ChangedShareView },
-    preValidation: coordination.renewReports,
-    handler(request, reply) {
-      const { name, shown, ...settings } = request.body;
-      const harm = change(creationOf(name, settings), askerOf(request), shown);
-      void reply.code(201).header('location', `/v1/shares/${name}`);
-      return { ...find(name), ...harm };
-    },
-  });
-
-  routes.post('/v1/share-preview', {
-    operationId: 'previewShare',
-    summary:
-      'Preview one of `create`, `change` and `delete` for a share, with the clients that it cuts off. Changes nothing',
-    body: Strict({
-      name: ShareName,
-      create: Type.Optional(Creation),
-      change: Type.Optional(Change),
-      delete: Type.Optional(Deletion),
+  return [
+    routes.get('/v1/shares', {
+      operationId: 'listShares',
+      role: 'viewer',
+      summary: 'List shares with their use, their clients and the commands that mount them',
+      querystring: Strict({ ...pageQuery, volume: Type.Optional(VolumeName) }),
+      response: { 200: Page(ShareView) },
+      isShared: true,
+      handler(request) {
+        const { query } = request;
+        const snapshot = coordination.snapshot();
+        const wanted = viewShares(snapshot).filter(({ volume }) => passes(volume, query.volume));
+        return paginate(foundBy(request, snapshot, wanted), ({ name }) => name, query);
+      },
     }),
-    response: { 200: SharePreviewView },
-    preValidation: coordination.renewReports,
-    handler(request) {
-      request.isQuestion = true;
-      const { name, ...body } = request.body;
-      const [wanted, ...others] = [
-        body.create && creationOf(name, body.create),
-        body.change && changeOf(name, body.change),
-        body.delete && deletionOf(name, body.delete),
-      ].filter((each) => each !== undefined);
-      if (wanted === undefined || others.length > 0)
-        throw new MortarError('bad-input', 'the body must have exactly one of create, change, delete');
-      return viewSharePreview(accepted(coordination.previewShare(wanted)));
-    },
-  });
 
-  routes.patch('/v1/shares/:name', {
-    operationId: 'changeShare',
-    summary:
-      'Change the size or the clients of a share. `allow` replaces all clients, `addedClients` are allowed in addition',
-    params,
-    body: Strict({ ...Change.properties, shown }),
-    response: { 200: ChangedShareView },
-    preValidation: coordination.renewReports,
-    handler(request) {
-      const { name } = request.params;
-      const { shown, ...settings } = request.body;
-      const harm = change(changeOf(name, settings), askerOf(request), shown);
-      return { ...find(name), ...harm };
-    },
-  });
+    routes.get('/v1/shares/:name', {
+      operationId: 'getShare',
+      role: 'viewer',
+      summary: 'Get one share',
+      params,
+      response: { 200: ShareView },
+      isShared: true,
+      handler: (request) => find(request.params.name),
+    }),
 
-  routes.delete('/v1/shares/:name', {
-    operationId: 'deleteShare',
-    summary: 'Delete a share. Its files are kept in its volume unless `deleteFiles` is true',
-    params,
-    body: Strict({ ...Deletion.properties, shown }),
-    response: { 200: ChangedShareView },
-    preValidation: coordination.renewReports,
-    handler(request) {
-      const share = find(request.params.name);
-      return {
-        ...share,
-        ...change(deletionOf(share.name, request.body), askerOf(request), request.body.shown),
-      };
-    },
-  });
+    routes.post('/v1/shares', {
+      operationId: 'createShare',
+      role: 'operator',
+      summary: 'Create a share. Its `state` is `ready` as soon as clients can mount it',
+      body: Strict({ name: ShareName, ...Creation.properties, shown }),
+      response: { 201: ChangedShareView },
+      preValidation: coordination.renewReports,
+      handler(request, reply) {
+        const { name, shown, ...settings } = request.body;
+        const harm = change(creationOf(name, settings), askerOf(request), shown);
+        void reply.code(201).header('location', `/v1/shares/${name}`);
+        return { ...find(name), ...harm };
+      },
+    }),
 
-  routes.post('/v1/shares/:name/keys', {
-    operationId: 'createShareKey',
-    summary: 'Create a key for S3 and Swift clients. Its secret is only in this response',
-    params,
-    body: Strict({ name: Type.Optional(KeyName) }),
-    response: { 201: NewShareKeyView },
-    handler(request, reply) {
-      const { name } = request.params;
-      const key: ShareKey = {
-        name: request.body.name ?? randomBytes(4).toString('hex'),
-        secret: randomBytes(30).toString('base64url'),
-        createdAt: now(),
-        createdBy: askerOf(request),
-      };
-      const snapshot = coordination.snapshot();
-      const share = snapshot.state.shares.find((each) => each.name === name);
-      const made = share?.keys === undefined ? null : viewNewKey(snapshot, share, key);
-      if (typeof made === 'string') throw new MortarError('conflict', made);
-      change({ kind: 'add-key', name, key }, askerOf(request));
-      void reply.code(201);
-      return made as NewShareKeyView;
-    },
-  });
+    routes.post('/v1/share-preview', {
+      operationId: 'previewShare',
+      role: 'operator',
+      summary:
+        'Preview one of `create`, `change` and `delete` for a share, with the clients that it cuts off. Changes nothing',
+      body: Strict({
+        name: ShareName,
+        create: Type.Optional(Creation),
+        change: Type.Optional(Change),
+        delete: Type.Optional(Deletion),
+      }),
+      response: { 200: SharePreviewView },
+      preValidation: coordination.renewReports,
+      handler(request) {
+        request.isQuestion = true;
+        const { name, ...body } = request.body;
+        const [wanted, ...others] = [
+          body.create && creationOf(name, body.create),
+          body.change && changeOf(name, body.change),
+          body.delete && deletionOf(name, body.delete),
+        ].filter((each) => each !== undefined);
+        if (wanted === undefined || others.length > 0)
+          throw new MortarError('bad-input', 'the body must have exactly one of create, change, delete');
+        return viewSharePreview(accepted(coordination.previewShare(wanted)));
+      },
+    }),
 
-  routes.delete('/v1/shares/:name/keys/:key', {
-    operationId: 'revokeShareKey',
-    summary: 'Revoke a key of S3 and Swift clients, with effect within seconds',
-    params: Strict({ name: ShareName, key: KeyName }),
-    response: { 200: ShareView },
-    handler(request) {
-      const { name, key } = request.params;
-      change({ kind: 'revoke-key', name, key }, askerOf(request));
-      return find(name);
-    },
-  });
+    routes.patch('/v1/shares/:name', {
+      operationId: 'changeShare',
+      role: 'operator',
+      summary:
+        'Change the size or the clients of a share. `allow` replaces all clients, `addedClients` are allowed in addition',
+      params,
+      body: Strict({ ...Change.properties, shown }),
+      response: { 200: ChangedShareView },
+      preValidation: coordination.renewReports,
+      handler(request) {
+        const { name } = request.params;
+        const { shown, ...settings } = request.body;
+        const harm = change(changeOf(name, settings), askerOf(request), shown);
+        return { ...find(name), ...harm };
+      },
+    }),
+
+    routes.delete('/v1/shares/:name', {
+      operationId: 'deleteShare',
+      role: 'operator',
+      summary: 'Delete a share. Its files are kept in its volume unless `deleteFiles` is true',
+      params,
+      body: Strict({ ...Deletion.properties, shown }),
+      response: { 200: ChangedShareView },
+      preValidation: coordination.renewReports,
+      handler(request) {
+        const share = find(request.params.name);
+        return {
+          ...share,
+          ...change(deletionOf(share.name, request.body), askerOf(request), request.body.shown),
+        };
+      },
+    }),
+
+    routes.post('/v1/shares/:name/keys', {
+      operationId: 'createShareKey',
+      role: 'operator',
+      summary: 'Create a key for S3 and Swift clients. Its secret is only in this response',
+      params,
+      body: Strict({ name: Type.Optional(KeyName) }),
+      response: { 201: NewShareKeyView },
+      handler(request, reply) {
+        const { name } = request.params;
+        const key: ShareKey = {
+          name: request.body.name ?? randomBytes(4).toString('hex'),
+          secret: randomBytes(30).toString('base64url'),
+          createdAt: now(),
+          createdBy: askerOf(request),
+        };
+        const snapshot = coordination.snapshot();
+        const share = snapshot.state.shares.find((each) => each.name === name);
+        const made = share?.keys === undefined ? null : viewNewKey(snapshot, share, key);
+        if (typeof made === 'string') throw new MortarError('conflict', made);
+        change({ kind: 'add-key', name, key }, askerOf(request));
+        void reply.code(201);
+        return made as NewShareKeyView;
+      },
+    }),
+
+    routes.delete('/v1/shares/:name/keys/:key', {
+      operationId: 'revokeShareKey',
+      role: 'operator',
+      summary: 'Revoke a key of S3 and Swift clients, with effect within seconds',
+      params: Strict({ name: ShareName, key: KeyName }),
+      response: { 200: ShareView },
+      handler(request) {
+        const { name, key } = request.params;
+        change({ kind: 'revoke-key', name, key }, askerOf(request));
+        return find(name);
+      },
+    }),
+  ];
 }

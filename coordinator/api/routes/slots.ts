@@ -9,28 +9,31 @@ import { type Api, routesOf } from '../typed-instance.ts';
 import { nameKey, Page, pageQuery, paginate, passes } from '../views/page.ts';
 import { SlotView, viewSlots } from '../views/slot-view.ts';
 
-export function addSlotRoutes(api: Api, coordination: Coordination): void {
+export function addSlotRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'slots');
 
-  routes.get('/v1/slots', {
-    operationId: 'listSlots',
-    summary: 'List slots by server and path',
-    querystring: Strict({
-      ...pageQuery,
-      server: Type.Optional(ServerName),
-      usable: Type.Optional(Type.Boolean({ description: 'Whether the slot has no problem.' })),
+  return [
+    routes.get('/v1/slots', {
+      operationId: 'listSlots',
+      role: 'viewer',
+      summary: 'List slots by server and path',
+      querystring: Strict({
+        ...pageQuery,
+        server: Type.Optional(ServerName),
+        usable: Type.Optional(Type.Boolean({ description: 'Whether the slot has no problem.' })),
+      }),
+      response: { 200: Page(SlotView) },
+      isShared: true,
+      handler(request) {
+        const { query } = request;
+        const snapshot = coordination.snapshot();
+        const wanted = snapshot.cluster.slots.filter(
+          ({ server, slot }) => passes(server, query.server) && passes(slot.problem === null, query.usable),
+        );
+        const keyOf = ({ server, slot }: ClusterSlot) => nameKey(server, slot.path);
+        const { items, next } = paginate(foundBy(request, snapshot, wanted), keyOf, query);
+        return { items: viewSlots(items, snapshot), next };
+      },
     }),
-    response: { 200: Page(SlotView) },
-    isShared: true,
-    handler(request) {
-      const { query } = request;
-      const snapshot = coordination.snapshot();
-      const wanted = snapshot.cluster.slots.filter(
-        ({ server, slot }) => passes(server, query.server) && passes(slot.problem === null, query.usable),
-      );
-      const keyOf = ({ server, slot }: ClusterSlot) => nameKey(server, slot.path);
-      const { items, next } = paginate(foundBy(request, snapshot, wanted), keyOf, query);
-      return { items: viewSlots(items, snapshot), next };
-    },
-  });
+  ];
 }

@@ -6,16 +6,19 @@ import { type Api, routesOf } from '../typed-instance.ts';
 import { UsageView, viewUsage } from '../views/usage-view.ts';
 import { findVolume } from './volumes.ts';
 
-export function addUsageRoutes(api: Api, coordination: Coordination): void {
-  routesOf(api, 'volumes').get('/v1/volumes/:name/usage', {
-    operationId: 'getUsage',
-    summary: 'Show what takes the space of a volume and of its disks',
-    params: Type.Object({ name: VolumeName }),
-    response: { 200: UsageView },
-    isShared: true,
-    handler({ params: { name } }) {
-      const snapshot = coordination.snapshot();
-      return viewUsage(snapshot.cluster, findVolume(snapshot, name));
-    },
-  });
+export function addUsageRoutes(api: Api, coordination: Coordination) {
+  return [
+    routesOf(api, 'volumes').get('/v1/volumes/:name/usage', {
+      operationId: 'getUsage',
+      role: 'viewer',
+      summary: 'Show what takes the space of a volume and of its disks',
+      params: Type.Object({ name: VolumeName }),
+      response: { 200: UsageView },
+      isShared: true,
+      handler({ params: { name } }) {
+        const snapshot = coordination.snapshot();
+        return viewUsage(snapshot.cluster, findVolume(snapshot, name));
+      },
+    }),
+  ];
 }

@@ -37,87 +37,8 @@ const params = Strict({ name: VolumeName });
 
 const ChangedPolicy = Type.Object({ ...PolicyView.properties, ...PolicyWarning });
 
-export function addVolumeRoutes(api: Api, coordination: Coordination): void {
+export function addVolumeRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'volumes');
-
-  routes.get('/v1/volumes', {
-    operationId: 'listVolumes',
-    summary: 'List volumes by name',
-    querystring: Strict({
-      ...pageQuery,
-      kind: Type.Optional(OneOf(volumeKinds, { description: 'Kind of the volumes.' })),
-      decision: Type.Optional(OneOf(decisionKinds, { description: 'Current decision.' })),
-      search: Type.Optional(searchText),
-      order: Type.Optional(
-        OneOf(orders, {
-          description:
-            '`fullest`: by the free space of the fullest subvolume in percent, least first; `full-in`: by the forecast time until the volume is full, then as `fullest`; `out-of-space`: the same by `outOfSpaceAt`',
-        }),
-      ),
-    }),
-    response: { 200: Page(VolumeSummary) },
-    isShared: true,
-    handler({ query }) {
-      const snapshot = coordination.snapshot();
-      const wanted = snapshot.cluster.volumes.filter(
-        ({ volume }) =>
-          passes(volume.kind, query.kind) &&
-          isLike(volume.name, query.search) &&
-          (query.decision === undefined || decisionOn(snapshot, volume.name)?.kind === query.decision),
-      );
-      const keyOf = (volume: ClusterVolume) => sortKey(snapshot, volume, query.order ?? 'name');
-      const { items, next } = paginate(wanted, keyOf, query);
-      return { items: items.map((volume) => summarizeVolume(snapshot, volume)), next };
-    },
-  });
-
-  routes.get('/v1/volumes/:name', {
-    operationId: 'getVolume',
-    summary:
-      'Get one volume: its subvolumes (fullest first), its policy, and the decision with all slots considered',
-    params,
-    response: { 200: VolumeView },
-    isShared: true,
-    handler(request) {
-      const snapshot = coordination.snapshot();
-      return viewVolume(snapshot, findVolume(snapshot, request.params.name));
-    },
-  });
-
-  routes.get('/v1/volumes/:name/policy', {
-    operationId: 'getPolicy',
-    summary: 'Get the policy of a volume',
-    params,
-    response: { 200: PolicyView },
-    handler: (request, reply) => withVersion(reply, present(request.params.name)),
-  });
-
-  routes.patch('/v1/volumes/:name/policy', {
-    operationId: 'changePolicy',
-    summary:
-      'Change only the given settings of the policy; null means "none". The change is saved when this returns',
-    params,
-    querystring: ExpiryQuery,
-    headers: versionHeaders,
-    body: PolicyChange,
-    response: { 200: ChangedPolicy },
-    handler(request, reply) {
-      const { policy } = present(request.params.name);
-      return setPolicy(request, reply, changedPolicy(policy, request.body));
-    },
-  });
-
-  routes.put('/v1/volumes/:name/policy', {
-    operationId: 'setPolicy',
-    summary:
-      'Replace the whole policy. Missing settings get their defaults. The change is saved when this returns. To change single settings, use PATCH',
-    params,
-    querystring: ExpiryQuery,
-    headers: versionHeaders,
-    body: PolicyChange,
-    response: { 200: ChangedPolicy },
-    handler: (request, reply) => setPolicy(request, reply, changedPolicy(defaultPolicy, request.body)),
-  });
 
   function present(name: VolumeName): PolicyView {
     const snapshot = coordination.snapshot();
@@ -140,6 +61,92 @@ export function addVolumeRoutes(api: Api, coordination: Coordination): void {
     const after = withVersion(reply, { volume: before.volume, policy, isDefault: false });
     return { ...after, ...viewWarning(policy, before.volume) };
   }
+
+  return [
+    routes.get('/v1/volumes', {
+      operationId: 'listVolumes',
+      role: 'viewer',
+      summary: 'List volumes by name',
+      querystring: Strict({
+        ...pageQuery,
+        kind: Type.Optional(OneOf(volumeKinds, { description: 'Kind of the volumes.' })),
+        decision: Type.Optional(OneOf(decisionKinds, { description: 'Current decision.' })),
+        search: Type.Optional(searchText),
+        order: Type.Optional(
+          OneOf(orders, {
+            description:
+              '`fullest`: by the free space of the fullest subvolume in percent, least first; `full-in`: by the forecast time until the volume is full, then as `fullest`; `out-of-space`: the same by `outOfSpaceAt`',
+          }),
+        ),
+      }),
+      response: { 200: Page(VolumeSummary) },
+      isShared: true,
+      handler({ query }) {
+        const snapshot = coordination.snapshot();
+        const wanted = snapshot.cluster.volumes.filter(
+          ({ volume }) =>
+            passes(volume.kind, query.kind) &&
+            isLike(volume.name, query.search) &&
+            (query.decision === undefined || decisionOn(snapshot, volume.name)?.kind === query.decision),
+        );
+        const keyOf = (volume: ClusterVolume) => sortKey(snapshot, volume, query.order ?? 'name');
+        const { items, next } = paginate(wanted, keyOf, query);
+        return { items: items.map((volume) => summarizeVolume(snapshot, volume)), next };
+      },
+    }),
+
+    routes.get('/v1/volumes/:name', {
+      operationId: 'getVolume',
+      role: 'viewer',
+      summary:
+        'Get one volume: its subvolumes (fullest first), its policy, and the decision with all slots considered',
+      params,
+      response: { 200: VolumeView },
+      isShared: true,
+      handler(request) {
+        const snapshot = coordination.snapshot();
+        return viewVolume(snapshot, findVolume(snapshot, request.params.name));
+      },
+    }),
+
+    routes.get('/v1/volumes/:name/policy', {
+      operationId: 'getPolicy',
+      role: 'viewer',
+      summary: 'Get the policy of a volume',
+      params,
+      response: { 200: PolicyView },
+      handler: (request, reply) => withVersion(reply, present(request.params.name)),
+    }),
+
+    routes.patch('/v1/volumes/:name/policy', {
+      operationId: 'changePolicy',
+      role: 'operator',
+      summary:
+        'Change only the given settings of the policy; null means "none". The change is saved when this returns',
+      params,
+      querystring: ExpiryQuery,
+      headers: versionHeaders,
+      body: PolicyChange,
+      response: { 200: ChangedPolicy },
+      handler(request, reply) {
+        const { policy } = present(request.params.name);
+        return setPolicy(request, reply, changedPolicy(policy, request.body));
+      },
+    }),
+
+    routes.put('/v1/volumes/:name/policy', {
+      operationId: 'setPolicy',
+      role: 'operator',
+      summary:
+        'Replace the whole policy. Missing settings get their defaults. The change is saved when this returns. To change single settings, use PATCH',
+      params,
+      querystring: ExpiryQuery,
+      headers: versionHeaders,
+      body: PolicyChange,
+      response: { 200: ChangedPolicy },
+      handler: (request, reply) => setPolicy(request, reply, changedPolicy(defaultPolicy, request.body)),
+    }),
+  ];
 }
 
 function sortKey(snapshot: Snapshot, volume: ClusterVolume, order: (typeof orders)[number]): string {

@@ -6,23 +6,27 @@ import { type Api, routesOf } from '../typed-instance.ts';
 import { ServerMapView, viewServerMap } from '../views/server-map-view.ts';
 import { viewZones, ZoneView } from '../views/zone-view.ts';
 
-export function addZoneRoutes(api: Api, coordination: Coordination): void {
+export function addZoneRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'servers');
 
-  routes.get('/v1/zones', {
-    operationId: 'listZones',
-    summary: 'List zones of all levels with their servers, bricks and space',
-    querystring: Strict({}),
-    response: { 200: Type.Object({ items: Type.Array(ZoneView) }) },
-    handler: () => ({ items: viewZones(coordination.snapshot().cluster) }),
-  });
+  return [
+    routes.get('/v1/zones', {
+      operationId: 'listZones',
+      role: 'viewer',
+      summary: 'List zones of all levels with their servers, bricks and space',
+      querystring: Strict({}),
+      response: { 200: Type.Object({ items: Type.Array(ZoneView) }) },
+      handler: () => ({ items: viewZones(coordination.snapshot().cluster) }),
+    }),
 
-  routes.get('/v1/server-map', {
-    operationId: 'getServerMap',
-    summary: 'List all servers by zone, each with its state and the usage of its fullest disk',
-    querystring: Strict({}),
-    response: { 200: ServerMapView },
-    isShared: true,
-    handler: () => viewServerMap(coordination.snapshot()),
-  });
+    routes.get('/v1/server-map', {
+      operationId: 'getServerMap',
+      role: 'viewer',
+      summary: 'List all servers by zone, each with its state and the usage of its fullest disk',
+      querystring: Strict({}),
+      response: { 200: ServerMapView },
+      isShared: true,
+      handler: () => viewServerMap(coordination.snapshot()),
+    }),
+  ];
 }

@@ -5,10 +5,8 @@ import { formatDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
-import type { DifferencesView } from '../../api/views/configuration-view.ts';
-import type { DeclarationPreviewView, ExportView } from '../../api/views/declaration-view.ts';
-import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
-import type { Page } from '../client.ts';
+import type { DeclarationPreviewView } from '../../api/views/declaration-view.ts';
+import type { PlanSummary } from '../../api/views/plan-view.ts';
 import { confirmRisks, expiryQuery } from '../confirm-risks.ts';
 import { unbroken } from '../fold.ts';
 import { follow } from '../follow.ts';
@@ -46,7 +44,7 @@ export function addApplyCommands(program: MortarCommand): void {
     .apiAction(apply);
   program.apiCommand('export', 'Print a cluster.toml for the existing cluster').apiAction(async (run) => {
     const { writeClusterToml } = await import('../../../shared/runtime/cluster-toml.ts');
-    run.show(await run.client.get<ExportView>('/v1/cluster/export'), ({ cluster, omissions }) =>
+    run.show(await run.client.get('/v1/cluster/export'), ({ cluster, omissions }) =>
       // A line break within a text would make it invalid.
       unbroken(writeClusterToml(cluster, omissions)),
     );
@@ -85,7 +83,7 @@ async function apply(run: Run, { file, dryRun, remove, wait, yes }: ApplyOptions
   const { cluster, warning, refuse } = await readClusterToml(file);
   if (warning !== null) warn(run.terminal, warning);
   const body = { cluster, remove };
-  const preview = await run.client.send<DeclarationPreviewView>('POST', '/v1/cluster/declared/preview', body);
+  const preview = await run.client.send('POST', '/v1/cluster/declared/preview', body);
   if (dryRun === true) run.show(preview, (answer) => renderDry(answer, file));
   const problems = preview.refusals.flatMap(({ pointer, sentence }) =>
     pointer === null ? [] : [{ pointer, sentence }],
@@ -94,15 +92,15 @@ async function apply(run: Run, { file, dryRun, remove, wait, yes }: ApplyOptions
   if (others.length > 0) throw new MortarError('conflict', others.map(({ sentence }) => sentence).join('\n'));
   if (problems.length > 0) throw refuse(problems);
   await warnOfUnknownTags(run, policyTagsOf(cluster), async () => {
-    const existing = await run.client.get<ExportView>('/v1/cluster/export');
+    const existing = await run.client.get('/v1/cluster/export');
     return policyTagsOf(existing.cluster);
   });
   if (dryRun !== true) {
     // The preview above binds only if the user has confirmed it, because any running plan can outdate it. The API repeats its checks.
     const wanted = { ...body, shown: await confirmRisks(run, async () => preview) };
-    const path = `/v1/cluster/declared${yes === true ? expiryQuery(preview.risks) : ''}`;
+    const query = yes === true ? expiryQuery(preview.risks) : {};
     const before = wait === true ? await newestFailures(run) : [];
-    run.show(await run.client.send<DeclarationPreviewView>('PUT', path, wanted), renderDeclaration);
+    run.show(await run.client.send('PUT', '/v1/cluster/declared', wanted, query), renderDeclaration);
     if (wait === true) await followDeclaration(run, before);
   } else if (preview.changes.length + preview.work.length > 0) run.terminal.exitWith(2);
 }
@@ -110,7 +108,7 @@ async function apply(run: Run, { file, dryRun, remove, wait, yes }: ApplyOptions
 /** The newest plan that failed, and the newest one that was cancelled. */
 export async function newestFailures({ client }: Run): Promise<PlanSummary[]> {
   const pages = await Promise.all(
-    ['failed', 'cancelled'].map((status) => client.get<Page<PlanSummary>>('/v1/plans', { status, limit: 1 })),
+    ['failed', 'cancelled'].map((status) => client.get('/v1/plans', { status, limit: 1 })),
   );
   return pages.flatMap(({ items }) => items);
 }
@@ -130,7 +128,7 @@ export async function followDeclaration(
   let idle = { left: '', since: performance.now() };
   await follow(run, async () => {
     const differences = await findDifferences(run);
-    const open = await client.list<PlanSummary>('/v1/plans', { open: 'true' });
+    const open = await client.list('/v1/plans', { open: 'true' });
     const running = open.filter(({ status }) => status !== 'proposed');
     const plan = running.find(({ approvedBy }) => approvedBy === 'declaration');
     if (plan === undefined) {
@@ -148,7 +146,7 @@ export async function followDeclaration(
       };
     }
     idle = { left: '', since: performance.now() };
-    const { step, detail } = describeProgress(await client.get<PlanView>(planPath(plan.id), { limit: 1 }));
+    const { step, detail } = describeProgress(await client.get(planPath(plan.id), { limit: 1 }));
     return { step: `${plan.purpose}, ${step}`, detail, isOver: false };
   });
   if (ended !== undefined) {
@@ -165,7 +163,7 @@ export async function followDeclaration(
 }
 
 async function allDifferences({ client }: Run): Promise<{ sentence: string }[]> {
-  return (await client.get<DifferencesView>('/v1/cluster/diff')).differences;
+  return (await client.get('/v1/cluster/diff')).differences;
 }
 
 function renderDry(preview: DeclarationPreviewView, file: string): string {

@@ -11,7 +11,7 @@ export function addAuditCommand(program: MortarCommand): void {
     async (run, { since, until }: Period) => {
       const isWhole = since === undefined && until === undefined;
       const list = isWhole ? auditList : { ...auditList, empty: 'No matching changes.\n' };
-      await run.showList(await readLog<AuditEntry>(run, '/v1/audit'), list);
+      await run.showList(await readLog(run, '/v1/audit'), list);
     },
   );
 }

@@ -5,7 +5,7 @@ import { size } from '../wording.ts';
 
 export function addBackupCommand(program: MortarCommand): void {
   program.apiCommand('backup', 'Back up policies, plans, journal and keys').apiAction(async (run) => {
-    run.show(await run.client.send<BackupView>('POST', '/v1/backups', {}), describeBackup);
+    run.show(await run.client.send('POST', '/v1/backups', {}), describeBackup);
   });
 }
 

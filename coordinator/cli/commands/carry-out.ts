@@ -1,5 +1,7 @@
 // For commands that act at once: creates their plan, approves it, and waits for its end.
+
 import { present } from '../../../shared/lib/assert.ts';
+import type { PlanningPath } from '../../api/contract.ts';
 import type { PlanView, PreviewView } from '../../api/views/plan-view.ts';
 import { confirmRisks } from '../confirm-risks.ts';
 import { followPlan } from '../follow-plan.ts';
@@ -16,18 +18,18 @@ const toRisks: Consent = (run, { plan }) => confirmRisks(run, async () => plan);
 /** Only shows the preview of a dry run, and of an impossible change, which exits with 2. */
 export async function carryOut(
   command: MortarCommand,
-  path: string,
+  path: PlanningPath,
   wanted: object,
   consent = toRisks,
   renderResult?: (plan: PlanView) => string,
 ): Promise<void> {
   const run = await command.openRun();
-  const preview = await run.client.send<PreviewView>('POST', path, wanted);
+  const preview = await run.client.send('POST', path, wanted);
   const isPossible = preview.decision.kind === 'proposed';
   if (!isPossible) run.terminal.exitWith(2);
   if (!isPossible || command.opts<{ dryRun?: true }>().dryRun) return run.show(preview, renderPreview);
   const confirmed = await consent(run, preview);
-  const { proposed } = await run.client.send<PreviewView>('POST', path, { ...wanted, propose: true });
+  const { proposed } = await run.client.send('POST', path, { ...wanted, propose: true });
   const { id, hash } = present(proposed, 'the created plan');
   await run.client.send('POST', `${planPath(id)}/approve`, { hash: confirmed ?? hash });
   await followPlan(run, id, { renderResult });

@@ -11,14 +11,14 @@ export function addConfigCommands(program: MortarCommand): void {
   program
     .apiCommand('config <server>', 'Show the configuration of a server and its status')
     .watchAction(async (run, server: string) => {
-      const path = `/v1/servers/${encodeURIComponent(server)}/config`;
-      const answer = await run.client.get<ConfigurationView>(path);
+      const path = `/v1/servers/${encodeURIComponent(server)}/config` as const;
+      const answer = await run.client.get(path);
       run.show(answer, renderConfiguration);
       if (answer.differences.length > 0 || answer.isTaken === false) run.terminal.exitWith(2);
     });
   const summary = 'Show differences between declared and actual cluster';
   program.apiCommand('diff', summary).watchAction(async (run) => {
-    const answer = await run.client.get<DifferencesView>('/v1/cluster/diff');
+    const answer = await run.client.get('/v1/cluster/diff');
     run.show(answer, renderDifferences);
     if (answer.differences.length > 0) run.terminal.exitWith(2);
   });

@@ -26,7 +26,7 @@ export function addCoordinatorCommands(program: MortarCommand): void {
     .option('--ttl <duration>', 'Lifetime', '15m')
     .apiAction(async (run, { ttl }: { ttl: string }) => {
       const body = { ttlSeconds: readLifetime(ttl, longestCoordinatorTtlSeconds) };
-      const made = await run.client.send<{ token: string }>('POST', '/v1/coordinator-tokens', body);
+      const made = await run.client.send('POST', '/v1/coordinator-tokens', body);
       run.show(made, ({ token }) => `mortar coordinator join ${shellWord(token)}\n`);
     });
 
@@ -36,9 +36,7 @@ export function addCoordinatorCommands(program: MortarCommand): void {
       // Imported here because its schemas take longer to load than most commands to run.
       const { readToken } = await import('../../../shared/runtime/input/read-token.ts');
       const body = { token: await readToken(argument) };
-      const { id, name } = await run.client
-        .within(joinLimitMs)
-        .send<CoordinatorView>('POST', '/v1/coordinators/join', body);
+      const { id, name } = await run.client.within(joinLimitMs).send('POST', '/v1/coordinators/join', body);
       const listed = await awaitList(
         run.clientForRestarts(),
         (items) => items.some((each) => each.id === id && each.status === 'member'),
@@ -50,8 +48,8 @@ export function addCoordinatorCommands(program: MortarCommand): void {
   group
     .apiCommand('remove <name>', 'Remove a coordinator, even if it is offline or leads')
     .apiAction(async (run, typed: string) => {
-      const path = `/v1/coordinators/${encodeURIComponent(typed)}`;
-      const { id, name } = await run.client.send<CoordinatorView>('DELETE', path, {});
+      const path = `/v1/coordinators/${encodeURIComponent(typed)}` as const;
+      const { id, name } = await run.client.send('DELETE', path, {});
       await awaitList(
         run.clientForRestarts(),
         // The last one still has to restart as a single coordinator.
@@ -66,7 +64,7 @@ export function addCoordinatorCommands(program: MortarCommand): void {
     });
 
   group.listCommand('list', 'List the coordinators of the group').apiAction(async (run) => {
-    await run.showList(await run.client.get<Listed>('/v1/coordinators'), coordinatorList);
+    await run.showList(await run.client.get('/v1/coordinators'), coordinatorList);
   });
 }
 
@@ -81,7 +79,7 @@ async function awaitList(
     performance.now() < endsAt;
     await delay(lookEveryMs)
   ) {
-    const listed = await client.get<Listed>('/v1/coordinators').catch(() => null);
+    const listed = await client.get('/v1/coordinators').catch(() => null);
     if (listed !== null && isDone(listed.items)) return listed;
   }
   throw new MortarError('command-timed-out', otherwise);

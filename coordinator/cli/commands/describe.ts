@@ -1,7 +1,6 @@
 // `mortar describe VOLUME`: shows everything about a volume: its state, findings, mounts, policy, options and last events.
 import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
 import { settingsOf } from '../../../shared/model/policy/policy-settings.ts';
-import type { JournalView } from '../../api/views/journal-view.ts';
 import type { MountView } from '../../api/views/mount-view.ts';
 import type { VolumeView } from '../../api/views/volume-view.ts';
 import { type List, renderList } from '../list/list.ts';
@@ -25,11 +24,11 @@ export function addDescribeCommand(program: MortarCommand): void {
   const summary = 'Show a volume with findings, mounts, settings and events';
   program.apiCommand('describe <volume>', summary).watchAction(async (run, name: string) => {
     const { client } = run;
-    const volume = await client.get<VolumeView>(`/v1/volumes/${encodeURIComponent(name)}`);
+    const volume = await client.get(`/v1/volumes/${encodeURIComponent(name)}`);
     const [findings, mounts, journal] = await Promise.all([
-      client.list<ListedFinding>('/v1/findings'),
-      client.list<MountView>('/v1/mounts', { volume: volume.name }),
-      client.get<JournalView>('/v1/journal', { volume: volume.name, limit: lastEvents }),
+      client.list('/v1/findings'),
+      client.list('/v1/mounts', { volume: volume.name }),
+      client.get('/v1/journal', { volume: volume.name, limit: lastEvents }),
     ]);
     const own = findings.filter(({ subject }) => isAbout(subject, volume));
     run.show({ volume, findings: own, mounts, events: journal.items }, renderDescription);

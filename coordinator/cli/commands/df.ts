@@ -22,11 +22,11 @@ export function addDfCommand(program: MortarCommand): void {
   const summary = 'Show capacity: total, per volume and per zone';
   program.listCommand('df', summary).watchAction(async (run) => {
     const [volumes, slots, servers, total] = await Promise.all([
-      run.client.list<VolumeSummary>('/v1/volumes'),
-      run.client.list<SlotView>('/v1/slots'),
-      run.client.list<ServerSummary>('/v1/servers'),
+      run.client.list('/v1/volumes'),
+      run.client.list('/v1/slots'),
+      run.client.list('/v1/servers'),
       // Older coordinators lack it. The sum of the volumes then counts shared filesystems several times.
-      run.client.get<CapacityView>('/v1/capacity', { days: 1 }).catch((error) => {
+      run.client.get('/v1/capacity', { days: 1 }).catch((error) => {
         if (errorCodeOf(error) !== 'not-found') throw error;
         return null;
       }),

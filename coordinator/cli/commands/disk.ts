@@ -2,7 +2,6 @@
 import { Option } from 'commander';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { AddedDisksView } from '../../api/views/disk-view.ts';
-import type { SlotView } from '../../api/views/slot-view.ts';
 import { confirmRisks } from '../confirm-risks.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import type { Run } from '../run.ts';
@@ -37,7 +36,7 @@ export function addDiskCommand(program: MortarCommand): void {
 
 async function add(run: Run, words: string[], { mount, dryRun, wait }: AddOptions): Promise<void> {
   const disks = words.map((word) => ({ ...readDisk(word), mount }));
-  const preview = await run.client.send<AddedDisksView>('POST', '/v1/disks/preview', { disks });
+  const preview = await run.client.send('POST', '/v1/disks/preview', { disks });
   if (dryRun)
     return run.show(
       preview,
@@ -51,7 +50,7 @@ async function add(run: Run, words: string[], { mount, dryRun, wait }: AddOption
     return preview;
   }, ['disk-formatted']);
   const before = wait ? await newestFailures(run) : [];
-  const added = await run.client.send<AddedDisksView>('POST', '/v1/disks', { disks, shown });
+  const added = await run.client.send('POST', '/v1/disks', { disks, shown });
   run.show(
     added,
     () =>
@@ -73,7 +72,7 @@ function readDisk(word: string): { server: string; device: string } {
 }
 
 async function findUnmounted({ client }: Run, { slots }: AddedDisksView): Promise<{ sentence: string }[]> {
-  const offered = await client.list<SlotView>('/v1/slots');
+  const offered = await client.list('/v1/slots');
   return slots.flatMap(({ server, path }) => {
     const slot = offered.find((each) => each.server === server && each.path === path);
     if (slot?.disk?.state === 'mounted' && slot.problem === null) return [];

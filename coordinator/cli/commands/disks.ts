@@ -8,7 +8,7 @@ export function addDiskList(parent: MortarCommand, name = 'disks'): void {
   parent
     .listCommand(`${name} [server]`, 'List disks with serial number, use and SMART health')
     .watchAction(async (run, server: string | undefined) => {
-      const { unknownServers } = await run.client.get<{ unknownServers: string[] }>('/v1/disks', {
+      const { unknownServers } = await run.client.get('/v1/disks', {
         server,
         limit: 1,
       });
@@ -17,7 +17,7 @@ export function addDiskList(parent: MortarCommand, name = 'disks'): void {
           run.terminal,
           `the disks of ${unknownServers.join(', ')} are unknown; see: mortar servers ${unknownServers[0]}`,
         );
-      const items = await run.client.list<DiskView>('/v1/disks', { server });
+      const items = await run.client.list('/v1/disks', { server });
       const footer = renderFooter(items);
       await run.showList({ items }, { ...diskList, ...(footer !== '' && { footer }) });
     });

@@ -20,7 +20,7 @@ export function addFindingCommands(program: MortarCommand): void {
   program
     .listCommand('findings [code] [subject]', summary)
     .watchAction(async (run, code: string | undefined, subject: string | undefined) => {
-      const items = await run.client.list<ListedFinding>('/v1/findings', { code, subject });
+      const items = await run.client.list('/v1/findings', { code, subject });
       if (code === undefined) await run.showList({ items }, findingList);
       else if (items.length > 0) run.show({ items }, (answer) => renderInFull(answer.items));
       else {
@@ -36,7 +36,7 @@ export function addFindingCommands(program: MortarCommand): void {
     .apiAction(async (run, code: string, subject: string | undefined, options: MuteOptions) => {
       const forMs = readDuration('--for', options.for ?? '1d', longestMuteMs);
       const body = { subject, reason: options.reason, forMs };
-      const mute = await run.client.send<Mute>('POST', pathOf(code), body);
+      const mute = await run.client.send('POST', pathOf(code), body);
       const unknown = subject === undefined ? null : await whyUnknown(run, subject);
       run.show(mute, (answer) => describeMute(answer) + (unknown === null ? '' : `So far, ${unknown}\n`));
     });
@@ -44,13 +44,12 @@ export function addFindingCommands(program: MortarCommand): void {
   program
     .apiCommand('unmute <code> [subject]', 'Unmute a finding')
     .apiAction(async (run, code: string, subject: string | undefined) => {
-      const query = subject === undefined ? '' : `?subject=${encodeURIComponent(subject)}`;
-      const mute = await run.client.send<Mute>('DELETE', `${pathOf(code)}${query}`);
+      const mute = await run.client.send('DELETE', pathOf(code), undefined, { subject });
       run.show(mute, (answer) => `${nameOf(answer)} is unmuted.\n`);
     });
 
   program.listCommand('mutes', 'List muted findings').apiAction(async (run) => {
-    await run.showList(await run.client.get<{ items: Mute[] }>('/v1/mutes'), muteList);
+    await run.showList(await run.client.get('/v1/mutes'), muteList);
   });
 }
 
@@ -71,7 +70,7 @@ interface MuteOptions {
   reason?: string;
 }
 
-function pathOf(code: string): string {
+function pathOf(code: string): `/v1/findings/${string}/mute` {
   return `/v1/findings/${encodeURIComponent(code)}/mute`;
 }
 

@@ -8,8 +8,8 @@ import { ordinal, size } from '../wording.ts';
 export function addForecastCommand(program: MortarCommand): void {
   const summary = 'Show when a volume and its shares will be full';
   program.apiCommand('forecast <volume>', summary).watchAction(async (run, name: string) => {
-    const path = `/v1/volumes/${encodeURIComponent(name)}/forecast`;
-    run.show(await run.client.get<ForecastView>(path), renderForecast);
+    const path = `/v1/volumes/${encodeURIComponent(name)}/forecast` as const;
+    run.show(await run.client.get(path), renderForecast);
   });
 }
 

@@ -14,10 +14,7 @@ export function addFreezeCommands(program: MortarCommand): void {
 }
 
 async function setFreeze(run: Run, isFrozen: boolean, freezeReason?: string): Promise<void> {
-  run.show(
-    await run.client.send<ClusterIntent>('PATCH', '/v1/cluster', { isFrozen, freezeReason }),
-    describe,
-  );
+  run.show(await run.client.send('PATCH', '/v1/cluster', { isFrozen, freezeReason }), describe);
 }
 
 function describe({ isFrozen, freezeReason }: ClusterIntent): string {

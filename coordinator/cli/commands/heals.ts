@@ -9,7 +9,7 @@ export function addHealsCommand(program: MortarCommand): void {
   program
     .apiCommand('heals [volume]', 'Show pending heals and why they wait')
     .watchAction(async (run, volume: string | undefined) => {
-      const answer = await run.client.get<{ items: HealView[] }>('/v1/heals', { volume });
+      const answer = await run.client.get('/v1/heals', { volume });
       run.show(
         answer,
         ({ items }, width) =>

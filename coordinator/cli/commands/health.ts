@@ -41,7 +41,7 @@ export function addHealthCommand(program: MortarCommand): void {
       // Plugins take seconds without a unit.
       const client = run.client.within(readDuration('--timeout', timeout.replace(/^[\d.]+$/, '$&s'), hourMs));
       if (nagios) return await checkHealth(client, run.terminal, unreachable);
-      const health = await client.get<HealthView>('/v1/health');
+      const health = await client.get('/v1/health');
       run.show(health, (answer) =>
         [
           renderHealth(answer, run.terminal),

@@ -19,7 +19,7 @@ export function addIostatCommand(program: MortarCommand): void {
     .apiCommand('iostat [volume]', 'Show the load of disks, bricks and mounts')
     .option('--server <name>', 'Only this host')
     .watchAction(async (run, volume: string | undefined, { server }: Query) => {
-      run.show(await run.client.get<IostatView>('/v1/iostat', { volume, server }), renderIostat);
+      run.show(await run.client.get('/v1/iostat', { volume, server }), renderIostat);
     });
 }
 

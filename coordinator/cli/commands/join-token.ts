@@ -2,7 +2,7 @@
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { longestTtlSeconds } from '../../../shared/model/access-roles.ts';
-import type { JoinTokenView, NewJoinTokenView } from '../../api/views/join-token-view.ts';
+import type { JoinTokenView } from '../../api/views/join-token-view.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { readLifetime } from '../read-option.ts';
@@ -25,26 +25,26 @@ export function addJoinTokenCommands(program: MortarCommand): void {
       if (!/^\d+$/.test(uses))
         throw new MortarError('bad-input', `invalid --uses "${uses}": expected a number`);
       const body = { ttlSeconds: readLifetime(ttl, longestTtlSeconds), uses: Number(uses), server };
-      const made = await run.client.send<NewJoinTokenView>('POST', '/v1/join-tokens', body);
+      const made = await run.client.send('POST', '/v1/join-tokens', body);
       // Scripts run this output as `$(mortar join-token create)`, so it must be a simple command without a pipe.
       run.show(made, ({ token }) => `mortar-agent join ${shellWord(token)}\n`);
     });
 
   tokens.listCommand('list', 'List valid join tokens').apiAction(async (run) => {
-    await run.showList(await run.client.get<{ items: JoinTokenView[] }>('/v1/join-tokens'), joinTokenList);
+    await run.showList(await run.client.get('/v1/join-tokens'), joinTokenList);
   });
 
   tokens
     .apiCommand('revoke <id>', 'Revoke a join token; joined servers are not affected')
     .apiAction(async (run, id: string) => {
-      const path = `/v1/join-tokens/${encodeURIComponent(id)}`;
+      const path = `/v1/join-tokens/${encodeURIComponent(id)}` as const;
       run.show(await run.client.send('DELETE', path, {}), () => `Join token ${id} is revoked.\n`);
     });
 
   program
     .apiCommand('forget <server>', 'Revoke a server’s access to Mortar; volumes stay')
     .apiAction(async (run, server: string) => {
-      const path = `/v1/servers/${encodeURIComponent(server)}`;
+      const path = `/v1/servers/${encodeURIComponent(server)}` as const;
       const answer = await run.client.send('DELETE', path, {});
       run.show(
         answer,

@@ -32,7 +32,7 @@ export function addJournalCommand(program: MortarCommand): void {
   withPeriod(withJournalFilter(program.listCommand('journal', summary))).apiAction(
     async (run, { plan, volume, server, event }: JournalFilter) => {
       const query = { plan, volume, server, event };
-      await run.showList(await readLog<JournalEntry>(run, '/v1/journal', query), journalList);
+      await run.showList(await readLog(run, '/v1/journal', query), journalList);
     },
   );
 }
@@ -63,13 +63,13 @@ export function addEventsCommand(program: MortarCommand): void {
     const look = async () => {
       // If there are more entries than a page within a second, the oldest are left out.
       const limit = last === null ? earlierEvents : pageLimit;
-      const { items } = await run.client.get<JournalView>('/v1/journal', { ...query, limit });
+      const { items } = await run.client.get('/v1/journal', { ...query, limit });
       const known = items.findIndex((entry) => JSON.stringify(entry) === last);
       const fresh = known < 0 ? items : items.slice(0, known);
       // Later entries show the end of a finding as an event of its own.
       const ends =
         last === null && fresh.some((entry) => entry.event === 'finding-began')
-          ? await run.client.get<JournalView>('/v1/journal', { event: 'finding-ended', limit: pageLimit })
+          ? await run.client.get('/v1/journal', { event: 'finding-ended', limit: pageLimit })
           : { items: [] };
       for (const entry of fresh.toReversed())
         run.show(entry, () => renderEntry(entry, endOfFinding(entry, ends.items)));

@@ -7,8 +7,7 @@ import { readListOf } from '../../../shared/lib/read-value.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { readHostName } from '../../../shared/lib/value-kinds.ts';
 import { longestMaintenanceMs } from '../../../shared/model/longest-maintenance.ts';
-import type { MaintenanceView, OutageView } from '../../api/views/maintenance-view.ts';
-import type { ServerSummary } from '../../api/views/server-view.ts';
+import type { MaintenanceView } from '../../api/views/maintenance-view.ts';
 import { compareNames } from '../list/choose.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { readDuration } from '../read-option.ts';
@@ -48,12 +47,12 @@ export function addMaintenanceCommand(program: MortarCommand): void {
       const problem = problemOf(server, options);
       if (problem !== null) throw new MortarError('bad-input', problem);
       if (options.check === true) return await check(run, server ?? '');
-      if (options.end === true) return show(run, await run.client.send<Answer>('DELETE', path, {}));
-      const { maintenance } = await run.client.get<Answer>(path);
+      if (options.end === true) return show(run, await run.client.send('DELETE', path, {}));
+      const { maintenance } = await run.client.get(path);
       if (options.done === true) {
         const body = { server: server ?? maintenance?.server ?? '', isDone: true };
         if (body.server === '') throw new MortarError('conflict', 'no server is in maintenance');
-        return show(run, await run.client.send<Answer>('PATCH', path, body));
+        return show(run, await run.client.send('PATCH', path, body));
       }
       if (server === undefined && options.all !== true) return show(run, { maintenance });
       const named = server === undefined ? null : readListOf('host-name', server).map(readHostName);
@@ -61,7 +60,7 @@ export function addMaintenanceCommand(program: MortarCommand): void {
       if (options.all !== true || maintenance === null || maintenance.total === 1) {
         const servers = named ?? (await allServers(run));
         const { reason } = options;
-        await run.client.send<Answer>('POST', path, { servers, reason, limitMs });
+        await run.client.send('POST', path, { servers, reason, limitMs });
       }
       await follow(run, options.run, named);
     });
@@ -79,7 +78,7 @@ function problemOf(server: string | undefined, { all, check, done, end, run }: O
 }
 
 async function check(run: Run, server: string): Promise<void> {
-  const answer = await run.client.get<OutageView>(`/v1/servers/${encodeURIComponent(server)}/outage`);
+  const answer = await run.client.get(`/v1/servers/${encodeURIComponent(server)}/outage`);
   run.show(answer, ({ isSafe, obstacles, effects }) => {
     const head = isSafe ? `${server} can go offline now.` : `${server} must not go offline now:`;
     return `${head}\n${lines(obstacles)}${effects.length === 0 ? '' : `Effects:\n${lines(effects)}`}`;
@@ -88,7 +87,7 @@ async function check(run: Run, server: string): Promise<void> {
 }
 
 async function allServers({ client }: Run): Promise<string[]> {
-  const servers = await client.list<ServerSummary>('/v1/servers');
+  const servers = await client.list('/v1/servers');
   return servers
     .filter(({ role }) => role === 'server')
     .map(({ name }) => name)
@@ -111,7 +110,7 @@ async function follow(
   let last: MaintenanceView | null = null;
   for await (const _ of changes(client)) {
     try {
-      const { maintenance } = await client.get<Answer>(path);
+      const { maintenance } = await client.get(path);
       problem = null;
       if (maintenance === null) return finish(run, last);
       const { server, phase, sentence, next } = maintenance;

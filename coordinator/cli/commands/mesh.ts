@@ -13,9 +13,9 @@ const defaultWidth = 100;
 export function addMeshCommand(program: MortarCommand): void {
   const summary = 'Show connectivity of servers; exit with 2 on failures';
   program.apiCommand('mesh [server]', summary).watchAction(async (run, server?: string) => {
-    const first = await run.client.get<MeshView>('/v1/mesh', { server, limit: 1 });
+    const first = await run.client.get('/v1/mesh', { server, limit: 1 });
     const { conclusions, conclusionCount } = first;
-    const items = await run.client.list<ObserverView>('/v1/mesh', { server });
+    const items = await run.client.list('/v1/mesh', { server });
     const answer = { conclusions, conclusionCount, items };
     run.show(answer, () => renderMesh(answer, run.terminal.width, server !== undefined));
     if (conclusionCount > 0) run.terminal.exitWith(2);

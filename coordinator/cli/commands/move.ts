@@ -14,7 +14,7 @@ export function addMoveCommand(program: MortarCommand): void {
     .apiCommand('move <address>', 'Point servers to a new coordinator and stop this one')
     .option('--force', 'Stop it even if some servers do not know the address')
     .apiAction(async (run, address: string, { force }: { force?: true }) => {
-      const moved = await run.client.send<Moved>('POST', '/v1/move', { address });
+      const moved = await run.client.send('POST', '/v1/move', { address });
       if (moved.isHere) {
         run.show(moved, renderStay);
         // The exit code stops scripts: their next steps, such as copying the state, require a stopped coordinator.

@@ -6,7 +6,7 @@ export function addNatsConfigCommand(program: MortarCommand): void {
   program
     .apiCommand('nats-config', 'Print the configuration for an existing NATS cluster')
     .apiAction(async (run) => {
-      run.show(await run.client.get<{ text: string }>('/v1/nats-config'), ({ text }) =>
+      run.show(await run.client.get('/v1/nats-config'), ({ text }) =>
         // A line break in a comment would make it invalid.
         unbroken(text),
       );

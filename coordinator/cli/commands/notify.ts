@@ -8,13 +8,13 @@ export function addNotifyCommands(program: MortarCommand): void {
   const notify = program.command('notify').description('Manage notification targets (webhook, email)');
 
   notify.listCommand('list', 'List notification targets and their status').apiAction(async (run) => {
-    await run.showList(await run.client.get<{ items: Notified[] }>('/v1/notifications'), notifiedList);
+    await run.showList(await run.client.get('/v1/notifications'), notifiedList);
   });
 
   notify
     .apiCommand('test [name]', 'Send a test notification to one target, or to all')
     .apiAction(async (run, name: string | undefined) => {
-      const answer = await run.client.send<{ items: Tested[] }>('POST', '/v1/notifications/test', { name });
+      const answer = await run.client.send('POST', '/v1/notifications/test', { name });
       run.show(answer, ({ items }) => items.map(describeTested).join(''));
       if (answer.items.some(({ problem }) => problem !== null)) run.terminal.exitWith(2);
     });

@@ -1,6 +1,5 @@
 // `mortar plan show|approve|pause|resume|cancel|wait ID`: shows a plan or changes its state. Without one of these words, it is `mortar plans`.
 
-import type { PlanSummary } from '../../api/views/plan-view.ts';
 import { chooseLosses } from '../confirm-risks.ts';
 import { fold } from '../fold.ts';
 import { followPlan } from '../follow-plan.ts';
@@ -24,7 +23,7 @@ export function addPlanCommand(program: MortarCommand): void {
   withWait(plan.apiCommand('approve <plan>', 'Approve a plan'))
     .option('--hash <hash>', 'Approve only if the plan has this hash')
     .apiAction(async (run, id: string, options: { hash?: string }) => {
-      const hash = options.hash ?? (await chooseLosses(run, await run.client.get<PlanSummary>(planPath(id))));
+      const hash = options.hash ?? (await chooseLosses(run, await run.client.get(planPath(id))));
       await change(run, id, 'approve', { hash });
     });
 
@@ -48,8 +47,13 @@ function withWait(command: MortarCommand): MortarCommand {
   return command.option('--wait', 'Wait until the plan has ended; exit with 2 unless it succeeded');
 }
 
-async function change(run: Run, id: string, verb: string, body: object): Promise<void> {
-  const plan = await run.client.send<PlanSummary>('POST', `${planPath(id)}/${verb}`, body);
+async function change(
+  run: Run,
+  id: string,
+  verb: 'approve' | 'cancel' | 'pause' | 'resume',
+  body: object,
+): Promise<void> {
+  const plan = await run.client.send('POST', `${planPath(id)}/${verb}`, body);
   // Not on standard output, which programs read.
   if (verb === 'approve') run.terminal.complain(fold(renderRisks(plan.risks), run.terminal.width));
   if (run.command.opts<{ wait?: true }>().wait === true) await followPlan(run, plan.id);

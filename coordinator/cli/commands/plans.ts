@@ -39,10 +39,10 @@ export function addPlanList(parent: MortarCommand, usage = 'plans [plan]'): void
 }
 
 export async function showPlan(run: Run, id: string): Promise<void> {
-  run.show(await run.client.get<PlanView>(planPath(id), { limit: 500 }), renderPlan);
+  run.show(await run.client.get(planPath(id), { limit: 500 }), renderPlan);
 }
 
-export function planPath(id: string): string {
+export function planPath(id: string): `/v1/plans/${string}` {
   return `/v1/plans/${encodeURIComponent(id)}`;
 }
 

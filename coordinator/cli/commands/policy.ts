@@ -1,5 +1,6 @@
 // `mortar policy [VOLUME]`: shows or changes the policy of a volume, or the default policy. `--set` changes single values, `--file`
 // replaces the whole policy. The API validates them, so a misspelt limit is refused in all clients.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
@@ -7,8 +8,8 @@ import type { ClusterIntent } from '../../../shared/model/policy/cluster-intent.
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { PolicyChange } from '../../../shared/model/policy/policy-change.ts';
 import { settingsOf } from '../../../shared/model/policy/policy-settings.ts';
-import type { PolicyPreviewView } from '../../api/views/policy-preview-view.ts';
 import type { PolicyView } from '../../api/views/volume-view.ts';
+import type { Query } from '../client.ts';
 import { confirmPolicy } from '../confirm-risks.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import type { Run } from '../run.ts';
@@ -55,23 +56,23 @@ function showWarning({ terminal }: Run, { warning }: Warned): void {
 }
 
 async function workOnVolume(run: Run, volume: string, options: Options): Promise<PolicyView & Warned> {
-  const path = `/v1/volumes/${encodeURIComponent(volume)}/policy`;
-  const present = await run.client.get<PolicyView>(path);
+  const path = `/v1/volumes/${encodeURIComponent(volume)}/policy` as const;
+  const present = await run.client.get(path);
   const change = await wantedChange(present.policy, options);
   if (change === null) return present;
   const query = await confirmChange(run, volume, change);
-  const changed = await run.client.send<PolicyView>('PATCH', path + query, change);
+  const changed = await run.client.send('PATCH', path, change, query);
   await warnOfUnknownTags(run, tagsIn(changed.policy), () => tagsIn(present.policy));
   return changed;
 }
 
 async function workOnDefaults(run: Run, options: Options): Promise<ClusterIntent & Warned> {
   const path = '/v1/cluster';
-  const present = await run.client.get<ClusterIntent>(path);
+  const present = await run.client.get(path);
   const defaults = await wantedChange(present.defaults, options);
   if (defaults === null) return present;
   const query = await confirmChange(run, null, defaults);
-  const changed = await run.client.send<ClusterIntent>('PATCH', path + query, { defaults }).catch((error) => {
+  const changed = await run.client.send('PATCH', path, { defaults }, query).catch((error) => {
     if (!(error instanceof MortarError)) throw error;
     // The user has typed `level.freePercent`, not `defaults.level.freePercent`.
     const message = error.message.replaceAll(/(^|; )defaults(\.|: )/g, '$1');
@@ -82,11 +83,11 @@ async function workOnDefaults(run: Run, options: Options): Promise<ClusterIntent
 }
 
 /** Returns the query with which `change` is saved. The schedule and the mode decide which snapshots expire, and a mode can need limits. */
-async function confirmChange(run: Run, volume: string | null, change: PolicyChange): Promise<string> {
-  if (change.snapshots === undefined && change.mode === undefined) return '';
+async function confirmChange(run: Run, volume: string | null, change: PolicyChange): Promise<Query> {
+  if (change.snapshots === undefined && change.mode === undefined) return {};
   const settings = settingsOf(change).filter(([key]) => /^(mode$|snapshots\.|limits\.)/.test(key));
   const body = { volume, settings: Object.fromEntries(settings) };
-  return confirmPolicy(run, () => run.client.send<PolicyPreviewView>('POST', '/v1/policy-preview', body));
+  return confirmPolicy(run, () => run.client.send('POST', '/v1/policy-preview', body));
 }
 
 /** Returns null if the options change nothing. */

@@ -4,6 +4,7 @@ import { Option } from 'commander';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
 import type { Verdict } from '../../../shared/model/policy/decision.ts';
 import { describeDecision, furtherReasons } from '../../../shared/model/volume/volume-words.ts';
+import type { PlanningPath } from '../../api/contract.ts';
 import type { PreviewView } from '../../api/views/plan-view.ts';
 import { renderCandidates } from '../candidates.ts';
 import { followPlan } from '../follow-plan.ts';
@@ -41,13 +42,13 @@ export function withPlanOptions(command: MortarCommand): MortarCommand {
  * Shows the preview of the plan that `path` makes of `wanted`, and creates the plan unless this is a dry run. If no plan is possible or an
  * obstacle prevents it, nothing is created and the command exits with 2.
  */
-export async function showPreview(command: MortarCommand, path: string, wanted: object): Promise<void> {
+export async function showPreview(command: MortarCommand, path: PlanningPath, wanted: object): Promise<void> {
   const { dryRun, wait } = command.opts<PlanOptions>();
   const run = await command.openRun(wait);
-  let preview = await run.client.send<PreviewView>('POST', path, wanted);
+  let preview = await run.client.send('POST', path, wanted);
   const isPossible = preview.plan !== null && preview.decision.kind === 'proposed';
   if (isPossible && dryRun !== true) {
-    preview = await run.client.send<PreviewView>('POST', path, { ...wanted, propose: true });
+    preview = await run.client.send('POST', path, { ...wanted, propose: true });
   }
   run.show(preview, renderPreview);
   if (!isPossible) run.terminal.exitWith(2);

@@ -7,7 +7,7 @@ export function addRisksCommand(program: MortarCommand): void {
   program
     .apiCommand('risks [volume]', 'Show the GlusterFS bugs that apply to volumes')
     .watchAction(async (run, volume: string | undefined) => {
-      const answer = await run.client.get<{ items: HazardView[] }>('/v1/risks', { volume });
+      const answer = await run.client.get('/v1/risks', { volume });
       run.show(
         answer,
         ({ items }) =>

@@ -3,7 +3,7 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import { mostCopiesToDelete } from '../../../shared/model/plan/saved-names.ts';
 import type { PlanView } from '../../api/views/plan-view.ts';
-import type { SavedCopiesView, SavedCopyView } from '../../api/views/saved-view.ts';
+import type { SavedCopyView } from '../../api/views/saved-view.ts';
 import { confirmRisks } from '../confirm-risks.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
@@ -88,13 +88,13 @@ const savedList: List<SavedCopyView> = {
 };
 
 async function readCopies({ client, terminal }: Run, volume: string | undefined): Promise<SavedCopyView[]> {
-  const { unknownOn } = await client.get<SavedCopiesView>(listPath, { volume, limit: 1 });
+  const { unknownOn } = await client.get(listPath, { volume, limit: 1 });
   if (unknownOn.length > 0)
     warn(
       terminal,
       `the list may be incomplete for ${unknownOn.join(', ')}; see mortar findings, and update older agents`,
     );
-  return client.list<SavedCopyView>(listPath, { volume });
+  return client.list(listPath, { volume });
 }
 
 function checked(id: string): string {

@@ -32,6 +32,6 @@ export function addServerChangeCommands(program: MortarCommand): void {
   );
 }
 
-function pathOf(server: string): string {
+function pathOf(server: string): `/v1/servers/${string}/plans` {
   return `/v1/servers/${encodeURIComponent(server)}/plans`;
 }

@@ -15,7 +15,7 @@ export function addServersCommand(program: MortarCommand): void {
     .option('--zone <zone>', 'Only this zone and those within it')
     .watchAction(async (run, name: string | undefined, { zone }: Query) => {
       if (name === undefined) return await run.showAll('/v1/servers', serverList, { zone });
-      run.show(await run.client.get<ServerView>(`/v1/servers/${encodeURIComponent(name)}`), renderServer);
+      run.show(await run.client.get(`/v1/servers/${encodeURIComponent(name)}`), renderServer);
     });
 }
 

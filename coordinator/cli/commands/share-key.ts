@@ -1,6 +1,5 @@
 // `mortar share key create|list|revoke`: manages the keys of S3 and Swift clients.
 import type { NewShareKeyView, S3View } from '../../api/views/s3-view.ts';
-import type { ShareView } from '../../api/views/share-view.ts';
 import { unbroken } from '../fold.ts';
 import { follow, waitByDefault } from '../follow.ts';
 import type { List } from '../list/list.ts';
@@ -17,20 +16,20 @@ export function addShareKeyCommands(share: MortarCommand): void {
     .option('--name <name>', 'Name of the key, such as laptop')
     .apiAction(async (run, name: string, options: { name?: string; wait: boolean }) => {
       const body = { name: options.name };
-      const made = await run.client.send<NewShareKeyView>('POST', `${sharePath(name)}/keys`, body);
+      const made = await run.client.send('POST', `${sharePath(name)}/keys`, body);
       run.show(made, renderKey);
       if (options.wait) await followKey(run, name, 'usable');
     });
 
   group.listCommand('list <share>', 'List the keys of a share').apiAction(async (run, name: string) => {
-    const { s3 } = await run.client.get<ShareView>(sharePath(name));
+    const { s3 } = await run.client.get(sharePath(name));
     await run.showList({ items: s3?.keys ?? [] }, keyList);
   });
 
   waitByDefault(group.apiCommand('revoke <share> <key>', 'Revoke a key'), 'it is invalid').apiAction(
     async (run, name: string, key: string, options: { wait: boolean }) => {
-      const path = `${sharePath(name)}/keys/${encodeURIComponent(key)}`;
-      const changed = await run.client.send<ShareView>('DELETE', path);
+      const path = `${sharePath(name)}/keys/${encodeURIComponent(key)}` as const;
+      const changed = await run.client.send('DELETE', path);
       if (options.wait) await followKey(run, name, 'ended');
       const isValid = !options.wait && changed.s3?.hasNewestKeys === false;
       const still = isValid ? ` It stays valid until the gateway is updated: ${changed.s3?.problem}.` : '';
@@ -42,7 +41,7 @@ export function addShareKeyCommands(share: MortarCommand): void {
 /** Waits until a new key of `share` can be used, or a revoked one has ended. */
 function followKey(run: Run, share: string, goal: 'usable' | 'ended'): Promise<void> {
   return follow(run, async () => {
-    const { s3 } = await run.client.get<ShareView>(sharePath(share));
+    const { s3 } = await run.client.get(sharePath(share));
     const problem = s3?.problem ?? null;
     const step = goal === 'ended' ? 'the key is still valid' : 'sending the key to the gateway';
     const isOver = goal === 'ended' ? s3?.hasNewestKeys !== false : problem === null;

@@ -1,8 +1,7 @@
 // `mortar share create|resize|allow|delete`: changes shares, and waits until clients can use them.
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { readListOf } from '../../../shared/lib/read-value.ts';
-import type { PlanSummary } from '../../api/views/plan-view.ts';
-import type { ChangedShareView, SharePreviewView, ShareView } from '../../api/views/share-view.ts';
+import type { SharePreviewView, ShareView } from '../../api/views/share-view.ts';
 import { confirmRisks, yesHelp } from '../confirm-risks.ts';
 import { follow, waitByDefault } from '../follow.ts';
 import { followPlan } from '../follow-plan.ts';
@@ -55,7 +54,7 @@ export function addShareCommand(program: MortarCommand): void {
         useFiles,
       };
       // Only with this option, the share may exist: a declared one whose directory has files.
-      const before = useFiles ? await run.client.list<ShareView>('/v1/shares') : [];
+      const before = useFiles ? await run.client.list('/v1/shares') : [];
       const created = await request(run, 'create', name, body);
       if (created === null) return;
       const share = wait ? await untilReady(run, created) : created;
@@ -88,7 +87,7 @@ export function addShareCommand(program: MortarCommand): void {
     .option('--wait', 'Wait until the volume is updated; exit with 2 unless the update succeeded')
     .action(async (name: string, { deleteFiles = false, wait }: DeleteOptions, command: MortarCommand) => {
       const run = await command.openRun(wait);
-      const before = wait === true ? await run.client.get<ShareView>(sharePath(name)) : null;
+      const before = wait === true ? await run.client.get(sharePath(name)) : null;
       const earlier = before === null ? [] : await plansFor(run, before.volume);
       const deleted = await request(run, 'delete', name, { deleteFiles });
       if (deleted === null) return;
@@ -103,7 +102,7 @@ export function addShareCommand(program: MortarCommand): void {
 
 /** Returns the IDs of all plans that change the shares of `volume`. */
 async function plansFor({ client }: Run, volume: string): Promise<string[]> {
-  const plans = await client.list<PlanSummary>('/v1/plans', { volume });
+  const plans = await client.list('/v1/plans', { volume });
   return plans.filter(({ goal }) => goal === 'set-shares').map(({ id }) => id);
 }
 
@@ -136,7 +135,7 @@ async function request(
   settings: object,
 ): Promise<ShareView | null> {
   const { client, command, terminal } = run;
-  const look = () => client.send<SharePreviewView>('POST', '/v1/share-preview', { name, [kind]: settings });
+  const look = () => client.send('POST', '/v1/share-preview', { name, [kind]: settings });
   if (command.opts<{ dryRun?: true }>().dryRun === true) {
     run.show(await look(), (preview) => renderPreview(name, preview));
     return null;
@@ -144,8 +143,8 @@ async function request(
   const shown = await confirmRisks(run, () => look().catch(ignoreInvalid));
   const body = { ...settings, shown };
   const changed = await (kind === 'create'
-    ? client.send<ChangedShareView>('POST', '/v1/shares', { name, ...body })
-    : client.send<ChangedShareView>(kind === 'change' ? 'PATCH' : 'DELETE', sharePath(name), body));
+    ? client.send('POST', '/v1/shares', { name, ...body })
+    : client.send(kind === 'change' ? 'PATCH' : 'DELETE', sharePath(name), body));
   const unseen = shown === undefined ? (changed.risks ?? []) : [];
   // The result says that files are deleted.
   for (const { code, sentence } of unseen) if (code !== 'files-deleted') warn(terminal, sentence);
@@ -188,7 +187,7 @@ async function untilReady(run: Run, share: ShareView): Promise<ShareView> {
   let readyAt: number | null = null;
   let noteAt = performance.now() + usualMs;
   await follow(run, async () => {
-    last = await run.client.get<ShareView>(sharePath(share.name));
+    last = await run.client.get(sharePath(share.name));
     const { state, reason } = last;
     if (state === 'ready') readyAt ??= performance.now();
     const problem = gatewayProblem(last);

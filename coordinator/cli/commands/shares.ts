@@ -13,11 +13,11 @@ export function addShareList(parent: MortarCommand, usage = 'shares [share]'): v
     .listCommand(usage, 'List shares, or show how to mount one')
     .watchAction(async (run, name: string | undefined) => {
       if (name === undefined) return await run.showAll('/v1/shares', shareList);
-      run.show(await run.client.get<ShareView>(sharePath(name)), renderShare);
+      run.show(await run.client.get(sharePath(name)), renderShare);
     });
 }
 
-export function sharePath(name: string): string {
+export function sharePath(name: string): `/v1/shares/${string}` {
   return `/v1/shares/${encodeURIComponent(name)}`;
 }
 

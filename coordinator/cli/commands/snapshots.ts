@@ -17,9 +17,9 @@ export function addSnapshotList(parent: MortarCommand, name = 'snapshots'): void
     .watchAction(async (run, volume: string | undefined, snapshot: string | undefined) => {
       if (volume === undefined) {
         const footer = 'For the schedule and obstacles of a volume: mortar snapshots VOLUME\n';
-        return await showSnapshots(run, await run.client.list<SnapshotsView>('/v1/snapshots'), footer);
+        return await showSnapshots(run, await run.client.list('/v1/snapshots'), footer);
       }
-      const view = await run.client.get<SnapshotsView>(`/v1/volumes/${encodeURIComponent(volume)}/snapshots`);
+      const view = await run.client.get(`/v1/volumes/${encodeURIComponent(volume)}/snapshots`);
       if (snapshot === undefined) await showSnapshots(run, [view], renderFooter(view));
       else run.show(findSnapshot(view, snapshot), renderSnapshot);
     });

@@ -38,9 +38,9 @@ const mostFindings = 3;
 export function addStatusCommand(program: MortarCommand): void {
   program.apiCommand('status', 'Show a summary of the cluster').watchAction(async (run) => {
     const [health, servers, volumes, plans] = await Promise.all([
-      run.client.get<HealthView>('/v1/health'),
-      run.client.list<ServerSummary>('/v1/servers'),
-      run.client.list<VolumeSummary>('/v1/volumes'),
+      run.client.get('/v1/health'),
+      run.client.list('/v1/servers'),
+      run.client.list('/v1/volumes'),
       openPlans(run),
     ]);
     run.show({ health, servers, volumes, plans }, (status) => renderStatus(status, run.terminal));
@@ -51,12 +51,12 @@ export function addStatusCommand(program: MortarCommand): void {
 async function openPlans({ client }: Run): Promise<OpenPlan[]> {
   const underWay = ['running', 'stopping', 'paused'] as const;
   const lists = await Promise.all(
-    [...underWay, 'proposed'].map((status) => client.list<PlanSummary>('/v1/plans', { status })),
+    [...underWay, 'proposed'].map((status) => client.list('/v1/plans', { status })),
   );
   return await Promise.all(
     lists.flat().map(async (plan) => {
       if (plan.status === 'proposed') return { ...plan, job: null };
-      return { ...plan, job: (await client.get<PlanView>(planPath(plan.id), { limit: 1 })).job };
+      return { ...plan, job: (await client.get(planPath(plan.id), { limit: 1 })).job };
     }),
   );
 }

@@ -19,19 +19,16 @@ export function addTokenCommands(program: MortarCommand): void {
     .option('--ttl <duration>', 'Lifetime', '90d')
     .apiAction(async (run, name: string, { role, ttl }: { role: string; ttl: string }) => {
       const body = { name, role, lifeSeconds: readLifetime(ttl, mostLifeSeconds) };
-      run.show(await run.client.send<NewTokenView>('POST', '/v1/tokens', body), describeNewToken);
+      run.show(await run.client.send('POST', '/v1/tokens', body), describeNewToken);
     });
 
   token.listCommand('list', 'List API tokens').apiAction(async (run) => {
-    await run.showList(await run.client.get<{ items: TokenView[] }>('/v1/tokens'), tokenList);
+    await run.showList(await run.client.get('/v1/tokens'), tokenList);
   });
 
   token.apiCommand('revoke <id>', 'Revoke a token').apiAction(async (run, id: string) => {
-    const path = `/v1/tokens/${encodeURIComponent(id)}`;
-    run.show(
-      await run.client.send<TokenView>('DELETE', path),
-      ({ name }) => `The token of ${name} is revoked.\n`,
-    );
+    const path = `/v1/tokens/${encodeURIComponent(id)}` as const;
+    run.show(await run.client.send('DELETE', path), ({ name }) => `The token of ${name} is revoked.\n`);
   });
 }
 

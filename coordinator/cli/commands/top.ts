@@ -1,6 +1,5 @@
 // `mortar top`: lists the volumes by the time until they are full, with their growth.
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import type { ForecastView } from '../../api/views/forecast-view.ts';
 import type { VolumeSummary } from '../../api/views/volume-view.ts';
 import type { Client } from '../client.ts';
 import { type List, usageField } from '../list/list.ts';
@@ -20,7 +19,7 @@ interface Growth {
 export function addTopCommand(program: MortarCommand): void {
   const summary = 'List volumes by growth and time until full';
   program.listCommand('top', summary).watchAction(async (run) => {
-    const volumes = await run.client.list<VolumeSummary>('/v1/volumes');
+    const volumes = await run.client.list('/v1/volumes');
     const items: Growth[] = [];
     // One after another, so a cluster with hundreds of volumes does not block the coordinator.
     for (const volume of volumes) items.push(await growthOf(run.client, volume));
@@ -29,8 +28,8 @@ export function addTopCommand(program: MortarCommand): void {
 }
 
 async function growthOf(client: Client, { name, fullest, space }: VolumeSummary): Promise<Growth> {
-  const path = `/v1/volumes/${encodeURIComponent(name)}/forecast`;
-  const { asOf, subvolumes, quota } = await client.get<ForecastView>(path);
+  const path = `/v1/volumes/${encodeURIComponent(name)}/forecast` as const;
+  const { asOf, subvolumes, quota } = await client.get(path);
   const all = quota === null ? subvolumes : [...subvolumes, quota];
   const ends = all.flatMap(({ fullAt }) => (fullAt === null ? [] : [fullAt.likely]));
   const rates = subvolumes.flatMap(({ bytesPerDay }) => bytesPerDay ?? []);

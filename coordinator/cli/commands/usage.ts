@@ -19,10 +19,7 @@ export function addUsageCommand(program: MortarCommand): void {
   program
     .apiCommand('usage <volume>', 'Show what takes the space of a volume')
     .watchAction(async (run, volume: string) => {
-      run.show(
-        await run.client.get<UsageView>(`/v1/volumes/${encodeURIComponent(volume)}/usage`),
-        renderUsage,
-      );
+      run.show(await run.client.get(`/v1/volumes/${encodeURIComponent(volume)}/usage`), renderUsage);
     });
 }
 

@@ -51,7 +51,7 @@ export function addVolumeChangeCommands(program: MortarCommand): void {
     );
 }
 
-function pathOf(volume: string): string {
+function pathOf(volume: string): `/v1/volumes/${string}/plans` {
   return `/v1/volumes/${encodeURIComponent(volume)}/plans`;
 }
 

@@ -1,7 +1,9 @@
 // `mortar volume create|set|start|stop|delete|purge`. Without one of these words, it is `mortar volumes`.
+
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { readList } from '../../../shared/lib/read-value.ts';
 import { atTime } from '../../../shared/lib/time.ts';
+import type { PlanningPath } from '../../api/contract.ts';
 import type { DeletedVolumeView } from '../../api/views/deleted-volume-view.ts';
 import type { PreviewView } from '../../api/views/plan-view.ts';
 import { confirmRisks, yesHelp } from '../confirm-risks.ts';
@@ -97,7 +99,7 @@ const deletedList: List<DeletedVolumeView> = {
   empty: 'No deleted volume has bricks left.\n',
 };
 
-function pathOf(name: string, list = 'volumes'): string {
+function pathOf(name: string, list: 'volumes' | 'deleted-volumes' = 'volumes'): PlanningPath {
   return `/v1/${list}/${encodeURIComponent(name)}/plans`;
 }
 

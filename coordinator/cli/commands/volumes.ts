@@ -29,10 +29,7 @@ export function addVolumesCommand(parent: MortarCommand, word = 'volumes'): void
     .listCommand(`${word} [volume]`, 'List volumes, or show one in detail')
     .watchAction(async (run, name: string | undefined) => {
       if (name === undefined) return await run.showAll('/v1/volumes', volumeList);
-      run.show(
-        await run.client.get<VolumeView>(`/v1/volumes/${encodeURIComponent(name)}`),
-        renderWithOptions,
-      );
+      run.show(await run.client.get(`/v1/volumes/${encodeURIComponent(name)}`), renderWithOptions);
     });
 }
 

@@ -1,4 +1,5 @@
 // Sends requests to the coordinator's API with the token of the user. The token is deleted when the tab closes.
+import type { AnswerOf, ChangeMethod, PathOf } from '../../api/contract.ts';
 import type { Problem } from '../../api/errors.ts';
 
 const tokenKey = 'mortar-token';
@@ -30,17 +31,24 @@ export function asRefusal(error: unknown): Refusal {
   throw error;
 }
 
+/** A path with its query, and the type of its response. */
+export interface Address<T> {
+  readonly path: string;
+  /** Never set. It only carries the type. */
+  readonly answer?: T;
+}
+
 /** Returns the JSON at `path`. Throws a Refusal. */
-export async function ask<T>(path: string): Promise<T> {
+export async function ask<T>({ path }: Address<T>): Promise<T> {
   return jsonIn(await send(path, { signal: AbortSignal.timeout(patienceMs) }));
 }
 
 /** Requests a change and returns its result. Throws a Refusal. */
-export async function change<T>(
-  method: 'POST' | 'PUT' | 'PATCH' | 'DELETE',
-  path: string,
+export async function change<M extends ChangeMethod, Path extends PathOf<M>>(
+  method: M,
+  path: Path,
   body: object = {},
-): Promise<T> {
+): Promise<AnswerOf<M, Path>> {
   const response = await send(path, {
     method,
     body: JSON.stringify(body),

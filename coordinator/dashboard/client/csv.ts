@@ -33,7 +33,7 @@ export async function readAll<T>(page: (position: object) => Question<Listed<T>>
   const items: T[] = [];
   let cursor: string | null | undefined;
   while (cursor !== null && items.length < mostRows) {
-    const answer: Listed<T> = await ask(page({ limit: rowsPerPage, cursor }).path);
+    const answer: Listed<T> = await ask(page({ limit: rowsPerPage, cursor }));
     items.push(...answer.items);
     cursor = answer.next;
   }

@@ -2,6 +2,7 @@
 
 import type { FindingAction } from '../../../shared/model/findings/action.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
+import type { PlanningPath } from '../../api/contract.ts';
 import type { PlanRequestBody, ServerPlanRequestBody } from '../../api/views/plan-request.ts';
 import { linkTo } from './route.ts';
 
@@ -14,7 +15,7 @@ interface Body {
 /** A plan that can be previewed. */
 export interface PlanChoice {
   readonly label: string;
-  readonly path: string;
+  readonly path: PlanningPath;
   readonly wanted: Body;
 }
 

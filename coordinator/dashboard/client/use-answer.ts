@@ -86,7 +86,7 @@ function mayPass(refusal: Refusal | null): boolean {
 
 async function askOnce<T>(path: string): Promise<Answer<T>> {
   try {
-    const answer = { value: await ask<T>(path), refusal: null, at: coordinatorNow() };
+    const answer = { value: await ask<T>({ path }), refusal: null, at: coordinatorNow() };
     remember(path, answer);
     return answer;
   } catch (error) {

@@ -86,7 +86,7 @@ function MuteTable({ mutes }: { mutes: readonly Mute[] }) {
           cell: ({ code, subject }) => (
             <Action
               method="DELETE"
-              path={`/v1/findings/${code}/mute${subject === null ? '' : `?subject=${encodeURIComponent(subject)}`}`}
+              path={`/v1/findings/${code}/mute?${new URLSearchParams(subject === null ? {} : { subject })}`}
             >
               Unmute
             </Action>

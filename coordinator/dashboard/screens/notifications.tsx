@@ -109,7 +109,7 @@ function Test({ name }: { name: string }) {
   const [result, setResult] = useState<Tested | null>(null);
   return (
     <>
-      <Action<{ items: readonly Tested[] }>
+      <Action
         path="/v1/notifications/test"
         body={{ name }}
         onDone={({ items }) => setResult(items[0] ?? null)}

@@ -4,10 +4,10 @@ import { json } from 'node:stream/consumers';
 import { beforeAll, expect, test } from 'vitest';
 import { buildApi } from '../../../coordinator/api/build-api.ts';
 import type { Problem } from '../../../coordinator/api/errors.ts';
-import { neededRoles } from '../../../coordinator/api/needed-roles.ts';
 import type { Api } from '../../../coordinator/api/typed-instance.ts';
 import { accessRoles } from '../../../shared/model/access-roles.ts';
 import { buildState } from '../../support/clusters/cluster-builder.ts';
+import { neededRoles } from './expected-roles.ts';
 import { type Guarded, giveToken, serveGuarded } from './holders.ts';
 
 const state = buildState({ servers: {}, volumes: {} });

@@ -1,10 +1,12 @@
 // Applies a cluster.toml: choose or edit it, see its changes, confirm its removals, apply it.
+
 import { useRef, useState } from 'preact/hooks';
 import { decodeText } from '../../../../shared/lib/decode-text.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import { describeTooLarge, inputLimits } from '../../../../shared/lib/input-limits.ts';
 import type { ClusterFileView, DeclarationPreviewView } from '../../../api/views/declaration-view.ts';
 import { ask, asRefusal, change, Refusal } from '../../client/client.ts';
+import { questions } from '../../client/questions.ts';
 import { Badge } from '../elements/badge.tsx';
 import { Refusals, StepList } from '../elements/text.tsx';
 import { Action } from '../forms/action.tsx';
@@ -49,9 +51,7 @@ export function ClusterFile() {
   async function look(remove: readonly string[]): Promise<void> {
     const looked = edits.current;
     setBusy(true);
-    const answer = await change<ClusterFileView>('POST', '/v1/cluster/file', { text, remove }).catch(
-      asRefusal,
-    );
+    const answer = await change('POST', '/v1/cluster/file', { text, remove }).catch(asRefusal);
     setBusy(false);
     if (looked === edits.current) setShown({ answer, remove });
   }
@@ -123,7 +123,7 @@ function isPossible({ changes, work, refusals }: DeclarationPreviewView): boolea
 }
 
 async function loadExisting(): Promise<string> {
-  return (await ask<{ text: string }>('/v1/cluster/file')).text;
+  return (await ask(questions.clusterFile())).text;
 }
 
 async function textIn(file: File): Promise<string> {

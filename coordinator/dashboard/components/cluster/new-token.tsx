@@ -30,7 +30,7 @@ export function NewToken() {
         />
         <Select label="Role" value={role} choices={accessRoles} onChange={setRole} />
         <Select label="Lifetime" value={lifetime} choices={Object.keys(lifetimes)} onChange={setLifetime} />
-        <Action<NewTokenView>
+        <Action
           path="/v1/tokens"
           body={{ name: name.trim(), role, lifeSeconds: ((lifetimes[lifetime] ?? 1) * dayMs) / 1_000 }}
           needs="admin"

@@ -2,13 +2,15 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { AccessRole } from '../../../../shared/model/access-roles.ts';
+import type { AnswerOf, ChangeMethod, PathOf } from '../../../api/contract.ts';
 import { useMay } from '../../client/caller.ts';
 import { asRefusal, change } from '../../client/client.ts';
 import { mostRows, save } from '../../client/csv.ts';
 
-interface Props<T> {
-  readonly method?: 'POST' | 'PUT' | 'PATCH' | 'DELETE';
-  readonly path: string;
+interface Props<M extends ChangeMethod, Path extends PathOf<M>> {
+  /** Default: POST. */
+  readonly method?: M;
+  readonly path: Path;
   readonly body?: object;
   /** The required role. Other callers do not see the button. */
   readonly needs?: AccessRole;
@@ -19,13 +21,13 @@ interface Props<T> {
   /** Whether something else must be done first. */
   readonly isDisabled?: boolean;
   /** Receives the response. */
-  readonly onDone?: (answer: T) => void;
+  readonly onDone?: (answer: NoInfer<AnswerOf<M, Path>>) => void;
   readonly children: ComponentChildren;
 }
 
 /** Requests a change. */
-export function Action<T>({
-  method = 'POST',
+export function Action<Path extends PathOf<M>, M extends ChangeMethod = 'POST'>({
+  method = 'POST' as M,
   path,
   body,
   needs = 'operator',
@@ -34,7 +36,7 @@ export function Action<T>({
   isDisabled = false,
   onDone,
   children,
-}: Props<T>) {
+}: Props<M, Path>) {
   const { isBusy, alert, setProblem, attempt } = useAttempt();
   const [isOpen, setOpen] = useState(false);
   // The reason was about another request.
@@ -44,7 +46,7 @@ export function Action<T>({
   function act(): void {
     setOpen(false);
     void attempt(async () => {
-      const answer = await change<T>(method, path, body);
+      const answer = await change(method, path, body);
       onDone?.(answer);
     });
   }
@@ -77,7 +79,10 @@ export function Action<T>({
 }
 
 /** Deletes the object at `path` after a question. */
-export function DeleteAction({ label, ...props }: Omit<Props<unknown>, 'children'> & { label: string }) {
+export function DeleteAction({
+  label,
+  ...props
+}: Omit<Props<'DELETE', PathOf<'DELETE'>>, 'children'> & { label: string }) {
   return (
     <Action method="DELETE" weight="grave" {...props}>
       {label}

@@ -19,7 +19,7 @@ interface PlanActionsProps {
 
 export function PlanActions({ plan, obstacle }: PlanActionsProps) {
   const { id, status, purpose } = plan;
-  const path = `/v1/plans/${encodeURIComponent(id)}`;
+  const path = `/v1/plans/${encodeURIComponent(id)}` as const;
   return (
     <>
       {isShown(plan) && <Stakes of={plan.stakes} />}
@@ -82,7 +82,7 @@ export function ApproveButton({ plan }: { plan: PlanSummary }) {
   const [accepted, accept] = useState<string | null>(null);
   const names = [...new Set(stakes.flatMap(({ losses }) => losses.map(({ name }) => name)))];
   const approval = {
-    path: `/v1/plans/${encodeURIComponent(id)}/approve`,
+    path: `/v1/plans/${encodeURIComponent(id)}/approve` as const,
     body: { hash },
     needs: roleFor(plan),
   };

@@ -31,7 +31,7 @@ export function PlanPreview({ choices }: { choices: readonly PlanChoice[] }) {
 
   async function look(choice: PlanChoice): Promise<void> {
     setShown({ choice, answer: null });
-    const answer = await change<PreviewView>('POST', choice.path, choice.wanted).catch(asRefusal);
+    const answer = await change('POST', choice.path, choice.wanted).catch(asRefusal);
     setShown({ choice, answer });
   }
 
@@ -77,7 +77,7 @@ function PreviewCard({ choice, first, onClose }: CardProps) {
 
   async function choose(chosen: Record<string, unknown>): Promise<void> {
     const body = { ...choice.wanted, ...chosen };
-    const answer = await change<PreviewView>('POST', path, body).catch(asRefusal);
+    const answer = await change('POST', path, body).catch(asRefusal);
     setRefusal(answer instanceof Refusal ? answer : null);
     setOutdated(answer instanceof Refusal);
     if (!(answer instanceof Refusal)) setLatest({ wanted: body, preview: answer });
@@ -118,7 +118,7 @@ function PreviewCard({ choice, first, onClose }: CardProps) {
       )}
       <p class="actions">
         {plan !== null && (
-          <Action<PreviewView>
+          <Action
             path={path}
             body={{ ...wanted, propose: true, ...(needsName && { confirm: typed.trim() }) }}
             weight="main"

@@ -85,7 +85,7 @@ function usePreview(wanted: object): AddedDisksView | Refusal | null {
   useEffect(() => {
     let isCurrent = true;
     const timer = setTimeout(async () => {
-      const answer = await change<AddedDisksView>('POST', '/v1/disks/preview', wanted).catch(asRefusal);
+      const answer = await change('POST', '/v1/disks/preview', wanted).catch(asRefusal);
       if (isCurrent) setLast({ request, answer });
     }, typingMs);
     return () => {

@@ -33,7 +33,7 @@ export function ShareAction({ kind, name, settings = {}, question, onDone, child
   }
 
   async function look(): Promise<void> {
-    const preview = await change<SharePreviewView>('POST', '/v1/share-preview', wanted);
+    const preview = await change('POST', '/v1/share-preview', wanted);
     if (preview.risks.length === 0 && question === undefined) await send(preview.hash);
     else setShown({ ...preview, request });
   }

@@ -52,7 +52,8 @@ export function PolicyForm({ volume, policy, settings }: Props) {
 
   const wanted = preview === null || preview instanceof Refusal ? null : preview.change;
   const risks = preview === null || preview instanceof Refusal ? undefined : preview.risks;
-  const path = volume === null ? '/v1/cluster' : `/v1/volumes/${encodeURIComponent(volume)}/policy`;
+  const path =
+    volume === null ? '/v1/cluster' : (`/v1/volumes/${encodeURIComponent(volume)}/policy` as const);
   return (
     <form class="policy" onSubmit={(event) => event.preventDefault()}>
       {policyGroups.map(({ title, labels }, index) => (
@@ -89,7 +90,7 @@ export function PolicyForm({ volume, policy, settings }: Props) {
                 {...(risks === undefined
                   ? { path, weight: 'main' }
                   : {
-                      path: `${path}?expireSnapshots=true`,
+                      path: `${path}?expireSnapshots=true` as const,
                       weight: 'grave',
                       question: 'Let these snapshots expire?',
                     })}
@@ -109,7 +110,7 @@ export function PolicyForm({ volume, policy, settings }: Props) {
 }
 
 function previewOf(volume: string | null, settings: object): Promise<PolicyPreviewView | Refusal> {
-  return change<PolicyPreviewView>('POST', '/v1/policy-preview', { volume, settings }).catch(asRefusal);
+  return change('POST', '/v1/policy-preview', { volume, settings }).catch(asRefusal);
 }
 
 /** Returns bytes and seconds with a unit, if no digit gets lost. Such texts are also valid input. */

@@ -1,5 +1,5 @@
-// The role that each operation requires. A route that is missing here cannot be added to the API.
-import type { AccessRole } from '../../shared/model/access-roles.ts';
+// The role that each operation must require, so that no route opens up unnoticed.
+import type { AccessRole } from '../../../shared/model/access-roles.ts';
 
 /** By operationId. Null for operations that need no token. */
 export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
