@@ -2,11 +2,9 @@
 import type { Command } from 'commander';
 import { didYouMean, nearest } from '../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
+import { commandAt, nounOf } from './command-at.ts';
 
-/**
- * Returns `args` with the options before the command moved behind its arguments (`mortar --json status`), and the other number of a group
- * whose subcommand follows (`mortar plans approve ID`). Options of `program` itself stay.
- */
+/** Returns `args` with the options before the command moved behind its arguments (`mortar --json status`). Options of `program` itself stay. */
 export function arrangeWords(program: Command, args: readonly string[]): readonly string[] {
   let at = 0;
   while (args[at]?.startsWith('-') === true) {
@@ -16,18 +14,14 @@ export function arrangeWords(program: Command, args: readonly string[]): readonl
   }
   const [options, [name, ...rest]] = [args.slice(0, at), args.slice(at)];
   if (name === undefined) return args;
-  const group = program.commands.find((command) => `${command.name()}s` === name);
-  // A volume may be called `start` or `list`.
-  const isVolumeName = name === 'volumes' && (rest[1]?.startsWith('-') ?? true);
-  const isOfGroup = !isVolumeName && group?.commands.some((command) => command.name() === rest[0]) === true;
   const end = rest.includes('--') ? rest.indexOf('--') : rest.length;
-  const words = [isOfGroup ? group.name() : name, ...rest.toSpliced(end, 0, ...options)];
-  return words.flatMap((word, index) => (index > 0 && takesPlace(program, name) ? splitPlace(word) : [word]));
+  const noun = nounOf(program, name);
+  const isPlace = takesPlace(noun === undefined ? commandAt(program, [name]) : commandAt(noun, rest.slice(0, 1)));
+  return [name, ...rest.toSpliced(end, 0, ...options).flatMap((word) => (isPlace ? splitPlace(word) : word))];
 }
 
-/** Whether the command `name` has the arguments SERVER and MOUNT. */
-function takesPlace(program: Command, name: string): boolean {
-  const found = program.commands.find((command) => command.name() === name);
+/** Whether the command has the arguments SERVER and MOUNT. */
+function takesPlace(found: Command | undefined): boolean {
   const [server, mount] = found?.registeredArguments.map((argument) => argument.name()) ?? [];
   return server === 'server' && mount === 'mount';
 }
@@ -52,15 +46,13 @@ function hasOption({ options }: Command, word: string, hasValue = false): boolea
  * it for an argument of the group's list, which is its default command.
  */
 export function refuseUnknownCommand(program: Command, [name = '', ...rest]: readonly string[]): void {
-  const group = program.commands.find(
-    (command) => command.name() === name || command.aliases().includes(name),
-  );
+  const group = commandAt(program, [name]);
   const names = group?.commands.map((command) => command.name()) ?? [];
   const list = group?.commands.find((command) => command.name() === 'list');
   const end = rest.findIndex((word) => word.startsWith('-'));
   const [word = '', ...others] = end < 0 ? rest : rest.slice(0, end);
   const isArgument = others.length < (list?.registeredArguments.length ?? Number.POSITIVE_INFINITY);
-  if (word === '' || isArgument || ['help', ...names].includes(word)) return;
+  if (word === '' || isArgument || word === 'help' || commandAt(program, [name, word]) !== undefined) return;
   const hint = nearest(word, names) === null ? `; use one of ${names.join(', ')}` : didYouMean(word, names);
   throw new MortarError('bad-input', `unknown command "${name} ${word}"${hint}`);
 }

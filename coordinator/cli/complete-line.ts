@@ -1,7 +1,9 @@
 // Completes a command line for all shells. Names of volumes, servers and plans come from the lists of the coordinator.
 import type { Argument, Command, Option } from 'commander';
+import { replacementOf } from '../../shared/model/command-nouns.ts';
 import { journalEvents } from '../../shared/model/plan/journal-events.ts';
 import { planStatuses } from '../../shared/model/plan/plan-statuses.ts';
+import { commandAt, nounOf } from './command-at.ts';
 import { pathOf } from './help-layout.ts';
 
 export interface Candidate {
@@ -10,7 +12,7 @@ export interface Candidate {
 }
 
 /** Options that name the coordinator, whose names are offered. */
-const connecting = ['--url', '--fingerprint', '--context'];
+export const connecting = ['--url', '--fingerprint', '--context'];
 
 /** The values of options that are not checked here, because a newer coordinator may have more. */
 const wordsOf: Readonly<Record<string, readonly string[]>> = { event: journalEvents, status: planStatuses };
@@ -25,8 +27,8 @@ const plansFor: Readonly<Record<string, readonly string[]>> = {
   wait: notEnded,
 };
 
-/** Runs the command with these arguments, and returns what it prints. */
-export type Ask = (args: readonly string[]) => Promise<string>;
+/** Runs the command with these arguments, and returns what it prints; null if it fails. */
+export type Ask = (args: readonly string[]) => Promise<string | null>;
 
 /** Returns the words that may replace the last word of `line`, which starts with the name of the program. */
 export async function completeLine(program: Command, line: string, ask: Ask): Promise<Candidate[]> {
@@ -43,15 +45,24 @@ export async function completeLine(program: Command, line: string, ask: Ask): Pr
     const option = isValue ? undefined : findOption(command, word);
     open = option?.required === true ? option : undefined;
     if (isValue || word.startsWith('-')) continue;
-    const next = command.commands.find((one) => one.name() === word || one.aliases().includes(word));
+    const noun = command.parent === program ? nounOf(program, command.name()) : undefined;
+    const next = operands > 0 ? undefined : commandAt(noun ?? command, [word]);
     if (next === undefined) operands += 1;
-    else [command, operands] = [next, 0];
+    else command = next;
   }
   const askThere: Ask = (args) => ask([...args, ...connection]);
   const all = await (open === undefined
     ? afterCommand(program, command, operands, begun, askThere)
-    : valuesOf(program, command, open, askThere));
-  return all.filter(({ word }) => word.startsWith(begun));
+    : valuesOf(program, orItsList(command), open, askThere));
+  const matching = all.filter(({ word }) => word.startsWith(begun));
+  // Older spellings are offered only to those who have begun one.
+  const usual = matching.filter(({ word }) => command !== program || replacementOf(word) === undefined);
+  return usual.length > 0 ? usual : matching;
+}
+
+/** A noun without a verb is its list. */
+function orItsList(command: Command): Command {
+  return commandAt(command, ['list']) ?? command;
 }
 
 /** Options may stand before the command that has them. */
@@ -75,11 +86,11 @@ async function afterCommand(
   const help = command.createHelp();
   if (begun.startsWith('-')) {
     return help
-      .visibleOptions(command)
+      .visibleOptions(orItsList(command))
       .map(({ long, short, description }) => ({ word: long ?? short ?? '', description }));
   }
   const commands = operands > 0 ? [] : help.visibleCommands(command);
-  const argument = command.registeredArguments[operands];
+  const argument = orItsList(command).registeredArguments[operands];
   return [
     ...commands.map((one) => ({ word: one.name(), description: one.description() })),
     ...(argument === undefined ? [] : await namesFor(program, command, argument, ask)),
@@ -90,7 +101,7 @@ async function valuesOf(program: Command, command: Command, option: Option, ask:
   const words = option.argChoices ?? wordsOf[option.name()];
   if (words !== undefined) return words.map((word) => ({ word }));
   if (['--sort', '--columns', '--filter'].includes(option.long ?? '')) {
-    const [titles = ''] = (await ask([...pathOf(command), '-o', 'csv'])).split('\n');
+    const [titles = ''] = ((await ask([...pathOf(command), '-o', 'csv'])) ?? '').split('\n');
     return titles.split(',').map((word) => ({ word }));
   }
   return await namesOf(program, option.name(), ask);
@@ -119,6 +130,6 @@ async function namesOf(
   const list = program.commands.find((one) => one.name() === `${noun}s`);
   if (list === undefined) return [];
   const filters = conditions.flatMap((condition) => ['--filter', condition]);
-  const names = (await ask([list.name(), '-o', 'name', ...filters])).split('\n');
+  const names = ((await ask([list.name(), '-o', 'name', ...filters])) ?? '').split('\n');
   return names.filter((word) => word !== '').map((word) => ({ word }));
 }

@@ -2,6 +2,8 @@
 
 import { type Command, Option } from 'commander';
 import { version } from '../../shared/lib/version.ts';
+import { commandNouns } from '../../shared/model/command-nouns.ts';
+import { type AddCommands, addNouns } from './add-nouns.ts';
 import { addApplyCommands } from './commands/apply.ts';
 import { addAuditCommand } from './commands/audit.ts';
 import { addBackupCommand } from './commands/backup.ts';
@@ -55,31 +57,38 @@ import { addVolumesCommand } from './commands/volumes.ts';
 import { addWhatIfCommand } from './commands/what-if.ts';
 import { helpLayout, sharedOptions } from './help-layout.ts';
 import { MortarCommand } from './mortar-command.ts';
+import { renderOverview } from './overview.ts';
 import type { Terminal } from './terminal.ts';
 
-/** Returns the `mortar` command. `parseAsync` runs it. It throws MortarError on failure, and CommanderError where commander would exit. */
-export function createProgram(terminal: Terminal): Command {
+/**
+ * Returns the `mortar` command. `parseAsync` runs it. It throws MortarError on failure, and CommanderError where commander would exit.
+ * If `first`, the first word that was typed, is a command without verbs, the nouns are left out to save time.
+ */
+export function createProgram(terminal: Terminal, first = ''): Command {
   const program = new MortarCommand('mortar', terminal)
     .optionsGroup(sharedOptions)
     .version(version, '-V, --version', 'Show the version')
     .addHelpOption(new Option('-h, --help', 'Show help').helpGroup(sharedOptions))
     .description('Manage a GlusterFS cluster with Mortar.')
-    .addHelpText('after', '\nExit codes: 0 OK, 1 error, 2 attention required.')
     .showHelpAfterError("Run 'mortar --help' for usage.")
     .configureHelp(helpLayout)
     .configureOutput({ writeOut: terminal.write, writeErr: terminal.complain })
     .exitOverride();
-  for (const [heading, adders] of Object.entries(commands)) {
-    program.commandsGroup(`${heading}:`);
-    for (const add of adders) add(program);
+  const adders = new Map<string, AddCommands>();
+  for (const add of commands) {
+    const before = program.commands.length;
+    add(program);
+    for (const command of program.commands.slice(before)) adders.set(command.name(), add);
   }
+  if (!adders.has(first) || Object.hasOwn(commandNouns, first.replace(/s$/, ''))) addNouns(program, adders);
   for (const group of [program, ...program.commands].filter(({ commands }) => commands.length > 0))
     group.helpCommand('help [command]', 'Show help for a command');
   for (const command of program.commands) {
     addOtherNumber(command, program);
     nameOwnHelp(command, program.name());
   }
-  return program;
+  // Last, because new commands inherit it.
+  return program.configureHelp({ ...helpLayout, formatHelp: renderOverview });
 }
 
 /** After an error in a command, its own help is useful, and not that of `mortar`. */
@@ -89,62 +98,62 @@ function nameOwnHelp(command: Command, parent: string): void {
   for (const inner of command.commands) nameOwnHelp(inner, name);
 }
 
-/** All commands in the order of `mortar --help`. */
-const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = {
-  'Look at the cluster': [
-    addStatusCommand,
-    addHealthCommand,
-    addFindingCommands,
-    addServersCommand,
-    addVolumesCommand,
-    addDescribeCommand,
-    addDfCommand,
-    addUsageCommand,
-    addTopCommand,
-    addIostatCommand,
-    addForecastCommand,
-    addHealsCommand,
-    addRisksCommand,
-    addDiskList,
-    addSlotsCommand,
-    addBricksCommand,
-    addMountsCommand,
-    addShareList,
-    addSnapshotList,
-    addMeshCommand,
-    addJournalCommand,
-    addEventsCommand,
-  ],
-  'Change volumes and servers': [
-    addPlanList,
-    addPlanCommand,
-    addWaitCommand,
-    addPolicyCommand,
-    addRepairCommand,
-    addSavedCommand,
-    addVolumeCommand,
-    addVolumeChangeCommands,
-    addServerChangeCommands,
-    addDiskCommand,
-    addShareCommand,
-    addSnapshotCommand,
-    addMaintenanceCommand,
-    addFreezeCommands,
-  ],
-  'Declare the cluster': [addApplyCommands, addConfigCommands, addWhatIfCommand],
-  'Control access': [addJoinTokenCommands, addTokenCommands, addAuditCommand, addReplaceKeyCommand],
-  'Run the coordinator': [
-    addDoctorCommand,
-    addSupportBundleCommand,
-    addNotifyCommands,
-    addBackupCommand,
-    addRestoreCommand,
-    addCoordinatorCommands,
-    addMoveCommand,
-    addNatsConfigCommand,
-  ],
-  'Set up the mortar command': [addContextsCommand, addCompletionCommand],
-};
+/** All commands. `commandNouns` also offers most of them under a noun. */
+const commands: readonly AddCommands[] = [
+  addStatusCommand,
+  addHealthCommand,
+  addFindingCommands,
+  addServersCommand,
+  addVolumesCommand,
+  addDescribeCommand,
+  addDfCommand,
+  addUsageCommand,
+  addTopCommand,
+  addIostatCommand,
+  addForecastCommand,
+  addHealsCommand,
+  addRisksCommand,
+  addDiskList,
+  addSlotsCommand,
+  addBricksCommand,
+  addMountsCommand,
+  addShareList,
+  addSnapshotList,
+  addMeshCommand,
+  addJournalCommand,
+  addEventsCommand,
+  addPlanList,
+  addPlanCommand,
+  addWaitCommand,
+  addPolicyCommand,
+  addRepairCommand,
+  addSavedCommand,
+  addVolumeCommand,
+  addVolumeChangeCommands,
+  addServerChangeCommands,
+  addDiskCommand,
+  addShareCommand,
+  addSnapshotCommand,
+  addMaintenanceCommand,
+  addFreezeCommands,
+  addApplyCommands,
+  addConfigCommands,
+  addWhatIfCommand,
+  addJoinTokenCommands,
+  addTokenCommands,
+  addAuditCommand,
+  addReplaceKeyCommand,
+  addDoctorCommand,
+  addSupportBundleCommand,
+  addNotifyCommands,
+  addBackupCommand,
+  addRestoreCommand,
+  addCoordinatorCommands,
+  addMoveCommand,
+  addNatsConfigCommand,
+  addContextsCommand,
+  addCompletionCommand,
+];
 
 /** Commands that show something in detail and not in a list with `--sort`. */
 const otherNouns = ['events', 'forecast', 'heals', 'risks', 'config'];

@@ -2,7 +2,8 @@
 import { type Command, CommanderError } from 'commander';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { arrangeWords, refuseUnknownCommand } from './arrange-words.ts';
-import { completeLine } from './complete-line.ts';
+import { type Ask, completeLine } from './complete-line.ts';
+import { chooseNameOrVerb } from './name-or-verb.ts';
 import { runAsCheck } from './nagios.ts';
 import { createProgram } from './program.ts';
 import { printable } from './table.ts';
@@ -16,10 +17,10 @@ export function runCommandLine(args: readonly string[], terminal: Terminal): Pro
 
 async function run(args: readonly string[], terminal: Terminal): Promise<void> {
   try {
-    const program = createProgram(terminal);
+    const program = createProgram(terminal, args[0]);
     // Only for the scripts of `mortar completion`, so it is no command.
     if (args[0] === 'complete' && args[1] !== undefined) return await complete(program, args[1], terminal);
-    const words = arrangeWords(program, args);
+    const words = await chooseNameOrVerb(program, arrangeWords(program, args), askOn(terminal));
     refuseUnknownCommand(program, words);
     await program.parseAsync(words, { from: 'user' });
   } catch (error) {
@@ -37,18 +38,24 @@ async function run(args: readonly string[], terminal: Terminal): Promise<void> {
 
 /** Writes each word that can end `line`, and its description after a tab. */
 async function complete(program: Command, line: string, terminal: Terminal): Promise<void> {
-  const found = await completeLine(program, line, async (args) => {
+  const found = await completeLine(program, line, askOn(terminal));
+  terminal.write(found.map(({ word, description = '' }) => `${word}\t${description}\n`).join(''));
+}
+
+function askOn(terminal: Terminal): Ask {
+  return async (args) => {
     const parts: string[] = [];
-    const write = (part: string) => void parts.push(part);
+    let hasFailed = false;
     await runCommandLine(args, {
       ...terminal,
       width: null,
       height: null,
-      write,
+      write: (part) => void parts.push(part),
       complain() {},
-      exitWith() {},
+      exitWith(code) {
+        hasFailed = code === 1;
+      },
     });
-    return parts.join('');
-  });
-  terminal.write(found.map(({ word, description = '' }) => `${word}\t${description}\n`).join(''));
+    return hasFailed ? null : parts.join('');
+  };
 }

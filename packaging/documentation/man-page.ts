@@ -1,5 +1,6 @@
 // Generates the manual page mortar(1) from the program itself: each command with its description, arguments and options.
 import type { createProgram } from '../../coordinator/cli/program.ts';
+import { spellings } from '../../shared/model/command-nouns.ts';
 import { troff } from './troff.ts';
 
 type Program = ReturnType<typeof createProgram>;
@@ -56,7 +57,9 @@ With \\fB\\-\\-nagios\\fR: 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN.
 /** Returns the page in man(7) format. Options with a heading of their own in `--help` are shared by many commands, and described once. */
 export function manPage(program: Program): string {
   const name = program.name();
-  const sections = program.commands.flatMap((command) => sectionsOf(command, name));
+  const sections = program.commands
+    .filter((command) => !spellings.some(({ short }) => short === command.name()))
+    .flatMap((command) => sectionsOf(command, name));
   const lines = (terms: readonly Term[]): string[] => terms.flatMap(linesOf);
   const headings = Map.groupBy(
     sections.flatMap(({ shared }) => shared),
@@ -71,7 +74,7 @@ export function manPage(program: Program): string {
     troff(program.usage()),
     '.SH DESCRIPTION',
     troff(program.description()),
-    'It is a client of the coordinator.',
+    'It is a client of the coordinator. A command is a noun, singular or plural, then a verb. A noun without a verb shows its list.',
     '.SH OPTIONS',
     ...[...headings].flatMap(([heading, all]) => [
       `.SS ${troff(heading.replace(/:$/, ''))}`,
@@ -83,6 +86,9 @@ export function manPage(program: Program): string {
       troff(summary),
       ...lines(terms),
     ]),
+    '.SH SHORT SPELLINGS',
+    troff('If a volume or server is named like a verb, the noun and that word alone show it. The short spelling then runs the verb.'),
+    ...lines(spellings.map(({ short, long }) => [`${name} ${short}`, `${name} ${long}`])),
     ending,
   ].join('\n');
 }

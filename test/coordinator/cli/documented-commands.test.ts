@@ -3,6 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { arrangeWords, refuseUnknownCommand } from '../../../coordinator/cli/arrange-words.ts';
+import { readVerb } from '../../../coordinator/cli/name-or-verb.ts';
 import { createProgram } from '../../../coordinator/cli/program.ts';
 import { ownTerminal } from '../../../coordinator/cli/terminal.ts';
 
@@ -37,7 +38,7 @@ function whyRefused(args: readonly string[]): string | null {
     throw accepted;
   });
   try {
-    const words = arrangeWords(program, args);
+    const words = readVerb(program, arrangeWords(program, args));
     refuseUnknownCommand(program, words);
     program.parse(words, { from: 'user' });
     return 'it has no action';
