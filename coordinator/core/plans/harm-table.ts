@@ -53,6 +53,7 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   'record-files': harmless,
   'verify-files': harmless,
   'take-census': harmless,
+  'scrub-brick': harmless,
   'mark-directories': harmless,
   'prove-expansion': harmless,
 
@@ -83,6 +84,9 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   'check-open-files': harmless,
   'stage-saved': harmless,
   'clear-restore': harmless,
+  'mark-changes': harmless,
+  'approve-heal': harmless,
+  'settle-crash': harmless,
   'save-copies': harmless,
   'heal-entries': harmless,
 

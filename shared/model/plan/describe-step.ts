@@ -5,10 +5,12 @@ import { describeVolumeType } from '../volume/volume-type.ts';
 import { typeWithCopies } from './add-copies.ts';
 import { describeCensusStep } from './census-steps.ts';
 import { describeCopyStep } from './copy-steps.ts';
+import { describeCrashStep } from './crash-steps.ts';
 import { describeGlusterdStep } from './glusterd-steps.ts';
 import type { BrickName } from './goal.ts';
 import { describeRepairFiles } from './repair-files.ts';
 import { describeSavedStep } from './saved-steps.ts';
+import { describeScrubStep } from './scrub-steps.ts';
 import { describeSession } from './session-steps.ts';
 import { describeSetShare } from './set-share.ts';
 import type { Step } from './step.ts';
@@ -44,6 +46,8 @@ export function describeStep(step: Step): string {
     case 'verify-files':
     case 'take-census':
       return describeCensusStep(step);
+    case 'scrub-brick':
+      return describeScrubStep(step);
     case 'check-emptied':
       return `check that no file is left on ${step.isRemoved ? 'the removed brick ' : ''}${step.server}:${step.path}`;
     case 'remove-brick-commit':
@@ -100,6 +104,10 @@ export function describeStep(step: Step): string {
     case 'check-open-files':
     case 'free-waste':
       return describeWasteStep(step);
+    case 'mark-changes':
+    case 'approve-heal':
+    case 'settle-crash':
+      return describeCrashStep(step);
     case 'save-copies':
     case 'discard-copies':
     case 'heal-entries':

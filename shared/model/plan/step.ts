@@ -21,6 +21,7 @@ import { AddCopies } from './add-copies.ts';
 import { RecordFiles, TakeCensus, VerifyFiles } from './census-steps.ts';
 import { ExtendThinPool, MarkDirectories, ReclaimSpace, TrimThinPool } from './chore-steps.ts';
 import { DiscardCopies, HealEntries, SaveCopies } from './copy-steps.ts';
+import { crashSteps } from './crash-steps.ts';
 import { FormatDisk, MountDisk, ReleaseDisk } from './disk-steps.ts';
 import { RestartGlusterd, RestorePeers } from './glusterd-steps.ts';
 import { BrickName, NewBrick } from './goal.ts';
@@ -28,6 +29,7 @@ import { ProveExpansion } from './proof-step.ts';
 import { ProvideDisk } from './provided-disk.ts';
 import { RepairFiles } from './repair-files.ts';
 import { savedSteps } from './saved-steps.ts';
+import { ScrubBrick } from './scrub-steps.ts';
 import { CreateSession, StartSession } from './session-steps.ts';
 import { SetShare } from './set-share.ts';
 import { CreateSnapshot, DeleteSnapshot } from './snapshot-steps.ts';
@@ -261,6 +263,7 @@ export const Step = Type.Union([
   RecordFiles,
   VerifyFiles,
   TakeCensus,
+  ScrubBrick,
   RemoveBrickCommit,
   RemoveBrickStop,
   RebalanceStop,
@@ -293,6 +296,7 @@ export const Step = Type.Union([
   ProveExpansion,
   ...savedSteps,
   ...volumeSteps,
+  ...crashSteps,
   ...wasteSteps,
 ]);
 export type Step = Static<typeof Step>;
