@@ -11,20 +11,21 @@ export function readVerb(program: Command, words: readonly string[]): readonly s
   return noun !== undefined && commandAt(noun, [verb]) !== undefined ? [noun.name(), verb, ...rest] : words;
 }
 
-/** Returns `words` as a call of the list if their verb is the name of a volume or server. Otherwise, it is `readVerb`. */
-export async function chooseNameOrVerb(
+/** Returns null if `words` have one meaning. Otherwise it asks the coordinator, and returns them as the call of a list or of a verb. */
+export function chooseNameOrVerb(
   program: Command,
   words: readonly string[],
   ask: Ask,
-): Promise<readonly string[]> {
+): Promise<readonly string[]> | null {
   const [typed = '', word = '', ...options] = words;
   const list = listThatTakes(program, typed, word);
   const connection = list === undefined ? null : connectionIn(list, options);
-  if (list === undefined || connection === null) return readVerb(program, words);
-  const names = await ask([`${list.registeredArguments[0]?.name()}s`, '-o', 'name', ...connection]);
-  // Without an answer, the plural reports why, as it does for any name.
-  const isName = names === null ? typed === list.name() : names.split('\n').includes(word);
-  return isName ? [list.name(), word, ...options] : readVerb(program, words);
+  if (list === undefined || connection === null) return null;
+  return ask([`${list.registeredArguments[0]?.name()}s`, '-o', 'name', ...connection]).then((names) => {
+    // Without an answer, the plural reports why, as it does for any name.
+    const isName = names === null ? typed === list.name() : names.split('\n').includes(word);
+    return isName ? [list.name(), word, ...options] : readVerb(program, words);
+  });
 }
 
 /** Returns the list that took `word` for a name before it became a verb of the noun `typed`. */

@@ -24,7 +24,10 @@ const program = createProgram({
 
 test('the manual has every command, and options of all commands once', () => {
   const page = manPage(program);
-  expect(page).toContain('.SS mortar volumes [volume] [options]\n');
+  expect(page).toContain('.SS mortar volume list [volume] [options]\n');
+  expect(page).toContain('.SS mortar volume grow <volume> [options]\n');
+  expect(page).not.toContain('.SS mortar grow');
+  expect(page).toContain('.B mortar grow\nmortar volume grow\n');
   expect(page).toContain('.SS mortar plan approve <plan> [options]\n');
   expect(page).toContain('.TP\n.B \\-\\-hash <hash>\n');
   for (const option of ['json', 'no\\-headers']) expect(page.split(`\n.B \\-\\-${option}\n`)).toHaveLength(2);

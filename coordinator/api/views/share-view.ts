@@ -21,6 +21,7 @@ import { describeFailure, shareFailures } from '../../core/declared/why-shares-w
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { FullAt, shareFullAt } from './forecast-view.ts';
 import { glusterMount } from './gluster-mount.ts';
+import { HostsLines, hostsLinesOf } from './hosts-lines.ts';
 import { S3View, viewS3 } from './s3-view.ts';
 
 const { name, volume, allow, nfs } = Share.properties;
@@ -49,6 +50,7 @@ export const ShareView = Type.Object({
       fstab: Type.String({ description: 'The line for its /etc/fstab.' }),
     }),
   ),
+  hostsLines: HostsLines,
   /** What some clients need to mount it with GlusterFS, although they are allowed. Null if nothing. */
   glusterProblem: Nullable(Type.String()),
   /** Why clients cannot mount it with NFS, although it is to be exported. Null if they can, and for other shares. */
@@ -100,6 +102,7 @@ export function viewShares(snapshot: Snapshot): ShareView[] {
         real === undefined
           ? []
           : [glusterMount(real, share.name, filesOfShare(share)), ...(nfs === null ? [] : [nfs])],
+      hostsLines: real === undefined ? [] : hostsLinesOf(snapshot, real),
       glusterProblem: whyBlocked(snapshot, share),
       nfsProblem: share.nfs ? whyNoNfs(snapshot, share.name) : null,
       s3: keys === undefined ? null : viewS3(snapshot, share, keys),

@@ -21,6 +21,7 @@ import { DirectoryQuotaView, viewDirectoryQuotas } from './directory-quota-view.
 import { ExpansionView, LastExpansionView, viewExpansions, viewLastExpansion } from './expansion-view.ts';
 import { FullAt, firstFullAt, outOfSpaceAt } from './forecast-view.ts';
 import { glusterMount } from './gluster-mount.ts';
+import { HostsLines, hostsLinesOf } from './hosts-lines.ts';
 import { Amount, Count } from './page.ts';
 import { ReplicaView, viewReplicas } from './replica-view.ts';
 
@@ -111,6 +112,9 @@ export const VolumeView = Type.Object({
   options: Volume.properties.options,
   /** Older coordinators send neither this nor the clients. */
   mountCommand: Type.Optional(Type.String()),
+  hostsLines: HostsLines,
+  /** Whether Mortar's firewall admits only declared hosts and allowed networks. Older coordinators do not send it. */
+  hasFirewall: Type.Optional(Type.Boolean()),
   /** The hosts that use the volume. One without an agent has its address as the name, and no known mounts. */
   clients: Type.Optional(Type.Array(Type.Object({ name: Type.String(), mounts: Type.Array(Type.String()) }))),
   /** False if no brick reports all its connections. */
@@ -181,6 +185,8 @@ export function viewVolume(snapshot: Snapshot, cluster: ClusterVolume): VolumeVi
     knownBy: [...cluster.knownBy],
     options: cluster.volume.options,
     mountCommand: glusterMount(cluster, cluster.volume.name).command,
+    hostsLines: hostsLinesOf(snapshot, cluster),
+    hasFirewall: snapshot.state.declaration?.cluster.firewall?.manage === true,
     clients: usersOf(snapshot.cluster, cluster),
     areClientsKnown: areClientsKnown(cluster),
     rebalance: cluster.volume.rebalance,

@@ -1,9 +1,11 @@
 // `mortar journal` shows the journal, newest last as in a log. `mortar events` follows it.
+import type { OptionValues } from 'commander';
 import { atTime } from '../../../shared/lib/time.ts';
 import { endOfFinding } from '../../../shared/model/findings/end-of-finding.ts';
 import { journalEvents } from '../../../shared/model/plan/journal-events.ts';
 import type { JournalView } from '../../api/views/journal-view.ts';
 import { pageLimit } from '../client.ts';
+import { foldChores } from '../fold-chores.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { readLog, withPeriod } from '../read-log.ts';
@@ -32,8 +34,31 @@ export function addJournalCommand(program: MortarCommand): void {
   withPeriod(withJournalFilter(program.listCommand('journal', summary))).apiAction(
     async (run, { plan, volume, server, event }: JournalFilter) => {
       const query = { plan, volume, server, event };
-      await run.showList(await readLog<JournalEntry>(run, '/v1/journal', query), journalList);
+      const page = await readLog<JournalEntry>(run, '/v1/journal', query);
+      const items = wantsEachEntry(run.command.opts()) ? page.items : foldChores(page.items);
+      const footer = 'To show each of the similar entries, add: -o wide\n';
+      await run.showList(
+        { ...page, items },
+        items.length < page.items.length ? { ...journalList, footer } : journalList,
+      );
     },
+  );
+}
+
+/** Only the plain table is folded. Programs and searches get every entry. */
+function wantsEachEntry({
+  output = 'table',
+  json,
+  event,
+  filter,
+  sort,
+  columns,
+  headers,
+}: OptionValues): boolean {
+  return (
+    output !== 'table' ||
+    headers === false ||
+    [json, event, filter, sort, columns].some((value) => value !== undefined)
   );
 }
 

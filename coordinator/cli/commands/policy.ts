@@ -26,14 +26,15 @@ export function addPolicyCommand(program: MortarCommand): void {
     .option('--yes', 'Do not ask before existing snapshots expire')
     .apiAction(async (run, volume: string | undefined, options: Options) => {
       const reasons = options.explain === true ? `\n${await explanations()}` : '';
-      if (volume === undefined) {
-        const answer = await workOnDefaults(run, options);
-        const whole = { policy: answer.defaults, isDefault: false };
-        run.show(answer, () => renderPolicy(whole, program.terminal.width, reasons));
-        return showWarning(run, answer);
-      }
-      const answer = await workOnVolume(run, volume, options);
-      run.show(answer, (shown) => renderPolicy(shown, program.terminal.width, reasons));
+      const { answer, before, after } =
+        volume === undefined ? await workOnDefaults(run, options) : await workOnVolume(run, volume, options);
+      const { width } = program.terminal;
+      const isChange = options.set !== undefined || options.file !== undefined;
+      run.show(answer, (_, __, isWide) =>
+        isChange && !isWide
+          ? renderChanges(before, after, width) + reasons
+          : renderPolicy(after, width, reasons),
+      );
       showWarning(run, answer);
     });
 }
@@ -49,27 +50,37 @@ interface Warned {
   readonly warning?: string;
 }
 
+type Shown = Pick<PolicyView, 'policy' | 'isDefault'>;
+
+/** The last response of the API, and the policy before and after the command. */
+interface Worked {
+  readonly answer: (PolicyView | ClusterIntent) & Warned;
+  readonly before: Shown;
+  readonly after: Shown;
+}
+
 /** Call this after the table, which is longer than a screen. */
 function showWarning({ terminal }: Run, { warning }: Warned): void {
   if (warning !== undefined) warn(terminal, warning);
 }
 
-async function workOnVolume(run: Run, volume: string, options: Options): Promise<PolicyView & Warned> {
+async function workOnVolume(run: Run, volume: string, options: Options): Promise<Worked> {
   const path = `/v1/volumes/${encodeURIComponent(volume)}/policy`;
   const present = await run.client.get<PolicyView>(path);
   const change = await wantedChange(present.policy, options);
-  if (change === null) return present;
+  if (change === null) return { answer: present, before: present, after: present };
   const query = await confirmChange(run, volume, change);
   const changed = await run.client.send<PolicyView>('PATCH', path + query, change);
   await warnOfUnknownTags(run, tagsIn(changed.policy), () => tagsIn(present.policy));
-  return changed;
+  return { answer: changed, before: present, after: changed };
 }
 
-async function workOnDefaults(run: Run, options: Options): Promise<ClusterIntent & Warned> {
+async function workOnDefaults(run: Run, options: Options): Promise<Worked> {
   const path = '/v1/cluster';
   const present = await run.client.get<ClusterIntent>(path);
   const defaults = await wantedChange(present.defaults, options);
-  if (defaults === null) return present;
+  const before = { policy: present.defaults, isDefault: false };
+  if (defaults === null) return { answer: present, before, after: before };
   const query = await confirmChange(run, null, defaults);
   const changed = await run.client.send<ClusterIntent>('PATCH', path + query, { defaults }).catch((error) => {
     if (!(error instanceof MortarError)) throw error;
@@ -78,7 +89,7 @@ async function workOnDefaults(run: Run, options: Options): Promise<ClusterIntent
     throw new MortarError(error.code, message, { cause: error });
   });
   await warnOfUnknownTags(run, tagsIn(changed.defaults), () => tagsIn(present.defaults));
-  return changed;
+  return { answer: changed, before, after: { ...before, policy: changed.defaults } };
 }
 
 /** Returns the query with which `change` is saved. The schedule and the mode decide which snapshots expire, and a mode can need limits. */
@@ -118,11 +129,7 @@ async function changeFromFile(
   return patchBetween(present, wanted);
 }
 
-function renderPolicy(
-  { policy, isDefault }: Pick<PolicyView, 'policy' | 'isDefault'>,
-  width: number | null,
-  reasons: string,
-): string {
+function renderPolicy({ policy, isDefault }: Shown, width: number | null, reasons: string): string {
   const rows = settingsOf(policy).map(([key, value]) => [key, value, inWords(key, value)]);
   const table = renderTable(
     [{ title: 'KEY' }, { title: 'VALUE', canShrink: true }, { title: 'WITH UNIT' }],
@@ -130,6 +137,28 @@ function renderPolicy(
     width,
   );
   return isDefault ? `${table}\nThis volume uses the default policy.\n${reasons}` : `${table}${reasons}`;
+}
+
+/** Returns a line for each setting that differs. */
+function renderChanges(before: Shown, after: Shown, width: number | null): string {
+  const [old, now] = [new Map(settingsOf(before.policy)), new Map(settingsOf(after.policy))];
+  const shown = (key: string, value = 'none'): string => {
+    const words = inWords(key, value);
+    return words === '' ? value : `${value} (${words})`;
+  };
+  const rows = [...new Set([...now.keys(), ...old.keys()])]
+    .map((key) => [key, shown(key, old.get(key)), shown(key, now.get(key))])
+    .filter(([, was, is]) => was !== is);
+  const columns = [
+    { title: 'KEY' },
+    { title: 'BEFORE', canShrink: true },
+    { title: 'NOW', canShrink: true },
+  ] as const;
+  const table = rows.length === 0 ? 'No setting has changed.\n' : renderTable(columns, rows, width);
+  const isDetached = before.isDefault && !after.isDefault;
+  return isDetached
+    ? `${table}\nThis volume now has its own policy, and no longer follows the default.\n`
+    : table;
 }
 
 async function explanations(): Promise<string> {

@@ -5,6 +5,7 @@ import type { ShareView } from '../../api/views/share-view.ts';
 import { unbroken } from '../fold.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
+import { renderClientSetup } from '../render-client-setup.ts';
 import { printable } from '../table.ts';
 import { size } from '../wording.ts';
 
@@ -42,7 +43,7 @@ const shareList: List<ShareView> = {
 };
 
 /** Returns a share in detail, with commands to copy. */
-export function renderShare(share: ShareView): string {
+export function renderShare(share: ShareView, _width?: number | null, isWide?: boolean): string {
   const {
     name,
     volume,
@@ -66,7 +67,7 @@ export function renderShare(share: ShareView): string {
   ];
   const ways = mounts.map(
     ({ protocol, command, fstab }) =>
-      `\nTo mount it with ${protocol}, as root on a client:\n  ${unbroken(command)}\nTo mount it at every boot, add to /etc/fstab:\n  ${unbroken(fstab)}\n`,
+      `\n${protocol === 'glusterfs' ? renderClientSetup(share.hostsLines, isWide) : ''}To mount it with ${protocol}, as root on a client:\n  ${unbroken(command)}\nTo mount it at every boot, add to /etc/fstab:\n  ${unbroken(fstab)}\n`,
   );
   return `${head.map(printable).join('\n')}\n${ways.join('')}${s3 === null ? '' : renderObjects(name, s3)}`;
 }

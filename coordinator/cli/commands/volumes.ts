@@ -16,6 +16,7 @@ import { renderCandidates } from '../candidates.ts';
 import { unbroken } from '../fold.ts';
 import { type Field, type List, renderList, shareField, usageField } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
+import { renderClientSetup } from '../render-client-setup.ts';
 import { renderQuotas } from '../render-quotas.ts';
 import { renderRisks } from '../render-risks.ts';
 import { printable } from '../table.ts';
@@ -129,7 +130,7 @@ export function renderVolume(volume: VolumeView, width: number | null, isWide: b
     bricks,
     renderQuotas(volume.directoryQuotas ?? [], width),
     decision === null ? '' : renderCandidates(decision.candidates, isWide),
-    renderAccess(volume),
+    renderAccess(volume, isWide),
   ];
   return parts.filter((part) => part !== '').join('\n');
 }
@@ -143,8 +144,15 @@ function section(title: string, lines: readonly string[]): string {
   return `${title}:${lines.length === 0 ? ' none' : ''}\n${lines.map((line) => `  ${printable(line)}\n`).join('')}`;
 }
 
-function renderAccess({ mountCommand, clients = [], areClientsKnown }: VolumeView): string {
+function renderAccess(volume: VolumeView, isWide: boolean): string {
+  const { mountCommand, hostsLines, hasFirewall, options, clients = [], areClientsKnown } = volume;
+  const allowed = options?.['auth.allow'] ?? '*';
   return [
+    mountCommand === undefined ? '' : renderClientSetup(hostsLines, isWide),
+    hasFirewall === true
+      ? 'Its address must be declared, or in allow under [firewall] in cluster.toml.\n'
+      : '',
+    allowed === '*' ? '' : 'Its address must be in the option auth.allow.\n',
     mountCommand === undefined ? '' : unbroken(section('To mount it', [mountCommand])),
     section(
       areClientsKnown ? 'Clients' : 'Known clients',

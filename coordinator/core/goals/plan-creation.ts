@@ -29,6 +29,7 @@ import { forceFor, reserveFor } from '../plans/root-steps.ts';
 import { placeSteps, writePlan } from '../plans/write-plan.ts';
 import { glusterHosts } from '../pool/gluster-hosts.ts';
 import { poolOf } from '../pool/pool.ts';
+import { describeDiskSharing } from './disk-sharing.ts';
 import { volumeToBe } from './volume-to-be.ts';
 
 type NoRoom = { readonly missing: string; readonly candidates: Candidate[] };
@@ -82,14 +83,17 @@ export function planCreation(
   if (missing !== null) return { missing, candidates };
   const shape = shapeOf(volume.volume);
   const expectedBytes = Math.ceil(sizeBytes / sets.length / shape.dataBricks);
+  const bricks = sets.flatMap((set) => set.bricks);
+  const placeIn = (other: Cluster) => {
+    const found = placeCreation(contextOf(state, other, volume), declared).placement;
+    return found.missing === null ? found.sets.flatMap((set) => set.bricks) : [];
+  };
   const reasons = [
     `${goal.volume} is ${goal.requested ? 'requested' : 'declared'} as ${describeDeclared(goal)}`,
     `${counted(sets.length, 'subvolume')} of ${describeVolumeType(goal)} will have ${formatBytes(after.freeBytes)} for files`,
+    ...describeDiskSharing(cluster, goal.volume, bricks, placeIn),
   ];
-  const { reservePercent } = reserveFor(
-    volume.volume,
-    sets.flatMap((set) => set.bricks),
-  );
+  const { reservePercent } = reserveFor(volume.volume, bricks);
   const reserve = reservePercent === undefined ? [] : [{ option: reserveOption, value: `${reservePercent}` }];
   const steps = stepsOf(state, cluster, goal, sets, expectedBytes, [...options, ...reserve]);
   return writePlan(state, cluster, goal, steps, {

@@ -1,7 +1,8 @@
 // Finds the blank disks with which a volume without a free slot could be expanded. The expansion is planned as if they were slots, so
 // zones, tags, sizes and the number of servers count as they will later.
-import type { AbsolutePath } from '../../../shared/model/names.ts';
+import type { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
 import { isMadeByKernel, leastDiskBytes, type SeenDisk } from '../../../shared/model/report/disk.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { freeDisks } from '../cluster/server-disks.ts';
 import { offersOf } from './choose-disks.ts';
 import { withDisks } from './disks-to-be.ts';
@@ -11,16 +12,7 @@ import type { Growth } from './size-growth.ts';
 /** The disks that the expansion would use, as `alpha:/dev/sdb`; empty if all blank disks together are not enough. */
 export function offerBlankDisks(growth: Growth): string[] {
   const { cluster } = growth;
-  const disks = cluster.servers
-    .filter(({ isFresh, role }) => isFresh && role === 'server')
-    .flatMap((server) =>
-      freeDisks(server, cluster)
-        .filter(isAdvisable)
-        .map(({ device, sizeBytes }) => {
-          return { server: server.name, device, sizeBytes, mountPoint: `/blank${device}` as AbsolutePath };
-        }),
-    );
-  for (const offered of offersOf(disks, cluster)) {
+  for (const offered of offersOf(advisableDisks(cluster), cluster)) {
     const found = planGrowth({ ...growth, cluster: withDisks(cluster, offered), isExplained: false });
     if (found.kind !== 'planned') continue;
     const used = new Set(
@@ -33,6 +25,24 @@ export function offerBlankDisks(growth: Growth): string[] {
       .map(({ server, device }) => `${server}:${device}`);
   }
   return [];
+}
+
+interface BlankDisk extends Pick<SeenDisk, 'device' | 'sizeBytes'> {
+  readonly server: ServerName;
+  readonly mountPoint: AbsolutePath;
+}
+
+/** The blank disks that could become slots, each with a mount point that stands in for the real one. */
+export function advisableDisks(cluster: Cluster): BlankDisk[] {
+  return cluster.servers
+    .filter(({ isFresh, role }) => isFresh && role === 'server')
+    .flatMap((server) =>
+      freeDisks(server, cluster)
+        .filter(isAdvisable)
+        .map(({ device, sizeBytes }) => {
+          return { server: server.name, device, sizeBytes, mountPoint: `/blank${device}` as AbsolutePath };
+        }),
+    );
 }
 
 function isAdvisable({ device, sizeBytes, smart }: SeenDisk): boolean {

@@ -70,18 +70,39 @@ export async function spawnMortar(
   return { code: child.exitCode, stdout, stderr };
 }
 
-/** What `begin` returns. The command reads its environment before it first waits, so runs side by side keep theirs. */
-function withEnvironment<T>(wanted: Readonly<Record<string, string | undefined>>, begin: () => T): T {
-  const before = Object.keys(wanted).map((name) => [name, process.env[name]] as const);
-  setEnvironment(Object.entries(wanted));
+type Values = readonly (readonly [name: string, value: string | undefined])[];
+
+/** The variables of the runs that have not ended, and the values that the newest one has replaced. */
+const running: Values[] = [];
+let replaced: Values = [];
+
+/**
+ * Runs `begin` with `wanted`. A command reads its environment before it first waits, so runs side by side keep theirs. Only one whose verb
+ * may be a name reads it again later, so the environment of the newest run stays until that has ended.
+ */
+async function withEnvironment(
+  wanted: Readonly<Record<string, string | undefined>>,
+  begin: () => Promise<void>,
+): Promise<void> {
+  const own = Object.entries(wanted);
+  running.push(own);
+  applyNewest();
   try {
-    return begin();
+    await begin();
   } finally {
-    setEnvironment(before);
+    running.splice(running.indexOf(own), 1);
+    applyNewest();
   }
 }
 
-function setEnvironment(values: readonly (readonly [name: string, value: string | undefined])[]): void {
+function applyNewest(): void {
+  setEnvironment(replaced);
+  const newest = running.at(-1) ?? [];
+  replaced = newest.map(([name]) => [name, process.env[name]]);
+  setEnvironment(newest);
+}
+
+function setEnvironment(values: Values): void {
   for (const [name, value] of values) {
     if (value === undefined) delete process.env[name];
     else process.env[name] = value;

@@ -115,9 +115,9 @@ test('apply says how it reads the size of a volume without a unit, but that of a
 });
 
 test.each<[string[], RegExp]>([
-  [['policy', 'films', '--set', 'limits.maxSizeBytes=1099511627776'], /^limits\.maxSizeBytes +1/m],
-  [['policy', 'films', '--set', ' mode = plan '], /^mode +plan$/m],
-  [['policy', 'films', '--set', 'window.days=Mon-Wed'], /^window\.days +mon,tue,wed$/m],
+  [['policy', 'films', '--set', 'limits.maxSizeBytes=1099511627776'], /^limits\.maxSizeBytes +none +1/m],
+  [['policy', 'films', '--set', ' mode = plan ', '-o', 'wide'], /^mode +plan$/m],
+  [['policy', 'films', '--set', 'window.days=Mon-Wed'], /^window\.days +\S+ +mon,tue,wed$/m],
   [['rebalance', 'films', '--dry-run', '--throttle', 'LAZY'], /films has only one subvolume$/m],
   [['completion', 'Bash'], /^# bash completion/],
   [['mute', 'volume-low-on-space', 'films/'], /^volume-low-on-space of films is muted/],
