@@ -1,5 +1,6 @@
 // Previews the effects of a declaration before it is applied: each piece with its plan, as if the previous pieces were done. Applying the
 // declaration approves exactly these plans, by hash.
+
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
@@ -14,6 +15,7 @@ import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import type { State } from '../cluster/state.ts';
 import { declaredVolume } from '../goals/create-volume-goal.ts';
+import { describeSharedBy } from '../goals/disk-sharing.ts';
 import { describeUnknownSlots } from '../goals/disks-to-prepare.ts';
 import { previewIn } from '../goals/goal-rules.ts';
 import { notOnePool, planFirstDisks } from '../goals/plan-first-disks.ts';
@@ -167,7 +169,13 @@ function pieceOf(
       sentence: [...why, ...because.slice(0, mostSlots), ...rest].join('; '),
     });
   }
-  return { subject, sentence, plan, waitsFor: decision.kind === 'proposed' ? [] : decision.reasons };
+  const sharing = plan === null ? null : describeSharedBy(cluster, plan);
+  return {
+    subject,
+    sentence: sharing === null ? sentence : `${sentence}; ${sharing}`,
+    plan,
+    waitsFor: decision.kind === 'proposed' ? [] : decision.reasons,
+  };
 }
 
 /** Why room may still appear: a server is offline, its glusterd does not respond, or a declared disk is not mounted yet. */

@@ -2,7 +2,9 @@
 import { counted } from '../../../shared/lib/counted.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
 import type { AbsolutePath, VolumeName } from '../../../shared/model/names.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import type { Plan } from '../../../shared/model/plan/plan.ts';
+import type { Cluster, ClusterSlot } from '../cluster/cluster.ts';
+import { slotsOfServer } from '../cluster/cluster-index.ts';
 import { listed } from '../cluster/wording.ts';
 import { offersOf } from '../growth/choose-disks.ts';
 import { withDisks } from '../growth/disks-to-be.ts';
@@ -19,23 +21,37 @@ export function describeDiskSharing(
   bricks: readonly ChosenBrick[],
   place: Place,
 ): string[] {
-  const shared = bricks.filter(isShared);
-  if (shared.length === 0) return [];
-  const others = [...new Set(shared.flatMap(({ slot }) => slot.bricks.map((brick) => brick.volume)))].sort();
-  const places = shared.map(({ server, slot }) => `${server}:${slot.slot.mountPoint}`);
-  const blank = blankDisksFor(cluster, place);
-  return [
-    `${volume} shares ${counted(places.length, 'disk')} with ${listed(others)} (${listed(places)}): they fill the same space, and the files of each count as used in the other`,
-    ...(blank.length === 0
-      ? []
-      : [
-          `to give ${volume} its own disks, run before you create it: mortar disk add ${blank.map(shellWord).join(' ')}`,
-        ]),
-  ];
+  const sharing = describeShared(
+    volume,
+    bricks.map(({ slot }) => slot),
+  );
+  if (sharing === null) return [];
+  const blank = blankDisksFor(cluster, place).map(shellWord).join(' ');
+  const advice = `to give ${volume} its own disks, run before you create it: mortar disk add ${blank}`;
+  return blank === '' ? [sharing] : [sharing, advice];
 }
 
-function isShared({ slot }: ChosenBrick): boolean {
-  return slot.bricks.length > 0;
+/** The first of these sentences for a finished plan; null if it creates no volume, or shares nothing. */
+export function describeSharedBy(cluster: Cluster, { goal, steps }: Plan): string | null {
+  if (goal.kind !== 'create-volume') return null;
+  const slots = steps.flatMap((step) =>
+    step.kind === 'make-brick-directory'
+      ? (slotsOfServer(cluster, step.server).find(({ slot }) => slot.mountPoint === step.mountPoint) ?? [])
+      : [],
+  );
+  return describeShared(goal.volume, slots);
+}
+
+function describeShared(volume: VolumeName, slots: readonly ClusterSlot[]): string | null {
+  const shared = slots.filter(isUsed);
+  if (shared.length === 0) return null;
+  const others = [...new Set(shared.flatMap(({ bricks }) => bricks.map((brick) => brick.volume)))].sort();
+  const places = [...new Set(shared.map(({ server, slot }) => `${server}:${slot.mountPoint}`))];
+  return `${volume} shares ${counted(places.length, 'disk')} with ${listed(others)} (${listed(places)}): they fill the same space, and the files of each count as used in the other`;
+}
+
+function isUsed({ bricks }: ClusterSlot): boolean {
+  return bricks.length > 0;
 }
 
 /** The volume is placed as if the disks were slots, so they are named only if it would then share nothing. */
@@ -47,7 +63,7 @@ function blankDisksFor(cluster: Cluster, place: Place): string[] {
   }));
   for (const offered of offersOf(disks, cluster)) {
     const bricks = place(withDisks(cluster, offered));
-    if (bricks.length === 0 || bricks.some(isShared)) continue;
+    if (bricks.length === 0 || bricks.some(({ slot }) => isUsed(slot))) continue;
     const used = new Set(bricks.map(({ server, slot }) => `${server}:${slot.slot.mountPoint}`));
     return offered
       .filter(({ server, mountPoint }) => used.has(`${server}:${mountPoint}`))

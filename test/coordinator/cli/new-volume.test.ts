@@ -12,7 +12,7 @@ import {
 import { declare } from '../../support/clusters/declare.ts';
 import { reportingDisks, seenDisk } from '../../support/clusters/seen-disks.ts';
 import { serveOnPort } from '../api/served-state.ts';
-import { runMortar } from './run-mortar.ts';
+import { runMortar, spawnMortar } from './run-mortar.ts';
 
 const films = {
   kind: 'replicate' as const,
@@ -65,6 +65,15 @@ test.each([
 
 test('a volume on empty slots shares nothing', async () => {
   expect(await printed(create, withBlank(), alikeServers(3, { b1, b2: {} }))).not.toMatch(/shares|disk add/);
+});
+
+test('the preview of a declaration says it too', async () => {
+  const { served, url } = await serveOnPort(buildState({ servers: full, volumes: { films } }));
+  onTestFinished(() => served.api.close());
+  const { stdout: exported } = await runMortar(['export'], { url });
+  const input = `${exported}\n[[volumes]]\nname = "scratch"\ntype = "replica 3"\nsize = "10GiB"\n`;
+  const { stdout, stderr } = await spawnMortar(['apply', '--dry-run', '-f', '-'], { url, input });
+  expect(stdout + stderr).toMatch(/^\* .*; scratch shares 3 disks with films /m);
 });
 
 /** The servers resolve gluster1 to what `addressesOn` returns for each. */
