@@ -73,7 +73,7 @@ export function createFindingTracker({
       if (others.filter(({ until }) => until > now).length >= mostMutes) {
         throw new MortarError(
           'conflict',
-          `there are ${mostMutes} mutes, which is the maximum. Unmute some first (mortar mutes)`,
+          `there are ${mostMutes} mutes, which is the maximum. Unmute some first (mortar finding mutes)`,
         );
       }
       const mute = { code, subject, until: now + forMs, reason, by: who };

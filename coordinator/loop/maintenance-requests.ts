@@ -46,7 +46,7 @@ export function createMaintenanceRequests({ live, clock, commit }: RequestEdges)
         if (servers.every((name) => known.includes(name))) return;
         throw new MortarError(
           'conflict',
-          `${maintenance.server} is in maintenance, and only one server can be at a time. To follow it: mortar maintenance. To end it: mortar maintenance --end`,
+          `${maintenance.server} is in maintenance, and only one server can be at a time. To follow it: mortar server maintenance. To end it: mortar server maintenance --end`,
         );
       }
       const begun = beginMaintenance(servers, { limitMs, reason, by: who, total: servers.length }, now);

@@ -105,7 +105,7 @@ export function recoveryAdvice(path: string): string {
   const newest = newestBackup(join(directory, 'backups'));
   const file = newest?.file ?? 'FILE';
   const which = newest === null ? ', with a copy that was kept elsewhere' : ', the newest that is there';
-  return `restore a backup (mortar restore ${shellWord(file)} --state-directory ${shellWord(directory)}${which}); or move it and coordinator.pub out of the directory to start over without policies, plans and keys, after which every server has to join again (mortar join-token create)`;
+  return `restore a backup (mortar coordinator restore ${shellWord(file)} --state-directory ${shellWord(directory)}${which}); or move it and coordinator.pub out of the directory to start over without policies, plans and keys, after which every server has to join again (mortar join-token create)`;
 }
 
 /** Also null if the backups cannot be read: on a failing disk the original error must still be reported. */

@@ -18,7 +18,7 @@ export function findingsPage(): string {
     'Each finding has a stable code for searches, mutes and alerts.',
     '.B mortar health',
     'shows the current findings,',
-    '.B mortar mute',
+    '.B mortar finding mute',
     'excludes a finding from cluster health for a limited time.',
     '.PP',
     'Some findings have several causes, which are numbered here.',

@@ -40,7 +40,7 @@ tests:
           - exp_labels: { code: clock-differs, severity: warning }
             exp_annotations:
               summary: 'GlusterFS warning: clock-differs'
-              description: '1 × clock-differs. Affected objects and remedies: mortar health. To mute it: mortar mute clock-differs --for 2d'
+              description: '1 × clock-differs. Affected objects and remedies: mortar health. To mute it: mortar finding mute clock-differs --for 2d'
 
   - name: a volume that will be full in two days alerts by its fullest part, unless it grows automatically
     interval: 1m
@@ -67,7 +67,7 @@ tests:
           - exp_labels: { volume: films, severity: warning }
             exp_annotations:
               summary: 'The volume films will be full in 2d 1h 0m 0s'
-              description: 'For its fullest subvolume, at the rate of the last weeks. Range: mortar forecast films. Possible expansion: mortar grow films --dry-run'
+              description: 'For its fullest subvolume, at the rate of the last weeks. Range: mortar volume forecast films. Possible expansion: mortar volume grow films --dry-run'
 
   - name: a plan that has waited for approval for half a day alerts, and a running one does not
     interval: 10m

@@ -20,7 +20,7 @@ groups:
           severity: warning
         annotations:
           summary: 'GlusterFS warning: {{ $labels.code }}'
-          description: '{{ $value }} × {{ $labels.code }}. Affected objects and remedies: mortar health. To mute it: mortar mute {{ $labels.code }} --for 2d'
+          description: '{{ $value }} × {{ $labels.code }}. Affected objects and remedies: mortar health. To mute it: mortar finding mute {{ $labels.code }} --for 2d'
 
       # Volumes with mode auto grow automatically, and a finding reports if they cannot.
       - alert: MortarVolumeFullSoon
@@ -32,7 +32,7 @@ groups:
           severity: warning
         annotations:
           summary: 'The volume {{ $labels.volume }} will be full in {{ $value | humanizeDuration }}'
-          description: 'For its fullest subvolume, at the rate of the last weeks. Range: mortar forecast {{ $labels.volume }}. Possible expansion: mortar grow {{ $labels.volume }} --dry-run'
+          description: 'For its fullest subvolume, at the rate of the last weeks. Range: mortar volume forecast {{ $labels.volume }}. Possible expansion: mortar volume grow {{ $labels.volume }} --dry-run'
 
       - alert: MortarPlanWaits
         expr: time() - mortar_plan_written_timestamp_seconds{status="proposed"} > 43200

@@ -75,7 +75,7 @@ test.each([
   ['stored-row-unknown cluster', 'mortar policy --set', ' mode=plan'],
   ['changes-frozen cluster', 'mortar thaw', ''],
   ['stored-row-unknown declaration', 'mortar apply -f cluster.toml', ''],
-  [`stored-row-unknown ${planId(1)}`, `mortar mute stored-row-unknown ${planId(1)} --for 90d`, ''],
+  [`stored-row-unknown ${planId(1)}`, `mortar finding mute stored-row-unknown ${planId(1)} --for 90d`, ''],
 ])('%s: %s', async (finding, command, rest) => {
   const lines = await coordinator.until(
     finding,

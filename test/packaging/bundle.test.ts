@@ -51,7 +51,7 @@ test('mortar.mjs finds its parts', () => {
     spawnSync(process.execPath, [join(directory, 'mortar.mjs'), 'complete', line], { cwd: '/' });
   expect(`${complete('mortar stat').stdout}`).toBe('status\tShow a summary of the cluster\n');
   // The codes are in a part.
-  expect(`${complete('mortar mute server-dea').stdout}`).toMatch(/^server-dead\t/);
+  expect(`${complete('mortar finding mute server-dea').stdout}`).toMatch(/^server-dead\t/);
 });
 
 test('mortar.mjs completes a command with three files, and without the modules of other commands', () => {

@@ -127,6 +127,6 @@ function isRestless({ kind, reasons, sentence }: Decision): boolean {
   if (kind === 'growing') return true;
   if (kind === 'waiting') return !/cooldown|maintenance window|was cancelled by/.test(sentence);
   // A limit stays, and so does the advice or the proposal to rebalance meanwhile.
-  const staying = /limits\.|mortar rebalance|rebalance it is pending approval/;
+  const staying = /limits\.|mortar volume rebalance|rebalance it is pending approval/;
   return kind === 'blocked' && !reasons.every((reason) => staying.test(reason));
 }

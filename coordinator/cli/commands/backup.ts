@@ -11,5 +11,5 @@ export function addBackupCommand(program: MortarCommand): void {
 
 function describeBackup({ file, sizeBytes, coordinator }: BackupView): string {
   const [where, flag] = coordinator === undefined ? ['', ''] : [` on ${coordinator}`, ' --alone'];
-  return `${file} (${size(sizeBytes)})${where}\nIt contains the signing key: copy it to a safe place. To restore it: mortar restore FILE${flag}\n`;
+  return `${file} (${size(sizeBytes)})${where}\nIt contains the signing key: copy it to a safe place. To restore it: mortar coordinator restore FILE${flag}\n`;
 }

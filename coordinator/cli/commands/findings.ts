@@ -81,7 +81,7 @@ function nameOf({ code, subject }: Mute): string {
 
 function describeMute(mute: Mute): string {
   const { code, subject, until } = mute;
-  const back = `mortar unmute ${code}${subject === null ? '' : ` ${shellWord(subject)}`}`;
+  const back = `mortar finding unmute ${code}${subject === null ? '' : ` ${shellWord(subject)}`}`;
   return `${nameOf(mute)} is muted until ${atTime(until)}. To unmute: ${back}\n`;
 }
 

@@ -60,7 +60,8 @@ function adviceFor(
   isOfCluster: boolean,
 ): string[] {
   return [
-    !isComplete && `Not all entries are listed.${isOfCluster ? ` For more: mortar heals ${volume}` : ''}`,
+    !isComplete &&
+      `Not all entries are listed.${isOfCluster ? ` For more: mortar volume heals ${volume}` : ''}`,
     bricks.some(({ needsUpgrade }) => needsUpgrade) && 'To see paths and split-brain, upgrade the agents.',
     splitBrainCount > 0 && `To compare the copies: mortar repair split-brain ${volume}`,
     stuckCount > 0 && `To clear the entries that cannot heal: mortar repair heals-stuck ${volume}`,

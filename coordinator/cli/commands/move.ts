@@ -31,7 +31,7 @@ export function addMoveCommand(program: MortarCommand): void {
       run.show(moved, () =>
         [
           'The coordinator is stopped here. Copy /var/lib/mortar-coordinator to the new host, and run there:',
-          '  mortar restore mortar-coordinator\n',
+          '  mortar coordinator restore mortar-coordinator\n',
         ].join('\n'),
       );
     });

@@ -8,7 +8,7 @@ export function addReplaceKeyCommand(program: MortarCommand): void {
       run.show(
         await run.client.send('POST', '/v1/signing-key', {}),
         () =>
-          'Orders are signed with a new key. Offline servers trust the old key until their next order. Existing backups contain the old key. To create a new one: mortar backup\n',
+          'Orders are signed with a new key. Offline servers trust the old key until their next order. Existing backups contain the old key. To create a new one: mortar coordinator backup\n',
       );
     });
 }

@@ -185,8 +185,8 @@ function adviceFor(volume: VolumeView): string {
   const isLow = subvolumes.some(({ freePercent }) => (freePercent ?? 100) < policy.level.freePercent);
   const once =
     isLow && isUnbalanced(volume, policy.level)
-      ? `To relieve its fullest subvolume:\n  mortar rebalance ${name}`
-      : `To expand it once:\n  mortar grow ${name}`;
+      ? `To relieve its fullest subvolume:\n  mortar volume rebalance ${name}`
+      : `To expand it once:\n  mortar volume grow ${name}`;
   return `${once}\nTo let Mortar propose expansions:\n  mortar policy ${name} --set mode=plan\n`;
 }
 

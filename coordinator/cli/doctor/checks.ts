@@ -48,10 +48,10 @@ function checkDisk({ freeBytes, stateDirectory }: Facts): Diagnosis {
 function checkBackup({ unreadiness, backupAt, now }: Facts): Diagnosis | null {
   if ('problem' in unreadiness) return null;
   if ('problem' in backupAt) return ailing('unknown', backupAt.problem, asRoot);
-  if (backupAt.value === null) return ailing('warning', 'no backup yet', 'mortar backup');
+  if (backupAt.value === null) return ailing('warning', 'no backup yet', 'mortar coordinator backup');
   const sentence = `the newest is ${formatDuration(Math.max(0, now - backupAt.value))} old`;
   return now - backupAt.value > lateBackupMs
-    ? ailing('warning', sentence, 'mortar backup; if it fails: journalctl -u mortar-coordinator')
+    ? ailing('warning', sentence, 'mortar coordinator backup; if it fails: journalctl -u mortar-coordinator')
     : fine(sentence);
 }
 

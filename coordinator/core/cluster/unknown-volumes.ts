@@ -25,7 +25,7 @@ export function whyVolumesUnknown(cluster: Cluster, server: ClusterServer): stri
   if (areKnown) return null;
   return isFresh
     ? `no glusterd reports the volumes of ${name} (to see why: mortar servers ${name})`
-    : `${name} is offline and its volumes are unknown (start it, or if it is lost: mortar forget ${name})`;
+    : `${name} is offline and its volumes are unknown (start it, or if it is lost: mortar server forget ${name})`;
 }
 
 /** Whether another glusterd lists `server` as a peer or with a brick, and so has the same volumes. */

@@ -96,7 +96,7 @@ function whetherFilesOpen(question: Question, { plan }: PlannedGrowth): Answer |
   const until = `The expansion waits until they are closed, or less than ${policy.emergency.freePercent}% of the volume is free`;
   return {
     kind: 'waiting',
-    sentence: `${describeCrossing(question)}; ${why}. ${until}. To expand it now: mortar grow ${name}`,
+    sentence: `${describeCrossing(question)}; ${why}. ${until}. To expand it now: mortar volume grow ${name}`,
   };
 }
 

@@ -40,7 +40,7 @@ export function decideRebalance(question: Question, alternatives: readonly strin
   const waits = assess(question).waits('move');
   // While a move has to wait, the suggested command would be refused.
   if (held !== null && waits.length === 0) {
-    const sentence = `${held.sentence}. To propose it now: mortar rebalance ${name}`;
+    const sentence = `${held.sentence}. To propose it now: mortar volume rebalance ${name}`;
     return { ...held, sentence, isRebalanceUseful: true };
   }
   const [repair] = [...closedHealGate({ cluster, volume }), ...waits];

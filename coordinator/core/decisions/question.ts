@@ -70,6 +70,6 @@ export function blocked(question: VolumeQuestion, what: string, reasons: readonl
 /** The wait after an operator has cancelled a plan for more space, as a clause after its id. */
 export function waitAfterCancel({ endedAt, cancelledBy }: PlanRecord, { name }: Volume): Wait {
   const endsAt = (endedAt ?? 0) + refusalMs;
-  const words = `was cancelled by ${cancelledBy} and is not proposed again until ${atTime(endsAt)}. To propose it now: mortar grow ${name}`;
+  const words = `was cancelled by ${cancelledBy} and is not proposed again until ${atTime(endsAt)}. To propose it now: mortar volume grow ${name}`;
   return { words, endsAt };
 }

@@ -25,7 +25,7 @@ export function whyNotDetachable(cluster: Cluster, peer: PeerUuid): string | nul
   const hosts = dead.map(({ uuid, name }) => peers.find((each) => each.uuid === uuid)?.hostNames[0] ?? name);
   if (!hosts.every((host) => plainName.test(host))) return null;
   const detach = hosts.map((host) => `gluster peer detach ${host} force`).join(' && ');
-  const forget = dead.flatMap(({ server }) => (server === null ? [] : `mortar forget ${server.name}`));
+  const forget = dead.flatMap(({ server }) => (server === null ? [] : `mortar server forget ${server.name}`));
   const then = forget.length === 0 ? '' : `. Then, on the coordinator: ${forget.join(' && ')}`;
   const [is, it] = dead.length === 1 ? ['is', 'it'] : ['are', 'they'];
   return `${listed(dead.map(({ name }) => name))} ${is} offline, and GlusterFS detaches a server only while all others are online. If ${it} ${is} lost, run on ${online.name}: ${detach}${then}`;

@@ -40,7 +40,7 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
   /** No other brick has the files. Gluster refuses this replacement too. */
   'has-copies': ({ volume: { volume }, found }) =>
     volume.kind === 'distribute'
-      ? `no other brick has the files of ${brickSpec(found.member.brick)}, because ${volume.name} is a distribute volume. To move them to other bricks: mortar shrink ${volume.name} --subvolume ${found.index + 1}. If these lack space, first: mortar grow ${volume.name}`
+      ? `no other brick has the files of ${brickSpec(found.member.brick)}, because ${volume.name} is a distribute volume. To move them to other bricks: mortar volume shrink ${volume.name} --subvolume ${found.index + 1}. If these lack space, first: mortar volume grow ${volume.name}`
       : null,
 
   'liveness-known': ({ cluster, volume, found }) => {
@@ -62,7 +62,7 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     const failing = found.others.filter((other) => !isServing(other));
     if (toleratedLosses(volume.volume, found.others) > 0)
       return `${spec} is up, and its subvolume cannot spare it without ${listBricks(failing)} (to see why: mortar health)`;
-    return `${spec} is up, and ${volume.volume.name} has too few copies to replace a brick that is up: one more failure during the heal would stop its subvolume. To move it without losing a copy: mortar grow ${volume.volume.name}, then mortar shrink ${volume.volume.name} --subvolume ${found.index + 1}`;
+    return `${spec} is up, and ${volume.volume.name} has too few copies to replace a brick that is up: one more failure during the heal would stop its subvolume. To move it without losing a copy: mortar volume grow ${volume.volume.name}, then mortar volume shrink ${volume.volume.name} --subvolume ${found.index + 1}`;
   },
 
   'others-alive': ({ cluster, volume, found, isDead }) => {

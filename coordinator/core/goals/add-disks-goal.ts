@@ -37,7 +37,7 @@ export const addDisksGoal: GoalRule<'add-disks'> = {
     if (found.kind !== 'planned') return found.sentence;
     return found.plan.hash === plan.hash
       ? null
-      : `other disks are needed now; to propose them: mortar grow ${plan.goal.volume}`;
+      : `other disks are needed now; to propose them: mortar volume grow ${plan.goal.volume}`;
   }),
 
   check: checkProvision,

@@ -48,12 +48,12 @@ export function compareVolume(
   }
   if (size !== null && space !== null && space.sizeBytes < size) {
     told.push(
-      `${name} has ${formatBytes(space.sizeBytes)}, and is declared with ${formatBytes(size)}: mortar grow ${name}`,
+      `${name} has ${formatBytes(space.sizeBytes)}, and is declared with ${formatBytes(size)}: mortar volume grow ${name}`,
     );
   }
   if (subvolumes.length < (declared.subvolumes ?? 0)) {
     told.push(
-      `${name} has ${counted(subvolumes.length, 'subvolume')}, and is declared with ${declared.subvolumes}: mortar grow ${name}`,
+      `${name} has ${counted(subvolumes.length, 'subvolume')}, and is declared with ${declared.subvolumes}: mortar volume grow ${name}`,
     );
   }
   if (volume.status === 'started' && declared.stopped)

@@ -37,7 +37,7 @@ export const growGoal: GoalRule<'grow'> = {
       return assessSteps(record.plan.steps, context).refusals()[0] ?? growth.reasons[0] ?? growth.changed;
     return growth.changed === null
       ? null
-      : `${growth.changed}; look at the volume's new plan: mortar grow ${name}`;
+      : `${growth.changed}; look at the volume's new plan: mortar volume grow ${name}`;
   }),
 
   check: checkOfVolume(checkGrowth),

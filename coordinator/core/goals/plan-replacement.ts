@@ -140,7 +140,7 @@ function warnOfFill({ volume, found, policy }: ReplacementInput): string | null 
   );
   const fullest = Math.max(0, ...fills);
   if (100 - fullest >= policy.level.freePercent) return null;
-  return `subvolume ${found.index + 1} stays ${inPercent(fullest)} full; to expand the volume: mortar grow ${volume.volume.name}`;
+  return `subvolume ${found.index + 1} stays ${inPercent(fullest)} full; to expand the volume: mortar volume grow ${volume.volume.name}`;
 }
 
 function whyNotThere({ server, slot }: ClusterSlot, onto: Target | null): string | null {

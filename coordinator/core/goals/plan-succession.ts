@@ -112,7 +112,7 @@ function stayingServer({ volume, leaving }: ReplacementInput): ServerName | unde
 function hintOf({ volume, subvolumes }: ClusterVolume, old: Subvolume | undefined): string {
   const rest = subvolumes.filter((one) => one !== old);
   if (old === undefined || rest.length === 0 || whyNoRoom(volume.name, [old], rest) !== null) return '';
-  return `. Its files also fit on the other subvolumes; to move them there: mortar shrink ${volume.name} --subvolume ${old.index + 1}`;
+  return `. Its files also fit on the other subvolumes; to move them there: mortar volume shrink ${volume.name} --subvolume ${old.index + 1}`;
 }
 
 /** Gluster spreads the files over all remaining subvolumes, not over the new one alone. */

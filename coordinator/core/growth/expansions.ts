@@ -52,7 +52,7 @@ export function whereNewFilesGo(
   // A shrink, or reports from before the plan.
   const hasNewBricks = !isInPlace && subvolumes.length === plan.after.subvolumes;
   if (lacksLayout(state, volume))
-    return `new files in existing directories go only to the old bricks, until you run: mortar rebalance ${volume.name} --layout-only`;
+    return `new files in existing directories go only to the old bricks, until you run: mortar volume rebalance ${volume.name} --layout-only`;
   const taking = subvolumes.filter((subvolume) => !isDiverted(volume, subvolume));
   // Without a subvolume above the limit, GlusterFS diverts nothing.
   if (taking.length === 0 || taking.length === subvolumes.length)

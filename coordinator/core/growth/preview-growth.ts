@@ -53,7 +53,7 @@ function preview(context: VolumeContext): Preview {
     const [whyStaying = null] = assess(context).refusals('move');
     const advice =
       whyStaying === null
-        ? `: mortar rebalance ${name} does`
+        ? `: mortar volume rebalance ${name} does`
         : `, and its files cannot be moved: ${whyStaying}`;
     const relief =
       isLow && !isRelieved && isUnbalanced(volume, policy.level)

@@ -52,7 +52,7 @@ export function whyTooMuch(
       ? ''
       : `, or allow overcommitment: mortar policy ${name} --set shares.maxPercent=${neededPercent}`;
   const all = listed([name, ...promised.beside]);
-  return `the shares of ${all} could then take ${formatBytes(promised.bytes)} more, but only ${formatBytes(freeBytes)} are free${most}. ${real === undefined ? 'Declare a larger volume' : `Expand the volume (mortar grow ${name})`}${overcommitment}`;
+  return `the shares of ${all} could then take ${formatBytes(promised.bytes)} more, but only ${formatBytes(freeBytes)} are free${most}. ${real === undefined ? 'Declare a larger volume' : `Expand the volume (mortar volume grow ${name})`}${overcommitment}`;
 }
 
 function declaredSize({ declaration }: State, name: Share['volume']): number | null {

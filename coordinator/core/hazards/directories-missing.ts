@@ -9,7 +9,7 @@ const risk = warn('directories-missing', ({ state, cluster, volume: { volume }, 
   const lacksLayout = steps?.every(({ kind }) => !['fix-layout', 'rebalance', 'add-copies'].includes(kind));
   return lacksLayout &&
     (hasDirectoryMounts(cluster, volume) || sharesIn(state.shares, volume.name).length > 0)
-    ? `the new bricks will lack the existing directories, so clients may be unable to mount these until you run: mortar rebalance ${volume.name} --layout-only`
+    ? `the new bricks will lack the existing directories, so clients may be unable to mount these until you run: mortar volume rebalance ${volume.name} --layout-only`
     : null;
 });
 

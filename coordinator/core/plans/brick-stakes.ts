@@ -92,5 +92,5 @@ function warnOfUnfilled({ volume }: ClusterVolume, { member, others }: BrickInSe
 function warnOfBacklog({ volume }: ClusterVolume, { member, others }: BrickInSet): string | null {
   const ahead = hasLostFiles(member) ? aheadOfPartners(volume.kind, others) : [];
   if (ahead.length === 0) return null;
-  return `another remaining brick may lack data of ${listBricks(ahead)}, and files with too few copies cannot be healed: see mortar heals ${volume.name}, and keep the disk of ${brickSpec(member.brick)}`;
+  return `another remaining brick may lack data of ${listBricks(ahead)}, and files with too few copies cannot be healed: see mortar volume heals ${volume.name}, and keep the disk of ${brickSpec(member.brick)}`;
 }

@@ -69,6 +69,6 @@ export function sessionNote(volume: ClusterVolume): string[] {
     .filter(({ isStopped }) => !isStopped)
     .map(
       ({ target }) =>
-        `GlusterFS removes and replaces bricks only while the geo-replication to ${target} is stopped: the plan waits until you stop it, and shows the command for that. To start it again after the plan: mortar geo-replicate ${volume.volume.name} ${target}`,
+        `GlusterFS removes and replaces bricks only while the geo-replication to ${target} is stopped: the plan waits until you stop it, and shows the command for that. To start it again after the plan: mortar volume geo-replicate ${volume.volume.name} ${target}`,
     );
 }

@@ -9,6 +9,6 @@ export function startRisks(steps: readonly StepOf<'force-start'>[], cluster: Clu
     volumeById(cluster, step.volumeId)?.volume.kind === 'replicate' ? step.bricks : [],
   );
   if (copies.length === 0) return [];
-  const sentence = `if you have stopped ${listed(copies.map(brickSpec))} after a power failure, a start lets clients read outdated copies again: use mortar replace-brick instead`;
+  const sentence = `if you have stopped ${listed(copies.map(brickSpec))} after a power failure, a start lets clients read outdated copies again: use mortar volume replace-brick instead`;
   return [{ code: 'outdated-copies', sentence }];
 }

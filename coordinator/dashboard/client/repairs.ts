@@ -1,5 +1,6 @@
 // The buttons and links for the actions of a finding, PURE.
 
+import { respell } from '../../../shared/model/command-nouns.ts';
 import type { FindingAction } from '../../../shared/model/findings/action.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { PlanRequestBody, ServerPlanRequestBody } from '../../api/views/plan-request.ts';
@@ -73,7 +74,7 @@ export function repairsOf({ actions = [] }: Finding): Repairs {
 
 /** Whether a button or link does the same as the command at the end of the remedy. */
 export function isCommandOffered({ command, actions = [] }: Finding): boolean {
-  return actions.some((action) => action.command === command?.text && offerFor(action) !== null);
+  return actions.some((action) => respell(action.command) === command?.text && offerFor(action) !== null);
 }
 
 /** Null for what is neither a plan nor a screen. */

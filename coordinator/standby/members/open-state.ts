@@ -72,7 +72,7 @@ async function findMember(directory: string, { group }: Store): Promise<OwnMembe
   if (file?.identity === identity) return readMember(directory, file, group.coordinators);
   throw new MortarError(
     'store-unavailable',
-    `intents.db belongs to a group of coordinators, but ${memberFilePath(directory)} is missing, damaged or of another group. If the group works, ${howToStartEmpty(directory)}; then remove this host and add it again. Otherwise run: mortar restore ${shellWord(directory)} --alone`,
+    `intents.db belongs to a group of coordinators, but ${memberFilePath(directory)} is missing, damaged or of another group. If the group works, ${howToStartEmpty(directory)}; then remove this host and add it again. Otherwise run: mortar coordinator restore ${shellWord(directory)} --alone`,
   );
 }
 

@@ -17,7 +17,7 @@ const fields = {
 interface ActionRule {
   /** Each gets the value of the placeholder with the same name. */
   readonly fields: readonly (keyof typeof fields)[];
-  /** A remedy names this command if, and only if, it has the action. */
+  /** In its released spelling, which every version of `mortar` runs. A remedy names it, in the usual spelling, if and only if it has the action. */
   readonly command: string;
 }
 

@@ -6,6 +6,7 @@ import { arrangeWords, refuseUnknownCommand } from '../../../coordinator/cli/arr
 import { readVerb } from '../../../coordinator/cli/name-or-verb.ts';
 import { createProgram } from '../../../coordinator/cli/program.ts';
 import { ownTerminal } from '../../../coordinator/cli/terminal.ts';
+import { respell } from '../../../shared/model/command-nouns.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const pages = globSync(['README.md', 'packaging/documentation/guide/*.md'], { cwd: root });
@@ -51,6 +52,11 @@ function whyRefused(args: readonly string[]): string | null {
 
 test.each(pages)('the commands in %s parse', (path) => {
   expect(refusedCommands(readFileSync(join(root, path), 'utf8'))).toEqual([]);
+});
+
+test.each(pages)('%s spells commands as noun and verb', (path) => {
+  const lines = readFileSync(join(root, path), 'utf8').split('\n');
+  expect(lines.filter((line) => line !== respell(line))).toEqual([]);
 });
 
 test.each([

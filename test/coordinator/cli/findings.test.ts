@@ -31,7 +31,7 @@ test('findings are a table, and with a code each is told with its cause and what
 test('a finding is muted for a while, and the mute is taken back', async () => {
   expect(await mortar('mutes')).toBe('No muted findings.\n');
   expect(await mortar('mute', ...slot, '--for', '2d', '--reason', 'a new disk')).toMatch(
-    /^slot-unmounted of gluster1:\S+ is muted until 2\S+ \S+Z\. To unmute: mortar unmute slot-unmounted /,
+    /^slot-unmounted of gluster1:\S+ is muted until 2\S+ \S+Z\. To unmute: mortar finding unmute slot-unmounted /,
   );
   const health = await runMortar(['health'], { url });
   expect(health.code).toBe(0);

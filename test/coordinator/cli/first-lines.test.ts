@@ -32,25 +32,25 @@ const answers: Record<string, [answer: RegExp, isOutage: boolean]> = {
   'mortar volumes films': [/^films has 10\.0% free/m, false],
   'mortar servers': [/^gluster17 +offline /m, true],
   'mortar servers gluster17': [/^gluster17: server, offline, last seen 1h ago/m, true],
-  'mortar mesh': [/^All probed servers respond /m, false],
+  'mortar server mesh': [/^All probed servers respond /m, false],
   'mortar repair': [/^Nothing to repair\. /m, false],
   'mortar plans': [/^grow-films-\S+ .* pending approval /m, false],
   'mortar plan show ID': [/^grow-films-\S+: expand films, pending approval$/m, false],
-  'mortar grow films --dry-run': [/^The plan: .* bricks$/m, false],
-  'mortar maintenance gluster2 --check': [/^gluster2 (can|must not) go offline now/m, true],
-  'mortar rebalance films --dry-run': [/^\w[\w-]+: films /m, false],
+  'mortar volume grow films --dry-run': [/^The plan: .* bricks$/m, false],
+  'mortar server maintenance gluster2 --check': [/^gluster2 (can|must not) go offline now/m, true],
+  'mortar volume rebalance films --dry-run': [/^\w[\w-]+: films /m, false],
   'mortar df': [/^all slots +/m, false],
-  'mortar top': [/^films +no forecast /m, false],
-  'mortar describe films': [/^films has 10\.0% free/m, false],
+  'mortar volume top': [/^films +no forecast /m, false],
+  'mortar volume describe films': [/^films has 10\.0% free/m, false],
   'mortar bricks --filter free<20% --sort free': [/^films .* up /m, false],
   'mortar shares': [/^No shares\. To create one: /m, false],
   'mortar share create photos --volume films --size 1GiB --no-wait': [
     /^photos: 1 GiB on films, pending/m,
     false,
   ],
-  'mortar iostat': [/^gluster1 +sdb .* 3 ms +14%/m, false],
-  'mortar heals': [/^No pending heals\.$/m, false],
-  'mortar risks films': [/^writes-lost-after-chmod\n +Trigger: /m, false],
+  'mortar volume iostat': [/^gluster1 +sdb .* 3 ms +14%/m, false],
+  'mortar volume heals': [/^No pending heals\.$/m, false],
+  'mortar volume risks films': [/^writes-lost-after-chmod\n +Trigger: /m, false],
   'mortar contexts': [/^No contexts in /m, false],
   'mortar freeze --reason why': [/^The cluster is frozen: why\./m, false],
 };
@@ -73,7 +73,7 @@ test('every command of the table is tried here', () => {
     'utf8',
   );
   const rows = guide.match(/^\| `mortar .*/gm)?.map((row) => row.split(' | ')[0] ?? '') ?? [];
-  const commands = rows.flatMap((row) => row.match(/(?<=`)mortar [a-z-]+( show)?/g) ?? []);
+  const commands = rows.flatMap((row) => row.match(/(?<=`)mortar [a-z-]+( [a-z]+)?/g) ?? []);
   expect(commands.length).toBeGreaterThan(10);
   for (const command of commands)
     expect(Object.keys(answers).filter((one) => one.startsWith(command))).not.toEqual([]);

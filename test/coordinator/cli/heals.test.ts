@@ -27,7 +27,7 @@ test('backlog, trend, and split-brain before older entries', async () => {
   expect(text).toContain('vol1 gluster2:/bricks/b1/vol1 507 growing by 250 per minute\n');
   expect(text).toMatch(/^\/a .* split-brain: different content\n\/old .* queued for the self-heal daemon$/m);
   expect(text).toContain(
-    'For more: mortar heals vol1\nTo compare the copies: mortar repair split-brain vol1\n',
+    'For more: mortar volume heals vol1\nTo compare the copies: mortar repair split-brain vol1\n',
   );
 });
 

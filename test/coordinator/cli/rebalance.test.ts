@@ -42,7 +42,7 @@ test.each([
   [['small'], 2, 'small has only one subvolume'],
   [['vol1', '--layout-only', '--throttle', 'lazy'], 1, 'cannot be used with'],
   [['vol1', '--throttle', 'fast'], 1, 'Allowed choices are lazy, normal, aggressive'],
-])('mortar rebalance %j ends with %i', async (args, expected, words) => {
+])('mortar volume rebalance %j ends with %i', async (args, expected, words) => {
   const { code, stdout, stderr } = await runMortar(['rebalance', ...args], { url });
   expect(code).toBe(expected);
   expect(stdout + stderr).toContain(words);

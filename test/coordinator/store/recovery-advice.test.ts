@@ -17,7 +17,7 @@ test('a damaged intents.db is told with the command that brings the newest backu
     store.close();
     writeFileSync(join(directory, 'intents.db'), 'x'.repeat(8192));
     expect(() => openStore({ directory, log })).toThrow(
-      `is damaged: restore a backup (mortar restore ${file} --state-directory ${directory}, the newest that is there)`,
+      `is damaged: restore a backup (mortar coordinator restore ${file} --state-directory ${directory}, the newest that is there)`,
     );
     restoreBackup(file, directory, 3);
     openStore({ directory, log }).close();
@@ -28,6 +28,6 @@ test('where no backup is left, it says so', async () => {
   await inNewStateDirectory(async (directory) => {
     openStore({ directory, log }).close();
     writeFileSync(join(directory, 'intents.db'), 'x'.repeat(8192));
-    expect(() => openStore({ directory, log })).toThrow(/mortar restore FILE .* kept elsewhere/);
+    expect(() => openStore({ directory, log })).toThrow(/mortar coordinator restore FILE .* kept elsewhere/);
   });
 });

@@ -114,7 +114,9 @@ export const ofVolumes: readonly Trouble[] = [
       // The volume is full before its new brick is reported, and has another remedy until then.
       await mortar.until('the advice to rebalance', async () => {
         const { items } = await mortar.get('/v1/findings?code=volume-full');
-        return items.some(({ remedy }: { remedy: string }) => remedy.endsWith('mortar rebalance vault'));
+        return items.some(({ remedy }: { remedy: string }) =>
+          remedy.endsWith('mortar volume rebalance vault'),
+        );
       });
     },
     finding: 'volume-full vault',
@@ -135,7 +137,7 @@ export const ofVolumes: readonly Trouble[] = [
     says: /the last rebalance of vault has failed on gluster1/,
     async byHand([one, two], mortar) {
       await onEach([one, two], 'chattr -i /bricks/b2/vault/new*');
-      await carryOutPlan(mortar, 'mortar rebalance vault --layout-only');
+      await carryOutPlan(mortar, 'mortar volume rebalance vault --layout-only');
     },
   },
   {
@@ -163,7 +165,7 @@ export const ofVolumes: readonly Trouble[] = [
         // Later cases take the other servers offline.
         const others = 'placement.excludeServers=gluster2,gluster3,gluster4';
         await followCommand(mortar, 'vault', `mortar policy vault --set ${others}`);
-        await followCommand(mortar, 'vault', 'mortar grow vault');
+        await followCommand(mortar, 'vault', 'mortar volume grow vault');
         return true;
       });
     },
@@ -171,7 +173,7 @@ export const ofVolumes: readonly Trouble[] = [
     says: /grow-vault-\S+ failed: .*not permitted/,
     async byHand(servers, mortar) {
       await onEach(servers, 'chattr -i /bricks/b1 /bricks/b2');
-      await carryOutPlan(mortar, 'mortar grow vault');
+      await carryOutPlan(mortar, 'mortar volume grow vault');
     },
   },
   {

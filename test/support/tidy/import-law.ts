@@ -62,6 +62,7 @@ const laws: Law[] = [
       ...['types of coordinator/api', 'types of shared/model', 'shared/lib', 'preact', 'uplot'],
       ...[
         'access-roles',
+        'command-nouns',
         'findings/root-causes',
         'configuration/describe-part',
         'findings/end-of-finding',

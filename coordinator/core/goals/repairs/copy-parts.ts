@@ -82,7 +82,7 @@ export function selectEntries<T extends EntryName>(
         .some((path) => (isDirectory ? path.startsWith(wanted) : path === wanted)),
     );
     if (found.length === 0)
-      return `the finding has no entry ${wanted}; use a path as "mortar heals" shows it, or a directory with a final "/"`;
+      return `the finding has no entry ${wanted}; use a path as "mortar volume heals" shows it, or a directory with a final "/"`;
     for (const entry of found) selected.add(entry);
   }
   return [...selected];

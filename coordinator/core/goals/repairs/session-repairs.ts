@@ -18,7 +18,7 @@ export const restartSession: Repair = {
     if (!target) return { refusal: 'no server reports the session' };
     if (replica.state === 'missing')
       return {
-        refusal: `the session lacks servers. To add them: mortar geo-replicate ${on.volume} ${replica.target}`,
+        refusal: `the session lacks servers. To add them: mortar volume geo-replicate ${on.volume} ${replica.target}`,
       };
     const of = { ...on, server: creatorOf(cluster, replica) ?? on.server, target };
     if (replica.state === 'paused') return { steps: [{ kind: 'change-session', ...of, change: 'resume' }] };

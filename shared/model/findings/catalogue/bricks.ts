@@ -39,7 +39,7 @@ export const aboutBricks = {
       'with-bricks': {
         cause: 'The disk was missing at boot, or its filesystem needs a repair.',
         remedy:
-          'If the disk is lost: mortar replace-brick VOLUME BRICK. Otherwise, mount it and start its bricks.',
+          'If the disk is lost: mortar volume replace-brick VOLUME BRICK. Otherwise, mount it and start its bricks.',
         ...byRepair,
         actions: ['repair', 'replace-brick'],
       },
@@ -61,7 +61,7 @@ export const aboutBricks = {
       'with-bricks': {
         cause: 'The disk of a brick is failing, missing or not as declared, or the agent cannot check it.',
         remedy:
-          'Keep the disk: a brick of VOLUME belongs on it. Fix the problem named in the finding, and check dmesg on SERVER. If the disk is lost and other bricks have its files: mortar replace-brick VOLUME BRICK.',
+          'Keep the disk: a brick of VOLUME belongs on it. Fix the problem named in the finding, and check dmesg on SERVER. If the disk is lost and other bricks have its files: mortar volume replace-brick VOLUME BRICK.',
         actions: ['replace-brick'],
       },
       'read-only': {
@@ -77,7 +77,7 @@ export const aboutBricks = {
     quietMs: 10_000,
     cause: 'The brick process crashed, was killed, or stopped because its disk did not respond.',
     remedy:
-      'Start the brick again. If it does not stay up, check its disk, its log under /var/log/glusterfs/bricks, and whether glusterd.log reports exhausted ports. If the disk is lost and other bricks have its files: mortar replace-brick VOLUME BRICK.',
+      'Start the brick again. If it does not stay up, check its disk, its log under /var/log/glusterfs/bricks, and whether glusterd.log reports exhausted ports. If the disk is lost and other bricks have its files: mortar volume replace-brick VOLUME BRICK.',
     ...byRepair,
     actions: ['repair', 'replace-brick'],
     cases: {
@@ -120,7 +120,7 @@ export const aboutBricks = {
       },
       'on-root': {
         cause: 'The brick has no known disk of its own, so a heal could fill the root filesystem.',
-        remedy: 'Mount its disk, or move the brick with: mortar replace-brick VOLUME BRICK.',
+        remedy: 'Mount its disk, or move the brick with: mortar volume replace-brick VOLUME BRICK.',
         actions: ['replace-brick'],
       },
       'disk-unknown': {
@@ -166,7 +166,7 @@ export const aboutBricks = {
         cause:
           'Writes to a thin volume have failed although its disks can be read, usually because its pool was full.',
         remedy:
-          'If dmesg shows errors of a disk: mortar replace-brick VOLUME BRICK. Otherwise give the pool room, then mount the filesystem again and start its bricks.',
+          'If dmesg shows errors of a disk: mortar volume replace-brick VOLUME BRICK. Otherwise give the pool room, then mount the filesystem again and start its bricks.',
         ...byRepair,
         actions: ['repair', 'replace-brick'],
       },
@@ -183,7 +183,7 @@ export const aboutBricks = {
       'A new disk is mounted where the disk of the brick was, or the directory of the brick was deleted.',
     remedy:
       'If the old disk is still good, mount it again. Otherwise replace the brick: its files are healed from the other bricks of its subvolume.',
-    command: 'mortar replace-brick VOLUME BRICK',
+    command: 'mortar volume replace-brick VOLUME BRICK',
     actions: ['replace-brick'],
     cases: {
       'without-copies': {
@@ -225,13 +225,13 @@ export const aboutBricks = {
     severity: 'critical',
     cause: 'The kernel made the filesystem read-only after a disk error, or it is mounted with ro.',
     remedy:
-      'Check the kernel log: dmesg. If the disk is healthy, wait until GlusterFS has stopped its bricks. Then unmount it, repair its filesystem (XFS: xfs_repair DEVICE, ext4: fsck DEVICE), and mount it again. Otherwise replace its bricks: mortar replace-brick VOLUME BRICK.',
+      'Check the kernel log: dmesg. If the disk is healthy, wait until GlusterFS has stopped its bricks. Then unmount it, repair its filesystem (XFS: xfs_repair DEVICE, ext4: fsck DEVICE), and mount it again. Otherwise replace its bricks: mortar volume replace-brick VOLUME BRICK.',
     actions: ['replace-brick'],
     cases: {
       xfs: {
         cause: 'The kernel made the filesystem read-only after a disk error, or it is mounted with ro.',
         remedy:
-          'Check the kernel log: dmesg. If the disk is failing, replace its bricks: mortar replace-brick VOLUME BRICK. If it is healthy, repair its filesystem, mount it and start its bricks.',
+          'Check the kernel log: dmesg. If the disk is failing, replace its bricks: mortar volume replace-brick VOLUME BRICK. If it is healthy, repair its filesystem, mount it and start its bricks.',
         on: 'SERVER',
         command: `umount MOUNT && xfs_repair DEVICE && ${mountAndStart}`,
         actions: ['replace-brick'],

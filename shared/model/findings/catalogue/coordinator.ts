@@ -19,7 +19,7 @@ export const aboutCoordinator = {
     graceMs: 30_000,
     cause: 'Most coordinators or their etcd are down, or this coordinator is cut off from the others.',
     remedy:
-      'Start the other coordinators, or repair the network between them. Volumes keep working, and Mortar continues automatically as soon as a majority is back. If most are lost for good, continue on a survivor: mortar restore /var/lib/mortar-coordinator --alone.',
+      'Start the other coordinators, or repair the network between them. Volumes keep working, and Mortar continues automatically as soon as a majority is back. If most are lost for good, continue on a survivor: mortar coordinator restore /var/lib/mortar-coordinator --alone.',
     on: 'each coordinator host',
     command: 'systemctl status mortar-etcd mortar-coordinator',
     cases: {
@@ -115,7 +115,7 @@ export const aboutCoordinator = {
         cause: otherVersion,
         remedy:
           'If you still need the mute or the plan, create it again. This finding does not end, because the old data is kept for the version that wrote it: mute the finding.',
-        command: 'mortar mute stored-row-unknown NAME --for 90d',
+        command: 'mortar finding mute stored-row-unknown NAME --for 90d',
       },
     },
   },

@@ -30,7 +30,7 @@ export const aboutDeadDisks = {
     severity: 'warning',
     cause: predicted,
     remedy:
-      'Add a new disk, and move each brick there with mortar replace-brick while the old disk still works. First back up volumes without copies. To find a blank disk: mortar disks.',
+      'Add a new disk, and move each brick there with mortar volume replace-brick while the old disk still works. First back up volumes without copies. To find a blank disk: mortar disks.',
     actions: ['show-disks'],
     cases: {
       'without-bricks': {

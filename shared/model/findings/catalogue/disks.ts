@@ -25,7 +25,7 @@ export const aboutDisks = {
       'The provider has not attached the disk to this server, reports another serial number, or the disk was not blank.',
     remedy:
       'Attach the disk to SERVER. No further disks are created until then. If the disk is not needed, remove it.',
-    command: 'mortar remove-disk SERVER MOUNT',
+    command: 'mortar disk remove SERVER MOUNT',
     actions: ['remove-disk'],
     cases: {
       needed: {
@@ -41,7 +41,7 @@ export const aboutDisks = {
     severity: 'info',
     cause: 'An expansion was cancelled or no longer needed after its disks were created.',
     remedy: 'The next expansion uses the disk. If it is not needed, remove it.',
-    command: 'mortar remove-disk SERVER MOUNT',
+    command: 'mortar disk remove SERVER MOUNT',
     actions: ['remove-disk'],
     cases: {
       unknown: {

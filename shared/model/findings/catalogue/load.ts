@@ -11,7 +11,7 @@ export const aboutLoad = {
     severity: 'warning',
     cause: `${slowDisk} Each write waits for the slowest brick of its subvolume.`,
     remedy: `${checkDisk} If it is failing, move its bricks to another disk.`,
-    command: 'mortar replace-brick VOLUME BRICK',
+    command: 'mortar volume replace-brick VOLUME BRICK',
     actions: ['replace-brick'],
     cases: {
       'without-copies': {

@@ -49,7 +49,7 @@ export const aboutMounts = {
     severity: 'warning',
     cause: 'The directory is not empty, something else is mounted there, or the client package is missing.',
     remedy:
-      'Fix the problem named in the finding. Mortar tries again automatically. To see the declared mounts: mortar config SERVER.',
+      'Fix the problem named in the finding. Mortar tries again automatically. To see the declared mounts: mortar server config SERVER.',
     actions: ['show-configuration'],
   },
   'fstab-unmounted': {

@@ -24,7 +24,7 @@ export const aboutMoves = {
       both: requireApproval(waysToMove.both),
       started: {
         cause: 'A change of the policy does not stop a plan in progress.',
-        remedy: `${riskOfMoves} Let the plan finish, or cancel it. If it has added bricks, fix the layout afterwards: mortar rebalance VOLUME --layout-only.`,
+        remedy: `${riskOfMoves} Let the plan finish, or cancel it. If it has added bricks, fix the layout afterwards: mortar volume rebalance VOLUME --layout-only.`,
         command: 'mortar plan cancel PLAN',
         actions: ['cancel-plan', 'fix-layout'],
       },
@@ -62,7 +62,7 @@ export const aboutMoves = {
     cause:
       'A server or a brick went offline during the rebalance, a disk was full or below cluster.min-free-disk, or clients wrote to files while they were moved. Such files stay intact where they are.',
     remedy:
-      'Check /var/log/glusterfs/VOLUME-rebalance.log on these servers, and fix the cause. If it names /.trashcan, list that directory with ls -lR through a mount. Repair any half-moved files that Mortar reports. Then repeat the shrink or retirement if that was what failed, or else start a new rebalance: mortar rebalance VOLUME. If no rebalance is needed any more, end this finding with mortar rebalance VOLUME --layout-only.',
+      'Check /var/log/glusterfs/VOLUME-rebalance.log on these servers, and fix the cause. If it names /.trashcan, list that directory with ls -lR through a mount. Repair any half-moved files that Mortar reports. Then repeat the shrink or retirement if that was what failed, or else start a new rebalance: mortar volume rebalance VOLUME. If no rebalance is needed any more, end this finding with mortar volume rebalance VOLUME --layout-only.',
     actions: ['rebalance', 'fix-layout'],
   },
   'files-half-moved': {
@@ -79,7 +79,7 @@ export const aboutMoves = {
     cause:
       'A rebalance or removal was interrupted, and the agent cannot read the whole brick. Its disk may be missing or damaged. Mortar moves no files of the volume until the search succeeds.',
     remedy:
-      'Look for disk errors with journalctl --dmesg on SERVER. Mount or repair the filesystem, and the agent searches it again. If the disk is lost and other bricks have its files, use mortar replace-brick VOLUME BRICK instead.',
+      'Look for disk errors with journalctl --dmesg on SERVER. Mount or repair the filesystem, and the agent searches it again. If the disk is lost and other bricks have its files, use mortar volume replace-brick VOLUME BRICK instead.',
     actions: ['replace-brick'],
   },
   'files-hidden': {

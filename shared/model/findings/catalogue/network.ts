@@ -47,7 +47,7 @@ export const aboutNetwork = {
     graceMs: 10_000,
     cause: 'Traffic to glusterd is lost on one of the two servers, or between them.',
     remedy:
-      'Every server must reach port 24007 of every other. If a firewall is named, check its rules (nft list ruleset). Otherwise check the links, routes and packet filters between the servers. To see all connections: mortar mesh.',
+      'Every server must reach port 24007 of every other. If a firewall is named, check its rules (nft list ruleset). Otherwise check the links, routes and packet filters between the servers. To see all connections: mortar server mesh.',
     actions: ['show-mesh'],
   },
   'own-address-blocked': {

@@ -42,7 +42,7 @@ export const aboutPlans = {
           'Some files are in split-brain or cannot be read or written, or the self-heal daemon does not work. The new brick is incomplete, and the plan can delay an expansion of the volume.',
         remedy:
           'Keep the old brick if it still exists, and follow the other findings about VOLUME. The plan continues when the files are healed. If you end it with mortar plan cancel PLAN, the new brick stays and GlusterFS keeps trying. List the files.',
-        command: 'mortar heals VOLUME',
+        command: 'mortar volume heals VOLUME',
         actions: ['show-heals', 'cancel-plan'],
       },
     },

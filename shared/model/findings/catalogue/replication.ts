@@ -32,7 +32,7 @@ export const aboutReplication = {
         cause: 'Bricks were added on a server that the session does not know.',
         remedy:
           'If the volume is being expanded, wait: the last steps of that plan add the server to the session. If not, create a plan that adds it, then approve it.',
-        command: 'mortar geo-replicate VOLUME TARGET',
+        command: 'mortar volume geo-replicate VOLUME TARGET',
         actions: ['geo-replicate'],
       },
     },

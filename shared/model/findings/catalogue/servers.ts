@@ -24,7 +24,7 @@ export const aboutServers = {
     severity: 'critical',
     cause: 'The server is powered off, has crashed, or has lost its network connection.',
     remedy:
-      'Check the power, console and network cable of the server. If it is lost, move its bricks to other servers: mortar retire SERVER.',
+      'Check the power, console and network cable of the server. If it is lost, move its bricks to other servers: mortar server retire SERVER.',
     actions: ['retire'],
   },
   'server-off-bus': {

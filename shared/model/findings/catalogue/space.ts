@@ -8,7 +8,7 @@ import { aboutSnapshots } from './snapshots.ts';
 const unbalanced: Advice = {
   cause: 'Most files are still on the old bricks: subvolumes that were added later only receive new files.',
   remedy: 'Create a plan to rebalance the volume, then approve it.',
-  command: 'mortar rebalance VOLUME',
+  command: 'mortar volume rebalance VOLUME',
   actions: ['rebalance'],
 };
 
@@ -16,12 +16,12 @@ const cancelled: Advice = {
   cause: 'Some subvolumes are fuller than others, and an operator has cancelled the rebalance of the volume.',
   remedy:
     'Create a new plan to rebalance the volume, then approve it. To see when Mortar plans it without a request: mortar volumes VOLUME.',
-  command: 'mortar rebalance VOLUME',
+  command: 'mortar volume rebalance VOLUME',
   actions: ['rebalance', 'show-volume'],
 };
 
 const withoutMoving =
-  'delete files, or enlarge the disks of the full subvolume and expand their filesystems: mortar grow VOLUME. If bricks were added without a fix-layout, let new files use them: mortar rebalance VOLUME --layout-only.';
+  'delete files, or enlarge the disks of the full subvolume and expand their filesystems: mortar volume grow VOLUME. If bricks were added without a fix-layout, let new files use them: mortar volume rebalance VOLUME --layout-only.';
 
 const unmovable: Advice = {
   cause: 'Some subvolumes are fuller than others, and a rebalance could damage or hide files of this volume.',
@@ -111,7 +111,7 @@ const automatic = {
     cause:
       'Clients have filled the volume. A cooldown, a maintenance window or a cancelled plan postpones its automatic expansion.',
     remedy: 'If the space may not last, delete files, or create a plan to expand the volume and approve it.',
-    command: 'mortar grow VOLUME',
+    command: 'mortar volume grow VOLUME',
     actions: ['grow'],
   },
 } as const satisfies Record<string, Advice>;
@@ -176,7 +176,7 @@ const casesOfLowSpace: Readonly<Record<string, Advice>> = {
 const withoutSlots: Advice = {
   cause: 'The volume should be expanded, but there are not enough free slots on different servers.',
   remedy:
-    'If the finding names a fault, repair it. Otherwise attach new disks; mortar health shows how many servers need one. Once enough of them are blank, this finding offers to add them. To list them: mortar disks. For a disk that is already mounted, add its mount point to the slots of its server in cluster.toml or agent.toml. A new server must also be in the pool: gluster peer probe NEW-SERVER. Or let a disk provider create the disks: see [disks] in man mortar-coordinator.toml. To see why each slot was rejected: mortar grow VOLUME --dry-run -o wide.',
+    'If the finding names a fault, repair it. Otherwise attach new disks; mortar health shows how many servers need one. Once enough of them are blank, this finding offers to add them. To list them: mortar disks. For a disk that is already mounted, add its mount point to the slots of its server in cluster.toml or agent.toml. A new server must also be in the pool: gluster peer probe NEW-SERVER. Or let a disk provider create the disks: see [disks] in man mortar-coordinator.toml. To see why each slot was rejected: mortar volume grow VOLUME --dry-run -o wide.',
   actions: ['grow', 'show-disks'],
 };
 
@@ -200,7 +200,7 @@ function withRebalance({ cause, remedy, actions = [] }: Advice): Advice {
   return {
     cause,
     remedy: `${remedy} Until the volume can be expanded, use the space of its emptier subvolumes: create a plan to rebalance the volume, then approve it.`,
-    command: 'mortar rebalance VOLUME',
+    command: 'mortar volume rebalance VOLUME',
     actions: ['rebalance', ...actions],
   };
 }
@@ -211,7 +211,7 @@ export const aboutSpace = {
     cause: 'The volume filled faster than it could be expanded, or its policy prevents an expansion.',
     remedy:
       'Delete files, or create a plan to expand the volume and approve it. To check its policy: mortar policy VOLUME.',
-    command: 'mortar grow VOLUME',
+    command: 'mortar volume grow VOLUME',
     actions: ['grow', 'edit-policy'],
     cases: casesOfLowSpace,
   },
@@ -220,7 +220,7 @@ export const aboutSpace = {
     cause: 'Clients have filled the volume, or one of its subvolumes, faster than it was expanded.',
     remedy:
       'Create a plan to expand the volume, then approve it. If no expansion is possible, the reasons are shown. To check its policy: mortar policy VOLUME.',
-    command: 'mortar grow VOLUME',
+    command: 'mortar volume grow VOLUME',
     actions: ['grow', 'edit-policy'],
     cases: casesOfLowSpace,
   },

@@ -24,20 +24,20 @@ export const aboutSystemDisk = {
         cause: unreserved,
         remedy:
           'Move the brick to a disk, like the others of its subvolume, or set storage.reserve of the volume to NUMBER.',
-        command: 'mortar replace-brick VOLUME BRICK',
+        command: 'mortar volume replace-brick VOLUME BRICK',
         actions: ['replace-brick'],
       },
       full: {
         cause: `${unreserved} ${tooFull}`,
         remedy: 'Delete files, expand and rebalance the volume, or move the brick to a disk.',
-        command: 'mortar replace-brick VOLUME BRICK',
+        command: 'mortar volume replace-brick VOLUME BRICK',
         actions: ['replace-brick'],
       },
       'full-without-copies': {
         cause: `${unreserved} ${tooFull}`,
         remedy:
           'Delete files, or expand the volume onto a disk or a root slot and rebalance it. Then set storage.reserve to NUMBER.',
-        command: 'mortar grow VOLUME',
+        command: 'mortar volume grow VOLUME',
         actions: ['grow'],
       },
     },

@@ -29,7 +29,7 @@ const startHealDaemon =
 
 const requestHeal = {
   remedy:
-    'See which files wait and why with mortar heals VOLUME. If a server has crashed or lost power, follow "Missing copies" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. Otherwise, request a heal.',
+    'See which files wait and why with mortar volume heals VOLUME. If a server has crashed or lost power, follow "Missing copies" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. Otherwise, request a heal.',
   ...byRepair,
   actions: ['repair', 'show-heals'],
 } as const;
@@ -84,14 +84,14 @@ export const aboutVolumes = {
     cause:
       'The volume was created with force, and the order of its bricks puts several copies of the same files on one server.',
     remedy: 'Move one of these bricks to another server.',
-    command: 'mortar replace-brick VOLUME BRICK',
+    command: 'mortar volume replace-brick VOLUME BRICK',
     actions: ['replace-brick'],
   },
   'arbiter-full': {
     severity: 'warning',
     cause: 'Its disk is full, or storage.reserve is a size that only suits the larger data bricks.',
     remedy:
-      'Keep both data bricks online. Free space on the disk of the arbiter, or set a smaller reserve, also in cluster.toml if it is there: gluster volume set VOLUME storage.reserve 1. Then request a heal: gluster volume heal VOLUME. Or move the arbiter: mortar replace-brick VOLUME BRICK.',
+      'Keep both data bricks online. Free space on the disk of the arbiter, or set a smaller reserve, also in cluster.toml if it is there: gluster volume set VOLUME storage.reserve 1. Then request a heal: gluster volume heal VOLUME. Or move the arbiter: mortar volume replace-brick VOLUME BRICK.',
     actions: ['replace-brick'],
   },
   'brick-versions-differ': {

@@ -34,7 +34,7 @@ describe('a growth that was cancelled', () => {
     expect(plan).toBe(null);
     expect(decision).toMatchObject({
       kind: 'waiting',
-      sentence: `${crossing}; grow-vol1-20261121t100000z, which would expand it, was cancelled by ada and is not proposed again until 2026-11-28 09:59:59Z. To propose it now: mortar grow vol1`,
+      sentence: `${crossing}; grow-vol1-20261121t100000z, which would expand it, was cancelled by ada and is not proposed again until 2026-11-28 09:59:59Z. To propose it now: mortar volume grow vol1`,
     });
     expect(wakeAt).toBe(morning - 1000 + weekMs);
   });
@@ -108,7 +108,10 @@ describe('a growth in place that was cancelled', () => {
   };
   const refused = {
     plan: null,
-    decision: { kind: 'waiting', sentence: expect.stringMatching(/was cancelled by ada.*mortar grow vol1$/) },
+    decision: {
+      kind: 'waiting',
+      sentence: expect.stringMatching(/was cancelled by ada.*mortar volume grow vol1$/),
+    },
   };
   const single = { ...cluster(12), servers: grownDevices(12) };
 

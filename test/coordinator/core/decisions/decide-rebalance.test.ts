@@ -170,7 +170,7 @@ describe('over time', () => {
     [
       'a rebalance that a person cancelled is not proposed again for a week',
       false,
-      'To propose it now: mortar rebalance vol1',
+      'To propose it now: mortar volume rebalance vol1',
     ],
     ['a cancelled fix-layout does not prevent a rebalance', true, 'below 20%'],
   ])('%s', (_, isLayoutOnly, words) => {

@@ -18,7 +18,7 @@ import { activate, createPool, type SimulatedPool } from '../../../support/plans
 const balance = autoBalance;
 const window = { days: ['sun' as const], from: '02:00', to: '04:00' };
 const limits = { maxBricks: 4, maxSizeBytes: null, maxGrowthsPerDay: 4 };
-const command = 'mortar rebalance vol1';
+const command = 'mortar volume rebalance vol1';
 
 test.each<[string, object, PolicyChange, string, string]>([
   [

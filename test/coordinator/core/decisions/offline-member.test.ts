@@ -59,7 +59,7 @@ describe.each(servers)('while %s is offline', (server) => {
     ]);
     const finding = findings.find((each) => each.code === code);
     expect(finding?.sentence).toMatch(`, and cannot be changed now: no recent data from ${server}`);
-    expect(finding?.remedy).not.toContain('mortar grow');
+    expect(finding?.remedy).not.toContain('mortar volume grow');
     expect([plans, orders]).toEqual([[], []]);
   });
 

@@ -47,7 +47,7 @@ test.each([
     'one server went offline after its privileged process',
     { gluster: failed, bricks: failed },
     600_000,
-    'mortar forget gluster1',
+    'mortar server forget gluster1',
   ],
 ])('with two volumes of the name, the request is refused if %s', (_, sections, silentMs, doubt) => {
   const change = (report: Report) => onServer('gluster1', () => sections)(renaming('vol2', 'vol1')(report));

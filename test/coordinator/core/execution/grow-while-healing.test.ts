@@ -109,7 +109,7 @@ test.each([
       ...ends.map((status) => ({ status, plan: { steps: [{ kind: 'fix-layout' }] } })),
     ]);
     const { decisions } = activate(pool, { policies: { vol1 }, change: halfMoved });
-    expect(decisions[0]?.sentence).not.toContain('mortar rebalance');
+    expect(decisions[0]?.sentence).not.toContain('mortar volume rebalance');
   },
 );
 

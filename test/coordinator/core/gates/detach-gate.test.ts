@@ -52,7 +52,7 @@ function retire(spec: StateSpec, cluster = pool) {
 
 const wayOut =
   'gluster4 is offline, and GlusterFS detaches a server only while all others are online. If it is lost, run on gluster1: gluster peer detach gluster4 force';
-const thenForget = '. Then, on the coordinator: mortar forget gluster4';
+const thenForget = '. Then, on the coordinator: mortar server forget gluster4';
 
 test('the refusal names the command that detaches the other dead server', () => {
   expect(retire(dead('gluster3', 'gluster4')).decision).toMatchObject({
@@ -63,7 +63,7 @@ test('the refusal names the command that detaches the other dead server', () => 
 
 test('it names one command for each of several', () => {
   expect(retire(dead('gluster3', 'gluster4', 'gluster5')).decision.sentence).toMatch(
-    /If they are lost, run on gluster1: gluster peer detach gluster4 force && gluster peer detach gluster5 force\. Then, .*: mortar forget gluster4 && mortar forget gluster5$/,
+    /If they are lost, run on gluster1: gluster peer detach gluster4 force && gluster peer detach gluster5 force\. Then, .*: mortar server forget gluster4 && mortar server forget gluster5$/,
   );
 });
 

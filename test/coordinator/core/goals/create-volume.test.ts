@@ -198,8 +198,8 @@ test('one that is there is adopted as it is, and told where it differs', () => {
   );
   expect(preview(declared, there).pieces.map(({ sentence }) => sentence)).toEqual([
     'vol1 is replica 3, and declared as disperse 3 redundancy 1: Gluster changes no volume’s type',
-    'vol1 has 100 GiB, and is declared with 1 TiB: mortar grow vol1',
-    'vol1 has 1 subvolume, and is declared with 2: mortar grow vol1',
+    'vol1 has 100 GiB, and is declared with 1 TiB: mortar volume grow vol1',
+    'vol1 has 1 subvolume, and is declared with 2: mortar volume grow vol1',
     'vol1 is stopped; to start it: mortar volume start vol1',
     'features.shard of vol1 is on, and declared as off: it is not changed once there may be files',
   ]);

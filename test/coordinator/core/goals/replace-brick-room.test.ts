@@ -23,7 +23,9 @@ test('a brick of a full subvolume needs room for its data, not the growth thresh
   const { plan, decision } = preview(replica(servers), third);
   expect(decision.kind).toBe('proposed');
   expect(plan && newBrickOf(plan)).toEqual([brick('gluster4', '/bricks/b1/vol1-1')]);
-  expect(plan?.reasons).toContain('subvolume 1 stays 95.0% full; to expand the volume: mortar grow vol1');
+  expect(plan?.reasons).toContain(
+    'subvolume 1 stays 95.0% full; to expand the volume: mortar volume grow vol1',
+  );
   const spares = decision.candidates.filter(({ server }) => server === 'gluster4');
   expect(spares.map(({ slot, reason }) => `${slot}: ${reason}`).slice(1)).toEqual([
     expect.stringMatching(/^.bricks.b2: it has (59|60) GiB free, but 95 GiB are needed/),

@@ -119,7 +119,7 @@ test.each<[string, ClusterSpec, StateSpec, RegExp]>([
     'the volume has no copies',
     distribute,
     {},
-    /no other brick has the files of gluster3:\S+, because vol1 is a distribute volume\. To move them to other bricks: mortar shrink vol1 --subvolume 2\./,
+    /no other brick has the files of gluster3:\S+, because vol1 is a distribute volume\. To move them to other bricks: mortar volume shrink vol1 --subvolume 2\./,
   ],
   ['another brick is down', twoDead, {}, /gluster2:\/bricks\/b1\/vol1-1 is down/],
   [

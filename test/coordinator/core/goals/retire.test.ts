@@ -136,7 +136,7 @@ test.each<[string, string, ClusterSpec, StateSpec, string, RegExp]>([
     },
     {},
     'blocked',
-    /no other brick has the files of gluster4:\S+, because vol1 is a distribute volume\. To move them to other bricks: mortar shrink vol1 --subvolume 1\. If these/,
+    /no other brick has the files of gluster4:\S+, because vol1 is a distribute volume\. To move them to other bricks: mortar volume shrink vol1 --subvolume 1\. If these/,
   ],
   [
     'another server is silent',

@@ -58,14 +58,14 @@ test.each<[string, State, RegExp, RegExp]>([
       policies: buildState(cluster(12), auto({ cooldownSeconds: 86_400 })).policies,
     },
     /is not expanded yet: the cooldown .* lasts until 2026-11-22/,
-    /Run: mortar grow vol1$/,
+    /Run: mortar volume grow vol1$/,
   ],
   ['has no slot', buildState(cluster(12, { b2: noSpare }), auto()), /below 20%$/, /no-room-to-grow vol1$/],
   [
     'has mode=plan',
     buildState(cluster(12), auto({ holdSeconds: 300, mode: 'plan' })),
     /below 20%$/,
-    /mortar grow vol1$/,
+    /mortar volume grow vol1$/,
   ],
 ])('a volume that %s', (_, state, sentence, remedy) => {
   expect(reconcile(state, morning).findings.find(isLow)).toMatchObject({

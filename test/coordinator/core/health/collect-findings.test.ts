@@ -191,9 +191,9 @@ test('findings come gravest first, then by code and subject, with the remedy of 
 });
 
 test.each([
-  ['volume-full', 'films', undefined, 'Run: mortar grow films'],
-  ['copies-together', 'films/2', 'films', 'mortar replace-brick films BRICK'],
-  ['disk-replaced', 'gluster1', undefined, 'mortar replace-brick VOLUME BRICK'],
+  ['volume-full', 'films', undefined, 'Run: mortar volume grow films'],
+  ['copies-together', 'films/2', 'films', 'mortar volume replace-brick films BRICK'],
+  ['disk-replaced', 'gluster1', undefined, 'mortar volume replace-brick VOLUME BRICK'],
 ] as const)('the remedy of %s of %s (volume: %s) says: %s', (code, subject, volume, command) => {
   expect(makeFinding(code, subject, 'x', { VOLUME: volume }).remedy).toContain(command);
 });

@@ -160,7 +160,7 @@ test.each([{ kind: 'replicate' }, { kind: 'disperse', redundancy: 1 }] as const)
     const state = buildState({ servers, volumes: { vol1: { ...volumes.vol1!, ...shape } } }, { change });
     const remedy = reconcile(state, morning).findings.find(({ code }) => code === 'heals-waiting')?.remedy;
     expect(remedy).toMatch(/Run: mortar repair heals-waiting vol1$/);
-    expect(remedy).toContain('mortar heals vol1');
+    expect(remedy).toContain('mortar volume heals vol1');
   },
 );
 

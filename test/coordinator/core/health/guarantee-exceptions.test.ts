@@ -68,8 +68,8 @@ test.each<[string, State, string, string]>([
 });
 
 test.each<[string, Partial<Policy>, string]>([
-  ['a closed window', { window: { days: ['sun'], from: '02:00', to: '04:00' } }, 'rebalance vol1'],
-  ['balance.mode=off', { balance: { ...balance, mode: 'off' } }, 'rebalance vol1'],
+  ['a closed window', { window: { days: ['sun'], from: '02:00', to: '04:00' } }, 'volume rebalance vol1'],
+  ['balance.mode=off', { balance: { ...balance, mode: 'off' } }, 'volume rebalance vol1'],
   ['balance.mode=plan', { balance: { ...balance, mode: 'plan' } }, 'plan show rebalance-vol1'],
 ])('with %s, the remedy leads to the rebalance', (_, policy, command) => {
   expect(findingOf(stateOf(full, {}, policy))?.remedy).toContain(`Run: mortar ${command}`);
@@ -83,7 +83,7 @@ describe.each<[string, State, string]>([
     expect(findingOf(state)).toMatchObject({
       sentence: expect.stringContaining(`its files cannot be moved: ${reason}`),
       remedy: expect.stringMatching(
-        /enlarge the disks.*mortar grow vol1.*without a fix-layout.*: mortar rebalance vol1 --layout-only\.$/,
+        /enlarge the disks.*mortar volume grow vol1.*without a fix-layout.*: mortar volume rebalance vol1 --layout-only\.$/,
       ),
     });
   });

@@ -29,7 +29,7 @@ test('with a reserve and free space, nothing needs attention', () => {
 test.each([
   [60, null, /^Reserve 10% .* mortar repair /],
   [60, 25, /^Reserve 25% .* mortar repair /],
-  [9, null, /mortar replace-brick vol1/],
+  [9, null, /mortar volume replace-brick vol1/],
 ])('without a reserve, %i percent free and %s kept, the remedy is %s', (free, keepFreePercent, remedy) => {
   expect(remedyOf('brick-on-root', findings(free, null, { keepFreePercent }))).toMatch(remedy);
 });

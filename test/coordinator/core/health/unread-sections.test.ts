@@ -62,7 +62,7 @@ const situations = [
 const gone =
   /deleted|no longer exists|no volume (?!ID)|has no brick|does not have it|was replaced|not in the pool/gi;
 const removal =
-  /(?<!not )\b(remove|delete|wipe) \w+ \w+|remove-disk|replace-brick|mortar (retire|forget)|\b(mv|rm) \S+/gi;
+  /(?<!not )\b(remove|delete|wipe) \w+ \w+|disk remove|replace-brick|mortar server (retire|forget)|\b(mv|rm) \S+/gi;
 
 function claimsOf(findings: readonly Finding[]): string[] {
   return findings.flatMap(({ code, subject, sentence, remedy }) =>

@@ -1,5 +1,6 @@
 // The texts and the actions of the whole catalogue say the same.
 import { describe, expect, test } from 'vitest';
+import { respell } from '../../../../shared/model/command-nouns.ts';
 import { type ActionKind, actionKinds, actionRules } from '../../../../shared/model/findings/action.ts';
 import type { FindingKind } from '../../../../shared/model/findings/catalogue/finding-kind.ts';
 import { findingCatalogue } from '../../../../shared/model/findings/finding.ts';
@@ -16,7 +17,9 @@ const longestFirst = actionKinds.toSorted(
 function kindsNamedIn(text: string): ActionKind[] {
   return text
     .split(/(?=mortar )/)
-    .flatMap((rest) => longestFirst.find((kind) => rest.startsWith(actionRules[kind].command)) ?? []);
+    .flatMap(
+      (rest) => longestFirst.find((kind) => rest.startsWith(respell(actionRules[kind].command))) ?? [],
+    );
 }
 
 describe.each(catalogue)('%s', (_, { remedy, command = '', on, actions = [] }) => {
@@ -24,6 +27,10 @@ describe.each(catalogue)('%s', (_, { remedy, command = '', on, actions = [] }) =
     expect(actions.toSorted()).toEqual([...new Set(kindsNamedIn(`${remedy} ${command}`))].sort());
     const [last] = kindsNamedIn(command);
     if (last !== undefined) expect(actions[0]).toBe(last);
+  });
+
+  test('spells commands as noun and verb', () => {
+    expect(`${remedy} ${command}`).toBe(respell(`${remedy} ${command}`));
   });
 
   test('keeps the command to paste apart from its sentences', () => {
