@@ -12,8 +12,7 @@ const texts = await readTexts(project);
 function pythonFilesIn(tree: Record<string, string>): string[] {
   return Object.entries(tree)
     .filter(([path, text]) => /\.pyi?$/.test(path) || /^#!.*\bpython/.test(text))
-    .map(([path]) => path)
-    .filter((path) => !path.startsWith('agent/census/'));
+    .map(([path]) => path);
 }
 
 /** The output of each tool that has failed. */
@@ -58,13 +57,11 @@ test('new files are found, and fail for lint errors, wrong types and missing ann
     'new/wrong.py': "size: int = 'large'\n",
     'new/untyped.py': 'def double(size):\n    return 2 * size\n',
     'other/script': '#!/usr/bin/python3\nlen(1)\n',
-    'agent/census/old.py': 'import os\n',
   });
   expect(said).toMatch(/^new\/unused.py:1:1: F401/m);
   expect(said).toMatch(/^new\/wrong.py:1: .*\[assignment\]$/m);
   expect(said).toMatch(/^new\/untyped.py:1: .*\[no-untyped-def\]$/m);
   expect(said).toMatch(/^other\/script:2: .*\[arg-type\]$/m);
-  expect(said).not.toContain('census');
 });
 
 test('the types of Swift are checked in the gateway', async () => {

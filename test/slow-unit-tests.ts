@@ -3,7 +3,7 @@
 
 // biome-ignore format: one row per line
 export const slowUnitTests = [
-  ['agent/census/census', 22, 'gate', 'agent/census/'],
+  ['agent/privileged/census/census', 22, 'gate', 'agent/privileged/census/ agent/privileged/reader/'],
   ['agent/doctor/doctor', 3, 'main'],
   ['agent/main', 3, 'main'],
   ['agent/mesh/neighbours', 3, 'main'],

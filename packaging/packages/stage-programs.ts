@@ -37,10 +37,6 @@ export async function stagePrograms(tree: string, suffix: string): Promise<void>
     await cp(join(import.meta.dirname, '../systemd', unit), join(tree, 'debian', name));
   }
   await cp(join(import.meta.dirname, '../../agent/s3'), tree, { recursive: true });
-  await cp(join(import.meta.dirname, '../../agent/census'), join(tree, 'census'), {
-    recursive: true,
-    filter: (path) => !path.endsWith('.md'),
-  });
   for (const [path, program] of Object.entries(commands)) {
     await mkdir(join(tree, path, '..'), { recursive: true });
     const text = `#!/bin/sh\nexec /usr/lib/mortar/bin/node /usr/lib/mortar/${program}.mjs "$@"\n`;

@@ -1,41 +1,31 @@
 // The time and memory of the verification of a move, on two bricks that are written directly. Their inodes are cached, and no list crosses a network.
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { assert } from '../../shared/lib/assert.ts';
 import { canTakeCensus, gfidOf, makeCensusBricks } from '../support/agent/census-bricks.ts';
+import { bundleReader, type Cost, type ReaderProgram } from '../support/agent/reader-program.ts';
 import type { Bench, BenchRow } from './bench.ts';
 
 const smallest = 1_000;
 const perDirectory = 100;
 const mostMebibytes = 64;
 
-/** Runs its arguments, and reports their seconds of CPU and their peak memory in KiB. */
-const meter = `import os, sys
-_, status, used = os.wait4(os.posix_spawnp(sys.argv[1], sys.argv[1:], os.environ), 0)
-print(used.ru_utime + used.ru_stime, used.ru_maxrss, file=sys.stderr)
-sys.exit(status != 0)`;
-
-interface Cost {
-  seconds: number;
-  mebibytes: number;
-}
-
 export const census: Bench = {
   name: 'census',
   question: 'How much time and memory does the verification of a move take?',
   async run(say, isShort) {
-    assert(canTakeCensus(), 'this bench needs root and /usr/bin/python3');
-    const small = measure(smallest).own;
-    return (isShort ? [10_000] : [10_000, 100_000]).flatMap((count): BenchRow[] => {
+    assert(canTakeCensus(), 'this bench needs root');
+    const reader = await bundleReader();
+    const small = measure(reader, smallest).own;
+    const rows = (isShort ? [10_000] : [10_000, 100_000]).flatMap((count): BenchRow[] => {
       say(`  ${count} entries`);
-      const { own, find } = measure(count);
+      const { own, findSeconds } = measure(reader, count);
       return [
         {
           what: `${count} entries, CPU time of both lists and the comparison`,
           samples: { unit: 's', values: [own.seconds] },
-          besides: { what: 'find -ls, twice', samples: { unit: 's', values: [find.seconds] } },
+          besides: { what: 'find -ls, twice', samples: { unit: 's', values: [findSeconds] } },
           goal: null,
         },
         {
@@ -46,17 +36,16 @@ export const census: Bench = {
         },
       ];
     });
+    reader.remove();
+    return rows;
   },
 };
 
 /** Half of the files move, a client deletes a tenth, and one is lost. */
-function measure(count: number): { own: Cost; find: Cost } {
+function measure(reader: ReaderProgram, count: number): { own: Cost; findSeconds: number } {
   const directory = mkdtempSync(join(tmpdir(), 'mortar-census-'));
-  const [own, find] = [
-    { seconds: 0, mebibytes: 0 },
-    { seconds: 0, mebibytes: 0 },
-  ];
-  const bricks = makeCensusBricks(directory, 2, (args) => metered(own, ['/usr/bin/python3', ...args]));
+  const own = { seconds: 0, mebibytes: 0 };
+  const bricks = makeCensusBricks(reader, directory, 2, own);
   const on = (brick: number, ...path: string[]): string => join(directory, String(brick), ...path);
   const forEach = (visit: (parent: string, name: string, at: number) => void): void => {
     for (let at = 0; at < count; at += 1)
@@ -70,7 +59,8 @@ function measure(count: number): { own: Cost; find: Cost } {
     bricks.stamp();
     bricks.onAll('open');
     bricks.onAll('before');
-    metered(find, ['find', directory, directory, '-fls', '/dev/null']);
+    const times = bricks.sh("TIMEFORMAT='%U %S'; { time find . . -fls /dev/null; } 2>&1");
+    const findSeconds = times.split(' ').reduce((sum, seconds) => sum + Number(seconds), 0);
     forEach((parent, name, at) => {
       if (at % 2 === 1) renameSync(on(0, parent, name), on(1, parent, name));
       if (at % 10 !== 1) return;
@@ -82,19 +72,8 @@ function measure(count: number): { own: Cost; find: Cost } {
     bricks.onAll('changes');
     const { names, lost } = bricks.compare();
     assert(names === count && lost.count === 1, `${lost.count} of ${names} names are lost, instead of one`);
-    return { own, find };
+    return { own, findSeconds };
   } finally {
     rmSync(directory, { recursive: true });
   }
-}
-
-function metered(cost: Cost, command: readonly string[]): string {
-  const { status, stdout, stderr } = spawnSync('/usr/bin/python3', ['-Sc', meter, ...command], {
-    encoding: 'utf8',
-  });
-  assert(status === 0, stderr);
-  const [seconds = 0, kibibytes = 0] = stderr.split(' ').map(Number);
-  cost.seconds += seconds;
-  cost.mebibytes = Math.max(cost.mebibytes, kibibytes / 1024);
-  return stdout;
 }

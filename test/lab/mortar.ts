@@ -202,11 +202,6 @@ async function installAgent(
   for (const file of ['agent.mjs', 'privileged.mjs', 'reader.mjs']) {
     await server.writeFile(`/usr/lib/mortar/${file}`, await readFile(join(bundles, file)));
   }
-  for (const file of await readdir(join(root, 'agent/census')))
-    await server.writeFile(
-      `/usr/lib/mortar/census/${file}`,
-      await readFile(join(root, 'agent/census', file)),
-    );
   for (const file of await readdir(join(root, 'agent/s3')))
     await server.writeFile(`/usr/lib/mortar/${file}`, await readFile(join(root, 'agent/s3', file)));
   for (const unit of ['mortar-privileged.service', 'mortar-agent.service', 'mortar-s3.service']) {

@@ -46,6 +46,10 @@ test.each(['agent', 'privileged'])('%s.mjs does not import node:http', (name) =>
   expect(imported).not.toContain('node:http');
 });
 
+test('privileged.mjs leaves koffi and SQLite to the reader', () => {
+  expect(readFileSync(join(directory, 'privileged.mjs'), 'utf8').match(/"(koffi|node:sqlite)"/g)).toBeNull();
+});
+
 test('mortar.mjs finds its parts', () => {
   const complete = (line: string) =>
     spawnSync(process.execPath, [join(directory, 'mortar.mjs'), 'complete', line], { cwd: '/' });

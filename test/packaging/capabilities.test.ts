@@ -17,7 +17,8 @@ const needs: Readonly<Record<string, readonly string[]>> = {
   setfattr: ['SYS_ADMIN'],
   tar: ['DAC_READ_SEARCH', 'SYS_ADMIN'],
   prlimit: [],
-  python3: ['DAC_OVERRIDE', 'SYS_ADMIN'],
+  // It reads without changing the time of access.
+  'reader.mjs': ['DAC_OVERRIDE', 'FOWNER', 'SYS_ADMIN'],
   chrt: [],
   find: ['DAC_READ_SEARCH'],
   stat: [],

@@ -1,4 +1,4 @@
-// Runs the program in agent/census for one task of a brick.
+// Has the reader carry out one task of a census on a brick.
 import { join } from 'node:path';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
@@ -6,12 +6,9 @@ import { Compile } from '../../../shared/model/compile.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { Comparison } from '../../../shared/model/report/census.ts';
 import { parseOrExplain } from '../../../shared/protocol/valid-json.ts';
-import { onOneLine } from '../../../shared/runtime/run-command.ts';
 import type { HostEdges } from '../host-edges.ts';
-import { runInUnit } from '../run-in-unit.ts';
+import { runReader } from '../reader/run-reader.ts';
 
-export const censusProgram = '/usr/lib/mortar/census';
-const python = '/usr/bin/python3';
 const validator = Compile(Comparison);
 
 export type TaskEdges = Pick<HostEdges, 'runCommand' | 'stateDirectory' | 'storeDirectory'>;
@@ -24,22 +21,14 @@ export async function runTask(
 ): Promise<Comparison | null> {
   const volfile = join(storeDirectory, `vols/${volume}/trusted-${volume}.tcp-fuse.vol`);
   const report = join(stateDirectory, `moves/${census}.txt`);
-  const values = [{ ...own, volumeId, volfile, report }, ...sources].map((each) => JSON.stringify(each));
-  const args = ['-BS', censusProgram, task, path, ...values];
-  const limits = { timeoutMs: task === 'open' ? 10 * minuteMs : 7 * dayMs, maxOutputBytes: 256 * 1024 };
-  if (task !== 'compare') {
-    const { code, stderr } = await runCommand({ file: python, args, ...limits });
-    if (code !== 0) throw failure(onOneLine(stderr, 500));
-    return null;
-  }
-  const unit = { script: `exec ${python} "$@"`, args, properties: ['PrivateTmp=yes'], ...limits };
-  const { ok, said, stdout } = await runInUnit(unit, runCommand);
-  if (!ok) throw failure(said);
-  const parsed = parseOrExplain('the comparison', validator, stdout);
-  if (!parsed.ok) throw failure(parsed.sentence);
+  const result = await runReader(
+    'census',
+    { ...own, task, brick: path, volumeId, volfile, report, sources },
+    { timeoutMs: task === 'open' ? 10 * minuteMs : 7 * dayMs, ...(task === 'compare' && { unit: [] }) },
+    runCommand,
+  );
+  if (task !== 'compare') return null;
+  const parsed = parseOrExplain('the comparison', validator, JSON.stringify(result));
+  if (!parsed.ok) throw new MortarError('command-failed', parsed.sentence);
   return parsed.value;
-}
-
-function failure(said: string): MortarError {
-  return new MortarError('command-failed', said || 'the program was stopped');
 }

@@ -19,6 +19,7 @@ export interface ListStore {
 
 /** Half of what GlusterFS reserves by default, so that a brick which is full for clients can still be listed. */
 const leastFreeShare = 0.005;
+const pageBytes = 16_384;
 const rowsPerCheck = 4_096;
 
 /** A UUID of version 5. */
@@ -38,17 +39,33 @@ export function openDatabase(directory: string, name: string | null, isDurable =
   const database = new DatabaseSync(name === null ? '' : join(directory, name));
   database.exec(`
     PRAGMA temp_store = FILE; PRAGMA temp_store_directory = '${directory.replaceAll("'", "''")}';
-    PRAGMA page_size = 16384; PRAGMA cache_size = -2048;
+    PRAGMA page_size = ${pageBytes}; PRAGMA cache_size = -2048;
     ${isDurable ? '' : 'PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF;'}`);
   database.function('has_room', watchRoom(directory));
   return database;
 }
 
-/** Throws if the disk is nearly full. So does a directory that was deleted, which ends a task that nobody waits for. */
-export function requireRoom(directory: string): void {
-  const { bfree, blocks } = statfsSync(directory);
-  if (bfree < leastFreeShare * blocks)
-    throw new MortarError('command-failed', 'its disk is too full for the lists');
+/** Throws if the disk is nearly full. So does a directory that was deleted, which ends a task that nobody waits for. Returns the bytes. */
+export function requireRoom(directory: string): number {
+  const { bfree, blocks, bsize } = statfsSync(directory);
+  if (bfree < leastFreeShare * blocks) throw tooFull();
+  return (bfree - leastFreeShare * blocks) * bsize;
+}
+
+export function tooFull(): MortarError {
+  return new MortarError('command-failed', 'its disk is too full for the lists');
+}
+
+/** Whether `error` is SQLITE_FULL. */
+export function isDiskFull(error: unknown): boolean {
+  return error instanceof Error && 'errcode' in error && error.errcode === 13;
+}
+
+/** For statements that cannot call `has_room()`. The database may take half of the room, because a sort needs as much again. */
+export function execWithinRoom(database: DatabaseSync, directory: string, sql: string): void {
+  const pages = Number(database.prepare('PRAGMA page_count').get()?.page_count);
+  const most = Math.min(2 ** 31, pages + Math.ceil(requireRoom(directory) / 2 / pageBytes));
+  database.exec(`PRAGMA max_page_count = ${most}; ${sql}`);
 }
 
 /** Returns a function to call for each row that is written. */

@@ -44,4 +44,5 @@ test('the changelogs begin with the versions that are packed', () => {
   const runtime = read('packaging/debian/runtime/changelog');
   expect(runtime.startsWith(`mortar-runtime (${devDependencies.node}`)).toBe(true);
   expect(runtime).toContain(`better-sqlite3 ${dependencies['better-sqlite3']}`);
+  expect(runtime).toContain(`koffi ${devDependencies.koffi}`);
 });

@@ -1,8 +1,8 @@
 // The `RunCommand` edge on a simulated machine: gluster, and the few other programs that Mortar runs as root.
 
 import { basename } from 'node:path';
-import { censusProgram } from '../../../agent/privileged/census/run-task.ts';
 import { searched } from '../../../agent/privileged/half-moved/marked-files.ts';
+import { readerProgram } from '../../../agent/privileged/reader/run-reader.ts';
 import { endOfSearch } from '../../../agent/privileged/verbs/check-emptied.ts';
 import { allMoved } from '../../../agent/privileged/verbs/find-unmoved.ts';
 import { assert } from '../../../shared/lib/assert.ts';
@@ -70,7 +70,8 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
     return { ...said, code: code ?? 1 };
   }
   // Simulated moves lose no files.
-  if (args.includes(censusProgram)) return machine.isOn ? plainText(JSON.stringify(cleanComparison)) : never;
+  if (args[args.indexOf(readerProgram) + 1] === 'census')
+    return machine.isOn ? plainText(JSON.stringify(cleanComparison)) : never;
   if (program === 'systemd-run') return machine.isOn ? runUnit(world, machine, args) : never;
   const run = programs[program];
   assert(run !== undefined, `the simulated machine has no program ${file}`);

@@ -14,11 +14,12 @@ import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 const path = '/bricks/b1/vol1';
 const brick = { volume: 'vol1', volumeId: '11111111-2222-4333-8444-555555555555', census: 'plan', path };
 
-/** `before` runs until it is stopped, `after` fails, and `compare` prints nothing. */
+/** `before` runs until it is stopped, `after` fails, and `compare` has no result. */
 const runCommand: RunCommand = async ({ args, signal }) => {
-  if (args.includes('before')) await new Promise((_, reject) => signal?.addEventListener('abort', reject));
-  const code = args.includes('after') ? 1 : 0;
-  return { code, signal: null, stdout: '', stderr: 'no space\n', isTimedOut: false, durationMs: 0 };
+  const { task } = JSON.parse(args.at(-1) ?? '');
+  if (task === 'before') await new Promise((_, reject) => signal?.addEventListener('abort', reject));
+  const code = task === 'after' ? 1 : 0;
+  return { code, signal: null, stdout: 'null', stderr: 'no space\n', isTimedOut: false, durationMs: 0 };
 };
 
 function setUp() {

@@ -2,14 +2,18 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
-import { pathText } from '../../../shared/lib/path-text.ts';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { pathText } from '../../../../shared/lib/path-text.ts';
 import {
   type CensusBricks,
   canTakeCensus,
   gfidOf,
   makeCensusBricks,
-} from '../../support/agent/census-bricks.ts';
+} from '../../../support/agent/census-bricks.ts';
+import { bundleReader } from '../../../support/agent/reader-program.ts';
+
+const reader = await bundleReader();
+afterAll(reader.remove);
 
 const place = (path: string): string => `${gfidOf(dirname(path))}/${basename(path)}`;
 const deleted = (path: string): string[] => [`E${gfidOf(path)}`, '5', place(path), '', ''];
@@ -20,7 +24,7 @@ const logs = '0/.glusterfs/changelogs';
 function record(files: string, count = 2, settings = {}): CensusBricks {
   const directory = mkdtempSync(join(tmpdir(), 'mortar-census-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
-  const bricks = makeCensusBricks(directory, count);
+  const bricks = makeCensusBricks(reader, directory, count);
   bricks.sh(files);
   bricks.stamp();
   bricks.onAll('open', settings);

@@ -1,5 +1,8 @@
--- Finds the differences between the lists that no client has caused. A name is its parent's gfid and its last part, so the rename of a
--- directory changes only one. Directories (mode >> 12 = 4) are on every subvolume.
+// Finds the differences between the lists that no client has caused. A name is its parent's gfid and its last part, so the rename of a
+// directory changes only one. Directories (mode >> 12 = 4) are on every subvolume.
+
+/** A statement ends with a semicolon at the end of a line. */
+export const differences = `
 CREATE INDEX before_by_name ON before (parent, name);
 CREATE INDEX after_by_name ON after (parent, name);
 CREATE INDEX changes_by_name ON changes (parent, name);
@@ -65,4 +68,4 @@ WHERE NOT is_logged OR mode >> 12 = 4;
 CREATE TABLE places AS
 SELECT gfid, 0 AS age, parent, name FROM after WHERE mode >> 12 = 4
 UNION SELECT gfid, 1, parent, name FROM before WHERE mode >> 12 = 4;
-CREATE INDEX places_by_gfid ON places (gfid, age);
+CREATE INDEX places_by_gfid ON places (gfid, age);`;
