@@ -2,7 +2,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { asDigits } from '../../../../agent/privileged/reader/handles.ts';
+import { gfidOfList } from '../../../../agent/privileged/reader/list-store.ts';
 import { pathText } from '../../../../shared/lib/path-text.ts';
 import {
   type CensusBricks,
@@ -102,6 +105,40 @@ describe.skipIf(!canTakeCensus())('a census', { timeout: 120_000 }, () => {
     bricks.sh(`cd 0/.glusterfs; mv ../d .; ${link('.glusterfs', '.')}; ${link('d', '.glusterfs')}`);
     bricks.log(0, ...renamed('d', '.glusterfs/d'));
     expect(differences(bricks)).toEqual({});
+  });
+
+  test('that version 0.2 has begun is finished', () => {
+    const bricks = record(
+      String.raw`cd 0; touch plain quotes long block lost; echo x >fragment; ln -s $'it\'s \xff\\' link; mknod device c 259 70000
+      attribute quotes user.b 0x27220a09007f80; attribute quotes user.a 0x; attribute quotes user.ü 0x27
+      attribute quotes security.selinux x; attribute fragment trusted.ec.size 0x0000000100000001
+      attribute long user.long ${'ab'.repeat(700)}; attribute block user.b ${'a'.repeat(107)}`,
+      1,
+    );
+    // The columns and digests are those that the released program writes for these files.
+    const extras = {
+      ...{
+        '.': 'ac00623085bf099c',
+        plain: 'ac00623085bf099c',
+        fragment: 'ac00623085bf099c',
+        lost: 'ac00623085bf099c',
+      },
+      ...{ block: '637add8a4762effd', device: 'a40f3f43b1b0ca1b', link: 'c414ff02e3c7a359' },
+      ...{ long: 'dbbac691aa491e93', quotes: '44198ee8a851b7fb' },
+    };
+    const before = new DatabaseSync(bricks.sh('printf %s "$PWD/0/.glusterfs/mortar-census/before"'));
+    before.exec('DROP TABLE list; CREATE TABLE list (parent, name, gfid, mode, uid, gid, size, extras)');
+    for (const [name, digest] of Object.entries(extras)) {
+      const [parent, gfid] = [name === '.' ? '' : gfidOf('.'), gfidOf(name)].map(asDigits);
+      const [mode, size] = [bricks.sh(`stat --printf 0x%f 0/${name}`), name === 'fragment' ? 2 ** 32 + 1 : 0];
+      before.exec(
+        `INSERT INTO list VALUES (x'${parent}', CAST('${name}' AS BLOB), x'${gfid}', ${mode}, 0, 0, ${size}, x'${digest}')`,
+      );
+    }
+    before.close();
+    bricks.sh('rm 0/lost');
+    expect(differences(bricks)).toEqual({ lost: ['lost'] });
+    expect(gfidOfList('00112233445566778899aabbccddeeff', 'before')).toBe('e60ba0e2302058409187713988054dbc');
   });
 
   test('refuses a changelog with a gap, and the disk of another volume', () => {
