@@ -100,6 +100,7 @@ export const slowLabTests = {
     ['lab/remedies/split-brain', 360, 'turn', 'split-brain losing-copies copy-parts copy-rules advance-repair privileged/entries/'],
     ['lab/repairs/busy-dispersed', 220, 'turn', 'heal-marks heal-backlog heal-progress'],
     ['lab/repairs/maintenance', 350, 'turn', 'maintenance outage-gates'],
+    ['lab/repairs/restarts', 240, 'turn', 'crash-restarts fatal-signals start-repairs guide/access.md'],
   ],
   // These use the pool of shared-pool.ts.
   'lab-shared': [

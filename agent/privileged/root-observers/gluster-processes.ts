@@ -24,14 +24,22 @@ export interface BrickPlace {
 
 export type ProcessEdges = Pick<HostEdges, 'filesystem' | 'runDirectory' | 'procDirectory'>;
 
+/** In the run directory. */
+export function brickPidFile({ volume, host, path }: BrickPlace): string {
+  return join('vols', volume, `${host}${path.replaceAll('/', '-')}.pid`);
+}
+
+export function healDaemonPidFile(volume: string): string {
+  return `shd/${volume}/${volume}-shd.pid`;
+}
+
 /** Returns the running process of `brick`, or null if there is none. Throws MortarError if that is unknown. */
 export async function findBrickProcess(
   brick: BrickPlace,
   isMultiplexed: boolean,
   edges: ProcessEdges,
 ): Promise<BrickProcess | null> {
-  const pidFile = `${brick.host}${brick.path.replaceAll('/', '-')}.pid`;
-  const found = await readProcess(join('vols', brick.volume, pidFile), edges);
+  const found = await readProcess(brickPidFile(brick), edges);
   if (found === null) return null;
   const { pid, words } = found;
   if (!(words[0] ?? '').endsWith('glusterfsd')) return null;
@@ -60,7 +68,7 @@ export async function isHealDaemonUp(volume: string, edges: ProcessEdges): Promi
 
 /** The PID of the self-heal daemon that glusterd knows for `volume`; null if it does not run. */
 export async function findHealDaemon(volume: string, edges: ProcessEdges): Promise<number | null> {
-  const found = await readProcess(`shd/${volume}/${volume}-shd.pid`, edges);
+  const found = await readProcess(healDaemonPidFile(volume), edges);
   return found !== null && wordAfter(found.words, '--process-name') === 'glustershd' ? found.pid : null;
 }
 

@@ -19,6 +19,7 @@ import {
 } from '../read-store.ts';
 import { type ReplicaEdges, readReplicas } from '../replication/read-worker.ts';
 import { inspectMarks } from './busy-files.ts';
+import { type SignalEdges, withFatalSignals } from './fatal-signals.ts';
 import { findBrickProcess, isHealDaemonUp } from './gluster-processes.ts';
 import type { HealMarks } from './heal-marks.ts';
 import {
@@ -39,6 +40,7 @@ const answerLimitMs = 5_000;
 export interface BrickEdges
   extends ReplicaEdges,
     DiskEdges,
+    SignalEdges,
     Pick<HostEdges, 'oneAtATime' | 'readMounts' | 'runCommand'> {
   /** Entries of the heal indices at earlier looks. */
   healMarks: HealMarks;
@@ -66,16 +68,17 @@ export async function lookAtBricks(edges: BrickEdges): Promise<Brick[]> {
   const paths = bricks.map(({ brick }) => brick.path);
   const attributes = await readAllBrickAttributes(paths, edges.runCommand);
   const healDaemons = new Map<string, Known['healDaemon']>();
-  const seen = await mapAtMost(maxAtOnce, bricks, ({ volume, brick }) => {
+  const looks = await mapAtMost(maxAtOnce, bricks, async ({ volume, brick }) => {
     const { name } = volume;
     const healDaemon =
       healDaemons.get(name) ??
       answered(edges, `the self-heal daemon of ${name}`, () => isHealDaemonUp(name, edges));
     healDaemons.set(name, healDaemon);
     const known = { isMultiplexed, mounts, healDaemon, attributes: attributes.get(brick.path) };
-    return lookAtBrick(volume, brick, known, edges);
+    return { place: { ...brick, volume: name }, seen: await lookAtBrick(volume, brick, known, edges) };
   });
-  return seen.filter((brick) => validBrick.Check(brick));
+  const marked = await answered(edges, 'the logs of ended processes', () => withFatalSignals(looks, edges));
+  return (marked?.value ?? looks.map(({ seen }) => seen)).filter((brick) => validBrick.Check(brick));
 }
 
 /** Data that one read gives for several bricks. */

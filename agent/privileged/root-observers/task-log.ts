@@ -1,6 +1,6 @@
 // Recognises the endless loop of a rebalance or removal by its log. After a heal, the copies of a sparse file have different holes. The
 // process then asks one brick for the next data and another for its end, forever.
-import { open } from 'node:fs/promises';
+import { readLogTail } from './read-log-tail.ts';
 
 const tailBytes = 64 * 1024;
 
@@ -12,17 +12,6 @@ const loop = /_seek_cbk\].* repeated \d{3,} times[\s\S]*^\[.*_seek_cbk\]/m;
 
 /** False if the log cannot be read. */
 export async function showsLoop(logFile: string): Promise<boolean> {
-  const tail = await readTail(logFile).catch(() => '');
+  const tail = await readLogTail(logFile, tailBytes);
   return loop.test(tail.split(progress).at(-1) ?? '');
-}
-
-async function readTail(path: string): Promise<string> {
-  const file = await open(path);
-  try {
-    const position = Math.max(0, (await file.stat()).size - tailBytes);
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(tailBytes), { position });
-    return buffer.toString('latin1', 0, bytesRead);
-  } finally {
-    await file.close();
-  }
 }

@@ -163,6 +163,14 @@ const rows = {
     needs: { setting: 'replace.auto=on', isSet: ({ replace }) => replace.auto === 'on' },
     harmless: 'Only from complete copies',
   },
+  'restart-crashed': {
+    by: 'plan',
+    what: 'Restart a brick or self-heal daemon',
+    when: 'It has crashed',
+    rests: '3 a day',
+    stoppedBy: unlessAuto,
+    harmless: 'Never a stopped brick',
+  },
   'renew-task': {
     by: 'plan',
     what: 'Fix the layout',

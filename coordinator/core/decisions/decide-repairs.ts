@@ -41,7 +41,7 @@ function decideRepair(context: RepairContext, wish: 'propose' | 'start'): PlanRe
   const { state, cluster, finding } = context;
   const earlier = state.plans.values().filter(({ plan }) => repairsFinding(plan.goal, finding));
   if (earlier.some((record) => settles(record, cluster.now))) return null;
-  const { plan, decision } = previewRepair(context);
+  const { plan, decision } = previewRepair({ ...context, isUnasked: wish === 'start' });
   if (plan === null || decision.kind !== 'proposed') return null;
   if (wish === 'start') return startPlan(proposePlan(plan), 'policy', cluster.now);
   return state.plans.has(plan.id) ? null : proposePlan(plan);

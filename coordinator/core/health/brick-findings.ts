@@ -14,20 +14,24 @@ import { isRootSlot, type Slot } from '../../../shared/model/report/slot.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import {
   brickSpec,
+  type Cluster,
   type ClusterBrick,
   type ClusterServer,
   type ClusterVolume,
   type Subvolume,
 } from '../cluster/cluster.ts';
 import { lostDiskOf } from '../cluster/lost-disks.ts';
+import type { State } from '../cluster/state.ts';
 import { lostQuorumFor } from '../pool/server-quorum.ts';
+import { describeCrash } from './crashed-processes.ts';
 import { makeFinding } from './make-finding.ts';
 import { setFindings } from './redundancy-findings.ts';
 
-export function subvolumeFindings({ volume, subvolumes }: ClusterVolume): Finding[] {
+export function subvolumeFindings(state: State, cluster: Cluster, whole: ClusterVolume): Finding[] {
+  const { volume, subvolumes } = whole;
   return subvolumes.flatMap((subvolume): Finding[] => [
     ...subvolume.bricks.flatMap((member) => [
-      ...findDown(volume, member),
+      ...findDown(state, cluster, whole, member),
       ...findDisk(volume, member),
       ...findHiddenSpace(volume, member),
       ...findTampering(volume, subvolume, member),
@@ -37,7 +41,8 @@ export function subvolumeFindings({ volume, subvolumes }: ClusterVolume): Findin
   ]);
 }
 
-function findDown(volume: Volume, member: ClusterBrick): Finding[] {
+function findDown(state: State, cluster: Cluster, whole: ClusterVolume, member: ClusterBrick): Finding[] {
+  const { volume } = whole;
   const { brick, server, seen, isUp, isMissing } = member;
   // The bricks of a volume that was stopped or never started are down on purpose.
   if (volume.status !== 'started' || isUp === true || server === null) return [];
@@ -61,8 +66,12 @@ function findDown(volume: Volume, member: ClusterBrick): Finding[] {
     const why = `${server.name} sees ${connected} of ${poolSize} servers, and the server quorum needs ${needed}`;
     return find(why, 'no-quorum');
   }
-  if (server.isFresh && (seen?.isUp === false || seen?.lostDisk !== undefined))
-    return [makeFinding('brick-down', spec, sentence, { VOLUME: volume.name, BRICK: spec })];
+  if (server.isFresh && (seen?.isUp === false || seen?.lostDisk !== undefined)) {
+    const { ending, as } = describeCrash(state, cluster, whole, seen.isUp === false ? [member] : []);
+    return [
+      makeFinding('brick-down', spec, `${sentence}${ending}`, { as, VOLUME: volume.name, BRICK: spec }),
+    ];
+  }
   return find(`${server.name} is offline`, 'offline');
 }
 

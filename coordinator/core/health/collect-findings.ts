@@ -63,7 +63,7 @@ export function collectFindings(
     ...systemDiskFindings(cluster),
     ...thinPoolFindings(state, cluster),
     ...diskSupplyFindings(state, cluster),
-    ...cluster.volumes.flatMap(subvolumeFindings),
+    ...cluster.volumes.flatMap((volume) => subvolumeFindings(state, cluster, volume)),
     ...cluster.volumes.flatMap(optionFindings),
     ...hazardFindings(state, cluster),
     ...redundancyFindings(state, cluster),

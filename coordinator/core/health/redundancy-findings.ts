@@ -17,6 +17,7 @@ import {
 } from '../redundancy/heal-daemons.ts';
 import { neededBricks } from '../redundancy/needed-bricks.ts';
 import { hasAllFiles, unevenSets, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
+import { describeCrash } from './crashed-processes.ts';
 import { healFindings } from './heal-findings.ts';
 import { makeFinding } from './make-finding.ts';
 import { hasAdvancingPlan, newlyHealing } from './plan-findings.ts';
@@ -28,7 +29,7 @@ export function redundancyFindings(state: State, cluster: Cluster): Finding[] {
     .flatMap((volume) => [
       ...findHeals(state, cluster, volume),
       ...healFindings(volume),
-      ...findDaemonsDown(volume),
+      ...findDaemonsDown(state, cluster, volume),
       ...findUnfilled(state, volume, cluster.now),
       ...findPairs(volume),
     ]);
@@ -111,13 +112,16 @@ function findUnknownHeals({ name, kind }: Volume, { bricks }: Subvolume): Findin
   });
 }
 
-function findDaemonsDown(whole: ClusterVolume): Finding[] {
+function findDaemonsDown(state: State, cluster: Cluster, whole: ClusterVolume): Finding[] {
   const { volume } = whole;
   const bricks = bricksWithoutDaemon(whole);
   if (bricks.length === 0 || !needsHealDaemon(volume)) return [];
   const [first, ...others] = volumesWithoutDaemon(bricks);
-  const details = first === volume.name && others.length > 0 ? { as: 'several' } : {};
-  return [makeFinding('heal-daemon-down', volume.name, describeDaemonsDown(volume, bricks), details)];
+  const { ending, as } = describeCrash(state, cluster, whole, bricks);
+  const details = { as: as ?? (first === volume.name && others.length > 0 ? 'several' : undefined) };
+  return [
+    makeFinding('heal-daemon-down', volume.name, `${describeDaemonsDown(volume, bricks)}${ending}`, details),
+  ];
 }
 
 /** A plan restarts a forgotten heal itself, but that does not always help. */

@@ -166,6 +166,12 @@ export const Policy = Strict({
       'How long such a replacement stays proposed before it starts. Reason for the default: a disk that is late after a reboot needs no replacement',
     ),
   }),
+  restart: Strict({
+    crashed: OneOf(['off', 'auto', 'on'] as const, {
+      description:
+        'Restart crashed bricks and self-heal daemons: `auto` with `mode=auto`, `on` also with `mode=plan`',
+    }),
+  }),
   snapshots: Strict({
     intervalSeconds: Nullable(
       Type.Integer({
@@ -228,6 +234,7 @@ export const defaultPolicy: Policy = {
   placement: { allowTags: [], excludeTags: [], excludeServers: [] },
   balance: { mode: 'plan', minDifferencePercent: 10, intervalSeconds: 604_800, window: null },
   replace: { auto: 'off', holdSeconds: 300 },
+  restart: { crashed: 'auto' },
   snapshots: { intervalSeconds: null, keep: 7 },
   thinPools: { allow: [], maxSizeBytes: null },
   shares: { maxPercent: 100 },

@@ -125,6 +125,10 @@ export const Brick = Type.Object({
   hasCommitHash: Type.Optional(Type.Boolean()),
   /** Whether the self-heal daemon of the volume on this server has ended while the brick is up. Missing if not, if unknown, and in reports of older agents. */
   isHealDaemonDown: Type.Optional(Type.Boolean()),
+  /** The signal with which its process has crashed. Missing if it runs, was stopped or killed, and in reports of older agents. */
+  fatalSignal: Type.Optional(Type.Integer({ minimum: 0 })),
+  /** The same for the self-heal daemon, with `isHealDaemonDown`. */
+  healDaemonSignal: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Whether writes to its disk hang. That can last after the process was killed. Missing as above. */
   isDiskHanging: Type.Optional(Type.Boolean()),
   /** Whether the bit rot detection of GlusterFS has marked files on the brick as corrupt. Missing as above. */

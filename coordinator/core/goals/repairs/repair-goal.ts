@@ -97,9 +97,15 @@ export function judgeCause(current: State, cluster: Cluster, record: RecordFor<'
   // Otherwise the plan would be in its own way.
   const proposal = record.status === 'proposed' ? record : { ...record, status: 'proposed' as const };
   const state = { ...current, plans: withRecords(current.plans, [proposal]) };
-  const context = { state, cluster, finding, choices: plan.goal.choices };
+  const context = {
+    state,
+    cluster,
+    finding,
+    choices: plan.goal.choices,
+    isUnasked: record.approvedBy === 'policy',
+  };
   const draft = repair.draft(context);
-  if ('refusal' in draft) return { sentence: draft.refusal, isFinal: false };
+  if ('refusal' in draft) return { sentence: draft.refusal, isFinal: draft.isFinal === true };
   const [obstacle] = obstaclesOf(repair, draft, context);
   if (obstacle !== undefined) return { sentence: obstacle, isFinal: false };
   if (holds(plan, repair, draft, context)) return null;

@@ -17,6 +17,8 @@ export interface RepairContext {
   readonly cluster: Cluster;
   readonly finding: Finding;
   readonly choices: RepairChoices;
+  /** Set if the plan starts, or has started, without an approval. */
+  readonly isUnasked?: boolean;
 }
 
 /** What helps the operator to choose, with or without a plan. */
@@ -38,6 +40,8 @@ export interface NoDraft extends Hints {
   /** Why there is no plan, in one sentence: the cause is another one, or a choice is missing. */
   readonly refusal: string;
   readonly candidates?: Candidate[];
+  /** Whether a plan that has not begun ends, instead of waiting. */
+  readonly isFinal?: boolean;
 }
 
 export interface Repair {

@@ -11,13 +11,14 @@ import {
   serverNamed,
   volumesNamed,
 } from '../../cluster/cluster.ts';
+import { judgeRestart, type Restart } from '../../gates/crash-restarts.ts';
 import { stoppedBricks, whyNoForcedStart, whyNotStartable } from '../../gates/forced-start.ts';
 import {
   bricksWithoutDaemon,
   describeDaemonsDown,
   volumesWithoutDaemon,
 } from '../../redundancy/heal-daemons.ts';
-import type { Repair } from './repair.ts';
+import type { NoDraft, Repair } from './repair.ts';
 import { draftForVolume, proofInVolume, whyBricksUnseen } from './volume-parts.ts';
 
 const starting = { steps: ['force-start'], passesPlans: true } as const;
@@ -25,10 +26,18 @@ const starting = { steps: ['force-start'], passesPlans: true } as const;
 export const startBrick: Repair = {
   ...starting,
   summary: 'Start the brick',
-  draft: draftForVolume(({ volume, member, on }) => {
+  draft: draftForVolume(({ state, cluster, volume, member, on, isUnasked }) => {
+    const restart = isUnasked ? judgeRestart(state, cluster, volume, member ? [member] : []) : null;
+    if (restart !== null && restart.kind !== 'due') return withoutRestart(restart);
     const refusal = member && whyNotStartable(volume, member);
     return refusal ? { refusal } : { steps: [startStep(volume, on.server)] };
   }),
+  unattended({ state, cluster, finding }) {
+    const found = brickBySpec(cluster, finding.subject);
+    return found && judgeRestart(state, cluster, found.volume, [found.member]).kind === 'due'
+      ? 'start'
+      : null;
+  },
   whyNotEnded: ({ goal: { subject } }, cluster) =>
     brickBySpec(cluster, subject)?.member.isUp === true ? null : `${subject} is not known to be up`,
 };
@@ -37,14 +46,23 @@ export const startBrick: Repair = {
 export const startHealDaemon: Repair = {
   ...starting,
   summary: 'Start the self-heal daemon',
-  draft: draftForVolume(({ cluster, volume, on }) => {
+  draft: draftForVolume(({ state, cluster, volume, on, isUnasked }) => {
+    const restartOf = (each: ClusterVolume) => judgeRestart(state, cluster, each, bricksWithoutDaemon(each));
+    const isAllowed = (each: ClusterVolume) => !isUnasked || restartOf(each).kind === 'due';
+    if (!isAllowed(volume)) return withoutRestart(restartOf(volume));
     const bricks = bricksWithoutDaemon(volume);
     const server = bricks[0]?.server?.name ?? on.server;
     const others = volumesOn(cluster, server, volumesWithoutDaemon(bricks)).filter(
-      (each) => each !== volume && startsOnlyDaemons(cluster, each),
+      (each) => each !== volume && startsOnlyDaemons(cluster, each) && isAllowed(each),
     );
     return { steps: [volume, ...others].map((each) => startStep(each, server)) };
   }),
+  unattended({ state, cluster, finding }) {
+    const [volume] = volumesNamed(cluster, finding.subject);
+    return volume && judgeRestart(state, cluster, volume, bricksWithoutDaemon(volume)).kind === 'due'
+      ? 'start'
+      : null;
+  },
   whyNotEnded: proofInVolume((volume, { steps }) => {
     const without = bricksWithoutDaemon(volume);
     if (without.length > 0) return describeDaemonsDown(volume.volume, without);
@@ -81,6 +99,11 @@ export function startStep(
   const members = new Set([...returning, ...stoppedBricks(whole)]);
   const bricks = [...members].map(({ brick: { host, path } }) => ({ host, path }));
   return { kind: 'force-start', server, volume: name, volumeId: id, bricks };
+}
+
+/** An operator may have stopped a brick since the plan was written. A new plan follows when the restart is due again. */
+function withoutRestart(restart: Restart): NoDraft {
+  return { refusal: restart.kind === 'held' ? restart.why : 'no automatic restart is due', isFinal: true };
 }
 
 function startsOnlyDaemons(cluster: Cluster, volume: ClusterVolume): boolean {

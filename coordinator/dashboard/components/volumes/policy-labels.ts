@@ -68,6 +68,7 @@ export const policyGroups: readonly Group[] = [
     title: 'Dead disks',
     labels: { 'replace.auto': 'Automatic replacement', 'replace.holdSeconds': 'Delay of the replacement' },
   },
+  { title: 'Crashed processes', labels: { 'restart.crashed': 'Automatic restart' } },
   {
     title: 'Placement of new bricks',
     labels: {

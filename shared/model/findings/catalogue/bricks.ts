@@ -3,7 +3,7 @@
 import { minuteMs } from '../../../lib/time.ts';
 import { restartGlusterd } from '../glusterd-commands.ts';
 import { aboutDeadDisks, onDeadDisk } from './dead-disks.ts';
-import { byRepair, type FindingKind } from './finding-kind.ts';
+import { byRepair, type FindingKind, restarting } from './finding-kind.ts';
 import { aboutSystemDisk } from './system-disk.ts';
 
 /** Disks in fstab also have such a unit. */
@@ -82,6 +82,7 @@ export const aboutBricks = {
     actions: ['repair', 'replace-brick'],
     cases: {
       ...onDeadDisk,
+      restarting,
       offline: {
         cause: 'Its server is offline, or cut off from the network.',
         remedy: 'Bring SERVER back online. The brick starts with it.',

@@ -34,3 +34,11 @@ export interface FindingKind extends Advice {
 
 /** The end of an advice that has a row in the coordinator's table of repairs. */
 export const byRepair = { command: 'mortar repair CODE SUBJECT', actions: ['repair'] } as const;
+
+/** The case of a crashed process that Mortar starts again. */
+export const restarting = {
+  cause: 'The process has crashed. Its log under /var/log/glusterfs has the backtrace.',
+  remedy: 'No action is required: Mortar restarts it. If that fails, start it again.',
+  ...byRepair,
+  isAutomatic: true,
+} as const;

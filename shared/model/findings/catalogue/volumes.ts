@@ -4,7 +4,7 @@ import { minuteMs } from '../../../lib/time.ts';
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
 import { aboutCensus } from './census.ts';
 import { aboutExpansions } from './expansions.ts';
-import { byRepair, type FindingKind } from './finding-kind.ts';
+import { byRepair, type FindingKind, restarting } from './finding-kind.ts';
 import { aboutHeals } from './heals.ts';
 import { followUpgradeGuide, inMixedPool } from './mixed-versions.ts';
 import { aboutMoves } from './moves.ts';
@@ -71,6 +71,7 @@ export const aboutVolumes = {
     remedy: startHealDaemon,
     ...byRepair,
     cases: {
+      restarting,
       several: {
         cause:
           'One self-heal daemon serves all volumes of a server. It has crashed or was killed, and GlusterFS does not restart it. Bricks that miss changes can stay incomplete.',
