@@ -2,7 +2,7 @@
 // newest reports.
 import { type Static, Type } from 'typebox';
 import { longestMaintenanceMs } from './longest-maintenance.ts';
-import { ServerName } from './names.ts';
+import { ServerName, VolumeName } from './names.ts';
 import { Nullable, Strict } from './schema.ts';
 
 const time = Type.Integer({ minimum: 0 });
@@ -26,6 +26,12 @@ export const Maintenance = Strict({
   /** The next servers in their order, and the initial number of servers. */
   next: Type.Array(ServerName, { maxItems: 1000 }),
   total: Type.Integer({ minimum: 1, maximum: 1001 }),
+  allowOutage: Type.Optional(
+    Type.Array(VolumeName, {
+      maxItems: 1000,
+      description: 'Volumes that may go offline because other servers have too few copies.',
+    }),
+  ),
 });
 export type Maintenance = Static<typeof Maintenance>;
 

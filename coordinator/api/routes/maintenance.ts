@@ -15,7 +15,7 @@ import { findServer } from './servers.ts';
 const usualLimitMs = 4 * hourMs;
 
 const Answer = Type.Object({ maintenance: Nullable(MaintenanceView) });
-const { limitMs, reason } = Maintenance.properties;
+const { limitMs, reason, allowOutage } = Maintenance.properties;
 
 export function addMaintenanceRoutes(api: Api, coordination: Coordination): void {
   const routes = routesOf(api, 'servers');
@@ -59,14 +59,18 @@ export function addMaintenanceRoutes(api: Api, coordination: Coordination): void
         }),
       ),
       reason: Type.Optional(reason),
+      allowOutage,
     }),
     response: { 200: Answer },
     preValidation: coordination.renewReports,
     handler(request) {
-      const { servers, limitMs = usualLimitMs, reason = null } = request.body;
+      const { servers, limitMs = usualLimitMs, reason = null, allowOutage = [] } = request.body;
       const [first, ...others] = servers;
       if (first === undefined) throw new MortarError('bad-input', 'servers must name at least one server');
-      coordination.startMaintenance({ servers: [first, ...others], limitMs, reason }, askerOf(request));
+      coordination.startMaintenance(
+        { servers: [first, ...others], limitMs, reason, allowOutage },
+        askerOf(request),
+      );
       return present();
     },
   });

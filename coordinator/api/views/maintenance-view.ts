@@ -8,7 +8,7 @@ import { OneOf } from '../../../shared/model/schema.ts';
 import { type Cluster, serverNamed } from '../../core/cluster/cluster.ts';
 import type { State } from '../../core/cluster/state.ts';
 import { type Progress, progressOf } from '../../core/maintenance/follow-maintenance.ts';
-import { foreseeOutage } from '../../core/maintenance/foresee-outage.ts';
+import { foreseeOutage, foreseeWarnings } from '../../core/maintenance/foresee-outage.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 
 const { startedAt, endsAt, reason, by, next, total } = Maintenance.properties;
@@ -36,6 +36,12 @@ export const MaintenanceView = Type.Object({
   reasons: sentences,
   /** The effects of its absence on volumes and clients. Empty while the server is offline. */
   effects: sentences,
+  /** Those of them that go beyond degraded volumes. */
+  warnings: Type.Optional(sentences),
+  /** Whether the server has been seen offline in this maintenance. */
+  wasOffline: Type.Optional(Type.Boolean()),
+  /** Whether its agent reports now. */
+  isOnline: Type.Optional(Type.Boolean()),
   /** `next` are the remaining servers, `total` is the number at the start. */
   startedAt,
   endsAt,
@@ -55,12 +61,17 @@ export function viewMaintenance({ state, cluster, findings }: Snapshot): Mainten
   const { server, startedAt, endsAt, reason, by, next, total } = maintenance;
   const progress = progressOf(state, cluster, maintenance);
   const isUp = progress.phase === 'waiting' || progress.phase === 'ready';
+  const found = serverNamed(cluster, server);
+  const isOnline = found?.isFresh === true;
   return {
     server,
     phase: progress.phase,
-    sentence: describe(maintenance, progress),
+    sentence: describe(maintenance, progress, isOnline),
     reasons: [...progress.reasons],
     effects: isUp ? viewOutage(state, cluster, server).effects : [],
+    warnings: isUp && found !== undefined ? foreseeWarnings(state, cluster, found) : [],
+    wasOffline: maintenance.leftAt !== null,
+    isOnline,
     startedAt,
     endsAt,
     reason,
@@ -86,7 +97,11 @@ export function viewOutage(state: State, cluster: Cluster, name: ServerName): Ou
   };
 }
 
-function describe({ server, leftAt, startedAt }: Maintenance, { phase, reasons }: Progress): string {
+function describe(
+  { server, leftAt, startedAt }: Maintenance,
+  { phase, reasons }: Progress,
+  isOnline: boolean,
+): string {
   switch (phase) {
     case 'waiting':
       return `${server} must not go offline yet: ${reasons[0]}`;
@@ -95,8 +110,12 @@ function describe({ server, leftAt, startedAt }: Maintenance, { phase, reasons }
     case 'offline':
       return `${server} has been offline since ${atTime(leftAt ?? startedAt)}`;
     case 'returning':
+      if (!isOnline) return `${server} is not ready yet: ${reasons[0]}`;
+      // It may be about to shut down.
+      if (leftAt === null && reasons.length === 0)
+        return `the work on ${server} is done; the maintenance ends if it stays healthy for two minutes`;
       return reasons.length === 0
-        ? `${server} is online and healed; the maintenance ends if it stays so for one to two minutes`
+        ? `${server} is online and healed; the maintenance ends if it stays so for a minute`
         : `${server} is online and not ready yet: ${reasons[0]}`;
   }
 }

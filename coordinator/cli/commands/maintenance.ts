@@ -2,6 +2,7 @@
 // maintenance command. It can be interrupted and run again at any time.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { setTimeout as delay } from 'node:timers/promises';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { readListOf } from '../../../shared/lib/read-value.ts';
 import { atTime } from '../../../shared/lib/time.ts';
@@ -10,11 +11,12 @@ import { longestMaintenanceMs } from '../../../shared/model/longest-maintenance.
 import type { MaintenanceView, OutageView } from '../../api/views/maintenance-view.ts';
 import type { ServerSummary } from '../../api/views/server-view.ts';
 import { compareNames } from '../list/choose.ts';
-import type { MortarCommand } from '../mortar-command.ts';
+import { lastingMs, nothingTold, tellProgress } from '../maintenance-lines.ts';
+import { collect, type MortarCommand } from '../mortar-command.ts';
 import { readDuration } from '../read-option.ts';
 import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
-import { changes, complainOnce } from '../watch.ts';
+import { complainOnce } from '../watch.ts';
 
 interface Options {
   all?: boolean;
@@ -22,6 +24,7 @@ interface Options {
   for?: string;
   reason?: string;
   run?: string;
+  allowOutage?: readonly string[];
   done?: boolean;
   end?: boolean;
 }
@@ -31,6 +34,10 @@ interface Answer {
 }
 
 const path = '/v1/maintenance';
+const pollMs = 1_000;
+const byHand = `  If a server is offline for less than 10 seconds, or not at all, run this afterwards: mortar maintenance --done
+  Ctrl-C ends only this display, not the maintenance.
+`;
 
 export function addMaintenanceCommand(program: MortarCommand): void {
   program
@@ -38,6 +45,7 @@ export function addMaintenanceCommand(program: MortarCommand): void {
     .option('--check', 'Check if the server can go offline; exit with 2 if not')
     .option('--all', 'All servers; the next follows when the previous one is healed')
     .option('--run <command>', 'Command to run here for each server; $SERVER is its name')
+    .option('--allow-outage <volumes>', 'Let these volumes without copies go offline', collect)
     .option('--for <duration>', 'Time limit for each server (default 4h)')
     .option('--reason <text>', 'Reason, shown to others')
     .option('--done', 'Report that work is finished; needed only if offline under 10s')
@@ -58,23 +66,32 @@ export function addMaintenanceCommand(program: MortarCommand): void {
       if (server === undefined && options.all !== true) return show(run, { maintenance });
       const named = server === undefined ? null : readListOf('host-name', server).map(readHostName);
       // An interrupted maintenance of all servers continues where it stopped.
-      if (options.all !== true || maintenance === null || maintenance.total === 1) {
-        const servers = named ?? (await allServers(run));
+      const isResumed = options.all === true && maintenance !== null && maintenance.total > 1;
+      const allowOutage = options.allowOutage?.flatMap((names) =>
+        names.split(',').map((name) => name.trim()),
+      );
+      if (!isResumed || allowOutage !== undefined) {
+        const servers = isResumed ? [maintenance.server] : (named ?? (await allServers(run)));
         const { reason } = options;
-        await run.client.send<Answer>('POST', path, { servers, reason, limitMs });
+        await run.client.send<Answer>('POST', path, { servers, reason, limitMs, allowOutage });
       }
       await follow(run, options.run, named);
     });
 }
 
-function problemOf(server: string | undefined, { all, check, done, end, run }: Options): string | null {
+function problemOf(
+  server: string | undefined,
+  { all, check, done, end, run, allowOutage }: Options,
+): string | null {
   if ([all, check, done, end].filter(Boolean).length > 1)
     return 'use only one of --all, --check, --done and --end';
   if (all === true && server !== undefined) return 'name a server, or use --all, not both';
   if (check === true && server === undefined)
     return 'name the server to check: mortar maintenance SERVER --check';
-  if (run !== undefined && all !== true && (server === undefined || done || end || check))
-    return '--run needs a server or --all';
+  const starts = all === true || (server !== undefined && !done && !end && !check);
+  if (run !== undefined && !starts) return '--run needs a server or --all';
+  if (allowOutage !== undefined && !starts)
+    return '--allow-outage only applies to the start of a maintenance';
   return null;
 }
 
@@ -96,7 +113,7 @@ async function allServers({ client }: Run): Promise<string[]> {
 }
 
 /**
- * Shows each change until the maintenance of `wanted` is over, or that of all servers if null. Runs `command` once for each of these servers
+ * Shows each phase until the maintenance of `wanted` is over, or that of all servers if null. Runs `command` once for each of these servers
  * when it can go offline; others may be in maintenance before and after `wanted`.
  */
 async function follow(
@@ -104,68 +121,83 @@ async function follow(
   command: string | undefined,
   wanted: readonly string[] | null,
 ): Promise<void> {
-  const { client, terminal } = run;
+  const client = run.clientForRestarts();
   /** The exit code of the command for each server. */
   const codes = new Map<string, number>();
-  let [shown, problem]: [string, string | null] = ['', null];
-  let last: MaintenanceView | null = null;
-  for await (const _ of changes(client)) {
+  let told = nothingTold;
+  let answeredAt = Date.now();
+  let problem: string | null = null;
+  // A reason that lasts causes no event.
+  for (; ; await delay(pollMs)) {
     try {
       const { maintenance } = await client.get<Answer>(path);
-      problem = null;
-      if (maintenance === null) return finish(run, last);
-      const { server, phase, sentence, next } = maintenance;
-      if (wanted !== null && ![server, ...next].some((name) => wanted.includes(name)))
-        return run.show(
-          { maintenance },
-          () => `The maintenance of ${printable(wanted.join(', '))} is complete.\n`,
-        );
-      last = maintenance;
-      if (sentence !== shown) show(run, { maintenance }, shown === '' && command === undefined);
-      shown = sentence;
+      [answeredAt, problem] = [Date.now(), null];
+      const isOver =
+        maintenance === null ||
+        (wanted !== null && ![maintenance.server, ...maintenance.next].some((name) => wanted.includes(name)));
+      if (isOver) return finish(run, { maintenance }, told.last, wanted);
+      const { server, phase, sentence } = maintenance;
+      const before = told.last;
+      const progress = tellProgress(told, maintenance, { now: Date.now(), hasRun: codes.has(server) });
+      told = progress.told;
+      const text = `${progress.text}${before === null && command === undefined ? byHand : ''}`;
+      if (text !== '' || sentence !== before?.sentence) run.show({ maintenance }, () => text);
       if (command === undefined || phase !== 'ready' || wanted?.includes(server) === false) continue;
-      if (!codes.has(server)) {
-        const code = await execute(command, server);
-        codes.set(server, code);
-        if (code !== 0)
-          terminal.complain(
-            `mortar: the command for ${server} failed with exit code ${code}. The maintenance continues when the server has restarted. If it is offline for less than 10 seconds, or not at all, run this afterwards: mortar maintenance --done\n`,
-          );
-      }
+      if (!codes.has(server)) codes.set(server, await execute(run, command, server));
+      answeredAt = Date.now();
       // Repeated until the coordinator has accepted it.
       if (codes.get(server) === 0) await client.send('PATCH', path, { server, isDone: true });
     } catch (error) {
-      // The coordinator may be restarting. The maintenance does not depend on this command.
       if (!(error instanceof MortarError)) throw error;
-      complainOnce(terminal, problem, error.message);
+      // The coordinator may be restarting with its server. The maintenance does not depend on this command.
+      const isRefused = error.code === 'unauthenticated' || error.code === 'forbidden';
+      if (!isRefused && Date.now() - answeredAt < lastingMs) continue;
+      complainOnce(run.terminal, problem, error.message);
       problem = error.message;
     }
   }
 }
 
-function finish(run: Run, last: MaintenanceView | null): void {
-  const isOver = last === null || (last.phase === 'returning' && last.reasons.length === 0);
-  run.show({ maintenance: null }, () =>
-    isOver
-      ? 'The maintenance is complete.\n'
-      : `The maintenance of ${last.server} ended before the server was online and healed. For details: mortar journal\n`,
-  );
-  if (!isOver) run.terminal.exitWith(2);
+/** A time limit or `--end` also ends a maintenance, and skips the remaining servers. */
+function finish(
+  run: Run,
+  answer: Answer,
+  last: MaintenanceView | null,
+  wanted: readonly string[] | null,
+): void {
+  const skipped = last?.next.filter((name) => wanted?.includes(name) ?? true) ?? [];
+  const isBack =
+    last === null ||
+    last.next[0] === (answer.maintenance?.server ?? '') ||
+    (last.phase === 'returning' && last.reasons.length === 0);
+  const whose = answer.maintenance === null ? '' : ` of ${wanted?.join(', ')}`;
+  const failure = isBack
+    ? `ended without ${skipped.join(', ')}`
+    : `of ${last.server} ended before the server was online and healed`;
+  const isComplete = isBack && skipped.length === 0;
+  const result = isComplete
+    ? `The maintenance${whose} is complete.`
+    : `The maintenance ${failure}. For details: mortar journal`;
+  run.show(answer, () => `${printable(result)}\n`);
+  if (!isComplete) run.terminal.exitWith(2);
 }
 
-async function execute(command: string, server: string): Promise<number> {
+async function execute({ terminal }: Run, command: string, server: string): Promise<number> {
   const child = spawn('/bin/sh', ['-c', command], {
     stdio: 'inherit',
     env: { ...process.env, SERVER: server },
   });
-  const [code] = await once(child, 'exit');
-  return typeof code === 'number' ? code : 1;
+  const code: number = (await once(child, 'exit'))[0] ?? 1;
+  if (code !== 0)
+    terminal.complain(
+      `mortar: the command for ${server} failed with exit code ${code}. The maintenance continues when the server has restarted. If it is offline for less than 10 seconds, or not at all, run this afterwards: mortar maintenance --done\n`,
+    );
+  return code;
 }
 
-function show(run: Run, answer: Answer, isFirst = false): void {
-  const note = isFirst ? '  Ctrl-C ends only this display, not the maintenance.\n' : '';
+function show(run: Run, answer: Answer): void {
   run.show(answer, ({ maintenance }) =>
-    maintenance === null ? 'No server is in maintenance.\n' : `${renderMaintenance(maintenance)}${note}`,
+    maintenance === null ? 'No server is in maintenance.\n' : renderMaintenance(maintenance),
   );
 }
 

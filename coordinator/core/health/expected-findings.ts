@@ -1,9 +1,10 @@
 // Marks the findings that the maintenance of a server explains. They are listed but do not count as problems. Loss of access to files is
-// never expected, because the check before the outage has excluded it.
+// expected only where the operator has accepted it, because the check before the outage has excluded the rest.
 
 import type { Finding, FindingCode } from '../../../shared/model/findings/finding.ts';
 import type { Maintenance } from '../../../shared/model/maintenance.ts';
 import { brickSpec, type Cluster, subvolumesOn } from '../cluster/cluster.ts';
+import { subvolumeSubject } from '../cluster/wording.ts';
 import { findingId } from './follow-findings.ts';
 
 /** About the server itself, while it is down or its services start. */
@@ -33,7 +34,7 @@ export function markExpected(
   cluster: Cluster,
 ): readonly Finding[] {
   if (maintenance === undefined) return findings;
-  const { server, endsAt } = maintenance;
+  const { server, endsAt, allowOutage = [] } = maintenance;
   const affected = cluster.volumes.filter((volume) => subvolumesOn(volume, server).length > 0);
   const own = affected
     .flatMap((volume) => subvolumesOn(volume, server).flatMap(({ bricks }) => bricks))
@@ -43,13 +44,21 @@ export function markExpected(
     ...affected.flatMap(({ volume }) => ofVolume.map((code) => findingId({ code, subject: volume.name }))),
     ...ofServer.map((code) => findingId({ code, subject: server })),
   ]);
+  const accepted = affected
+    .filter(({ volume }) => allowOutage.includes(volume.name))
+    .flatMap((whole) =>
+      subvolumesOn(whole, server)
+        .filter(({ bricks }) => bricks.every((member) => member.isUp || member.server?.name === server))
+        .map(({ index }) => subvolumeSubject(whole.volume, index)),
+    );
   const isExplained = (finding: Pick<Finding, 'code' | 'subject'>): boolean =>
     subjects.has(findingId(finding)) || ofUpdates.includes(finding.code);
   return findings.map((finding) => {
     const { code, causedBy = [] } = finding;
     // Bricks of other servers that lose their server quorum are not expected.
     const follows = code !== 'brick-down' && causedBy.length > 0 && causedBy.every(isExplained);
-    const isExpected = !neverExpected.includes(code) && (isExplained(finding) || follows);
+    const isAccepted = code === 'subvolume-down' && accepted.includes(finding.subject);
+    const isExpected = isAccepted || (!neverExpected.includes(code) && (isExplained(finding) || follows));
     return isExpected ? { ...finding, expected: { server, until: endsAt } } : finding;
   });
 }

@@ -98,11 +98,28 @@ function notAhead(maintenance: Maintenance, now: number): Maintenance {
 /** Starts the maintenance of the first of `servers`; the others follow in turn. */
 export function beginMaintenance(
   [server, ...next]: readonly [ServerName, ...ServerName[]],
-  { limitMs, reason, by, total }: Pick<Maintenance, 'limitMs' | 'reason' | 'by' | 'total'>,
+  {
+    limitMs,
+    reason,
+    by,
+    total,
+    allowOutage = [],
+  }: Pick<Maintenance, 'limitMs' | 'reason' | 'by' | 'total' | 'allowOutage'>,
   now: number,
 ): Maintenance {
   const seen = { leftAt: null, doneAt: null, wellSince: null };
-  return { server, startedAt: now, endsAt: now + limitMs, limitMs, reason, by, ...seen, next, total };
+  return {
+    server,
+    startedAt: now,
+    endsAt: now + limitMs,
+    limitMs,
+    reason,
+    by,
+    ...seen,
+    next,
+    total,
+    ...(allowOutage.length > 0 && { allowOutage }),
+  };
 }
 
 export function withoutMaintenance({ maintenance: _, ...rest }: ClusterIntent): ClusterIntent {

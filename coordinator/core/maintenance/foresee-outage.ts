@@ -16,6 +16,11 @@ import { runningPlans } from '../plans/stored-plans.ts';
 import { knownNames } from '../pool/known-names.ts';
 import { toleratedLosses } from '../redundancy/brick-in-set.ts';
 import { neededBricks } from '../redundancy/needed-bricks.ts';
+import { certainOutages } from './certain-outages.ts';
+
+/** Locks exist only in the memory of bricks, and clients do not take them again. */
+const locksDropped =
+  'a restarted brick loses its file locks, so a rolling restart silently drops all locks: restart programs that keep files locked';
 
 export interface Outage {
   /** Why the server must not go down now, one sentence each; empty if it may. */
@@ -30,21 +35,38 @@ export function foreseeOutage(state: State, cluster: Cluster, server: ClusterSer
     obstacles: findObstacles(state, cluster, server),
     effects: [
       ...volumesOf(sets).flatMap((volume) => describeDegraded(volume, sets, server.name)),
-      ...volumesOf(sets).flatMap(
-        (volume) => whyBrickVersionsDiffer(volume) ?? upgradeWarning(volume, server) ?? [],
-      ),
-      ...mountsFrom(cluster, server),
-      ...gatewayClients(state, cluster, server),
+      ...foreseeWarnings(state, cluster, server),
     ],
   };
+}
+
+/** The effects beyond degraded volumes. */
+export function foreseeWarnings(state: State, cluster: Cluster, server: ClusterServer): string[] {
+  const volumes = volumesOf(setsOn(cluster, server));
+  return [
+    ...volumesOf(acceptedOutages(state, cluster, server)).map(
+      ({ volume }) => `files of ${volume.name} will be unavailable while ${server.name} is offline`,
+    ),
+    ...volumes.flatMap((volume) => whyBrickVersionsDiffer(volume) ?? upgradeWarning(volume, server) ?? []),
+    ...mountsFrom(cluster, server),
+    ...gatewayClients(state, cluster, server),
+    ...(volumes.length === 0 ? [] : [locksDropped]),
+  ];
+}
+
+function acceptedOutages({ intent }: State, cluster: Cluster, server: ClusterServer): SharedSet[] {
+  const allowed = intent.maintenance?.allowOutage ?? [];
+  if (allowed.length === 0) return [];
+  return certainOutages(cluster, server).filter(({ volume }) => allowed.includes(volume.volume.name));
 }
 
 export function findObstacles(state: State, cluster: Cluster, server: ClusterServer): string[] {
   const sets = setsOn(cluster, server);
   const quiet = quietServers(cluster);
+  const accepted = acceptedOutages(state, cluster, server).flatMap(whyUnavailable);
   return [
     ...otherMaintenance(state, server),
-    ...closedOutageGates(cluster, server, sets),
+    ...closedOutageGates(cluster, server, sets).filter((sentence) => !accepted.includes(sentence)),
     ...volumesOf(sets).flatMap((volume) => whyRebalancing(cluster, volume)),
     ...whyOrdered(state, cluster.now),
     ...(quiet.length === 0 ? [] : [`no current data from ${listNames(quiet)} yet`]),

@@ -58,6 +58,32 @@ test.each([
   expect((await ask('GET')).body).toEqual({ maintenance: null });
 });
 
+test('a run of several servers needs consent to the outage of a volume without copies', async () => {
+  const refusal = await runMortar(['maintenance', '--all'], { url });
+  expect(refusal).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/alone would go offline with gluster10.*--allow-outage alone\n$/),
+  });
+  const servers = ['gluster10', 'gluster1'];
+  expect((await ask('POST', { servers, allowOutage: ['films'] })).code).toBe(409);
+  expect((await ask('POST', { servers, allowOutage: ['alone', 'typo'] })).code).toBe(404);
+  expect((await ask('GET')).body).toEqual({ maintenance: null });
+  expect((await ask('POST', { servers, allowOutage: ['alone'] })).body.maintenance).toMatchObject({
+    phase: 'ready',
+    warnings: [
+      'files of alone will be unavailable while gluster10 is offline',
+      expect.stringContaining('drops all locks'),
+    ],
+  });
+  expect(served.store.load().intent.maintenance?.allowOutage).toEqual(['alone']);
+});
+
+test('a server that waits for such a volume gets the consent later', async () => {
+  const servers = ['gluster10'];
+  expect((await ask('POST', { servers })).body.maintenance.phase).toBe('waiting');
+  expect((await ask('POST', { servers, allowOutage: ['alone'] })).body.maintenance.phase).toBe('ready');
+});
+
 test('the work of another server than the one in maintenance is not done', async () => {
   expect((await ask('PATCH', { server: 'gluster2', isDone: true })).code).toBe(409);
   await ask('POST', { servers: ['gluster1'] });
@@ -108,11 +134,12 @@ test('a command does the work once the server can go down, and the shell follows
     isOver = true;
   });
   while ((served.store.load().intent.maintenance?.doneAt ?? null) === null) await pass();
-  for (let turn = 0; turn < 20; turn += 1) await pass();
+  for (let turn = 0; turn < 300; turn += 1) await pass();
   await ask('DELETE');
   while (!isOver) await pass();
   const { code, stdout } = await shell;
-  expect(stdout).toMatch(/^MAINTENANCE {2}gluster2 can go offline now\n[\s\S]*gluster2 is online and healed/);
+  expect(stdout).toMatch(/^MAINTENANCE {2}gluster2 can go offline now\n[\s\S]*the work on gluster2 is done/);
+  expect(stdout).not.toContain('healed');
   expect(stdout).toMatch(/The maintenance is complete\.\n$/);
   expect(code).toBe(0);
 });

@@ -13,6 +13,7 @@ import { describeLab } from '../machinery/describe-lab.ts';
 import { syncDisks } from '../machinery/faults/power-cut.ts';
 import { readHealth } from '../machinery/operator/follow-remedy.ts';
 import { codeUnder } from '../machinery/operator/read-guide.ts';
+import { typeMortar } from '../machinery/operator/terminal.ts';
 import { type MortarLab, startMortarLab, untilReported, writerProgram } from '../mortar.ts';
 
 const mebibyte = 1024 ** 2;
@@ -42,7 +43,7 @@ describeLab('servers in maintenance', () => {
   });
   afterAll(() => mortar?.stop());
 
-  test('go down one after the other under a volume that is written to', async () => {
+  test('go down one after the other under a volume that is written to', async ({ annotate }) => {
     const client = mortar.lab.server(4);
     await client.sh(`mkdir ${mountPoint}
       mount -t glusterfs -o backup-volfile-servers=gluster2:gluster3 gluster1:/vol1 ${mountPoint}`);
@@ -55,9 +56,25 @@ describeLab('servers in maintenance', () => {
     // After an early failure the test does not wait for the writer, whose end would be an unhandled rejection.
     writing.catch(() => {});
 
-    const words = ['maintenance', '--all', '--reason', 'a new kernel', '--run', restart];
+    await makeVolume([mortar.lab.server(2)], { name: 'alone', shape: 'distribute', slot: '/bricks/b2' });
+    await mortar.lab.server(2).sh('umount /mnt/alone');
+    await untilReported(mortar, 'alone', 1);
+    await expect(typeMortar(mortar, 'maintenance --all')).rejects.toThrow(
+      /alone would go offline with gluster2/,
+    );
+
+    const words = [
+      'maintenance',
+      '--all',
+      '--allow-outage',
+      'alone',
+      '--reason',
+      'a new kernel',
+      '--run',
+      `{ ${restart}; } >/dev/null`,
+    ];
     const command = spawn(process.execPath, ['coordinator/cli/main.ts', ...words, '--url', mortar.url]);
-    const output = text(command.stdout);
+    const output = Promise.all([text(command.stdout), text(command.stderr)]).then((parts) => parts.join(''));
     const ended = once(command, 'exit');
     const expected = new Set<string>();
     while (command.exitCode === null) {
@@ -71,6 +88,19 @@ describeLab('servers in maintenance', () => {
       await Promise.race([ended, delay(500)]);
     }
     expect(await output).toMatch(/The maintenance is complete\.\n$/);
+    const lines = (await output).trimEnd().split('\n');
+    expect(lines.length, await output).toBeLessThanOrEqual(25);
+    expect(await output).toContain('drops all locks');
+    expect(await output).not.toMatch(/firewall|may not have been made/);
+    // The line of the last server is the result.
+    for (const server of ['gluster1', 'gluster2']) {
+      const phases = ['can go offline now', 'is offline', 'is online again', 'is online and healed'];
+      const seen = lines.flatMap((line) =>
+        phases.filter((each) => line.startsWith(`MAINTENANCE  ${server} ${each}`)),
+      );
+      expect(seen, await output).toEqual(phases);
+    }
+    await annotate(await output);
     expect(command.exitCode).toBe(0);
     expect([...expected]).toEqual(['gluster1', 'gluster2', 'gluster3']);
 
@@ -78,6 +108,7 @@ describeLab('servers in maintenance', () => {
     expect(JSON.parse(await writing)).toMatchObject({ error: null });
     await expectVerified(client.sh(`${writerProgram} verify ${mountPoint} ${list}`));
     const heals = await mortar.lab.server(1).sh('gluster volume heal vol1 info summary');
+    await mortar.lab.server(1).sh('gluster --mode=script volume stop alone');
     expect(heals.match(/Total Number of entries: .*/g)).toEqual(Array(3).fill('Total Number of entries: 0'));
   });
 

@@ -1,12 +1,13 @@
 // Ends real bricks and self-heal daemons in each way, and checks which of them Mortar starts again. The backup of the guide shares the lab.
 import { setTimeout as delay } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { makeVolume, mountCommand, type Shape } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { codeUnder } from '../machinery/operator/read-guide.ts';
 import { typeMortar } from '../machinery/operator/terminal.ts';
 import { installOptional, provideOptional } from '../machinery/servers/optional-packages.ts';
+import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { type MortarLab, startMortarLab, untilReported } from '../mortar.ts';
 
 const volumes: Record<string, Shape> = { looping: 'replica 3', stopped: 'replica 3', films: 'disperse 2+1' };
@@ -14,8 +15,8 @@ const patience = { timeout: 120_000, interval: 500 };
 /** Several activations and looks of the agents. */
 const restraintMs = 10_000;
 
-describe.each(['bookworm', 'trixie'] as const)('on %s', (distribution) => {
-  describeLab('crashed processes and backups', () => {
+for (const distribution of triedDistributions()) {
+  describeLab(`crashed processes and backups on ${distribution}`, () => {
     let mortar: MortarLab;
     beforeAll(async () => {
       const binds = [await provideOptional(distribution, ['restic'])];
@@ -162,4 +163,4 @@ describe.each(['bookworm', 'trixie'] as const)('on %s', (distribution) => {
       await expectIntact(async () => expect(await list(`${top}/restored${top}`)).toBe(await list(top)));
     });
   });
-});
+}

@@ -170,6 +170,18 @@ export const coordinatorTrials = {
       'a reserve for a root slot': scene(lostOne({ root: {} }, { reserve: null }), lost, onRoots()),
     },
   },
+  'restart-crashed': {
+    step: 'force-start',
+    due: scene(cluster(60), bricks('gluster2', { isUp: false, fatalSignal: 11 })),
+    harmful: {
+      'a stopped brick': scene(cluster(60), bricks('gluster2', { isUp: false })),
+      'a stopped partner': scene(
+        cluster(60),
+        bricks('gluster1', { isUp: false }),
+        bricks('gluster2', { isUp: false, fatalSignal: 11 }),
+      ),
+    },
+  },
   'renew-task': { step: 'fix-layout', due: afterDeadDisk() },
   'restore-option': {
     step: 'set-option',

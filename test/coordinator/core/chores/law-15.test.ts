@@ -118,6 +118,7 @@ test('all code that starts a plan, or has a timer as root, is known to the table
     'decisions/decide-repairs.ts': ['replace-disk', 'renew-task'],
     'goals/repairs/repair.ts': [],
     'goals/repairs/replace-disk.ts': ['replace-disk'],
+    'goals/repairs/start-repairs.ts': ['restart-crashed'],
     'goals/repairs/task-repairs.ts': ['renew-task'],
     'declared/apply-declaration.ts': ['keep-declared'],
     'configuration/reconciler.ts': ['keep-configuration'],

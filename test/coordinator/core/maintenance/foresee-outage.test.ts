@@ -147,6 +147,7 @@ test('subvolumes that are degraded in the same way share one sentence', () => {
   };
   expect(foresee(cluster).effects).toEqual([
     'while gluster2 is offline, films will be degraded: subvolumes 1 and 2 will each have 2 of 3 bricks up; a subvolume that loses one more goes offline',
+    expect.stringContaining('drops all locks'),
   ]);
 });
 
@@ -155,6 +156,7 @@ test('a server that can be spared may go, and it says what that means', () => {
     obstacles: [],
     effects: [
       'while gluster2 is offline, films will be degraded: subvolume 1 will have 2 of 3 bricks up; a subvolume that loses one more goes offline',
+      expect.stringContaining('drops all locks'),
     ],
   });
   expect(foresee(clusterWith(replica3), {}, 'gluster4')).toEqual({ obstacles: [], effects: [] });
@@ -182,7 +184,7 @@ test('clients of shares that reach them through it are named', () => {
     return foresee(clusterWith(replica3), {
       ...{ ...spec, change: (report) => own(spec.change?.(report) ?? report) },
       rest: { ...spec.rest, shares: [photos as unknown as Share] },
-    }).effects.slice(1);
+    }).effects.slice(1, -1);
   };
   const [one, two] = ['gluster2', 'gluster1'] as ServerName[];
   expect(effectsWith({ ...declared, nfs: { gateways: [one!] } })).toEqual([
@@ -211,4 +213,12 @@ test('clients that mounted from it are named', () => {
   expect(effects[1]).toMatch(
     /^gluster4 mounted from gluster2: these mounts will continue to work, but while it is offline, new ones will fail/,
   );
+});
+
+test('an accepted outage does not cover a volume that only lacks a brick', () => {
+  const request = { limitMs: 1, reason: null, by: 'ann', total: 1, allowOutage: ['films' as VolumeName] };
+  const maintenance = beginMaintenance(['gluster2' as ServerName], request, morning);
+  const rest = { intent: { ...defaultClusterIntent, maintenance } };
+  const { obstacles } = foresee(clusterWith(replica3), { ...bricksOn('gluster1', { isUp: false }), rest });
+  expect(obstacles).toContainEqual(expect.stringContaining('subvolume 1 of films would go offline'));
 });
