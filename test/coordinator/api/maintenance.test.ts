@@ -1,4 +1,5 @@
 // The maintenance of a server over the API and in the shell: started once, visible to every client, kept across a restart.
+import { setTimeout as delay } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { runMortar } from '../cli/run-mortar.ts';
@@ -134,7 +135,9 @@ test('a command does the work once the server can go down, and the shell follows
     isOver = true;
   });
   while ((served.store.load().intent.maintenance?.doneAt ?? null) === null) await pass();
-  for (let turn = 0; turn < 300; turn += 1) await pass();
+  for (let turn = 0; turn < 20; turn += 1) await pass();
+  // The shell asks once a second.
+  await delay(2_500);
   await ask('DELETE');
   while (!isOver) await pass();
   const { code, stdout } = await shell;

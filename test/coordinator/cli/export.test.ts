@@ -76,6 +76,7 @@ const unusual: Policy = {
   thinPools: { allow: ['vg/pool'], maxSizeBytes: 1024 ** 4 },
   shares: { maxPercent: 150 },
   replace: { auto: 'on', holdSeconds: 60 },
+  restart: { crashed: 'on' },
   rebalance: 'none',
 };
 

@@ -56,7 +56,7 @@ for (const distribution of triedDistributions()) {
       const before = await mortar.until('the process', async () => (await pidOf(index, pidFile)) || null);
       const plans = async (): Promise<{ status: string }[]> =>
         (await mortar.get('/v1/plans')).items.filter(
-          ({ goal }: { goal: { subject?: string } }) => goal.subject === subject,
+          ({ finding }: { finding?: { subject: string } }) => finding?.subject === subject,
         );
       const done = async () => (await plans()).filter(({ status }) => status === 'done').length;
       const count = await done();
@@ -111,7 +111,17 @@ for (const distribution of triedDistributions()) {
         await delay(restraintMs);
         expect([await pidOf(2, brick('stopped')), await pidOf(3, brick('stopped'))]).toEqual(['', '']);
         await on(1, 'gluster --mode=script volume start stopped force');
-        await untilReported(mortar, 'stopped', 3);
+        await mortar.until(
+          'the end of the findings and their repairs',
+          async () => {
+            const { items } = await mortar.get('/v1/plans?volume=stopped&status=running');
+            const down = await Promise.all(
+              [2, 3].map((index) => sentenceOf('brick-down', spec('stopped', index))),
+            );
+            return items.length === 0 && down.every((sentence) => sentence === undefined);
+          },
+          patience.timeout,
+        );
       }
     });
 

@@ -2,10 +2,12 @@
 import { expect, test } from 'vitest';
 import { serverNamed } from '../../../../coordinator/core/cluster/cluster.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
+import { beginMaintenance } from '../../../../coordinator/core/maintenance/follow-maintenance.ts';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
-import type { HostName, ServerName } from '../../../../shared/model/names.ts';
+import type { HostName, ServerName, VolumeName } from '../../../../shared/model/names.ts';
+import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
 import type { Share } from '../../../../shared/model/share/share.ts';
 import {
   alikeServers,
@@ -19,6 +21,7 @@ import {
 } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 import { declaring } from '../../../support/clusters/declaring.ts';
+import { bricksOn } from '../../../support/plans/replacement-cases.ts';
 import { sampleMount } from '../../../support/reports/sample-mount.ts';
 
 const on = (...servers: number[]) => servers.map((n) => `gluster${n}:b1/films`);
