@@ -85,6 +85,7 @@ for (const distribution of triedDistributions()) {
       await typeMortar(mortar, 'policy films --set restart.crashed=on');
       await expect.poll(() => sentenceOf('heal-daemon-down', 'films'), patience).toBeUndefined();
       expect(await pidOf(2, daemon('films'))).not.toBe('');
+      await expect.poll(async () => (await mortar.get('/v1/plans?open=true')).items, patience).toEqual([]);
     });
 
     test.concurrent('a brick is restarted three times a day, and clients keep writing', async () => {
