@@ -51,6 +51,7 @@ import { addPolicyPreviewRoutes } from './routes/policy-preview.ts';
 import { addRepairRoutes } from './routes/repairs.ts';
 import { addRiskRoutes } from './routes/risks.ts';
 import { addSavedRoutes } from './routes/saved.ts';
+import { addScrubRoutes } from './routes/scrubs.ts';
 import { addSearchRoutes } from './routes/search.ts';
 import { addServerRoutes } from './routes/servers.ts';
 import { addShareRoutes } from './routes/shares.ts';
@@ -90,6 +91,7 @@ const routes = [
   addMountRoutes,
   addRiskRoutes,
   addSnapshotRoutes,
+  addScrubRoutes,
   addSavedRoutes,
   addVolumeLifeRoutes,
   addHealRoutes,

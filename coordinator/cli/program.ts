@@ -37,6 +37,7 @@ import { addReplaceKeyCommand } from './commands/replace-key.ts';
 import { addRestoreCommand } from './commands/restore.ts';
 import { addRisksCommand } from './commands/risks.ts';
 import { addSavedCommand } from './commands/saved.ts';
+import { addScrubCommand } from './commands/scrub.ts';
 import { addServerChangeCommands } from './commands/server-changes.ts';
 import { addServersCommand } from './commands/servers.ts';
 import { addShareCommand } from './commands/share.ts';
@@ -104,6 +105,7 @@ const commands: Record<string, readonly ((program: MortarCommand) => void)[]> = 
     addIostatCommand,
     addForecastCommand,
     addHealsCommand,
+    addScrubCommand,
     addRisksCommand,
     addDiskList,
     addSlotsCommand,

@@ -13,6 +13,7 @@ import type { Cluster } from './cluster/cluster.ts';
 import type { GrowthConclusion } from './cluster/conclusion.ts';
 import { withRecords } from './cluster/plan-index.ts';
 import { quietServers } from './cluster/quiet-servers.ts';
+import { withScrubs } from './cluster/scrubs.ts';
 import type { Reconciliation, State } from './cluster/state.ts';
 import { isAnyGlusterdOnline } from './cluster/unknown-volumes.ts';
 import { compileBundles } from './configuration/compile-bundles.ts';
@@ -34,6 +35,7 @@ import { followMaintenance } from './maintenance/follow-maintenance.ts';
 import { policyOf } from './plans/policy-of.ts';
 import { runningPlans } from './plans/stored-plans.ts';
 import { followUnfilled } from './redundancy/unfilled-bricks.ts';
+import { followScrubs } from './scrubs/follow-scrubs.ts';
 import { freshUntil } from './view/server-online.ts';
 import { viewCluster } from './view/view-cluster.ts';
 
@@ -54,8 +56,10 @@ interface Decided
 }
 
 /** The conclusions from `state` at `now` (ms since 1970, the coordinator's clock). */
-export function reconcile(state: State, now: number): Reconciliation {
-  const cluster = viewCluster(state, now);
+export function reconcile(stored: State, now: number): Reconciliation {
+  const cluster = viewCluster(stored, now);
+  const scrubs = followScrubs(stored, cluster);
+  const state = scrubs.length === 0 ? stored : { ...stored, scrubs: withScrubs(stored.scrubs, scrubs) };
   const chores = orderChores(state, cluster);
   const findings = needsCurrentFindings(state)
     ? collectFindings(state, cluster, [], [])
@@ -82,6 +86,7 @@ export function reconcile(state: State, now: number): Reconciliation {
     ...(current.declaration &&
       current.declaration !== state.declaration && { declaration: current.declaration }),
     ...(sharing === undefined ? {} : { sharing }),
+    ...(scrubs.length > 0 && { scrubs }),
     ...(current.intent === state.intent ? {} : { followed: { intent: current.intent, message } }),
     wakeAt: earliest([...wakes, staleAt(cluster)]),
   };

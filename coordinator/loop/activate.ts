@@ -13,6 +13,7 @@ import { reconcile } from '../core/reconcile.ts';
 import type { Store } from '../store/open-store.ts';
 import { decisionsToRecord, journalEntries } from './journal-entries.ts';
 import type { LiveState } from './live-state.ts';
+import { entriesOfScrubs } from './scrub-journal.ts';
 
 /**
  * The pause between two activations, as a multiple of the duration of the last one. This limits reconciling to a fifth of a core, however
@@ -113,15 +114,20 @@ export function createActivation(edges: {
     const isInCharge = mayAct && attempt(edges.takeCharge);
     const state = live.view();
     const reconciliation = reconcile(state, now);
-    const { plans, orders, configurations, followed, sharing, declaration, ...concluded } = reconciliation;
+    const { plans, orders, configurations, followed, sharing, declaration, scrubs, ...concluded } =
+      reconciliation;
     const intents = {
       ...(followed && { intent: followed.intent }),
       ...(sharing && { sharing }),
       ...(declaration && { declaration }),
+      ...(scrubs && { scrubs }),
     };
     const before = { plans: state.plans, chores: state.chores, decisions: recorded };
     const decisions = decisionsToRecord(recorded, reconciliation.decisions, state, now);
-    const journal = journalEntries(before, { ...reconciliation, decisions }, now);
+    const journal = [
+      ...journalEntries(before, { ...reconciliation, decisions }, now),
+      ...entriesOfScrubs(state, scrubs ?? [], now),
+    ];
     const isSaved =
       isInCharge && attempt(() => store.save({ plans, orders, configurations, ...intents, journal }));
     if (isSaved && !isSaving) log.info({}, 'everything is saved again');

@@ -19,6 +19,7 @@ import type { Notifier } from './notifier.ts';
 import { createPlanRequests } from './plan-requests.ts';
 import { createPolicyRequests } from './policy-requests.ts';
 import type { RequestEdges } from './request-edges.ts';
+import { createScrubRequests } from './scrub-requests.ts';
 import { createShareRequests } from './share-requests.ts';
 import type { Snapshot } from './snapshot.ts';
 import { topicParts } from './topic-parts.ts';
@@ -80,6 +81,7 @@ export function createCoordination(edges: {
     ...createMaintenanceRequests(requests),
     ...createPlanRequests(requests),
     ...createPolicyRequests(requests),
+    ...createScrubRequests(requests),
     ...createShareRequests(requests),
     membership: edges.membership,
     changes: createChangeFeed(clock, () => topicParts(snapshot(), store.writes())),

@@ -6,6 +6,7 @@ import type { Share } from '../../shared/model/share/share.ts';
 import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
 import { type Chore, subjectOf } from '../core/cluster/chore.ts';
 import { withRecords } from '../core/cluster/plan-index.ts';
+import { withScrubs } from '../core/cluster/scrubs.ts';
 import type { CarriedOver, Reconciliation, State } from '../core/cluster/state.ts';
 import { endedPlansInMemory, type StoreChange } from '../store/store.ts';
 import { createHeardState, type HeardBefore } from './heard-state.ts';
@@ -23,7 +24,7 @@ const noShares: readonly Share[] = [];
 
 type Stored = 'epoch' | 'policies' | 'intent' | 'declaration' | 'configurations' | 'plans' | 'outcomes';
 
-interface Loaded extends Pick<State, Stored | 'providedDisks'> {
+interface Loaded extends Pick<State, Stored | 'providedDisks' | 'scrubs'> {
   /** Orders of an earlier process without a known end. */
   outbox: readonly Order[];
   sharing?: ShareIntents;
@@ -45,7 +46,7 @@ interface Start extends Loaded, HeardBefore {
 export function createLiveState(start: Start) {
   const { heard, awaitReports, ...hearing } = createHeardState(start);
   let { policies, orders, outcomes } = ownMaps(start);
-  let { epoch, plans, intent, declaration, sharing, configurations, providedDisks } = start;
+  let { epoch, plans, intent, declaration, sharing, configurations, providedDisks, scrubs } = start;
   let carried = carriedOver({});
 
   function forgetOldPlans(): void {
@@ -77,6 +78,7 @@ export function createLiveState(start: Start) {
     intent = change.intent ?? intent;
     declaration = change.declaration ?? declaration;
     sharing = change.sharing ?? sharing;
+    scrubs = withScrubs(scrubs, change.scrubs ?? []);
   }
 
   return {
@@ -100,13 +102,14 @@ export function createLiveState(start: Start) {
       notified: start.notified(),
       own: start.own(),
       providedDisks,
+      scrubs,
       diskSupply: start.supply?.(),
     }),
     ...hearing,
     /** Replaces what is stored, after another coordinator has changed it. */
     load(loaded: Loaded): void {
       ({ policies, orders, outcomes } = ownMaps(loaded));
-      ({ epoch, plans, intent, declaration, sharing, configurations, providedDisks } = loaded);
+      ({ epoch, plans, intent, declaration, sharing, configurations, providedDisks, scrubs } = loaded);
     },
     /** Begins again as after a restart, but a filling volume does not wait for its hold time twice. */
     takeOver(): void {

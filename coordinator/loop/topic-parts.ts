@@ -25,7 +25,7 @@ export function topicParts({ state, cluster, ...concluded }: Snapshot, writes: n
   return {
     health: [...findings, ...plans, ...freshness, ...reports, state.intent, state.own.group],
     servers,
-    volumes: [...servers, ...decisions, ...state.policies.values(), state.intent],
+    volumes: [...servers, ...decisions, ...state.policies.values(), state.intent, state.scrubs],
     plans: [...plans, ...work],
     mesh: [...state.views.values(), ...freshness],
     configuration: [state.declaration, state.configurations, ...state.behindSince.keys(), ...reports],

@@ -10,6 +10,7 @@ const formats: Record<StoreWrite['kind'] | keyof StoreChange, number> = {
   ...{ save: 1, 'settle-order': 1, set: 1, 'add-token': 1, 'remove-token': 1, audit: 1, notify: 1 },
   ...{ plans: 1, orders: 1, policies: 1, intent: 1, declaration: 1, configurations: 1 },
   ...{ providedDisks: 1, sharing: 1, membership: 1, mutes: 1, journal: 1 },
+  scrubs: 2,
 };
 
 export const newestFormat = Math.max(...Object.values(formats));

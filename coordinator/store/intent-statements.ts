@@ -9,6 +9,9 @@ const keptEndedPlans = 10_000;
 /** The key of the shares in `meta`. Earlier versions ignore it. */
 export const sharingKey = 'shares';
 
+/** The same for the scrubs of a volume, before its id. */
+export const scrubsPrefix = 'scrubs:';
+
 /** The statements that `loadIntents` reads with. */
 export type Statements = ReturnType<typeof prepareStatements>;
 
@@ -16,6 +19,10 @@ export function prepareStatements(database: Database) {
   return {
     getMeta: database.prepare<[string], { value: string }>('SELECT value FROM meta WHERE key = ?'),
     putMeta: database.prepare('INSERT OR REPLACE INTO meta (key, value) VALUES (?, ?)'),
+    dropMeta: database.prepare('DELETE FROM meta WHERE key = ?'),
+    getScrubs: database.prepare<[], { key: string; value: string }>(
+      `SELECT key, value FROM meta WHERE key GLOB '${scrubsPrefix}*' ORDER BY key`,
+    ),
     getPolicies: database.prepare<[], { volume: VolumeName; policy: string }>(
       'SELECT volume, policy FROM policies ORDER BY volume',
     ),

@@ -9,7 +9,7 @@ import type { PlanId } from '../../shared/model/names.ts';
 import type { Order, Outcome } from '../../shared/model/plan/order.ts';
 import { isUnderWay, type PlanRecord } from '../../shared/model/plan/plan.ts';
 import { ShareIntents } from '../../shared/model/share/share-intents.ts';
-import { prepareStatements, sharingKey } from './intent-statements.ts';
+import { prepareStatements, scrubsPrefix, sharingKey } from './intent-statements.ts';
 import type { Journal } from './journal.ts';
 import { loadIntents, readPlan } from './load-intents.ts';
 import { membershipIn } from './membership.ts';
@@ -64,6 +64,10 @@ export function intentsIn(database: Database, journal: Journal) {
       sql.putConfiguration.run(each.server, JSON.stringify(each));
     for (const disk of change.providedDisks ?? []) sql.putDisk.run(disk.name, JSON.stringify(disk));
     if (change.sharing !== undefined) sql.putMeta.run(sharingKey, JSON.stringify(change.sharing));
+    for (const record of change.scrubs ?? []) {
+      if (record.sets.length === 0) sql.dropMeta.run(scrubsPrefix + record.volumeId);
+      else sql.putMeta.run(scrubsPrefix + record.volumeId, JSON.stringify(record));
+    }
     if (change.membership !== undefined) membership.save(change.membership);
     if (change.mutes !== undefined) {
       sql.dropMutes.run();

@@ -14,8 +14,9 @@ import { completePolicy, Policy } from '../../shared/model/policy/policy.ts';
 import { Partially } from '../../shared/model/schema.ts';
 import { withKnownIds } from '../../shared/model/share/export-ids.ts';
 import { noShares, ShareIntents } from '../../shared/model/share/share-intents.ts';
+import { VolumeScrubs } from '../../shared/model/volume/scrub-record.ts';
 import type { LeftOut } from '../core/cluster/own-condition.ts';
-import { type Statements, sharingKey } from './intent-statements.ts';
+import { type Statements, scrubsPrefix, sharingKey } from './intent-statements.ts';
 import type { StoredIntents } from './store.ts';
 import { type Row, rowReaderOf } from './stored-json.ts';
 
@@ -27,6 +28,7 @@ const readDeclaration = rowReaderOf(Declaration, (stored) => Value.Default(Decla
 const readConfiguration = rowReaderOf(ServerConfiguration);
 const readDisk = rowReaderOf(ProvidedDisk);
 const readShareIntents = rowReaderOf(ShareIntents);
+const readScrubs = rowReaderOf(VolumeScrubs);
 const readMute = rowReaderOf(Mute);
 const readOrder = rowReaderOf(Order);
 const readOutcome = rowReaderOf(Outcome);
@@ -66,6 +68,10 @@ export function loadIntents(sql: Statements): StoredIntents {
     const known = take(readDisk(disk), { kind: 'provided-disk', name }, nothing);
     return known === null ? [] : [[name, known] as const];
   });
+  const scrubs = sql.getScrubs.all().flatMap(({ key, value }) => {
+    const known = take(readScrubs(value), { kind: 'scrubs', name: key.slice(scrubsPrefix.length) }, nothing);
+    return known === null ? [] : [[known.volumeId, known] as const];
+  });
   const mutes = sql.getMutes.all().flatMap(({ mute }) => {
     const row = readMute(mute);
     const { until } = ('problem' in row ? (row.stored ?? {}) : {}) as { until?: unknown };
@@ -90,6 +96,7 @@ export function loadIntents(sql: Statements): StoredIntents {
       sharing === undefined
         ? noShares
         : (take(readSharing(sharing), { kind: 'shares', name: 'shares' }, nothing) ?? noShares),
+    scrubs: new Map(scrubs),
     mutes,
     policies: new Map(policies),
     plans: new Map(plans),

@@ -3,7 +3,7 @@ import { type Static, Type } from 'typebox';
 import type { ServerConfiguration } from '../../shared/model/configuration/server-configuration.ts';
 import type { Declaration } from '../../shared/model/declared/declared-cluster.ts';
 import type { Mute } from '../../shared/model/findings/mute.ts';
-import { PlanId, ServerName, VolumeName } from '../../shared/model/names.ts';
+import { PlanId, ServerName, type VolumeId, VolumeName } from '../../shared/model/names.ts';
 import { journalEvents } from '../../shared/model/plan/journal-events.ts';
 import type { Order, Outcome } from '../../shared/model/plan/order.ts';
 import type { PlanRecord } from '../../shared/model/plan/plan.ts';
@@ -13,6 +13,7 @@ import type { Policy } from '../../shared/model/policy/policy.ts';
 import type { Report } from '../../shared/model/report/report.ts';
 import { Nullable, OneOf } from '../../shared/model/schema.ts';
 import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
+import type { VolumeScrubs } from '../../shared/model/volume/scrub-record.ts';
 import type { LeftOut } from '../core/cluster/own-condition.ts';
 import type { BusMember, JoinToken } from '../core/pool/admit-member.ts';
 
@@ -84,6 +85,7 @@ export interface StoredIntents {
   /** Every disk that was ever requested from a provider, by name. */
   readonly providedDisks: Map<string, ProvidedDisk>;
   readonly sharing: ShareIntents;
+  readonly scrubs: Map<VolumeId, VolumeScrubs>;
   readonly mutes: Mute[];
   /** Every open plan, and the newest ended ones. */
   readonly plans: Map<PlanId, PlanRecord>;
@@ -111,6 +113,8 @@ export interface StoreChange {
   readonly configurations?: readonly ServerConfiguration[];
   readonly providedDisks?: readonly ProvidedDisk[];
   readonly sharing?: ShareIntents;
+  /** One without sets is deleted. */
+  readonly scrubs?: readonly VolumeScrubs[];
   readonly membership?: StoredMembership;
   /** Replaces all mutes. */
   readonly mutes?: readonly Mute[];

@@ -24,6 +24,7 @@ import { exposeGroup } from './group-metrics.ts';
 import { viewHealth } from './health-view.ts';
 import { exposeLoad } from './load-metrics.ts';
 import { exposeReplicas } from './replica-metrics.ts';
+import { exposeScrubs } from './scrub-view.ts';
 import { exposeShares } from './share-metrics.ts';
 import { type ThinPoolView, viewThinPools } from './thin-pool-view.ts';
 
@@ -210,6 +211,7 @@ export function* exposeCluster(snapshot: Snapshot): Generator<string> {
   yield exposeShares(snapshot);
   yield exposeDirectoryQuotas(snapshot);
   yield* exposeReplicas(cluster);
+  yield exposeScrubs(snapshot);
   yield* exposeLoad(snapshot);
   yield exposeGauges(reaches, (reach) => ({ reach }), {
     mortar_mesh_paths: [

@@ -23,6 +23,7 @@ import { FullAt, firstFullAt, outOfSpaceAt } from './forecast-view.ts';
 import { glusterMount } from './gluster-mount.ts';
 import { Amount, Count } from './page.ts';
 import { ReplicaView, viewReplicas } from './replica-view.ts';
+import { ScrubSummaryView, summarizeScrubs } from './scrub-view.ts';
 
 const { id, name, kind, status, replicaCount, arbiterCount, disperseCount, redundancyCount } =
   Volume.properties;
@@ -92,6 +93,8 @@ const summary = {
   condition: Nullable(Type.Object({ kind: OneOf(conditions), sentence: Type.String() })),
   /** Whether all servers that know the volume have the same configuration of it. Null if one of them does not report it. */
   isConsistent: Nullable(Type.Boolean()),
+  /** Null for a volume without copies. Older coordinators do not send it. */
+  scrub: Type.Optional(Nullable(ScrubSummaryView)),
   mode: Policy.properties.mode,
   /** The current decision, without the slots considered. Null before the first activation. */
   decision: Nullable(Decision),
@@ -159,6 +162,7 @@ export function summarizeVolume(snapshot: Snapshot, cluster: ClusterVolume): Vol
     bricksUp: countStates(bricksOf(cluster)),
     condition: conditionOf(cluster),
     isConsistent: cluster.isConsistent,
+    scrub: summarizeScrubs(snapshot, cluster),
     mode: policy.mode,
     decision: decision && {
       volume: decision.volume,

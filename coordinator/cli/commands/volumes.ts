@@ -1,10 +1,12 @@
 // `mortar volumes [NAME]`: shows the usage of each volume and of its fullest subvolume, the current decision, and the last expansions.
 
 import { counted } from '../../../shared/lib/counted.ts';
+import { formatDuration } from '../../../shared/lib/duration.ts';
 import { usedPercent } from '../../../shared/lib/percent.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
 import { describeCheck, replicaWords } from '../../../shared/model/report/replica-words.ts';
+import { describeProof } from '../../../shared/model/volume/scrub-words.ts';
 import {
   decisionKinds,
   decisionWords,
@@ -71,6 +73,14 @@ export const volumeList: List<VolumeSummary> = {
       shown: decisionWords,
       value: ({ decision }) => decision?.kind ?? null,
     },
+    {
+      title: 'PROVED EQUAL',
+      kind: 'time',
+      canDrop: true,
+      isLastInCsv: true,
+      value: ({ scrub }) => scrub?.proved.metadataAt ?? null,
+      text: describeProved,
+    },
     { title: 'REASON', isText: true, isWide: true, value: reasonOf },
   ],
   sort: '-fullest-subvolume,volume',
@@ -94,6 +104,24 @@ function freePercentOf({ space }: VolumeSummary): number | null {
   return space === null || space.sizeBytes === 0 ? null : (100 * space.freeBytes) / space.sizeBytes;
 }
 
+/** Returns `3d 4h ago (metadata)`. */
+function describeProved({ scrub }: VolumeSummary): string {
+  if (scrub == null) return '-';
+  if (scrub.differing > 0) return 'copies differ';
+  const { metadataAt, contentAt } = scrub.proved;
+  if (metadataAt === null) return 'never';
+  const age = formatDuration(Math.max(1000, Date.now() - metadataAt));
+  return `${age} ago (${contentAt === metadataAt ? 'content' : 'metadata'})`;
+}
+
+function proofOf({ name, scrub }: VolumeView): string[] {
+  if (scrub == null) return [];
+  const news =
+    scrub.differing > 0 ? `${counted(scrub.differing, 'name')} now different` : 'scrub in progress';
+  const more = scrub.differing > 0 || scrub.isRunning ? `; ${news}: mortar scrub ${name} --show` : '';
+  return [`copies last proved equal: ${describeProof(scrub.proved, atTime)}${more}`];
+}
+
 const hasRoom = 'files have room';
 
 function describeFullest({ fullest, filledSubvolumes = [] }: VolumeSummary): string {
@@ -112,6 +140,7 @@ export function renderVolume(volume: VolumeView, width: number | null, isWide: b
     `policy: mode ${policy.mode}, threshold ${policy.level.freePercent}% free, target ${policy.target.freePercent}% free${volume.isDefaultPolicy ? ' (default policy)' : ''}`,
     ...troubleOf(volume).map((trouble) => `state: ${trouble} (${volume.condition?.sentence})`),
     ...consistencyOf(volume),
+    ...proofOf(volume),
   ];
   const subvolumes = renderList({ fields: subvolumeFields(volume), empty: '' }, volume.subvolumes, width);
   // On a terminal, the heading has the name already.

@@ -23,6 +23,7 @@ import { dueMarks } from './mark-directories.ts';
 import { dueReclaims, withFreeSpace } from './reclaim-space.ts';
 import { duePoolChores } from './relieve-thin-pools.ts';
 import { dueSnapshots, isReprieved } from './schedule-snapshots.ts';
+import { dueScrubTasks, dueSettlements } from './scrub-bricks.ts';
 import { whyStopped } from './stops.ts';
 import { dueCensusTasks } from './take-census.ts';
 import { unaskedTable } from './unasked-table.ts';
@@ -40,6 +41,8 @@ const finders: readonly Finder[] = [
   { kinds: ['take-census'], due: dueCensusTasks },
   { kinds: ['mark-directories'], due: dueMarks },
   { kinds: ['create-snapshot', 'delete-snapshot'], due: dueSnapshots },
+  { kinds: ['settle-crash'], due: dueSettlements },
+  { kinds: ['scrub-brick'], due: dueScrubTasks },
 ];
 const gated = finders.filter(({ kinds }) => kinds.some((kind) => unaskedTable[kind].isGated));
 const ungated = finders.filter((finder) => !gated.includes(finder));

@@ -135,6 +135,14 @@ const rows = {
     stoppedBy: ['freeze'],
     harmless: 'Only reads',
   },
+  'scrub-brick': {
+    by: 'chore',
+    what: 'Scrub',
+    when: 'Scheduled, or after crashes',
+    rests: { unfinished: 30_000, failed: hourMs },
+    stoppedBy: ['freeze'],
+    harmless: 'Only reads',
+  },
 
   expand: {
     by: 'plan',

@@ -17,6 +17,7 @@ export type ChoreStep = StepOf<
   | 'delete-snapshot'
   | 'take-census'
   | 'count-waste'
+  | 'scrub-brick'
   | PoolChoreKind
 >;
 
@@ -44,11 +45,16 @@ export function poolChoreSubject(kind: PoolChoreKind, pool: string): string {
   return `${kind} ${pool}`;
 }
 
+export function scrubSubject(server: string, path: string): string {
+  return `scrub ${server}:${path}`;
+}
+
 export function subjectOf(step: ChoreStep): string {
   if (step.kind === 'mark-changes' || step.kind === 'settle-crash')
     return `${step.kind} ${step.server}:${step.path}`;
   if ('snapshot' in step) return `${step.kind} ${step.volumeId}`;
   if (step.kind === 'take-census') return `census ${step.server}:${step.path}`;
+  if (step.kind === 'scrub-brick') return scrubSubject(step.server, step.path);
   if (step.kind === 'count-waste') return `waste ${step.server}:${step.path}`;
   if ('pool' in step) return poolChoreSubject(step.kind, poolSubject(step.server, step.pool));
   return step.kind === 'reclaim-space' ? `${step.server}:${step.mountPoint}` : step.volumeId;

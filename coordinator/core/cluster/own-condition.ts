@@ -14,6 +14,7 @@ export interface LeftOut {
     | 'configuration'
     | 'provided-disk'
     | 'shares'
+    | 'scrubs'
     | 'notification-target'
     | 'mute'
     | 'plan'

@@ -6,7 +6,7 @@ import type { ServerConfiguration } from '../../../shared/model/configuration/se
 import type { Declaration } from '../../../shared/model/declared/declared-cluster.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { Notified } from '../../../shared/model/findings/notification.ts';
-import type { PlanId, ServerName, VolumeName } from '../../../shared/model/names.ts';
+import type { PlanId, ServerName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
@@ -16,6 +16,7 @@ import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { Dropped } from '../../../shared/model/report/dropped.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
 import type { ShareChanges, ShareIntents } from '../../../shared/model/share/share-intents.ts';
+import type { VolumeScrubs } from '../../../shared/model/volume/scrub-record.ts';
 import type { History } from '../forecast/fold-history.ts';
 import type { MissingSince } from './brick-up.ts';
 import type { Chores } from './chore.ts';
@@ -95,6 +96,8 @@ export interface State {
   readonly diskSupply?: DiskSupply | undefined;
   /** The disks that Mortar has requested from a provider, by name; missing if there are none. */
   readonly providedDisks?: ReadonlyMap<string, ProvidedDisk> | undefined;
+  /** The scrubs of each volume that has had one, or a crash without a survivor. */
+  readonly scrubs?: ReadonlyMap<VolumeId, VolumeScrubs> | undefined;
 }
 
 /** What an activation passes on to the next one. It is not saved. */
@@ -133,6 +136,8 @@ export interface Reconciliation extends CarriedOver {
   readonly sharing?: ShareIntents;
   /** The declaration after the steps that were finished; omitted if it has not changed. */
   readonly declaration?: Declaration;
+  /** The changed records of scrubs; omitted if there are none. */
+  readonly scrubs?: readonly VolumeScrubs[];
   /** When the result may change without a new message; null if it cannot. */
   readonly wakeAt: number | null;
 }

@@ -29,6 +29,7 @@ import { portFindings } from './port-findings.ts';
 import { redundancyFindings } from './redundancy-findings.ts';
 import { replicationFindings } from './replication-findings.ts';
 import { reportFindings } from './report-findings.ts';
+import { scrubFindings } from './scrub-findings.ts';
 import { serverFindings } from './server-findings.ts';
 import { slowDiskFindings } from './slow-disk-findings.ts';
 import { smartFindings } from './smart-findings.ts';
@@ -77,6 +78,7 @@ export function collectFindings(
     ...firewallFindings(state, cluster),
     ...portFindings(state, cluster),
     ...censusFindings(state, cluster),
+    ...scrubFindings(state, cluster),
     ...planFindings(state, cluster, conclusions),
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),
   ];

@@ -97,6 +97,10 @@ const rows: Partial<
   declaration: () => ['the declared cluster', 'no configuration is sent to the servers'],
   'provided-disk': (name) => [`the disk ${name}`, 'its server is not allowed to format it'],
   shares: () => ['the shares', 'none of them is shown or changed'],
+  scrubs: (id) => [
+    `the scrubs of the volume with the ID ${id}`,
+    'its differences are unknown until the next scrub',
+  ],
   'notification-target': (name, instead) =>
     instead === null
       ? [`the notification target ${name}`, 'nothing is sent to it']
@@ -112,6 +116,7 @@ function findLeftOut({ kind, name, problem, instead }: LeftOut, state: State, no
   if (row === undefined) return [];
   if (kind === 'policy' && ![...state.policies.values()].some((policy) => policy === instead)) return [];
   if (kind === 'cluster' && state.intent !== instead) return [];
+  if (kind === 'scrubs' && state.scrubs?.keys().some((id) => id === name)) return [];
   if (kind === 'declaration' && state.declaration !== null) return [];
   const [what, effect] = row;
   const until = kind === 'plan' ? unreadOutUntil(state, now) : null;

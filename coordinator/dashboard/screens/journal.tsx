@@ -34,6 +34,8 @@ const eventWords: Readonly<Record<Event, string>> = {
   'join-token-made': 'join tokens created',
   'join-token-revoked': 'join tokens revoked',
   'key-replaced': 'keys replaced',
+  'scrub-began': 'scrub started',
+  'scrub-ended': 'scrub ended',
   'coordinators-set': 'coordinators changed',
   'backed-up': 'backups',
   restored: 'restores',

@@ -28,4 +28,6 @@ export const journalEvents = [
   'finding-unmuted',
   'share-set',
   'coordinators-set',
+  'scrub-began',
+  'scrub-ended',
 ] as const;

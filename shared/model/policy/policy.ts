@@ -3,6 +3,7 @@
 import { type Static, Type } from 'typebox';
 import { mergePatch } from '../../lib/merge-patch.ts';
 import { ServerName } from '../names.ts';
+import { defaultScrubBytesPerSecond } from '../plan/scrub-steps.ts';
 import { Tag } from '../report/slot.ts';
 import { mostThinPools, ThinPoolName } from '../report/thin-pool.ts';
 import { emptyIfNull, Nullable, OneOf, Strict } from '../schema.ts';
@@ -15,6 +16,8 @@ const percent = (description: string) =>
   Type.Number({ minimum: 0, maximum: 100, 'x-kind': 'percent', description });
 const seconds = (maximum: number, description: string) =>
   Type.Integer({ minimum: 0, maximum, 'x-kind': 'seconds', description });
+const interval = (description: string) =>
+  Nullable(Type.Integer({ minimum: 60, maximum: 31_536_000, 'x-kind': 'seconds', description }));
 
 export const rebalanceKinds = ['none', 'layout', 'data'] as const;
 export const outsideWindowKinds = ['wait', 'start'] as const;
@@ -182,6 +185,17 @@ export const Policy = Strict({
       description: 'Number of scheduled snapshots to keep. Reason for the default: a week of daily ones',
     }),
   }),
+  scrub: Strict({
+    intervalSeconds: interval('Time between scrubs of metadata'),
+    contentIntervalSeconds: interval('The same with content'),
+    bytesPerSecond: Nullable(
+      Type.Integer({
+        minimum: 65_536,
+        'x-kind': 'byte-count',
+        description: 'Per brick; each name counts as 32 KiB',
+      }),
+    ),
+  }),
   thinPools: Strict({
     allow: Type.Array(ThinPoolName, {
       ...emptyIfNull,
@@ -229,6 +243,11 @@ export const defaultPolicy: Policy = {
   balance: { mode: 'plan', minDifferencePercent: 10, intervalSeconds: 604_800, window: null },
   replace: { auto: 'off', holdSeconds: 300 },
   snapshots: { intervalSeconds: null, keep: 7 },
+  scrub: {
+    intervalSeconds: 604_800,
+    contentIntervalSeconds: null,
+    bytesPerSecond: defaultScrubBytesPerSecond,
+  },
   thinPools: { allow: [], maxSizeBytes: null },
   shares: { maxPercent: 100 },
   rebalance: 'layout',

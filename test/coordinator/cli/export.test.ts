@@ -73,6 +73,7 @@ const unusual: Policy = {
     window: { days: ['sun'], from: '22:00', to: '04:00' },
   },
   snapshots: { intervalSeconds: 3600, keep: 24 },
+  scrub: { intervalSeconds: null, contentIntervalSeconds: 2_592_000, bytesPerSecond: 1024 ** 2 },
   thinPools: { allow: ['vg/pool'], maxSizeBytes: 1024 ** 4 },
   shares: { maxPercent: 150 },
   replace: { auto: 'on', holdSeconds: 60 },

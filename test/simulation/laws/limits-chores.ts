@@ -11,6 +11,7 @@ const modesOf: { readonly [K in StepKind]?: readonly Policy['mode'][] } = {
   'create-snapshot': ['plan', 'auto'],
   'delete-snapshot': ['plan', 'auto'],
   'take-census': ['off', 'plan', 'auto'],
+  'scrub-brick': ['off', 'plan', 'auto'],
   'trim-thin-pool': ['plan', 'auto'],
   'extend-thin-pool': ['auto'],
 };

@@ -12,7 +12,7 @@ type Law = { folder: string; except?: string[]; only?: string[]; never?: string[
 /** The folders of the core from the bottom to the top. Each may import those before it, and no other folder of the core. */
 const coreFolders = [
   ...['forecast', 'cluster', 'pool', 'redundancy', 'clients', 'view'],
-  ...['hazards', 'gates', 'reach', 'placement', 'plans', 'execution', 'growth'],
+  ...['hazards', 'gates', 'reach', 'placement', 'plans', 'execution', 'growth', 'scrubs'],
   ...['chores', 'configuration', 'goals', 'decisions', 'declared', 'health', 'maintenance', 'notifications'],
   ...['reconcile.ts', 'what-if'],
 ].map((name) => `coordinator/core/${name}`);

@@ -58,6 +58,14 @@ export const policyGroups: readonly Group[] = [
     labels: { 'snapshots.intervalSeconds': 'Time between snapshots', 'snapshots.keep': 'Snapshots to keep' },
   },
   {
+    title: 'Scrubs',
+    labels: {
+      'scrub.intervalSeconds': 'Time between scrubs',
+      'scrub.contentIntervalSeconds': 'Time between content scrubs',
+      'scrub.bytesPerSecond': 'Rate per brick and second',
+    },
+  },
+  {
     title: 'Thin pools',
     labels: {
       'thinPools.allow': 'Pools that may be extended',

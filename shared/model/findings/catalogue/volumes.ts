@@ -11,6 +11,7 @@ import { aboutMoves } from './moves.ts';
 import { aboutOptions } from './options.ts';
 import { aboutPlans } from './plans.ts';
 import { aboutRoots } from './roots.ts';
+import { aboutScrubs } from './scrubs.ts';
 import { aboutSpace } from './space.ts';
 import { inUnreadPool } from './unread-pool.ts';
 
@@ -117,6 +118,7 @@ export const aboutVolumes = {
   ...aboutHeals,
   ...aboutMoves,
   ...aboutCensus,
+  ...aboutScrubs,
   ...aboutRoots,
   ...aboutExpansions,
   'volume-diverged': {

@@ -1,0 +1,103 @@
+// `mortar scrub VOLUME`: compares the copies. The coordinator keeps the state, so the command can be interrupted and run again.
+import { counted } from '../../../shared/lib/counted.ts';
+import { formatDuration } from '../../../shared/lib/duration.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
+import { atTime } from '../../../shared/lib/time.ts';
+import { describeAspects, describeProof } from '../../../shared/model/volume/scrub-words.ts';
+import type { ScrubView } from '../../api/views/scrub-view.ts';
+import { follow, type Progress, waitByDefault } from '../follow.ts';
+import type { MortarCommand } from '../mortar-command.ts';
+import { printable, renderTable } from '../table.ts';
+import { size } from '../wording.ts';
+
+interface Options {
+  content?: boolean;
+  show?: boolean;
+  cancel?: boolean;
+  accept?: boolean;
+  wait: boolean;
+}
+
+const mostRows = 20;
+
+export function addScrubCommand(program: MortarCommand): void {
+  const command = program
+    .apiCommand('scrub <volume>', 'Compare the copies; exit with 2 unless they are equal')
+    .option('--content', 'Also compare the content, which reads every file')
+    .option('--show', 'Only show the progress and the last result')
+    .option('--cancel', 'Cancel the scrub in progress')
+    .option('--accept', 'Accept what cannot be proved after a crash');
+  waitByDefault(command, 'the scrub has ended').apiAction(async (run, volume: string, options: Options) => {
+    const { content, show, cancel, accept, wait } = options;
+    if ([content, show, cancel, accept].filter(Boolean).length > 1)
+      throw new MortarError('bad-input', 'use only one of --content, --show, --cancel and --accept');
+    const { client, terminal } = run;
+    const path = `/v1/volumes/${encodeURIComponent(volume)}/scrub`;
+    if (show) return run.show(await client.get<ScrubView>(path), renderScrub);
+    if (cancel) return run.show(await client.send<ScrubView>('DELETE', path, {}), renderScrub);
+    if (accept) {
+      const accepted = await client.send<ScrubView>('PATCH', path, { isAccepted: true });
+      return run.show(
+        accepted,
+        () => `Accepted: ${printable(volume)} stays unproved, and its finding ends.\n`,
+      );
+    }
+    let scrub = await client.send<ScrubView>('POST', path, { readsContent: content === true });
+    if (!wait) return run.show(scrub, renderScrub);
+    await follow(run, async () => {
+      scrub = await client.get<ScrubView>(path);
+      const { running } = scrub;
+      return running === null ? { step: '', detail: '', isOver: true } : describeRunning(running);
+    });
+    run.show(scrub, renderScrub);
+    if (scrub.verdict !== 'equal') terminal.exitWith(2);
+  });
+}
+
+function describeRunning(running: NonNullable<ScrubView['running']>): Progress {
+  const { extent, percent, names, bytes, timeLeftMs, whyPaused } = running;
+  if (whyPaused !== null) return { step: `paused at ${percent}%`, detail: whyPaused, isOver: false };
+  const detail = [
+    `${percent}%`,
+    counted(names, 'name'),
+    ...(bytes > 0 ? [size(bytes)] : []),
+    ...(timeLeftMs === null ? [] : [`about ${formatDuration(timeLeftMs)} left`]),
+  ];
+  return { step: `comparing ${extent}`, detail: detail.join(', '), isOver: false };
+}
+
+function renderScrub(scrub: ScrubView, width: number | null, isWide: boolean): string {
+  const { volume, running, obstacle, endedAt, next, bytesPerSecond, differing, lists } = scrub;
+  const progress = running && describeRunning(running);
+  const rate = bytesPerSecond === null ? 'no limit' : `${size(bytesPerSecond)}/s per brick`;
+  const head = [
+    progress && `scrub: ${progress.step}: ${progress.detail} (${rate})`,
+    obstacle !== null && `cannot scrub: ${obstacle}`,
+    scrub.verdict !== 'none' &&
+      `result${endedAt === null ? '' : ` of ${atTime(endedAt)}`}: ${scrub.sentence}`,
+    ...scrub.unknowns.map((sentence) => `unknown: ${sentence}`),
+    `last proved equal: ${describeProof(scrub.proved, atTime)}`,
+    next && !running && `next scrub: ${atTime(next.at)} (${next.readsContent ? 'content' : 'metadata'})`,
+  ];
+  const shown = isWide ? scrub.differences : scrub.differences.slice(0, mostRows);
+  const table = renderTable(
+    [{ title: 'PATH', canShrink: true }, { title: 'DIFFERENCE' }, { title: 'DISAGREES', isText: true }],
+    shown.map(({ path, shardOf, aspects, outliers }) => [
+      shardOf === undefined ? path : `${path} (of ${shardOf})`,
+      describeAspects(aspects),
+      outliers.join(', ') || 'no majority',
+    ]),
+    width,
+  );
+  const advice = [
+    ...(shown.length < differing ? lists.map(({ server, path }) => `All paths, on ${server}: ${path}`) : []),
+    shown.length > 0 && `To repair them: mortar repair copies-differ ${volume}`,
+    differing > 0 && shown.length === 0 && !running && `To compare them again: mortar scrub ${volume}`,
+    scrub.canAccept && `To end the finding without a proof: mortar scrub ${volume} --accept`,
+  ];
+  return [lines(head), shown.length > 0 ? table : '', lines(advice)].filter((part) => part !== '').join('\n');
+}
+
+function lines(all: readonly (string | false | null)[]): string {
+  return all.map((line) => (line ? `${printable(line)}\n` : '')).join('');
+}

@@ -1,0 +1,116 @@
+// Orders the tasks of the scrubs that have their turn, pauses the others, and deletes lists that are no longer needed. It also ends the
+// crashes that a scrub has proved harmless.
+import { hourMs } from '../../../shared/lib/time.ts';
+import { type ScrubBrick, scrubStage } from '../../../shared/model/plan/scrub-steps.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { type Chores, isPending, scrubSubject, subjectOf } from '../cluster/chore.ts';
+import { type Cluster, volumeById } from '../cluster/cluster.ts';
+import { membersAmong } from '../cluster/members.ts';
+import { isProof, partsOf, scrubsOf } from '../cluster/scrubs.ts';
+import type { State } from '../cluster/state.ts';
+import { policyOf } from '../plans/policy-of.ts';
+import { type CrashedSet, crashedSets, crashedSetsOf, settleSteps } from '../redundancy/crashed-bricks.ts';
+import { hasAll } from '../scrubs/next-job.ts';
+import { scrubTurns, type Turn } from '../scrubs/scrub-turns.ts';
+import { unaskedTable } from './unasked-table.ts';
+
+const { rests } = unaskedTable['scrub-brick'];
+/** Nothing can be checked without copies. The finding lasts long enough for every kind of alert. */
+const withoutCopiesMs = hourMs;
+
+export function dueScrubTasks(state: State, cluster: Cluster, chores: Chores): ScrubBrick[] {
+  const tasks = scrubTurns(state, cluster).flatMap((turn) => tasksOf(turn, state, chores));
+  return [...tasks, ...unneeded(state, cluster)].filter((task) => !isSent(task, chores, cluster.now));
+}
+
+function tasksOf(turn: Turn, state: State, chores: Chores): ScrubBrick[] {
+  const { subvolume, job, whyWaits } = turn;
+  const { name, id, arbiterCount, redundancyCount } = turn.volume.volume;
+  const { bytesPerSecond } = policyOf(state, name).scrub;
+  const parts = partsOf(subvolume, job.id);
+  const stage = scrubStage(parts, job.leastRound);
+  const bricks = subvolume.bricks.map(({ brick: { host, path } }, at) => ({
+    host,
+    path,
+    key: parts[at]?.key ?? null,
+  }));
+  return subvolume.bricks.flatMap(({ server, brick: { path } }, position): ScrubBrick[] => {
+    if (!server?.isFresh || stage.task === null) return [];
+    const step = { kind: 'scrub-brick', server: server.name, volume: name, volumeId: id, path } as const;
+    const running = parts[position]?.running;
+    if (running) {
+      // A task keeps the rate that it was ordered with.
+      const ordered = chores.get(scrubSubject(server.name, path))?.order.step;
+      const rate = ordered?.kind === 'scrub-brick' ? ordered.scope?.bytesPerSecond : undefined;
+      const mustStop =
+        whyWaits !== null || (running === 'list' && stage.round === 1 && rate !== bytesPerSecond);
+      return mustStop && running !== 'close' ? [{ ...step, scrub: job.id, task: 'pause' }] : [];
+    }
+    if (whyWaits !== null || !stage.positions.includes(position)) return [];
+    const { readsContent, since } = job;
+    const shape = { hasArbiter: arbiterCount > 0, redundancy: redundancyCount, bricks, position };
+    const scope = { readsContent, since, bytesPerSecond, ...shape, round: stage.round };
+    return [{ ...step, scrub: job.id, task: stage.task, scope }];
+  });
+}
+
+/** The lists stay while a repair or a crash needs another look at them. */
+function unneeded(state: State, cluster: Cluster): ScrubBrick[] {
+  return membersAmong(cluster.servers).flatMap(({ name: server, gluster: { scrubs = [] } }) =>
+    scrubs.flatMap(({ id, volume, volumeId, path, running }): ScrubBrick[] => {
+      const whole = volumeById(cluster, volumeId);
+      const isNeeded =
+        whole !== undefined &&
+        scrubsOf(state, whole.volume).sets.some(({ job, last, found }, at) => {
+          if (job?.id === id) return true;
+          if (last?.id !== id || last.result === null) return false;
+          return found !== null || (!isProof(last) && last.crashes.length > 0 && mayHaveCrash(whole, at));
+        });
+      if (isNeeded || running === 'close') return [];
+      return [{ kind: 'scrub-brick', server, volume, volumeId, path, scrub: id, task: 'close' }];
+    }),
+  );
+}
+
+function mayHaveCrash(volume: CrashedSet['volume'], index: number): boolean {
+  const isUnknown = volume.subvolumes[index]?.bricks.some(({ seen }) => seen === null);
+  return isUnknown === true || crashedSetsOf(volume).some(({ set }) => set.index === index);
+}
+
+/** Whether the brick has this order already, and its report may not show that yet. */
+function isSent(task: ScrubBrick, chores: Chores, now: number): boolean {
+  const last = chores.get(subjectOf(task));
+  if (last?.order.step.kind !== 'scrub-brick') return false;
+  const { step, issuedAt } = last.order;
+  if (step.scrub !== task.scrub || step.task !== task.task || step.scope?.round !== task.scope?.round)
+    return false;
+  const hasFailedAgain = last.isRetry && last.outcome?.kind === 'failed';
+  const restMs = hasFailedAgain && task.task === 'close' ? rests.failed : rests.unfinished;
+  return isPending(last, now) || now - issuedAt < restMs;
+}
+
+export function dueSettlements(state: State, cluster: Cluster, chores: Chores): StepOf<'settle-crash'>[] {
+  const { now } = cluster;
+  return crashedSets(cluster)
+    .filter((crashed) => mayEnd(state, crashed, now))
+    .flatMap(settleSteps)
+    .filter((step) => {
+      const last = chores.get(subjectOf(step));
+      return last === undefined || now - last.order.issuedAt >= unaskedTable['settle-crash'].rests.unfinished;
+    });
+}
+
+function mayEnd(state: State, crashed: CrashedSet, now: number): boolean {
+  const { volume, set } = crashed;
+  const record = scrubsOf(state, volume.volume).sets[set.index];
+  if (record === undefined || !set.bricks.every(({ isUp, server }) => isUp === true && server?.isFresh))
+    return false;
+  const { last, accepted, blindSpot } = record;
+  if (hasAll(accepted, crashed)) return true;
+  if (set.bricks.length > 1) return last !== null && isProof(last) && hasAll(last.crashes, crashed);
+  return (
+    blindSpot !== undefined &&
+    hasAll(blindSpot.crashes, crashed) &&
+    Math.abs(now - blindSpot.noticedAt) >= withoutCopiesMs
+  );
+}

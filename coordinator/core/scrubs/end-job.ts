@@ -1,0 +1,88 @@
+// Ends the scrub of a subvolume when its bricks report a result or keep failing, and draws the conclusions that are stored.
+import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
+import { scrubStage } from '../../../shared/model/plan/scrub-steps.ts';
+import type { ScrubResult } from '../../../shared/model/report/scrub.ts';
+import {
+  type Found,
+  type ScrubJob,
+  type SetScrubs,
+  unjudgedKinds,
+} from '../../../shared/model/volume/scrub-record.ts';
+import { type Chores, scrubSubject } from '../cluster/chore.ts';
+import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
+import { countUnjudged, covers, isProof, partsOf } from '../cluster/scrubs.ts';
+
+const mostPaths = 5;
+/** As that of the examples in a result. */
+const mostPathLength = 512;
+/** Failures count once a minute, and are forgotten after an hour without one. */
+const mostFailures = 3;
+
+/** `set` after what its bricks report. It is the same object if nothing has changed. */
+export function advanceJob(
+  set: SetScrubs,
+  subvolume: Subvolume,
+  { chores, now, isWaiting }: { chores: Chores | undefined; now: number; isWaiting: () => boolean },
+): SetScrubs {
+  const { job } = set;
+  if (job === null) return set;
+  const stage = scrubStage(partsOf(subvolume, job.id), job.leastRound);
+  if (stage.task === null) return withResult(set, job, stage.result, now);
+  const problem = problemOf(job, subvolume, chores);
+  const agoMs = Math.abs(now - (job.failures?.at ?? 0));
+  if (problem === undefined || agoMs < minuteMs || isWaiting()) return set;
+  const count = agoMs < hourMs ? (job.failures?.count ?? 0) + 1 : 1;
+  return count < mostFailures
+    ? { ...set, job: { ...job, failures: { count, at: now } } }
+    : { ...set, job: null, last: { ...job, endedAt: now, result: null, problem } };
+}
+
+/** Why a task of `job` has last failed on a brick. */
+export function problemOf(job: ScrubJob, subvolume: Subvolume, chores?: Chores): string | undefined {
+  const parts = partsOf(subvolume, job.id);
+  return subvolume.bricks.flatMap(({ brick, server }, at) => {
+    if (parts[at]?.running) return [];
+    const { order, outcome } = chores?.get(scrubSubject(server?.name ?? '', brick.path)) ?? {};
+    const isRefused =
+      order?.step.kind === 'scrub-brick' && order.step.scrub === job.id && outcome?.kind === 'failed';
+    const problem = isRefused ? outcome.message : parts[at]?.problem;
+    return problem ? `${brickSpec(brick)}: ${problem.slice(0, 512)}` : [];
+  })[0];
+}
+
+function withResult(set: SetScrubs, job: ScrubJob, reported: ScrubResult, now: number): SetScrubs {
+  const { suspects: _, differences: __, ...result } = reported;
+  const last = { ...job, endedAt: now, result, problem: null };
+  const found = foundAfter(set.found, job, reported);
+  if (found !== null || job.since !== null || !isProof(last)) return { ...set, job: null, last, found };
+  // A look at the former differences says nothing new about all other names.
+  const at = job.leastRound > 1 ? (job.readAt ?? now) : now;
+  const proved = { metadataAt: at, contentAt: job.readsContent ? at : set.proved.contentAt };
+  return { ...set, job: null, last, found, proved };
+}
+
+function foundAfter(before: Found | null, job: ScrubJob, result: ScrubResult): Found | null {
+  const unseen = before !== null && !covers(job, before) ? before : null;
+  const { differing, differences, busy, unreadable } = result;
+  if (differing === 0) return unseen ?? (before !== null && mayHide(result, before) ? before : null);
+  const needsContent =
+    differences.length < differing || differences.some(({ aspects }) => aspects.includes('content'));
+  const starts = [job.since ?? -1, ...(unseen === null ? [] : [unseen.since ?? -1])];
+  return {
+    readsContent: (job.readsContent && needsContent) || unseen?.readsContent === true,
+    since: starts.includes(-1) ? null : Math.min(...starts),
+    count: differing,
+    paths: differences.slice(0, mostPaths).map(({ path }) => path.slice(-mostPathLength)),
+    undecided: differences.filter(({ outliers }) => outliers.length === 0).length,
+    unjudged: busy.count + unreadable.count,
+  };
+}
+
+/** Whether a former difference may be among the names that were not judged. Some files are always busy, so not all can be demanded. */
+function mayHide(result: ScrubResult, before: Found): boolean {
+  return (
+    result.healing.count > 0 ||
+    countUnjudged(result) > before.unjudged ||
+    unjudgedKinds.some((kind) => result[kind].examples.some((path) => before.paths.includes(path)))
+  );
+}
