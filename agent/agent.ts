@@ -184,6 +184,7 @@ export function createAgent(edges: AgentEdges): Agent {
       doesChores: true,
       fixesLayouts: true,
       verifiesMoves: true,
+      scrubsBricks: true,
       inspectsHeals: true,
       provesExpansions: true,
       ...(portChecks && { portChecks: portChecks.checks() }),

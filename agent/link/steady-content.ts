@@ -15,7 +15,8 @@ const steadyParts: { [K in SectionName]: (value: SectionValue<K>) => unknown } =
       return steady;
     }),
   slots: (value) => value,
-  gluster: (value) => value,
+  gluster: (value) =>
+    value.scrubs ? { ...value, scrubs: value.scrubs.map(({ progress, ...steady }) => steady) } : value,
   // The number of pending heals changes with every write; only whether there are any is worth a report.
   bricks: (value) =>
     value.map(

@@ -1,5 +1,6 @@
 // How often each section is read without a sign of a change. PURE. A round reads the sections before each periodic report. While the agent
 // is quiet (quiet.ts), every second round leaves out most of them. The table has the exceptions.
+import { minuteMs } from '../../shared/lib/time.ts';
 import type { Brick } from '../../shared/model/report/brick.ts';
 import { isSilent } from '../../shared/model/report/filesystem.ts';
 import type { Gluster } from '../../shared/model/report/gluster.ts';
@@ -78,6 +79,9 @@ function isTaskRunning({ volumes }: Gluster): boolean {
 function isUnsettled(gluster: Gluster): boolean {
   if (gluster.unread !== undefined || gluster.interruptedMoves !== undefined) return true;
   if (gluster.censuses?.some(({ running }) => running !== null)) return true;
+  // The first list of a scrub can take days.
+  if (gluster.scrubs?.some(({ running, progress }) => running !== null && (progress?.leftMs ?? 0) < minuteMs))
+    return true;
   if (gluster.directoryJobs?.some(({ status }) => status === 'running')) return true;
   return gluster.peers.some((peer) => !peer.isConnected || !peer.isMember);
 }

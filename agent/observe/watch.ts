@@ -40,7 +40,7 @@ export function sectionsChangedBy(step: StepKind, outcome: OutcomeKind): readonl
   if (step === 'make-brick-directory' && outcome === 'done') return ['slots'];
   if (step === 'trim-thin-pool' || step === 'extend-thin-pool') return ['thinPools'];
   if (step === 'prove-expansion') return [];
-  if (step === 'take-census') return ['gluster'];
+  if (step === 'take-census' || step === 'scrub-brick') return ['gluster'];
   // An expansion may follow, which depends on the deleted files of the bricks.
   if (step === 'reclaim-space') return ['filesystems', 'bricks'];
   if (step === 'count-waste' || step === 'check-waste') return ['bricks'];

@@ -61,6 +61,7 @@ import { watchTaskProcesses } from './root-observers/task-processes.ts';
 import { watchTls } from './root-observers/tls-problems.ts';
 import { createS3Part } from './s3/s3-part.ts';
 import { createSavedLister } from './saved/list-parts.ts';
+import { openScrubber } from './scrub/scrubber.ts';
 import type { Entrance } from './socket/unix-socket.ts';
 import { createSystemctl } from './systemctl.ts';
 import { startWalker } from './walk/start-walker.ts';
@@ -138,9 +139,21 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     stack.defer('the work on directories', () => directories.stop());
     const censuses = await openCensusTaker(host);
     stack.defer('the verification of moves', () => censuses.stop());
+    const scrubs = await openScrubber(host);
+    stack.defer('the scrubs', () => scrubs.stop());
     const waste = createWasteKeeper(host, config.brickWalk.entriesPerSecond > 0);
     stack.defer('the counts of waste', () => waste.stop());
-    const step = { ...host, gluster, disks, slots, directories, censuses, waste, tryVolume: edges.tryVolume };
+    const step = {
+      ...host,
+      gluster,
+      disks,
+      slots,
+      directories,
+      censuses,
+      scrubs,
+      waste,
+      tryVolume: edges.tryVolume,
+    };
     const obeyer = createObeyer({ server, readPublicKey, epochs, journal, tickets, clock, log, step });
     stack.defer('the order under way', () => obeyer.idle(), lastOrderLimitMs);
 
@@ -196,6 +209,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
             .then(checkTls)
             .then(searcher.withMoves)
             .then(censuses.withCensuses)
+            .then(scrubs.withScrubs)
             .then(directories.withJobs),
         clock,
       ),

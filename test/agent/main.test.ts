@@ -86,6 +86,7 @@ test('without bus and privileged process it goes on, and when the bus comes it r
     doesChores: true,
     fixesLayouts: true,
     verifiesMoves: true,
+    scrubsBricks: true,
     inspectsHeals: true,
     sections: {
       filesystems: { kind: 'seen' },

@@ -1,9 +1,18 @@
 // What the reader can be asked to do. A task takes one value and returns one, both as JSON. It may be killed at any line and run again.
 
 import { takeCensusTask } from '../census/program/census-task.ts';
+import { compareLists } from '../scrub/program/compare-lists.ts';
+import { listBrick } from '../scrub/program/list-brick.ts';
+import { fetchSuspects, lookAgain } from '../scrub/program/look-again.ts';
+import { closeWorkspace } from '../scrub/program/workspace.ts';
 
 export const tasks = {
   census: takeCensusTask,
+  'scrub-list': listBrick,
+  'scrub-fetch': fetchSuspects,
+  'scrub-look': lookAgain,
+  'scrub-compare': compareLists,
+  'scrub-close': closeWorkspace,
 } satisfies Record<string, (input: never) => unknown>;
 
 export type TaskName = keyof typeof tasks;

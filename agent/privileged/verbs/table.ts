@@ -29,6 +29,7 @@ import { replaceBrick } from './replace-brick.ts';
 import { restartGlusterd } from './restart-glusterd.ts';
 import { restorePeers } from './restore-peers.ts';
 import { savedVerbs } from './saved.ts';
+import { scrubBrick } from './scrub-brick.ts';
 import { createSession, startSession } from './session.ts';
 import { setOption, setThrottle } from './set-option.ts';
 import { setShare } from './set-share.ts';
@@ -54,6 +55,7 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'record-files': recordFiles,
   'verify-files': verifyFiles,
   'take-census': takeCensus,
+  'scrub-brick': scrubBrick,
   'check-emptied': checkEmptied,
   'remove-brick-commit': removeBrickCommit,
   'remove-brick-stop': removeBrickStop,

@@ -9,6 +9,7 @@ import type { DiskEdges } from '../disks/disk-edges.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
 import type { HostEdges } from '../host-edges.ts';
 import type { TryVolume } from '../proof/trial.ts';
+import type { Scrubber } from '../scrub/scrubber.ts';
 import type { WasteKeeper } from '../waste/waste-keeper.ts';
 
 /** The verbs' access to the machine; main.ts creates the real edges. */
@@ -31,6 +32,7 @@ export interface StepEdges
   slots(): readonly OfferedSlot[];
   directories: DirectoryGuard;
   censuses: CensusTaker;
+  scrubs: Scrubber;
   /** Replaces the real mounts of a proof. */
   tryVolume?: TryVolume | undefined;
   waste: WasteKeeper;

@@ -1,4 +1,4 @@
-// A scrub compares the copies in one subvolume, in rounds (agent/scrub/README.md). This is what its bricks report.
+// A scrub compares the copies in one subvolume, in rounds (agent/privileged/scrub/README.md). This is what its bricks report.
 import { type Static, Type } from 'typebox';
 import { AbsolutePath, VolumeId, VolumeName } from '../names.ts';
 import { Nullable, OneOf } from '../schema.ts';
@@ -6,12 +6,15 @@ import { CensusId, CensusKey } from './census.ts';
 
 /** A result names at most this many differences, and fewer if their paths are long. */
 export const mostDifferences = 200;
+/** Of all results of a server, as JSON. */
+export const mostDifferenceBytes = 256 * 1024;
+export const longestScrubPath = 16_384;
 export const mostBricksInSet = 64;
 
 const Count = Type.Integer({ minimum: 0 });
 const Digest = Type.String({ maxLength: 64 });
 /** From the root of the brick, with a leading slash (lib/path-text.ts). */
-const PathText = Type.String({ minLength: 1, maxLength: 16_384 });
+const PathText = Type.String({ minLength: 1, maxLength: longestScrubPath });
 
 /** What one brick has under a name. */
 export const ScrubCopy = Type.Object({
@@ -70,7 +73,7 @@ export const ScrubResult = Type.Object({
   /** How many names were compared, and how many bytes of one brick. */
   names: Count,
   bytes: Count,
-  /** Names that need another round. The rest of the result is final only without them. */
+  /** Names that need another round. While there are any, the following fields are empty. */
   suspects: Count,
   differing: Count,
   /** The first of them. Those with outliers come first, and a directory before its content. */

@@ -33,6 +33,7 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   'heal-entries': [],
   ...{ 'mark-changes': [], 'approve-heal': [], 'settle-crash': [] },
   'prove-expansion': [],
+  'scrub-brick': [],
   ...{ 'stage-saved': [], 'restore-saved': [], 'clear-restore': [], 'delete-saved': [] },
   ...{ 'count-waste': [], 'check-waste': [], 'check-open-files': [], 'free-waste': [] },
   'make-brick-directory': [

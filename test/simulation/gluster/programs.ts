@@ -20,6 +20,7 @@ import { lvmPrograms } from './lvm-programs.ts';
 import { directoryAt, locate, type Machine, mountOf } from './machine.ts';
 import { nftOf } from './nft-program.ts';
 import { changeDirectory } from './quota.ts';
+import { answerToScrub } from './scrub-program.ts';
 import { limitAttribute, sizeAttribute } from './share-attributes.ts';
 import { extendLayout } from './tasks.ts';
 import type { World } from './world.ts';
@@ -69,6 +70,8 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
     const { code, ...said } = await nftOf(machine).runCommand(command);
     return { ...said, code: code ?? 1 };
   }
+  const scrubbed = answerToScrub(args);
+  if (scrubbed !== null) return machine.isOn ? scrubbed : never;
   // Simulated moves lose no files.
   if (args[args.indexOf(readerProgram) + 1] === 'census')
     return machine.isOn ? plainText(JSON.stringify(cleanComparison)) : never;

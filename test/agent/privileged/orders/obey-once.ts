@@ -16,6 +16,7 @@ import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { noCensuses } from '../census/no-censuses.ts';
 import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
+import { noScrubs } from '../scrub/no-scrubs.ts';
 import { noWaste } from '../waste/no-waste.ts';
 import { self } from './make-order.ts';
 
@@ -47,6 +48,7 @@ const obeyer = createObeyer({
     directories: noDirectories,
     stateDirectory: '/nonexistent',
     censuses: noCensuses,
+    scrubs: noScrubs,
     waste: noWaste,
     runDirectory: '/nonexistent',
     procDirectory: '/nonexistent',

@@ -25,6 +25,7 @@ import {
   glusterFixture,
   withBricks,
 } from '../gluster-stand-in.ts';
+import { noScrubs } from '../scrub/no-scrubs.ts';
 import { noWaste } from '../waste/no-waste.ts';
 import { addBrickStep, makeOrder, self } from './make-order.ts';
 
@@ -97,6 +98,7 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           directories: noDirectories,
           stateDirectory: '/nonexistent',
           censuses: noCensuses,
+          scrubs: noScrubs,
           waste: noWaste,
           runDirectory: '/nonexistent',
           procDirectory: '/nonexistent',

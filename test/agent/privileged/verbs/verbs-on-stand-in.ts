@@ -13,6 +13,7 @@ import { noCensuses } from '../census/no-censuses.ts';
 import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import { createGlusterStandIn, type GlusterStandIn } from '../gluster-stand-in.ts';
+import { noScrubs } from '../scrub/no-scrubs.ts';
 import { noWaste } from '../waste/no-waste.ts';
 
 export interface VerbsOnStandIn {
@@ -45,6 +46,7 @@ export async function openVerbs(
       directories: noDirectories,
       stateDirectory: '/nonexistent',
       censuses: noCensuses,
+      scrubs: noScrubs,
       waste: noWaste,
       runDirectory: '/nonexistent',
       procDirectory: '/nonexistent',
