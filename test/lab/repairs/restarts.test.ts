@@ -98,7 +98,7 @@ for (const distribution of triedDistributions()) {
       await expectIntact(async () => expect(await on(1, 'cat /mnt/looping/log')).toBe('line\n'.repeat(3)));
     });
 
-    test.concurrent('a brick that was stopped stays stopped, also when another one crashes', async () => {
+    test.concurrent('a brick that was stopped stays stopped, even if another one crashes', async () => {
       const reset = `gluster --mode=script volume reset-brick stopped ${spec('stopped', 2)} start`;
       for (const stop of [
         `kill $(cat ${brick('stopped')})`,
@@ -146,7 +146,7 @@ for (const distribution of triedDistributions()) {
       await installOptional(mortar.lab.server(1));
       await on(
         1,
-        `echo secret > /root/restic-password; cd ${top}; rm -f log; mkdir -m 750 d
+        `echo secret > /etc/restic-password; cd ${top}; rm -f log; mkdir -m 750 d
         for n in $(seq 20); do head -c $((n * 30011)) /dev/urandom > d/$n; done
         chown 33:44 d/1; chmod 600 d/2; ln -s d/3 link; setfattr -n user.note -v kept d/4`,
       );
