@@ -38,6 +38,7 @@ export const slowTests = {
     ['browser/heals', 15, 'turn', 'heals.ts'],
     ['browser/repair', 20, 'turn', 'components/findings/ routes/repair'],
     ['browser/risks', 20, 'turn', 'components/plans/ routes/risks'],
+    ['browser/scrub', 15, 'turn', 'volumes/scrub.tsx views/scrub-view.ts'],
     ['browser/screens', 180, 'turn', 'coordinator/dashboard/ api/views/'],
     ['browser/settings', 40, 'turn', 'components/cluster/ components/shares/ coordinator/notify/'],
     ['browser/snapshots', 20, 'turn', 'snapshots.ts'],

@@ -67,6 +67,8 @@ export const ScrubView = Type.Object({
   differences: Type.Array(
     Type.Object({
       ...Type.Pick(Difference, ['path', 'shardOf', 'aspects']).properties,
+      /** From 0. A directory can differ in several. */
+      subvolume: Count,
       /** The bricks that disagree with the majority. Empty if there is none. */
       outliers: Type.Array(Type.String()),
     }),
@@ -115,6 +117,7 @@ export function viewScrubs(snapshot: Snapshot, whole: ClusterVolume): ScrubView 
         path,
         ...(shardOf !== undefined && { shardOf }),
         aspects,
+        subvolume: subvolume.index,
         outliers: subvolume.bricks.flatMap(({ brick }, at) =>
           outliers.includes(at) ? brickSpec(brick) : [],
         ),

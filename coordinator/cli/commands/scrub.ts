@@ -7,6 +7,7 @@ import { describeAspects, describeProof } from '../../../shared/model/volume/scr
 import type { ScrubView } from '../../api/views/scrub-view.ts';
 import { follow, type Progress, waitByDefault } from '../follow.ts';
 import type { MortarCommand } from '../mortar-command.ts';
+import type { Run } from '../run.ts';
 import { printable, renderTable } from '../table.ts';
 import { size } from '../wording.ts';
 
@@ -19,6 +20,7 @@ interface Options {
 }
 
 const mostRows = 20;
+const mostRequests = 3;
 
 export function addScrubCommand(program: MortarCommand): void {
   const command = program
@@ -42,16 +44,31 @@ export function addScrubCommand(program: MortarCommand): void {
         () => `Accepted: ${printable(volume)} stays unproved, and its finding ends.\n`,
       );
     }
-    let scrub = await client.send<ScrubView>('POST', path, { readsContent: content === true });
-    if (!wait) return run.show(scrub, renderScrub);
-    await follow(run, async () => {
-      scrub = await client.get<ScrubView>(path);
-      const { running } = scrub;
-      return running === null ? { step: '', detail: '', isOver: true } : describeRunning(running);
-    });
+    const start = () => client.send<ScrubView>('POST', path, { readsContent: content === true });
+    if (!wait) return run.show(await start(), renderScrub);
+    const { scrub, isAsAsked } = await awaitScrub(run, path, start);
     run.show(scrub, renderScrub);
-    if (scrub.verdict !== 'equal') terminal.exitWith(2);
+    if (scrub.verdict !== 'equal' || !isAsAsked) terminal.exitWith(2);
   });
+}
+
+/** The comparison after a crash or of known differences comes first, and sees less. If it finds nothing, the scrub is requested again. */
+async function awaitScrub(run: Run, path: string, start: () => Promise<ScrubView>) {
+  let scrub = await start();
+  let isAsAsked = scrub.running?.reason === 'request';
+  let requests = 1;
+  await follow(run, async () => {
+    scrub = await run.client.get<ScrubView>(path);
+    if (!scrub.running && scrub.verdict === 'equal' && !isAsAsked && requests < mostRequests) {
+      scrub = await start();
+      [isAsAsked, requests] = [true, requests + 1];
+    }
+    const { running } = scrub;
+    if (running === null) return { step: '', detail: '', isOver: true };
+    isAsAsked &&= running.reason === 'request';
+    return describeRunning(running);
+  });
+  return { scrub, isAsAsked };
 }
 
 function describeRunning(running: NonNullable<ScrubView['running']>): Progress {
@@ -81,11 +98,11 @@ function renderScrub(scrub: ScrubView, width: number | null, isWide: boolean): s
   ];
   const shown = isWide ? scrub.differences : scrub.differences.slice(0, mostRows);
   const table = renderTable(
-    [{ title: 'PATH', canShrink: true }, { title: 'DIFFERENCE' }, { title: 'DISAGREES', isText: true }],
+    [{ title: 'PATH', canShrink: true }, { title: 'DIFFERENCE' }, { title: 'OUTLIERS', isText: true }],
     shown.map(({ path, shardOf, aspects, outliers }) => [
       shardOf === undefined ? path : `${path} (of ${shardOf})`,
       describeAspects(aspects),
-      outliers.join(', ') || 'no majority',
+      outliers.join(', ') || 'unknown',
     ]),
     width,
   );

@@ -1,7 +1,7 @@
 // What an operator or the schedule can ask of the scrubs of a volume. Each function returns its new record, or why it is refused.
 import type { Extent, SetScrubs, VolumeScrubs } from '../../../shared/model/volume/scrub-record.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
-import { covers, scrubsOf } from '../cluster/scrubs.ts';
+import { covers, isProof, scrubsOf } from '../cluster/scrubs.ts';
 import type { State } from '../cluster/state.ts';
 import { crashedSetsOf } from '../redundancy/crashed-bricks.ts';
 import { crashIdsOf, hasAll, lookAgain, needsComparison, newJob, type Occasion } from './next-job.ts';
@@ -21,12 +21,14 @@ export function requestScrub(
   const record = scrubsOf(state, volume.volume);
   const wanted = { readsContent, since: null };
   const sets = mapSets(record, volume, now, (set, occasion) => {
-    const { job, found } = set;
+    const { job, last, found, accepted } = set;
     const { crashed } = occasion;
     if (job !== null && job.leastRound === 1 && covers(job, wanted))
       return job.reason === 'schedule' ? { ...set, job: { ...job, reason: 'request' } } : set;
     const mustCompare = needsComparison(crashed);
-    if (mustCompare ? !readsContent : found !== null && !covers(wanted, found))
+    const isSettling =
+      (last !== null && isProof(last) && hasAll(last.crashes, crashed)) || hasAll(accepted, crashed);
+    if (mustCompare && !isSettling ? !readsContent : found !== null && !covers(wanted, found))
       return { ...set, job: job ?? lookAgain(set, occasion) };
     const crashes = mustCompare ? crashIdsOf(crashed) : [];
     return { ...set, job: { ...newJob(set, wanted, 'request', now), crashes } };

@@ -30,6 +30,7 @@ import type { MountView } from '../../api/views/mount-view.ts';
 import type { ListedTarget, ShownTarget } from '../../api/views/notification-view.ts';
 import type { ListedPlan, PlanView } from '../../api/views/plan-view.ts';
 import type { PolicySettingView } from '../../api/views/policy-preview-view.ts';
+import type { ScrubView } from '../../api/views/scrub-view.ts';
 import type { NamesView, SearchView } from '../../api/views/search-view.ts';
 import type { ServerMapView } from '../../api/views/server-map-view.ts';
 import type { ServerSummary, ServerView } from '../../api/views/server-view.ts';
@@ -113,6 +114,10 @@ export const questions = {
     restMs: 10_000,
   }),
   deletedVolumes: () => question<Listed<DeletedVolumeView>>('/v1/deleted-volumes', {}, ['plans']),
+  scrub: (volume: string) => ({
+    ...question<ScrubView>(`/v1/volumes/${encode(volume)}/scrub`, {}, ['volumes']),
+    restMs: 2_000,
+  }),
   snapshots: (volume: string) => ({
     ...question<SnapshotsView>(`/v1/volumes/${encode(volume)}/snapshots`, {}, ['volumes']),
     restMs: 5_000,

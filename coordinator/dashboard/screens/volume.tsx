@@ -22,6 +22,7 @@ import { Hazards } from '../components/volumes/hazards.tsx';
 import { Heals } from '../components/volumes/heals.tsx';
 import { LastExpansions } from '../components/volumes/last-expansions.tsx';
 import { Replicas } from '../components/volumes/replicas.tsx';
+import { Scrub } from '../components/volumes/scrub.tsx';
 import { Snapshots } from '../components/volumes/snapshots.tsx';
 import { SubvolumeTable } from '../components/volumes/subvolume-table.tsx';
 import { VolumeChanges } from '../components/volumes/volume-changes.tsx';
@@ -60,6 +61,7 @@ export function VolumeScreen({ name }: { name: string }) {
           <VolumeClients volume={volume} />
           <DirectoryQuotas quotas={volume.directoryQuotas} />
           <Usage volume={name} />
+          <Scrub volume={name} hasCopies={volume.kind !== 'distribute'} />
           <Snapshots volume={name} />
           <Hazards volume={name} />
           <VolumeOptions volume={volume} />

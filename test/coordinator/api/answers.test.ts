@@ -98,6 +98,7 @@ describe('the answer fits its schema', () => {
     ['/v1/deleted-volumes', 'get /v1/deleted-volumes 200'],
     ['/v1/snapshots', 'get /v1/snapshots 200'],
     ['/v1/volumes/vol1/snapshots', 'get /v1/volumes/{name}/snapshots 200'],
+    ['/v1/volumes/vol1/scrub', 'get /v1/volumes/{name}/scrub 200'],
     ['/v1/risks', 'get /v1/risks 200'],
     ['/v1/saved-copies', 'get /v1/saved-copies 200'],
     ['/v1/shares', 'get /v1/shares 200'],

@@ -115,6 +115,7 @@ const bodies: [name: string, body: string, headers: Record<string, string>, stat
 describe.each([
   ['PUT', (): string => policyUrl],
   ['POST', (): string => '/v1/volumes/vol1/plans'],
+  ['POST', (): string => '/v1/volumes/vol1/scrub'],
   ['POST', (): string => `/v1/plans/${plan}/approve`],
   ['POST', (): string => `/v1/plans/${plan}/cancel`],
 ] as const)('%s: a body that', (method, url) => {
@@ -132,7 +133,7 @@ test.each([
 });
 
 describe('a path or a query', () => {
-  const ofVolume = ['', '/policy', '/forecast', '/history', '/usage'];
+  const ofVolume = ['', '/policy', '/forecast', '/history', '/usage', '/scrub'];
   test.each([
     ['/v1/nothing', 404, 'not-found'],
     ['/v1/servers/unknown', 404, 'not-found'],

@@ -23,6 +23,7 @@ import { loaded } from '../../../support/reports/loaded-state.ts';
 import { meshViews } from '../../../support/reports/mesh-views.ts';
 import { sampleMount } from '../../../support/reports/sample-mount.ts';
 import { savedPart, withSaved } from '../../../support/reports/saved-parts.ts';
+import { ScrubbedPool } from '../../core/scrubs/scrubbed-pool.ts';
 import { serveState } from '../served-state.ts';
 
 const names = ['gluster1', 'gluster2', 'gluster3', 'gluster4'];
@@ -83,10 +84,10 @@ for (const { at, usedBytes, sizeBytes } of days) {
 
 const examples: Record<string, Example> = {};
 /** Sends a request to `api` and keeps the response. */
-async function ask(operation: string, request: string, body?: object) {
+async function ask(operation: string, request: string, body?: object, on = api) {
   const [method, url = ''] = request.split(' ') as ['GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE', string];
   const headers = { 'x-mortar-user': 'alice' };
-  const response = await api.inject({ method, url, headers, ...(body && { payload: body }) });
+  const response = await on.inject({ method, url, headers, ...(body && { payload: body }) });
   if (response.statusCode >= 300) throw new Error(`${request} answered ${response.body}`);
   const isJson = response.headers['content-type']?.toString().startsWith('application/json');
   const answer = isJson ? response.json() : response.body.split('\n').slice(0, 14).join('\n');
@@ -142,6 +143,16 @@ await ask('listMounts', 'GET /v1/mounts');
 await ask('getUsage', 'GET /v1/volumes/films/usage');
 await ask('listSnapshots', 'GET /v1/snapshots?limit=1');
 await ask('getSnapshots', 'GET /v1/volumes/films/snapshots');
+// In a cluster of their own, in which a busy file prevents the proof after a crash.
+const crashed = new ScrubbedPool().crash('a');
+Object.assign(crashed, { now: morning - 6000, finds: { busy: { count: 1, examples: ['/app.log'] } } });
+const scrubbing = await serveState(crashed.run().state());
+const scrub = '/v1/volumes/vol1/scrub';
+await ask('getScrub', `GET ${scrub}`, undefined, scrubbing.api);
+await ask('acceptScrub', `PATCH ${scrub}`, { isAccepted: true }, scrubbing.api);
+await ask('startScrub', `POST ${scrub}`, { readsContent: true }, scrubbing.api);
+await ask('cancelScrub', `DELETE ${scrub}`, {}, scrubbing.api);
+await scrubbing.api.close();
 (await ask('listRisks', 'GET /v1/risks?volume=films')).items.splice(1);
 await ask('listVolumes', 'GET /v1/volumes?order=fullest');
 await ask('getVolume', 'GET /v1/volumes/films');

@@ -23,6 +23,7 @@ import { onVolumes, snapshotFrom } from '../../../support/clusters/volume-snapsh
 import { cluster, uneven } from '../../../support/plans/decided-growth.ts';
 import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
 import { bricksOn } from '../../../support/plans/replacement-cases.ts';
+import { scrubbed } from '../../../support/reports/scrub-results.ts';
 import { gluster } from '../../../support/reports/section-changes.ts';
 
 /** `spec` has the time, the policies and the memory of the coordinator. */
@@ -138,6 +139,14 @@ export const coordinatorTrials = {
     harmful: { 'an active snapshot': thin({ freeGiB: 40 }, snapshots(true)) },
   },
   'count-waste': { step: 'count-waste', due: scene(cluster(15, {}), bricks('gluster1', { waste: {} })) },
+  'scrub-brick': {
+    step: 'scrub-brick',
+    due: (spec) => scrubbed(scene(cluster(60))(spec), {}),
+    harmful: {
+      'a brick that is down': (spec) =>
+        scrubbed(scene(cluster(60), bricks('gluster2', { isUp: false }))(spec), {}),
+    },
+  },
   'take-census': { step: 'take-census', due: scene(uneven(60, 60), leftCensus) },
   expand: {
     step: 'add-brick',
