@@ -2,8 +2,9 @@
 import { type Static, Type } from 'typebox';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { Risk } from '../../../shared/model/plan/risk.ts';
-import { type Policy, policyProblems } from '../../../shared/model/policy/policy.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { changeIn, PolicyChange } from '../../../shared/model/policy/policy-change.ts';
+import { policyProblems } from '../../../shared/model/policy/policy-problems.ts';
 import { readPolicyTable } from '../../../shared/model/policy/policy-table.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { decisionKinds } from '../../../shared/model/volume/volume-words.ts';

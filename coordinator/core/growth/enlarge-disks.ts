@@ -6,7 +6,8 @@ import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
-import { aimPercentOf, type Policy } from '../../../shared/model/policy/policy.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import { aimPercentOf } from '../../../shared/model/policy/policy-problems.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import {
   brickSpec,

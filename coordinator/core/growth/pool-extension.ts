@@ -1,7 +1,8 @@
 // How far a thin pool is extended from its volume group, and whether a policy allows that.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
-import { aimPercentOf, type Policy } from '../../../shared/model/policy/policy.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import { aimPercentOf } from '../../../shared/model/policy/policy-problems.ts';
 import {
   type GroupRoom,
   groupOf,
