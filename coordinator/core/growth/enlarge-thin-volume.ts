@@ -1,6 +1,6 @@
 // Chooses a larger size for the thin volume under a brick. That takes nothing from its pool at once, so it comes before new bricks.
 import type { StepOf } from '../../../shared/model/plan/step.ts';
-import { aimPercentOf } from '../../../shared/model/policy/policy.ts';
+import { aimPercentOf } from '../../../shared/model/policy/policy-problems.ts';
 import { hasRoom, percentFree } from '../../../shared/model/report/thin-pool.ts';
 import { isLimitedByPool } from '../../../shared/model/report/thin-space.ts';
 import type { ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';

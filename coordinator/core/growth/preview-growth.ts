@@ -3,7 +3,7 @@
 
 import type { VolumeName } from '../../../shared/model/names.ts';
 import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
-import { policyObstacles } from '../../../shared/model/policy/policy.ts';
+import { policyObstacles } from '../../../shared/model/policy/policy-problems.ts';
 import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { assess } from '../hazards/assess.ts';

@@ -4,13 +4,14 @@ import { minuteMs } from '../../../lib/time.ts';
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
 import { aboutCensus } from './census.ts';
 import { aboutExpansions } from './expansions.ts';
-import { byRepair, type FindingKind } from './finding-kind.ts';
+import { byRepair, type FindingKind, restarting } from './finding-kind.ts';
 import { aboutHeals } from './heals.ts';
 import { followUpgradeGuide, inMixedPool } from './mixed-versions.ts';
 import { aboutMoves } from './moves.ts';
 import { aboutOptions } from './options.ts';
 import { aboutPlans } from './plans.ts';
 import { aboutRoots } from './roots.ts';
+import { aboutScrubs } from './scrubs.ts';
 import { aboutSpace } from './space.ts';
 import { inUnreadPool } from './unread-pool.ts';
 
@@ -71,6 +72,7 @@ export const aboutVolumes = {
     remedy: startHealDaemon,
     ...byRepair,
     cases: {
+      restarting,
       several: {
         cause:
           'One self-heal daemon serves all volumes of a server. It has crashed or was killed, and GlusterFS does not restart it. Bricks that miss changes can stay incomplete.',
@@ -117,6 +119,7 @@ export const aboutVolumes = {
   ...aboutHeals,
   ...aboutMoves,
   ...aboutCensus,
+  ...aboutScrubs,
   ...aboutRoots,
   ...aboutExpansions,
   'volume-diverged': {
