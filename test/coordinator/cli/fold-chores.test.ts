@@ -36,13 +36,14 @@ afterAll(() => served.api.close());
 
 const journal = async (...args: string[]) => (await runMortar(['journal', ...args], { url })).stdout;
 
-test('similar chores are one row, but failures, steps of plans and other chores stay', async () => {
+test('similar chores are one row, apart from failures, steps of plans and other chores', async () => {
   const text = await journal();
   expect(text.match(/reclaim .*/g)).toEqual([
-    `${reclaim('gamma')} [and 2 similar since 2026-11-21 10:00:00Z]`,
+    `${reclaim('gamma')} [and 2 similar since 2026-11-21 10:00:00Z, on 3 servers in all]`,
   ]);
   expect(text.match(/freed .*/g)).toEqual([expect.stringMatching(/^freed 2 GiB .*and 2 similar/)]);
-  expect(text.match(/failed after|create the brick|trim the/g)).toHaveLength(7);
+  expect(text.match(/failed after .*/g)).toEqual([expect.stringContaining('on 3 servers')]);
+  expect(text.match(/create the brick|trim the/g)).toHaveLength(4);
   expect(text).toContain('add: -o wide');
 });
 

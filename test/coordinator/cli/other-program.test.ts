@@ -37,6 +37,7 @@ const requiredOptions: Record<string, readonly string[]> = {
   'share create': ['--volume', 'films', '--size', '1GiB'],
   'saved delete': ['0123456789'],
   apply: ['--file', declaration],
+  'cluster apply': ['--file', declaration],
 };
 
 /** Returns each command that asks a coordinator, with its arguments. */

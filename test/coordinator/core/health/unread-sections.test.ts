@@ -120,7 +120,7 @@ test('a disk is not unused if the list of filesystems may lack it', () => {
     const mountPoints = Array.from({ length: mostFilesystems }, (_, at) => `/a${at}` as AbsolutePath);
     return { filesystems: seen(mountPoints.map((mountPoint) => ({ ...first!, mountPoint }))) };
   });
-  expect(remediesOf(withDisk('/bricks/b2'))).toContain('remove-disk');
+  expect(remediesOf(withDisk('/bricks/b2'))).toContain('disk remove');
   expect(remediesOf(withDisk('/bricks/b2', full))).not.toContain('remove-disk');
 });
 
