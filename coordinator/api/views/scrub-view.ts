@@ -7,7 +7,6 @@ import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { ScrubTimes, scrubReasons } from '../../../shared/model/volume/scrub-record.ts';
 import { brickSpec, type ClusterVolume } from '../../core/cluster/cluster.ts';
 import { countUnjudged, differencesOf, never, scrubbedSets } from '../../core/cluster/scrubs.ts';
-import { policyOf } from '../../core/plans/policy-of.ts';
 import {
   describeBlindSpots,
   describeUnjudged,
@@ -18,7 +17,7 @@ import {
 import { acceptUnproved, cancelScrub } from '../../core/scrubs/request-scrub.ts';
 import { nextScrub } from '../../core/scrubs/schedule-scrubs.ts';
 import { scrubProgress } from '../../core/scrubs/scrub-progress.ts';
-import { whyNoScrub } from '../../core/scrubs/scrub-turns.ts';
+import { rateOf, whyNoScrub } from '../../core/scrubs/scrub-turns.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { exposeGauges, seconds } from './expose-gauges.ts';
 import { Count } from './page.ts';
@@ -132,7 +131,7 @@ export function viewScrubs(snapshot: Snapshot, whole: ClusterVolume): ScrubView 
     ),
     canAccept: 'record' in acceptUnproved(state, whole, now),
     next: obstacle === null ? nextScrub(state, volume, now) : null,
-    bytesPerSecond: policyOf(state, volume.name).scrub.bytesPerSecond,
+    bytesPerSecond: rateOf(state, volume, progress?.reason),
   };
 }
 

@@ -8,10 +8,9 @@ import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { membersAmong } from '../cluster/members.ts';
 import { isProof, partsOf, scrubsOf } from '../cluster/scrubs.ts';
 import type { State } from '../cluster/state.ts';
-import { policyOf } from '../plans/policy-of.ts';
 import { type CrashedSet, crashedSets, crashedSetsOf, settleSteps } from '../redundancy/crashed-bricks.ts';
 import { hasAll } from '../scrubs/next-job.ts';
-import { scrubTurns, type Turn } from '../scrubs/scrub-turns.ts';
+import { rateOf, scrubTurns, type Turn } from '../scrubs/scrub-turns.ts';
 import { unaskedTable } from './unasked-table.ts';
 
 const { rests } = unaskedTable['scrub-brick'];
@@ -26,7 +25,7 @@ export function dueScrubTasks(state: State, cluster: Cluster, chores: Chores): S
 function tasksOf(turn: Turn, state: State, chores: Chores): ScrubBrick[] {
   const { subvolume, job, whyWaits } = turn;
   const { name, id, arbiterCount, redundancyCount } = turn.volume.volume;
-  const { bytesPerSecond } = policyOf(state, name).scrub;
+  const bytesPerSecond = rateOf(state, turn.volume.volume, job.reason);
   const parts = partsOf(subvolume, job.id);
   const stage = scrubStage(parts, job.leastRound);
   const bricks = subvolume.bricks.map(({ brick: { host, path } }, at) => ({

@@ -100,7 +100,7 @@ export function partsOf({ bricks }: Subvolume, id: string): (BrickScrub | undefi
 
 /** Whether a scrub of the extent `wide` sees all that one of `narrow` does. */
 export function covers(wide: Extent, narrow: Extent): boolean {
-  return (wide.readsContent || !narrow.readsContent) && (wide.since ?? -1) <= (narrow.since ?? -1);
+  return !narrow.readsContent || (wide.readsContent && (wide.since ?? -1) <= (narrow.since ?? -1));
 }
 
 export function countUnjudged({ busy, healing, unreadable }: ScrubSummary): number {

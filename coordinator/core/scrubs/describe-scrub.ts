@@ -39,7 +39,7 @@ export function judgeScrubs(state: Scrubs, volume: ClusterVolume): { verdict: Ve
     return { verdict: 'cancelled', sentence: `the last scrub of ${name} was cancelled` };
   const part = ended.length < sets.length ? ` in ${ended.length} of ${sets.length} subvolumes` : '';
   const names = counted(sum(results.map((result) => result.names)), 'name');
-  const compared = `${describeExtent(ended)}, ${names}${part}`;
+  const compared = `${names}${part}: ${describeExtent(ended)}`;
   if (sum(results.map(countUnjudged)) === 0)
     return { verdict: 'equal', sentence: `the copies of ${name} were equal (${compared})` };
   return {
@@ -48,11 +48,11 @@ export function judgeScrubs(state: Scrubs, volume: ClusterVolume): { verdict: Ve
   };
 }
 
-/** The least that all of `jobs` compare: `metadata and content of the changes since …`. */
+/** The least that all of `jobs` compare. */
 export function describeExtent(jobs: readonly ScrubJob[]): string {
-  const depth = jobs.every(({ readsContent }) => readsContent) ? 'metadata and content' : 'metadata';
+  if (!jobs.every(({ readsContent }) => readsContent)) return 'metadata';
   const since = Math.max(...jobs.map((job) => job.since ?? -1));
-  return since < 0 ? depth : `${depth} of the changes since ${atTime(since)}`;
+  return since < 0 ? 'metadata and content' : `metadata, and the content of changes since ${atTime(since)}`;
 }
 
 export function describeDifferences(state: Scrubs, { volume }: ClusterVolume): string {

@@ -54,10 +54,13 @@ function withResult(set: SetScrubs, job: ScrubJob, reported: ScrubResult, now: n
   const { suspects: _, differences: __, ...result } = reported;
   const last = { ...job, endedAt: now, result, problem: null };
   const found = foundAfter(set.found, job, reported);
-  if (found !== null || job.since !== null || !isProof(last)) return { ...set, job: null, last, found };
+  if (found !== null || !isProof(last)) return { ...set, job: null, last, found };
   // A look at the former differences says nothing new about all other names.
   const at = job.leastRound > 1 ? (job.readAt ?? now) : now;
-  const proved = { metadataAt: at, contentAt: job.readsContent ? at : set.proved.contentAt };
+  const proved = {
+    metadataAt: at,
+    contentAt: job.readsContent && job.since === null ? at : set.proved.contentAt,
+  };
   return { ...set, job: null, last, found, proved };
 }
 
@@ -65,8 +68,9 @@ function foundAfter(before: Found | null, job: ScrubJob, result: ScrubResult): F
   const unseen = before !== null && !covers(job, before) ? before : null;
   const { differing, differences, busy, unreadable } = result;
   if (differing === 0) return unseen ?? (before !== null && mayHide(result, before) ? before : null);
+  // Other differences may hide one of the content.
   const needsContent =
-    differences.length < differing || differences.some(({ aspects }) => aspects.includes('content'));
+    differences.length < differing || differences.some(({ aspects }) => aspects.join() !== 'metadata');
   const starts = [job.since ?? -1, ...(unseen === null ? [] : [unseen.since ?? -1])];
   return {
     readsContent: (job.readsContent && needsContent) || unseen?.readsContent === true,

@@ -5,7 +5,7 @@ import { minuteMs } from '../../../shared/lib/time.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { mostBricksInSet } from '../../../shared/model/report/scrub.ts';
 import { type ScrubJob, scrubReasons } from '../../../shared/model/volume/scrub-record.ts';
-import { isTaskActive } from '../../../shared/model/volume/volume.ts';
+import { isTaskActive, type Volume } from '../../../shared/model/volume/volume.ts';
 import {
   bricksOf,
   type Cluster,
@@ -21,6 +21,7 @@ import { listBricks, listed } from '../cluster/wording.ts';
 import { onlyAwaitsEnd } from '../execution/concurrent-plans.ts';
 import { healBacklog } from '../gates/heal-backlog.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
+import { policyOf } from '../plans/policy-of.ts';
 import { hasCrashed } from '../redundancy/crashed-bricks.ts';
 import { unfilledBricks } from '../redundancy/unfilled-bricks.ts';
 
@@ -78,6 +79,11 @@ export function whyNoScrub(whole: ClusterVolume): string | null {
   if (lacking.length === 0) return whyUnsupported(volume);
   const names = new Set(lacking.map(({ server, brick }) => server?.name ?? brick.host));
   return `a scrub needs a current agent on ${listed([...names])}`;
+}
+
+/** For each brick; null for no limit. After a crash, clients may read wrong files until the comparison has ended. */
+export function rateOf(state: State, volume: Volume, reason?: ScrubJob['reason']): number | null {
+  return reason === 'crash' ? null : policyOf(state, volume.name).scrub.bytesPerSecond;
 }
 
 export function repairsDifferences({ plan: { goal } }: PlanRecord): boolean {

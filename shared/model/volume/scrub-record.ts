@@ -10,7 +10,7 @@ import { Nullable, OneOf } from '../schema.ts';
 const Time = Type.Integer({ minimum: 0 });
 const Count = Type.Integer({ minimum: 0 });
 
-/** What is compared: all names, or those that have changed `since`. */
+/** The metadata of all names is always compared. `since` limits the content to recent changes. */
 const Extent = Type.Object({ readsContent: Type.Boolean(), since: Nullable(Time) });
 export type Extent = Static<typeof Extent>;
 

@@ -4,8 +4,9 @@ import { expect, test } from 'vitest';
 import { mostKept } from '../../../coordinator/standby/group-rules.ts';
 import { encodeEntry, newestFormat } from '../../../coordinator/standby/log-entries.ts';
 import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
-import { autoPolicy } from '../../support/clusters/cluster-builder.ts';
+import { autoPolicy, buildState } from '../../support/clusters/cluster-builder.ts';
 import { fillingCluster } from '../../support/plans/plan-in-flight.ts';
+import { difference, scrubbed, scrubResult } from '../../support/reports/scrub-results.ts';
 import { policy, sampleEntry, volume } from '../store/samples.ts';
 import { startGroup } from './group.ts';
 
@@ -36,6 +37,17 @@ test('a takeover keeps policies, mutes, join tokens, keys and the history', asyn
   b.coordination.replaceSigningKey('ann');
   expect(JSON.parse(b.store.knownSecret('signing-keys') ?? '').successions).toHaveLength(2);
   expect(foundBy(b)).toContain('the coordinator a is offline');
+});
+
+test('a takeover keeps the differences that a scrub has found', async () => {
+  const { a, b, pass } = await start();
+  const result = scrubResult({ differences: [difference('/a')] });
+  const { scrubs } = scrubbed(buildState(fillingCluster), { result });
+  a.store.save({ scrubs: [...scrubs!.values()] });
+  a.kill();
+  await pass(takeoverMs);
+  expect([b.group().leader, stateOf(b).scrubs]).toEqual(['b', scrubs]);
+  expect(foundBy(b)).toContain('the copies of 1 name in vol1 differ: /a');
 });
 
 test('a leader that is stopped hands over without a wait for its lease', async () => {

@@ -46,6 +46,7 @@ import { redundancyCases } from './redundancy-cases.ts';
 import { removalCases } from './removal-cases.ts';
 import { replicationCases } from './replication-cases.ts';
 import { rootCases } from './root-cases.ts';
+import { scrubCases } from './scrub-cases.ts';
 import { snapshotCases } from './snapshot-cases.ts';
 import { stuckCases } from './stuck-cases.ts';
 import { tamperCases } from './tamper-cases.ts';
@@ -86,6 +87,7 @@ const allCases = [
   ...rootCases,
   ...expansionCases,
   ...censusCases,
+  ...scrubCases,
   ...optionCases,
   ...ownCases,
   ...replicationCases,

@@ -26,7 +26,7 @@ test('equal copies are proved for what was compared, and the lists are deleted',
   const pool = new ScrubbedPool().scrub().run();
   expect(pool.tasks()).toEqual(['list 1', 'compare 1', 'close']);
   expect(pool.view()).toMatchObject({
-    ...{ verdict: 'equal', running: null, sentence: 'the copies of vol1 were equal (metadata, 1200 names)' },
+    ...{ verdict: 'equal', running: null, sentence: 'the copies of vol1 were equal (1200 names: metadata)' },
     proved: { metadataAt: expect.any(Number), contentAt: null },
   });
   const { proved } = pool.scrub(true).run().view();

@@ -13,7 +13,7 @@ test.each(['off', 'plan', 'auto'] as const)('equal recent files settle it with m
   expect(pool.run().orders[0]?.scope).toMatchObject({ readsContent: true, since: morning - 960_000 });
   expect([pool.crashed, pool.parts.size]).toEqual([[], 0]);
   expect(pool.view()).toMatchObject({
-    proved: { metadataAt: null },
+    proved: { metadataAt: expect.any(Number), contentAt: null },
     unknowns: [expect.stringContaining('even equal copies can lack the same writes')],
   });
 });

@@ -1,0 +1,20 @@
+// What is found by a scrub.
+import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { clusterWith, difference, scrubbed, scrubResult } from '../../../support/reports/scrub-results.ts';
+import { type findingCases, found } from './finding-cases.ts';
+
+const result = scrubResult({ differences: [difference('/a'), difference('/b', { outliers: [] })] });
+
+export const scrubCases: typeof findingCases = [
+  [
+    'copies that differ',
+    () => found(scrubbed(buildState(clusterWith()), { result }), morning),
+    [
+      [
+        'copies-differ',
+        'vol1',
+        'the copies of 2 names in vol1 differ: /a and /b; for 1, no majority shows which copy is right',
+      ],
+    ],
+  ],
+];
