@@ -46,6 +46,8 @@ test('a scrub and its proof survive the coordinator', async () => {
   await until('proof', (to) => scrubIn(to)?.verdict === 'equal');
   await until('end of the lists', (to) => partsIn(to).length === 0);
   cluster.coordinator.kill('after the scrub');
-  await until('stored proof', (to) => scrubIn(to)?.proved.contentAt != null);
+  await until('restart', (to) => scrubIn(to) !== undefined);
+  const scrub = scrubIn(cluster.api()!.coordination);
   cluster.close();
+  expect(scrub).toMatchObject({ running: null, proved: { contentAt: expect.any(Number) } });
 });

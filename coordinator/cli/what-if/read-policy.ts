@@ -1,5 +1,6 @@
 // Reads a policy from a table that contains only its differences from another policy.
-import { defaultPolicy, type Policy, policyProblems } from '../../../shared/model/policy/policy.ts';
+import { defaultPolicy, type Policy } from '../../../shared/model/policy/policy.ts';
+import { policyProblems } from '../../../shared/model/policy/policy-problems.ts';
 import { readPolicyTable } from '../../../shared/model/policy/policy-table.ts';
 import type { Refuse } from './read-units.ts';
 
