@@ -28,5 +28,5 @@ test.each([
     ...notes,
   ]);
   expect(await set()).toBe('No setting has changed.\n');
-  expect(await set('-o', 'wide')).toMatch(/^mode +off$/m);
+  expect(await set('-o', 'wide')).toMatch(/^mode +plan$/m);
 });
