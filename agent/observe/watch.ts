@@ -33,7 +33,7 @@ const storeLimitMs = 1_000;
 /** A failing probe repeats every second, and printing the rules of a large firewall takes 100 ms. */
 const rulesRestMs = 5_000;
 
-const savingSteps: readonly StepKind[] = ['save-copies', 'discard-copies', 'repair-files'];
+const savingSteps: readonly StepKind[] = ['save-copies', 'discard-copies', 'repair-files', 'level-copies'];
 
 /** The sections that an order may have changed. A needless look at Gluster would delay the order that follows a new directory. */
 export function sectionsChangedBy(step: StepKind, outcome: OutcomeKind): readonly SectionName[] {

@@ -192,6 +192,7 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'replace-brick': 'retirement',
   heal: 'retirement',
   'repair-files': null,
+  'level-copies': null,
   'save-copies': null,
   'discard-copies': null,
   'heal-entries': null,

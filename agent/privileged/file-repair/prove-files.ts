@@ -15,6 +15,8 @@ export interface Proof {
   readonly path: string | null;
   /** Null if `judge` alone identifies it. */
   readonly gfid: string | null;
+  /** Set if its directory must not be read. */
+  readonly isUnlisted?: boolean;
   /** Throws if `seen` is not what it should be. */
   judge(seen: BrickCopy): Promise<void>;
 }
@@ -23,13 +25,13 @@ export interface Proof {
 export async function proveFiles(proofs: readonly Proof[], work: MountWork): Promise<string[]> {
   const { top, distribute } = work.graph;
   const listings = await countListings(
-    proofs.flatMap(({ path }) => (isListed(path) ? [path] : [])),
+    proofs.flatMap(({ path, isUnlisted }) => (isListed(path) && !isUnlisted ? [path] : [])),
     work,
   );
   const labelled = proofs.map((proof) => ({ proof, path: proof.path ?? `<gfid:${proof.gfid}>` }));
   const { problems } = await tryEach(labelled, async ({ proof }) => {
-    const { path, gfid, judge } = proof;
-    const times = isListed(path) ? (listings.get(path) ?? 0) : 1;
+    const { path, gfid, isUnlisted, judge } = proof;
+    const times = isListed(path) && !isUnlisted ? (listings.get(path) ?? 0) : 1;
     if (times !== 1) leave(`a new mount lists it ${counted(times, 'time')}`);
     const isThere = await withMounted(isShard(path) ? distribute : top, proof, work, async (seen) => {
       if (gfid !== null && !hasGfid(seen, gfid)) leave('a new mount shows another file');

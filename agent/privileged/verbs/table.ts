@@ -12,6 +12,7 @@ import { formatDisk } from './format-disk.ts';
 import { growFilesystem } from './grow-filesystem.ts';
 import { heal } from './heal.ts';
 import { healEntries } from './heal-entries.ts';
+import { levelCopies } from './level-copies.ts';
 import { discardCopies, saveCopies } from './losing-copies.ts';
 import { makeBrickDirectory } from './make-brick-directory.ts';
 import { markDirectories } from './mark-directories.ts';
@@ -50,6 +51,7 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'replace-brick': replaceBrick,
   heal,
   'repair-files': repairFiles,
+  'level-copies': levelCopies,
   'remove-brick-start': removeBrickStart,
   'record-files': recordFiles,
   'verify-files': verifyFiles,

@@ -26,3 +26,15 @@ export const repairFilesRule: StepRule<'repair-files'> = serverRule({
       ? null
       : healAfter(step),
 });
+
+/** It needs no stop: marks heal by themselves, and the next scrub finds the names that are still missing. */
+export const levelCopiesRule: StepRule<'level-copies'> = serverRule({
+  limitMs: 660_000,
+  keepsOutcome: true,
+
+  whyNotYet(step, cluster) {
+    const volume = volumeOfStep(step, cluster);
+    if (volume === undefined) return `no server knows ${step.volume}`;
+    return closedFileGates(cluster, volume, 'discard')[0] ?? null;
+  },
+});

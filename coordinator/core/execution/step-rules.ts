@@ -19,7 +19,7 @@ import {
   removeBrickStartRule,
   removeBrickStopRule,
 } from './remove-brick-rules.ts';
-import { repairFilesRule } from './repair-files-rule.ts';
+import { levelCopiesRule, repairFilesRule } from './repair-files-rule.ts';
 import { savedRules } from './saved-rules.ts';
 import {
   checkEmptiedRule,
@@ -56,6 +56,7 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'replace-brick': replaceBrickRule,
   heal: healRule,
   'repair-files': repairFilesRule,
+  'level-copies': levelCopiesRule,
   'remove-brick-start': removeBrickStartRule,
   'record-files': recordFilesRule,
   'verify-files': verifyFilesRule,

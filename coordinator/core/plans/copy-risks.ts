@@ -124,7 +124,7 @@ function lossOfTree({ path, files, bytes, examples = [], mayBeMore }: LostTree):
   return { code: 'files-deleted', sentence, name: path, files, bytes };
 }
 
-function changesLost(paths: readonly string[], where: string): Loss[] {
+export function changesLost(paths: readonly string[], where: string): Loss[] {
   const names = [...new Set(paths)];
   const sentence = `changes of ${firstOf(names)} that only ${where} have disappear from the volume; they remain in the saved copies`;
   return names.length === 0

@@ -10,6 +10,7 @@ import { formatStakes, releaseStakes, removalStakes } from './disk-stakes.ts';
 import { stopRisks } from './ending-risks.ts';
 import { deletionStakes, purgeStakes, shareStakes, snapshotStakes } from './ending-stakes.ts';
 import { peerStakes, restartStakes } from './glusterd-stakes.ts';
+import { levelRisks, levelStakes } from './level-risks.ts';
 import { reserveRisks } from './reserve-risks.ts';
 import { overwriteStakes, replacingRisks, savedStakes } from './saved-risks.ts';
 import { startRisks } from './start-risks.ts';
@@ -66,6 +67,11 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   'repair-files': {
     destroys: { what: 'bad copies, and old copies of moved files', stakes: repairStakes },
     risks: [],
+    operations: [],
+  },
+  'level-copies': {
+    destroys: { what: 'the losing copies of files that differ', stakes: levelStakes },
+    risks: [levelRisks],
     operations: [],
   },
   'restore-saved': {

@@ -137,6 +137,7 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'change-session':
     case 'set-share':
     case 'repair-files':
+    case 'level-copies':
     case 'create-session':
     case 'start-session':
     case 'create-snapshot':

@@ -8,6 +8,7 @@ import { describeCopyStep } from './copy-steps.ts';
 import { describeCrashStep } from './crash-steps.ts';
 import { describeGlusterdStep } from './glusterd-steps.ts';
 import type { BrickName } from './goal.ts';
+import { describeLevelStep } from './level-copies.ts';
 import { describeRepairFiles } from './repair-files.ts';
 import { describeSavedStep } from './saved-steps.ts';
 import { describeScrubStep } from './scrub-steps.ts';
@@ -38,6 +39,8 @@ export function describeStep(step: Step): string {
       return `replace ${step.old.host}:${step.old.path} of ${step.volume} with ${step.new.host}:${step.new.path}`;
     case 'heal':
       return `heal ${step.brick.host}:${step.brick.path} of ${step.volume} from the other bricks of its subvolume, and start stopped self-heal and quota daemons in the pool`;
+    case 'level-copies':
+      return describeLevelStep(step);
     case 'repair-files':
       return describeRepairFiles(step);
     case 'remove-brick-start':

@@ -29,6 +29,7 @@ export const riskCodes = [
   'copies-not-compared',
   'copies-discarded',
   'shards-mixed',
+  'fragments-mixed',
   'clients-stranded',
   'clients-cut-off',
   'clients-unknown',

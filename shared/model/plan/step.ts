@@ -25,6 +25,7 @@ import { crashSteps } from './crash-steps.ts';
 import { FormatDisk, MountDisk, ReleaseDisk } from './disk-steps.ts';
 import { RestartGlusterd, RestorePeers } from './glusterd-steps.ts';
 import { BrickName, NewBrick } from './goal.ts';
+import { LevelCopies } from './level-copies.ts';
 import { ProveExpansion } from './proof-step.ts';
 import { ProvideDisk } from './provided-disk.ts';
 import { RepairFiles } from './repair-files.ts';
@@ -258,6 +259,7 @@ export const Step = Type.Union([
   ReplaceBrick,
   Heal,
   RepairFiles,
+  LevelCopies,
   RemoveBrickStart,
   CheckEmptied,
   RecordFiles,

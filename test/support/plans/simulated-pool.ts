@@ -248,6 +248,7 @@ export function apply(pool: SimulatedPool, { step }: Order): void {
     }
     case 'check-emptied':
     case 'repair-files':
+    case 'level-copies':
     case 'save-copies':
     case 'discard-copies':
     case 'heal-entries':

@@ -1,0 +1,88 @@
+// Tells whether the copies under a name are equal, or become so by a heal that loses nothing but saved copies.
+import { posix } from 'node:path';
+import { isFragment, isLinkFile, realSizeOf } from '../entries/entry-parts.ts';
+import { attributesOfUsers, type Comparer } from '../file-repair/compare-copies.ts';
+import { type BrickCopy, isPending, leave } from '../file-repair/file-work.ts';
+import { hasGfid, withMounted } from '../file-repair/fresh-mounts.ts';
+import type { GraphBrick } from '../gluster/parse-client-graph.ts';
+import { withoutBlame } from '../heals/blames.ts';
+import { type LevelWork, setOf, versionOf } from './level-work.ts';
+
+export interface KeptName {
+  readonly path: string;
+  /** Null below a directory that a brick lacks. */
+  readonly gfid: string | null;
+  readonly source: GraphBrick;
+}
+
+/** gone: a client has deleted or renamed it since, or it is a link file. Throws MortarError if no heal can make the copies equal. */
+export async function judgeName(
+  name: KeptName,
+  comparer: Comparer,
+  work: LevelWork,
+): Promise<'level' | 'healing' | 'gone'> {
+  const { path, gfid, source } = name;
+  const others = setOf(work).filter((brick) => brick !== source);
+  const state = await withMounted(source.client, { path }, work, async (kept) => {
+    if (gfid === null && isLinkFile(kept)) return 'gone';
+    if (gfid !== null && path !== '.' && !hasGfid(kept, gfid)) leave(`it is another file on ${source.spec}`);
+    const equal: boolean[] = [];
+    for (const brick of others) {
+      const isEqual = await withMounted(brick.client, { path }, work, (copy) => {
+        if (copy.stats.ino !== kept.stats.ino) leave(`it is another file on ${brick.spec}`);
+        return work.isDispersed ? areEqualFragments(kept, copy, work) : areEqual(kept, copy, brick, comparer);
+      });
+      if (isEqual === null) await expectCreatable(name, kept, brick, work);
+      equal.push(isEqual === true);
+    }
+    if (kept.stats.isFile() && equal.filter(Boolean).length + 1 < work.needed && !(await isDecodable(name, work)))
+      leave('its fragments still differ');
+    return equal.every(Boolean) ? 'level' : 'healing';
+  });
+  if (state !== null) return state;
+  for (const { client } of others)
+    if (await withMounted(client, { path }, work, () => true)) leave(`${source.spec} lacks it`);
+  return 'gone';
+}
+
+/** False while a heal is pending. */
+async function areEqual(kept: BrickCopy, copy: BrickCopy, brick: GraphBrick, { expectSame }: Comparer): Promise<boolean> {
+  if (isPending(kept, `trusted.afr.${brick.client}`)) return false;
+  if (!brick.isArbiter || !kept.stats.isFile()) await expectSame(kept, copy, brick.spec);
+  else if ((['mode', 'uid', 'gid'] as const).some((field) => kept.stats[field] !== copy.stats[field]))
+    leave(`${brick.spec} shows another owner or mode`);
+  return true;
+}
+
+async function areEqualFragments(kept: BrickCopy, copy: BrickCopy, work: LevelWork): Promise<boolean> {
+  return (await stateOf(kept, work)) === (await stateOf(copy, work));
+}
+
+/** The metadata can be from a brick whose fragment is rebuilt. */
+async function isDecodable({ path }: KeptName, work: LevelWork): Promise<boolean> {
+  const states: (string | null)[] = [];
+  for (const { client } of setOf(work))
+    states.push(await withMounted(client, { path }, work, (copy) => contentOf(copy, work)));
+  return states.some((state) => state !== null && states.filter((other) => other === state).length >= work.needed);
+}
+
+async function contentOf(copy: BrickCopy, work: LevelWork): Promise<string> {
+  const sizes = isFragment(copy) ? `${copy.stats.size} ${realSizeOf(copy)}` : '';
+  return `${sizes} ${(await versionOf(copy, work)).slice(0, 16)}`;
+}
+
+async function stateOf(copy: BrickCopy, work: LevelWork): Promise<string> {
+  const { mode, uid, gid } = copy.stats;
+  return `${copy.stats.isFile() && `${copy.stats.size} ${realSizeOf(copy)}`} ${await versionOf(copy, work)} ${mode} ${uid} ${gid} ${attributesOfUsers(copy)}`;
+}
+
+async function expectCreatable({ path, gfid, source }: KeptName, kept: BrickCopy, lacking: GraphBrick, work: LevelWork): Promise<void> {
+  // A directory cannot have two names.
+  if (kept.stats.isDirectory() && gfid !== null && (await withMounted(lacking.client, { path: null, gfid }, work, () => true)))
+    leave(`${lacking.spec} has this directory under another name; --discard one of them`);
+  const isDeleted = await withMounted(lacking.client, { path: posix.dirname(path) }, work, ({ attributes }) => {
+    const mark = attributes[`trusted.afr.${source.client}`] ?? '';
+    return withoutBlame(mark, ['names']) !== mark;
+  });
+  if (isDeleted) leave('a lookup would delete it, because its directory has a pending heal');
+}

@@ -1,0 +1,114 @@
+// Makes GlusterFS heal the losing copies of files, once these are saved. All losers of a file are blamed at once: between two marks, a heal
+// would take the largest of the remaining copies.
+import { chmod, chown, truncate, utimes } from 'node:fs/promises';
+import type { CopyChange, Overwrite } from '../../../shared/model/plan/level-copies.ts';
+import { blameBricks } from '../crash/blame-bricks.ts';
+import { writeAttribute } from '../entries/entry-attributes.ts';
+import { attributesOfUsers } from '../file-repair/compare-copies.ts';
+import { type BrickCopy, leave, tryEach } from '../file-repair/file-work.ts';
+import { partsAt } from '../file-repair/volume-graph.ts';
+import { withoutBlame } from '../heals/blames.ts';
+import { type LevelWork, setOf, versionAttribute, versionOf, withGfid } from './level-work.ts';
+
+export type Overwriting = CopyChange & { readonly fate: Overwrite };
+
+const ofUsers = /^(user\.|system\.posix_acl_)/;
+
+/** Whether the source already blames all losers, as after an interrupted attempt. */
+export async function isOverwritten({ shown, fate }: Overwriting, work: LevelWork): Promise<boolean> {
+  if (work.isDispersed) return false;
+  const aspects = fate.isOfContent ? (['data'] as const) : (['metadata'] as const);
+  const isBlaming = await withGfid(fate.source, shown.gfid, work, ({ attributes }) =>
+    losersOf(fate, work).every((position) => {
+      const mark = attributes[`trusted.afr.${partsAt(work.graph, position).client}`] ?? '';
+      return withoutBlame(mark, aspects) !== mark;
+    }),
+  );
+  return isBlaming === true;
+}
+
+/** Returns a sentence for each file that is left. */
+export async function overwriteCopies(changes: readonly Overwriting[], work: LevelWork): Promise<string[]> {
+  const prepare = work.isDispersed ? outdateFragments : dropBlames;
+  const { results, problems } = await tryEach(changes, async (change) => {
+    await prepare(change, work);
+    return work.isDispersed ? null : change;
+  });
+  for (const alike of Map.groupBy(results, ({ fate }) => fate.keepers.join()).values()) {
+    const blamed = alike.slice(0, 1).flatMap(({ fate }) => losersOf(fate, work));
+    const marks = {
+      content: alike.flatMap(({ fate, shown }) => (fate.isOfContent ? shown.gfid : [])),
+      metadata: alike.map(({ shown }) => shown.gfid),
+      names: [],
+    };
+    const blame = { blamed: blamed.map((position) => partsAt(work.graph, position)), isDispersed: false };
+    const failed = await blameBricks(blame, marks, work.unmounted);
+    for (const { path, shown } of alike)
+      if (failed.has(shown.gfid)) problems.push(`${path}: ${failed.get(shown.gfid)}`);
+  }
+  return problems;
+}
+
+function losersOf({ keepers }: Overwrite, work: LevelWork): number[] {
+  return setOf(work)
+    .map((brick) => work.graph.bricks.indexOf(brick))
+    .filter((position) => !keepers.includes(position));
+}
+
+/** A crash can leave marks that no index lists. Those of a loser would make a split-brain. */
+async function dropBlames({ shown, fate }: Overwriting, work: LevelWork): Promise<void> {
+  const keys = fate.keepers.map((position) => `trusted.afr.${partsAt(work.graph, position).client}`);
+  for (const position of losersOf(fate, work))
+    await withGfid(position, shown.gfid, work, async (copy) => {
+      for (const key of keys) {
+        const mark = copy.attributes[key] ?? '';
+        const rest = withoutBlame(mark, fate.isOfContent ? ['data', 'metadata'] : ['metadata']);
+        if (rest !== mark) await writeAttribute(copy, key, rest, work.runCommand);
+      }
+    });
+}
+
+/**
+ * A dispersed set heals from enough fragments with one version and size, and takes the metadata that enough have. A loser gets version 0,
+ * because a mark would raise that of the keepers, possibly to the one that the loser has.
+ */
+async function outdateFragments({ shown: { gfid }, fate }: Overwriting, work: LevelWork): Promise<void> {
+  const { runCommand } = work;
+  const forEach = async (positions: readonly number[], act: (copy: BrickCopy) => Promise<unknown>) => {
+    for (const position of positions) await withGfid(position, gfid, work, act);
+  };
+  const isThere = await withGfid(fate.source, gfid, work, async (source) => {
+    const all = [...fate.keepers, ...losersOf(fate, work)];
+    let equal = 0;
+    await forEach(all, async (copy) => (equal += Number(metadataOf(copy) === metadataOf(source))));
+    if (equal < work.needed) await forEach(all, (copy) => copyMetadata(source, copy, work));
+    return true;
+  });
+  if (!isThere) leave('it has just been deleted');
+  if (!fate.isOfContent) return;
+  const versions: string[] = [];
+  await forEach(fate.keepers, async (copy) => versions.push(await versionOf(copy, work)));
+  await forEach(losersOf(fate, work), (copy) => writeAttribute(copy, versionAttribute, '0'.repeat(32), runCommand));
+  const { cut } = fate;
+  if (cut === undefined) return;
+  const version = versions.sort().at(-1) ?? null;
+  await forEach(fate.keepers, async (copy) => {
+    const { pinned, stats } = copy;
+    await truncate(pinned, cut.fragmentBytes);
+    await utimes(pinned, stats.atime, stats.mtime);
+    await writeAttribute(copy, 'trusted.ec.size', cut.fileBytes.toString(16).padStart(16, '0'), runCommand);
+    await writeAttribute(copy, versionAttribute, version, runCommand);
+  });
+}
+
+function metadataOf(copy: BrickCopy): string {
+  return `${copy.stats.mode} ${copy.stats.uid} ${copy.stats.gid} ${attributesOfUsers(copy)}`;
+}
+
+async function copyMetadata(source: BrickCopy, copy: BrickCopy, { runCommand }: LevelWork): Promise<void> {
+  if (metadataOf(source) === metadataOf(copy)) return;
+  await chown(copy.pinned, Number(source.stats.uid), Number(source.stats.gid));
+  for (const name of new Set([...Object.keys(source.attributes), ...Object.keys(copy.attributes)]))
+    if (ofUsers.test(name)) await writeAttribute(copy, name, source.attributes[name] ?? null, runCommand);
+  if (!source.stats.isSymbolicLink()) await chmod(copy.pinned, Number(source.stats.mode & 0o7777n));
+}
