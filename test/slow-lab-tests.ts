@@ -69,6 +69,8 @@ export const slowLabTests = {
     ['lab/remedies/half-moved', 199, 'turn', 'half-moved settle-moves judge-move'],
     ['lab/remedies/merged-bricks', 180, 'turn', 'join-files join-steps adopt-files'],
     ['lab/remedies/move-states', 150, 'turn', 'half-moved settle-moves judge-move'],
+    ['lab/remedies/all-servers-cut', 420, 'turn', 'levelling/ repairs/differences/ core/scrubs/'],
+    ['lab/remedies/differing-copies', 420, 'turn', 'levelling/ repairs/differences/ level-copies'],
     ['lab/remedies/healed-sizes', 180, 'turn', 'file-repair/shards heal-entries directory-times split-files settle-file'],
     ['lab/remedies/only-copies', 300, 'turn', 'file-repair/ file-repairs repair-files'],
     ['lab/remedies/saved-copies', 270, 'turn', 'saved'],

@@ -7,7 +7,7 @@ import type { CopyChange, ShardedFile } from '../../../shared/model/plan/level-c
 import { wait } from '../../../shared/runtime/clock.ts';
 import { gfidIn, readAttributes } from '../entries/entry-attributes.ts';
 import { blockSizeOf, realSizeOf } from '../entries/entry-parts.ts';
-import { pathsOfFile, gfidLink } from '../entries/gfid-paths.ts';
+import { gfidLink, pathsOfFile } from '../entries/gfid-paths.ts';
 import { expectClosed } from '../entries/open-clients.ts';
 import { type OpenEntry, placeOf, withEntry } from '../entries/open-entry.ts';
 import { type RemoveEdges, releaseCopy, removeName } from '../entries/remove-copy.ts';
@@ -37,8 +37,13 @@ export async function saveLosers(work: LevelWork): Promise<Applied> {
   for (const change of changes) {
     if ((await findChanged(change, work)) !== null) continue;
     const save = change.fate.kind === 'overwrite' && !change.fate.isOfContent ? saveAttributes : saveCopy;
-    const saved = await withOwn(change, work, (entry) => save(entry, volume, edgesFor(change, work)) as Promise<unknown>);
-    if (saved === null) return { kind: 'failed', message: `${change.path} has another name: run mortar repair again` };
+    const saved = await withOwn(
+      change,
+      work,
+      (entry) => save(entry, volume, edgesFor(change, work)) as Promise<unknown>,
+    );
+    if (saved === null)
+      return { kind: 'failed', message: `${change.path} has another name: run mortar repair again` };
     count += 1;
   }
   return { kind: 'begun', message: `saved ${counted(count, 'file')}` };
@@ -65,7 +70,10 @@ export async function discardLosers(work: LevelWork): Promise<Applied> {
     await wait(clock, pauseMs);
   }
   const changed = `changed ${counted(step.changes.length - problems.length, 'entry', 'entries')}`;
-  return { kind: 'begun', message: problems.length === 0 ? changed : `${changed}, and left ${firstProblems(problems)}` };
+  return {
+    kind: 'begun',
+    message: problems.length === 0 ? changed : `${changed}, and left ${firstProblems(problems)}`,
+  };
 }
 
 function isOverwriting(change: CopyChange): change is Overwriting {
@@ -98,7 +106,8 @@ async function remove(change: CopyChange, work: LevelWork): Promise<void> {
 
 async function expectNoMore({ root, path }: OpenEntry, { fate }: CopyChange, work: LevelWork): Promise<void> {
   const tree = (await countTree(root, path, work.runCommand)) ?? leave('it has too many entries to be saved');
-  if (tree.sharded.length > 0) leave('its sharded files cannot be saved whole; keep it, and delete it through a mount');
+  if (tree.sharded.length > 0)
+    leave('its sharded files cannot be saved whole; keep it, and delete it through a mount');
   const lost = fate.kind === 'remove' ? fate.lost : undefined;
   if (lost === undefined || tree.files > (lost.names ?? Infinity)) leave('it has grown since the preview');
 }
@@ -131,7 +140,10 @@ async function saveWhole({ gfid, path, group }: ShardedFile, work: LevelWork): P
     }
   }
   for (const position of graph.bricks.keys()) {
-    const size = await withGfid(position, gfid, work, (first) => ({ sizeBytes: realSizeOf(first), blockBytes: blockSizeOf(first) ?? 0 }));
+    const size = await withGfid(position, gfid, work, (first) => ({
+      sizeBytes: realSizeOf(first),
+      blockBytes: blockSizeOf(first) ?? 0,
+    }));
     if (size !== null) return (await saveShards({ gfid, path, ...size }, step, edges)) !== null;
   }
   return false;

@@ -12,16 +12,18 @@ import { withEntry } from '../entries/open-entry.ts';
 import { type Comparer, createComparer } from '../file-repair/compare-copies.ts';
 import { leave, tryEach } from '../file-repair/file-work.ts';
 import { withMounted, withMounts } from '../file-repair/fresh-mounts.ts';
-import { proveFiles } from '../file-repair/prove-files.ts';
 import { partsAt } from '../file-repair/volume-graph.ts';
 import type { GraphBrick } from '../gluster/parse-client-graph.ts';
 import { type Applied, problemOfChange } from '../verbs/verb.ts';
 import { judgeName, type KeptName } from './judge-name.ts';
-import { firstProblems, type LevelWork, setOf, versionOf } from './level-work.ts';
+import { firstProblems, type LevelWork, setOf } from './level-work.ts';
+import { proveNames } from './prove-names.ts';
 
 /** Then the order is repeated. */
 const patienceMs = 4 * minuteMs;
 const pauseMs = 2_000;
+/** On a dispersed set, each one waits for the heals that it starts. */
+const mostPasses = 10;
 /** Of each directory that a brick lacks. GlusterFS heals the rest too, and the next scrub compares it. */
 const mostInTree = 1_000;
 const mostInDirectory = 1_000_000;
@@ -35,7 +37,7 @@ export async function healNames(work: LevelWork): Promise<Applied> {
   problems.push(...ready.problems);
   const names = [...new Map(ready.results.flat().map((name) => [name.path, name])).values()];
   const level: KeptName[] = [];
-  for (let waiting = names; waiting.length > 0; ) {
+  for (let waiting = names, pass = 1; waiting.length > 0; pass += 1) {
     if (clock.elapsed() > endsAt)
       return { kind: 'busy', message: `not healed yet: ${firstProblems(waiting.map(({ path }) => path))}` };
     await lookUp(waiting, work);
@@ -44,12 +46,13 @@ export async function healNames(work: LevelWork): Promise<Applied> {
     const judged = await tryEach(waiting, async (name) => {
       const state = await judgeName(name, comparer, work);
       if (state === 'level') level.push(name);
+      if (state === 'healing' && work.isDispersed && pass === mostPasses) leave('GlusterFS does not heal it');
       return state === 'healing' ? name : null;
     });
     problems.push(...judged.problems);
     waiting = judged.results;
   }
-  problems.push(...(await prove(level, comparer, work)));
+  problems.push(...(await proveNames(level, comparer, work)));
   const done = `all bricks and a new mount show ${counted(level.length, 'name')} as chosen; ${comparer.describe()}`;
   return problems.length === 0
     ? { kind: 'begun', message: done }
@@ -57,10 +60,15 @@ export async function healNames(work: LevelWork): Promise<Applied> {
 }
 
 /** The name and what is below it. Throws if one of them must not be looked up. */
-async function namesToHeal({ path, kept, isTree }: LevelName, comparer: Comparer, work: LevelWork): Promise<KeptName[]> {
+async function namesToHeal(
+  { path, kept, isTree }: LevelName,
+  comparer: Comparer,
+  work: LevelWork,
+): Promise<KeptName[]> {
   if (kept === null) {
     for (const { client, spec } of setOf(work))
-      if (await withMounted(client, { path }, work, (copy) => !isLinkFile(copy))) leave(`${spec} still has it`);
+      if (await withMounted(client, { path }, work, (copy) => !isLinkFile(copy)))
+        leave(`${spec} still has it`);
     return [];
   }
   const source = partsAt(work.graph, kept.source);
@@ -81,7 +89,8 @@ async function namesToHeal({ path, kept, isTree }: LevelName, comparer: Comparer
 async function expectNoRemains(directory: string, work: LevelWork): Promise<void> {
   const holders = new Map<string, number>();
   for (const brick of setOf(work))
-    for (const name of (await namesIn(directory, brick, work)) ?? []) holders.set(name, (holders.get(name) ?? 0) + 1);
+    for (const name of (await namesIn(directory, brick, work)) ?? [])
+      holders.set(name, (holders.get(name) ?? 0) + 1);
   for (const [name, count] of holders) {
     const path = posix.join(directory, name);
     if (count >= work.needed) continue;
@@ -92,12 +101,17 @@ async function expectNoRemains(directory: string, work: LevelWork): Promise<void
 }
 
 /** Null unless the brick has such a directory. */
-async function namesIn(path: string, { client }: GraphBrick, { rootOf }: LevelWork): Promise<Set<string> | null> {
+async function namesIn(
+  path: string,
+  { client }: GraphBrick,
+  { rootOf }: LevelWork,
+): Promise<Set<string> | null> {
   return withEntry(await rootOf(client), path, async ({ stats, pinned }) => {
     if (!stats.isDirectory()) return null;
     const names = new Set<string>();
     for await (const { name } of await opendir(pinned, { encoding: 'latin1', bufferSize: 512 }))
-      if (names.add(pathText(Buffer.from(name, 'latin1'))).size > mostInDirectory) leave('it has too many entries');
+      if (names.add(pathText(Buffer.from(name, 'latin1'))).size > mostInDirectory)
+        leave('it has too many entries');
     return names;
   });
 }
@@ -115,45 +129,15 @@ async function lookUp(names: readonly KeptName[], work: LevelWork): Promise<void
         withEntry(root, path, async ({ pinned }) => {
           const args = ['--absolute-names', '-n', 'trusted.ec.heal', pinned];
           if (work.isDispersed)
-            await work.runCommand({ file: 'getfattr', args, timeoutMs: 4 * minuteMs, maxOutputBytes: 64 * 1024 });
+            await work.runCommand({
+              file: 'getfattr',
+              args,
+              timeoutMs: 4 * minuteMs,
+              maxOutputBytes: 64 * 1024,
+            });
         }),
       );
     },
     options,
   );
-}
-
-async function prove(names: readonly KeptName[], { expectSame }: Comparer, work: LevelWork): Promise<string[]> {
-  const listable = new Set<string>();
-  for (const directory of new Set(names.map(({ path }) => posix.dirname(path))))
-    if (await canList(directory, work)) listable.add(directory);
-  return withMounts(work.unmounted, async (fresh) => {
-    // This creates a missing link file, without which clients do not find the file.
-    const root = await fresh.rootOf(work.graph.distribute);
-    await tryEach(names, ({ path }) => withEntry(root, path, async () => null));
-    const proofs = names.map(({ path, gfid, source }) => ({
-      path,
-      gfid,
-      isUnlisted: !listable.has(posix.dirname(path)),
-      async judge(seen: Parameters<Comparer['expectSame']>[1]) {
-        await withMounted(source.client, { path }, work, async (kept) => {
-          // The directories of other subvolumes, and the file of a link file, have a repair of their own.
-          if (!kept.stats.isDirectory() && !isLinkFile(kept)) await expectSame(kept, seen, 'a new mount');
-        });
-      },
-    }));
-    return proveFiles(proofs, fresh);
-  });
-}
-
-/** To list a dispersed directory whose versions differ fails, or starts its heal. */
-async function canList(path: string, work: LevelWork): Promise<boolean> {
-  if (!work.isDispersed) return true;
-  for (const bricks of Map.groupBy(work.graph.bricks, ({ subvolume }) => subvolume).values()) {
-    const versions = new Set<string | null>();
-    for (const { client } of bricks)
-      versions.add(await withMounted(client, { path }, work, (copy) => versionOf(copy, work)));
-    if (versions.size > 1) return false;
-  }
-  return true;
 }

@@ -35,7 +35,11 @@ export async function judgeName(
       if (isEqual === null) await expectCreatable(name, kept, brick, work);
       equal.push(isEqual === true);
     }
-    if (kept.stats.isFile() && equal.filter(Boolean).length + 1 < work.needed && !(await isDecodable(name, work)))
+    if (
+      kept.stats.isFile() &&
+      equal.filter(Boolean).length + 1 < work.needed &&
+      !(await isDecodable(name, work))
+    )
       leave('its fragments still differ');
     return equal.every(Boolean) ? 'level' : 'healing';
   });
@@ -46,7 +50,12 @@ export async function judgeName(
 }
 
 /** False while a heal is pending. */
-async function areEqual(kept: BrickCopy, copy: BrickCopy, brick: GraphBrick, { expectSame }: Comparer): Promise<boolean> {
+async function areEqual(
+  kept: BrickCopy,
+  copy: BrickCopy,
+  brick: GraphBrick,
+  { expectSame }: Comparer,
+): Promise<boolean> {
   if (isPending(kept, `trusted.afr.${brick.client}`)) return false;
   if (!brick.isArbiter || !kept.stats.isFile()) await expectSame(kept, copy, brick.spec);
   else if ((['mode', 'uid', 'gid'] as const).some((field) => kept.stats[field] !== copy.stats[field]))
@@ -63,7 +72,9 @@ async function isDecodable({ path }: KeptName, work: LevelWork): Promise<boolean
   const states: (string | null)[] = [];
   for (const { client } of setOf(work))
     states.push(await withMounted(client, { path }, work, (copy) => contentOf(copy, work)));
-  return states.some((state) => state !== null && states.filter((other) => other === state).length >= work.needed);
+  return states.some(
+    (state) => state !== null && states.filter((other) => other === state).length >= work.needed,
+  );
 }
 
 async function contentOf(copy: BrickCopy, work: LevelWork): Promise<string> {
@@ -76,13 +87,27 @@ async function stateOf(copy: BrickCopy, work: LevelWork): Promise<string> {
   return `${copy.stats.isFile() && `${copy.stats.size} ${realSizeOf(copy)}`} ${await versionOf(copy, work)} ${mode} ${uid} ${gid} ${attributesOfUsers(copy)}`;
 }
 
-async function expectCreatable({ path, gfid, source }: KeptName, kept: BrickCopy, lacking: GraphBrick, work: LevelWork): Promise<void> {
+async function expectCreatable(
+  { path, gfid, source }: KeptName,
+  kept: BrickCopy,
+  lacking: GraphBrick,
+  work: LevelWork,
+): Promise<void> {
   // A directory cannot have two names.
-  if (kept.stats.isDirectory() && gfid !== null && (await withMounted(lacking.client, { path: null, gfid }, work, () => true)))
+  if (
+    kept.stats.isDirectory() &&
+    gfid !== null &&
+    (await withMounted(lacking.client, { path: null, gfid }, work, () => true))
+  )
     leave(`${lacking.spec} has this directory under another name; --discard one of them`);
-  const isDeleted = await withMounted(lacking.client, { path: posix.dirname(path) }, work, ({ attributes }) => {
-    const mark = attributes[`trusted.afr.${source.client}`] ?? '';
-    return withoutBlame(mark, ['names']) !== mark;
-  });
+  const isDeleted = await withMounted(
+    lacking.client,
+    { path: posix.dirname(path) },
+    work,
+    ({ attributes }) => {
+      const mark = attributes[`trusted.afr.${source.client}`] ?? '';
+      return withoutBlame(mark, ['names']) !== mark;
+    },
+  );
   if (isDeleted) leave('a lookup would delete it, because its directory has a pending heal');
 }

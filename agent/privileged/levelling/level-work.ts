@@ -5,12 +5,12 @@ import { readAttributes } from '../entries/entry-attributes.ts';
 import { isLinkFile } from '../entries/entry-parts.ts';
 import type { SaveEdges } from '../entries/save-copy.ts';
 import type { BrickCopy } from '../file-repair/file-work.ts';
-import { type MountWork, withMounted } from '../file-repair/fresh-mounts.ts';
+import { type MountWork, withMounted, withMounts } from '../file-repair/fresh-mounts.ts';
 import { type MountEdges, partsAt } from '../file-repair/volume-graph.ts';
 import type { GraphBrick } from '../gluster/parse-client-graph.ts';
 import type { StepEdges } from '../verbs/verb.ts';
 
-export interface LevelWork extends StepEdges, SaveEdges, MountWork {
+export interface LevelWork extends Omit<StepEdges, 'runCommand'>, SaveEdges, MountWork {
   readonly step: LevelCopies;
   /** For mounts with other options. */
   readonly unmounted: MountEdges & Pick<StepEdges, 'clock'>;
@@ -55,6 +55,16 @@ export async function findChanged(change: CopyChange, work: LevelWork): Promise<
     if (!(isSame ?? witness.shown === null)) return brick;
   }
   return null;
+}
+
+/** As `withMounts`, where the dispersed set of the step reads only the fragments of the bricks with these `indexes` in it. */
+export function withFragments<T>(
+  indexes: readonly number[],
+  work: LevelWork,
+  use: (mounted: MountWork) => Promise<T>,
+): Promise<T> {
+  const { subvolume } = partsAt(work.graph, work.step.position);
+  return withMounts(work.unmounted, use, [`--xlator-option=${subvolume}.ec-read-mask=${indexes.join(':')}`]);
 }
 
 export async function versionOf(fragment: BrickCopy, { runCommand }: LevelWork): Promise<string> {

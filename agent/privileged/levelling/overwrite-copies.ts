@@ -88,7 +88,9 @@ async function outdateFragments({ shown: { gfid }, fate }: Overwriting, work: Le
   if (!fate.isOfContent) return;
   const versions: string[] = [];
   await forEach(fate.keepers, async (copy) => versions.push(await versionOf(copy, work)));
-  await forEach(losersOf(fate, work), (copy) => writeAttribute(copy, versionAttribute, '0'.repeat(32), runCommand));
+  await forEach(losersOf(fate, work), (copy) =>
+    writeAttribute(copy, versionAttribute, '0'.repeat(32), runCommand),
+  );
   const { cut } = fate;
   if (cut === undefined) return;
   const version = versions.sort().at(-1) ?? null;

@@ -2,9 +2,9 @@
 // in turn takes the place of each keeper, and the file that they decode to is saved whole.
 import { saveCopy } from '../entries/save-copy.ts';
 import { leave } from '../file-repair/file-work.ts';
-import { hasGfid, withMounted, withMounts } from '../file-repair/fresh-mounts.ts';
+import { hasGfid, withMounted } from '../file-repair/fresh-mounts.ts';
 import { partsAt } from '../file-repair/volume-graph.ts';
-import { type LevelWork, setOf } from './level-work.ts';
+import { type LevelWork, setOf, withFragments } from './level-work.ts';
 import type { Overwriting } from './overwrite-copies.ts';
 
 export async function saveReadings({ path, shown, fate }: Overwriting, work: LevelWork): Promise<void> {
@@ -13,13 +13,10 @@ export async function saveReadings({ path, shown, fate }: Overwriting, work: Lev
   const indexOf = (position: number): number => setOf(work).indexOf(partsAt(graph, position));
   for (const doubted of fate.keepers) {
     const mask = fate.keepers.map((position) => indexOf(position === doubted ? step.position : position));
-    const saved = await withMounts(
-      work.unmounted,
-      (mounted) =>
-        withMounted(subvolume, { path }, mounted, (file) =>
-          hasGfid(file, shown.gfid) ? saveCopy(file, step.volume, work) : null,
-        ),
-      [`--xlator-option=${subvolume}.ec-read-mask=${mask.join(':')}`],
+    const saved = await withFragments(mask, work, (mounted) =>
+      withMounted(subvolume, { path }, mounted, (file) =>
+        hasGfid(file, shown.gfid) ? saveCopy(file, step.volume, work) : null,
+      ),
     );
     if (saved === null) leave('it has another name');
   }

@@ -10,12 +10,17 @@ import { changesLost } from './copy-risks.ts';
 import type { StakeContext } from './step-harm.ts';
 
 /** A `save` counts too, because a step of another brick overwrites its copies. */
-export function levelStakes({ server, path, volumeId, changes }: LevelCopies, { cluster }: StakeContext): Stake[] {
+export function levelStakes(
+  { server, path, volumeId, changes }: LevelCopies,
+  { cluster }: StakeContext,
+): Stake[] {
   if (changes.length === 0) return [];
   const subject = `${server}:${path}`;
   const volume = volumeById(cluster, volumeId);
   const bricks = volume === undefined ? [] : bricksOf(volume);
-  const replaced = changes.filter(({ fate }) => fate.kind === 'overwrite' || (fate.kind === 'remove' && !fate.lost));
+  const replaced = changes.filter(
+    ({ fate }) => fate.kind === 'overwrite' || (fate.kind === 'remove' && !fate.lost),
+  );
   const losses = [
     ...changes.flatMap(lossOfEntry),
     ...lossOfRemains(changes, subject),
@@ -24,12 +29,16 @@ export function levelStakes({ server, path, volumeId, changes }: LevelCopies, { 
   const kept = replaced.flatMap(({ fate, witnesses }) =>
     fate.kind === 'overwrite' ? fate.keepers : witnesses.map(({ position }) => position),
   );
-  const survivors = bricks.flatMap(({ brick }, position) => (kept.includes(position) ? brickSpec(brick) : []));
+  const survivors = bricks.flatMap(({ brick }, position) =>
+    kept.includes(position) ? brickSpec(brick) : [],
+  );
   return [{ subject, survivors, writers: [], losses }];
 }
 
 export function levelRisks(steps: readonly LevelCopies[]): Risk[] {
-  const sharded = steps.flatMap((step) => step.sharded.map(({ gfid, path }) => (path ? `/${path}` : `<gfid:${gfid}>`)));
+  const sharded = steps.flatMap((step) =>
+    step.sharded.map(({ gfid, path }) => (path ? `/${path}` : `<gfid:${gfid}>`)),
+  );
   const unproved = steps
     .flatMap(({ stage, changes }) => (stage === 'discard' ? changes : []))
     .filter(({ fate }) => fate.kind === 'overwrite' && fate.isUnproved)
@@ -39,11 +48,17 @@ export function levelRisks(steps: readonly LevelCopies[]): Risk[] {
   return [
     ...riskOf(
       'shards-mixed',
-      about(sharded, 'can be a mixture that no brick had, because each shard is chosen by itself. Check the content before you use it'),
+      about(
+        sharded,
+        'can be a mixture that no brick had, because each shard is chosen by itself. Check the content before you use it',
+      ),
     ),
     ...riskOf(
       'fragments-mixed',
-      about(unproved, 'can get wrong or shorter content: nothing shows that the chosen fragments belong together. Check the content before you use it, or restore a backup'),
+      about(
+        unproved,
+        'can get wrong or shorter content: nothing shows that the chosen fragments belong together. Check the content before you use it, or restore a backup',
+      ),
     ),
   ];
 }
@@ -53,15 +68,20 @@ function lossOfEntry(change: CopyChange): Loss[] {
   if (fate.kind !== 'remove' || !fate.lost?.isReadable) return [];
   const { names, bytes } = fate.lost;
   const name = shownPath(change);
-  const content = shown.type === 'directory' ? ` with ${names === null ? 'all its content' : counted(names, 'name')}` : '';
+  const content =
+    shown.type === 'directory' ? ` with ${names === null ? 'all its content' : counted(names, 'name')}` : '';
   const sentence = `${name} leaves the volume${content}${bytes === null ? '' : ` (${formatBytes(bytes)})`}; only the saved copy remains`;
   return [{ code: 'files-deleted', sentence, name, files: names === null ? null : names + 1, bytes }];
 }
 
 function lossOfRemains(changes: readonly CopyChange[], subject: string): Loss[] {
-  const names = changes.filter(({ fate }) => fate.kind === 'remove' && fate.lost?.isReadable === false).map(shownPath);
+  const names = changes
+    .filter(({ fate }) => fate.kind === 'remove' && fate.lost?.isReadable === false)
+    .map(shownPath);
   const sentence = `${subject} loses what is left of ${listed(names)}; it is saved, but no file can be made of it`;
-  return names.length === 0 ? [] : [{ code: 'files-deleted', sentence, name: subject, files: names.length, bytes: null }];
+  return names.length === 0
+    ? []
+    : [{ code: 'files-deleted', sentence, name: subject, files: names.length, bytes: null }];
 }
 
 function shownPath({ path }: CopyChange): string {

@@ -2,6 +2,7 @@
 
 import type { Finding, FindingCode } from '../../../../shared/model/findings/finding.ts';
 import { addThirdBricks } from './add-third-bricks.ts';
+import { levelDifferences } from './differences/differing-copies-repair.ts';
 import { raiseDirectoryQuota, raiseFileQuota } from './directory-quota-repairs.ts';
 import { healCorrupt, healTampered, settleHalfMoved } from './file-repairs.ts';
 import { recountBricks, startGlusterd } from './glusterd-repairs.ts';
@@ -31,6 +32,7 @@ export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
   'files-corrupt': healCorrupt,
   'files-half-moved': settleHalfMoved,
   'split-brain': resolveSplitBrain,
+  'copies-differ': levelDifferences,
   'heals-stuck': clearStuckHeals,
   'disk-failed': replaceDisk,
   'brick-unmounted': remountDisk,

@@ -1,7 +1,5 @@
 // Findings about what a scrub has found.
-import type { FindingKind } from './finding-kind.ts';
-
-const listPaths = { command: 'mortar scrub VOLUME --show' } as const;
+import { byRepair, type FindingKind } from './finding-kind.ts';
 
 export const aboutScrubs = {
   'copies-differ': {
@@ -10,14 +8,14 @@ export const aboutScrubs = {
       'A crash lost unsynced changes, a disk has damaged a copy, or a brick was written to directly. GlusterFS has no marks for these differences.',
     remedy:
       'Clients can read either copy. Run no full heal, which can spread the wrong one. Repair the copies; the finding ends when Mortar has compared them again.',
-    ...listPaths,
+    ...byRepair,
     cases: {
       fragments: {
         cause:
           'A crash lost unsynced changes, a disk has damaged a fragment, or a brick was written to directly. A scrub names a fragment with another size, version or owner. It detects wrong content, but names that fragment only with a redundancy of 2 or more.',
         remedy:
-          'Clients can read wrong content. Repair the fragments that are named, and restore the other files from a backup. The finding ends when Mortar has compared them again.',
-        ...listPaths,
+          'Clients can read wrong content. The repair rebuilds the fragments that are named, and lets you choose for the other files. The finding ends when Mortar has compared them again.',
+        ...byRepair,
       },
     },
   },

@@ -16,7 +16,11 @@ type Candidate = Version & { readonly holding: Holding };
 const chunkBytes = 512;
 
 /** `holdings` have one gfid, each on another brick. A text says why there is no choice. */
-export function chooseContent(holdings: readonly Holding[], keep: Preferences, set: CopySet): Content | string {
+export function chooseContent(
+  holdings: readonly Holding[],
+  keep: Preferences,
+  set: CopySet,
+): Content | string {
   return (set.isDispersed ? chooseFragments : chooseReplica)(holdings, keep, set);
 }
 
@@ -77,7 +81,10 @@ function fragmentsToKeep(
   if (equal?.length === set.needed) return { keepers: equal };
   // The last stripe of a shorter fragment does not fit a longer one.
   const candidates = equal ?? enoughEqual(holdings, ({ copy }) => `${copy.size}`, set) ?? holdings;
-  const versions = candidates.map((each) => ({ ...versionOf(each, `${each.at}`, true), bytes: each.copy.size }));
+  const versions = candidates.map((each) => ({
+    ...versionOf(each, `${each.at}`, true),
+    bytes: each.copy.size,
+  }));
   const chosen = keep.length > 0 ? chooseSeveral(versions, set.needed, keep, set) : null;
   if (chosen === null)
     return `${equal ? 'the bad fragment cannot be named' : 'its fragments are of different writes'}, so choose ${set.needed} bricks`;
@@ -127,7 +134,12 @@ function versionOf(holding: Holding, key: string, isOfContent: boolean): Candida
   };
 }
 
-function overwrite(keepers: readonly Holding[], source: Holding, isOfContent: boolean, set: CopySet): Overwrite {
+function overwrite(
+  keepers: readonly Holding[],
+  source: Holding,
+  isOfContent: boolean,
+  set: CopySet,
+): Overwrite {
   const positions = keepers.map(({ at }) => set.first + at);
   return { kind: 'overwrite', keepers: positions, source: set.first + source.at, isOfContent };
 }

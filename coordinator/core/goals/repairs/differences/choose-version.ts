@@ -82,7 +82,9 @@ function preferred<V extends Version>(
     if (word === 'largest') return leaders(left, 'bytes', 0);
     if (word === 'newest')
       return leaders(leaders(left, 'writtenAt', set.timeErrorMs), 'changedAt', clockErrorMs);
-    return left.filter(({ at }) => set.bricks.some((member, index) => index === at && isCalled(member, word)));
+    return left.filter(({ at }) =>
+      set.bricks.some((member, index) => index === at && isCalled(member, word)),
+    );
   }
   return keep.reduce((left, word) => {
     const fewer = apply(left, word);

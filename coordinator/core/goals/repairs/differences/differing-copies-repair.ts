@@ -44,12 +44,16 @@ function draft(context: VolumeRepairContext): Draft | NoDraft {
   const keep = choices.keep?.split(',') ?? [];
   const unknown = keep.find((word) => !isPreference(word, bricksOf(volume)));
   if (unknown !== undefined)
-    return { refusal: `"${unknown}" is not a brick or server of ${name}, nor one of ${versionRules.join(', ')}` };
+    return {
+      refusal: `"${unknown}" is not a brick or server of ${name}, nor one of ${versionRules.join(', ')}`,
+    };
   const paths = choices.paths?.map(typedPath);
   const discard = choices.discard?.map(typedPath) ?? [];
   const stray = [...(paths ?? []), ...discard].find((typed) => !all.some((each) => isCovered(each, typed)));
   if (stray !== undefined)
-    return { refusal: `no listed difference is at ${stray}; a directory with a final "/" stands for all in it` };
+    return {
+      refusal: `no listed difference is at ${stray}; a directory with a final "/" stands for all in it`,
+    };
 
   const total = sets.reduce((sum, { found }) => sum + found.count, 0);
   const selection = selectFiles(
@@ -58,11 +62,15 @@ function draft(context: VolumeRepairContext): Draft | NoDraft {
     {
       keep,
       mayLeave: (difference, isReadable) =>
-        discard.some((typed) => (isReadable ? typed === difference.path && typed !== '/' : isCovered(difference, typed))),
+        discard.some((typed) =>
+          isReadable ? typed === difference.path && typed !== '/' : isCovered(difference, typed),
+        ),
     },
     all.length >= total,
   );
-  const servers = bricksOf(volume).flatMap(({ server, brick }) => (brick.isArbiter ? [] : (server?.name ?? [])));
+  const servers = bricksOf(volume).flatMap(({ server, brick }) =>
+    brick.isArbiter ? [] : (server?.name ?? []),
+  );
   const offers = {
     keep: [...versionRules, ...new Set(servers)],
     discard: all.flatMap(({ path, copies }) => (copies.includes(null) ? path : [])).slice(0, mostOffers),
@@ -76,7 +84,9 @@ function draft(context: VolumeRepairContext): Draft | NoDraft {
     steps: levelSteps(selection.settled, context),
     reasons: [
       ...describeOnlyCopies(selection),
-      ...(count < total ? [`this plan repairs ${count} of ${total} names; repeat the repair for the others`] : []),
+      ...(count < total
+        ? [`this plan repairs ${count} of ${total} names; repeat the repair for the others`]
+        : []),
       ...advice,
     ],
     obstacles: closedFileGates(cluster, volume, 'discard'),
@@ -96,7 +106,9 @@ function copySetOf({ index, bricks }: Subvolume, { volume }: ClusterVolume): Cop
 }
 
 function isCovered({ path, shardOf = path }: Difference, typed: string): boolean {
-  return [path, shardOf].some((each) => each === typed || (typed.endsWith('/') && `${each}/`.startsWith(typed)));
+  return [path, shardOf].some(
+    (each) => each === typed || (typed.endsWith('/') && `${each}/`.startsWith(typed)),
+  );
 }
 
 /** What the plan brings into the volume from a single brick, by brick. */
@@ -106,7 +118,9 @@ function describeOnlyCopies({ settled }: Selection): string[] {
       const holders = set.bricks.filter(({ brick }, at) => difference.copies[at] && !brick.isArbiter);
       const stays = names.some(({ path, kept }) => path === stepPath(difference.path) && kept !== null);
       const isRenamed = changes.some(({ change }) => change.fate.kind === 'rename');
-      return holders.length === 1 && stays && !isRenamed ? holders.map(({ brick }) => ({ brick, difference })) : [];
+      return holders.length === 1 && stays && !isRenamed
+        ? holders.map(({ brick }) => ({ brick, difference }))
+        : [];
     }),
   );
   return [...Map.groupBy(only, ({ brick }) => brickSpec(brick))].map(([brick, own]) => {

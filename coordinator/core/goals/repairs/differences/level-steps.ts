@@ -18,12 +18,22 @@ interface Side extends ShardedFile {
 /** A name must be free before a rename, and a copy is saved under its old one. */
 const fateOrder = ['overwrite', 'remove', 'rename'];
 
-export function levelSteps(files: readonly SettledFile[], { volume, on }: VolumeRepairContext): LevelCopies[] {
+export function levelSteps(
+  files: readonly SettledFile[],
+  { volume, on }: VolumeRepairContext,
+): LevelCopies[] {
   const sides = losingSides(files);
   const groups = new Map(sides.flatMap(({ changes, group }) => changes.map((each) => [each, group])));
   const stepOn = (member: ClusterBrick, stage: LevelCopies['stage'], work: Partial<LevelCopies>) => {
     const nothing = { changes: [], sharded: [], names: [] };
-    const step = { kind: 'level-copies' as const, stage, ...on, ...placeOf(member, volume), ...nothing, ...work };
+    const step = {
+      kind: 'level-copies' as const,
+      stage,
+      ...on,
+      ...placeOf(member, volume),
+      ...nothing,
+      ...work,
+    };
     return step.changes.length + step.sharded.length + step.names.length > 0 ? step : [];
   };
   const changesOn = (member: ClusterBrick, stage: PlacedChange['stage']) =>
@@ -36,11 +46,15 @@ export function levelSteps(files: readonly SettledFile[], { volume, on }: Volume
   return [
     ...volume.subvolumes.flatMap(({ bricks }) =>
       bricks.flatMap((member, index) => {
-        const sharded = sides.flatMap(({ at, gfid, path, group }) => (at === index ? { gfid, path, group } : []));
+        const sharded = sides.flatMap(({ at, gfid, path, group }) =>
+          at === index ? { gfid, path, group } : [],
+        );
         return stepOn(member, 'save', { changes: changesOn(member, 'save'), sharded });
       }),
     ),
-    ...bricksOf(volume).flatMap((member) => stepOn(member, 'discard', { changes: changesOn(member, 'discard') })),
+    ...bricksOf(volume).flatMap((member) =>
+      stepOn(member, 'discard', { changes: changesOn(member, 'discard') }),
+    ),
     ...volume.subvolumes.flatMap(({ bricks }) => {
       const names = files.flatMap((file) => (file.set.bricks === bricks ? file.names : []));
       return bricks.slice(0, 1).flatMap((member) => stepOn(member, 'heal', { names }));
@@ -54,14 +68,19 @@ function losingSides(files: readonly SettledFile[]): Side[] {
     const gfid = file.set.isDispersed ? null : shardedGfidOf(file);
     const losses = file.changes.filter((each) => losesBytes(each) && !isArbiter(each.holding, file.set));
     // A namesake that loses is another file.
-    return gfid === null ? [] : losses.map((each) => ({ each, gfid: shardAt(each.holding.path)?.gfid ?? each.holding.gfid }));
+    return gfid === null
+      ? []
+      : losses.map((each) => ({ each, gfid: shardAt(each.holding.path)?.gfid ?? each.holding.gfid }));
   });
   return [...Map.groupBy(parts, ({ gfid, each }) => `${gfid} ${each.holding.at}`)].flatMap(([key, own]) => {
     const changes = own.map(({ each }) => each);
     const paths = changes.flatMap(({ holding: { difference, path } }) =>
       shardAt(path) === null ? difference.path : (difference.shardOf ?? []),
     );
-    const group = sha256Hex(`${key} ${JSON.stringify(changes.map(({ change }) => change.shown))}`).slice(0, 16);
+    const group = sha256Hex(`${key} ${JSON.stringify(changes.map(({ change }) => change.shown))}`).slice(
+      0,
+      16,
+    );
     const path = paths[0] === undefined ? null : stepPath(paths[0]);
     return own.slice(0, 1).map(({ gfid, each }) => ({ gfid, path, group, at: each.holding.at, changes }));
   });

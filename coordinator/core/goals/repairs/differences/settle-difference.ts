@@ -79,7 +79,9 @@ function overwrites({ losers, fate }: Content, holdings: readonly Holding[], set
     const isLast = index === losers.length - 1;
     const witnesses = set.bricks.flatMap((_, at) => {
       const other = holdings.find((each) => each.at === at && each.gfid === holding.gfid);
-      return isLast && at !== holding.at ? { position: set.first + at, shown: other ? shownOf(other) : null } : [];
+      return isLast && at !== holding.at
+        ? { position: set.first + at, shown: other ? shownOf(other) : null }
+        : [];
     });
     const change = { path: holding.path, shown: shownOf(holding), fate, witnesses };
     return { stage: isLast ? 'discard' : 'save', holding, change };
@@ -114,7 +116,12 @@ function inFreeOrder(renames: readonly Rename[]): PlacedChange[] {
   const free = renames.find(({ to }) => !renames.some(({ from }) => from === to));
   const { holding, from, to } = free ?? { ...first, to: nameBeside(first.from, '.mortar-renamed') };
   const later = free ? renames.filter((each) => each !== free) : renames.with(0, { ...first, from: to });
-  const change: CopyChange = { path: from, shown: shownOf(holding), fate: { kind: 'rename', to }, witnesses: [] };
+  const change: CopyChange = {
+    path: from,
+    shown: shownOf(holding),
+    fate: { kind: 'rename', to },
+    witnesses: [],
+  };
   return [{ stage: 'discard', holding, change }, ...inFreeOrder(later)];
 }
 
@@ -131,7 +138,11 @@ function remove(
   const needsChoice = heir === undefined || isDirectory;
   if (needsChoice && !choices.mayLeave(difference, isWhole)) {
     const unreadable = set.isDispersed ? 'too few bricks have it to read it' : 'only the arbiter has it';
-    const why = heir ? 'a directory would leave the volume' : isWhole ? 'a name would be deleted' : unreadable;
+    const why = heir
+      ? 'a directory would leave the volume'
+      : isWhole
+        ? 'a name would be deleted'
+        : unreadable;
     return `${why}; to allow that, add --discard ${difference.path}`;
   }
   const { names = null, bytes = null } = isDirectory

@@ -19,7 +19,9 @@ const marks: readonly ((copy: ScrubCopy) => string)[] = [
 
 export function showDifferences({ settled, skipped }: Selection): Details[] {
   const rows = [
-    ...settled.flatMap((file) => file.differences.map((each) => ({ ...file, each, fate: fateOf(each, file) }))),
+    ...settled.flatMap((file) =>
+      file.differences.map((each) => ({ ...file, each, fate: fateOf(each, file) })),
+    ),
     ...[...skipped].flatMap(([{ set, differences }, why]) =>
       differences.map((each) => ({ set, each, fate: `skip: ${why}` })),
     ),
@@ -61,7 +63,9 @@ function fateOf(difference: Difference, { set, changes, names }: SettledFile): s
   const hosts = (positions: readonly number[]): string =>
     listed(positions.flatMap((position) => set.bricks[position - set.first]?.brick.host ?? []));
   const kept = names.find(({ path }) => path === stepPath(difference.path))?.kept ?? null;
-  const own = changes.filter(({ holding }) => holding.difference === difference).map(({ change }) => change.fate);
+  const own = changes
+    .filter(({ holding }) => holding.difference === difference)
+    .map(({ change }) => change.fate);
   if (kept === null) {
     const to = own.findLast((fate) => fate.kind === 'rename')?.to;
     return to === undefined ? 'save and delete' : `rename to /${to}`;
@@ -70,7 +74,8 @@ function fateOf(difference: Difference, { set, changes, names }: SettledFile): s
     .flatMap(({ holding, change: { fate } }) => (holding.gfid === kept.gfid ? fate : []))
     .find((fate) => fate.kind === 'overwrite');
   if (overwrite?.cut) return `rebuild ${overwrite.cut.fileBytes} B from ${hosts(overwrite.keepers)}`;
-  if (overwrite && set.isDispersed && overwrite.isOfContent) return `rebuild from ${hosts(overwrite.keepers)}`;
+  if (overwrite && set.isDispersed && overwrite.isOfContent)
+    return `rebuild from ${hosts(overwrite.keepers)}`;
   if (overwrite || own.length > 0) return `keep that of ${hosts([kept.source])}`;
   if (changes.some(({ change: { fate } }) => fate.kind === 'rename')) return 'keep this name';
   return difference.copies.includes(null) ? 'copy to the other bricks' : 'heal';

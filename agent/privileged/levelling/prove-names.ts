@@ -1,0 +1,75 @@
+// Proves through new mounts that the names of a subvolume, whose copies are equal again, are as chosen for clients.
+import { posix } from 'node:path';
+import { isLinkFile } from '../entries/entry-parts.ts';
+import { withEntry } from '../entries/open-entry.ts';
+import type { Comparer } from '../file-repair/compare-copies.ts';
+import { type BrickCopy, tryEach } from '../file-repair/file-work.ts';
+import { withMounted, withMounts } from '../file-repair/fresh-mounts.ts';
+import { proveFiles } from '../file-repair/prove-files.ts';
+import { partsAt } from '../file-repair/volume-graph.ts';
+import type { KeptName } from './judge-name.ts';
+import { type LevelWork, setOf, versionOf, withFragments } from './level-work.ts';
+
+/** Returns a sentence for each name that is not as chosen. */
+export async function proveNames(
+  names: readonly KeptName[],
+  comparer: Comparer,
+  work: LevelWork,
+): Promise<string[]> {
+  const listable = new Set<string>();
+  for (const directory of new Set(names.map(({ path }) => posix.dirname(path))))
+    if (await canList(directory, work)) listable.add(directory);
+  const wrong = await withMounts(work.unmounted, async (fresh) => {
+    // This creates a missing link file, without which clients do not find the file.
+    const root = await fresh.rootOf(work.graph.distribute);
+    await tryEach(names, ({ path }) => withEntry(root, path, async () => null));
+    const proofs = names.map(({ path, gfid, source }) => ({
+      path,
+      gfid,
+      isUnlisted: !listable.has(posix.dirname(path)),
+      async judge(seen: BrickCopy) {
+        await withMounted(source.client, { path }, work, async (kept) => {
+          // The directories of other subvolumes, and the file of a link file, have a repair of their own.
+          if (!kept.stats.isDirectory() && !isLinkFile(kept))
+            await comparer.expectSame(kept, seen, 'a new mount');
+        });
+      },
+    }));
+    return proveFiles(proofs, fresh);
+  });
+  return work.isDispersed ? [...wrong, ...(await findWrongParity(names, comparer, work))] : wrong;
+}
+
+/** If the first and the last fragments give the same file, all fit together. */
+async function findWrongParity(
+  names: readonly KeptName[],
+  { expectSame }: Comparer,
+  work: LevelWork,
+): Promise<string[]> {
+  const { subvolume } = partsAt(work.graph, work.step.position);
+  const indexes = [...setOf(work).keys()];
+  const { problems } = await withFragments(indexes.slice(0, work.needed), work, (first) =>
+    withFragments(indexes.slice(-work.needed), work, (last) =>
+      tryEach(names, ({ path }) =>
+        withMounted(subvolume, { path }, first, (a) =>
+          a.stats.isFile()
+            ? withMounted(subvolume, { path }, last, (b) => expectSame(a, b, 'another choice of fragments'))
+            : null,
+        ),
+      ),
+    ),
+  );
+  return problems;
+}
+
+/** To list a dispersed directory whose versions differ fails, or starts its heal. */
+async function canList(path: string, work: LevelWork): Promise<boolean> {
+  if (!work.isDispersed) return true;
+  for (const bricks of Map.groupBy(work.graph.bricks, ({ subvolume }) => subvolume).values()) {
+    const versions = new Set<string | null>();
+    for (const { client } of bricks)
+      versions.add(await withMounted(client, { path }, work, (copy) => versionOf(copy, work)));
+    if (versions.size > 1) return false;
+  }
+  return true;
+}

@@ -1,0 +1,78 @@
+// Ends `copies-differ` as an operator does, and judges the bricks afterwards.
+import { expect } from 'vitest';
+import type { ScrubView } from '../../../coordinator/api/views/scrub-view.ts';
+import { runMortar } from '../../coordinator/cli/run-mortar.ts';
+import { compareBricks } from '../machinery/clients/compare-bricks.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
+import type { MortarLab } from '../mortar.ts';
+import { bricksOf, type FileVolume } from './file-volumes.ts';
+
+export interface Attempt {
+  readonly preview: string;
+  /** The output of `mortar plan show` after its end; null without a plan. */
+  readonly ending: string | null;
+  readonly isDone: boolean;
+}
+
+export async function mortarSays(
+  { url }: MortarLab,
+  ...words: string[]
+): Promise<{ code: number | null; text: string }> {
+  const { code, stdout, stderr } = await runMortar(words, { url });
+  return { code, text: stdout + stderr };
+}
+
+/** Waits for a verdict of the scrub. */
+export function awaitVerdict(mortar: MortarLab, { name }: FileVolume): Promise<ScrubView> {
+  return mortar.until(
+    `the scrub of ${name} to end`,
+    async () => {
+      const view: ScrubView = await mortar.get(`/v1/volumes/${name}/scrub`);
+      expect(view.running === null && view.verdict !== 'none', JSON.stringify(view)).toBe(true);
+      return view;
+    },
+    300_000,
+  );
+}
+
+/** Plans a repair with `options`, approves it if there is one, and waits for its end. */
+export async function tryRepair(
+  mortar: MortarLab,
+  { name }: FileVolume,
+  options: string[],
+): Promise<Attempt> {
+  const { preview, id } = await mortar.until(
+    `a repair of ${name}`,
+    async () => {
+      const { text } = await mortarSays(mortar, 'repair', 'copies-differ', name, ...options);
+      const [, id, hash = ''] = /mortar plan approve (\S+) --hash (\S+)/.exec(text) ?? [];
+      if (id === undefined) expect(text).toMatch(/cannot be repaired: .*skipped|no finding/s);
+      else expect((await mortarSays(mortar, 'plan', 'approve', id, '--hash', hash)).code).toBe(0);
+      return { preview: text, id };
+    },
+    240_000,
+  );
+  if (id === undefined) return { preview, ending: null, isDone: false };
+  const { code } = await mortarSays(mortar, 'wait', id);
+  return { preview, ending: (await mortarSays(mortar, 'plan', 'show', id)).text, isDone: code === 0 };
+}
+
+/** What differs between the bricks of each subvolume. DHT creates link files only where a lookup finds them missing. */
+export async function brickDifferences({ lab }: MortarLab, volume: FileVolume): Promise<string[]> {
+  const kind = volume.shape.startsWith('disperse')
+    ? 'disperse'
+    : volume.shape.includes('arbiter')
+      ? 'arbiter'
+      : 'replica';
+  const sets = bricksOf(volume).map((path) =>
+    volume.servers.map((number) => ({ server: lab.server(number), path })),
+  );
+  const found = await Promise.all(sets.map((bricks) => compareBricks(bricks, kind)));
+  return found.flat().filter((line) => !/: kind is (missing, )*f 1000 /.test(line));
+}
+
+export function expectEqualBricks(mortar: MortarLab, volume: FileVolume): Promise<unknown> {
+  return expectIntact(() =>
+    expect.poll(() => brickDifferences(mortar, volume), { timeout: 30_000, interval: 5_000 }).toEqual([]),
+  );
+}
