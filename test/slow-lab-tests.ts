@@ -79,6 +79,7 @@ export const slowLabTests = {
     ['lab/repairs/root-bricks', 300, 'turn', 'root-brick root-reserve check-root'],
     ['lab/resilience/chaos', 194, 'turn', 'privileged/orders/ retry-and-timeout advance- machinery/chaos/'],
     ['lab/resilience/histories', 206, 'turn', 'privileged/gluster/ volume-reports machinery/histories/'],
+    ['lab/resilience/power-cuts', 600, 'long', 'crash list-changes'],
     ['lab/self-tests/compare-views', 1, 'turn', 'histories/compare-views'],
     ['lab/self-tests/gluster-contract', 260, 'turn', 'test/simulation/gluster/'],
     ['lab/self-tests/judge-refusal', 1, 'turn', 'histories/judge-refusal'],

@@ -87,11 +87,13 @@ function isInTrouble({
   walk,
   isHealDaemonDown = false,
   isDiskHanging = false,
+  marking,
 }: Brick): boolean {
   return (
     pendingHeals !== 0 ||
     isHealDaemonDown ||
     isDiskHanging ||
+    marking?.status === 'running' ||
     (walk?.tampered.length ?? 0) > 0 ||
     walk?.halfMoved !== undefined
   );

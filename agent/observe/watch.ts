@@ -44,6 +44,7 @@ export function sectionsChangedBy(step: StepKind, outcome: OutcomeKind): readonl
   // An expansion may follow, which depends on the deleted files of the bricks.
   if (step === 'reclaim-space') return ['filesystems', 'bricks'];
   if (step === 'count-waste' || step === 'check-waste') return ['bricks'];
+  if (step === 'mark-changes' || step === 'approve-heal' || step === 'settle-crash') return ['bricks'];
   if (step === 'check-open-files') return ['mounts'];
   if (step === 'delete-saved') return ['savedCopies'];
   const usual = ['gluster', 'slots', 'bricks', 'filesystems', 'ports'] as const;

@@ -13,6 +13,8 @@ import type { PrivilegedConfig } from './config.ts';
 import { createFirewallPart } from './configuration/firewall/firewall-part.ts';
 import { createHostsFile } from './configuration/hosts-file.ts';
 import { startConfigurationReconciler } from './configuration/reconciler.ts';
+import { openCrashWatch } from './crash/crash-watch.ts';
+import { createMarker } from './crash/marker.ts';
 import { createDirectoryGuard } from './directories/directory-guard.ts';
 import { withDeadDisks } from './disks/dead-disks.ts';
 import { type DiskEdges, disksOf } from './disks/disk-edges.ts';
@@ -140,7 +142,21 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     stack.defer('the verification of moves', () => censuses.stop());
     const waste = createWasteKeeper(host, config.brickWalk.entriesPerSecond > 0);
     stack.defer('the counts of waste', () => waste.stop());
-    const step = { ...host, gluster, disks, slots, directories, censuses, waste, tryVolume: edges.tryVolume };
+    const crashes = await openCrashWatch(host);
+    const marker = createMarker(host);
+    stack.defer('the heals after crashes', () => marker.stop());
+    const step = {
+      ...host,
+      gluster,
+      disks,
+      slots,
+      directories,
+      censuses,
+      waste,
+      crashes,
+      marker,
+      tryVolume: edges.tryVolume,
+    };
     const obeyer = createObeyer({ server, readPublicKey, epochs, journal, tickets, clock, log, step });
     stack.defer('the order under way', () => obeyer.idle(), lastOrderLimitMs);
 
@@ -202,10 +218,12 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       bricks: shareLook(
         'bricks',
         () =>
-          lookAtBricks(brickEdges)
+          marker
+            .withMarkings(() => lookAtBricks(brickEdges))
             .then((bricks) => markMissingDisks(bricks, step))
             .then(markHanging)
             .then(markLost)
+            .then(crashes.withCrashes)
             .then(inspector.withHeals)
             .then(syncNewBricks)
             .then(leftovers.withLeftovers)

@@ -1,6 +1,10 @@
 // What the reader can be asked to do. A task takes one value and returns one, both as JSON. It may be killed at any line and run again.
 
-export const tasks = {} satisfies Record<string, (input: never) => unknown>;
+import { listChanges } from './list-changes.ts';
+
+export const tasks = {
+  'list-changes': listChanges,
+} satisfies Record<string, (input: never) => unknown>;
 
 export type TaskName = keyof typeof tasks;
 export type InputOf<Name extends TaskName> = Parameters<(typeof tasks)[Name]>[0];

@@ -6,6 +6,7 @@ import { addBrick } from './add-brick.ts';
 import { addCopies } from './add-copies.ts';
 import { recordFiles, takeCensus, verifyFiles } from './census.ts';
 import { checkEmptied } from './check-emptied.ts';
+import { crashVerbs } from './crashes.ts';
 import { createVolume } from './create-volume.ts';
 import { deleteVolume, stopVolume } from './end-volume.ts';
 import { formatDisk } from './format-disk.ts';
@@ -89,5 +90,6 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'prove-expansion': proveExpansion,
   ...upkeepVerbs,
   ...savedVerbs,
+  ...crashVerbs,
   ...wasteVerbs,
 };

@@ -4,6 +4,8 @@
 import type { StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import type { OfferedSlot } from '../../../shared/model/report/offered-slot.ts';
 import type { CensusTaker } from '../census/census-taker.ts';
+import type { CrashWatch } from '../crash/crash-watch.ts';
+import type { Marker } from '../crash/marker.ts';
 import type { DirectoryGuard } from '../directories/directory-guard.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
@@ -34,6 +36,8 @@ export interface StepEdges
   /** Replaces the real mounts of a proof. */
   tryVolume?: TryVolume | undefined;
   waste: WasteKeeper;
+  crashes: CrashWatch;
+  marker: Marker;
 }
 
 /**

@@ -19,6 +19,7 @@ import type { State } from '../cluster/state.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { viewCluster } from '../view/view-cluster.ts';
 import { dueCounts } from './count-waste.ts';
+import { dueCrashChores } from './heal-crashes.ts';
 import { dueMarks } from './mark-directories.ts';
 import { dueReclaims, withFreeSpace } from './reclaim-space.ts';
 import { duePoolChores } from './relieve-thin-pools.ts';
@@ -35,6 +36,7 @@ interface Finder {
 /** The most urgent first. Kinds that take turns share one. */
 const finders: readonly Finder[] = [
   { kinds: ['trim-thin-pool', 'extend-thin-pool'], due: duePoolChores },
+  { kinds: ['mark-changes', 'settle-crash'], due: dueCrashChores },
   { kinds: ['reclaim-space'], due: dueReclaims },
   { kinds: ['count-waste'], due: dueCounts },
   { kinds: ['take-census'], due: dueCensusTasks },
@@ -78,8 +80,9 @@ function dueAmong(among: readonly Finder[], state: State, cluster: Cluster, chor
   return among.flatMap(({ due }) => due(state, cluster, chores)).filter((step) => isAllowed(state, step));
 }
 
-function isAllowed(state: State, { kind, volume }: ChoreStep): boolean {
-  return whyStopped(kind, state, policyOf(state, volume)) === null;
+function isAllowed(state: State, step: ChoreStep): boolean {
+  if ('isApproved' in step) return !state.intent.isFrozen;
+  return whyStopped(step.kind, state, policyOf(state, step.volume)) === null;
 }
 
 function laneOn(step: ChoreStep): string {

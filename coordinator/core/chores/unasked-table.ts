@@ -50,7 +50,7 @@ const rows = {
     by: 'chore',
     what: 'Heal recent changes',
     when: 'A brick has crashed',
-    rests: { unfinished: 20_000, failed: minuteMs },
+    rests: { usual: minuteMs, unfinished: 20_000, failed: minuteMs },
     stoppedBy: ['freeze', 'mode=off'],
     isGated: true,
     harmless: 'Only from complete copies',

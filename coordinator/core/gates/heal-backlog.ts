@@ -7,6 +7,7 @@ import type { VolumeKind } from '../../../shared/model/volume/volume.ts';
 import type { ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
+import { describeCrashed } from '../redundancy/crashed-bricks.ts';
 import { describeUnfilled, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
 
 /** The difference between the indices of such a set that is normal without pending heals. */
@@ -161,7 +162,7 @@ export function whyHealsPending(
   if (pending.length > 0)
     return `${listBricks(pending)} ${pending.length === 1 ? 'has' : 'have'} pending heals`;
   if (unknown.length > 0) return describeUnknownBacklog(unknown);
-  return describeUnfilled(sets.flatMap(({ left }) => unfilledBricks(left)));
+  return describeUnfilled(sets.flatMap(({ left }) => unfilledBricks(left))) ?? describeCrashed(bricks);
 }
 
 export function describeUnknownBacklog(members: readonly ClusterBrick[]): string {

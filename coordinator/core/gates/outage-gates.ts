@@ -7,6 +7,7 @@ import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { variantsOf } from '../cluster/volume-reports.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { whyReachUnknown } from '../pool/mesh/unreachable-pairs.ts';
+import { describeCrashed } from '../redundancy/crashed-bricks.ts';
 import { describeUnfilled, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
 import {
   describeUnknownBacklog,
@@ -45,6 +46,7 @@ export function closedOutageGates(
       ({ set, up }) =>
         describeUnfilled(unfilledBricks(set.bricks).filter((member) => up.includes(member))) ?? [],
     ),
+    ...[describeCrashed(sets.flatMap(({ up }) => up)) ?? []].flat(),
     ...sets.flatMap(({ set }) => whyNotCompared(set.bricks) ?? []),
   ];
 }

@@ -4,6 +4,7 @@
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { VolumeKind } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
+import { hasCrashed } from '../redundancy/crashed-bricks.ts';
 import { unfilledBricks } from '../redundancy/unfilled-bricks.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { healSources } from './heal-backlog.ts';
@@ -23,7 +24,7 @@ export function isOutdated(own: ClusterBrick, set: readonly ClusterBrick[], kind
   // After an outage, all other bricks have marks. Fewer do at the end of a heal, because servers report at different times.
   const sources = healSources(kind, set);
   const isBehind = set.length > 1 && set.every((member) => sources.includes(member) === (member !== own));
-  return isBehind || unfilledBricks(set).includes(own);
+  return isBehind || (hasCrashed(own) && !set.every(hasCrashed)) || unfilledBricks(set).includes(own);
 }
 
 /** The first online server of the volume that may add bricks. */

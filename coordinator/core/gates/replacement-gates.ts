@@ -10,6 +10,7 @@ import {
 import { listBricks } from '../cluster/wording.ts';
 import { deadMembers, poolOf } from '../pool/pool.ts';
 import { type BrickInSet, livenessOf, toleratedLosses } from '../redundancy/brick-in-set.ts';
+import { describeCrashed } from '../redundancy/crashed-bricks.ts';
 import { whyNotHealed } from '../redundancy/heal-daemons.ts';
 import { describeUnfilled, hasAllFiles, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
@@ -90,7 +91,9 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     const unknown = unknownBacklog(kind, set, isDead);
     if (unknown.length > 0) return describeUnknownBacklog(unknown);
     const waiting = isDead ? backlogBesideDead(kind, found) : healBacklog(kind, set);
-    if (waiting.length === 0) return whyOthersUnfilled(volume, found, isDead);
+    // Beside a dead brick, a crash cannot be settled. It is a loss of the plan instead.
+    if (waiting.length === 0)
+      return whyOthersUnfilled(volume, found, isDead) ?? (isDead ? null : describeCrashed(others));
     return `${listBricks(waiting)} ${waiting.length === 1 ? 'has' : 'have'} pending heals: the other bricks of the subvolume do not have this data yet`;
   },
 

@@ -10,6 +10,7 @@ import { accountFindings } from './account-findings.ts';
 import { subvolumeFindings } from './brick-findings.ts';
 import { censusFindings } from './census-findings.ts';
 import { configurationFindings } from './configuration-findings.ts';
+import { crashFindings } from './crash-findings.ts';
 import { deadDiskFindings } from './dead-disk-findings.ts';
 import { diskFindings } from './disk-findings.ts';
 import { diskSupplyFindings } from './disk-supply-findings.ts';
@@ -67,6 +68,7 @@ export function collectFindings(
     ...cluster.volumes.flatMap(optionFindings),
     ...hazardFindings(state, cluster),
     ...redundancyFindings(state, cluster),
+    ...crashFindings(state, cluster),
     ...volumeFindings(state, cluster, conclusions),
     ...clientFindings(state, cluster),
     ...replicationFindings(cluster),

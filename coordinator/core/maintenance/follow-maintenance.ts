@@ -16,6 +16,7 @@ import { isServing } from '../pool/mesh/find-gone.ts';
 import { relevantEvidence } from '../pool/mesh/relevant-evidence.ts';
 import { describeUnreachable, unreachablePairs } from '../pool/mesh/unreachable-pairs.ts';
 import { poolWith } from '../pool/pool.ts';
+import { describeCrashed } from '../redundancy/crashed-bricks.ts';
 import { describeUnfilled } from '../redundancy/unfilled-bricks.ts';
 import { findObstacles } from './foresee-outage.ts';
 
@@ -142,9 +143,8 @@ function whyNotBack({ unfilledSince = {} }: State, cluster: Cluster, server: Clu
   const members = new Set(pool.flatMap((member) => member.server?.name ?? []));
   const blocked = unreachablePairs(cluster, members).filter(({ to }) => to === name);
   const sets = setsOn(cluster, server);
-  const down = sets
-    .flatMap(({ set }) => set.bricks)
-    .filter((member) => member.server === server && member.isUp !== true);
+  const own = sets.flatMap(({ set }) => set.bricks).filter((member) => member.server === server);
+  const down = own.filter(({ isUp }) => isUp !== true);
   // The first sign counts, because the next server would otherwise go down before it is confirmed.
   const unfilled = describeUnfilled(
     sets.flatMap(({ volume: { volume }, set }) =>
@@ -160,6 +160,6 @@ function whyNotBack({ unfilledSince = {} }: State, cluster: Cluster, server: Clu
       ({ brick, isUp }) => `${brickSpec(brick)} is ${isUp === false ? 'down' : 'in an unknown state'}`,
     ),
     ...pendingHeals(setsOn(cluster, server)),
-    ...(unfilled === null ? [] : [unfilled]),
+    ...[unfilled ?? [], describeCrashed(own) ?? []].flat(),
   ];
 }

@@ -10,6 +10,7 @@ import { listBricks } from '../cluster/wording.ts';
 import { isBacklog, mayStart, whyNotCompared } from '../gates/heal-backlog.ts';
 import { aheadOfPartners, hasLostFiles } from '../gates/marks-of-dead.ts';
 import { type BrickInSet, findBrick } from '../redundancy/brick-in-set.ts';
+import { hasCrashed } from '../redundancy/crashed-bricks.ts';
 import { neededBricks } from '../redundancy/needed-bricks.ts';
 import { hasAllFiles, holdsUnderHalf } from '../redundancy/unfilled-bricks.ts';
 import { describeFiles } from './ending-stakes.ts';
@@ -32,6 +33,7 @@ export function replacementStakes(
     ...lossOfUnhealed(volume, found),
     ...lossOf('heal-incomplete', subject, warnOfUnfilled(volume, found)),
     ...lossOf('heal-incomplete', subject, warnOfBacklog(volume, found)),
+    ...lossOf('outdated-copies', subject, warnOfCrashes(found)),
     // The marks for a dead brick stay until it is replaced.
     ...lossOf('copies-not-compared', subject, whyNotCompared(found.others)),
   ];
@@ -86,6 +88,12 @@ function warnOfUnfilled({ volume }: ClusterVolume, { member, others }: BrickInSe
   );
   if (member.isUp === true || doubtful.length === 0 || hasAllFiles(volume, others, doubtful)) return null;
   return `the heal of ${listBricks(doubtful)} may be incomplete: check the files there, and keep the disk of ${brickSpec(member.brick)}`;
+}
+
+function warnOfCrashes({ member, others }: BrickInSet): string | null {
+  const crashed = others.filter(hasCrashed);
+  if (crashed.length === 0) return null;
+  return `${listBricks(crashed)} crashed, so the new brick can get old data of recently changed files: keep the disk of ${brickSpec(member.brick)}`;
 }
 
 /** Beside a brick that may come back, such heals close a gate instead. */

@@ -5,6 +5,7 @@ import { accessRisks } from './access-risks.ts';
 import { detachRisks, fullHealRisks, mixedTypeRisks, restartRisks, thickBrickRisks } from './brick-risks.ts';
 import { commitStakes, replacementStakes } from './brick-stakes.ts';
 import { discardStakes, mixtureRisks, repairStakes } from './copy-risks.ts';
+import { crashStakes } from './crash-stakes.ts';
 import { formatRisks } from './disk-risks.ts';
 import { formatStakes, releaseStakes, removalStakes } from './disk-stakes.ts';
 import { stopRisks } from './ending-risks.ts';
@@ -84,8 +85,13 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   'check-open-files': harmless,
   'stage-saved': harmless,
   'clear-restore': harmless,
+  'approve-heal': {
+    destroys: { what: 'the recent changes on a crashed brick', stakes: crashStakes },
+    risks: [],
+    operations: [],
+  },
+  // Only after that step, or if the other bricks are known to be complete.
   'mark-changes': harmless,
-  'approve-heal': harmless,
   'settle-crash': harmless,
   'save-copies': harmless,
   'heal-entries': harmless,

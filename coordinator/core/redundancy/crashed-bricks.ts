@@ -44,7 +44,7 @@ export function crashedSetsOf(volume: ClusterVolume): CrashedSet[] {
     if (crashed.length === 0) return [];
     const others = set.bricks.filter((member) => !hasCrashed(member));
     const survivors = toleratedLosses(volume.volume, others) >= 0 ? others : [];
-    return { volume, set, crashed, survivors, doubt: findDoubt(crashed, survivors) };
+    return { volume, set, crashed, survivors, doubt: findDoubt(volume, crashed, survivors) };
   });
 }
 
@@ -77,10 +77,20 @@ export function describeCrashed(bricks: readonly ClusterBrick[]): string | null 
   return `the copies on ${listBricks(crashed)} are unchecked after a crash (to see why: mortar health)`;
 }
 
-function findDoubt(crashed: readonly CrashedBrick[], survivors: readonly ClusterBrick[]): string | null {
+function findDoubt(
+  { volume }: ClusterVolume,
+  crashed: readonly CrashedBrick[],
+  survivors: readonly ClusterBrick[],
+): string | null {
   if (survivors.length === 0) return 'no complete copy is free of a crash';
   const ahead = crashed.filter(({ crash }) => crash.hadPendingHeals).map(({ member }) => member);
-  if (ahead.length > 0) return `${listBricks(ahead)} had pending heals before the crash`;
+  // There, each file that is being written has a mark, and one fragment alone is no copy.
+  if (ahead.length > 0 && volume.kind !== 'disperse')
+    return `${listBricks(ahead)} had pending heals before the crash`;
+  const tampered = [...crashed.map(({ member }) => member), ...survivors].filter(
+    ({ seen }) => seen?.walk?.tampered[0],
+  );
+  if (tampered.length > 0) return `files of ${listBricks(tampered)} were changed outside GlusterFS`;
   const unwatched = survivors.filter(({ server }) => server?.state.report.watchesCrashes !== true);
   if (unwatched.length > 0) return `no agent reports whether ${listBricks(unwatched)} crashed, too`;
   const restarted = survivors.filter(({ server, seen }) =>

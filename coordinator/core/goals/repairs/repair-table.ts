@@ -5,6 +5,7 @@ import { addThirdBricks } from './add-third-bricks.ts';
 import { raiseDirectoryQuota, raiseFileQuota } from './directory-quota-repairs.ts';
 import { healCorrupt, healTampered, settleHalfMoved } from './file-repairs.ts';
 import { recountBricks, startGlusterd } from './glusterd-repairs.ts';
+import { healAfterCrash } from './heal-after-crash.ts';
 import {
   reserveForSystem,
   restoreReserve,
@@ -35,6 +36,7 @@ export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
   'disk-failed': replaceDisk,
   'brick-unmounted': remountDisk,
   'slot-unmounted': remountDisk,
+  'brick-crashed': healAfterCrash,
   'brick-down': startBrick,
   'heal-daemon-down': startHealDaemon,
   'quota-daemon-down': startQuotaDaemon,

@@ -14,6 +14,7 @@ import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { noCensuses } from '../census/no-censuses.ts';
+import { noCrashes } from '../crash/no-crashes.ts';
 import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import { noWaste } from '../waste/no-waste.ts';
@@ -48,6 +49,7 @@ const obeyer = createObeyer({
     stateDirectory: '/nonexistent',
     censuses: noCensuses,
     waste: noWaste,
+    ...noCrashes,
     runDirectory: '/nonexistent',
     procDirectory: '/nonexistent',
     slots: () => [],

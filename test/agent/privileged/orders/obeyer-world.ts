@@ -17,6 +17,7 @@ import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { type LogRecord, recordLog } from '../../../support/runtime/log-recorder.ts';
 import { noCensuses } from '../census/no-censuses.ts';
+import { noCrashes } from '../crash/no-crashes.ts';
 import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import {
@@ -98,6 +99,7 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           stateDirectory: '/nonexistent',
           censuses: noCensuses,
           waste: noWaste,
+          ...noCrashes,
           runDirectory: '/nonexistent',
           procDirectory: '/nonexistent',
           slots: () => [],

@@ -1,0 +1,115 @@
+// Notices the crashes of this server's bricks, and keeps each on disk until the coordinator settles it. A new boot without a note of an
+// orderly shutdown is a crash. A container gets a new boot ID at each start, although it shares the kernel.
+import { join } from 'node:path';
+import { MortarError } from '../../../shared/lib/errors.ts';
+import { Compile } from '../../../shared/model/compile.ts';
+import type { Brick } from '../../../shared/model/report/brick.ts';
+import type { BrickCrash } from '../../../shared/model/report/crash.ts';
+import { parseOrExplain } from '../../../shared/protocol/valid-json.ts';
+import { warnOfFailure } from '../../../shared/runtime/failures.ts';
+import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
+import type { HostEdges } from '../host-edges.ts';
+import { afterBoot, afterLook, CrashRecord, keyOf, marginOf, type Noted } from './follow-crashes.ts';
+import { awaitShutdown, type ShutdownEdges, wasOrderly } from './note-shutdown.ts';
+
+type OfBrick = Pick<Noted, 'volumeId' | 'path'>;
+
+export interface CrashWatch {
+  of(brick: OfBrick): Noted | undefined;
+  /** Takes each look at the bricks, and adds `crash` and `restartedAt`. Its errors are only logged. */
+  withCrashes(bricks: Brick[]): Promise<Brick[]>;
+  /** Replaces the crash of a brick, or with null ends it. Resolves when that is on disk. */
+  change(brick: OfBrick, crash: BrickCrash | null): Promise<void>;
+}
+
+/** The time of the last look is stored this often. It tells whether another brick was restarted before or after a crash. */
+const storeEveryMs = 20_000;
+/** The servers of a new volume notice it up to this long after each other. */
+const noticedWithinMs = 30_000;
+const validator = Compile(CrashRecord);
+
+export async function openCrashWatch(
+  edges: ShutdownEdges & Pick<HostEdges, 'clock' | 'log' | 'procDirectory'>,
+): Promise<CrashWatch> {
+  const { clock, log, filesystem } = edges;
+  const file = join(edges.stateDirectory, 'crashes.json');
+  const warn = warnOfFailure(log, 'cannot watch for crashes');
+  const readKernel = async (name: string): Promise<string> =>
+    (await readTextOrNull(filesystem, join(edges.procDirectory, name), 1024).catch(warn))?.trim() ?? '';
+  const boot = await readKernel('sys/kernel/random/boot_id');
+  const marginMs = marginOf(Number(await readKernel('sys/vm/dirty_expire_centisecs')));
+  const last = await readTextOrNull(filesystem, file, 4 * 1024 ** 2)
+    .then(parseRecord)
+    .catch(warn);
+  let record: CrashRecord = last ?? { boot, seenAt: clock.now(), marginMs, bricks: [] };
+  let stored = last;
+  let crashed: CrashRecord | undefined;
+  let isAwaiting = false;
+  let saved: Promise<unknown> = Promise.resolve();
+  // An earlier agent would not have noticed if they crashed at this boot.
+  let bootedAt = last
+    ? null
+    : clock.now() - Math.floor(1_000 * Number.parseFloat(await readKernel('uptime')));
+
+  function save(): Promise<void> {
+    const saving = saved.then(async () => {
+      const current = record;
+      await writeFileDurably(filesystem, file, JSON.stringify(current), { mode: 0o600 });
+      stored = current;
+    });
+    saved = saving.catch(() => undefined);
+    return saving;
+  }
+
+  async function keep(): Promise<void> {
+    const isOld = record.bricks.length > 0 && Math.abs(record.seenAt - (stored?.seenAt ?? 0)) >= storeEveryMs;
+    if (isOld || outlineOf(record) !== outlineOf(stored)) await save();
+    if (!isAwaiting) await awaitShutdown(edges);
+    isAwaiting = true;
+  }
+
+  if (last && boot !== '' && last.boot !== boot) {
+    const isOrderly = (await wasOrderly(last.boot, edges).catch(warn)) === true;
+    if (!isOrderly) log.warn({ boot: last.boot }, 'the last boot has ended without an orderly shutdown');
+    crashed = isOrderly ? undefined : last;
+    record = { ...afterBoot(last, boot, isOrderly, clock.now()), marginMs };
+    await keep().catch(warn);
+  }
+
+  return {
+    of: (brick) => record.bricks.find((noted) => keyOf(noted) === keyOf(brick)),
+
+    async withCrashes(bricks) {
+      if (boot === '') return bricks;
+      const now = clock.now();
+      const newSince = Math.max(0, bootedAt || now - noticedWithinMs);
+      record = afterLook(record, { bricks, now, newSince, crashed });
+      [bootedAt, crashed] = [null, undefined];
+      await keep().catch(warn);
+      const byKey = new Map(record.bricks.map((noted) => [keyOf(noted), noted]));
+      return bricks.map((brick) => {
+        const { crash, restartedAt } = byKey.get(keyOf(brick)) ?? {};
+        return { ...brick, ...(crash && { crash }), ...(restartedAt !== undefined && { restartedAt }) };
+      });
+    },
+
+    change(brick, crash) {
+      const bricks = record.bricks.map((noted) => {
+        const { crash: _, ...rest } = noted;
+        return keyOf(noted) === keyOf(brick) ? { ...rest, ...(crash && { crash }) } : noted;
+      });
+      record = { ...record, bricks };
+      return save();
+    },
+  };
+}
+
+function outlineOf(record: CrashRecord | null | undefined): string | undefined {
+  return JSON.stringify(record, (key, value) => (key === 'seenAt' ? undefined : value));
+}
+
+function parseRecord(text: string | null): CrashRecord | null {
+  const parsed = text === null ? null : parseOrExplain('crashes', validator, text);
+  if (parsed?.ok === false) throw new MortarError('bad-input', parsed.sentence);
+  return parsed?.value ?? null;
+}

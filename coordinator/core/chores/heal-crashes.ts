@@ -1,0 +1,89 @@
+// Orders the heal of crashed bricks: a survivor marks its recent changes, and when no heal is pending any more, the crashes are settled.
+// Each order of the marking follows a new check of the whole set.
+import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { type ChoreStep, type Chores, isPending, subjectOf } from '../cluster/chore.ts';
+import type { Cluster, ClusterBrick } from '../cluster/cluster.ts';
+import type { State } from '../cluster/state.ts';
+import { listBricks } from '../cluster/wording.ts';
+import { unhealed, unknownBacklog } from '../gates/heal-backlog.ts';
+import { whyUnsupported } from '../gates/unsupported-volume.ts';
+import { policyOf } from '../plans/policy-of.ts';
+import { type CrashedSet, crashedSets, settleSteps, windowStart } from '../redundancy/crashed-bricks.ts';
+import { describeUnfilled, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
+import { isAllowedBy } from './stops.ts';
+import { unaskedTable } from './unasked-table.ts';
+
+const { rests } = unaskedTable['mark-changes'];
+
+export function dueCrashChores(state: State, cluster: Cluster, chores: Chores): ChoreStep[] {
+  return crashedSets(cluster).flatMap((set): ChoreStep[] => {
+    const marker = markerOf(set);
+    if (marker === undefined || whyNotMarkable(set) !== null) return [];
+    const status = markingOf(set)?.status;
+    if (status === 'marked' && isHealed(set))
+      return settleSteps(set).filter((step) => isRested(step, chores, cluster.now));
+    if (status === 'running' || !mayHeal(state, set)) return [];
+    const restMs = status === 'failed' ? rests.failed : status === 'marked' ? rests.usual : rests.unfinished;
+    return markSteps(set, marker).filter((step) => isRested(step, chores, cluster.now, restMs));
+  });
+}
+
+/** Whether the last chore of the same subject is old enough. */
+export function isRested(step: ChoreStep, chores: Chores, now: number, restMs = rests.unfinished): boolean {
+  const last = chores.get(subjectOf(step));
+  return last === undefined || (!isPending(last, now) && now - last.order.issuedAt >= restMs);
+}
+
+/** Whether the heal of the set needs no further approval. */
+export function mayHeal(state: State, set: CrashedSet): boolean {
+  if (set.survivors.length === 0) return false;
+  const policy = policyOf(state, set.volume.volume.name);
+  return isApproved(set) || (set.doubt === null && isAllowedBy('mark-changes', policy));
+}
+
+export function isApproved({ crashed }: CrashedSet): boolean {
+  return crashed.every(({ crash }) => crash.isApproved === true);
+}
+
+/** Why the survivors of the set cannot mark their changes now, in one sentence; null if they can. */
+export function whyNotMarkable(crashed: CrashedSet): string | null {
+  const { volume, set, survivors } = crashed;
+  const away = set.bricks.filter(({ server, isUp }) => server?.isFresh !== true || isUp !== true);
+  if (away.length > 0) return `no recent report shows ${listBricks(away)} up`;
+  if (markerOf(crashed) === undefined) return `the agents of ${listBricks(survivors)} need an upgrade`;
+  const unfilled = unfilledBricks(set.bricks).filter((member) => survivors.includes(member));
+  return whyUnsupported(volume.volume) ?? describeUnfilled(unfilled);
+}
+
+/** The work for exactly the present crashes, or for more of them. */
+export function markingOf({ crashed, survivors }: CrashedSet) {
+  return survivors
+    .flatMap(({ seen }) => seen?.marking ?? [])
+    .find(({ crashes }) => crashed.every(({ crash }) => crashes.includes(crash.id)));
+}
+
+/** An arbiter does not see each write. */
+function markerOf(set: CrashedSet): ClusterBrick | undefined {
+  const marking = markingOf(set);
+  const able = set.survivors.filter(
+    ({ brick, server }) => !brick.isArbiter && server?.state.report.watchesCrashes,
+  );
+  return able.find(({ seen }) => marking !== undefined && seen?.marking === marking) ?? able[0];
+}
+
+function isHealed({ volume: { volume }, set: { bricks } }: CrashedSet): boolean {
+  return unhealed(volume.kind, bricks).length + unknownBacklog(volume.kind, bricks).length === 0;
+}
+
+function markSteps(set: CrashedSet, { server, brick }: ClusterBrick): StepOf<'mark-changes'>[] {
+  if (server === null) return [];
+  const { name: volume, id: volumeId } = set.volume.volume;
+  const crashed = set.crashed.map(({ member, crash }) => ({
+    host: member.brick.host,
+    path: member.brick.path,
+    crash: crash.id,
+  }));
+  const on = { server: server.name, volume, volumeId, path: brick.path };
+  const since = windowStart(set, server);
+  return [{ kind: 'mark-changes', ...on, crashed, since, ...(isApproved(set) && { isApproved: true }) }];
+}

@@ -1,0 +1,33 @@
+// The repair of crashed bricks whose heal does not start automatically. Its steps only store the approval with each crash, and the chores of
+// chores/heal-crashes.ts do the work.
+import { dayMs } from '../../../../shared/lib/time.ts';
+import type { Step } from '../../../../shared/model/plan/step.ts';
+import { mayHeal, whyNotMarkable } from '../../chores/heal-crashes.ts';
+import { bricksOf } from '../../cluster/cluster.ts';
+import { crashedSetsOf, describeCrashed, settleSteps } from '../../redundancy/crashed-bricks.ts';
+import type { Repair } from './repair.ts';
+import { draftForVolume, proofInVolume, whyBricksUnseen } from './volume-parts.ts';
+
+export const healAfterCrash: Repair = {
+  summary: 'Heal the recent changes',
+  steps: ['approve-heal'],
+  passesPlans: true,
+  draft: draftForVolume(({ state, volume }) => {
+    const sets = crashedSetsOf(volume).filter((set) => set.survivors.length > 0 && !mayHeal(state, set));
+    if (sets.length === 0) return { refusal: 'no heal waits for an approval' };
+    const steps = sets.flatMap(settleSteps).map((step): Step => ({ ...step, kind: 'approve-heal' }));
+    return { steps, obstacles: sets.flatMap((set) => whyNotMarkable(set) ?? []) };
+  }),
+  whyNotEnded: proofInVolume((volume, { steps }) => {
+    const approved = bricksOf(volume).filter(({ server, brick }) =>
+      steps.some(
+        (step) => step.kind === 'approve-heal' && step.server === server?.name && step.path === brick.path,
+      ),
+    );
+    return whyBricksUnseen(approved) ?? describeCrashed(approved);
+  }),
+  // Other subvolumes may have no survivor.
+  isPartial: () => true,
+  endsWithinMs: dayMs,
+  unattended: () => 'propose',
+};

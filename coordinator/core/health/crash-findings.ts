@@ -1,0 +1,31 @@
+// The finding about bricks that have crashed. It lasts until their copies are proved, also while their servers are offline again.
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import { markingOf, mayHeal, whyNotMarkable } from '../chores/heal-crashes.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { State } from '../cluster/state.ts';
+import { listBricks } from '../cluster/wording.ts';
+import { type CrashedSet, crashedSets } from '../redundancy/crashed-bricks.ts';
+import { makeFinding } from './make-finding.ts';
+
+/** One for each volume, with the case that asks most of an operator. */
+export function crashFindings(state: State, cluster: Cluster): Finding[] {
+  return [...Map.groupBy(crashedSets(cluster), ({ volume }) => volume)].map(([{ volume }, sets]) => {
+    const bricks = listBricks(sets.flatMap(({ crashed }) => crashed.map(({ member }) => member)));
+    const { as, note } = judge(state, sets);
+    const sentence = `${bricks} crashed, so recent changes of ${volume.name} may be missing there`;
+    return makeFinding('brick-crashed', volume.name, note ? `${sentence}; ${note}` : sentence, { as });
+  });
+}
+
+function judge(state: State, sets: readonly CrashedSet[]): { as?: string; note?: string | null } {
+  const healable = sets.filter(({ survivors }) => survivors.length > 0);
+  const proposed = healable.find((set) => !mayHeal(state, set));
+  if (proposed !== undefined) return { note: proposed.doubt };
+  const [note] = healable.flatMap((set) => whyNotMarkable(set) ?? markingOf(set)?.problem ?? []);
+  if (note !== undefined) return { as: 'waiting', note: `the heal waits: ${note}` };
+  if (healable.length < sets.length)
+    return { as: sets[0]?.set.bricks.length === 1 ? 'no-copies' : 'no-survivor' };
+  return state.intent.isFrozen
+    ? { as: 'waiting', note: 'the heal waits: the cluster is frozen' }
+    : { as: 'healing' };
+}

@@ -1,0 +1,192 @@
+// Cuts the power of one server at a time while a client writes without a sync. Mortar must notice it, heal the bricks, and report "OK" only
+// after that. The two other servers have confirmed every change, so none may be lost, whether it was synced or not.
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { runMortar } from '../../coordinator/cli/run-mortar.ts';
+import { describeLab } from '../machinery/describe-lab.ts';
+import { type CrashLab, crashedVolumes, crashVolumes, startCrashLab } from '../machinery/faults/crash-lab.ts';
+import { followCommand } from '../machinery/operator/follow-remedy.ts';
+import { wantsAllCases } from '../machinery/shortcuts.ts';
+import { triedDistributions } from '../machinery/tried-distributions.ts';
+import type { MortarLab } from '../mortar.ts';
+
+type Twist = 'a file stays open' | 'the coordinator is down' | 'it crashes again' | 'the mode is off';
+
+/** gluster3 has the arbiter, and no brick of the pair. */
+const cuts: readonly (readonly [server: number, twist: Twist | 'nothing else happens'])[] = [
+  [1, 'a file stays open'],
+  [3, 'the coordinator is down'],
+  [2, 'it crashes again'],
+  [1, 'the mode is off'],
+  [2, 'nothing else happens'],
+  [3, 'it crashes again'],
+  [1, 'it crashes again'],
+];
+const limitMs = 480_000;
+
+for (const distribution of triedDistributions()) {
+  describeLab(`power cuts on ${distribution}`, () => {
+    let lab: CrashLab;
+    let mortar: MortarLab;
+    /** How many names the cuts have changed without a mark, by volume. */
+    const silent = new Map<string, number>();
+    const command = (line: string) => runMortar(line.split(' '), { url: mortar.url });
+    const say = (text: string) =>
+      process.stderr.write(`${new Date().toISOString()} ${distribution}: ${text}\n`);
+
+    /** Asks often, so that a short "OK" is not missed. Returns the volumes that had the finding until then. */
+    async function untilHealthy(): Promise<Set<string>> {
+      const seen = new Set<string>();
+      let last = '';
+      await mortar.until(
+        'a healthy cluster',
+        async () => {
+          const { status, findings } = await mortar.get('/v1/health');
+          const crashes = findings.filter(({ code }: { code: string }) => code === 'brick-crashed');
+          for (const { subject } of crashes) seen.add(subject);
+          const text = findings
+            .map(({ code, subject, sentence }: Record<string, string>) =>
+              code === 'brick-crashed' && sentence?.includes(';') ? sentence : `${code} ${subject}`,
+            )
+            .join(', ');
+          if (text !== last) say(`${status}: ${text}`);
+          last = text;
+          return status === 'ok';
+        },
+        limitMs,
+      );
+      return seen;
+    }
+
+    async function setMode(mode: string): Promise<void> {
+      for (const { name } of crashVolumes)
+        expect((await command(`policy ${name} --set=mode=${mode}`)).code).toBe(0);
+    }
+
+    beforeAll(async () => {
+      lab = await startCrashLab(`cuts-${distribution}`, distribution);
+      mortar = lab.mortar;
+      await lab.createVolumes();
+      await mortar.until(
+        'all volumes',
+        async () => (await mortar.get('/v1/volumes')).items.length === crashVolumes.length,
+      );
+      await untilHealthy();
+    }, limitMs);
+    afterAll(async () => {
+      for (const server of mortar?.lab.servers.filter((each) => each.isRunning()) ?? [])
+        say(
+          (
+            await server.run([
+              'sh',
+              '-c',
+              `journalctl -o cat -u mortar-privileged | grep -i 'crash\\|shutdown' | cut -c1-420 | tail -n 40`,
+            ])
+          ).stdout,
+        );
+      await mortar?.stop();
+    });
+
+    for (const [round, [index, twist]] of (wantsAllCases() ? cuts : cuts.slice(0, 4)).entries()) {
+      test(`the bricks agree after a cut of gluster${index}, if ${twist}`, {
+        timeout: 2 * limitMs,
+      }, async () => {
+        const server = mortar.lab.server(index);
+        const hit = crashVolumes.filter((volume) =>
+          lab.bricksOf(volume).some((brick) => brick.server === server),
+        );
+        const names = hit.map(({ name }) => name).sort();
+        const inChangedDirectories = (script: string) =>
+          server.sh(
+            `for volume in ${names.join(' ')}; do cd /bricks/b1/$volume/round-${round}/still; ${script}; done`,
+          );
+        const isOff = twist === 'the mode is off';
+        const cut = async (): Promise<void> => {
+          await server.powerCut();
+          say(`cut ${server.name}`);
+          if (twist === 'the coordinator is down') return server.boot();
+          await mortar.until('a problem', async () => (await mortar.get('/v1/health')).status !== 'ok');
+        };
+
+        if (isOff) await setMode('off');
+        const stopWriting = await lab.startWriting(round);
+        if (twist === 'the coordinator is down') await mortar.stopCoordinator('SIGKILL');
+        await cut();
+        let healthy = twist === 'the coordinator is down' ? undefined : untilHealthy();
+        if (!server.isRunning()) await server.boot();
+        if (twist !== 'a file stays open') await stopWriting();
+        for (const volume of hit) {
+          const count = await lab.countSilent(volume, round).catch(() => 0);
+          silent.set(volume.name, (silent.get(volume.name) ?? 0) + count);
+          say(`${count} names of ${volume.name} differ without a mark`);
+        }
+
+        if (twist === 'the coordinator is down') {
+          for (const end of ['', '-wal', '-shm'])
+            await rm(join(mortar.directory, `state/cache.db${end}`), { force: end !== '' });
+          await mortar.startCoordinator();
+          healthy = untilHealthy();
+        }
+        if (twist === 'it crashes again') {
+          const marker = mortar.lab.server(index === 1 ? 2 : 1);
+          await marker.sh(
+            `until grep -qsa -e '--client-pid=-1[2]' /proc/[0-9]*/cmdline; do sleep 0.2; done; sleep 1`,
+            { timeoutMs: limitMs },
+          );
+          await cut();
+          await server.boot();
+        }
+        if (isOff) {
+          await expect.poll(() => crashedVolumes(mortar), { timeout: 60_000 }).toEqual(names);
+          await expect
+            .poll(async () => (await command('maintenance gluster2 --check')).stdout, {
+              timeout: 180_000,
+              interval: 2_000,
+            })
+            .toMatch(/are unchecked after a crash/);
+          expect(await crashedVolumes(mortar)).toEqual(names);
+          // Only this brick has them.
+          await inChangedDirectories('mkdir foreign; echo only | tee foreign/file >foreign-file');
+          await Promise.all(
+            names.map((name) => followCommand(mortar, name, `mortar repair brick-crashed ${name}`)),
+          );
+        }
+
+        expect([...((await healthy) ?? [])].sort()).toEqual(names);
+        expect(await crashedVolumes(mortar)).toEqual([]);
+        if (twist === 'a file stays open') await stopWriting();
+        if (isOff) {
+          expect(await inChangedDirectories('cat foreign/file foreign-file || echo $volume')).toBe(
+            'only\n'.repeat(2 * hit.length),
+          );
+          await inChangedDirectories('rm -r foreign foreign-file');
+          await setMode('plan');
+        }
+        await lab.expectRight();
+      });
+    }
+
+    test('the cuts have made copies of each volume differ', () => {
+      expect(crashVolumes.filter(({ name }) => !silent.get(name))).toEqual([]);
+    });
+
+    test('orderly restarts raise nothing, with or without a running agent', {
+      timeout: 2 * limitMs,
+    }, async () => {
+      const [first, second] = [mortar.lab.server(1), mortar.lab.server(2)];
+      await first.sh(
+        'systemctl kill --signal=KILL mortar-privileged; systemctl restart mortar-privileged mortar-agent',
+      );
+      await second.sh('systemctl stop mortar-agent mortar-privileged');
+      for (const server of [second, first]) {
+        await server.reboot();
+        await server.sh(
+          `until grep -qs "$(cat /proc/sys/kernel/random/boot_id)" /var/lib/mortar/privileged/crashes.json; do sleep 0.2; done`,
+        );
+        expect(await server.readFile('/var/lib/mortar/privileged/crashes.json')).not.toMatch(/"crash"/);
+        expect([...(await untilHealthy())]).toEqual([]);
+      }
+    });
+  });
+}
