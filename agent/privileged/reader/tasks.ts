@@ -1,8 +1,10 @@
 // What the reader can be asked to do. A task takes one value and returns one, both as JSON. It may be killed at any line and run again.
 
+import { takeCensusTask } from '../census/program/census-task.ts';
 import { listChanges } from './list-changes.ts';
 
 export const tasks = {
+  census: takeCensusTask,
   'list-changes': listChanges,
 } satisfies Record<string, (input: never) => unknown>;
 
