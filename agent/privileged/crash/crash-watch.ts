@@ -42,7 +42,7 @@ export async function openCrashWatch(
     .then(parseRecord)
     .catch(warn);
   let record: CrashRecord = last ?? { boot, seenAt: clock.now(), marginMs, bricks: [] };
-  let stored = last;
+  let stored = last ?? null;
   let crashed: CrashRecord | undefined;
   let isAwaiting = false;
   let saved: Promise<unknown> = Promise.resolve();
@@ -104,7 +104,7 @@ export async function openCrashWatch(
   };
 }
 
-function outlineOf(record: CrashRecord | null | undefined): string | undefined {
+function outlineOf(record: CrashRecord | null): string {
   return JSON.stringify(record, (key, value) => (key === 'seenAt' ? undefined : value));
 }
 

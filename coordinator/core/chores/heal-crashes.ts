@@ -29,7 +29,12 @@ export function dueCrashChores(state: State, cluster: Cluster, chores: Chores): 
 }
 
 /** Whether the last chore of the same subject is old enough. */
-export function isRested(step: ChoreStep, chores: Chores, now: number, restMs = rests.unfinished): boolean {
+export function isRested(
+  step: ChoreStep,
+  chores: Chores,
+  now: number,
+  restMs: number = rests.unfinished,
+): boolean {
   const last = chores.get(subjectOf(step));
   return last === undefined || (!isPending(last, now) && now - last.order.issuedAt >= restMs);
 }

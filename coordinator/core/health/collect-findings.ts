@@ -10,7 +10,7 @@ import { accountFindings } from './account-findings.ts';
 import { subvolumeFindings } from './brick-findings.ts';
 import { censusFindings } from './census-findings.ts';
 import { configurationFindings } from './configuration-findings.ts';
-import { crashFindings } from './crash-findings.ts';
+import { crashFindings, untilHeardAgain } from './crash-findings.ts';
 import { deadDiskFindings } from './dead-disk-findings.ts';
 import { diskFindings } from './disk-findings.ts';
 import { diskSupplyFindings } from './disk-supply-findings.ts';
@@ -83,7 +83,11 @@ export function collectFindings(
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),
   ];
   const traced = traceCauses(
-    withOwn(withMesh(holdRemovals(findings, cluster), cluster), state, cluster.now),
+    withOwn(
+      untilHeardAgain(withMesh(holdRemovals(findings, cluster), cluster), state, cluster),
+      state,
+      cluster.now,
+    ),
     cluster,
   );
   return sortFindings(markExpected(traced, state.intent.maintenance, cluster));

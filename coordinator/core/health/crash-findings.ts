@@ -1,11 +1,14 @@
 // The finding about bricks that have crashed. It lasts until their copies are proved, also while their servers are offline again.
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { markingOf, mayHeal, whyNotMarkable } from '../chores/heal-crashes.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { type CrashedSet, crashedSets } from '../redundancy/crashed-bricks.ts';
 import { makeFinding } from './make-finding.ts';
+
+/** Less than the silence of a dead server. */
+const heardWithinMs = 4_000;
 
 /** One for each volume, with the case that asks most of an operator. */
 export function crashFindings(state: State, cluster: Cluster): Finding[] {
@@ -15,6 +18,27 @@ export function crashFindings(state: State, cluster: Cluster): Finding[] {
     const sentence = `${bricks} crashed, so recent changes of ${volume.name} may be missing there`;
     return makeFinding('brick-crashed', volume.name, note ? `${sentence}; ${note}` : sentence, { as });
   });
+}
+
+/**
+ * Adds the `server-dead` and `server-off-bus` of the last activation whose agents are not back yet. A server that boots answers probes before
+ * its agent tells of a crash, and health must not be OK in between.
+ */
+export function untilHeardAgain(findings: Finding[], state: State, cluster: Cluster): Finding[] {
+  const isAway = ({ code }: Finding): boolean => code === 'server-dead' || code === 'server-off-bus';
+  const held = (state.findings ?? []).filter(isAway).flatMap(({ code, subject, sentence }) => {
+    const server = serverNamed(cluster, subject);
+    const isHeard = server?.isFresh === true && cluster.now - (server.state.beatAt ?? 0) < heardWithinMs;
+    const hasOther = findings.some(
+      (each) =>
+        each.code === 'network-split' ||
+        ((isAway(each) || each.code === 'server-silent') && each.subject === subject),
+    );
+    return server === undefined || isHeard || hasOther
+      ? []
+      : makeFinding(code, subject, sentence, { SERVER: subject });
+  });
+  return [...findings, ...held];
 }
 
 function judge(state: State, sets: readonly CrashedSet[]): { as?: string; note?: string | null } {

@@ -116,11 +116,12 @@ for (const distribution of triedDistributions()) {
         let healthy = twist === 'the coordinator is down' ? undefined : untilHealthy();
         if (!server.isRunning()) await server.boot();
         if (twist !== 'a file stays open') await stopWriting();
-        for (const volume of hit) {
-          const count = await lab.countSilent(volume, round).catch(() => 0);
-          silent.set(volume.name, (silent.get(volume.name) ?? 0) + count);
-          say(`${count} names of ${volume.name} differ without a mark`);
-        }
+        const counts = await Promise.all(hit.map((volume) => lab.countSilent(volume, round).catch(() => 0)));
+        for (const [at, { name }] of hit.entries())
+          silent.set(name, (silent.get(name) ?? 0) + (counts[at] ?? 0));
+        say(
+          `names that differ without a mark: ${hit.map(({ name }, at) => `${name} ${counts[at]}`).join(', ')}`,
+        );
 
         if (twist === 'the coordinator is down') {
           for (const end of ['', '-wal', '-shm'])

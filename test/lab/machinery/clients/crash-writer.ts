@@ -95,4 +95,5 @@ async function keepWriting(): Promise<void> {
   for (const file of files) fs.closeSync(file);
 }
 
-await { prepare, change, write: keepWriting }[phase]?.();
+const phases: Record<string, () => unknown> = { prepare, change, write: keepWriting };
+await phases[phase]?.();
