@@ -4,6 +4,7 @@
 // biome-ignore format: one row per line
 export const slowUnitTests = [
   ['agent/privileged/census/census', 22, 'gate', 'agent/privileged/census/ agent/privileged/reader/'],
+  ['agent/privileged/scrub/program', 25, 'gate', 'agent/privileged/scrub/ agent/privileged/reader/'],
   ['agent/doctor/doctor', 3, 'main'],
   ['agent/main', 3, 'main'],
   ['agent/mesh/neighbours', 3, 'main'],
@@ -59,6 +60,7 @@ export const slowUnitTests = [
   ['coordinator/cli/export', 3, 'main'],
   ['coordinator/cli/many-volumes', 3, 'main'],
   ['coordinator/cli/move', 3, 'main'],
+  ['coordinator/cli/scrub', 3, 'main'],
   ['coordinator/cli/snapshots', 3, 'main'],
   ['coordinator/cli/two-people', 3, 'main'],
   ['coordinator/cli/typed-values', 3, 'main'],
@@ -141,6 +143,7 @@ export const slowUnitTests = [
   ['simulation/crash-points/verbs', 54, 'gate', 'privileged/verbs/'],
   ['simulation/mesh/mesh', 6, 'gate', 'agent/mesh/'],
   ['simulation/quiet', 7, 'gate', 'coordinator/loop/'],
+  ['simulation/scrub', 3, 'main'],
   ['simulation/simulation', 48, 'gate', 'test/simulation/'],
   ['simulation/stopped-by-hand', 3, 'main'],
   ['simulation/volume-life', 12, 'gate', 'volume-status-goals purge-volume end-volume'],

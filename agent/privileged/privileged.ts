@@ -63,6 +63,7 @@ import { watchTaskProcesses } from './root-observers/task-processes.ts';
 import { watchTls } from './root-observers/tls-problems.ts';
 import { createS3Part } from './s3/s3-part.ts';
 import { createSavedLister } from './saved/list-parts.ts';
+import { openScrubber } from './scrub/scrubber.ts';
 import type { Entrance } from './socket/unix-socket.ts';
 import { createSystemctl } from './systemctl.ts';
 import { startWalker } from './walk/start-walker.ts';
@@ -140,6 +141,8 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     stack.defer('the work on directories', () => directories.stop());
     const censuses = await openCensusTaker(host);
     stack.defer('the verification of moves', () => censuses.stop());
+    const scrubs = await openScrubber(host);
+    stack.defer('the scrubs', () => scrubs.stop());
     const waste = createWasteKeeper(host, config.brickWalk.entriesPerSecond > 0);
     stack.defer('the counts of waste', () => waste.stop());
     const crashes = await openCrashWatch(host);
@@ -155,6 +158,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       waste,
       crashes,
       marker,
+      scrubs,
       tryVolume: edges.tryVolume,
     };
     const obeyer = createObeyer({ server, readPublicKey, epochs, journal, tickets, clock, log, step });
@@ -212,6 +216,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
             .then(checkTls)
             .then(searcher.withMoves)
             .then(censuses.withCensuses)
+            .then(scrubs.withScrubs)
             .then(directories.withJobs),
         clock,
       ),

@@ -135,6 +135,14 @@ const rows = {
     stoppedBy: ['freeze'],
     harmless: 'Only reads',
   },
+  'scrub-brick': {
+    by: 'chore',
+    what: 'Scrub',
+    when: 'Scheduled, or after crashes',
+    rests: { unfinished: 30_000, failed: hourMs },
+    stoppedBy: ['freeze'],
+    harmless: 'Only reads',
+  },
 
   expand: {
     by: 'plan',
@@ -162,6 +170,14 @@ const rows = {
     stoppedBy: unlessOff,
     needs: { setting: 'replace.auto=on', isSet: ({ replace }) => replace.auto === 'on' },
     harmless: 'Only from complete copies',
+  },
+  'restart-crashed': {
+    by: 'plan',
+    what: 'Restart a brick or self-heal daemon',
+    when: 'It has crashed',
+    rests: '3 a day',
+    stoppedBy: unlessAuto,
+    harmless: 'Never a stopped brick',
   },
   'renew-task': {
     by: 'plan',

@@ -4,7 +4,8 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { Space } from '../../../shared/model/plan/plan.ts';
-import { aimPercentOf, type Policy } from '../../../shared/model/policy/policy.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import { aimPercentOf } from '../../../shared/model/policy/policy-problems.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { freeInodesPercentOf } from '../cluster/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';

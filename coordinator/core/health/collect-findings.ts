@@ -30,6 +30,7 @@ import { portFindings } from './port-findings.ts';
 import { redundancyFindings } from './redundancy-findings.ts';
 import { replicationFindings } from './replication-findings.ts';
 import { reportFindings } from './report-findings.ts';
+import { scrubFindings } from './scrub-findings.ts';
 import { serverFindings } from './server-findings.ts';
 import { slowDiskFindings } from './slow-disk-findings.ts';
 import { smartFindings } from './smart-findings.ts';
@@ -64,7 +65,7 @@ export function collectFindings(
     ...systemDiskFindings(cluster),
     ...thinPoolFindings(state, cluster),
     ...diskSupplyFindings(state, cluster),
-    ...cluster.volumes.flatMap(subvolumeFindings),
+    ...cluster.volumes.flatMap((volume) => subvolumeFindings(state, cluster, volume)),
     ...cluster.volumes.flatMap(optionFindings),
     ...hazardFindings(state, cluster),
     ...redundancyFindings(state, cluster),
@@ -79,6 +80,7 @@ export function collectFindings(
     ...firewallFindings(state, cluster),
     ...portFindings(state, cluster),
     ...censusFindings(state, cluster),
+    ...scrubFindings(state, cluster),
     ...planFindings(state, cluster, conclusions),
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),
   ];

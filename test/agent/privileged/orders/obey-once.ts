@@ -17,6 +17,7 @@ import { noCensuses } from '../census/no-censuses.ts';
 import { noCrashes } from '../crash/no-crashes.ts';
 import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
+import { noScrubs } from '../scrub/no-scrubs.ts';
 import { noWaste } from '../waste/no-waste.ts';
 import { self } from './make-order.ts';
 
@@ -48,6 +49,7 @@ const obeyer = createObeyer({
     directories: noDirectories,
     stateDirectory: '/nonexistent',
     censuses: noCensuses,
+    scrubs: noScrubs,
     waste: noWaste,
     ...noCrashes,
     runDirectory: '/nonexistent',

@@ -26,6 +26,7 @@ import {
   glusterFixture,
   withBricks,
 } from '../gluster-stand-in.ts';
+import { noScrubs } from '../scrub/no-scrubs.ts';
 import { noWaste } from '../waste/no-waste.ts';
 import { addBrickStep, makeOrder, self } from './make-order.ts';
 
@@ -98,6 +99,7 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           directories: noDirectories,
           stateDirectory: '/nonexistent',
           censuses: noCensuses,
+          scrubs: noScrubs,
           waste: noWaste,
           ...noCrashes,
           runDirectory: '/nonexistent',

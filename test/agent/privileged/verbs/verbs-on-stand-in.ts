@@ -14,6 +14,7 @@ import { noCrashes } from '../crash/no-crashes.ts';
 import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import { createGlusterStandIn, type GlusterStandIn } from '../gluster-stand-in.ts';
+import { noScrubs } from '../scrub/no-scrubs.ts';
 import { noWaste } from '../waste/no-waste.ts';
 
 export interface VerbsOnStandIn {
@@ -46,6 +47,7 @@ export async function openVerbs(
       directories: noDirectories,
       stateDirectory: '/nonexistent',
       censuses: noCensuses,
+      scrubs: noScrubs,
       waste: noWaste,
       ...noCrashes,
       runDirectory: '/nonexistent',
