@@ -73,7 +73,6 @@ export const slowLabTests = {
     ['lab/remedies/only-copies', 300, 'turn', 'file-repair/ file-repairs repair-files'],
     ['lab/remedies/saved-copies', 270, 'turn', 'saved'],
     ['lab/remedies/whole-files', 460, 'turn', 'file-repair/ privileged/heals/ split-brain losing-copies copy-parts'],
-    ['lab/repairs/missing-copies', 90, 'turn', 'guide/recovery'],
     ['lab/repairs/replace-brick', 420, 'gate', 'replace-brick replacement heal-rule verbs/heal.ts trial-mount'],
     ['lab/repairs/retire', 362, 'turn', 'retire detach-'],
     ['lab/repairs/root-bricks', 300, 'turn', 'root-brick root-reserve check-root'],

@@ -83,14 +83,17 @@ function findDoubt(
   survivors: readonly ClusterBrick[],
 ): string | null {
   if (survivors.length === 0) return 'no complete copy is free of a crash';
+  // Together they may have confirmed writes that no survivor has seen.
+  if (crashed.length > 1) return 'more than one brick of a subvolume crashed';
   const ahead = crashed.filter(({ crash }) => crash.hadPendingHeals).map(({ member }) => member);
   // There, each file that is being written has a mark, and one fragment alone is no copy.
   if (ahead.length > 0 && volume.kind !== 'disperse')
     return `${listBricks(ahead)} had pending heals before the crash`;
   const tampered = [...crashed.map(({ member }) => member), ...survivors].filter(
-    ({ seen }) => seen?.walk?.tampered[0],
+    ({ seen }) => seen?.walk?.tampered[0] ?? seen?.hasCorruptFiles,
   );
-  if (tampered.length > 0) return `files of ${listBricks(tampered)} were changed outside GlusterFS`;
+  if (tampered.length > 0)
+    return `files of ${listBricks(tampered)} are corrupt, or were changed outside GlusterFS`;
   const unwatched = survivors.filter(({ server }) => server?.state.report.watchesCrashes !== true);
   if (unwatched.length > 0) return `no agent reports whether ${listBricks(unwatched)} crashed, too`;
   const restarted = survivors.filter(({ server, seen }) =>

@@ -10,7 +10,7 @@ import type { Answer } from '../../support/runtime/coordinator-process.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { writeOverNfs, writeSteadily } from '../machinery/clients/write-over-nfs.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
-import { healFilms } from '../machinery/operator/missing-copies.ts';
+import { untilHealed } from '../machinery/operator/missing-copies.ts';
 import { printedMount } from '../machinery/operator/printed-mount.ts';
 import { storeClients } from '../machinery/operator/store-clients.ts';
 import { installOptional, provideOptional } from '../machinery/servers/optional-packages.ts';
@@ -245,7 +245,7 @@ for (const distribution of triedDistributions()) {
       const expansion = carryOut(mortar, '/v1/volumes/films/plans', { goal: 'grow' }, 2 * planLimitMs);
       // A power cut in the middle of add-brick can leave half of the bricks.
       for (const server of [held, ...[...gateways, other].filter((each) => each !== held)]) {
-        await healFilms(mortar, 6);
+        await untilHealed(mortar, 'films', 6);
         await server.powerCut();
         // The other gateway takes over while this one is off.
         if (server === held) expect((await holder()).name).not.toBe(held.name);
@@ -266,7 +266,7 @@ for (const distribution of triedDistributions()) {
       expect(Math.max(...pauses)).toBeLessThan(60);
 
       // GlusterFS refuses to mount a share while a running brick lacks its directory.
-      await healFilms(mortar, 6);
+      await untilHealed(mortar, 'films', 6);
       // Unlike a mount of the whole volume, that of a share does not know that the volume was expanded.
       const { stdout } = await runMortar(['shares', 'photos'], { url: mortar.url });
       await client.sh(printedMount(stdout, 'glusterfs').command);

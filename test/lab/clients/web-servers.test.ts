@@ -9,7 +9,6 @@ import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { syncDisks } from '../machinery/faults/power-cut.ts';
 import { createLab, type Lab } from '../machinery/lab.ts';
-import { lookupScript } from '../machinery/operator/missing-copies.ts';
 import { type GuideBlock, readGuide } from '../machinery/operator/read-guide.ts';
 import { installOptional, provideOptional } from '../machinery/servers/optional-packages.ts';
 import type { Server } from '../machinery/servers/server.ts';
@@ -108,7 +107,7 @@ describeLab('web servers with shared uploads', () => {
     );
     // The volume is only seconds old. Disks write by themselves what is older than 30 seconds.
     await three.sh(syncDisks);
-    // An upload in flight: the failing server loses the new file, which no heal restores without a lookup.
+    // An upload in flight: the failing server loses the new file, which GlusterFS alone never restores.
     await one.sh(`touch ${uploads}/0.txt`);
     await three.powerCut();
     await follow(during!);
@@ -116,12 +115,9 @@ describeLab('web servers with shared uploads', () => {
     await three.boot();
     await follow(back!);
     await one.sh('systemctl stop uploading');
-    // GlusterFS refuses a heal until all bricks are connected, which the lookups need too.
-    const repair = `gluster volume heal uploads\n${lookupScript('/bricks/b1/uploads-1').replaceAll('films', 'uploads')}`;
-    // The first lookups can miss the lost file, so the guide says to repeat them.
-    await waitFor('the lookups to end all heals', limitMs, async () => {
-      const { stdout } = await one.run(['sh', '-euc', `${repair}sleep 2; gluster volume heal uploads info`]);
-      return stdout.match(/^Number of entries: 0$/gm)?.length === 3;
+    await waitFor('the crash to be healed', 3 * limitMs, async () => {
+      const { stdout } = await one.run(['mortar', 'journal']);
+      return stdout.includes('is checked after its crash');
     });
     await follow(healed!);
 

@@ -13,6 +13,7 @@ import { listBricks, listed } from '../../cluster/wording.ts';
 import { closedFileGates } from '../../gates/file-repair-gates.ts';
 import { interruptedMoveOf } from '../../hazards/files-half-moved.ts';
 import type { PlanFor } from '../../plans/goal-rule.ts';
+import { describeCrashed } from '../../redundancy/crashed-bricks.ts';
 import { topOf } from '../../redundancy/heals/related-entries.ts';
 import { areOneFile } from './damaged-parts.ts';
 import { type Fate, fatesOf } from './file-fates.ts';
@@ -170,6 +171,8 @@ function replaceCopies({ cluster, volume, choices, member, others, files, stepOn
     if (source === undefined)
       return { ...hints, refusal: `${volume.volume.name} has no other copy of the files; ${guide}` };
     const healed = filesTo('heal');
+    const crashed = healed.length > 0 ? describeCrashed(others) : null;
+    if (crashed !== null) return { ...hints, refusal: crashed };
     for (const { brick, seen } of others) {
       const both = commonPaths(healed, [...(seen?.walk?.damaged ?? []), ...(seen?.corruptFiles ?? [])]);
       if (both.length > 0)

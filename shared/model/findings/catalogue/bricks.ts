@@ -110,7 +110,7 @@ export const aboutBricks = {
     cause:
       'The brick was replaced, wiped, or added to a stopped volume, and nothing marks it for a heal. Its subvolume has one copy less than it seems to have.',
     remedy:
-      'If a server has crashed or lost power, the fuller brick may be the outdated one: follow "Missing copies" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. Otherwise, restart the heal. If a plan is healing this brick, pause that plan first. The brick stops for a few seconds, which can interrupt the clients of a volume with two copies.',
+      'With brick-crashed, the fuller brick may be the outdated one: wait until that finding has ended. Otherwise, restart the heal. If a plan is healing this brick, pause that plan first. The brick stops for a few seconds, which can interrupt the clients of a volume with two copies.',
     on: 'SERVER',
     command:
       'gluster volume reset-brick VOLUME BRICK start && gluster volume reset-brick VOLUME BRICK BRICK commit force && sleep 10 && gluster volume heal VOLUME',
@@ -141,7 +141,7 @@ export const aboutBricks = {
     // A busy disk can miss the time limit of a few reads.
     graceMs: 5 * minuteMs,
     cause: indexLost,
-    remedy: `If a server has crashed or lost power, first follow "Missing copies" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host: a full heal can then overwrite good copies. ${restoreIndex} The command turns off granular heals, which would miss new files. When /var/log/glusterfs/glustershd.log shows the end of the full sweep, turn them on again: gluster volume heal VOLUME granular-entry-heal enable.`,
+    remedy: `If a server has crashed or lost power, first replace its brick: a full heal can then overwrite good copies. ${restoreIndex} The command turns off granular heals, which would miss new files. When /var/log/glusterfs/glustershd.log shows the end of the full sweep, turn them on again: gluster volume heal VOLUME granular-entry-heal enable.`,
     command: 'gluster volume heal VOLUME granular-entry-heal disable && gluster volume heal VOLUME full',
     cases: {
       dispersed: { cause: indexLost, ...healEachFile, remedy: `${restoreIndex} ${healEachFile.remedy}` },

@@ -14,6 +14,7 @@ import {
   type VolumeSpec,
 } from '../../../support/clusters/cluster-builder.ts';
 import { withConnected } from '../../../support/clusters/connected-clients.ts';
+import { crashOn, markedOn } from '../../../support/clusters/crashes.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 import { declaring } from '../../../support/clusters/declaring.ts';
 import { lostSubject, reportingLost, withLostDisk } from '../../../support/clusters/lost-disks.ts';
@@ -102,7 +103,25 @@ function declared(volume: object, clients: readonly string[] = []): Scene {
     withConnected(scene(cluster(60), change!)({ ...spec, rest: { ...rest, ...spec.rest } }), clients);
 }
 
+const crashed = (...changes: Change[]): Scene => scene(cluster(60), crashOn('gluster2'), ...changes);
+
 export const coordinatorTrials = {
+  'mark-changes': {
+    step: 'mark-changes',
+    due: crashed(),
+    harmful: {
+      'a crash of the other brick': crashed(crashOn('gluster1')),
+      'a restart of the other brick': crashed(bricks('gluster1', { restartedAt: morning })),
+      'data that only the crashed brick had': crashed(crashOn('gluster2', { hadPendingHeals: true })),
+    },
+  },
+  'settle-crash': {
+    step: 'settle-crash',
+    due: crashed(markedOn('gluster1', ['gluster2'])),
+    harmful: {
+      'a pending heal': crashed(markedOn('gluster1', ['gluster2']), bricks('gluster1', { pendingHeals: 1 })),
+    },
+  },
   'reclaim-space': {
     step: 'reclaim-space',
     due: scene(cluster(15, {})),
