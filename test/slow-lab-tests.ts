@@ -75,12 +75,12 @@ export const slowLabTests = {
     ['lab/remedies/only-copies', 300, 'turn', 'file-repair/ file-repairs repair-files'],
     ['lab/remedies/saved-copies', 270, 'turn', 'saved'],
     ['lab/remedies/whole-files', 460, 'turn', 'file-repair/ privileged/heals/ split-brain losing-copies copy-parts'],
-    ['lab/repairs/missing-copies', 90, 'turn', 'guide/recovery'],
     ['lab/repairs/replace-brick', 420, 'gate', 'replace-brick replacement heal-rule verbs/heal.ts trial-mount'],
     ['lab/repairs/retire', 362, 'turn', 'retire detach-'],
     ['lab/repairs/root-bricks', 300, 'turn', 'root-brick root-reserve check-root'],
     ['lab/resilience/chaos', 194, 'turn', 'privileged/orders/ retry-and-timeout advance- machinery/chaos/'],
     ['lab/resilience/histories', 206, 'turn', 'privileged/gluster/ volume-reports machinery/histories/'],
+    ['lab/resilience/power-cuts', 600, 'long', 'crash list-changes'],
     ['lab/self-tests/compare-views', 1, 'turn', 'histories/compare-views'],
     ['lab/self-tests/gluster-contract', 260, 'turn', 'test/simulation/gluster/'],
     ['lab/self-tests/judge-refusal', 1, 'turn', 'histories/judge-refusal'],
@@ -102,6 +102,7 @@ export const slowLabTests = {
     ['lab/remedies/split-brain', 360, 'turn', 'split-brain losing-copies copy-parts copy-rules advance-repair privileged/entries/'],
     ['lab/repairs/busy-dispersed', 220, 'turn', 'heal-marks heal-backlog heal-progress'],
     ['lab/repairs/maintenance', 350, 'turn', 'maintenance outage-gates'],
+    ['lab/repairs/restarts', 240, 'turn', 'crash-restarts fatal-signals start-repairs guide/access.md'],
   ],
   // These use the pool of shared-pool.ts.
   'lab-shared': [

@@ -5,9 +5,11 @@ import { compareLists } from '../scrub/program/compare-lists.ts';
 import { listBrick } from '../scrub/program/list-brick.ts';
 import { fetchSuspects, lookAgain } from '../scrub/program/look-again.ts';
 import { closeWorkspace } from '../scrub/program/workspace.ts';
+import { listChanges } from './list-changes.ts';
 
 export const tasks = {
   census: takeCensusTask,
+  'list-changes': listChanges,
   'scrub-list': listBrick,
   'scrub-fetch': fetchSuspects,
   'scrub-look': lookAgain,

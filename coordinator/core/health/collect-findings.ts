@@ -10,6 +10,7 @@ import { accountFindings } from './account-findings.ts';
 import { subvolumeFindings } from './brick-findings.ts';
 import { censusFindings } from './census-findings.ts';
 import { configurationFindings } from './configuration-findings.ts';
+import { crashFindings, untilHeardAgain } from './crash-findings.ts';
 import { deadDiskFindings } from './dead-disk-findings.ts';
 import { diskFindings } from './disk-findings.ts';
 import { diskSupplyFindings } from './disk-supply-findings.ts';
@@ -64,10 +65,11 @@ export function collectFindings(
     ...systemDiskFindings(cluster),
     ...thinPoolFindings(state, cluster),
     ...diskSupplyFindings(state, cluster),
-    ...cluster.volumes.flatMap(subvolumeFindings),
+    ...cluster.volumes.flatMap((volume) => subvolumeFindings(state, cluster, volume)),
     ...cluster.volumes.flatMap(optionFindings),
     ...hazardFindings(state, cluster),
     ...redundancyFindings(state, cluster),
+    ...crashFindings(state, cluster),
     ...volumeFindings(state, cluster, conclusions),
     ...clientFindings(state, cluster),
     ...replicationFindings(cluster),
@@ -83,7 +85,11 @@ export function collectFindings(
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),
   ];
   const traced = traceCauses(
-    withOwn(withMesh(holdRemovals(findings, cluster), cluster), state, cluster.now),
+    withOwn(
+      untilHeardAgain(withMesh(holdRemovals(findings, cluster), cluster), state, cluster),
+      state,
+      cluster.now,
+    ),
     cluster,
   );
   return sortFindings(markExpected(traced, state.intent.maintenance, cluster));
