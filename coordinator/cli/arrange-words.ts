@@ -16,7 +16,9 @@ export function arrangeWords(program: Command, args: readonly string[]): readonl
   if (name === undefined) return args;
   const end = rest.includes('--') ? rest.indexOf('--') : rest.length;
   const noun = nounOf(program, name);
-  const isPlace = takesPlace(noun === undefined ? commandAt(program, [name]) : commandAt(noun, rest.slice(0, 1)));
+  const isPlace = takesPlace(
+    noun === undefined ? commandAt(program, [name]) : commandAt(noun, rest.slice(0, 1)),
+  );
   return [name, ...rest.toSpliced(end, 0, ...options).flatMap((word) => (isPlace ? splitPlace(word) : word))];
 }
 

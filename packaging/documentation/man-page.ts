@@ -87,7 +87,9 @@ export function manPage(program: Program): string {
       ...lines(terms),
     ]),
     '.SH SHORT SPELLINGS',
-    troff('If a volume or server is named like a verb, the noun and that word alone show it. The short spelling then runs the verb.'),
+    troff(
+      'If a volume or server is named like a verb, the noun and that word alone show it. The short spelling then runs the verb.',
+    ),
     ...lines(spellings.map(({ short, long }) => [`${name} ${short}`, `${name} ${long}`])),
     ending,
   ].join('\n');

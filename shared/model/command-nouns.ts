@@ -28,7 +28,12 @@ export const commandNouns: Readonly<Record<string, Noun>> = {
     verbs: [
       ...renamed('grow', 'shrink', 'rebalance', 'replace-brick', 'geo-replicate'),
       ...usual('policy', 'scrub'),
-      { verb: 'show', short: 'volumes', isShortUsual: true, summary: 'Show space, bricks and how to mount it' },
+      {
+        verb: 'show',
+        short: 'volumes',
+        isShortUsual: true,
+        summary: 'Show space, bricks and how to mount it',
+      },
       ...renamed('describe', 'usage', 'forecast', 'top', 'iostat', 'heals', 'risks'),
     ],
     related: ['bricks', 'mounts', 'snapshot', 'share', 'repair', 'saved'],
@@ -82,7 +87,11 @@ export const commandNouns: Readonly<Record<string, Noun>> = {
 
 /** Each verb of the table with both its spellings. */
 export const spellings = Object.entries(commandNouns).flatMap(([noun, { verbs }]) =>
-  verbs.map(({ verb, short = verb, isShortUsual = false }) => ({ long: `${noun} ${verb}`, short, isShortUsual })),
+  verbs.map(({ verb, short = verb, isShortUsual = false }) => ({
+    long: `${noun} ${verb}`,
+    short,
+    isShortUsual,
+  })),
 );
 
 /** Returns the words that have replaced the command `short`, such as `volume grow` for `grow`; undefined if it is still the usual spelling. */

@@ -30,7 +30,7 @@ const startHealDaemon =
   'Start it again. This does not interrupt clients, but it also starts bricks that you have stopped. If the finding stays or returns, end the old process on that server first (pkill -KILL -f "process-name glustershd"), then repeat the repair. If it stops again, check /var/log/glusterfs/glustershd.log.';
 
 const requestHeal = {
-  remedy: 'See which files wait and why with mortar heals VOLUME. Then request a heal.',
+  remedy: 'See which files wait and why with mortar volume heals VOLUME. Then request a heal.',
   ...byRepair,
   actions: ['repair', 'show-heals'],
 } as const;

@@ -121,7 +121,7 @@ test('a disk is not unused if the list of filesystems may lack it', () => {
     return { filesystems: seen(mountPoints.map((mountPoint) => ({ ...first!, mountPoint }))) };
   });
   expect(remediesOf(withDisk('/bricks/b2'))).toContain('disk remove');
-  expect(remediesOf(withDisk('/bricks/b2', full))).not.toContain('remove-disk');
+  expect(remediesOf(withDisk('/bricks/b2', full))).not.toContain('disk remove');
 });
 
 test('a server keeps its configuration if the others cannot read their entry for it', () => {
