@@ -13,6 +13,8 @@ import type { PrivilegedConfig } from './config.ts';
 import { createFirewallPart } from './configuration/firewall/firewall-part.ts';
 import { createHostsFile } from './configuration/hosts-file.ts';
 import { startConfigurationReconciler } from './configuration/reconciler.ts';
+import { openCrashWatch } from './crash/crash-watch.ts';
+import { createMarker } from './crash/marker.ts';
 import { createDirectoryGuard } from './directories/directory-guard.ts';
 import { withDeadDisks } from './disks/dead-disks.ts';
 import { type DiskEdges, disksOf } from './disks/disk-edges.ts';
@@ -61,6 +63,7 @@ import { watchTaskProcesses } from './root-observers/task-processes.ts';
 import { watchTls } from './root-observers/tls-problems.ts';
 import { createS3Part } from './s3/s3-part.ts';
 import { createSavedLister } from './saved/list-parts.ts';
+import { openScrubber } from './scrub/scrubber.ts';
 import type { Entrance } from './socket/unix-socket.ts';
 import { createSystemctl } from './systemctl.ts';
 import { startWalker } from './walk/start-walker.ts';
@@ -138,9 +141,26 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     stack.defer('the work on directories', () => directories.stop());
     const censuses = await openCensusTaker(host);
     stack.defer('the verification of moves', () => censuses.stop());
+    const scrubs = await openScrubber(host);
+    stack.defer('the scrubs', () => scrubs.stop());
     const waste = createWasteKeeper(host, config.brickWalk.entriesPerSecond > 0);
     stack.defer('the counts of waste', () => waste.stop());
-    const step = { ...host, gluster, disks, slots, directories, censuses, waste, tryVolume: edges.tryVolume };
+    const crashes = await openCrashWatch(host);
+    const marker = createMarker(host);
+    stack.defer('the heals after crashes', () => marker.stop());
+    const step = {
+      ...host,
+      gluster,
+      disks,
+      slots,
+      directories,
+      censuses,
+      waste,
+      crashes,
+      marker,
+      scrubs,
+      tryVolume: edges.tryVolume,
+    };
     const obeyer = createObeyer({ server, readPublicKey, epochs, journal, tickets, clock, log, step });
     stack.defer('the order under way', () => obeyer.idle(), lastOrderLimitMs);
 
@@ -196,16 +216,19 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
             .then(checkTls)
             .then(searcher.withMoves)
             .then(censuses.withCensuses)
+            .then(scrubs.withScrubs)
             .then(directories.withJobs),
         clock,
       ),
       bricks: shareLook(
         'bricks',
         () =>
-          lookAtBricks(brickEdges)
+          marker
+            .withMarkings(() => lookAtBricks(brickEdges))
             .then((bricks) => markMissingDisks(bricks, step))
             .then(markHanging)
             .then(markLost)
+            .then(crashes.withCrashes)
             .then(inspector.withHeals)
             .then(syncNewBricks)
             .then(leftovers.withLeftovers)

@@ -86,7 +86,9 @@ test('without bus and privileged process it goes on, and when the bus comes it r
     doesChores: true,
     fixesLayouts: true,
     verifiesMoves: true,
+    scrubsBricks: true,
     inspectsHeals: true,
+    watchesCrashes: true,
     sections: {
       filesystems: { kind: 'seen' },
       slots: {

@@ -46,12 +46,16 @@ test.each(['agent', 'privileged'])('%s.mjs does not import node:http', (name) =>
   expect(imported).not.toContain('node:http');
 });
 
+test('privileged.mjs leaves koffi and SQLite to the reader', () => {
+  expect(readFileSync(join(directory, 'privileged.mjs'), 'utf8').match(/"(koffi|node:sqlite)"/g)).toBeNull();
+});
+
 test('mortar.mjs finds its parts', () => {
   const complete = (line: string) =>
     spawnSync(process.execPath, [join(directory, 'mortar.mjs'), 'complete', line], { cwd: '/' });
   expect(`${complete('mortar stat').stdout}`).toBe('status\tShow a summary of the cluster\n');
   // The codes are in a part.
-  expect(`${complete('mortar mute server-dea').stdout}`).toMatch(/^server-dead\t/);
+  expect(`${complete('mortar finding mute server-dea').stdout}`).toMatch(/^server-dead\t/);
 });
 
 test('mortar.mjs completes a command with three files, and without the modules of other commands', () => {

@@ -4,11 +4,14 @@
 import type { StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import type { OfferedSlot } from '../../../shared/model/report/offered-slot.ts';
 import type { CensusTaker } from '../census/census-taker.ts';
+import type { CrashWatch } from '../crash/crash-watch.ts';
+import type { Marker } from '../crash/marker.ts';
 import type { DirectoryGuard } from '../directories/directory-guard.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
 import type { HostEdges } from '../host-edges.ts';
 import type { TryVolume } from '../proof/trial.ts';
+import type { Scrubber } from '../scrub/scrubber.ts';
 import type { WasteKeeper } from '../waste/waste-keeper.ts';
 
 /** The verbs' access to the machine; main.ts creates the real edges. */
@@ -31,9 +34,12 @@ export interface StepEdges
   slots(): readonly OfferedSlot[];
   directories: DirectoryGuard;
   censuses: CensusTaker;
+  scrubs: Scrubber;
   /** Replaces the real mounts of a proof. */
   tryVolume?: TryVolume | undefined;
   waste: WasteKeeper;
+  crashes: CrashWatch;
+  marker: Marker;
 }
 
 /**

@@ -21,8 +21,10 @@ import { DirectoryQuotaView, viewDirectoryQuotas } from './directory-quota-view.
 import { ExpansionView, LastExpansionView, viewExpansions, viewLastExpansion } from './expansion-view.ts';
 import { FullAt, firstFullAt, outOfSpaceAt } from './forecast-view.ts';
 import { glusterMount } from './gluster-mount.ts';
+import { HostsLines, hostsLinesOf } from './hosts-lines.ts';
 import { Amount, Count } from './page.ts';
 import { ReplicaView, viewReplicas } from './replica-view.ts';
+import { ScrubSummaryView, summarizeScrubs } from './scrub-view.ts';
 
 const { id, name, kind, status, replicaCount, arbiterCount, disperseCount, redundancyCount } =
   Volume.properties;
@@ -92,6 +94,8 @@ const summary = {
   condition: Nullable(Type.Object({ kind: OneOf(conditions), sentence: Type.String() })),
   /** Whether all servers that know the volume have the same configuration of it. Null if one of them does not report it. */
   isConsistent: Nullable(Type.Boolean()),
+  /** Null for a volume without copies. Older coordinators do not send it. */
+  scrub: Type.Optional(Nullable(ScrubSummaryView)),
   mode: Policy.properties.mode,
   /** The current decision, without the slots considered. Null before the first activation. */
   decision: Nullable(Decision),
@@ -111,6 +115,9 @@ export const VolumeView = Type.Object({
   options: Volume.properties.options,
   /** Older coordinators send neither this nor the clients. */
   mountCommand: Type.Optional(Type.String()),
+  hostsLines: HostsLines,
+  /** Whether Mortar's firewall admits only declared hosts and allowed networks. Older coordinators do not send it. */
+  hasFirewall: Type.Optional(Type.Boolean()),
   /** The hosts that use the volume. One without an agent has its address as the name, and no known mounts. */
   clients: Type.Optional(Type.Array(Type.Object({ name: Type.String(), mounts: Type.Array(Type.String()) }))),
   /** False if no brick reports all its connections. */
@@ -159,6 +166,7 @@ export function summarizeVolume(snapshot: Snapshot, cluster: ClusterVolume): Vol
     bricksUp: countStates(bricksOf(cluster)),
     condition: conditionOf(cluster),
     isConsistent: cluster.isConsistent,
+    scrub: summarizeScrubs(snapshot, cluster),
     mode: policy.mode,
     decision: decision && {
       volume: decision.volume,
@@ -181,6 +189,8 @@ export function viewVolume(snapshot: Snapshot, cluster: ClusterVolume): VolumeVi
     knownBy: [...cluster.knownBy],
     options: cluster.volume.options,
     mountCommand: glusterMount(cluster, cluster.volume.name).command,
+    hostsLines: hostsLinesOf(snapshot, cluster),
+    hasFirewall: snapshot.state.declaration?.cluster.firewall?.manage === true,
     clients: usersOf(snapshot.cluster, cluster),
     areClientsKnown: areClientsKnown(cluster),
     rebalance: cluster.volume.rebalance,

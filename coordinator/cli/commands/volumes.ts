@@ -1,10 +1,12 @@
 // `mortar volumes [NAME]`: shows the usage of each volume and of its fullest subvolume, the current decision, and the last expansions.
 
 import { counted } from '../../../shared/lib/counted.ts';
+import { formatDuration } from '../../../shared/lib/duration.ts';
 import { usedPercent } from '../../../shared/lib/percent.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
 import { describeCheck, replicaWords } from '../../../shared/model/report/replica-words.ts';
+import { describeProof } from '../../../shared/model/volume/scrub-words.ts';
 import {
   decisionKinds,
   decisionWords,
@@ -16,6 +18,7 @@ import { renderCandidates } from '../candidates.ts';
 import { unbroken } from '../fold.ts';
 import { type Field, type List, renderList, shareField, usageField } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
+import { renderClientSetup } from '../render-client-setup.ts';
 import { renderQuotas } from '../render-quotas.ts';
 import { renderRisks } from '../render-risks.ts';
 import { printable } from '../table.ts';
@@ -68,6 +71,14 @@ export const volumeList: List<VolumeSummary> = {
       shown: decisionWords,
       value: ({ decision }) => decision?.kind ?? null,
     },
+    {
+      title: 'PROVED EQUAL',
+      kind: 'time',
+      canDrop: true,
+      isLastInCsv: true,
+      value: ({ scrub }) => scrub?.proved.metadataAt ?? null,
+      text: describeProved,
+    },
     { title: 'REASON', isText: true, isWide: true, value: reasonOf },
   ],
   sort: '-fullest-subvolume,volume',
@@ -91,6 +102,24 @@ function freePercentOf({ space }: VolumeSummary): number | null {
   return space === null || space.sizeBytes === 0 ? null : (100 * space.freeBytes) / space.sizeBytes;
 }
 
+/** Returns `3d 4h ago (metadata)`. */
+function describeProved({ scrub }: VolumeSummary): string {
+  if (scrub == null) return '-';
+  if (scrub.differing > 0) return 'copies differ';
+  const { metadataAt, contentAt } = scrub.proved;
+  if (metadataAt === null) return 'never';
+  const age = formatDuration(Math.max(1000, Date.now() - metadataAt));
+  return `${age} ago (${contentAt === metadataAt ? 'content' : 'metadata'})`;
+}
+
+function proofOf({ name, scrub }: VolumeView): string[] {
+  if (scrub == null) return [];
+  const news =
+    scrub.differing > 0 ? `${counted(scrub.differing, 'name')} now different` : 'scrub in progress';
+  const more = scrub.differing > 0 || scrub.isRunning ? `; ${news}: mortar scrub ${name} --show` : '';
+  return [`copies last proved equal: ${describeProof(scrub.proved, atTime)}${more}`];
+}
+
 const hasRoom = 'files have room';
 
 function describeFullest({ fullest, filledSubvolumes = [] }: VolumeSummary): string {
@@ -109,6 +138,7 @@ export function renderVolume(volume: VolumeView, width: number | null, isWide: b
     `policy: mode ${policy.mode}, threshold ${policy.level.freePercent}% free, target ${policy.target.freePercent}% free${volume.isDefaultPolicy ? ' (default policy)' : ''}`,
     ...troubleOf(volume).map((trouble) => `state: ${trouble} (${volume.condition?.sentence})`),
     ...consistencyOf(volume),
+    ...proofOf(volume),
   ];
   const subvolumes = renderList({ fields: subvolumeFields(volume), empty: '' }, volume.subvolumes, width);
   // On a terminal, the heading has the name already.
@@ -126,7 +156,7 @@ export function renderVolume(volume: VolumeView, width: number | null, isWide: b
     bricks,
     renderQuotas(volume.directoryQuotas ?? [], width),
     decision === null ? '' : renderCandidates(decision.candidates, isWide),
-    renderAccess(volume),
+    renderAccess(volume, isWide),
   ];
   return parts.filter((part) => part !== '').join('\n');
 }
@@ -140,8 +170,15 @@ function section(title: string, lines: readonly string[]): string {
   return `${title}:${lines.length === 0 ? ' none' : ''}\n${lines.map((line) => `  ${printable(line)}\n`).join('')}`;
 }
 
-function renderAccess({ mountCommand, clients = [], areClientsKnown }: VolumeView): string {
+function renderAccess(volume: VolumeView, isWide: boolean): string {
+  const { mountCommand, hostsLines, hasFirewall, options, clients = [], areClientsKnown } = volume;
+  const allowed = options?.['auth.allow'] ?? '*';
   return [
+    mountCommand === undefined ? '' : renderClientSetup(hostsLines, isWide),
+    hasFirewall === true
+      ? 'Its address must be declared, or in allow under [firewall] in cluster.toml.\n'
+      : '',
+    allowed === '*' ? '' : 'Its address must be in the option auth.allow.\n',
     mountCommand === undefined ? '' : unbroken(section('To mount it', [mountCommand])),
     section(
       areClientsKnown ? 'Clients' : 'Known clients',
@@ -174,8 +211,8 @@ function adviceFor(volume: VolumeView): string {
   const isLow = subvolumes.some(({ freePercent }) => (freePercent ?? 100) < policy.level.freePercent);
   const once =
     isLow && isUnbalanced(volume, policy.level)
-      ? `To relieve its fullest subvolume:\n  mortar rebalance ${name}`
-      : `To expand it once:\n  mortar grow ${name}`;
+      ? `To relieve its fullest subvolume:\n  mortar volume rebalance ${name}`
+      : `To expand it once:\n  mortar volume grow ${name}`;
   return `${once}\nTo let Mortar propose expansions:\n  mortar policy ${name} --set mode=plan\n`;
 }
 

@@ -9,7 +9,8 @@ import {
   ownerOfAlias,
 } from '../../../shared/model/declared/declared-cluster.ts';
 import { describeAlias, type VolumeName } from '../../../shared/model/names.ts';
-import { type Policy, policyProblems } from '../../../shared/model/policy/policy.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import { policyProblems } from '../../../shared/model/policy/policy-problems.ts';
 import { changedSettings } from '../../../shared/model/policy/policy-settings.ts';
 import { readPolicyTable, writePolicyTable } from '../../../shared/model/policy/policy-table.ts';
 import type { State } from '../cluster/state.ts';

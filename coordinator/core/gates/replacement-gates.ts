@@ -10,6 +10,7 @@ import {
 import { listBricks } from '../cluster/wording.ts';
 import { deadMembers, poolOf } from '../pool/pool.ts';
 import { type BrickInSet, livenessOf, toleratedLosses } from '../redundancy/brick-in-set.ts';
+import { describeCrashed } from '../redundancy/crashed-bricks.ts';
 import { whyNotHealed } from '../redundancy/heal-daemons.ts';
 import { describeUnfilled, hasAllFiles, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
@@ -40,7 +41,7 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
   /** No other brick has the files. Gluster refuses this replacement too. */
   'has-copies': ({ volume: { volume }, found }) =>
     volume.kind === 'distribute'
-      ? `no other brick has the files of ${brickSpec(found.member.brick)}, because ${volume.name} is a distribute volume. To move them to other bricks: mortar shrink ${volume.name} --subvolume ${found.index + 1}. If these lack space, first: mortar grow ${volume.name}`
+      ? `no other brick has the files of ${brickSpec(found.member.brick)}, because ${volume.name} is a distribute volume. To move them to other bricks: mortar volume shrink ${volume.name} --subvolume ${found.index + 1}. If these lack space, first: mortar volume grow ${volume.name}`
       : null,
 
   'liveness-known': ({ cluster, volume, found }) => {
@@ -62,7 +63,7 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     const failing = found.others.filter((other) => !isServing(other));
     if (toleratedLosses(volume.volume, found.others) > 0)
       return `${spec} is up, and its subvolume cannot spare it without ${listBricks(failing)} (to see why: mortar health)`;
-    return `${spec} is up, and ${volume.volume.name} has too few copies to replace a brick that is up: one more failure during the heal would stop its subvolume. To move it without losing a copy: mortar grow ${volume.volume.name}, then mortar shrink ${volume.volume.name} --subvolume ${found.index + 1}`;
+    return `${spec} is up, and ${volume.volume.name} has too few copies to replace a brick that is up: one more failure during the heal would stop its subvolume. To move it without losing a copy: mortar volume grow ${volume.volume.name}, then mortar volume shrink ${volume.volume.name} --subvolume ${found.index + 1}`;
   },
 
   'others-alive': ({ cluster, volume, found, isDead }) => {
@@ -90,7 +91,9 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     const unknown = unknownBacklog(kind, set, isDead);
     if (unknown.length > 0) return describeUnknownBacklog(unknown);
     const waiting = isDead ? backlogBesideDead(kind, found) : healBacklog(kind, set);
-    if (waiting.length === 0) return whyOthersUnfilled(volume, found, isDead);
+    // Beside a dead brick, a crash cannot be settled. It is a loss of the plan instead.
+    if (waiting.length === 0)
+      return whyOthersUnfilled(volume, found, isDead) ?? (isDead ? null : describeCrashed(others));
     return `${listBricks(waiting)} ${waiting.length === 1 ? 'has' : 'have'} pending heals: the other bricks of the subvolume do not have this data yet`;
   },
 

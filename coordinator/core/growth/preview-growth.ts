@@ -3,7 +3,7 @@
 
 import type { VolumeName } from '../../../shared/model/names.ts';
 import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
-import { policyObstacles } from '../../../shared/model/policy/policy.ts';
+import { policyObstacles } from '../../../shared/model/policy/policy-problems.ts';
 import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { assess } from '../hazards/assess.ts';
@@ -53,7 +53,7 @@ function preview(context: VolumeContext): Preview {
     const [whyStaying = null] = assess(context).refusals('move');
     const advice =
       whyStaying === null
-        ? `: mortar rebalance ${name} does`
+        ? `: mortar volume rebalance ${name} does`
         : `, and its files cannot be moved: ${whyStaying}`;
     const relief =
       isLow && !isRelieved && isUnbalanced(volume, policy.level)

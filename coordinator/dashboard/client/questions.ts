@@ -73,6 +73,10 @@ export const questions = {
     restMs: 10_000,
   }),
   deletedVolumes: () => question('/v1/deleted-volumes', {}, ['plans']),
+  scrub: (volume: string) => ({
+    ...question(`/v1/volumes/${encode(volume)}/scrub`, {}, ['volumes']),
+    restMs: 2_000,
+  }),
   snapshots: (volume: string) => ({
     ...question(`/v1/volumes/${encode(volume)}/snapshots`, {}, ['volumes']),
     restMs: 5_000,

@@ -28,11 +28,13 @@ const path = (text: string) => text as AbsolutePath;
 export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[] } = {
   // Simulated bricks have no files. The tests of agent/privileged/entries interrupt the work on real ones.
   'repair-files': [],
+  'level-copies': [],
   'save-copies': [],
   'discard-copies': [],
   'heal-entries': [],
   ...{ 'mark-changes': [], 'approve-heal': [], 'settle-crash': [] },
   'prove-expansion': [],
+  'scrub-brick': [],
   ...{ 'stage-saved': [], 'restore-saved': [], 'clear-restore': [], 'delete-saved': [] },
   ...{ 'count-waste': [], 'check-waste': [], 'check-open-files': [], 'free-waste': [] },
   'make-brick-directory': [

@@ -2,9 +2,11 @@
 
 import type { Finding, FindingCode } from '../../../../shared/model/findings/finding.ts';
 import { addThirdBricks } from './add-third-bricks.ts';
+import { levelDifferences } from './differences/differing-copies-repair.ts';
 import { raiseDirectoryQuota, raiseFileQuota } from './directory-quota-repairs.ts';
 import { healCorrupt, healTampered, settleHalfMoved } from './file-repairs.ts';
 import { recountBricks, startGlusterd } from './glusterd-repairs.ts';
+import { healAfterCrash } from './heal-after-crash.ts';
 import {
   reserveForSystem,
   restoreReserve,
@@ -31,10 +33,12 @@ export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
   'files-corrupt': healCorrupt,
   'files-half-moved': settleHalfMoved,
   'split-brain': resolveSplitBrain,
+  'copies-differ': levelDifferences,
   'heals-stuck': clearStuckHeals,
   'disk-failed': replaceDisk,
   'brick-unmounted': remountDisk,
   'slot-unmounted': remountDisk,
+  'brick-crashed': healAfterCrash,
   'brick-down': startBrick,
   'heal-daemon-down': startHealDaemon,
   'quota-daemon-down': startQuotaDaemon,

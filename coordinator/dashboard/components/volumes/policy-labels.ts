@@ -58,6 +58,14 @@ export const policyGroups: readonly Group[] = [
     labels: { 'snapshots.intervalSeconds': 'Time between snapshots', 'snapshots.keep': 'Snapshots to keep' },
   },
   {
+    title: 'Scrubs',
+    labels: {
+      'scrub.intervalSeconds': 'Time between scrubs',
+      'scrub.contentIntervalSeconds': 'Time between content scrubs',
+      'scrub.bytesPerSecond': 'Rate per brick and second',
+    },
+  },
+  {
     title: 'Thin pools',
     labels: {
       'thinPools.allow': 'Pools that may be extended',
@@ -68,6 +76,7 @@ export const policyGroups: readonly Group[] = [
     title: 'Dead disks',
     labels: { 'replace.auto': 'Automatic replacement', 'replace.holdSeconds': 'Delay of the replacement' },
   },
+  { title: 'Crashed processes', labels: { 'restart.crashed': 'Automatic restart' } },
   {
     title: 'Placement of new bricks',
     labels: {

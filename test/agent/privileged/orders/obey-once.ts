@@ -14,8 +14,10 @@ import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { noCensuses } from '../census/no-censuses.ts';
+import { noCrashes } from '../crash/no-crashes.ts';
 import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
+import { noScrubs } from '../scrub/no-scrubs.ts';
 import { noWaste } from '../waste/no-waste.ts';
 import { self } from './make-order.ts';
 
@@ -47,7 +49,9 @@ const obeyer = createObeyer({
     directories: noDirectories,
     stateDirectory: '/nonexistent',
     censuses: noCensuses,
+    scrubs: noScrubs,
     waste: noWaste,
+    ...noCrashes,
     runDirectory: '/nonexistent',
     procDirectory: '/nonexistent',
     slots: () => [],

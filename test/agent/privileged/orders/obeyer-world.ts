@@ -17,6 +17,7 @@ import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { type LogRecord, recordLog } from '../../../support/runtime/log-recorder.ts';
 import { noCensuses } from '../census/no-censuses.ts';
+import { noCrashes } from '../crash/no-crashes.ts';
 import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import {
@@ -25,6 +26,7 @@ import {
   glusterFixture,
   withBricks,
 } from '../gluster-stand-in.ts';
+import { noScrubs } from '../scrub/no-scrubs.ts';
 import { noWaste } from '../waste/no-waste.ts';
 import { addBrickStep, makeOrder, self } from './make-order.ts';
 
@@ -97,7 +99,9 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           directories: noDirectories,
           stateDirectory: '/nonexistent',
           censuses: noCensuses,
+          scrubs: noScrubs,
           waste: noWaste,
+          ...noCrashes,
           runDirectory: '/nonexistent',
           procDirectory: '/nonexistent',
           slots: () => [],

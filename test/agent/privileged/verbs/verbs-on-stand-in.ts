@@ -10,9 +10,11 @@ import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { noCensuses } from '../census/no-censuses.ts';
+import { noCrashes } from '../crash/no-crashes.ts';
 import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import { createGlusterStandIn, type GlusterStandIn } from '../gluster-stand-in.ts';
+import { noScrubs } from '../scrub/no-scrubs.ts';
 import { noWaste } from '../waste/no-waste.ts';
 
 export interface VerbsOnStandIn {
@@ -45,7 +47,9 @@ export async function openVerbs(
       directories: noDirectories,
       stateDirectory: '/nonexistent',
       censuses: noCensuses,
+      scrubs: noScrubs,
       waste: noWaste,
+      ...noCrashes,
       runDirectory: '/nonexistent',
       procDirectory: '/nonexistent',
       slots: () => [],

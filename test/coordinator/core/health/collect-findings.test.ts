@@ -46,6 +46,7 @@ import { redundancyCases } from './redundancy-cases.ts';
 import { removalCases } from './removal-cases.ts';
 import { replicationCases } from './replication-cases.ts';
 import { rootCases } from './root-cases.ts';
+import { scrubCases } from './scrub-cases.ts';
 import { snapshotCases } from './snapshot-cases.ts';
 import { stuckCases } from './stuck-cases.ts';
 import { tamperCases } from './tamper-cases.ts';
@@ -86,6 +87,7 @@ const allCases = [
   ...rootCases,
   ...expansionCases,
   ...censusCases,
+  ...scrubCases,
   ...optionCases,
   ...ownCases,
   ...replicationCases,
@@ -191,9 +193,9 @@ test('findings come gravest first, then by code and subject, with the remedy of 
 });
 
 test.each([
-  ['volume-full', 'films', undefined, 'Run: mortar grow films'],
-  ['copies-together', 'films/2', 'films', 'mortar replace-brick films BRICK'],
-  ['disk-replaced', 'gluster1', undefined, 'mortar replace-brick VOLUME BRICK'],
+  ['volume-full', 'films', undefined, 'Run: mortar volume grow films'],
+  ['copies-together', 'films/2', 'films', 'mortar volume replace-brick films BRICK'],
+  ['disk-replaced', 'gluster1', undefined, 'mortar volume replace-brick VOLUME BRICK'],
 ] as const)('the remedy of %s of %s (volume: %s) says: %s', (code, subject, volume, command) => {
   expect(makeFinding(code, subject, 'x', { VOLUME: volume }).remedy).toContain(command);
 });

@@ -62,7 +62,7 @@ const situations = [
 const gone =
   /deleted|no longer exists|no volume (?!ID)|has no brick|does not have it|was replaced|not in the pool/gi;
 const removal =
-  /(?<!not )\b(remove|delete|wipe) \w+ \w+|remove-disk|replace-brick|mortar (retire|forget)|\b(mv|rm) \S+/gi;
+  /(?<!not )\b(remove|delete|wipe) \w+ \w+|disk remove|replace-brick|mortar server (retire|forget)|\b(mv|rm) \S+/gi;
 
 function claimsOf(findings: readonly Finding[]): string[] {
   return findings.flatMap(({ code, subject, sentence, remedy }) =>
@@ -120,8 +120,8 @@ test('a disk is not unused if the list of filesystems may lack it', () => {
     const mountPoints = Array.from({ length: mostFilesystems }, (_, at) => `/a${at}` as AbsolutePath);
     return { filesystems: seen(mountPoints.map((mountPoint) => ({ ...first!, mountPoint }))) };
   });
-  expect(remediesOf(withDisk('/bricks/b2'))).toContain('remove-disk');
-  expect(remediesOf(withDisk('/bricks/b2', full))).not.toContain('remove-disk');
+  expect(remediesOf(withDisk('/bricks/b2'))).toContain('disk remove');
+  expect(remediesOf(withDisk('/bricks/b2', full))).not.toContain('disk remove');
 });
 
 test('a server keeps its configuration if the others cannot read their entry for it', () => {

@@ -1,14 +1,12 @@
 // What a policy may say: a misspelt limit would be no limit.
 import { Value } from 'typebox/value';
 import { describe, expect, test } from 'vitest';
+import { completePolicy, defaultPolicy, Policy } from '../../../../shared/model/policy/policy.ts';
 import {
   aimPercentOf,
-  completePolicy,
-  defaultPolicy,
-  Policy,
   policyObstacles,
   policyProblems,
-} from '../../../../shared/model/policy/policy.ts';
+} from '../../../../shared/model/policy/policy-problems.ts';
 
 const auto: Policy = { ...defaultPolicy, mode: 'auto', limits: { ...defaultPolicy.limits, maxBricks: 12 } };
 
