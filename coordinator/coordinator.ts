@@ -8,7 +8,7 @@ import type { Clock } from '../shared/runtime/clock.ts';
 import type { DroppedMessages } from '../shared/runtime/dropped-messages.ts';
 import type { Log } from '../shared/runtime/log.ts';
 import type { ReleaseStack } from '../shared/runtime/release-stack.ts';
-import { concludedIn } from './core/notifications/new-notifications.ts';
+import { concludedIn } from './core/notifications/conclusions.ts';
 import { isFresh } from './core/view/server-online.ts';
 import { createDisks, type DiskSetup } from './disks/create-disks.ts';
 import { createReportAsker } from './link/ask-for-reports.ts';

@@ -26,6 +26,7 @@ import { createHealInspector } from './heals/heal-inspector.ts';
 import type { HostEdges } from './host-edges.ts';
 import { createKeyring } from './keyring.ts';
 import { markMissingDisks } from './missing-disks.ts';
+import { createDeadContainerFinder } from './mounts/dead-containers.ts';
 import { findUnmountedLines } from './mounts/fstab-mounts.ts';
 import { createConnectionFinder } from './mounts/mount-connections.ts';
 import { createMountsPart } from './mounts/mounts-part.ts';
@@ -145,7 +146,9 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     stack.defer('the order under way', () => obeyer.idle(), lastOrderLimitMs);
 
     const findConnections = createConnectionFinder(host.procDirectory);
-    const watch = createMountWatch({ ...host, probeMount: edges.probeMount, findConnections });
+    const probing = { ...host, probeMount: edges.probeMount };
+    const findDeadContainers = createDeadContainerFinder(probing);
+    const watch = createMountWatch({ ...probing, findConnections, findDeadContainers });
     const parts = {
       hosts: createHostsFile(filesystem, edges.hostsPath),
       firewall: createFirewallPart({ ...host, glusterdVolfile: edges.glusterdVolfile }),

@@ -10,15 +10,16 @@ import { brickBySpec } from '../core/cluster/brick-by-spec.ts';
 import { volumeByName } from '../core/cluster/cluster.ts';
 import { hasLasted } from '../core/health/follow-findings.ts';
 import { serverIn } from '../core/health/trouble-by-server.ts';
+import { concludedIn } from '../core/notifications/conclusions.ts';
 import { matterId } from '../core/notifications/find-matters.ts';
-import { concludedIn, newNotifications, type ToldMatters } from '../core/notifications/new-notifications.ts';
+import { newNotifications, type ToldMatters } from '../core/notifications/new-notifications.ts';
 import { writeFindingEntry } from '../store/finding-entries.ts';
 import type { Store } from '../store/open-store.ts';
 import type { JournalEntry } from '../store/store.ts';
 import type { Snapshot } from './snapshot.ts';
 
-/** Earlier than notifications report it: the newest entries should not look like current problems for long. */
-const goneMs = minuteMs;
+/** Faster than that of notifications: the newest entries should not look like current problems for long. */
+const pace = { goneMs: minuteMs, causeMs: 0 };
 
 type AffectedObjects = Pick<JournalEntry, 'server' | 'volume'>;
 
@@ -46,7 +47,7 @@ export function createFindingJournal({
     const findings = snapshot.findings.map((finding) =>
       finding.expected === undefined ? { ...finding, mutedUntil: null } : finding,
     );
-    const telling = newNotifications(told, concludedIn({ ...snapshot, findings }), clock.now(), goneMs);
+    const telling = newNotifications(told, concludedIn({ ...snapshot, findings }), clock.now(), pace);
     const before = told;
     told = telling.told;
     if (telling.news.length === 0) return;

@@ -3,7 +3,7 @@
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
-import type { Conclusions } from '../core/notifications/new-notifications.ts';
+import type { Conclusions } from '../core/notifications/conclusions.ts';
 import type { Store } from '../store/open-store.ts';
 import { createNotifier, type Notifier } from './notifier.ts';
 

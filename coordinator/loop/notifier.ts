@@ -10,11 +10,9 @@ import type { Log } from '../../shared/runtime/log.ts';
 import { createPeriodic } from '../../shared/runtime/periodic.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
 import { chooseNews } from '../core/notifications/choose-news.ts';
-import {
-  type Conclusions,
-  newNotifications,
-  type ToldMatters,
-} from '../core/notifications/new-notifications.ts';
+import { type Conclusions, withAutomaticAsNotices } from '../core/notifications/conclusions.ts';
+import { newNotifications, type ToldMatters } from '../core/notifications/new-notifications.ts';
+import { afterWithdrawal, outdatedBy, reviewOf } from '../core/notifications/queued-news.ts';
 import { createTarget } from '../notify/create-targets.ts';
 import { createDeliveryQueue, type DeliveryQueue, type Target } from '../notify/delivery-queue.ts';
 import { createStoredTargets } from '../notify/stored-targets.ts';
@@ -37,6 +35,7 @@ export function createNotifier(edges: {
   let told: ToldMatters = new Map(stored.told.map((one) => [one.id, one]));
   let leftOver = stored.deliveries;
   let queues = new Map<string, { queue: DeliveryQueue; target: Target }>();
+  let isStarted = false;
   let own = createStoredTargets(store);
   let configured: { readonly targets: readonly Target[]; readonly page: string | null } = {
     targets: [],
@@ -50,15 +49,17 @@ export function createNotifier(edges: {
   function tell(): void {
     const concluded = queues.size === 0 ? null : edges.look();
     if (concluded === null) return;
-    const telling = newNotifications(told, concluded, clock.now());
-    if (telling.told === told) return;
+    const telling = newNotifications(told, withAutomaticAsNotices(concluded), clock.now());
+    const isChanged = telling.told !== told;
+    told = telling.told;
+    const isOutdated = outdatedBy(telling);
     for (const { queue, target } of queues.values()) {
-      const chosen = chooseNews(telling.news, target.wanted);
-      if (chosen !== null) queue.add(notificationOf(chosen));
+      const chosen = chooseNews(afterWithdrawal(telling.news, queue.withdraw(isOutdated)), target.wanted);
+      if (chosen === null) queue.goOn();
+      else queue.add(notificationOf(chosen));
     }
     // Saved after the queues: a crash in between causes a duplicate notification instead of a lost one.
-    told = telling.told;
-    store.saveNotifications({ told: [...told.values()] });
+    if (isChanged) store.saveNotifications({ told: [...told.values()] });
   }
 
   return {
@@ -119,6 +120,7 @@ export function createNotifier(edges: {
         task: tell,
         onError: (error) => log.warn({ error: describeError(error) }, 'notifications could not be sent'),
       });
+      isStarted = true;
       looking.start();
       stack.defer('notifications', async () => {
         await looking.stop();
@@ -157,7 +159,9 @@ export function createNotifier(edges: {
 
   function createQueue(target: Target): DeliveryQueue {
     const waiting = leftOver.filter((delivery) => delivery.target === target.name);
-    return createDeliveryQueue({ target, waiting, clock, log, save: store.saveNotifications });
+    // Queues are created while the coordinator is wired, before it can be asked.
+    const review = () => reviewOf(told, isStarted ? edges.look() : null, clock.now());
+    return createDeliveryQueue({ target, waiting, clock, log, review, save: store.saveNotifications });
   }
 }
 

@@ -1,11 +1,14 @@
 // The queue of notifications for one target. Each is retried with increasing pauses and dropped after a day. A successful delivery shows
 // that the target is back, and the others follow at once, oldest first. A target that asks for a pause gets nothing but tests during it.
+// News that is no longer true stays in the queue without being sent.
+import { randomUUID } from 'node:crypto';
 import { describeError } from '../../shared/lib/errors.ts';
 import { dayMs, hourMs } from '../../shared/lib/time.ts';
-import type { Notification, Notified } from '../../shared/model/findings/notification.ts';
+import type { News, Notification, Notified } from '../../shared/model/findings/notification.ts';
 import type { Clock, Timer } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { gravityOf, type Wanted } from '../core/notifications/choose-news.ts';
+import type { Review } from '../core/notifications/queued-news.ts';
 import type { Delivery, NotificationChange } from '../store/notifications.ts';
 import { Refusal, type Retry } from './refusal.ts';
 
@@ -21,6 +24,8 @@ export interface Target {
    */
   deliver(notification: Notification, settled?: readonly string[]): Promise<string | null>;
 }
+
+type Queued = Delivery & { readonly dueAt: number };
 
 export type DeliveryQueue = ReturnType<typeof createDeliveryQueue>;
 
@@ -43,12 +48,14 @@ export function createDeliveryQueue(edges: {
   waiting: readonly Delivery[];
   clock: Clock;
   log: Log;
+  /** Asked before each attempt. */
+  review: () => Review;
   save: (change: NotificationChange) => void;
 }) {
   const { clock, log, save } = edges;
   const { name } = edges.target;
   let { target } = edges;
-  let waiting = edges.waiting.map((delivery) => ({ ...delivery, dueAt: 0 }));
+  let waiting: Queued[] = edges.waiting.map((delivery) => ({ ...delivery, dueAt: 0 }));
   let underWay: Delivery | null = null;
   let timer: Timer | null = null;
   let pause: Timer | null = null;
@@ -63,9 +70,29 @@ export function createDeliveryQueue(edges: {
     if (isStopped || pause !== null || underWay !== null || waiting.length === 0) return;
     const now = clock.now();
     // Deliveries that are due after more than the longest pause were scheduled before the clock was set back.
-    const next = waiting.find(({ dueAt }) => dueAt <= now || dueAt > now + longestPauseMs);
-    if (next !== undefined) void attempt(next);
-    else timer = clock.after(Math.min(...waiting.map(({ dueAt }) => dueAt)) - now, goOn);
+    const isDue = ({ dueAt }: Queued) => dueAt <= now || dueAt > now + longestPauseMs;
+    let review: Review | undefined;
+    for (const delivery of waiting.filter(isDue)) {
+      review ??= edges.review();
+      const taken = takeTrue(delivery, review);
+      if (taken !== null) return void attempt(taken);
+    }
+    const later = waiting.filter((each) => !isDue(each)).map(({ dueAt }) => dueAt);
+    if (later.length > 0) timer = clock.after(Math.min(...later) - now, goOn);
+  }
+
+  /** Returns `delivery` with only the news that may be sent now; the rest follows it as a new one. Null if all must wait. */
+  function takeTrue(delivery: Queued, review: Review): Queued | null {
+    const { notification } = delivery;
+    const news = notification.news.flatMap((each) => review(each) ?? []);
+    if (news.length === 0) return null;
+    const taken = { ...delivery, notification: { ...notification, news } };
+    const held = notification.news.filter((each) => review(each) === null);
+    const later = { ...notification, id: `msg_${randomUUID()}`, news: held, more: 0 };
+    const parts = held.length === 0 ? [taken] : [taken, { ...delivery, notification: later }];
+    waiting = waiting.flatMap((each) => (each === delivery ? parts : each));
+    if (held.length > 0) save({ put: parts });
+    return taken;
   }
 
   async function attempt(delivery: Delivery): Promise<void> {
@@ -160,6 +187,24 @@ export function createDeliveryQueue(edges: {
       }
       goOn();
     },
+    /** Removes the queued news that `isOutdated`. Returns the part of it that no recipient is known to have. */
+    withdraw(isOutdated: (news: News) => boolean): News[] {
+      const affected = waiting.filter((each) => each !== underWay && each.notification.news.some(isOutdated));
+      for (const delivery of affected) {
+        const news = delivery.notification.news.filter((each) => !isOutdated(each));
+        const rest = { ...delivery, notification: { ...delivery.notification, news } };
+        if (news.length === 0) remove(delivery);
+        else {
+          waiting = waiting.map((each) => (each === delivery ? rest : each));
+          save({ put: [rest] });
+        }
+      }
+      return affected.flatMap(({ settled, notification }) =>
+        settled?.length ? [] : notification.news.filter(isOutdated),
+      );
+    },
+    /** Sends what has become true again. */
+    goOn,
     /** Delivers it now, ahead of all others. Returns the problem in one sentence, or null. */
     async handOver(notification: Notification): Promise<string | null> {
       await handOver({ target: name, notification, attempts: 0 });

@@ -12,6 +12,14 @@ export type ProbeAnswer =
  */
 export type ProbeMount = (mountPoint: string, limitMs: number) => Promise<ProbeAnswer>;
 
+/** Whether the mount has lost its client process, or that has lost its bricks. */
+export function isDisconnected(answer: ProbeAnswer): boolean {
+  return (
+    answer.kind === 'failed' &&
+    /Transport endpoint is not connected|Software caused connection abort/.test(answer.message)
+  );
+}
+
 /** Longer than the messages of stat(1). */
 const maxMessageChars = 400;
 

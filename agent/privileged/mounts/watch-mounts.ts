@@ -7,9 +7,10 @@ import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import { type GlusterMount, mostGlusterMounts } from '../../../shared/model/report/gluster-mount.ts';
 import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
 import type { HostEdges } from '../host-edges.ts';
+import type { FindDeadContainers } from './dead-containers.ts';
 import { flagsOf, isGlusterMount, volumeOfSource } from './gluster-source.ts';
 import type { FindConnections } from './mount-connections.ts';
-import type { ProbeAnswer, ProbeMount } from './probe-mount.ts';
+import { isDisconnected, type ProbeAnswer, type ProbeMount } from './probe-mount.ts';
 
 /** A healthy mount responds in milliseconds. If a brick has just gone offline, some seconds are normal. */
 const answerLimitMs = 5_000;
@@ -29,6 +30,7 @@ type Answer = Pick<WatchedMount, 'answer' | 'error' | 'isSlow'>;
 export interface WatchEdges extends Pick<HostEdges, 'clock' | 'readMounts'> {
   probeMount: ProbeMount;
   findConnections: FindConnections;
+  findDeadContainers?: FindDeadContainers;
 }
 
 export interface MountWatch {
@@ -37,7 +39,8 @@ export interface MountWatch {
 }
 
 /** Creates the watch over the mounts of this machine; probes nothing yet. */
-export function createMountWatch({ clock, readMounts, probeMount, findConnections }: WatchEdges): MountWatch {
+export function createMountWatch(edges: WatchEdges): MountWatch {
+  const { clock, readMounts, probeMount, findConnections, findDeadContainers } = edges;
   const oneAtATime = createOneAtATime(clock, mostHanging);
   /** By the kernel's mount ID, which is new after each mount. */
   let known = new Map<number, WatchedMount>();
@@ -53,10 +56,17 @@ export function createMountWatch({ clock, readMounts, probeMount, findConnection
     for (const id of late.keys()) if (!known.has(id)) late.delete(id);
     // The section of ports reports why the sockets cannot be read, and mounts must still be repaired.
     const found = await findConnections(mounts).catch(() => null);
+    const dead = new Map(await findDeadContainers?.(mounts).catch(() => []));
     return watched
       .map(([, each]) => {
         const connections = found?.get(each.mountPoint);
-        return connections === undefined ? each : { ...each, connections };
+        const deadContainers = each.answer === 'answers' ? dead.get(each.volume ?? '') : undefined;
+        if (deadContainers !== undefined) dead.delete(each.volume ?? '');
+        return {
+          ...each,
+          ...(connections && { connections }),
+          ...(deadContainers && { deadContainers: [...deadContainers] }),
+        };
       })
       .sort((a, b) => (a.mountPoint < b.mountPoint ? -1 : 1));
   }
@@ -122,8 +132,5 @@ const silent: Answer = { answer: 'silent', error: 'it does not respond' };
 
 function judgeAnswer(found: ProbeAnswer): Answer {
   if (found.kind === 'answers') return { answer: 'answers', error: null };
-  const isDisconnected = /Transport endpoint is not connected|Software caused connection abort/.test(
-    found.message,
-  );
-  return { answer: isDisconnected ? 'disconnected' : 'failing', error: found.message.slice(0, 512) };
+  return { answer: isDisconnected(found) ? 'disconnected' : 'failing', error: found.message.slice(0, 512) };
 }

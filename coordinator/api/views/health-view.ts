@@ -10,7 +10,9 @@ import { OneOf } from '../../../shared/model/schema.ts';
 import { bricksOf, type Cluster } from '../../core/cluster/cluster.ts';
 import { openPlans } from '../../core/cluster/plan-index.ts';
 import type { Role } from '../../core/cluster/role.ts';
-import { whyVolumesUnknown } from '../../core/cluster/unknown-volumes.ts';
+import { hadTimeToReport, whyVolumesUnknown } from '../../core/cluster/unknown-volumes.ts';
+import { listed } from '../../core/cluster/wording.ts';
+import { awaitedHosts } from '../../core/health/awaited-servers.ts';
 import { healthOf } from '../../core/health/health-of.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { countStates } from './brick-view.ts';
@@ -45,6 +47,8 @@ export const HealthView = Type.Object({
   }),
   /** Why volumes may be missing in the counts and lists. Missing if all are known. */
   volumesUnknown: Type.Optional(Type.String()),
+  /** The first servers that had no time to report since the coordinator started. The status is not `ok` until they have. Missing if there are none. */
+  awaitedServers: Type.Optional(Type.Array(Type.String())),
   /** The current maintenance. Missing if there is none. */
   maintenance: Type.Optional(MaintenanceView),
   /** Missing for a single coordinator. */
@@ -55,12 +59,13 @@ export const HealthView = Type.Object({
 });
 export type HealthView = Static<typeof HealthView>;
 
-/** Returns the health without muted findings. If no server is online, the state is unknown, which does not count as "ok". */
+/** Returns the health without muted findings. While servers are awaited, or none is online, the state is unknown, which does not count as "ok". */
 export function viewHealth(snapshot: Snapshot): HealthView {
   const open = snapshot.findings.filter(({ mutedUntil }) => mutedUntil === null);
   const counts = countAll(snapshot, open);
   const health = healthOf(open);
   const knowsNothing = counts.servers.total === 0 || (health === 'ok' && counts.servers.fresh === 0);
+  const awaited = findAwaited(snapshot);
   const maintenance = viewMaintenance(snapshot);
   const findings = sortedByText(open, findingKey);
   const causes = causesAmong(findings);
@@ -74,8 +79,12 @@ export function viewHealth(snapshot: Snapshot): HealthView {
       .map((server) => whyVolumesUnknown(cluster, server))
       .find((why) => why !== null) ?? whyNoneKnown(cluster);
   return {
-    status: health === 'ok' && knowsNothing ? 'warning' : health,
-    summary: knowsNothing ? 'No agent has reported yet.' : summarize(counts, findings[0]),
+    status: health === 'ok' && (knowsNothing || awaited.length > 0) ? 'warning' : health,
+    summary:
+      knowsNothing && awaited.length === 0
+        ? 'No agent has reported yet.'
+        : summarize(counts, findings[0], awaited),
+    ...(awaited.length > 0 && { awaitedServers: awaited.slice(0, shownFindings) }),
     findings: findings.filter((finding) => shown.has(finding)),
     counts: { ...counts, ...(unlisted > 0 && { unlisted }) },
     ...(volumesUnknown === null ? {} : { volumesUnknown }),
@@ -84,6 +93,19 @@ export function viewHealth(snapshot: Snapshot): HealthView {
     asOf: snapshot.now,
     epoch: snapshot.state.epoch,
   };
+}
+
+/** Without its cache, the coordinator knows them only as peers of others. The absence of a server in maintenance is no surprise. */
+function findAwaited({ state, cluster, findings, now }: Snapshot): string[] {
+  if (!state.own.bus.isThere) return [];
+  const known = awaitedHosts(state, cluster).flatMap(({ name, role }) => (role === 'server' ? name : []));
+  const peers = hadTimeToReport(state, now)
+    ? []
+    : findings.flatMap(({ code, severity, subject }) =>
+        code === 'peer-without-agent' && severity === 'info' ? subject : [],
+      );
+  const dead = new Set(findings.flatMap(({ code, subject }) => (code === 'server-dead' ? subject : [])));
+  return [...known, ...peers].filter((name) => name !== state.intent.maintenance?.server && !dead.has(name));
 }
 
 /** The last report of an offline server can have bricks without their volumes. */
@@ -107,16 +129,23 @@ export function findingKey({
   return keyOfParts(rank, causedBy === undefined ? 'cause' : 'consequence', code, subject, sentence);
 }
 
-function summarize(counts: HealthView['counts'], worst: Finding | undefined): string {
+function summarize(
+  counts: HealthView['counts'],
+  worst: Finding | undefined,
+  awaited: readonly string[],
+): string {
   const { critical, warning } = counts.findings;
+  const waiting = `waiting for ${listed(awaited)} to report`;
   if (worst === undefined || critical + warning === 0) {
+    if (awaited.length > 0) return `The coordinator is still ${waiting}.`;
     const clients = counts.clients.total === 0 ? '' : `${counted(counts.clients.fresh, 'client')}, `;
     const { up, total } = counts.bricks;
     const bricks = `${up === total ? '' : `${up} of `}${counted(total, 'brick')}`;
     return `Healthy: ${counted(counts.servers.fresh, 'server')}, ${clients}${counted(counts.volumes, 'volume')}, ${bricks} up.`;
   }
   const others = critical + warning - counts.consequences - 1;
-  return others <= 0 ? worst.sentence : `${worst.sentence} (other findings: ${others})`;
+  const sentence = others <= 0 ? worst.sentence : `${worst.sentence} (other findings: ${others})`;
+  return awaited.length === 0 ? sentence : `${sentence}; still ${waiting}`;
 }
 
 function countMachines({ servers }: Cluster, role: Role): { total: number; fresh: number } {

@@ -1,6 +1,7 @@
 // A volume as the API returns it, PURE: its type, its space by the fullest subvolume, its policy, and the current decision.
 
 import { type Static, Type } from 'typebox';
+import { Consequence } from '../../../shared/model/findings/finding.ts';
 import { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { Risk } from '../../../shared/model/plan/risk.ts';
 import { Decision, ExplainedDecision } from '../../../shared/model/policy/decision.ts';
@@ -12,6 +13,7 @@ import { usersOf } from '../../core/clients/volume-users.ts';
 import { bricksOf, type ClusterVolume, type Subvolume } from '../../core/cluster/cluster.ts';
 import { decideGrowth } from '../../core/decisions/decide-growth.ts';
 import { filledSubvolumes } from '../../core/growth/filled-subvolumes.ts';
+import { criticalByVolume } from '../../core/health/critical-volumes.ts';
 import { conditionOf, conditions } from '../../core/health/volume-condition.ts';
 import { currentRisks } from '../../core/plans/find-risks.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
@@ -90,6 +92,8 @@ const summary = {
   bricksUp: Type.Object({ up: Count, down: Count, unknown: Count }),
   /** The condition of the worst subvolume, with a sentence if it is not healthy. Null if the volume is not started. */
   condition: Nullable(Type.Object({ kind: OneOf(conditions), sentence: Type.String() })),
+  /** The first critical finding about the volume or one of its bricks. Missing if there is none. */
+  criticalFinding: Type.Optional(Consequence),
   /** Whether all servers that know the volume have the same configuration of it. Null if one of them does not report it. */
   isConsistent: Nullable(Type.Boolean()),
   mode: Policy.properties.mode,
@@ -131,6 +135,7 @@ export function summarizeVolume(snapshot: Snapshot, cluster: ClusterVolume): Vol
   const { state, now } = snapshot;
   const decision = decisionOn(snapshot, volume.name);
   const policy = policyOf(state, volume.name);
+  const critical = criticalByVolume(snapshot.findings, snapshot.cluster).get(volume.name);
   return {
     id: volume.id,
     name: volume.name,
@@ -158,6 +163,14 @@ export function summarizeVolume(snapshot: Snapshot, cluster: ClusterVolume): Vol
     lastExpansion: viewLastExpansion(state, cluster),
     bricksUp: countStates(bricksOf(cluster)),
     condition: conditionOf(cluster),
+    ...(critical && {
+      criticalFinding: {
+        code: critical.code,
+        severity: critical.severity,
+        subject: critical.subject,
+        sentence: critical.sentence,
+      },
+    }),
     isConsistent: cluster.isConsistent,
     mode: policy.mode,
     decision: decision && {

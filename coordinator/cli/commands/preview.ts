@@ -55,8 +55,11 @@ export async function showPreview(command: MortarCommand, path: string, wanted: 
 }
 
 /** Returns a decision with the reasons that its sentence does not name. */
-export function renderDecision(decision: Omit<Verdict, 'volume'>): string {
-  return `${printable(describeDecision(decision))}\n${renderReasons(decision)}`;
+export function renderDecision(
+  decision: Omit<Verdict, 'volume'>,
+  criticalFinding?: { readonly code: string },
+): string {
+  return `${printable(describeDecision(decision, criticalFinding))}\n${renderReasons(decision)}`;
 }
 
 function renderReasons(decision: Omit<Verdict, 'volume'>): string {

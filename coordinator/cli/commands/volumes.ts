@@ -7,6 +7,7 @@ import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
 import { describeCheck, replicaWords } from '../../../shared/model/report/replica-words.ts';
 import {
   decisionKinds,
+  decisionWordOf,
   decisionWords,
   policyModes,
   volumeKinds,
@@ -70,6 +71,8 @@ export const volumeList: List<VolumeSummary> = {
       words: decisionKinds,
       shown: decisionWords,
       value: ({ decision }) => decision?.kind ?? null,
+      text: ({ decision, criticalFinding }) =>
+        decision === null ? '-' : decisionWordOf(decision.kind, criticalFinding),
     },
     { title: 'REASON', isText: true, isWide: true, value: reasonOf },
   ],
@@ -111,6 +114,7 @@ export function renderVolume(volume: VolumeView, width: number | null, isWide: b
     ...(quota == null ? [] : [`quota: ${size(quota.usedBytes)} used of ${size(quota.limitBytes)}`]),
     `policy: mode ${policy.mode}, threshold ${policy.level.freePercent}% free, target ${policy.target.freePercent}% free${volume.isDefaultPolicy ? ' (default policy)' : ''}`,
     ...troubleOf(volume).map((trouble) => `state: ${trouble} (${volume.condition?.sentence})`),
+    ...(volume.criticalFinding === undefined ? [] : [`critical: ${volume.criticalFinding.sentence}`]),
     ...consistencyOf(volume),
   ];
   const subvolumes = renderList({ fields: subvolumeFields(volume), empty: '' }, volume.subvolumes, width);
@@ -124,7 +128,7 @@ export function renderVolume(volume: VolumeView, width: number | null, isWide: b
   const { decision } = volume;
   const parts = [
     `${head.map(printable).join('\n')}\n${(volume.replicas ?? []).map(renderReplica).join('')}`,
-    decision === null ? '' : `${renderDecision(decision)}${adviceFor(volume)}`,
+    decision === null ? '' : `${renderDecision(decision, volume.criticalFinding)}${adviceFor(volume)}`,
     subvolumes,
     bricks,
     renderQuotas(volume.directoryQuotas ?? [], width),

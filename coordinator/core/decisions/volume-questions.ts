@@ -4,6 +4,7 @@ import { describeStep } from '../../../shared/model/plan/describe-step.ts';
 import { describeGoal } from '../../../shared/model/plan/goal.ts';
 import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
+import { isSharedStorage } from '../../../shared/model/volume/shared-storage.ts';
 import { waitForReclaim } from '../chores/reclaim-space.ts';
 import { waitForThinPools } from '../chores/relieve-thin-pools.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
@@ -121,6 +122,11 @@ function whetherWanted(question: VolumeQuestion): Answer | null {
   const { name } = volume.volume;
   if (policy.mode === 'off')
     return { kind: 'off', sentence: `expansion of ${name} is disabled by its policy (mode=off)` };
+  if (isSharedStorage(name))
+    return {
+      kind: 'off',
+      sentence: `${name} holds only lock files and settings of GlusterFS, and is never expanded`,
+    };
   if (level.kind === 'unknown')
     return { kind: 'blocked', sentence: level.sentence, reasons: [level.sentence] };
   const quota = whetherWithinQuota(volume, policy);

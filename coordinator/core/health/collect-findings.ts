@@ -7,6 +7,7 @@ import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
 import type { AppliedDeclaration } from '../declared/apply-declaration.ts';
 import { accountFindings } from './account-findings.ts';
+import { withoutEarlySilences } from './awaited-servers.ts';
 import { subvolumeFindings } from './brick-findings.ts';
 import { censusFindings } from './census-findings.ts';
 import { configurationFindings } from './configuration-findings.ts';
@@ -22,7 +23,7 @@ import { memoryFindings } from './memory-findings.ts';
 import { clientFindings } from './mount-findings.ts';
 import { firewallFindings, nameFindings, withMesh } from './network-findings.ts';
 import { optionFindings } from './option-findings.ts';
-import { withOwn } from './own-findings.ts';
+import { coordinatorFindings } from './own-findings.ts';
 import { peerFindings } from './peer-findings.ts';
 import { planFindings } from './plan-findings.ts';
 import { portFindings } from './port-findings.ts';
@@ -80,9 +81,7 @@ export function collectFindings(
     ...planFindings(state, cluster, conclusions),
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),
   ];
-  const traced = traceCauses(
-    withOwn(withMesh(holdRemovals(findings, cluster), cluster), state, cluster.now),
-    cluster,
-  );
+  const certain = withoutEarlySilences(withMesh(holdRemovals(findings, cluster), cluster), state, cluster);
+  const traced = traceCauses([...certain, ...coordinatorFindings(state, cluster.now)], cluster);
   return sortFindings(markExpected(traced, state.intent.maintenance, cluster));
 }

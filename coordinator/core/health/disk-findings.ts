@@ -16,6 +16,7 @@ import type { State } from '../cluster/state.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
 import { describeFullStores, isStoreFull } from '../gates/glusterd-store.ts';
 import { whyDisksUnknown } from '../gates/unused-disk.ts';
+import { runningPlans } from '../plans/stored-plans.ts';
 import { makeFinding } from './make-finding.ts';
 
 /** One finding for each filesystem, however many bricks are on it. Provided disks have their own findings until they are mounted. */
@@ -24,6 +25,7 @@ export function diskFindings(state: State, cluster: Cluster): Finding[] {
   const isAwaited = (server: ServerName, { path, problem }: RefusedSlot): boolean =>
     problem.code === 'disk-refused' &&
     provided.some((disk) => disk.server === server && disk.mountPoint === path);
+  const formatted = slotsBeingFormatted(state);
   const online = onlineServers(cluster);
   return [
     ...online
@@ -32,10 +34,23 @@ export function diskFindings(state: State, cluster: Cluster): Finding[] {
     ...findReadOnly(cluster.volumes.flatMap(readOnlyIn)),
     ...online.flatMap(({ name, state: { report } }) =>
       refusedSlots(report)
-        .filter((slot) => !isAwaited(name, slot) && !slot.isVacant)
+        .filter((slot) => !isAwaited(name, slot) && !slot.isVacant && !formatted.has(`${name}:${slot.path}`))
         .map((slot) => describeRefused(cluster, name, slot)),
     ),
   ];
+}
+
+/** While its disk is formatted, a slot is neither blank nor mounted. If that fails, the plan says why. */
+function slotsBeingFormatted(state: State): ReadonlySet<string> {
+  return new Set(
+    runningPlans(state).flatMap(({ plan, steps }) =>
+      plan.steps.flatMap((step, index) =>
+        step.kind === 'format-disk' && steps[index]?.status === 'ordered'
+          ? `${step.server}:${step.mountPoint}`
+          : [],
+      ),
+    ),
+  );
 }
 
 function readOnlyIn(volume: ClusterVolume): ClusterBrick[] {

@@ -5,19 +5,8 @@ import type { Finding, FindingCode } from '../../../shared/model/findings/findin
 import type { Maintenance } from '../../../shared/model/maintenance.ts';
 import { brickSpec, type Cluster, subvolumesOn } from '../cluster/cluster.ts';
 import { findingId } from './follow-findings.ts';
-
-/** About the server itself, while it is down or its services start. */
-const ofServer: readonly FindingCode[] = [
-  'server-silent',
-  'server-dead',
-  'server-off-bus',
-  'glusterd-down',
-  'get-state-fails',
-  'peer-disconnected',
-  'peer-unreadable',
-  'path-blocked',
-  'brick-port-blocked',
-];
+import { isRestartEffect } from './restart-effects.ts';
+import { serverIn } from './trouble-by-server.ts';
 
 /** About the volumes with a brick on it. */
 const ofVolume: readonly FindingCode[] = ['heals-waiting', 'heal-daemon-down'];
@@ -41,10 +30,12 @@ export function markExpected(
   const subjects = new Set([
     ...own.map(({ brick }) => findingId({ code: 'brick-down', subject: brickSpec(brick) })),
     ...affected.flatMap(({ volume }) => ofVolume.map((code) => findingId({ code, subject: volume.name }))),
-    ...ofServer.map((code) => findingId({ code, subject: server })),
+    findingId({ code: 'server-dead', subject: server }),
   ]);
   const isExplained = (finding: Pick<Finding, 'code' | 'subject'>): boolean =>
-    subjects.has(findingId(finding)) || ofUpdates.includes(finding.code);
+    subjects.has(findingId(finding)) ||
+    (isRestartEffect(finding.code) && serverIn(finding.subject) === server) ||
+    ofUpdates.includes(finding.code);
   return findings.map((finding) => {
     const { code, causedBy = [] } = finding;
     // Bricks of other servers that lose their server quorum are not expected.

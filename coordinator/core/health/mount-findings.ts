@@ -83,6 +83,14 @@ function findSilent(name: string, mount: GlusterMount, cluster: Cluster): Findin
     };
     return [makeFinding('mount-not-answering', subject, sentence, details)];
   }
+  if (mount.deadContainers !== undefined) {
+    const users = mount.deadContainers.map(
+      (each) => `${each.program} (PID ${each.pid}, on ${each.mountPoint})`,
+    );
+    const sentence = `${what} works, but an earlier one is dead in the container of ${listed(users)}`;
+    const NUMBER = mount.deadContainers.map(({ pid }) => `${pid}`).join();
+    return [makeFinding('mount-not-answering', subject, sentence, { as: 'container', SERVER: name, NUMBER })];
+  }
   const slow = mount.isSlow
     ? [makeFinding('mount-slow', subject, `${what} responds slowly (more than 5s)`)]
     : [];

@@ -4,7 +4,7 @@ import { isDueForRenewal } from '../../../shared/lib/due-for-renewal.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { atTime, dayMs } from '../../../shared/lib/time.ts';
 import type { Finding, FindingCode } from '../../../shared/model/findings/finding.ts';
-import { type LeftOut, type OwnCondition, reconnectMs } from '../cluster/own-condition.ts';
+import type { LeftOut, OwnCondition } from '../cluster/own-condition.ts';
 import type { State } from '../cluster/state.ts';
 import { unreadOutUntil } from '../execution/orders-to-send.ts';
 import { groupFindings } from './group-findings.ts';
@@ -19,24 +19,9 @@ const slowMs = 1_000;
 /** Certificates are usually renewed a month before they expire. */
 const soonMs = 7 * dayMs;
 
-/** Findings that result from missing messages of a server. */
-const silences: readonly FindingCode[] = [
-  'server-silent',
-  'client-silent',
-  'server-dead',
-  'server-off-bus',
-  'network-split',
-];
-
-/**
- * Adds the findings about the coordinator to `findings`. While the bus is disconnected, and until all agents may have reconnected, findings
- * about offline servers are left out.
- */
-export function withOwn(findings: readonly Finding[], state: State, now: number): Finding[] {
-  const { isThere, since } = state.own.bus;
-  const isDeaf = !isThere || (now >= since && now - since < reconnectMs);
+/** The findings about the coordinator, its group and its notification targets. */
+export function coordinatorFindings(state: State, now: number): Finding[] {
   return [
-    ...(isDeaf ? findings.filter(({ code }) => !silences.includes(code)) : findings),
     ...ownFindings(state, now),
     ...(state.own.group === undefined ? [] : groupFindings(state.own.group)),
     ...findStuckTargets(state),

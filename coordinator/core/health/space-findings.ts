@@ -3,6 +3,7 @@
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
 import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
+import { isSharedStorage } from '../../../shared/model/volume/shared-storage.ts';
 import { isSharded } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { type GrowthConclusion, whyHeldBack } from '../cluster/conclusion.ts';
@@ -48,6 +49,7 @@ function findFull(
   conclusion: GrowthConclusion | undefined,
 ): Finding[] {
   const { name } = whole.volume;
+  if (isSharedStorage(name)) return [];
   const policy = policyOf(state, name);
   const volume = knownPartOf(whole);
   const isSeen = volume.subvolumes.length === whole.subvolumes.length;

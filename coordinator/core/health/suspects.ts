@@ -200,6 +200,9 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
 
   'mount-not-answering': bricksBehindMount,
   'mount-missing': bricksBehindMount,
+  'mount-slow': bricksBehindMount,
+
+  'standby-missing': (subject, cluster) => [troublesOfMachine(subject, cluster)],
 };
 
 function troublesOfBrick({ brick, isUp }: ClusterBrick): FindingName[] {

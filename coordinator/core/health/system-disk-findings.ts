@@ -1,7 +1,9 @@
 // Findings about the root filesystems of servers: those that are filling, and bricks that could fill them.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { type Filesystem, lacksInodes } from '../../../shared/model/report/filesystem.ts';
+import { isSharedStorage } from '../../../shared/model/volume/shared-storage.ts';
 import {
   brickSpec,
   bricksOf,
@@ -51,7 +53,9 @@ function findFewInodes({ name }: ClusterServer, root: Filesystem): Finding[] {
 function findFewBytes(server: ClusterServer, root: Filesystem): Finding[] {
   const { name, bricks } = server;
   if (unusedPercent(root) >= keptPercentOn(server) + marginPercent) return [];
-  const volume = bricks.find(({ mountPoint }) => mountPoint === root.mountPoint)?.volume;
+  const volume = bricks.find(
+    (brick) => brick.mountPoint === root.mountPoint && !isSharedStorage(brick.volume),
+  )?.volume;
   if (volume === undefined && root.freeBytes >= ampleBytes) return [];
   const { words, as } = describeUsage(root);
   const sentence = `the root filesystem of ${name} is ${inPercent(100 - unusedPercent(root))} full${words}`;
@@ -74,6 +78,7 @@ function describeUsage({ usage, sizeBytes }: Filesystem): { words: string; as?: 
 
 function findUnreserved(whole: ClusterVolume, set: Subvolume): Finding[] {
   const { volume } = whole;
+  if (isSharedStorage(volume.name)) return [];
   return set.bricks.flatMap(({ brick, server, filesystem }) => {
     if (filesystem?.isRoot !== true || brick.isArbiter || server?.isFresh !== true) return [];
     const percent = keptPercentOn(server);

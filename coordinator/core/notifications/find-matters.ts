@@ -5,17 +5,20 @@ import type { FindingName, ListedFinding } from '../../../shared/model/findings/
 import { mostConsequences, mostRisks, type News } from '../../../shared/model/findings/notification.ts';
 import { describeGoal } from '../../../shared/model/plan/goal.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
-import { describeExpansion, type Expansion, expansionOf } from '../growth/expansions.ts';
+import { describeExpansion, expansionOf } from '../growth/expansions.ts';
 import { findingId, hasLasted } from '../health/follow-findings.ts';
+import { isRestartEffect } from '../health/restart-effects.ts';
 import { recordedRisks } from '../plans/find-risks.ts';
+import { type Conclusions, isSilenceOpen, type NewFilesOf } from './conclusions.ts';
 
 export interface Matter {
   /** Two matters with the same id are the same. */
   readonly id: string;
   /** Whether it has lasted long enough for a notification. */
   readonly isDue: boolean;
-  /** Null while it is muted. */
-  readonly news: News | null;
+  /** Why it is not sent: an operator has muted it, or a maintenance explains it. */
+  readonly hush: 'muted' | 'expected' | null;
+  readonly news: News;
 }
 
 /** An operator who requests a plan usually decides about it at once. */
@@ -24,20 +27,24 @@ const waitingMs = minuteMs;
 /** How recently a plan must have ended to be news. This covers a short downtime of the coordinator. */
 const endedLatelyMs = hourMs;
 
-/** Returns where new files go after an expansion, as a clause; null if its volume is unknown. */
-export type NewFilesOf = (expansion: Expansion) => string | null;
-
-export function findMatters(
-  findings: readonly ListedFinding[],
-  plans: Iterable<PlanRecord>,
-  now: number,
-  newFilesOf: NewFilesOf = () => null,
-): Matter[] {
+/** A finding that an outage can cause is due only after `causeMs`, and so are its consequences. */
+export function findMatters(conclusions: Conclusions, now: number, causeMs = 0): Matter[] {
+  const { findings, plans, newFilesOf = () => null } = conclusions;
   const brief = new Set(findings.filter(({ code, since }) => !hasLasted(code, now - since)).map(findingId));
   const isLasting = (finding: FindingName): boolean => !brief.has(findingId(finding));
+  const isUnsure = causeMs > 0 && isSilenceOpen(conclusions);
+  const awaitsCause = ({ code, since, causedBy }: ListedFinding): boolean =>
+    causedBy === undefined && isRestartEffect(code) && (isUnsure || now - since < causeMs);
+  const waiting = new Set(findings.filter(awaitsCause).map(findingId));
+  const isDue = (finding: ListedFinding): boolean => {
+    const { causedBy = [], consequences = [] } = finding;
+    if ([finding, ...causedBy].some((each) => waiting.has(findingId(each)))) return false;
+    // A finding may be recent while its consequences have lasted, and they are sent together.
+    return isLasting(finding) || consequences.some((each) => each.severity !== 'info' && isLasting(each));
+  };
   return [
-    ...findings.flatMap((finding) => matterOfFinding(finding, isLasting)),
-    ...[...plans].flatMap((record) => matterOfPlan(record, now, newFilesOf)),
+    ...findings.flatMap((finding) => matterOfFinding(finding, isDue(finding))),
+    ...plans.flatMap((record) => matterOfPlan(record, now, newFilesOf)),
   ];
 }
 
@@ -45,14 +52,11 @@ export function matterId(finding: FindingName): string {
   return `finding ${findingId(finding)}`;
 }
 
-function matterOfFinding(finding: ListedFinding, isLasting: (finding: FindingName) => boolean): Matter[] {
+function matterOfFinding(finding: ListedFinding, isDue: boolean): Matter[] {
   const { code, severity, subject, sentence, remedy, command, since, mutedUntil, causedBy } = finding;
   const consequences = finding.consequences ?? [];
   // Failed plans are reported as plan events instead.
   if (code === 'plan-failed') return [];
-  // A finding may be recent while its consequences have lasted, and they are sent together.
-  const isDue =
-    isLasting(finding) || consequences.some((each) => each.severity !== 'info' && isLasting(each));
   const following = consequences.slice(0, mostConsequences).map((each) => each.sentence);
   const news: News = {
     event: 'finding',
@@ -68,7 +72,8 @@ function matterOfFinding(finding: ListedFinding, isLasting: (finding: FindingNam
     ...(following.length > 0 && { consequences: following }),
     ...(causedBy !== undefined && { causedBy }),
   };
-  return [{ id: matterId(finding), isDue, news: mutedUntil === null ? news : null }];
+  const hush = finding.expected === undefined ? 'muted' : 'expected';
+  return [{ id: matterId(finding), isDue, hush: mutedUntil === null ? null : hush, news }];
 }
 
 function matterOfPlan(record: PlanRecord, now: number, newFilesOf: NewFilesOf): Matter[] {
@@ -93,7 +98,7 @@ function matterOfPlan(record: PlanRecord, now: number, newFilesOf: NewFilesOf): 
       ...(risks.length > 0 && { risks: risks.slice(0, mostRisks) }),
     };
     // Identified by its goal, so a plan that replaces another one because of changed numbers is not news.
-    return [{ id: `waiting ${purpose}`, isDue: true, news }];
+    return [{ id: `waiting ${purpose}`, isDue: true, hush: null, news }];
   }
   if (endedAt === null || now - endedAt >= endedLatelyMs) return [];
   const growth = describeGrowth(record, newFilesOf);
@@ -101,13 +106,13 @@ function matterOfPlan(record: PlanRecord, now: number, newFilesOf: NewFilesOf): 
     const sentence = `a plan has failed: ${purpose}: ${message ?? 'unknown reason'}${growth === null ? '' : `; ${growth}`}`;
     const remedy = `See what happened with: mortar plan show ${id}.`;
     const news: News = { event: 'plan-failed', severity: 'warning', ...about, sentence, remedy, at: endedAt };
-    return [{ id: `failed ${id}`, isDue: true, news }];
+    return [{ id: `failed ${id}`, isDue: true, hush: null, news }];
   }
   // Repeatedly setting an option that is changed manually is not news.
   if (status !== 'done' || goal.kind === 'set-options') return [];
   const sentence = growth ?? `a plan has completed: ${purpose}`;
   const news: News = { event: 'plan-done', severity: 'info', ...about, sentence, remedy: null, at: endedAt };
-  return [{ id: `done ${id}`, isDue: true, news }];
+  return [{ id: `done ${id}`, isDue: true, hush: null, news }];
 }
 
 /** Null unless the plan has expanded a volume. */

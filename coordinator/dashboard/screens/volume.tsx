@@ -78,7 +78,7 @@ function Decision({ volume }: { volume: VolumeView }) {
   const { kind, sentence, candidates } = decision;
   const reasons = furtherReasons(decision);
   return (
-    <Section title="Expansion status" aside={<DecisionBadge kind={kind} />}>
+    <Section title="Expansion status" aside={<DecisionBadge kind={kind} beside={volume.criticalFinding} />}>
       <Sentence text={sentence} />
       {reasons.length > 0 && <Reasons of={reasons} isLinked />}
       {plan?.job && (

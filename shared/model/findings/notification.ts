@@ -43,6 +43,8 @@ export const News = Type.Object({
   causedBy: Type.Optional(Type.Array(FindingName)),
   /** Whether the news of its cause is sufficient for users. Only programs receive it then. */
   isImplied: Type.Optional(Type.Boolean()),
+  /** True if the finding was sent before, and has not been resolved since. */
+  isRepeated: Type.Optional(Type.Boolean()),
 });
 export type News = Static<typeof News>;
 

@@ -27,6 +27,16 @@ const MountConnections = Type.Object({
 });
 export type MountConnections = Static<typeof MountConnections>;
 
+export const mostDeadContainers = 8;
+
+/** A mount namespace with a mount whose client process has ended: its first process, and the path in it. */
+const DeadContainer = Type.Object({
+  pid: Type.Integer({ minimum: 1 }),
+  program: Type.String({ maxLength: 64 }),
+  mountPoint: Type.String({ maxLength: 1024 }),
+});
+export type DeadContainer = Static<typeof DeadContainer>;
+
 export const GlusterMount = Type.Object({
   mountPoint: AbsolutePath,
   /** The source of the mount: `alpha:/films`. */
@@ -54,6 +64,8 @@ export const GlusterMount = Type.Object({
   hidesFiles: Type.Optional(Type.Boolean()),
   /** Missing if unknown, and in reports of older agents. */
   connections: Type.Optional(MountConnections),
+  /** On the first mount of each volume that responds. Missing if there are none, and in reports of older agents. */
+  deadContainers: Type.Optional(Type.Array(DeadContainer, { maxItems: mostDeadContainers })),
   /** On the first mount of each volume. Missing if the agent or the kernel is too old for the step `check-open-files`. */
   openFiles: Type.Optional(OpenFiles),
 });

@@ -29,6 +29,11 @@ export const decisionWords: Readonly<Record<(typeof decisionKinds)[number], stri
   changing: 'change in progress',
 };
 
+/** The word for the decision about a volume. It is not "OK" beside a critical finding, even if no expansion is needed or would help. */
+export function decisionWordOf(kind: Decided['kind'], criticalFinding?: { readonly code: string }): string {
+  return kind === 'nothing-to-do' && criticalFinding !== undefined ? 'no expansion' : decisionWords[kind];
+}
+
 interface Decided {
   readonly kind: (typeof decisionKinds)[number];
   readonly sentence: string;
@@ -41,9 +46,12 @@ export function furtherReasons({ sentence, reasons }: Decided): string[] {
 }
 
 /** Returns `blocked: …`. The sentence about a plan already says what happens with it. */
-export function describeDecision({ kind, sentence }: Omit<Decided, 'reasons'>): string {
+export function describeDecision(
+  { kind, sentence }: Omit<Decided, 'reasons'>,
+  criticalFinding?: { readonly code: string },
+): string {
   const isAboutPlan = kind === 'proposed' || kind === 'growing' || kind === 'changing';
-  return isAboutPlan ? sentence : `${decisionWords[kind]}: ${sentence}`;
+  return isAboutPlan ? sentence : `${decisionWordOf(kind, criticalFinding)}: ${sentence}`;
 }
 
 /** The schedule of snapshots. */

@@ -88,6 +88,8 @@ test.each<[string, Plan, RegExp]>([
     /^.*\n(Risk: .*\n){10}Remedy: See all its 12 risks/,
   ],
 ])('a notification %s', (_name, stored, text) => {
-  const news = findMatters([], [proposePlan(stored)], morning + hourMs).flatMap((each) => each.news ?? []);
+  const news = findMatters({ findings: [], plans: [proposePlan(stored)], silent: [] }, morning + hourMs).map(
+    (each) => each.news,
+  );
   expect(textOf({ news, more: 0 } as Notification, null)).toMatch(text);
 });

@@ -3,7 +3,9 @@
 import { valuesByKey } from '../../../../shared/lib/compare-text.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import { bricksOf, type Cluster } from '../../cluster/cluster.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
+import { seen } from '../../../../shared/model/report/section.ts';
+import { bricksOf, type Cluster, serverNamed } from '../../cluster/cluster.ts';
 import { listed } from '../../cluster/wording.ts';
 import type { Evidence } from './evidence.ts';
 import type { MeshConclusion } from './mesh-conclusion.ts';
@@ -12,6 +14,8 @@ import type { Witness } from './witness.ts';
 export interface ClosedPort {
   readonly host: ServerName;
   readonly port: number;
+  /** Those of the bricks that listen on it. */
+  readonly volumes: readonly string[];
   readonly closedTo: readonly ServerName[];
   readonly openTo: readonly ServerName[];
 }
@@ -19,11 +23,32 @@ export interface ClosedPort {
 /** The brick ports that are closed to some servers: one conclusion for each server and group of affected servers. */
 export function findClosedBricks(cluster: Cluster, evidence: Evidence): MeshConclusion[] {
   const groups = Map.groupBy(
-    closedPorts(cluster, evidence),
+    closedPorts(cluster, evidence).flatMap((port) => withoutIdleClients(port, cluster)),
     ({ host, closedTo }) => `${host} ${closedTo.join(' ')}`,
   );
   return [...groups.values()].map(conclude);
 }
+
+/** A client probes the bricks of all volumes, but needs only those of the volumes that it mounts. */
+function withoutIdleClients(port: ClosedPort, cluster: Cluster): ClosedPort[] {
+  const closedTo = port.closedTo.filter((name) => {
+    const host = serverNamed(cluster, name);
+    return host?.role !== 'client' || mayMount(host.state.report, port.volumes);
+  });
+  return closedTo.length === 0 ? [] : [{ ...port, closedTo }];
+}
+
+/** A mount that is declared or in fstab counts too: the closed port may be what prevents it. */
+function mayMount({ sections }: Report, volumes: readonly string[]): boolean {
+  const mounted = seen(sections.mounts);
+  if (mounted === null) return true;
+  const declared = seen(sections.configuration)?.parts.mounts?.mounts ?? [];
+  return [...mounted, ...declared, ...(seen(sections.unmounted) ?? [])].some(
+    ({ volume }) => volume === null || volumes.includes(volume),
+  );
+}
+
+type Listening = Pick<ClosedPort, 'host' | 'port' | 'volumes'>;
 
 /** Every port that a brick listens on and that some server cannot reach, by server and port. */
 export function closedPorts(cluster: Cluster, evidence: Evidence): ClosedPort[] {
@@ -32,10 +57,12 @@ export function closedPorts(cluster: Cluster, evidence: Evidence): ClosedPort[] 
   for (const [host, reading] of evidence.own) if (reading.closed.length > 0) hosts.add(host);
   if (hosts.size === 0) return [];
   // Bricks may share a process and its port.
-  const listening = new Map<string, { host: ServerName; port: number }>();
-  for (const { server, seen } of cluster.volumes.flatMap(bricksOf)) {
-    if (server !== null && hosts.has(server.name) && seen?.isUp === true && seen.port !== null)
-      listening.set(`${server.name}:${seen.port}`, { host: server.name, port: seen.port });
+  const listening = new Map<string, Listening>();
+  for (const { server, seen: brick } of cluster.volumes.flatMap(bricksOf)) {
+    if (server === null || !hosts.has(server.name) || brick?.isUp !== true || brick.port === null) continue;
+    const key = `${server.name}:${brick.port}`;
+    const volumes = [...(listening.get(key)?.volumes ?? []), brick.volume];
+    listening.set(key, { host: server.name, port: brick.port, volumes });
   }
   return valuesByKey(listening).flatMap((brick) => closedPort(brick, evidence));
 }
@@ -46,7 +73,7 @@ function withClosedPorts(about: Evidence['about']): readonly ServerName[] {
     .map(([host]) => host);
 }
 
-function closedPort({ host, port }: { host: ServerName; port: number }, evidence: Evidence): ClosedPort[] {
+function closedPort({ host, port, volumes }: Listening, evidence: Evidence): ClosedPort[] {
   const own = evidence.own.get(host);
   const witnesses: Witness[] = [
     ...(evidence.about.get(host) ?? []),
@@ -61,7 +88,7 @@ function closedPort({ host, port }: { host: ServerName; port: number }, evidence
   // Refused for all servers: the brick has just stopped or moved, and its own server will report that.
   const isSilent = refusals.some(({ result }) => result !== 'refused');
   if (refusals.length === 0 || (openTo.length === 0 && !isSilent)) return [];
-  return [{ host, port, closedTo: refusals.map(({ observer }) => observer), openTo }];
+  return [{ host, port, volumes, closedTo: refusals.map(({ observer }) => observer), openTo }];
 }
 
 function conclude(ports: readonly ClosedPort[]): MeshConclusion {

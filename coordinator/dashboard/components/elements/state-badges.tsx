@@ -3,7 +3,7 @@ import { counted } from '../../../../shared/lib/counted.ts';
 import type { PartState } from '../../../../shared/model/configuration/configuration-state.ts';
 import { planWords } from '../../../../shared/model/plan/plan-statuses.ts';
 import type { DecisionKind } from '../../../../shared/model/policy/decision.ts';
-import { decisionWords } from '../../../../shared/model/volume/volume-words.ts';
+import { decisionWordOf } from '../../../../shared/model/volume/volume-words.ts';
 import type { PlanSummary } from '../../../api/views/plan-view.ts';
 import type { ServerSummary } from '../../../api/views/server-view.ts';
 import type { ShareView } from '../../../api/views/share-view.ts';
@@ -53,8 +53,15 @@ const decisionTones: Readonly<Record<DecisionKind, Tone>> = {
   changing: 'busy',
 };
 
-export function DecisionBadge({ kind }: { kind: DecisionKind }) {
-  return <Badge tone={decisionTones[kind]}>{decisionWords[kind]}</Badge>;
+export function DecisionBadge({
+  kind,
+  beside,
+}: {
+  kind: DecisionKind;
+  beside?: VolumeSummary['criticalFinding'] | undefined;
+}) {
+  const tone = kind === 'nothing-to-do' && beside !== undefined ? 'quiet' : decisionTones[kind];
+  return <Badge tone={tone}>{decisionWordOf(kind, beside)}</Badge>;
 }
 
 const conditionTones = { unknown: 'quiet', degraded: 'warning', offline: 'critical' } as const;

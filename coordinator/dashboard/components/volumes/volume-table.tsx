@@ -97,10 +97,10 @@ export function VolumeTable({ volumes, isBrief = false, ...list }: Props) {
           {
             title: 'Expansion',
             isExtra: true,
-            cell: ({ decision }) =>
+            cell: ({ decision, criticalFinding }) =>
               decision !== null && (
                 <span title={decision.sentence}>
-                  <DecisionBadge kind={decision.kind} />
+                  <DecisionBadge kind={decision.kind} beside={criticalFinding} />
                 </span>
               ),
           },

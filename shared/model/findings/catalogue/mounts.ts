@@ -11,9 +11,16 @@ export const aboutMounts = {
       'by-hand': {
         cause: 'The client process of the mount crashed, or waits for bricks that it cannot reach.',
         remedy:
-          'Check its log under /var/log/glusterfs (named after the mount point), then mount it again. Programs that use it have to open their files again. If the mount has a line in fstab or a unit, use that: this command lacks options such as the backup servers.',
+          'Check its log under /var/log/glusterfs (named after the mount point), then mount it again. Programs that use it have to open their files again, and containers must be restarted. If the mount has a line in fstab or a unit, use that: this command lacks options such as the backup servers.',
         on: 'SERVER',
         command: 'umount -l MOUNT && mount -t glusterfs -o OPTIONS SOURCE MOUNT',
+      },
+      container: {
+        cause:
+          'The client process of an earlier mount has ended. Containers keep the mount that they were started with.',
+        remedy: 'Restart these containers or services. Their control groups show which they are.',
+        on: 'SERVER',
+        command: 'ps -ww -o pid,cgroup,args -p NUMBER',
       },
       bound: {
         cause:

@@ -1,0 +1,194 @@
+// Counts the messages that a chat receives from three servers, each with an agent and a coordinator from the packages. Planned work sends no
+// warning. A power cut of the leader sends one alert and one all-clear, although a rolling reboot with further takeovers comes in between.
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { json } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { buildPrograms, buildRuntime } from '../../../packaging/packages/build-packages.ts';
+import type { Answer } from '../../support/runtime/coordinator-process.ts';
+import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
+import { makeVolume, mountCommand } from '../machinery/cluster/volume.ts';
+import { describeLab } from '../machinery/describe-lab.ts';
+import { syncDisks } from '../machinery/faults/power-cut.ts';
+import { createLab, type Lab } from '../machinery/lab.ts';
+import { installOptional, provideOptional } from '../machinery/servers/optional-packages.ts';
+import type { Server } from '../machinery/servers/server.ts';
+import { waitFor } from '../machinery/wait.ts';
+
+const mebibyte = 1024 ** 2;
+const limitMs = 240_000;
+const slot = '/bricks/b1';
+
+describeLab('the messages of a cluster with standby coordinators', () => {
+  let packages: string;
+  let lab: Lab;
+  const received: string[] = [];
+  const chat = createServer(async (request, response) => {
+    received.push(((await json(request)) as { text: string }).text);
+    response.end();
+  });
+  /** The heal of the copies after a power cut has its own finding. */
+  const messages = () =>
+    received.filter((text) => !/^[^\n]*\n(Remedy: [^\n]*\n)*brick-crashed of [^\n]*$/.test(text));
+  const warnings = () =>
+    messages().filter((text) => /^(warning|critical): |pending approval|has failed/m.test(text));
+
+  /** Null unless a running coordinator confirms the request. */
+  async function ask(path: string, method = 'GET', body?: object): Promise<Answer> {
+    const curl = ['curl', '-sf', '--max-time', '20', '--unix-socket', '/run/mortar-coordinator/api.sock'];
+    const sent = body === undefined ? [] : ['--json', JSON.stringify(body)];
+    const host = lab.servers.find((each) => each.isRunning()) as Server;
+    const { code, stdout } = await host.run([...curl, '-X', method, ...sent, `http://localhost/v1/${path}`]);
+    return code === 0 ? JSON.parse(stdout) : null;
+  }
+  const until = (path: string, isWanted: (answer: Answer) => boolean): Promise<Answer> =>
+    waitFor(`${path}: ${isWanted}`, limitMs, async () => {
+      const answer = await ask(path);
+      return answer !== null && isWanted(answer) ? answer : sleep(1_000, null);
+    });
+  const send = (method: string, path: string, body: object) =>
+    waitFor(`${method} ${path}`, limitMs, async () => (await ask(path, method, body)) ?? sleep(1_000, null));
+  const untilHealthy = () =>
+    until(
+      'health',
+      ({ status, coordinators, counts }) =>
+        status === 'ok' &&
+        counts.servers.fresh === 3 &&
+        counts.bricks.up === counts.bricks.total &&
+        coordinators?.members.filter((each: Answer) => ['leader', 'follower'].includes(each.state)).length ===
+          3,
+    );
+
+  beforeAll(async () => {
+    packages = mkdtempSync(join(tmpdir(), 'mortar-notifications-'));
+    await buildPrograms(packages, { compression: 'none' });
+    await buildRuntime(packages, { compression: 'none' });
+    lab = createLab({
+      ...{ name: 'notifications', servers: 3, disks: 2, diskSizeBytes: 400 * mebibyte },
+      binds: [
+        await provideOptional('bookworm', ['etcd-server']),
+        { host: packages, server: '/packages', readOnly: true },
+      ],
+    });
+    await lab.start();
+    await Promise.all(
+      lab.servers.map(async (server) => {
+        await server.formatDisk(1, slot);
+        await installOptional(server);
+        await server.sh('systemctl disable --quiet etcd; dpkg --install /packages/*.deb', {
+          timeoutMs: limitMs,
+        });
+      }),
+    );
+    await lab.startGluster();
+    await lab.formPool();
+    await makeVolume(lab.servers, { name: 'films', shape: 'replica 3', slot });
+    const first = lab.server(1);
+    await until('health', () => true);
+    const line = (await first.sh('mortar join-token create --uses 3')).trim();
+    await Promise.all(lab.servers.map((server) => server.sh(`${line} --slot ${slot}`)));
+    for (const server of lab.servers.slice(1))
+      await server.sh(await first.sh('mortar coordinator token'), { timeoutMs: limitMs });
+    await untilHealthy();
+    await once(chat.listen(0, lab.hostAddress), 'listening');
+    const url = `http://${lab.hostAddress}:${(chat.address() as AddressInfo).port}/`;
+    await send('PUT', 'notifications/chat', { webhook: { url, format: 'text' } });
+  });
+  beforeEach(({ onTestFailed }) =>
+    onTestFailed(async () => {
+      const host = lab.servers.find((each) => each.isRunning());
+      const state = await host?.sh('mortar journal || true; mortar findings || true');
+      process.stdout.write(`${received.join('\n-----\n')}\n${state}`);
+    }),
+  );
+  afterAll(async () => {
+    chat.close();
+    await lab?.stop();
+    rmSync(packages, { recursive: true, force: true });
+  });
+
+  test('disk add and an automatic expansion send their results, and no warning', async () => {
+    const disks = lab.servers.map(({ name }) => `${name}:/dev/vdc`).join(' ');
+    await lab.server(1).sh(`mortar disk add ${disks} --yes --wait`, { timeoutMs: limitMs });
+    await send('PUT', 'volumes/films/policy', { ...eagerPolicy(6), holdSeconds: 15 });
+    for (const server of lab.servers) await server.fillFilesystem(slot, 160 * mebibyte);
+    await waitFor('the news of the expansion', limitMs, () =>
+      received.some((text) => /films .*from .*MiB to/.test(text)),
+    );
+    await untilHealthy();
+    expect(warnings()).toEqual([]);
+  });
+
+  test('a power cut of the leader sends one alert, which names the server', async () => {
+    const { coordinators } = await untilHealthy();
+    const leader = lab.servers.find(({ name }) => name === coordinators.leader) as Server;
+    await leader.powerCut();
+    await waitFor('the alert', limitMs, () => warnings().length > 0);
+    await until('findings?code=standby-missing', ({ items }) => items[0]?.severity === 'warning');
+    await leader.boot();
+    await untilHealthy();
+    expect(warnings()).toEqual([expect.stringMatching(`^critical: ${leader.name} is down or disconnected`)]);
+  });
+
+  test('a rolling reboot with its takeovers sends nothing', { timeout: 900_000 }, async () => {
+    const before = messages();
+    await send('POST', 'maintenance', { servers: lab.servers.map(({ name }) => name) });
+    for (const server of lab.servers) {
+      await until(
+        'maintenance',
+        ({ maintenance }) => maintenance?.server === server.name && maintenance.phase === 'ready',
+      );
+      await server.sh(
+        `systemctl stop glusterd mortar-coordinator mortar-agent mortar-privileged; ${syncDisks}`,
+        { timeoutMs: limitMs },
+      );
+      await server.powerCut();
+      await until('findings?code=standby-missing', ({ items }) =>
+        items.some(({ since }: Answer) => Date.now() - since > 30_000),
+      );
+      await until('maintenance', ({ maintenance }) => maintenance?.phase === 'offline');
+      await server.boot();
+    }
+    await until('maintenance', ({ maintenance }) => maintenance === null);
+    expect(messages().filter((text) => !text.includes('resolved: '))).toEqual(before);
+  });
+
+  test('the power cut gets one all-clear', { timeout: 720_000 }, async () => {
+    await waitFor('the all-clear', 660_000, () => warnings().some((text) => text.includes('resolved: ')));
+    expect(warnings()).toEqual([
+      expect.stringMatching(/^critical: \S+ is down or disconnected/),
+      expect.stringMatching(/^critical: resolved: \S+ is down or disconnected/),
+    ]);
+  });
+
+  test('shared storage raises nothing', async () => {
+    await lab.server(1).sh('gluster --mode=script volume set all cluster.enable-shared-storage enable');
+    const { decision } = await until(
+      'volumes/gluster_shared_storage',
+      ({ bricksUp, space }) => bricksUp.up === 3 && space !== null,
+    );
+    expect(decision.kind).toBe('off');
+    await untilHealthy();
+  });
+
+  test('a container that keeps a dead mount is reported until it ends', async () => {
+    const server = lab.server(1);
+    const mount = mountCommand(server, 'films', '/mnt/films');
+    await server.sh(`mountpoint -q /mnt/films || ${mount}
+      systemd-run --quiet --unit container unshare --mount --propagation private sleep infinity
+      until [ "$(systemctl show -P MainPID container | xargs ps -o comm= -p)" = sleep ]; do sleep 0.1; done`);
+    const { stdout } = await server.run(['pgrep', '-f', '^/usr/sbin/glusterfs .* /mnt/films$']);
+    await server.sh(`kill -KILL ${stdout.trim()}; umount -l /mnt/films; ${mount}`);
+    const { items } = await until('findings?code=mount-not-answering', ({ items }) =>
+      /container of sleep/.test(items[0]?.sentence),
+    );
+    expect(await server.sh(items[0].command.text)).toContain('container.service');
+    await server.sh('systemctl stop container');
+    await untilHealthy();
+  });
+});
