@@ -25,6 +25,7 @@ import { FullAt, firstFullAt, outOfSpaceAt } from './forecast-view.ts';
 import { glusterMount } from './gluster-mount.ts';
 import { Amount, Count } from './page.ts';
 import { ReplicaView, viewReplicas } from './replica-view.ts';
+import { ScrubSummaryView, summarizeScrubs } from './scrub-view.ts';
 
 const { id, name, kind, status, replicaCount, arbiterCount, disperseCount, redundancyCount } =
   Volume.properties;
@@ -96,6 +97,8 @@ const summary = {
   criticalFinding: Type.Optional(Consequence),
   /** Whether all servers that know the volume have the same configuration of it. Null if one of them does not report it. */
   isConsistent: Nullable(Type.Boolean()),
+  /** Null for a volume without copies. Older coordinators do not send it. */
+  scrub: Type.Optional(Nullable(ScrubSummaryView)),
   mode: Policy.properties.mode,
   /** The current decision, without the slots considered. Null before the first activation. */
   decision: Nullable(Decision),
@@ -172,6 +175,7 @@ export function summarizeVolume(snapshot: Snapshot, cluster: ClusterVolume): Vol
       },
     }),
     isConsistent: cluster.isConsistent,
+    scrub: summarizeScrubs(snapshot, cluster),
     mode: policy.mode,
     decision: decision && {
       volume: decision.volume,
