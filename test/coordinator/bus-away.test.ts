@@ -113,6 +113,8 @@ test.each<[string, strike: (nats: NatsServerProcess) => unknown, heal: (nats: Na
     expect(found()).toEqual([]);
     await pass(25_000, back);
     expect(found()).toEqual(['server-silent gluster3']);
+    // It waits for a more exact cause.
+    await pass(15_000, back);
     expect(told).toEqual(['bus-away', 'server-silent']);
   },
 );

@@ -80,10 +80,7 @@ export function viewHealth(snapshot: Snapshot): HealthView {
       .find((why) => why !== null) ?? whyNoneKnown(cluster);
   return {
     status: health === 'ok' && (knowsNothing || awaited.length > 0) ? 'warning' : health,
-    summary:
-      knowsNothing && awaited.length === 0
-        ? 'No agent has reported yet.'
-        : summarize(counts, findings[0], awaited),
+    summary: knowsNothing ? 'No agent has reported yet.' : summarize(counts, findings[0], awaited, cluster),
     ...(awaited.length > 0 && { awaitedServers: awaited.slice(0, shownFindings) }),
     findings: findings.filter((finding) => shown.has(finding)),
     counts: { ...counts, ...(unlisted > 0 && { unlisted }) },
@@ -99,13 +96,16 @@ export function viewHealth(snapshot: Snapshot): HealthView {
 function findAwaited({ state, cluster, findings, now }: Snapshot): string[] {
   if (!state.own.bus.isThere) return [];
   const known = awaitedHosts(state, cluster).flatMap(({ name, role }) => (role === 'server' ? name : []));
-  const peers = hadTimeToReport(state, now)
-    ? []
-    : findings.flatMap(({ code, severity, subject }) =>
-        code === 'peer-without-agent' && severity === 'info' ? subject : [],
-      );
+  const isEarly = (code: string) =>
+    code === 'server-silent' || (code === 'peer-without-agent' && !hadTimeToReport(state, now));
+  // In their grace period, these are only notices.
+  const unheard = findings.flatMap(({ code, severity, subject, mutedUntil }) =>
+    isEarly(code) && severity === 'info' && mutedUntil === null ? subject : [],
+  );
   const dead = new Set(findings.flatMap(({ code, subject }) => (code === 'server-dead' ? subject : [])));
-  return [...known, ...peers].filter((name) => name !== state.intent.maintenance?.server && !dead.has(name));
+  return [...new Set([...known, ...unheard])].filter(
+    (name) => name !== state.intent.maintenance?.server && !dead.has(name),
+  );
 }
 
 /** The last report of an offline server can have bricks without their volumes. */
@@ -133,6 +133,7 @@ function summarize(
   counts: HealthView['counts'],
   worst: Finding | undefined,
   awaited: readonly string[],
+  { volumes }: Cluster,
 ): string {
   const { critical, warning } = counts.findings;
   const waiting = `waiting for ${listed(awaited)} to report`;
@@ -141,11 +142,13 @@ function summarize(
     const clients = counts.clients.total === 0 ? '' : `${counted(counts.clients.fresh, 'client')}, `;
     const { up, total } = counts.bricks;
     const bricks = `${up === total ? '' : `${up} of `}${counted(total, 'brick')}`;
-    return `Healthy: ${counted(counts.servers.fresh, 'server')}, ${clients}${counted(counts.volumes, 'volume')}, ${bricks} up.`;
+    const stopped = volumes.filter(({ volume }) => volume.status !== 'started').length;
+    const idle = stopped === 0 ? '' : ` (${stopped} not started)`;
+    return `Healthy: ${counted(counts.servers.fresh, 'server')}, ${clients}${counted(counts.volumes, 'volume')}${idle}, ${bricks} up.`;
   }
   const others = critical + warning - counts.consequences - 1;
-  const sentence = others <= 0 ? worst.sentence : `${worst.sentence} (other findings: ${others})`;
-  return awaited.length === 0 ? sentence : `${sentence}; still ${waiting}`;
+  const sentence = awaited.length === 0 ? worst.sentence : `${worst.sentence}; still ${waiting}`;
+  return others <= 0 ? sentence : `${sentence} (other findings: ${others})`;
 }
 
 function countMachines({ servers }: Cluster, role: Role): { total: number; fresh: number } {

@@ -30,7 +30,10 @@ describe('health', () => {
   test('is the worst finding where something is', async () => {
     const { api, clock } = await serveState(buildState(replica3, { silentMs: { gluster2: 100_000 } }));
     // A coordinator that has just started gives every server a moment to be heard.
-    expect((await api.inject('/v1/health')).json().status).toBe('ok');
+    expect((await api.inject('/v1/health')).json()).toMatchObject({
+      status: 'warning',
+      awaitedServers: ['gluster2'],
+    });
     await clock.advance(5_000);
     const health = (await api.inject('/v1/health')).json();
     expect(health.status).toBe('critical');

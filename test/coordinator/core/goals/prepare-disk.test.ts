@@ -4,6 +4,7 @@ import { checkPlan } from '../../../../coordinator/core/decisions/approve-plan.t
 import { declaredWork } from '../../../../coordinator/core/declared/declared-work.ts';
 import { previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
+import { diskFindings } from '../../../../coordinator/core/health/disk-findings.ts';
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { DeclaredCluster, DeclaredServer } from '../../../../shared/model/declared/declared-cluster.ts';
@@ -82,6 +83,28 @@ test('the blank disks that are declared are formatted and mounted, one plan afte
     ['done', 1],
   ]);
   expect(pool.orders).toHaveLength(2);
+});
+
+test('a disk that Mortar is formatting is no finding, although it is no longer blank', () => {
+  const pool = createPool(spec);
+  const { plan, ...record } = runToEnd(pool, declaring(both));
+  const problem = { code: 'disk-refused', sentence: '/dev/vdc is not blank: it has xfs' } as const;
+  const change = onServer('gluster1', ({ slots }) => ({
+    slots: {
+      kind: 'seen',
+      seenAt: morning,
+      value: seenValue(slots).map((slot) => (slot.path === '/bricks/b2' ? { ...slot, problem } : slot)),
+    },
+  }));
+  const codesWhile = (status: 'running' | 'failed') => {
+    const steps = record.steps.map((step) => ({ ...step, status: 'ordered' as const }));
+    const plans = new Map([
+      [plan.id, { ...record, plan, steps, status, endedAt: status === 'failed' ? morning : null }],
+    ]);
+    const state = buildState(spec, { change, rest: { plans } });
+    return diskFindings(state, viewCluster(state, morning)).map(({ code }) => code);
+  };
+  expect([codesWhile('running'), codesWhile('failed')]).toEqual([[], ['slot-refused']]);
 });
 
 test('a blank disk that only its own server offers waits for a growth, and is prepared when an operator asks', () => {

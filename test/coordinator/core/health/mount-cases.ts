@@ -26,6 +26,17 @@ const subject = 'gluster2:/mnt/films';
 export const mountCases: [string, () => [string, string, string][], [string, string, string][]][] = [
   ['a mount that answers', () => found(mounted({ isOwn: true })), []],
   [
+    'a container that keeps a dead mount',
+    () => found(mounted({ deadContainers: [{ pid: 20, program: 'nginx', mountPoint: '/data' }] })),
+    [
+      [
+        'mount-not-answering',
+        subject,
+        `the mount of films on ${subject} works, but an earlier one is dead in the container of nginx (PID 20, on /data)`,
+      ],
+    ],
+  ],
+  [
     'a client without a glusterd',
     () => found(buildState(clusterWith(), { change: withClients(['192.0.2.1']) })),
     [

@@ -4,7 +4,9 @@ import { expect, test } from 'vitest';
 import { returnMs } from '../../../../coordinator/core/health/follow-findings.ts';
 import { makeFinding } from '../../../../coordinator/core/health/make-finding.ts';
 import {
+  causeMs,
   newNotifications,
+  outliveMs,
   type ToldMatters,
 } from '../../../../coordinator/core/notifications/new-notifications.ts';
 import { hourMs, minuteMs } from '../../../../shared/lib/time.ts';
@@ -67,7 +69,7 @@ test('what is gone for a while is over, and what comes back before has never bee
   expect(tellAll(moments)).toEqual([began, [], [], [], [], over, [], began]);
 });
 
-test('what is muted is not told, neither that it is over; it is told when it is still there afterwards', () => {
+test('what is muted is told only when it is still there afterwards, but an earlier alert is resolved', () => {
   const muted = { ...full, mutedUntil: start + 9 };
   expect(
     tellAll([
@@ -76,7 +78,7 @@ test('what is muted is not told, neither that it is over; it is told when it is 
     ]),
   ).toEqual([[], ['finding volume-full vol1']]);
   const ended = [{ at: 0, findings: [full] }, { at: 1, findings: [muted] }, { at: 2 }, { at: 2 + returnMs }];
-  expect(tellAll(ended)).toEqual([['finding volume-full vol1'], [], [], []]);
+  expect(tellAll(ended)).toEqual([['finding volume-full vol1'], [], [], ['finding-over volume-full vol1']]);
 });
 
 test('nothing is over only because a server is not heard', () => {
@@ -120,17 +122,19 @@ test('people are not told again what follows from what they know, unless it is g
 });
 
 test('a brick that is down only while it restarts is not sent, nor is its subvolume', () => {
-  const offline = found('subvolume-down', 'vol1/1');
+  const offline = found('subvolume-down', 'vol1/1', { causedBy: [down] });
   const findings = [found('brick-down', 'gluster1:/b', { consequences: [offline] }), offline];
-  expect(tellAll([9_999, 10_000].map((at) => ({ at, findings })))).toEqual([
+  expect(tellAll([causeMs - 1, causeMs].map((at) => ({ at, findings })))).toEqual([
     [],
     ['finding brick-down gluster1:/b', 'finding subvolume-down vol1/1'],
   ]);
 });
 
 test('a cause is told as soon as something that counts follows from it', () => {
-  const stopped = { ...found('glusterd-down', 'gluster1'), consequences: [down] };
-  expect(tellAll([{ at: 1, findings: [stopped, down] }])[0]).toContain('finding glusterd-down gluster1');
+  const stopped = { ...found('disk-not-answering', 'gluster1:/b'), consequences: [down] };
+  expect(tellAll([{ at: 1, findings: [stopped, down] }])[0]).toContain(
+    'finding disk-not-answering gluster1:/b',
+  );
 });
 
 test('a server that is dead has not got better, nor is it heard again because its silence is explained', () => {
@@ -214,7 +218,7 @@ test('how plans end is told for an hour, but not that an operator cancelled one'
 });
 
 test('however findings come and go, beginnings and ends of each take turns, and an end waits for ten minutes', () => {
-  const all = [full, down, found('clock-differs', 'gluster2'), dead];
+  const all = [full, down, found('clock-differs', 'gluster2'), found('server-dead', 'gluster3')];
   const moment = fc.record({ pauseMs: fc.integer({ min: 0, max: returnMs }), there: fc.subarray(all) });
   const property = fc.property(fc.array(moment, { maxLength: 40 }), (moments) => {
     let at = hourMs;
@@ -243,9 +247,9 @@ test('however findings come and go, beginnings and ends of each take turns, and 
   fc.assert(property, { numRuns: randomCases(500) });
 });
 
-test('a consequence that outlasts its cause by a minute is told as a finding of its own, once', () => {
+test('a consequence that outlasts its cause by two minutes is told as a finding of its own, once', () => {
   const outage = { at: hourMs, findings: [dead, { ...down, causedBy: [dead] }] };
-  const later = [0, minuteMs - 1, minuteMs, minuteMs + 1].map((ms) => 2 * hourMs + ms);
+  const later = [0, outliveMs - 1, outliveMs, outliveMs + 1].map((ms) => 2 * hourMs + ms);
   const after = (findings: ListedFinding[]) =>
     tellAll([outage, ...later.map((at) => ({ at, findings }))]).slice(1);
   expect(after([down])).toEqual([[], [], ['finding brick-down gluster1:/b'], []]);
