@@ -1,7 +1,8 @@
 // Decides when a thin pool is trimmed, and then extended. A full pool loses data, so neither waits for a plan, a gate, a cooldown or a
 // maintenance window.
 import { minuteMs } from '../../../shared/lib/time.ts';
-import { aimPercentOf, type Policy } from '../../../shared/model/policy/policy.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import { aimPercentOf } from '../../../shared/model/policy/policy-problems.ts';
 import { isSilent } from '../../../shared/model/report/filesystem.ts';
 import {
   hasRoom,
