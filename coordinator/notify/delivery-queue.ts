@@ -64,6 +64,8 @@ export function createDeliveryQueue(edges: {
   let deliveredAt: number | null = null;
   let failingSince = waiting.find(({ attempts }) => attempts > 0)?.notification.at ?? null;
   let problem: string | null = null;
+  /** Whether all that has failed is held back or withdrawn. No attempt would then show that the target is back. */
+  let hasNothingToRetry = false;
 
   function goOn(): void {
     timer?.cancel();
@@ -79,6 +81,7 @@ export function createDeliveryQueue(edges: {
     }
     const later = waiting.filter((each) => !isDue(each)).map(({ dueAt }) => dueAt);
     if (later.length > 0) timer = clock.after(Math.min(...later) - now, goOn);
+    else hasNothingToRetry = true;
   }
 
   /** Returns `delivery` with only the news that may be sent now; the rest follows it as a new one. Null if all must wait. */
@@ -118,6 +121,7 @@ export function createDeliveryQueue(edges: {
 
   /** Returns null if the target has taken it. */
   async function handOver({ notification, attempts, settled }: Delivery): Promise<Retry | null> {
+    hasNothingToRetry = false;
     try {
       problem = await target.deliver(notification, settled);
     } catch (error) {
@@ -171,7 +175,7 @@ export function createDeliveryQueue(edges: {
       waiting: waiting.length,
       ...counts,
       deliveredAt,
-      failingSince,
+      failingSince: hasNothingToRetry ? null : failingSince,
       problem,
     }),
     /** Adds a notification at the end. If there are too many, the oldest of the least severe ones is dropped. */
@@ -199,6 +203,7 @@ export function createDeliveryQueue(edges: {
           save({ put: [rest] });
         }
       }
+      if (affected.length > 0 && waiting.length === 0) hasNothingToRetry = true;
       return affected.flatMap(({ settled, notification }) =>
         settled?.length ? [] : notification.news.filter(isOutdated),
       );

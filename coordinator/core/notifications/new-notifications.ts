@@ -172,8 +172,10 @@ function goneSince({ news, goneAt }: Told, conclusions: Conclusions, now: number
 function findEnded(told: ToldMatters, conclusions: Conclusions, latest: number): Told[] {
   const gone = [...told.values()].filter(({ goneAt }) => goneAt !== null);
   const eventsOf = ({ id, news }: Told) => [id, ...(news.causedBy ?? []).map(matterId)];
-  const isEarly = ({ goneAt, news }: Told) => (goneAt ?? 0) > latest || isOnSilentHost(news, conclusions);
-  const open = new Set(gone.filter(isEarly).flatMap(eventsOf));
+  const open = new Set([
+    ...gone.filter(({ goneAt }) => (goneAt ?? 0) > latest).flatMap(eventsOf),
+    ...gone.filter(({ news }) => isOnSilentHost(news, conclusions)).map(({ id }) => id),
+  ]);
   // A cause that still exists holds back none of its consequences.
   const isHeld = (id: string) => open.has(id) && told.get(id)?.goneAt != null;
   return gone.filter((one) => !eventsOf(one).some(isHeld));

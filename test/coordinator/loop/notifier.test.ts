@@ -148,6 +148,22 @@ test('what waits outlives the coordinator, with its id; what has no target any m
   });
 });
 
+test('a target does not count as failing once its only message has become false', async () => {
+  await inWorld(async (world) => {
+    const chat = createReceiver('chat');
+    chat.problem = 'away';
+    world.findings = [full];
+    const notifying = world.start(chat);
+    await world.clock.advance(minuteMs);
+    world.findings = [];
+    await world.clock.advance(5 * minuteMs);
+    expect(notifying.targets()).toMatchObject([{ waiting: 1, failingSince: null, problem: 'away' }]);
+    await world.clock.advance(hourMs);
+    expect(notifying.targets()).toMatchObject([{ waiting: 0, failingSince: null }]);
+    await notifying.end();
+  });
+});
+
 test('after a day it is given up', async () => {
   await inWorld(async (world) => {
     const chat = createReceiver('chat');

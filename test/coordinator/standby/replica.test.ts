@@ -96,6 +96,20 @@ test('without a majority, nothing changes, reads work, people are told, and serv
   expect(c.store.load().policies.get(volume)).toEqual(autoPolicy);
 });
 
+test('a leader that was cut off sends no late alarm about its majority', async () => {
+  const { a, chat, pass } = await start();
+  [a.faults.isCutOff, chat.isDown] = [true, true];
+  await pass(takeoverMs);
+  a.restart();
+  await pass(90_000);
+  expect(a.coordination.notifications.targets()).toMatchObject([{ waiting: 1 }]);
+  a.faults.isCutOff = false;
+  await pass(4_000);
+  chat.isDown = false;
+  await pass(2 * minuteMs);
+  expect(chat.news.filter((each) => /no-majority|standby-missing/.test(each))).toEqual([]);
+});
+
 test('a takeover delivers the queued alerts once, and none about agents that are reconnecting', async () => {
   const [calm, failing] = [await start(), await start()];
   await calm.pass(3 * minuteMs);
