@@ -88,6 +88,7 @@ test('without bus and privileged process it goes on, and when the bus comes it r
     verifiesMoves: true,
     scrubsBricks: true,
     inspectsHeals: true,
+    watchesCrashes: true,
     sections: {
       filesystems: { kind: 'seen' },
       slots: {

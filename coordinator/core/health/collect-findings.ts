@@ -11,6 +11,7 @@ import { withoutEarlySilences } from './awaited-servers.ts';
 import { subvolumeFindings } from './brick-findings.ts';
 import { censusFindings } from './census-findings.ts';
 import { configurationFindings } from './configuration-findings.ts';
+import { crashFindings, untilHeardAgain } from './crash-findings.ts';
 import { deadDiskFindings } from './dead-disk-findings.ts';
 import { diskFindings } from './disk-findings.ts';
 import { diskSupplyFindings } from './disk-supply-findings.ts';
@@ -69,6 +70,7 @@ export function collectFindings(
     ...cluster.volumes.flatMap(optionFindings),
     ...hazardFindings(state, cluster),
     ...redundancyFindings(state, cluster),
+    ...crashFindings(state, cluster),
     ...volumeFindings(state, cluster, conclusions),
     ...clientFindings(state, cluster),
     ...replicationFindings(cluster),
@@ -83,7 +85,8 @@ export function collectFindings(
     ...planFindings(state, cluster, conclusions),
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),
   ];
-  const certain = withoutEarlySilences(withMesh(holdRemovals(findings, cluster), cluster), state, cluster);
+  const current = untilHeardAgain(withMesh(holdRemovals(findings, cluster), cluster), state, cluster);
+  const certain = withoutEarlySilences(current, state, cluster);
   const traced = traceCauses([...certain, ...coordinatorFindings(state, cluster.now)], cluster);
   return sortFindings(markExpected(traced, state.intent.maintenance, cluster));
 }

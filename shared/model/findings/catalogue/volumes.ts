@@ -3,6 +3,7 @@
 import { minuteMs } from '../../../lib/time.ts';
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
 import { aboutCensus } from './census.ts';
+import { aboutCrashes } from './crashes.ts';
 import { aboutExpansions } from './expansions.ts';
 import { byRepair, type FindingKind, restarting } from './finding-kind.ts';
 import { aboutHeals } from './heals.ts';
@@ -29,8 +30,7 @@ const startHealDaemon =
   'Start it again. This does not interrupt clients, but it also starts bricks that you have stopped. If the finding stays or returns, end the old process on that server first (pkill -KILL -f "process-name glustershd"), then repeat the repair. If it stops again, check /var/log/glusterfs/glustershd.log.';
 
 const requestHeal = {
-  remedy:
-    'See which files wait and why with mortar heals VOLUME. If a server has crashed or lost power, follow "Missing copies" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host. Otherwise, request a heal.',
+  remedy: 'See which files wait and why with mortar heals VOLUME. Then request a heal.',
   ...byRepair,
   actions: ['repair', 'show-heals'],
 } as const;
@@ -116,6 +116,7 @@ export const aboutVolumes = {
       'Mortar shows the volume, but never changes it. If it has a thin arbiter, do not add, remove or replace bricks: GlusterFS does not support that, and add-brick crashes glusterd. For more space, create another volume and copy the files.',
   },
   ...aboutOptions,
+  ...aboutCrashes,
   ...aboutHeals,
   ...aboutMoves,
   ...aboutCensus,
