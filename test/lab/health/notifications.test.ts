@@ -53,11 +53,18 @@ describeLab('the messages of a cluster with standby coordinators', () => {
     });
   const send = (method: string, path: string, body: object) =>
     waitFor(`${method} ${path}`, limitMs, async () => (await ask(path, method, body)) ?? sleep(1_000, null));
+  /** The last finding of an outage to pass its grace period. */
+  const untilMissed = ({ name }: Server) =>
+    until('findings?code=standby-missing', ({ items }) =>
+      items.some((each: Answer) => each.subject === name && each.severity === 'warning'),
+    );
+  /** GlusterFS 10 sometimes crashes a self-heal daemon in an `add-brick`. Mortar restarts it, and until then that is a notice. */
   const untilHealthy = () =>
     until(
       'health',
-      ({ status, coordinators, counts }) =>
+      ({ status, coordinators, counts, findings }) =>
         status === 'ok' &&
+        findings.every(({ code }: Answer) => code !== 'heal-daemon-down') &&
         counts.servers.fresh === 3 &&
         counts.bricks.up === counts.bricks.total &&
         coordinators?.members.filter((each: Answer) => ['leader', 'follower'].includes(each.state)).length ===
@@ -103,10 +110,11 @@ describeLab('the messages of a cluster with standby coordinators', () => {
     onTestFailed(async () => {
       const host = lab.servers.find((each) => each.isRunning());
       const state = await host?.sh('mortar journal || true; mortar findings || true');
-      process.stdout.write(`${received.join('\n-----\n')}\n${state}`);
+      process.stdout.write(state ?? '');
     }),
   );
   afterAll(async () => {
+    process.stdout.write(`${received.join('\n-----\n')}\n`);
     chat.close();
     await lab?.stop();
     rmSync(packages, { recursive: true, force: true });
@@ -129,7 +137,7 @@ describeLab('the messages of a cluster with standby coordinators', () => {
     const leader = lab.servers.find(({ name }) => name === coordinators.leader) as Server;
     await leader.powerCut();
     await waitFor('the alert', limitMs, () => warnings().length > 0);
-    await until('findings?code=standby-missing', ({ items }) => items[0]?.severity === 'warning');
+    await untilMissed(leader);
     await leader.boot();
     await untilHealthy();
     expect(warnings()).toEqual([expect.stringMatching(`^critical: ${leader.name} is down or disconnected`)]);
@@ -148,22 +156,12 @@ describeLab('the messages of a cluster with standby coordinators', () => {
         { timeoutMs: limitMs },
       );
       await server.powerCut();
-      await until('findings?code=standby-missing', ({ items }) =>
-        items.some(({ since }: Answer) => Date.now() - since > 30_000),
-      );
+      await untilMissed(server);
       await until('maintenance', ({ maintenance }) => maintenance?.phase === 'offline');
       await server.boot();
     }
     await until('maintenance', ({ maintenance }) => maintenance === null);
     expect(messages().filter((text) => !text.includes('resolved: '))).toEqual(before);
-  });
-
-  test('the power cut gets one all-clear', { timeout: 720_000 }, async () => {
-    await waitFor('the all-clear', 660_000, () => warnings().some((text) => text.includes('resolved: ')));
-    expect(warnings()).toEqual([
-      expect.stringMatching(/^critical: \S+ is down or disconnected/),
-      expect.stringMatching(/^critical: resolved: \S+ is down or disconnected/),
-    ]);
   });
 
   test('shared storage raises nothing', async () => {
@@ -174,6 +172,14 @@ describeLab('the messages of a cluster with standby coordinators', () => {
     );
     expect(decision.kind).toBe('off');
     await untilHealthy();
+  });
+
+  test('the power cut gets one all-clear', { timeout: 720_000 }, async () => {
+    await waitFor('the all-clear', 660_000, () => warnings().some((text) => text.includes('resolved: ')));
+    expect(warnings()).toEqual([
+      expect.stringMatching(/^critical: \S+ is down or disconnected/),
+      expect.stringMatching(/^critical: resolved: \S+ is down or disconnected/),
+    ]);
   });
 
   test('a container that keeps a dead mount is reported until it ends', async () => {
