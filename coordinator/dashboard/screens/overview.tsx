@@ -98,13 +98,14 @@ function useLater(isReady: boolean): boolean {
 
 function Status({ health: { status, counts, findings, maintenance } }: { health: HealthView }) {
   const { critical, warning } = counts.findings;
-  // Without findings, the health is only a warning because no server is online.
+  // Without findings, the health is only a warning because no server is online, or some are awaited.
   const isUnknown = status !== 'ok' && critical + warning === 0;
+  const unknown = counts.servers.fresh === 0 ? 'No data' : 'Waiting for servers';
   const grave = findings.filter(({ severity }) => severity === status);
   const since = Math.min(...grave.map((finding) => finding.since));
   return (
     <header class={`status ${tones[status]}`}>
-      <h1>{isUnknown ? 'No data' : words[status]}</h1>
+      <h1>{isUnknown ? unknown : words[status]}</h1>
       <p class="facts">
         {grave.length > 0 && (
           <span>

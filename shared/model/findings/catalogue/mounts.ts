@@ -20,7 +20,7 @@ export const aboutMounts = {
           'The client process of an earlier mount has ended. Containers keep the mount that they were started with.',
         remedy: 'Restart these containers or services. Their control groups show which they are.',
         on: 'SERVER',
-        command: 'ps -ww -o pid,cgroup,args -p NUMBER',
+        command: 'ps -ww -o pid,comm,cgroup -p NUMBER',
       },
       bound: {
         cause:
