@@ -146,7 +146,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const waste = createWasteKeeper(host, config.brickWalk.entriesPerSecond > 0);
     stack.defer('the counts of waste', () => waste.stop());
     const crashes = await openCrashWatch(host);
-    const marker = createMarker(host);
+    const marker = createMarker(host, crashes);
     stack.defer('the heals after crashes', () => marker.stop());
     const step = {
       ...host,

@@ -3,7 +3,6 @@
 import { counted } from '../../../shared/lib/counted.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
-import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import { withMounts } from '../file-repair/fresh-mounts.ts';
 import { readGraph } from '../file-repair/volume-graph.ts';
@@ -14,14 +13,7 @@ import { runReader } from '../reader/run-reader.ts';
 import type { StepEdges } from '../verbs/verb.ts';
 import { volumeToRearrange } from '../verbs/volume-of-step.ts';
 import { type Blame, type BlameEdges, blameBricks, mostMarks } from './blame-bricks.ts';
-
-export type MarkStep = StepOf<'mark-changes'>;
-
-export interface MarkWork {
-  /** Resolves when the coordinator allows the next marks. Throws if the work must end. */
-  awaitOrder(): Promise<void>;
-  count(entries: number): void;
-}
+import type { MarkStep, MarkWork } from './marker.ts';
 
 /** Before each attempt for an entry. A rename can hide it for a moment, and a pending heal of the crashed brick takes seconds. */
 const pausesMs = [0, 1_000, 5_000, 15_000];

@@ -2,19 +2,32 @@
 // time, so the work rests when the coordinator is away, or no longer trusts the set.
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { type Brick, lingeringMs } from '../../../shared/model/report/brick.ts';
 import type { Marking } from '../../../shared/model/report/crash.ts';
 import { waitAtMost } from '../../../shared/runtime/clock.ts';
 import { describeFailure } from '../../../shared/runtime/failures.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { readHealIndex } from '../root-observers/read-heal-index.ts';
-import type { StepEdges } from '../verbs/verb.ts';
+import type { CrashWatch } from './crash-watch.ts';
 import { keyOf } from './follow-crashes.ts';
-import { type MarkStep, markChanges, requestHeal } from './mark-changes.ts';
+
+export type MarkStep = StepOf<'mark-changes'>;
+
+export interface MarkWork {
+  /** Resolves when the coordinator allows the next marks. Throws if the work must end. */
+  awaitOrder(): Promise<void>;
+  count(entries: number): void;
+}
+
+interface MarkTasks {
+  mark(work: MarkWork, signal: AbortSignal): Promise<void>;
+  requestHeal(): Promise<unknown>;
+}
 
 export interface Marker {
   /** Starts the marking, or lets it continue. If it is complete, only starts an index heal. */
-  allow(step: MarkStep, edges: StepEdges): Promise<void>;
+  allow(step: MarkStep, tasks: MarkTasks): Promise<void>;
   /** Takes a look at the bricks, and adds the state of their markings from before it. */
   withMarkings(look: () => Promise<Brick[]>): Promise<Brick[]>;
   stop(): Promise<void>;
@@ -33,13 +46,17 @@ const mostWaitMs = 60 * minuteMs;
 /** Between index heals. A file is only healed after its directory. By their end, a mark of a dispersed set counts as pending. */
 const healPausesMs = [2_000, 3_000, 5_000, 10_000, 20_000, lingeringMs / 2, 10_000];
 
-export function createMarker({ clock, log }: Pick<HostEdges, 'clock' | 'log'>): Marker {
+export function createMarker(
+  edges: Pick<HostEdges, 'clock' | 'log' | 'filesystem' | 'runCommand'>,
+  crashes: CrashWatch,
+): Marker {
+  const { clock, log } = edges;
   const jobs = new Map<string, Job>();
 
-  async function run(step: MarkStep, job: Job, edges: StepEdges): Promise<void> {
+  async function run(step: MarkStep, job: Job, tasks: MarkTasks): Promise<void> {
     const { signal } = job.stopping;
     const aborted = new Promise<void>((resolve) => signal.addEventListener('abort', () => resolve()));
-    const restartedAt = edges.crashes.of(step)?.restartedAt;
+    const restartedAt = crashes.of(step)?.restartedAt;
     const set = (changed: Partial<Marking>): void => {
       job.marking = { ...job.marking, ...changed };
     };
@@ -50,20 +67,17 @@ export function createMarker({ clock, log }: Pick<HostEdges, 'clock' | 'log'>): 
         set({ status: 'waiting' });
         await waitAtMost(clock, 1_000, aborted);
       }
-      if (edges.crashes.of(step)?.restartedAt !== restartedAt)
+      if (crashes.of(step)?.restartedAt !== restartedAt)
         throw new MortarError('conflict', `${step.path} has not stayed up`);
       set({ status: 'running' });
     }
     const count = (entries: number): void => set({ entries: job.marking.entries + entries });
-    // The units of mounts must still be stopped.
-    const runCommand: StepEdges['runCommand'] = (command) =>
-      edges.runCommand(command.file.endsWith('/systemctl') ? command : { ...command, signal });
     try {
-      await markChanges(step, { awaitOrder, count }, { ...edges, runCommand });
+      await tasks.mark({ awaitOrder, count }, signal);
       for (const pauseMs of healPausesMs) {
         await waitAtMost(clock, pauseMs, aborted);
         if (signal.aborted || (await readHealIndex(step.path, edges))?.count === 0) break;
-        await requestHeal(step, edges);
+        await tasks.requestHeal();
       }
       set({ status: 'marked' });
       log.info({ path: step.path, entries: job.marking.entries }, 'marked the changes before a crash');
@@ -80,20 +94,20 @@ export function createMarker({ clock, log }: Pick<HostEdges, 'clock' | 'log'>): 
   }
 
   return {
-    async allow(step, edges) {
-      const crashes = step.crashed.map(({ crash }) => crash);
+    async allow(step, tasks) {
+      const ids = step.crashed.map(({ crash }) => crash);
       const last = jobs.get(keyOf(step));
       const allowedUntil = clock.elapsed() + allowedMs;
-      if (last?.marking.crashes.join() === crashes.join() && last.marking.status !== 'failed') {
+      if (last?.marking.crashes.join() === ids.join() && last.marking.status !== 'failed') {
         last.allowedUntil = allowedUntil;
-        if (last.marking.status === 'marked') await requestHeal(step, edges);
+        if (last.marking.status === 'marked') await tasks.requestHeal();
         return;
       }
       if (last !== undefined) await end(last);
-      const marking: Marking = { crashes, status: 'running', entries: 0, problem: null };
+      const marking: Marking = { crashes: ids, status: 'running', entries: 0, problem: null };
       const job = { marking, allowedUntil, ended: Promise.resolve(), stopping: new AbortController() };
       jobs.set(keyOf(step), job);
-      job.ended = run(step, job, edges);
+      job.ended = run(step, job, tasks);
     },
 
     async withMarkings(look) {

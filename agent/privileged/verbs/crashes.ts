@@ -2,7 +2,7 @@
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { CrashStep } from '../../../shared/model/plan/crash-steps.ts';
 import { onOneLine } from '../../../shared/runtime/run-command.ts';
-import { checkSet } from '../crash/mark-changes.ts';
+import { checkSet, markChanges, requestHeal } from '../crash/mark-changes.ts';
 import { refused, type Verb } from './verb.ts';
 
 const syncLimits = { timeoutMs: 100_000, maxOutputBytes: 64 * 1024 };
@@ -12,7 +12,16 @@ export const crashVerbs: { [K in CrashStep['kind']]: Verb<K> } = {
     isDone: async () => false,
     async apply(step, edges) {
       await checkSet(step, edges);
-      await edges.marker.allow(step, edges);
+      await edges.marker.allow(step, {
+        mark: (work, signal) =>
+          markChanges(step, work, {
+            ...edges,
+            // The units of mounts must still be stopped.
+            runCommand: (command) =>
+              edges.runCommand(command.file.endsWith('/systemctl') ? command : { ...command, signal }),
+          }),
+        requestHeal: () => requestHeal(step, edges),
+      });
       return { kind: 'begun', message: `started on ${step.path}` };
     },
   },

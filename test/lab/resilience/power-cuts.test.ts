@@ -2,7 +2,7 @@
 // after that. The two other servers have confirmed every change, so none may be lost, whether it was synced or not.
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { type CrashLab, crashedVolumes, crashVolumes, startCrashLab } from '../machinery/faults/crash-lab.ts';
@@ -23,7 +23,7 @@ const cuts: readonly (readonly [server: number, twist: Twist | 'nothing else hap
   [3, 'it crashes again'],
   [1, 'it crashes again'],
 ];
-const limitMs = 480_000;
+const limitMs = 360_000;
 
 for (const distribution of triedDistributions()) {
   describeLab(`power cuts on ${distribution}`, () => {
@@ -109,8 +109,9 @@ for (const distribution of triedDistributions()) {
           await mortar.until('a problem', async () => (await mortar.get('/v1/health')).status !== 'ok');
         };
 
-        if (isOff) await setMode('off');
+        await setMode(isOff ? 'off' : 'plan');
         const stopWriting = await lab.startWriting(round);
+        onTestFinished(stopWriting);
         if (twist === 'the coordinator is down') await mortar.stopCoordinator('SIGKILL');
         await cut();
         let healthy = twist === 'the coordinator is down' ? undefined : untilHealthy();
@@ -162,7 +163,6 @@ for (const distribution of triedDistributions()) {
             'only\n'.repeat(2 * hit.length),
           );
           await inChangedDirectories('rm -r foreign foreign-file');
-          await setMode('plan');
         }
         await lab.expectRight();
       });

@@ -1,10 +1,9 @@
 // For tests whose steps concern no crash.
-import { createMarker } from '../../../../agent/privileged/crash/marker.ts';
 import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
-import { recordLog } from '../../../support/runtime/log-recorder.ts';
-import { createManualClock } from '../../../support/runtime/manual-clock.ts';
+
+const nothing = async (): Promise<void> => undefined;
 
 export const noCrashes: Pick<StepEdges, 'crashes' | 'marker'> = {
-  crashes: { of: () => undefined, withCrashes: async (bricks) => bricks, change: async () => undefined },
-  marker: createMarker({ clock: createManualClock(), log: recordLog().log }),
+  crashes: { of: () => undefined, withCrashes: async (bricks) => bricks, change: nothing },
+  marker: { allow: nothing, withMarkings: (look) => look(), stop: nothing },
 };

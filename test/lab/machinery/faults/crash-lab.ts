@@ -72,9 +72,8 @@ export async function startCrashLab(name: string, distribution: Distribution) {
     },
 
     /** Syncs new files, changes them without a sync, and then keeps writing to an open one until the returned function is called. */
-    async startWriting(round: number, beforeSync?: () => Promise<unknown>): Promise<() => Promise<void>> {
+    async startWriting(round: number): Promise<() => Promise<void>> {
       await write('prepare', round);
-      await beforeSync?.();
       await Promise.all(servers.map((server) => server.sh(syncDisks)));
       await client.sh('rm -f /run/stop-writer /run/writer-began');
       await write('change', round);
