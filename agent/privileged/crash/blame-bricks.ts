@@ -51,7 +51,9 @@ export function blameBricks(blame: Blame, marks: Marks, edges: BlameEdges): Prom
       const { code, stderr } = await edges.runCommand({ file, args: [...args, ...paths], ...limits });
       if (code === 0) return;
       const errors = [...stderr.matchAll(/\/\.gfid\/([0-9a-f-]{36}).*: (.+)$/gm)];
-      if (code === null || errors.length === 0)
+      if (code !== null && errors.length === 0 && left.length === 1)
+        failed.set(left.join(), onOneLine(stderr, 300));
+      else if (code === null || errors.length === 0)
         throw new MortarError(
           'command-failed',
           `cannot mark files: ${onOneLine(stderr, 300) || 'no response'}`,
@@ -97,10 +99,11 @@ export function withBlamingMount<T>(
     edges,
     async ({ rootOf }) => {
       const root = await rootOf(subvolume);
+      const idle = await countCalls(root, edges);
       try {
         return await use(root);
       } finally {
-        await awaitLastMarks(root, edges);
+        await awaitLastMarks(root, idle, edges);
       }
     },
     [internalClient, ...settings.map((setting) => `--xlator-option=${setting}`)],
@@ -111,13 +114,19 @@ function isArbiter(brick: GraphBrick): boolean {
   return brick.isArbiter;
 }
 
-/** GlusterFS answers a change before it sets its mark. The only call of an idle mount is the one that reads this list. */
-async function awaitLastMarks(root: string, { runCommand, clock }: BlameEdges): Promise<void> {
-  const endsAt = clock.elapsed() + minuteMs;
-  do {
-    const { stdout } = await runCommand({ file: 'cat', args: [`${root}/.meta/frames`], ...limits });
-    if (/"Call_Count": [01]\b/.test(stdout)) return;
+/** GlusterFS answers a change before it sets its mark. `idle` may include an attempt to reach a blamed brick, so it counts only after a while. */
+async function awaitLastMarks(root: string, idle: number, edges: BlameEdges): Promise<void> {
+  const { clock } = edges;
+  const beganAt = clock.elapsed();
+  for (let waitedMs = 0; waitedMs < minuteMs; waitedMs = clock.elapsed() - beganAt) {
+    if ((await countCalls(root, edges)) <= (waitedMs < 5_000 ? 1 : idle)) return;
     await wait(clock, 200);
-  } while (clock.elapsed() < endsAt);
+  }
   throw new MortarError('command-failed', 'GlusterFS has not finished its marks');
+}
+
+/** Those in progress in the mount, including this one. */
+async function countCalls(root: string, { runCommand }: BlameEdges): Promise<number> {
+  const { stdout } = await runCommand({ file: 'cat', args: [`${root}/.meta/frames`], ...limits });
+  return Number(/"Call_Count": (\d+)/.exec(stdout)?.[1]);
 }

@@ -18,10 +18,10 @@ const cuts: readonly (readonly [server: number, twist: Twist | 'nothing else hap
   [1, 'a file stays open'],
   [3, 'the coordinator is down'],
   [2, 'it crashes again'],
-  [1, 'the mode is off'],
   [2, 'nothing else happens'],
   [3, 'it crashes again'],
   [1, 'it crashes again'],
+  [1, 'the mode is off'],
 ];
 const limitMs = 360_000;
 
@@ -88,7 +88,7 @@ for (const distribution of triedDistributions()) {
       await mortar?.stop();
     });
 
-    for (const [round, [index, twist]] of (wantsAllCases() ? cuts : cuts.slice(0, 4)).entries()) {
+    for (const [round, [index, twist]] of (wantsAllCases() ? cuts : cuts.toSpliced(3, 3)).entries()) {
       test(`the bricks agree after a cut of gluster${index}, if ${twist}`, {
         timeout: 2 * limitMs,
       }, async () => {
@@ -142,7 +142,7 @@ for (const distribution of triedDistributions()) {
         if (isOff) {
           await expect.poll(() => crashedVolumes(mortar), { timeout: 60_000 }).toEqual(names);
           await expect
-            .poll(async () => (await command('maintenance gluster2 --check')).stdout, {
+            .poll(async () => JSON.stringify(await command('maintenance gluster2 --check')), {
               timeout: 180_000,
               interval: 2_000,
             })
@@ -155,14 +155,14 @@ for (const distribution of triedDistributions()) {
           );
         }
 
-        expect([...((await healthy) ?? [])].sort()).toEqual(names);
+        expect.soft([...((await healthy) ?? [])].sort()).toEqual(names);
         expect(await crashedVolumes(mortar)).toEqual([]);
         if (twist === 'a file stays open') await stopWriting();
         if (isOff) {
-          expect(await inChangedDirectories('cat foreign/file foreign-file || echo $volume')).toBe(
-            'only\n'.repeat(2 * hit.length),
-          );
-          await inChangedDirectories('rm -r foreign foreign-file');
+          expect
+            .soft(await inChangedDirectories('cat foreign/file foreign-file || echo $volume'))
+            .toBe('only\n'.repeat(2 * hit.length));
+          await inChangedDirectories('rm -rf foreign foreign-file');
         }
         await lab.expectRight();
       });

@@ -115,8 +115,7 @@ export function openServer(record: LabRecord, index: number) {
       await this.sh(
         'touch /etc/passwd /etc/group; systemctl enable glusterd; systemctl stop glusterd; sync -f /bricks/*',
       );
-      await this.powerCut();
-      await this.boot();
+      await this.reboot();
     },
     /** Kills the server at once. Its disks lose unsynced data; the root of a container does not (see power-cut.ts). */
     async powerCut(): Promise<void> {
