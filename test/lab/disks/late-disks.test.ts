@@ -38,8 +38,7 @@ describeLab('late disks', () => {
   async function bootWithoutDisk(server: Server): Promise<void> {
     await server.writeFile('/etc/systemd/system/lab-disks.service.d/late.conf', hidingUnit);
     await server.sh('systemctl enable glusterd; sync -f /bricks/b1');
-    await server.powerCut();
-    await server.boot();
+    await server.reboot();
     expect(await succeeds(server, 'mountpoint /bricks/b1')).toBe(false);
   }
 

@@ -88,8 +88,7 @@ describeLab('a pool by bare addresses, whose firewall admits only the storage ne
     await server(3).sh(
       `sed -i 's,${old}/,${changed}/,' /etc/lab-address; systemctl enable -q glusterd; sync -f /bricks/b1`,
     );
-    await server(3).powerCut();
-    await server(3).boot();
+    await server(3).reboot();
     const isDisconnected = async () =>
       (await mortar.get('/v1/findings?code=peer-disconnected')).items.some(
         ({ severity }: Finding) => severity === 'critical',
