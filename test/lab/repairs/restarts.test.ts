@@ -44,8 +44,15 @@ for (const distribution of triedDistributions()) {
       const { items } = await mortar.get(`/v1/findings?code=${code}`);
       return items.find((finding: { subject: string }) => finding.subject === subject)?.sentence;
     }
-    const expectDown = (volume: string, index: number, words: RegExp) =>
-      expect.poll(() => sentenceOf('brick-down', spec(volume, index)), patience).toMatch(words);
+
+    /** `expect.poll` does not work in concurrent tests. */
+    async function expectDown(volume: string, index: number, words: RegExp): Promise<void> {
+      const isFound = async () => {
+        expect(await sentenceOf('brick-down', spec(volume, index))).toMatch(words);
+        return true;
+      };
+      await mortar.until(`the finding of ${spec(volume, index)}`, isFound, patience.timeout);
+    }
 
     async function expectRestart(
       index: number,
