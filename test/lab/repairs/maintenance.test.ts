@@ -4,13 +4,13 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { expectVerified } from '../machinery/clients/expect-intact.ts';
 import { makeVolume } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
-import { syncDisks } from '../machinery/faults/power-cut.ts';
 import { readHealth } from '../machinery/operator/follow-remedy.ts';
 import { codeUnder } from '../machinery/operator/read-guide.ts';
 import { typeMortar } from '../machinery/operator/terminal.ts';
@@ -23,12 +23,8 @@ const list = '/var/tmp/list.jsonl';
 /** Enough for three servers: a boot, the heals after it, and the minute for which a server must be healthy. */
 const limitMs = 570_000;
 
-const lab = `${process.execPath} test/lab/main.ts --lab ${name}`;
-/**
- * As an update does, it stops glusterd and with it the bricks, so clients are notified and do not wait for a timeout. The server stays
- * offline for as long as a real one needs to restart, so that the outage is seen.
- */
-const restart = `${lab} on $SERVER sh -c "systemctl stop glusterd; ${syncDisks}" && ${lab} kill $SERVER && sleep 20 && ${lab} boot $SERVER`;
+/** As long as a real server needs to restart, so that the outage is seen. */
+const offMs = 20_000;
 
 describeLab('servers in maintenance', () => {
   let mortar: MortarLab;
@@ -63,21 +59,21 @@ describeLab('servers in maintenance', () => {
       /alone would go offline with gluster2/,
     );
 
-    const words = [
-      'maintenance',
-      '--all',
-      '--allow-outage',
-      'alone',
-      '--reason',
-      'a new kernel',
-      '--run',
-      `{ ${restart}; } >/dev/null`,
-    ];
+    // Like `systemctl reboot`, the command returns before the server goes down.
+    const restart = `touch ${mortar.directory}/restart-$SERVER`;
+    const restarts = new Map<string, Promise<void>>();
+    const words = ['maintenance', '--all', '--allow-outage', 'alone', '--reason', 'kernel', '--run', restart];
     const command = spawn(process.execPath, ['coordinator/cli/main.ts', ...words, '--url', mortar.url]);
     const output = Promise.all([text(command.stdout), text(command.stderr)]).then((parts) => parts.join(''));
     const ended = once(command, 'exit');
     const expected = new Set<string>();
     while (command.exitCode === null) {
+      for (const server of mortar.lab.servers)
+        if (!restarts.has(server.name) && existsSync(`${mortar.directory}/restart-${server.name}`))
+          restarts.set(
+            server.name,
+            server.reboot(() => delay(offMs)),
+          );
       const { maintenance } = await mortar.get('/v1/maintenance');
       if (maintenance?.phase === 'offline' && maintenance.findings.length > 0)
         expected.add(maintenance.server);
@@ -87,6 +83,7 @@ describeLab('servers in maintenance', () => {
       );
       await Promise.race([ended, delay(500)]);
     }
+    await Promise.all(restarts.values());
     expect(await output).toMatch(/The maintenance is complete\.\n$/);
     const lines = (await output).trimEnd().split('\n');
     expect(lines.length, await output).toBeLessThanOrEqual(25);

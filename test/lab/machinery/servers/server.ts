@@ -98,14 +98,15 @@ export function openServer(record: LabRecord, index: number) {
     async boot(): Promise<void> {
       init = await machine.boot({ ...record, image }, index);
     },
-    /** Shuts the server down in order, and boots it again. */
-    async reboot(): Promise<void> {
+    /** Shuts the server down in order, and boots it again after `whileOff`. */
+    async reboot(whileOff?: () => Promise<unknown>): Promise<void> {
       const main = mustInit();
       // The shutdown may end this command before it answers.
       await run(['systemctl', 'start', '--no-block', '--job-mode=replace-irreversibly', 'poweroff.target']);
       const isOff = (): boolean => !isAlive(main) && findNspawns(directory).length === 0;
       await waitFor(`${name} to shut down`, machine.commandTimeoutMs, isOff);
       clearMachine(record.subnet, index);
+      await whileOff?.();
       await this.boot();
     },
     /** Restarts a container on the image of `distribution`, with its own files and disks. Later boots by this object keep it. */
