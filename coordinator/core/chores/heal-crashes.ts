@@ -3,6 +3,7 @@
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { type ChoreStep, type Chores, isPending, subjectOf } from '../cluster/chore.ts';
 import type { Cluster, ClusterBrick } from '../cluster/cluster.ts';
+import { differencesOf } from '../cluster/scrubs.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { unhealed, unknownBacklog } from '../gates/heal-backlog.ts';
@@ -43,7 +44,15 @@ export function isRested(
 export function mayHeal(state: State, set: CrashedSet): boolean {
   if (set.survivors.length === 0) return false;
   const policy = policyOf(state, set.volume.volume.name);
-  return isApproved(set) || (set.doubt === null && isAllowedBy('mark-changes', policy));
+  return (
+    isApproved(set) ||
+    (set.doubt === null && !hasDifferences(state, set) && isAllowedBy('mark-changes', policy))
+  );
+}
+
+/** A scrub has found them, so a survivor may have the wrong copy. */
+export function hasDifferences(state: State, { volume, set }: CrashedSet): boolean {
+  return differencesOf(state, volume).some(({ subvolume }) => subvolume === set);
 }
 
 export function isApproved({ crashed }: CrashedSet): boolean {

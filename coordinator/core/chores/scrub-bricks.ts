@@ -11,6 +11,7 @@ import type { State } from '../cluster/state.ts';
 import { type CrashedSet, crashedSets, crashedSetsOf, settleSteps } from '../redundancy/crashed-bricks.ts';
 import { hasAll } from '../scrubs/next-job.ts';
 import { rateOf, scrubTurns, type Turn } from '../scrubs/scrub-turns.ts';
+import { isRested } from './heal-crashes.ts';
 import { unaskedTable } from './unasked-table.ts';
 
 const { rests } = unaskedTable['scrub-brick'];
@@ -83,8 +84,9 @@ function isSent(task: ScrubBrick, chores: Chores, now: number): boolean {
   const { step, issuedAt } = last.order;
   if (step.scrub !== task.scrub || step.task !== task.task || step.scope?.round !== task.scope?.round)
     return false;
-  const hasFailedAgain = last.isRetry && last.outcome?.kind === 'failed';
-  const restMs = hasFailedAgain && task.task === 'close' ? rests.failed : rests.unfinished;
+  // No job gives up for it.
+  const isInVain = task.task === 'close' && last.outcome !== null && last.outcome.kind !== 'busy';
+  const restMs = isInVain ? rests.failed : rests.unfinished;
   return isPending(last, now) || now - issuedAt < restMs;
 }
 
@@ -93,10 +95,7 @@ export function dueSettlements(state: State, cluster: Cluster, chores: Chores): 
   return crashedSets(cluster)
     .filter((crashed) => mayEnd(state, crashed, now))
     .flatMap(settleSteps)
-    .filter((step) => {
-      const last = chores.get(subjectOf(step));
-      return last === undefined || now - last.order.issuedAt >= unaskedTable['settle-crash'].rests.unfinished;
-    });
+    .filter((step) => isRested(step, chores, now));
 }
 
 function mayEnd(state: State, crashed: CrashedSet, now: number): boolean {

@@ -1,10 +1,11 @@
 // The finding about bricks that have crashed. It lasts until their copies are proved, also while their servers are offline again.
 import type { Finding } from '../../../shared/model/findings/finding.ts';
-import { markingOf, mayHeal, whyNotMarkable } from '../chores/heal-crashes.ts';
+import { hasDifferences, markingOf, mayHeal, whyNotMarkable } from '../chores/heal-crashes.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { type CrashedSet, crashedSets } from '../redundancy/crashed-bricks.ts';
+import { judgeComparisons } from '../scrubs/describe-crash.ts';
 import { makeFinding } from './make-finding.ts';
 
 /** Less than the silence of a dead server. */
@@ -44,11 +45,17 @@ export function untilHeardAgain(findings: Finding[], state: State, cluster: Clus
 function judge(state: State, sets: readonly CrashedSet[]): { as?: string; note?: string | null } {
   const healable = sets.filter(({ survivors }) => survivors.length > 0);
   const proposed = healable.find((set) => !mayHeal(state, set));
-  if (proposed !== undefined) return { note: proposed.doubt };
+  if (proposed !== undefined)
+    return {
+      note: proposed.doubt ?? (hasDifferences(state, proposed) ? 'the copies differed before' : null),
+    };
   const [note] = healable.flatMap((set) => whyNotMarkable(set) ?? markingOf(set)?.problem ?? []);
   if (note !== undefined) return { as: 'waiting', note: `the heal waits: ${note}` };
   if (healable.length < sets.length)
-    return { as: sets[0]?.set.bricks.length === 1 ? 'no-copies' : 'no-survivor' };
+    return judgeComparisons(
+      state,
+      sets.filter((set) => !healable.includes(set)),
+    );
   return state.intent.isFrozen
     ? { as: 'waiting', note: 'the heal waits: the cluster is frozen' }
     : { as: 'healing' };

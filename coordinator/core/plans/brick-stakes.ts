@@ -13,13 +13,14 @@ import { type BrickInSet, findBrick } from '../redundancy/brick-in-set.ts';
 import { hasCrashed } from '../redundancy/crashed-bricks.ts';
 import { neededBricks } from '../redundancy/needed-bricks.ts';
 import { hasAllFiles, holdsUnderHalf } from '../redundancy/unfilled-bricks.ts';
+import { warnOfDifferences } from './differing-risks.ts';
 import { describeFiles } from './ending-stakes.ts';
 import { lastFactsOf } from './last-facts.ts';
 import type { StakeContext } from './step-harm.ts';
 
 export function replacementStakes(
   step: StepOf<'replace-brick'>,
-  { cluster, pending }: StakeContext,
+  { cluster, state, pending }: StakeContext,
 ): Stake[] {
   const volume = volumeById(cluster, step.volumeId);
   const found = volume && findBrick(volume, step.old);
@@ -34,6 +35,7 @@ export function replacementStakes(
     ...lossOf('heal-incomplete', subject, warnOfUnfilled(volume, found)),
     ...lossOf('heal-incomplete', subject, warnOfBacklog(volume, found)),
     ...lossOf('outdated-copies', subject, warnOfCrashes(found)),
+    ...lossOf('outdated-copies', subject, warnOfDifferences(state, volume, found.member)),
     // The marks for a dead brick stay until it is replaced.
     ...lossOf('copies-not-compared', subject, whyNotCompared(found.others)),
   ];

@@ -6,6 +6,7 @@ import { detachRisks, fullHealRisks, mixedTypeRisks, restartRisks, thickBrickRis
 import { commitStakes, replacementStakes } from './brick-stakes.ts';
 import { discardStakes, mixtureRisks, repairStakes } from './copy-risks.ts';
 import { crashStakes } from './crash-stakes.ts';
+import { differingRisks } from './differing-risks.ts';
 import { formatRisks } from './disk-risks.ts';
 import { formatStakes, releaseStakes, removalStakes } from './disk-stakes.ts';
 import { stopRisks } from './ending-risks.ts';
@@ -33,12 +34,16 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   // The command is add-brick, and the new bricks are then restarted and healed like replaced ones.
   'add-copies': {
     destroys: null,
-    risks: [mixedTypeRisks, thickBrickRisks, reserveRisks],
+    risks: [mixedTypeRisks, thickBrickRisks, reserveRisks, differingRisks],
     operations: ['add', 'replace'],
   },
   'fix-layout': { destroys: null, risks: [], operations: ['layout'] },
-  rebalance: { destroys: null, risks: [unverifiedRisks], operations: ['move'] },
-  'remove-brick-start': { destroys: null, risks: [unverifiedRisks, mixedTypeRisks], operations: ['remove'] },
+  rebalance: { destroys: null, risks: [unverifiedRisks, differingRisks], operations: ['move'] },
+  'remove-brick-start': {
+    destroys: null,
+    risks: [unverifiedRisks, mixedTypeRisks, differingRisks],
+    operations: ['remove'],
+  },
   'remove-brick-commit': {
     destroys: { what: 'the files that are left on the leaving bricks', stakes: commitStakes },
     risks: [],

@@ -1,6 +1,7 @@
 // Says what the scrubs of a volume have shown, and what they cannot know. Findings, the journal and the API use the same sentences.
 import { counted } from '../../../shared/lib/counted.ts';
 import { atTime } from '../../../shared/lib/time.ts';
+import { mostDifferences } from '../../../shared/model/report/scrub.ts';
 import {
   type BlindSpot,
   type EndedJob,
@@ -64,14 +65,14 @@ export function describeDifferences(state: Scrubs, { volume }: ClusterVolume): s
   if (open.every(({ last }) => last?.result?.differing === 0))
     return `${what} differed, and are not yet proved equal: ${paths}`;
   const undecided = sum(open.map((found) => found.undecided));
-  return `${what} differ: ${paths}${undecided === 0 ? '' : `; ${describeUndecided(undecided, volume)}`}`;
+  return `${what} differ: ${paths}${undecided === 0 ? '' : `; for ${count > mostDifferences ? 'at least ' : ''}${undecided}, ${whyUndecided(volume)}`}`;
 }
 
-function describeUndecided(count: number, { kind, redundancyCount }: Volume): string {
-  if (kind !== 'disperse') return `for ${count}, no majority shows which copy is right`;
+function whyUndecided({ kind, redundancyCount }: Volume): string {
+  if (kind !== 'disperse') return 'no majority shows which copy is right';
   return redundancyCount === 1
-    ? `for ${count}, the wrong fragment cannot be named with redundancy 1`
-    : `for ${count}, too few fragments agree to name the wrong ones`;
+    ? 'the wrong fragment cannot be named with redundancy 1'
+    : 'too few fragments agree to name the wrong ones';
 }
 
 /** `2 names kept changing (/a and /b)`. Empty if all were judged. */

@@ -1,5 +1,5 @@
 // Ends the scrub of a subvolume when its bricks report a result or keep failing, and draws the conclusions that are stored.
-import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
 import { scrubStage } from '../../../shared/model/plan/scrub-steps.ts';
 import type { ScrubResult } from '../../../shared/model/report/scrub.ts';
 import {
@@ -15,8 +15,9 @@ import { countUnjudged, covers, isProof, partsOf } from '../cluster/scrubs.ts';
 const mostPaths = 5;
 /** As that of the examples in a result. */
 const mostPathLength = 512;
-/** Failures count once a minute, and are forgotten after an hour without one. */
+/** Failures count once a minute. */
 const mostFailures = 3;
+const forgottenMs = 10 * minuteMs;
 
 /** `set` after what its bricks report. It is the same object if nothing has changed. */
 export function advanceJob(
@@ -31,7 +32,7 @@ export function advanceJob(
   const problem = problemOf(job, subvolume, chores);
   const agoMs = Math.abs(now - (job.failures?.at ?? 0));
   if (problem === undefined || agoMs < minuteMs || isWaiting()) return set;
-  const count = agoMs < hourMs ? (job.failures?.count ?? 0) + 1 : 1;
+  const count = agoMs < forgottenMs ? (job.failures?.count ?? 0) + 1 : 1;
   return count < mostFailures
     ? { ...set, job: { ...job, failures: { count, at: now } } }
     : { ...set, job: null, last: { ...job, endedAt: now, result: null, problem } };
@@ -44,7 +45,9 @@ export function problemOf(job: ScrubJob, subvolume: Subvolume, chores?: Chores):
     if (parts[at]?.running) return [];
     const { order, outcome } = chores?.get(scrubSubject(server?.name ?? '', brick.path)) ?? {};
     const isRefused =
-      order?.step.kind === 'scrub-brick' && order.step.scrub === job.id && outcome?.kind === 'failed';
+      order?.step.kind === 'scrub-brick' &&
+      order.step.scrub === job.id &&
+      (outcome?.kind === 'failed' || outcome?.kind === 'refused');
     const problem = isRefused ? outcome.message : parts[at]?.problem;
     return problem ? `${brickSpec(brick)}: ${problem.slice(0, 512)}` : [];
   })[0];

@@ -1,4 +1,4 @@
-// Decides which scrubs may read now, and why the others wait. It is derived at each activation, so a scrub resumes by itself.
+// Decides which scrubs may read now, and why the others wait. It is derived at each activation, so a scrub resumes automatically.
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';

@@ -6,8 +6,6 @@ import { type BrickScrub, mostBricksInSet, type ScrubResult } from '../report/sc
 import { Nullable, OneOf } from '../schema.ts';
 import { BrickName } from './goal.ts';
 
-/** For each brick. */
-export const defaultScrubBytesPerSecond = 16 * 1024 ** 2;
 /** What an entry counts for the rate, besides its content. */
 export const scrubBytesPerEntry = 32 * 1024;
 

@@ -3,7 +3,6 @@
 import { type Static, Type } from 'typebox';
 import { mergePatch } from '../../lib/merge-patch.ts';
 import { ServerName } from '../names.ts';
-import { defaultScrubBytesPerSecond } from '../plan/scrub-steps.ts';
 import { Tag } from '../report/slot.ts';
 import { mostThinPools, ThinPoolName } from '../report/thin-pool.ts';
 import { emptyIfNull, Nullable, OneOf, Strict } from '../schema.ts';
@@ -253,7 +252,7 @@ export const defaultPolicy: Policy = {
   scrub: {
     intervalSeconds: 604_800,
     contentIntervalSeconds: null,
-    bytesPerSecond: defaultScrubBytesPerSecond,
+    bytesPerSecond: 16 * 1024 ** 2,
   },
   thinPools: { allow: [], maxSizeBytes: null },
   shares: { maxPercent: 100 },

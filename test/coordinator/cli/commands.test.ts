@@ -54,7 +54,7 @@ describe('a cluster with room to grow', () => {
     expect(stdout).toMatch(/^CRITICAL {2}the slot gluster4:\/bricks\/b1 cannot be used/);
     expect(stdout).toMatch(/^gluster1 +server +online +1s ago +10\.3 +3\/3 +1\/1 +2\/2 +-$/m);
     expect(stdout).toMatch(
-      /^vol1 +replicate +\[#########-\] +90% +90% +10 GiB +100 GiB +3\/3 +plan +pending approval +vol1 has /m,
+      /^vol1 +replicate +\[#########-\] +90% +90% +10 GiB +100 GiB +3\/3 +plan +pending approval +never +vol1 has /m,
     );
     expect(stdout).toMatch(new RegExp(`^${plan} +expand vol1 +pending approval +0/6 +100 GiB`, 'm'));
   });

@@ -73,6 +73,7 @@ const laws: Law[] = [
         'report/load-words',
         'report/replica-words',
         'findings/remedy',
+        'volume/scrub-words',
         'volume/usage-words',
         'volume/volume-words',
       ].map((name) => `shared/model/${name}.ts`),

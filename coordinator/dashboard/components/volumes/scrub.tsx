@@ -10,7 +10,7 @@ import { Badge } from '../elements/badge.tsx';
 import { Section } from '../elements/headings.tsx';
 import { Ago, Duration, Size } from '../elements/quantities.tsx';
 import { Table } from '../elements/table.tsx';
-import { Path, Sentence } from '../elements/text.tsx';
+import { Linked, Path, Sentence } from '../elements/text.tsx';
 import { Action } from '../forms/action.tsx';
 import { PlanPreview } from '../plans/plan-preview.tsx';
 import { Progress } from '../plans/progress.tsx';
@@ -30,7 +30,9 @@ export function Scrub({ volume, hasCopies }: { volume: string; hasCopies: boolea
         {running !== null && <Running running={running} />}
         {verdict !== 'none' && <Sentence text={`Last result: ${scrub.sentence}`} />}
         {scrub.unknowns.map((text) => (
-          <Sentence key={text} text={`Unknown: ${text}`} />
+          <p key={text} class="long">
+            Unknown: <Linked text={text} />
+          </p>
         ))}
         {differences.length > 0 && <Differences scrub={scrub} />}
         {hasCopies && obstacle !== null && <Sentence text={`Cannot scrub: ${obstacle}`} />}
@@ -135,7 +137,9 @@ function Differences({ scrub: { volume, differences, differing, lists } }: { scr
             All paths, on {server}: <Path of={path} />
           </p>
         ))}
-      <PlanPreview choices={[repairPlanFor('copies-differ', volume, 'Preview repair')]} />
+      <div>
+        <PlanPreview choices={[repairPlanFor('copies-differ', volume, 'Preview repair')]} />
+      </div>
     </>
   );
 }

@@ -27,9 +27,25 @@ export const aboutCrashes = {
           'No complete copy is free of a crash. Mortar compares the recently changed files, and reports those that differ.',
         isAutomatic: true,
       },
+      'not-compared': {
+        cause,
+        remedy: 'Resolve the obstacle. Mortar then compares the recently changed files.',
+      },
+      differing: {
+        cause,
+        remedy: 'Follow the finding copies-differ. Both end when the copies are proved equal.',
+      },
+      unproved: {
+        cause,
+        remedy:
+          'Remove the cause, such as a program that keeps writing to these files. Mortar compares them again. Or accept the copies without a proof.',
+        command: 'mortar scrub VOLUME --accept',
+      },
       'no-copies': {
         cause,
-        remedy: 'The volume has no second copy. Check the files that were written shortly before the crash.',
+        remedy:
+          'The volume has no second copy. Check the files that were written shortly before the crash, or restore them from a backup. The finding ends after an hour, or when you accept it.',
+        command: 'mortar scrub VOLUME --accept',
       },
     },
   },

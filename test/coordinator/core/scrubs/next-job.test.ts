@@ -76,6 +76,32 @@ test('names that cannot be judged keep it open, until an operator accepts them',
   expect([pool.run().crashed, pool.parts.size]).toEqual([[], 0]);
 });
 
+test('the finding says what is unknown, and what an operator has to do', () => {
+  const pool = new ScrubbedPool().crash('a');
+  const finding = () => pool.findings.find(({ code }) => code === 'brick-crashed');
+  pool.run(1);
+  expect(finding()).toMatchObject({
+    isAutomatic: true,
+    sentence: expect.stringContaining('even equal copies'),
+  });
+  pool.finds = { unreadable: { count: 1, examples: ['/a'] } };
+  pool.run();
+  expect(finding()?.command?.text).toBe('mortar scrub vol1 --accept');
+  pool.finds = { differences: [difference('/a')] };
+  pool.run(6, 10_000);
+  expect(finding()?.remedy).toContain('copies-differ');
+});
+
+test('survivors with known differences heal a crashed brick only after an approval', () => {
+  const pool = new ScrubbedPool();
+  pool.finds = { differences: [difference('/a')] };
+  const { findings } = pool.scrub(true).run().crash('a', ['gluster1']).run();
+  expect(findings.find(({ code }) => code === 'brick-crashed')).toMatchObject({
+    sentence: expect.stringContaining('the copies differed before'),
+    actions: [{ kind: 'repair' }],
+  });
+});
+
 test('an equal window does not end older differences', () => {
   const pool = new ScrubbedPool();
   pool.finds = { differences: [difference('/old')] };
