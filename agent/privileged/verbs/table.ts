@@ -6,12 +6,14 @@ import { addBrick } from './add-brick.ts';
 import { addCopies } from './add-copies.ts';
 import { recordFiles, takeCensus, verifyFiles } from './census.ts';
 import { checkEmptied } from './check-emptied.ts';
+import { crashVerbs } from './crashes.ts';
 import { createVolume } from './create-volume.ts';
 import { deleteVolume, stopVolume } from './end-volume.ts';
 import { formatDisk } from './format-disk.ts';
 import { growFilesystem } from './grow-filesystem.ts';
 import { heal } from './heal.ts';
 import { healEntries } from './heal-entries.ts';
+import { levelCopies } from './level-copies.ts';
 import { discardCopies, saveCopies } from './losing-copies.ts';
 import { makeBrickDirectory } from './make-brick-directory.ts';
 import { markDirectories } from './mark-directories.ts';
@@ -51,6 +53,7 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'replace-brick': replaceBrick,
   heal,
   'repair-files': repairFiles,
+  'level-copies': levelCopies,
   'remove-brick-start': removeBrickStart,
   'record-files': recordFiles,
   'verify-files': verifyFiles,
@@ -91,5 +94,6 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'prove-expansion': proveExpansion,
   ...upkeepVerbs,
   ...savedVerbs,
+  ...crashVerbs,
   ...wasteVerbs,
 };

@@ -8,10 +8,10 @@ import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { membersAmong } from '../cluster/members.ts';
 import { isProof, partsOf, scrubsOf } from '../cluster/scrubs.ts';
 import type { State } from '../cluster/state.ts';
-import { policyOf } from '../plans/policy-of.ts';
 import { type CrashedSet, crashedSets, crashedSetsOf, settleSteps } from '../redundancy/crashed-bricks.ts';
 import { hasAll } from '../scrubs/next-job.ts';
-import { scrubTurns, type Turn } from '../scrubs/scrub-turns.ts';
+import { rateOf, scrubTurns, type Turn } from '../scrubs/scrub-turns.ts';
+import { isRested } from './heal-crashes.ts';
 import { unaskedTable } from './unasked-table.ts';
 
 const { rests } = unaskedTable['scrub-brick'];
@@ -26,7 +26,7 @@ export function dueScrubTasks(state: State, cluster: Cluster, chores: Chores): S
 function tasksOf(turn: Turn, state: State, chores: Chores): ScrubBrick[] {
   const { subvolume, job, whyWaits } = turn;
   const { name, id, arbiterCount, redundancyCount } = turn.volume.volume;
-  const { bytesPerSecond } = policyOf(state, name).scrub;
+  const bytesPerSecond = rateOf(state, turn.volume.volume, job.reason);
   const parts = partsOf(subvolume, job.id);
   const stage = scrubStage(parts, job.leastRound);
   const bricks = subvolume.bricks.map(({ brick: { host, path } }, at) => ({
@@ -84,8 +84,9 @@ function isSent(task: ScrubBrick, chores: Chores, now: number): boolean {
   const { step, issuedAt } = last.order;
   if (step.scrub !== task.scrub || step.task !== task.task || step.scope?.round !== task.scope?.round)
     return false;
-  const hasFailedAgain = last.isRetry && last.outcome?.kind === 'failed';
-  const restMs = hasFailedAgain && task.task === 'close' ? rests.failed : rests.unfinished;
+  // No job gives up for it.
+  const isInVain = task.task === 'close' && last.outcome !== null && last.outcome.kind !== 'busy';
+  const restMs = isInVain ? rests.failed : rests.unfinished;
   return isPending(last, now) || now - issuedAt < restMs;
 }
 
@@ -94,10 +95,7 @@ export function dueSettlements(state: State, cluster: Cluster, chores: Chores): 
   return crashedSets(cluster)
     .filter((crashed) => mayEnd(state, crashed, now))
     .flatMap(settleSteps)
-    .filter((step) => {
-      const last = chores.get(subjectOf(step));
-      return last === undefined || now - last.order.issuedAt >= unaskedTable['settle-crash'].rests.unfinished;
-    });
+    .filter((step) => isRested(step, chores, now));
 }
 
 function mayEnd(state: State, crashed: CrashedSet, now: number): boolean {

@@ -13,7 +13,7 @@ test.each(['off', 'plan', 'auto'] as const)('equal recent files settle it with m
   expect(pool.run().orders[0]?.scope).toMatchObject({ readsContent: true, since: morning - 960_000 });
   expect([pool.crashed, pool.parts.size]).toEqual([[], 0]);
   expect(pool.view()).toMatchObject({
-    proved: { metadataAt: null },
+    proved: { metadataAt: expect.any(Number), contentAt: null },
     unknowns: [expect.stringContaining('even equal copies can lack the same writes')],
   });
 });
@@ -74,6 +74,32 @@ test('names that cannot be judged keep it open, until an operator accepts them',
   expect(pool.view()).toMatchObject({ verdict: 'unproved', canAccept: true });
   expect(pool.ask(acceptUnproved)).toBeNull();
   expect([pool.run().crashed, pool.parts.size]).toEqual([[], 0]);
+});
+
+test('the finding says what is unknown, and what an operator has to do', () => {
+  const pool = new ScrubbedPool().crash('a');
+  const finding = () => pool.findings.find(({ code }) => code === 'brick-crashed');
+  pool.run(1);
+  expect(finding()).toMatchObject({
+    isAutomatic: true,
+    sentence: expect.stringContaining('even equal copies'),
+  });
+  pool.finds = { unreadable: { count: 1, examples: ['/a'] } };
+  pool.run();
+  expect(finding()?.command?.text).toBe('mortar scrub vol1 --accept');
+  pool.finds = { differences: [difference('/a')] };
+  pool.run(6, 10_000);
+  expect(finding()?.remedy).toContain('copies-differ');
+});
+
+test('survivors with known differences heal a crashed brick only after an approval', () => {
+  const pool = new ScrubbedPool();
+  pool.finds = { differences: [difference('/a')] };
+  const { findings } = pool.scrub(true).run().crash('a', ['gluster1']).run();
+  expect(findings.find(({ code }) => code === 'brick-crashed')).toMatchObject({
+    sentence: expect.stringContaining('the copies differed before'),
+    actions: [{ kind: 'repair' }],
+  });
 });
 
 test('an equal window does not end older differences', () => {
