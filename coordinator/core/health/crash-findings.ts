@@ -1,15 +1,17 @@
 // The finding about bricks that have crashed. It lasts until their copies are proved, also while their servers are offline again.
 import type { Finding } from '../../../shared/model/findings/finding.ts';
+import { hasFailed } from '../../../shared/model/report/section.ts';
 import { hasDifferences, markingOf, mayHeal, whyNotMarkable } from '../chores/heal-crashes.ts';
-import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
+import { silenceMs } from '../pool/mesh/evidence.ts';
 import { type CrashedSet, crashedSets } from '../redundancy/crashed-bricks.ts';
 import { judgeComparisons } from '../scrubs/describe-crash.ts';
 import { makeFinding } from './make-finding.ts';
 
-/** Less than the silence of a dead server. */
-const heardWithinMs = 4_000;
+/** After this many seconds of an agent, `section-failed` is a warning. */
+const firstBeats = 60;
 
 /** One for each volume, with the case that asks most of an operator. */
 export function crashFindings(state: State, cluster: Cluster): Finding[] {
@@ -22,24 +24,42 @@ export function crashFindings(state: State, cluster: Cluster): Finding[] {
 }
 
 /**
- * Adds the `server-dead` and `server-off-bus` of the last activation whose agents are not back yet. A server that boots answers probes before
- * its agent tells of a crash, and health must not be OK in between.
+ * Keeps the findings of the last activation about offline servers until these have reported their bricks. A server that boots answers probes
+ * before its agent tells of a crash, and health must not be OK in between.
  */
 export function untilHeardAgain(findings: Finding[], state: State, cluster: Cluster): Finding[] {
   const isAway = ({ code }: Finding): boolean => code === 'server-dead' || code === 'server-off-bus';
-  const held = (state.findings ?? []).filter(isAway).flatMap(({ code, subject, sentence }) => {
+  const last = (state.findings ?? []).filter(
+    (finding) => isAway(finding) || finding.code === 'server-silent',
+  );
+  const held = last.flatMap(({ code, subject, sentence }) => {
     const server = serverNamed(cluster, subject);
-    const isHeard = server?.isFresh === true && cluster.now - (server.state.beatAt ?? 0) < heardWithinMs;
     const hasOther = findings.some(
       (each) =>
-        each.code === 'network-split' ||
-        ((isAway(each) || each.code === 'server-silent') && each.subject === subject),
+        each.code === 'network-split' || ((isAway(each) || each.code === code) && each.subject === subject),
     );
-    return server === undefined || isHeard || hasOther
-      ? []
-      : makeFinding(code, subject, sentence, { SERVER: subject });
+    if (server === undefined || hasOther || isHeard(server, cluster.now)) return [];
+    if (!server.isFresh || server.state.report.sections.bricks.kind === 'seen')
+      return makeFinding(code, subject, sentence, { SERVER: subject });
+    const unseen = `${subject} has not reported its bricks since it was offline`;
+    return makeFinding(code === 'server-dead' ? 'server-off-bus' : code, subject, unseen, {
+      SERVER: subject,
+    });
   });
-  return [...findings, ...held];
+  // That finding would begin as a mere note.
+  const isReplaced = ({ code, subject }: Finding): boolean =>
+    code === 'server-silent' && held.some((each) => each.subject === subject);
+  return held.length === 0 ? findings : [...findings.filter((finding) => !isReplaced(finding)), ...held];
+}
+
+function isHeard({ isFresh, role, state: { beat, beatAt, report } }: ClusterServer, now: number): boolean {
+  const { bricks } = report.sections;
+  const isLooking =
+    role === 'server' &&
+    hasFailed(bricks) &&
+    bricks.code !== 'never-started' &&
+    (beat?.sequence ?? 0) < firstBeats;
+  return isFresh && now - (beatAt ?? 0) < silenceMs && !isLooking;
 }
 
 function judge(state: State, sets: readonly CrashedSet[]): { as?: string; note?: string | null } {

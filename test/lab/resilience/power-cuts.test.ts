@@ -36,8 +36,9 @@ for (const distribution of triedDistributions()) {
       process.stderr.write(`${new Date().toISOString()} ${distribution}: ${text}\n`);
 
     /** Asks often, so that a short "OK" is not missed. Returns the volumes that had the finding until then. */
-    async function untilHealthy(): Promise<Set<string>> {
+    async function untilHealthy(least = 0): Promise<Set<string>> {
       const seen = new Set<string>();
+      const early: string[] = [];
       let last = '';
       await mortar.until(
         'a healthy cluster',
@@ -46,16 +47,19 @@ for (const distribution of triedDistributions()) {
           const crashes = findings.filter(({ code }: { code: string }) => code === 'brick-crashed');
           for (const { subject } of crashes) seen.add(subject);
           const text = findings
+            .filter(({ code }: { code: string }) => !/^(brick-down|client-stranded|two-copies)/.test(code))
             .map(({ code, subject, sentence }: Record<string, string>) =>
               code === 'brick-crashed' && sentence?.includes(';') ? sentence : `${code} ${subject}`,
             )
             .join(', ');
           if (text !== last) say(`${status}: ${text}`);
           last = text;
-          return status === 'ok';
+          if (status === 'ok' && seen.size < least) early.push(text);
+          return status === 'ok' && seen.size >= least;
         },
         limitMs,
       );
+      expect.soft(early, 'OK before the crash was reported').toEqual([]);
       return seen;
     }
 
@@ -114,7 +118,7 @@ for (const distribution of triedDistributions()) {
         onTestFinished(stopWriting);
         if (twist === 'the coordinator is down') await mortar.stopCoordinator('SIGKILL');
         await cut();
-        let healthy = twist === 'the coordinator is down' ? undefined : untilHealthy();
+        let healthy = twist === 'the coordinator is down' ? undefined : untilHealthy(hit.length);
         if (!server.isRunning()) await server.boot();
         if (twist !== 'a file stays open') await stopWriting();
         const counts = await Promise.all(hit.map((volume) => lab.countSilent(volume, round).catch(() => 0)));
@@ -128,7 +132,7 @@ for (const distribution of triedDistributions()) {
           for (const end of ['', '-wal', '-shm'])
             await rm(join(mortar.directory, `state/cache.db${end}`), { force: end !== '' });
           await mortar.startCoordinator();
-          healthy = untilHealthy();
+          healthy = untilHealthy(hit.length);
         }
         if (twist === 'it crashes again') {
           const marker = mortar.lab.server(index === 1 ? 2 : 1);

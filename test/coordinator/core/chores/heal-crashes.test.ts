@@ -251,5 +251,10 @@ test('a server that was dead stays a finding until its agent is heard again', ()
   const findings = [{ code: 'server-dead', subject: 'gluster1', sentence: 'gluster1 is dead' }] as never;
   const codesAt = (now: number) => reconcile({ ...state, findings }, now).findings.map(({ code }) => code);
   expect(codesAt(morning + 6_000)).toContain('server-dead');
+  expect(codesAt(morning + 20_000).filter((code) => code.startsWith('server-'))).toEqual([
+    'server-dead',
+    'server-silent',
+    'server-silent',
+  ]);
   expect(codesAt(morning)).not.toContain('server-dead');
 });
