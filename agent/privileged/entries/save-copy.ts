@@ -32,6 +32,8 @@ export interface SaveEdges {
   readonly savedRoot?: string;
   /** The storage.reserve of the volume, which copies on the filesystem of its brick must not use up. */
   readonly reserve?: string | undefined;
+  /** Selects the attributes for the note, if the entry is on a mount that cannot read all. */
+  readonly attributePattern?: string;
   /** What the brick alone does not show of the entry. */
   readonly origin?: { readonly isArbiter: boolean; readonly group?: SavedGroup };
 }
@@ -199,10 +201,10 @@ async function writeNote(
   entry: OpenEntry,
   stem: string,
   known: Partial<SavedNote>,
-  { runCommand, origin }: SaveEdges,
+  { runCommand, origin, attributePattern }: SaveEdges,
 ): Promise<string> {
   const { stats, root } = entry;
-  const attributes = await readAttributes(entry, runCommand);
+  const attributes = await readAttributes(entry, runCommand, attributePattern);
   const [volumePath = null] = entry.path.startsWith('.glusterfs/')
     ? await pathsOfFile(root, attributes)
     : [entry.path];

@@ -20,7 +20,7 @@ const lifeMs = 10 * minuteMs;
 const limits = { timeoutMs: minuteMs, maxOutputBytes: 64 * 1024 };
 
 /** A mount lists some others that it refuses to read. */
-const neededAttributes =
+export const neededAttributes =
   '^(trusted\\.(gfid$|afr\\.|ec\\.size|glusterfs\\.(shard\\.|dht\\.linkto))|system\\.posix_acl_|user\\.)';
 
 /** Each part is mounted when it is first needed. */

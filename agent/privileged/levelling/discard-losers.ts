@@ -112,14 +112,18 @@ async function expectNoMore({ root, path }: OpenEntry, { fate }: CopyChange, wor
   if (lost === undefined || tree.files > (lost.names ?? Infinity)) leave('it has grown since the preview');
 }
 
-/** Through the brick's own process, which keeps the records of the names. */
+/** Through the brick's own process, which keeps the records of the names. A directory must have one name on all subvolumes. */
 async function move({ path, shown }: CopyChange, to: string, work: LevelWork): Promise<void> {
-  const { client } = partsAt(work.graph, work.step.position);
-  await withMounted(client, { path }, work, async (entry) => {
-    if (!hasGfid(entry, shown.gfid)) return;
-    if (await withEntry(work.step.path, to, async () => true)) leave(`${to} is taken`);
-    await withPlace(entry.root, to, (place) => rename(placeOf(entry), place));
-  });
+  const { graph, step } = work;
+  for (const { client, spec } of shown.type === 'directory' ? graph.bricks : [partsAt(graph, step.position)])
+    await withMounted(client, { path }, work, async (entry) => {
+      if (!hasGfid(entry, shown.gfid)) return;
+      const isTaken = await withEntry(entry.root, to, async () => true);
+      // That brick has a step of its own.
+      if (isTaken && client !== partsAt(graph, step.position).client) return;
+      if (isTaken) leave(`${spec} has another ${to}`);
+      await withPlace(entry.root, to, (place) => rename(placeOf(entry), place));
+    });
 }
 
 /** Whether any brick has the first shard. */

@@ -61,7 +61,7 @@ export async function healNames(work: LevelWork): Promise<Applied> {
 
 /** The name and what is below it. Throws if one of them must not be looked up. */
 async function namesToHeal(
-  { path, kept, isTree }: LevelName,
+  { path, kept, isTree, isMoved }: LevelName,
   comparer: Comparer,
   work: LevelWork,
 ): Promise<KeptName[]> {
@@ -77,6 +77,8 @@ async function namesToHeal(
     await judgeName(name, comparer, work).catch((error: Error) => {
       throw name.path === path ? error : leave(`${name.path}: ${error.message}`);
     });
+    // Its heal must wait for the next scrub, which lists the names in it.
+    if (isMoved && work.isDispersed) return [];
     const inside = isTree || work.isDispersed ? await namesIn(name.path, source, work) : null;
     if (inside !== null && work.isDispersed) await expectNoRemains(name.path, work);
     for (const child of isTree ? [...(inside ?? [])].slice(0, mostInTree - names.length) : [])

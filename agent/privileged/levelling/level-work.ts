@@ -5,7 +5,7 @@ import { readAttributes } from '../entries/entry-attributes.ts';
 import { isLinkFile } from '../entries/entry-parts.ts';
 import type { SaveEdges } from '../entries/save-copy.ts';
 import type { BrickCopy } from '../file-repair/file-work.ts';
-import { type MountWork, withMounted, withMounts } from '../file-repair/fresh-mounts.ts';
+import { hasGfid, type MountWork, withMounted, withMounts } from '../file-repair/fresh-mounts.ts';
 import { type MountEdges, partsAt } from '../file-repair/volume-graph.ts';
 import type { GraphBrick } from '../gluster/parse-client-graph.ts';
 import type { StepEdges } from '../verbs/verb.ts';
@@ -50,7 +50,10 @@ export async function findChanged(change: CopyChange, work: LevelWork): Promise<
     const { gfid } = witness.shown ?? shown;
     const place = witness.shown === null && fate.kind === 'remove' ? { path } : { path: null, gfid };
     const isSame = await withMounted(brick.client, place, work, (copy) =>
-      witness.shown === null ? isLinkFile(copy) : isAsShown(copy, witness.shown),
+      witness.shown === null
+        ? isLinkFile(copy)
+        : isAsShown(copy, witness.shown) &&
+          (!isLinkFile(copy) || gfid === shown.gfid || hasTarget(path, gfid, work)),
     );
     if (!(isSame ?? witness.shown === null)) return brick;
   }
@@ -76,6 +79,17 @@ export async function versionOf(fragment: BrickCopy, { runCommand }: LevelWork):
 export function firstProblems(problems: readonly string[]): string {
   const more = problems.length > mostNamed ? [`and ${problems.length - mostNamed} more`] : [];
   return [...problems.slice(0, mostNamed), ...more].join('; ');
+}
+
+/** Whether a link file leads to a file. */
+async function hasTarget(path: string, gfid: string, work: LevelWork): Promise<boolean> {
+  for (const { client, isArbiter } of work.graph.bricks)
+    if (
+      !isArbiter &&
+      (await withMounted(client, { path }, work, (copy) => hasGfid(copy, gfid) && !isLinkFile(copy)))
+    )
+      return true;
+  return false;
 }
 
 /** The time of a directory changes with the repair of its names. */

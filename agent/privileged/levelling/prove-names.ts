@@ -1,10 +1,11 @@
 // Proves through new mounts that the names of a subvolume, whose copies are equal again, are as chosen for clients.
+import { unlink } from 'node:fs/promises';
 import { posix } from 'node:path';
 import { isLinkFile } from '../entries/entry-parts.ts';
-import { withEntry } from '../entries/open-entry.ts';
+import { placeOf, withEntry } from '../entries/open-entry.ts';
 import type { Comparer } from '../file-repair/compare-copies.ts';
 import { type BrickCopy, tryEach } from '../file-repair/file-work.ts';
-import { withMounted, withMounts } from '../file-repair/fresh-mounts.ts';
+import { hasGfid, withMounted, withMounts } from '../file-repair/fresh-mounts.ts';
 import { proveFiles } from '../file-repair/prove-files.ts';
 import { partsAt } from '../file-repair/volume-graph.ts';
 import type { KeptName } from './judge-name.ts';
@@ -22,7 +23,12 @@ export async function proveNames(
   const wrong = await withMounts(work.unmounted, async (fresh) => {
     // This creates a missing link file, without which clients do not find the file.
     const root = await fresh.rootOf(work.graph.distribute);
-    await tryEach(names, ({ path }) => withEntry(root, path, async () => null));
+    const find = (path: string) => withEntry(root, path, async () => true);
+    await tryEach(names, async ({ path, gfid }) => {
+      if ((await find(path).catch(() => false)) || gfid === null) return null;
+      await dropStaleLinks(path, gfid, work);
+      return find(path);
+    });
     const proofs = names.map(({ path, gfid, source }) => ({
       path,
       gfid,
@@ -38,6 +44,14 @@ export async function proveNames(
     return proveFiles(proofs, fresh);
   });
   return work.isDispersed ? [...wrong, ...(await findWrongParity(names, comparer, work))] : wrong;
+}
+
+/** A link file has no content. One that leads to a replaced file makes lookups fail, and no scrub lists it. */
+async function dropStaleLinks(path: string, gfid: string, work: LevelWork): Promise<void> {
+  for (const { client } of work.graph.bricks)
+    await withMounted(client, { path }, work, async (link) => {
+      if (isLinkFile(link) && link.stats.size === 0n && !hasGfid(link, gfid)) await unlink(placeOf(link));
+    });
 }
 
 /** If the first and the last fragments give the same file, all fit together. */

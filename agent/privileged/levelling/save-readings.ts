@@ -2,7 +2,7 @@
 // in turn takes the place of each keeper, and the file that they decode to is saved whole.
 import { saveCopy } from '../entries/save-copy.ts';
 import { leave } from '../file-repair/file-work.ts';
-import { hasGfid, withMounted } from '../file-repair/fresh-mounts.ts';
+import { hasGfid, neededAttributes, withMounted } from '../file-repair/fresh-mounts.ts';
 import { partsAt } from '../file-repair/volume-graph.ts';
 import { type LevelWork, setOf, withFragments } from './level-work.ts';
 import type { Overwriting } from './overwrite-copies.ts';
@@ -15,7 +15,9 @@ export async function saveReadings({ path, shown, fate }: Overwriting, work: Lev
     const mask = fate.keepers.map((position) => indexOf(position === doubted ? step.position : position));
     const saved = await withFragments(mask, work, (mounted) =>
       withMounted(subvolume, { path }, mounted, (file) =>
-        hasGfid(file, shown.gfid) ? saveCopy(file, step.volume, work) : null,
+        hasGfid(file, shown.gfid)
+          ? saveCopy(file, step.volume, { ...work, attributePattern: neededAttributes })
+          : null,
       ),
     );
     if (saved === null) leave('it has another name');

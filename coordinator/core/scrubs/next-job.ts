@@ -70,13 +70,13 @@ export function nextJob(set: SetScrubs, occasion: Occasion): ScrubJob | null {
 }
 
 /** A look at all that is open. It takes seconds if the bricks still have their lists. Null while a crash may still be unknown. */
-export function lookAgain(set: SetScrubs, { subvolume, crashed, now }: Occasion): ScrubJob | null {
+export function lookAgain(set: SetScrubs, { subvolume, crashed, plans, now }: Occasion): ScrubJob | null {
   const { last, found } = set;
   const crashes = crashIdsOf(crashed);
   const extent = crashed === undefined ? found : windowOf(crashed);
   if (extent === null) return null;
   const isEnough = last !== null && (crashed ? hasAll(last.crashes, crashed) : covers(last, extent));
-  if (!isEnough || last.result === null || isListLost(subvolume, last.id))
+  if (!isEnough || last.result === null || isListLost(subvolume, last.id) || hasMovedSince(last, plans))
     return { ...newJob(set, extent, crashed ? 'crash' : 'recheck', now), crashes };
   const { id, readsContent, since, result, endedAt } = last;
   const readAt = last.leastRound > 1 ? (last.readAt ?? endedAt) : endedAt;
@@ -90,6 +90,18 @@ function windowOf(crashed: CrashedSet): Extent | null {
     isUp === true && server?.isFresh ? windowStart(crashed, server) : -1,
   );
   return starts.includes(-1) ? null : { readsContent: true, since: Math.min(...starts) };
+}
+
+/** The lists have the old paths of the names in a directory that a repair has renamed. */
+function hasMovedSince({ askedAt }: ScrubJob, plans: readonly PlanRecord[]): boolean {
+  return plans.some(({ plan, steps }) =>
+    plan.steps.some(
+      (step, at) =>
+        step.kind === 'level-copies' &&
+        (steps[at]?.orderedAt ?? 0) >= askedAt &&
+        step.changes.some(({ fate, shown }) => fate.kind === 'rename' && shown.type === 'directory'),
+    ),
+  );
 }
 
 /** A server that cannot tell may still have it. */

@@ -74,6 +74,8 @@ const LevelName = Type.Object({
   kept: Nullable(Type.Object({ gfid: Gfid, source: Count })),
   /** Set for a directory that a brick lacks with all its content. */
   isTree: Type.Optional(Type.Literal(true)),
+  /** Set for a directory that had another name on a brick, so that nothing in it was compared. */
+  isMoved: Type.Optional(Type.Literal(true)),
 });
 export type LevelName = Static<typeof LevelName>;
 

@@ -1,11 +1,11 @@
 // All servers lose power under a writer that does not sync, each with another part of the changes on its disk. Only `mortar` commands
 // follow. Then the copies must be equal, and every synced byte right.
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, test } from 'vitest';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { syncDisks } from '../machinery/faults/power-cut.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
-import { type MortarLab, startMortarLab } from '../mortar.ts';
+import { type MortarLab, startMortarLab, untilReported } from '../mortar.ts';
 import {
   createVolume,
   dispersedVolume,
@@ -23,7 +23,7 @@ const mostRepairs = 8;
 const synced = `mkdir d; cd d
   for n in 1 2 3; do
     mkdir dir$n; for file in log$n over$n gone$n old$n mode$n conf$n dir$n/inner; do fill \${file##*/} 20000 >$file; done
-    fill more 20000 >>over$n
+    fill more 20000 >>over$n; fill state$n 20000 >next; mv next state$n
   done
   for file in still always busy; do fill $file 20000 >$file; done
   [ $name != images ] || fill image 10M >image`;
@@ -33,6 +33,7 @@ const unsynced = `cd d
   fill new 8192 | dd of=over$n bs=8192 seek=3 iflag=fullblock conv=notrunc status=none
   rm gone$n; mv old$n renamed$n; chmod 600 mode$n; mv dir$n moved$n; fill new 5000 >moved$n/new
   { fill conf$n 20000; echo new; } >conf.new; mv conf.new conf$n
+  { fill state$n 20000; echo new; } >next; mv next state$n
   fill new 30000 >new$n; ln new$n hard$n; ln -s new$n link$n; mkdir -p tree$n/deep; fill new 100 >tree$n/deep/file
   [ $name != images ] || { fill new$n 3M >>image; fill new$n 1M | dd of=image bs=1M seek=$((3 + n)) iflag=fullblock conv=notrunc status=none; }`;
 
@@ -41,7 +42,7 @@ const check = `cd d
   starts() { fill $1 $3 | cmp -n $3 - $2 2>&1 || echo "$2 is wrong"; }
   one() { set -- $(ls -d "$@" 2>/dev/null || true); [ $# = 1 ] && echo $1 || echo "none-or-both"; }
   for n in 1 2 3; do
-    for file in log$n over$n mode$n conf$n; do starts $file $file 20000; done
+    for file in log$n over$n mode$n conf$n state$n; do starts $file $file 20000; done
     [ ! -e gone$n ] || starts gone$n gone$n 20000
     starts old$n $(one old$n renamed$n) 20000; starts inner $(one dir$n moved$n)/inner 20000
   done
@@ -70,14 +71,7 @@ for (const distribution of triedDistributions()) {
       for (const volume of volumes) await createVolume(mortar, volume);
       for (const volume of volumes) await lab.server(1).sh(mountAgain(volume));
       await inAll(`${synced}; find . -type f -exec sync {} +`);
-      await mortar.until(
-        'all volumes to be known',
-        async () => {
-          for (const { name } of volumes) expect((await mortarSays(mortar, 'scrub', name)).code).toBe(0);
-          return true;
-        },
-        240_000,
-      );
+      for (const { name, servers } of volumes) await untilReported(mortar, name, 2 * servers.length);
       await Promise.all(lab.servers.map((server) => server.sh(syncDisks)));
       for (const n of [1, 2, 3]) {
         await inAll(`n=${n}; ${unsynced}`);
@@ -97,7 +91,7 @@ for (const distribution of triedDistributions()) {
     test.concurrent.for(volumes)(
       'ends with equal copies of $name',
       { timeout: 720_000 },
-      async (volume, { expect, onTestFailed }) => {
+      async (volume, { expect, onTestFinished }) => {
         const { name } = volume;
         const findings = async (): Promise<string[]> => {
           const { findings } = await mortar.get('/v1/health');
@@ -106,7 +100,7 @@ for (const distribution of triedDistributions()) {
           );
         };
         const log = [`before: ${(await brickDifferences(mortar, volume)).join('\n')}`];
-        onTestFailed(async () => {
+        onTestFinished(async () => {
           const { text } = await mortarSays(mortar, 'scrub', name, '--show');
           process.stderr.write(
             [name, ...log, text, ...(await brickDifferences(mortar, volume)), ''].join('\n'),

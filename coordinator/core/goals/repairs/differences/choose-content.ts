@@ -25,7 +25,7 @@ export function chooseContent(
 }
 
 function chooseReplica(holdings: readonly Holding[], keep: Preferences, set: CopySet): Content | string {
-  const full = holdings.filter((each) => !isArbiter(each, set));
+  const full = holdings.filter((each) => !isArbiter(each));
   const hasDigests = full.every(({ copy }) => copy.digest !== null);
   const contentOf = (each: Holding): string =>
     `${each.copy.size} ${hasDigests ? each.copy.digest : sideOf(each)}`;
@@ -39,10 +39,10 @@ function chooseReplica(holdings: readonly Holding[], keep: Preferences, set: Cop
   if (typeof winner === 'string') return winner;
   const source = winner.holding;
   const keepers = holdings.filter((each) =>
-    isArbiter(each, set) ? metadataOf(each) === metadataOf(source) : keyOf(each) === winner.key,
+    isArbiter(each) ? metadataOf(each) === metadataOf(source) : keyOf(each) === winner.key,
   );
   const losers = holdings.filter((each) => !keepers.includes(each));
-  return { source, losers, fate: overwrite(keepers, source, isOfContent, set) };
+  return { source, losers, fate: overwrite(keepers, source, isOfContent) };
 }
 
 function chooseFragments(holdings: readonly Holding[], keep: Preferences, set: CopySet): Content | string {
@@ -62,7 +62,7 @@ function chooseFragments(holdings: readonly Holding[], keep: Preferences, set: C
   const losers = holdings.filter(
     (each) => 'cut' in doubts || !keepers.includes(each) || metadataOf(each) !== owner.key,
   );
-  return { source, losers, fate: { ...overwrite(keepers, source, isOfContent, set), ...doubts } };
+  return { source, losers, fate: { ...overwrite(keepers, source, isOfContent), ...doubts } };
 }
 
 function fragmentsToKeep(
@@ -88,7 +88,7 @@ function fragmentsToKeep(
   const chosen = keep.length > 0 ? chooseSeveral(versions, set.needed, keep, set) : null;
   if (chosen === null)
     return `${equal ? 'the bad fragment cannot be named' : 'its fragments are of different writes'}, so choose ${set.needed} bricks`;
-  const keepers = chosen.map(({ holding }) => holding);
+  const keepers = candidates.filter((each) => chosen.some(({ holding }) => holding === each));
   return { keepers, isUnproved: true, ...(equal === null && { cut: commonPart(keepers, set) }) };
 }
 
@@ -125,7 +125,7 @@ function versionOf(holding: Holding, key: string, isOfContent: boolean): Candida
   const { type, mtime, ctime, fileSize, size } = holding.copy;
   return {
     holding,
-    at: holding.at,
+    member: holding.member,
     key,
     canWin: true,
     writtenAt: type === 'directory' ? 0 : mtime,
@@ -134,12 +134,11 @@ function versionOf(holding: Holding, key: string, isOfContent: boolean): Candida
   };
 }
 
-function overwrite(
-  keepers: readonly Holding[],
-  source: Holding,
-  isOfContent: boolean,
-  set: CopySet,
-): Overwrite {
-  const positions = keepers.map(({ at }) => set.first + at);
-  return { kind: 'overwrite', keepers: positions, source: set.first + source.at, isOfContent };
+function overwrite(keepers: readonly Holding[], source: Holding, isOfContent: boolean): Overwrite {
+  return {
+    kind: 'overwrite',
+    keepers: keepers.map(({ position }) => position),
+    source: source.position,
+    isOfContent,
+  };
 }

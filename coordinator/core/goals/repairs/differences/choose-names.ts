@@ -1,5 +1,6 @@
 // Decides which file each name gets. Names are merged, so one that only some bricks have stays. A choice is only needed if a name has two
 // files, or if a rename has reached only some bricks.
+import { present } from '../../../../../shared/lib/assert.ts';
 import { chooseVersion, type Preferences, type Version } from './choose-version.ts';
 import type { CopySet, Holding } from './differing-files.ts';
 
@@ -9,7 +10,7 @@ export type Names = ReadonlyMap<string, string>;
 /** `holdings` are those that may stay. A text says why there is no choice. */
 export function chooseNames(holdings: readonly Holding[], keep: Preferences, set: CopySet): Names | string {
   const names = new Map<string, string>();
-  let bricks = [...Map.groupBy(holdings, ({ at }) => at).values()];
+  let bricks = [...Map.groupBy(holdings, ({ position }) => position).values()];
   while (bricks.length > 0) {
     const claims = bricks.map((own) => own.filter((each) => isOpen(each, own, names)));
     const versions = claims.filter((own) => own.length > 0).map(versionOf);
@@ -17,7 +18,7 @@ export function chooseNames(holdings: readonly Holding[], keep: Preferences, set
     const winner = isDisputed ? chooseVersion(versions, keep, set) : versions[0];
     if (typeof winner === 'string') return winner;
     for (const { path, gfid } of winner?.own ?? []) names.set(path, gfid);
-    bricks = winner === undefined ? [] : bricks.filter(([first]) => first?.at !== winner.at);
+    bricks = winner === undefined ? [] : bricks.filter(([first]) => first?.member !== winner.member);
   }
   return names;
 }
@@ -46,13 +47,15 @@ function contradicts(a: readonly Holding[], b: readonly Holding[]): boolean {
 function versionOf(own: readonly Holding[], _: number, all: readonly (readonly Holding[])[]) {
   // What only a name decides must not depend on which brick has the newest content of the same file.
   const copies = all.flat().filter(({ gfid }) => own.some((each) => each.gfid === gfid));
-  const files = copies.filter(({ copy }) => copy.type !== 'directory');
+  const files = copies.filter(({ copy }) => copy.type !== 'directory' && !copy.isLinkFile);
+  // A link file is created by the rename that follows the last write.
+  const links = own.filter(({ copy, gfid }) => copy.isLinkFile && !files.some((each) => each.gfid === gfid));
   return {
     own,
-    at: own[0]?.at ?? 0,
+    member: present(own[0], 'a name').member,
     key: own.map(({ path, gfid }) => `${path} ${gfid}`).join('\n'),
     canWin: true,
-    writtenAt: Math.max(0, ...files.map(({ copy }) => copy.mtime)),
+    writtenAt: Math.max(0, ...files.map(({ copy }) => copy.mtime), ...links.map(({ copy }) => copy.ctime)),
     changedAt: Math.max(...own.map(({ copy }) => copy.ctime)),
     bytes: Math.max(0, ...files.map(({ copy }) => copy.fileSize ?? copy.size)),
   } satisfies Version & { own: unknown };

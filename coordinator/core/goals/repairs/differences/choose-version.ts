@@ -5,8 +5,7 @@ import { isCalled } from '../../../redundancy/heals/choose-copy.ts';
 import type { CopySet } from './differing-files.ts';
 
 export interface Version {
-  /** The index of the brick in its set. */
-  readonly at: number;
+  readonly member: ClusterBrick;
   /** The same for equal versions. */
   readonly key: string;
   /** False if it only votes, as an arbiter does. */
@@ -82,9 +81,7 @@ function preferred<V extends Version>(
     if (word === 'largest') return leaders(left, 'bytes', 0);
     if (word === 'newest')
       return leaders(leaders(left, 'writtenAt', set.timeErrorMs), 'changedAt', clockErrorMs);
-    return left.filter(({ at }) =>
-      set.bricks.some((member, index) => index === at && isCalled(member, word)),
-    );
+    return left.filter(({ member }) => isCalled(member, word));
   }
   return keep.reduce((left, word) => {
     const fewer = apply(left, word);

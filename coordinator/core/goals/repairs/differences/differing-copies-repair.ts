@@ -11,7 +11,7 @@ import { typedPath } from '../copy-parts.ts';
 import type { Draft, NoDraft, Repair } from '../repair.ts';
 import { draftForVolume, type VolumeRepairContext } from '../volume-parts.ts';
 import { isPreference, versionRules } from './choose-version.ts';
-import { type CopySet, differingFiles, stepPath } from './differing-files.ts';
+import { type CopySet, differingFiles } from './differing-files.ts';
 import { levelSteps } from './level-steps.ts';
 import { type Selection, selectFiles } from './select-files.ts';
 import { labelOf, showDifferences } from './show-differences.ts';
@@ -34,7 +34,10 @@ function draft(context: VolumeRepairContext): Draft | NoDraft {
   const { state, cluster, volume, choices } = context;
   const { name } = volume.volume;
   const sets = differencesOf(state, volume);
-  const all = sets.flatMap(({ differences }) => differences);
+  const all = sets.flatMap(({ subvolume, differences }) => {
+    const set = copySetOf(subvolume, volume);
+    return differences.map((difference) => ({ ...difference, set }));
+  });
   if (sets.some(({ isComparing }) => isComparing))
     return { refusal: `the copies are being compared; wait for that with mortar scrub ${name}` };
   if (all.length === 0) return { refusal: `no brick lists the differences; run mortar scrub ${name}` };
@@ -57,7 +60,7 @@ function draft(context: VolumeRepairContext): Draft | NoDraft {
 
   const total = sets.reduce((sum, { found }) => sum + found.count, 0);
   const selection = selectFiles(
-    sets.flatMap(({ subvolume, differences }) => differingFiles(copySetOf(subvolume, volume), differences)),
+    differingFiles(all),
     (difference) => paths?.some((typed) => isCovered(difference, typed)) ?? true,
     {
       keep,
@@ -113,18 +116,19 @@ function isCovered({ path, shardOf = path }: Difference, typed: string): boolean
 
 /** What the plan brings into the volume from a single brick, by brick. */
 function describeOnlyCopies({ settled }: Selection): string[] {
-  const only = settled.flatMap(({ set, differences, names, changes }) =>
-    differences.flatMap((difference) => {
-      const holders = set.bricks.filter(({ brick }, at) => difference.copies[at] && !brick.isArbiter);
-      const stays = names.some(({ path, kept }) => path === stepPath(difference.path) && kept !== null);
+  const only = settled.flatMap(({ names, changes }) =>
+    [...names].flatMap(([difference, { kept }]) => {
+      const holders = difference.set.bricks.filter(
+        ({ brick }, at) => difference.copies[at] && !brick.isArbiter,
+      );
       const isRenamed = changes.some(({ change }) => change.fate.kind === 'rename');
-      return holders.length === 1 && stays && !isRenamed
+      return holders.length === 1 && kept && !isRenamed
         ? holders.map(({ brick }) => ({ brick, difference }))
         : [];
     }),
   );
   return [...Map.groupBy(only, ({ brick }) => brickSpec(brick))].map(([brick, own]) => {
-    const labels = own.map(({ difference }) => labelOf(difference));
+    const labels = [...new Set(own.map(({ difference }) => labelOf(difference)))];
     return `only ${brick} has ${listed(labels)}; the plan copies ${own.length > 1 ? 'them' : 'it'} to the other bricks, so --discard what was deleted on purpose`;
   });
 }
@@ -132,9 +136,9 @@ function describeOnlyCopies({ settled }: Selection): string[] {
 function adviceOn({ skipped }: Selection, servers: readonly string[]): string[] {
   const [first] = skipped;
   if (first === undefined) return [];
-  const [{ differences, set }, why] = first;
+  const [{ differences }, why] = first;
   const reasons = [...skipped.values()];
-  const rules = ['newest', 'largest', ...servers.slice(0, set.needed)].join(',');
+  const rules = ['newest', 'largest', ...servers.slice(0, differences[0]?.set.needed)].join(',');
   return [
     `${counted(skipped.size, 'file')} ${skipped.size > 1 ? 'are' : 'is'} skipped, such as ${differences.map(labelOf)[0]}: ${why}`,
     ...(reasons.some((each) => /majority|choose/.test(each))

@@ -1,4 +1,4 @@
-// Joins the differences of a subvolume that only make sense together: the names of one file, and the files of one name.
+// Joins the differences that only make sense together: the names of one file, and the files of one name, on any subvolume.
 import { rootGfid } from '../../../../../shared/model/entry-names.ts';
 import type { ShownCopy } from '../../../../../shared/model/plan/level-copies.ts';
 import type { Difference, ScrubCopy } from '../../../../../shared/model/report/scrub.ts';
@@ -16,41 +16,48 @@ export interface CopySet {
   readonly timeErrorMs: number;
 }
 
+export interface PlacedDifference extends Difference {
+  readonly set: CopySet;
+}
+
 /** What one brick has under one name. */
 export interface Holding {
-  readonly difference: Difference;
+  readonly difference: PlacedDifference;
+  readonly member: ClusterBrick;
+  /** Of the brick, in the volume and in its set. */
+  readonly position: number;
+  readonly at: number;
   /** As steps have it. */
   readonly path: string;
-  /** The index of the brick in its set. */
-  readonly at: number;
   readonly copy: ScrubCopy;
   readonly gfid: string;
 }
 
 export interface DifferingFile {
-  readonly set: CopySet;
-  readonly differences: readonly Difference[];
+  readonly differences: readonly PlacedDifference[];
 }
 
-export function differingFiles(set: CopySet, differences: readonly Difference[]): DifferingFile[] {
-  const files = new Set<Difference[]>();
-  const byGfid = new Map<string, Difference[]>();
+export function differingFiles(differences: readonly PlacedDifference[]): DifferingFile[] {
+  const files = new Set<PlacedDifference[]>();
+  const byKey = new Map<string, PlacedDifference[]>();
   for (const difference of differences) {
-    const related = new Set(gfidsIn(difference).flatMap((gfid) => [byGfid.get(gfid) ?? []]));
+    const related = new Set(keysOf(difference).map((key) => byKey.get(key) ?? []));
     const joined = [...[...related].flat(), difference];
     for (const file of related) files.delete(file);
     files.add(joined);
-    for (const gfid of joined.flatMap(gfidsIn)) byGfid.set(gfid, joined);
+    for (const key of joined.flatMap(keysOf)) byKey.set(key, joined);
   }
-  return [...files].map((own) => ({ set, differences: own }));
+  return [...files].map((own) => ({ differences: own }));
 }
 
 /** With link files, but without entries that have no gfid. */
 export function holdingsOf({ differences }: DifferingFile): Holding[] {
   return differences.flatMap((difference) =>
-    difference.copies.flatMap((copy, at) => {
-      const gfid = copy && gfidOf(copy, difference);
-      return copy && gfid ? { difference, path: stepPath(difference.path), at, copy, gfid } : [];
+    difference.set.bricks.flatMap((member, at) => {
+      const copy = difference.copies[at];
+      const gfid = difference.path === '/' ? rootGfid : copy?.gfid;
+      const place = { member, position: difference.set.first + at, at, path: stepPath(difference.path) };
+      return copy && gfid ? { difference, ...place, copy, gfid } : [];
     }),
   );
 }
@@ -63,22 +70,22 @@ export function stepPath(path: string): string {
   return path.slice(1) || '.';
 }
 
-export function isArbiter({ at }: Pick<Holding, 'at'>, set: CopySet): boolean {
-  return set.bricks[at]?.brick.isArbiter === true;
+export function isArbiter({ member }: Holding): boolean {
+  return member.brick.isArbiter;
 }
 
-/** Whether the file of `holdings`, which have one gfid, can be served. An arbiter has the whole of a link or a device. */
-export function isReadable(holdings: readonly Holding[], set: CopySet): boolean {
-  const whole = holdings.filter(
-    (each) => !isArbiter(each, set) || each.copy.type === 'link' || each.copy.type === 'special',
+/** Whether the subvolume of `holding` can serve its file. An arbiter has the whole of a link or a device. */
+export function isReadable({ gfid, difference: { set } }: Holding, all: readonly Holding[]): boolean {
+  const whole = all.filter(
+    (each) =>
+      each.gfid === gfid &&
+      each.difference.set === set &&
+      !each.copy.isLinkFile &&
+      (!isArbiter(each) || each.copy.type === 'link' || each.copy.type === 'special'),
   );
   return new Set(whole.map(({ at }) => at)).size >= set.needed;
 }
 
-function gfidOf({ gfid }: ScrubCopy, { path }: Difference): string | null {
-  return path === '/' ? rootGfid : gfid;
-}
-
-function gfidsIn({ copies }: Difference): string[] {
-  return copies.flatMap((copy) => (copy?.isLinkFile ? [] : (copy?.gfid ?? [])));
+function keysOf({ path, copies }: Difference): string[] {
+  return [path, ...copies.flatMap((copy) => copy?.gfid ?? [])];
 }

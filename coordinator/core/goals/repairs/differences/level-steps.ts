@@ -22,7 +22,8 @@ export function levelSteps(
   files: readonly SettledFile[],
   { volume, on }: VolumeRepairContext,
 ): LevelCopies[] {
-  const sides = losingSides(files);
+  // No file can be made of fragments, so the other shards of a dispersed file are not saved.
+  const sides = volume.volume.kind === 'disperse' ? [] : losingSides(files);
   const groups = new Map(sides.flatMap(({ changes, group }) => changes.map((each) => [each, group])));
   const stepOn = (member: ClusterBrick, stage: LevelCopies['stage'], work: Partial<LevelCopies>) => {
     const nothing = { changes: [], sharded: [], names: [] };
@@ -38,8 +39,8 @@ export function levelSteps(
   };
   const changesOn = (member: ClusterBrick, stage: PlacedChange['stage']) =>
     files
-      .flatMap(({ set, changes }) =>
-        changes.filter((each) => each.stage === stage && set.bricks[each.holding.at] === member),
+      .flatMap(({ changes }) =>
+        changes.filter((each) => each.stage === stage && each.holding.member === member),
       )
       .map((each) => ({ ...each.change, ...(groups.has(each) && { group: groups.get(each) ?? '' }) }))
       .sort((a, b) => fateOrder.indexOf(a.fate.kind) - fateOrder.indexOf(b.fate.kind));
@@ -56,17 +57,18 @@ export function levelSteps(
       stepOn(member, 'discard', { changes: changesOn(member, 'discard') }),
     ),
     ...volume.subvolumes.flatMap(({ bricks }) => {
-      const names = files.flatMap((file) => (file.set.bricks === bricks ? file.names : []));
+      const names = files.flatMap((file) =>
+        [...file.names].flatMap(([{ set }, name]) => (set.bricks === bricks ? name : [])),
+      );
       return bricks.slice(0, 1).flatMap((member) => stepOn(member, 'heal', { names }));
     }),
   ];
 }
 
-/** No file can be made of the fragments of a dispersed volume, so their other shards are not saved. */
 function losingSides(files: readonly SettledFile[]): Side[] {
   const parts = files.flatMap((file) => {
-    const gfid = file.set.isDispersed ? null : shardedGfidOf(file);
-    const losses = file.changes.filter((each) => losesBytes(each) && !isArbiter(each.holding, file.set));
+    const gfid = shardedGfidOf(file);
+    const losses = file.changes.filter((each) => losesBytes(each) && !isArbiter(each.holding));
     // A namesake that loses is another file.
     return gfid === null
       ? []

@@ -47,8 +47,9 @@ export function selectFiles(
       return 'its directory is repaired first';
     if (!isDirectory(file) || movesNames(own)) return null;
     const open = files.filter((other) => !settled.has(other) && isBelow(other, file));
-    if (own.names.some(({ isTree }) => isTree)) return open.length > 0 ? 'a name in it is skipped' : null;
-    if (!file.set.isDispersed) return null;
+    if ([...own.names.values()].some(({ isTree }) => isTree))
+      return open.length > 0 ? 'a name in it is skipped' : null;
+    if (!file.differences.some(({ set }) => set.isDispersed)) return null;
     if (open.some((other) => other.differences.some((each) => isOfNames(each) && isIn(each, file))))
       return 'a name in it is skipped';
     return !isWhole && hasFiles ? later : null;
@@ -68,9 +69,11 @@ export function selectFiles(
 
 /** The gfid of the sharded file of which `file` is a part; null if there is none. */
 export function shardedGfidOf(file: DifferingFile): string | null {
-  const gfids = holdingsOf(file).flatMap(({ path, gfid, copy, at }) => {
-    const isFirstShard = !file.set.isDispersed && (copy.fileSize ?? 0) > copy.size;
-    return shardAt(path)?.gfid ?? (isFirstShard && !isArbiter({ at }, file.set) ? gfid : []);
+  const gfids = holdingsOf(file).flatMap((holding) => {
+    const { path, gfid, copy, difference } = holding;
+    const isFirstShard =
+      !difference.set.isDispersed && !isArbiter(holding) && (copy.fileSize ?? 0) > copy.size;
+    return shardAt(path)?.gfid ?? (isFirstShard ? gfid : []);
   });
   return gfids[0] ?? null;
 }
@@ -91,7 +94,7 @@ function isDirectory({ differences }: DifferingFile): boolean {
 function isBelow(file: DifferingFile, directory: DifferingFile): boolean {
   const starts = ({ path }: Difference): boolean =>
     directory.differences.some((top) => top.path === '/' || path.startsWith(`${top.path}/`));
-  return file !== directory && file.set === directory.set && file.differences.some(starts);
+  return file !== directory && file.differences.some(starts);
 }
 
 function isIn({ path }: Difference, directory: DifferingFile): boolean {

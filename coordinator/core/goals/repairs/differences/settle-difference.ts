@@ -8,11 +8,11 @@ import { type Content, chooseContent } from './choose-content.ts';
 import { chooseNames, lackingNames, type Names } from './choose-names.ts';
 import type { Preferences } from './choose-version.ts';
 import {
-  type CopySet,
   type DifferingFile,
   type Holding,
   holdingsOf,
   isReadable,
+  type PlacedDifference,
   shownOf,
   stepPath,
 } from './differing-files.ts';
@@ -31,54 +31,70 @@ export interface PlacedChange {
 
 export interface SettledFile extends DifferingFile {
   readonly changes: readonly PlacedChange[];
-  readonly names: readonly LevelName[];
+  /** What each difference ends as, if its subvolume can prove that. */
+  readonly names: ReadonlyMap<PlacedDifference, LevelName>;
 }
 
 /** A text says why the file is skipped. */
 export function settleDifference(file: DifferingFile, choices: Choices): SettledFile | string {
-  const { set, differences } = file;
+  const { differences } = file;
   const all = holdingsOf(file);
   if (all.length < differences.flatMap(({ copies }) => copies.filter((copy) => copy !== null)).length)
     return 'a copy was written directly to a brick; see mortar repair brick-tampered';
-  const holdings = all.filter(({ copy }) => !copy.isLinkFile);
-  const byGfid = Map.groupBy(holdings, ({ gfid }) => gfid);
-  const readable = holdings.filter(({ gfid }) => isReadable(byGfid.get(gfid) ?? [], set));
+  const readable = all.filter((each) => isReadable(each, all));
+  // A link file says that its name belongs to a file on another subvolume, which may be equal on all bricks there.
+  const links = all.filter(
+    ({ copy, gfid }) =>
+      copy.isLinkFile &&
+      all.every((each) => each.gfid !== gfid || each.copy.isLinkFile || readable.includes(each)),
+  );
+  const claims = all.filter(
+    (each) => links.includes(each) || (readable.includes(each) && !each.copy.isLinkFile),
+  );
   // For a name of several files, the loss is that of those which are not chosen.
   const hasRival = ({ path, gfid }: Holding): boolean =>
-    readable.some((other) => other.path === path && other.gfid !== gfid);
-  const staying = readable.filter((each) => hasRival(each) || !choices.mayLeave(each.difference, true));
-  const names = chooseNames(staying, choices.keep, set);
+    claims.some((other) => other.path === path && other.gfid !== gfid);
+  const staying = claims.filter((each) => hasRival(each) || !choices.mayLeave(each.difference, true));
+  const names = chooseNames(staying, choices.keep, present(differences[0], 'a difference').set);
   if (typeof names === 'string') return names;
 
-  const contents = new Map<string, Content>();
-  for (const gfid of new Set(names.values())) {
-    const onBricks = Map.groupBy(byGfid.get(gfid) ?? [], ({ at }) => at);
-    const firsts = [...onBricks.values()].map(([first]) => present(first, 'a name'));
-    const content = chooseContent(firsts, choices.keep, set);
+  const chosen = claims.filter(({ gfid, copy }) => !copy.isLinkFile && [...names.values()].includes(gfid));
+  const sources: Holding[] = [];
+  const changes: PlacedChange[] = [];
+  for (const own of Map.groupBy(
+    chosen,
+    ({ gfid, difference }) => `${gfid} ${difference.set.first}`,
+  ).values()) {
+    const copies = own.filter((each) => own.find(({ at }) => at === each.at) === each);
+    const content = chooseContent(copies, choices.keep, present(own[0], 'a copy').difference.set);
     if (typeof content === 'string') return content;
-    contents.set(gfid, content);
+    sources.push(content.source);
+    changes.push(...overwrites(content, copies));
   }
-  const changes = [...contents.values()].flatMap((content) => overwrites(content, holdings, set));
-
-  for (const own of Map.groupBy(all, ({ at }) => at).values()) {
-    const { renames, rest } = pairNames(own, names);
+  for (const own of Map.groupBy(all, ({ position }) => position).values()) {
+    const { renames, rest } = pairNames(own, names, chosen);
     for (const holding of rest) {
-      const heir = contents.get(names.get(holding.path) ?? '')?.source;
-      const removal = remove(holding, heir, readable.includes(holding), choices, set);
+      const heirs = [...sources, ...links].filter(({ gfid }) => gfid !== holding.gfid);
+      const heir = heirs.find(({ gfid }) => gfid === names.get(holding.path));
+      const removal = remove(holding, heir, readable.includes(holding), choices);
       if (typeof removal === 'string') return removal;
       changes.push(removal);
     }
     changes.push(...inFreeOrder(renames));
   }
-  return { ...file, changes, names: differences.map((each) => levelName(each, names, contents, all, set)) };
+  const results = differences.flatMap((each) =>
+    levelName(each, names, sources, chosen).map((name) => [each, name] as const),
+  );
+  return { ...file, changes, names: new Map(results) };
 }
 
 /** The last loser changes all copies, so the others are saved before. */
-function overwrites({ losers, fate }: Content, holdings: readonly Holding[], set: CopySet): PlacedChange[] {
+function overwrites({ losers, fate }: Content, copies: readonly Holding[]): PlacedChange[] {
   return losers.map((holding, index) => {
+    const { set } = holding.difference;
     const isLast = index === losers.length - 1;
     const witnesses = set.bricks.flatMap((_, at) => {
-      const other = holdings.find((each) => each.at === at && each.gfid === holding.gfid);
+      const other = copies.find((each) => each.at === at);
       return isLast && at !== holding.at
         ? { position: set.first + at, shown: other ? shownOf(other) : null }
         : [];
@@ -95,15 +111,19 @@ interface Rename {
 }
 
 /** Of the wrong names of one brick, those whose file lacks a chosen name are renamed. */
-function pairNames(own: readonly Holding[], names: Names): { renames: Rename[]; rest: Holding[] } {
+function pairNames(
+  own: readonly Holding[],
+  names: Names,
+  chosen: readonly Holding[],
+): { renames: Rename[]; rest: Holding[] } {
   const renames: Rename[] = [];
   const rest: Holding[] = [];
-  const files = own.filter(({ copy }) => !copy.isLinkFile);
+  const files = own.filter((each) => chosen.includes(each));
   for (const holding of own) {
     const { path, gfid, copy } = holding;
-    if (copy.isLinkFile ? !names.has(path) : names.get(path) === gfid) continue;
+    if (names.get(path) === gfid && (copy.isLinkFile || files.includes(holding))) continue;
     const to = lackingNames(gfid, files, names).find((name) => !renames.some((each) => each.to === name));
-    if (to === undefined || copy.isLinkFile) rest.push(holding);
+    if (to === undefined || !files.includes(holding)) rest.push(holding);
     else renames.push({ holding, from: path, to });
   }
   return { renames, rest };
@@ -131,11 +151,11 @@ function remove(
   heir: Holding | undefined,
   isWhole: boolean,
   choices: Choices,
-  set: CopySet,
 ): PlacedChange | string {
   const { difference, path, copy } = holding;
+  const { set } = difference;
   const isDirectory = copy.type === 'directory';
-  const needsChoice = heir === undefined || isDirectory;
+  const needsChoice = !copy.isLinkFile && (heir === undefined || isDirectory);
   if (needsChoice && !choices.mayLeave(difference, isWhole)) {
     const unreadable = set.isDispersed ? 'too few bricks have it to read it' : 'only the arbiter has it';
     const why = heir
@@ -149,24 +169,33 @@ function remove(
     ? (difference.below ?? {})
     : { names: 0, bytes: copy.fileSize ?? copy.size };
   const witnesses = heir
-    ? [{ position: set.first + heir.at, shown: shownOf(heir) }]
+    ? [{ position: heir.position, shown: shownOf(heir) }]
     : difference.copies.flatMap((other, at) => (other ? [] : { position: set.first + at, shown: null }));
   const lost = needsChoice && { lost: { names, bytes, isReadable: isWhole } };
-  const change: CopyChange = { path, shown: shownOf(holding), fate: { kind: 'remove', ...lost }, witnesses };
+  const change: CopyChange = {
+    path,
+    shown: shownOf(holding),
+    fate: { kind: 'remove', ...lost },
+    witnesses: copy.isLinkFile ? [] : witnesses,
+  };
   return { stage: 'discard', holding, change };
 }
 
+/** Nothing if a lookup on another subvolume can create the name here. */
 function levelName(
-  difference: Difference,
+  { set, copies, ...difference }: PlacedDifference,
   names: Names,
-  contents: ReadonlyMap<string, Content>,
-  holdings: readonly Holding[],
-  set: CopySet,
-): LevelName {
+  sources: readonly Holding[],
+  chosen: readonly Holding[],
+): LevelName[] {
   const path = stepPath(difference.path);
-  const source = contents.get(names.get(path) ?? '')?.source;
-  if (source === undefined) return { path, kept: null };
-  const holders = holdings.filter(({ gfid }) => gfid === source.gfid);
-  const isTree = source.copy.type === 'directory' && holders.length < set.bricks.length;
-  return { path, kept: { gfid: source.gfid, source: set.first + source.at }, ...(isTree && { isTree }) };
+  const isIt = (each: Holding): boolean => each.gfid === names.get(path) && each.difference.set === set;
+  const source = sources.find(isIt);
+  if (source === undefined)
+    return names.has(path) && copies.some((copy) => copy?.type === 'directory') ? [] : [{ path, kept: null }];
+  const holders = source.copy.type === 'directory' ? chosen.filter(isIt) : null;
+  const isTree = holders !== null && holders.length < set.bricks.length;
+  const isMoved = holders?.some((each) => each.path !== path);
+  const kept = { gfid: source.gfid, source: source.position };
+  return [{ path, kept, ...(isTree && { isTree }), ...(isMoved && { isMoved }) }];
 }

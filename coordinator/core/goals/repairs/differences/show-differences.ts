@@ -5,7 +5,7 @@ import type { Details } from '../../../../../shared/model/plan/repair.ts';
 import type { Difference, ScrubCopy } from '../../../../../shared/model/report/scrub.ts';
 import { brickSpec } from '../../../cluster/cluster.ts';
 import { listed } from '../../../cluster/wording.ts';
-import { type CopySet, isArbiter, stepPath } from './differing-files.ts';
+import type { PlacedDifference } from './differing-files.ts';
 import type { Selection } from './select-files.ts';
 import type { SettledFile } from './settle-difference.ts';
 
@@ -19,19 +19,17 @@ const marks: readonly ((copy: ScrubCopy) => string)[] = [
 
 export function showDifferences({ settled, skipped }: Selection): Details[] {
   const rows = [
-    ...settled.flatMap((file) =>
-      file.differences.map((each) => ({ ...file, each, fate: fateOf(each, file) })),
-    ),
-    ...[...skipped].flatMap(([{ set, differences }, why]) =>
-      differences.map((each) => ({ set, each, fate: `skip: ${why}` })),
+    ...settled.flatMap((file) => file.differences.map((each) => ({ each, fate: fateOf(each, file) }))),
+    ...[...skipped].flatMap(([{ differences }, why]) =>
+      differences.map((each) => ({ each, fate: `skip: ${why}` })),
     ),
   ];
-  return [...Map.groupBy(rows, ({ set }) => set)]
+  return [...Map.groupBy(rows, ({ each }) => each.set)]
     .sort(([a], [b]) => a.first - b.first)
     .map(([set, own]) => ({
       title: `Differences in subvolume ${set.first / set.bricks.length + 1}`,
       columns: ['Path', ...set.bricks.map(({ brick }) => brickSpec(brick)), 'Repair'],
-      rows: own.map(({ each, fate }) => [labelOf(each), ...cellsOf(each, set), fate]),
+      rows: own.map(({ each, fate }) => [labelOf(each), ...cellsOf(each), fate]),
     }));
 }
 
@@ -39,7 +37,7 @@ export function labelOf({ path, shardOf }: Difference): string {
   return shardOf === undefined ? path : `${shardOf}, shard ${path.slice(path.lastIndexOf('.') + 1)}`;
 }
 
-function cellsOf({ copies, below }: Difference, set: CopySet): string[] {
+function cellsOf({ copies, below, set }: PlacedDifference): string[] {
   const present = copies.filter((copy) => copy !== null);
   const telling = marks.filter((mark) => new Set(present.map(mark)).size > 1);
   const digests = new Set(present.flatMap(({ digest }) => digest ?? []));
@@ -48,7 +46,7 @@ function cellsOf({ copies, below }: Difference, set: CopySet): string[] {
     const { type, size, fileSize, digest, isLinkFile } = copy;
     const inside = below ? ` with ${counted(below.names, 'name')}, ${below.bytes} B` : '';
     const bytes = fileSize === undefined || fileSize === size ? `${size} B` : `${size} of ${fileSize} B`;
-    const file = isLinkFile ? 'link file' : isArbiter({ at }, set) ? 'no content' : bytes;
+    const file = isLinkFile ? 'link file' : set.bricks[at]?.brick.isArbiter ? 'no content' : bytes;
     return [
       type === 'file' ? file : `${type}${type === 'directory' ? inside : ''}`,
       ...(digests.size > 1 && digest !== null ? [`sha256 ${digest.slice(0, 6)}`] : []),
@@ -59,19 +57,23 @@ function cellsOf({ copies, below }: Difference, set: CopySet): string[] {
   });
 }
 
-function fateOf(difference: Difference, { set, changes, names }: SettledFile): string {
+function fateOf(difference: PlacedDifference, { changes, names }: SettledFile): string {
+  const { set } = difference;
   const hosts = (positions: readonly number[]): string =>
     listed(positions.flatMap((position) => set.bricks[position - set.first]?.brick.host ?? []));
-  const kept = names.find(({ path }) => path === stepPath(difference.path))?.kept ?? null;
+  const kept = names.get(difference)?.kept ?? null;
   const own = changes
     .filter(({ holding }) => holding.difference === difference)
     .map(({ change }) => change.fate);
   if (kept === null) {
     const to = own.findLast((fate) => fate.kind === 'rename')?.to;
-    return to === undefined ? 'save and delete' : `rename to /${to}`;
+    if (to !== undefined) return `rename to /${to}`;
+    return own.length > 0 ? 'save and delete' : 'keep the link file';
   }
   const overwrite = changes
-    .flatMap(({ holding, change: { fate } }) => (holding.gfid === kept.gfid ? fate : []))
+    .flatMap(({ holding, change: { fate } }) =>
+      holding.gfid === kept.gfid && holding.difference.set === set ? fate : [],
+    )
     .find((fate) => fate.kind === 'overwrite');
   if (overwrite?.cut) return `rebuild ${overwrite.cut.fileBytes} B from ${hosts(overwrite.keepers)}`;
   if (overwrite && set.isDispersed && overwrite.isOfContent)
