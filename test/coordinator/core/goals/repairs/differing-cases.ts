@@ -12,7 +12,11 @@ export function stateWith(differences: Difference[], shape: Partial<VolumeSpec> 
   return scrubbed(buildState(clusterWith(shape)), { result: scrubResult({ differences }) });
 }
 
-export function preview(differences: Difference[], choices: RepairChoices = {}, shape: Partial<VolumeSpec> = {}) {
+export function preview(
+  differences: Difference[],
+  choices: RepairChoices = {},
+  shape: Partial<VolumeSpec> = {},
+) {
   return previewRepair(stateWith(differences, shape), 'copies-differ', 'vol1', choices);
 }
 
@@ -42,4 +46,3 @@ export function check(cases: Case[]): void {
     else expect(found).toEqual(expected);
   });
 }
-
