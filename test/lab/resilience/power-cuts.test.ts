@@ -2,7 +2,7 @@
 // after that. The two other servers have confirmed every change, so none may be lost, whether it was synced or not.
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { type CrashLab, crashedVolumes, crashVolumes, startCrashLab } from '../machinery/faults/crash-lab.ts';
@@ -18,12 +18,12 @@ const cuts: readonly (readonly [server: number, twist: Twist | 'nothing else hap
   [1, 'a file stays open'],
   [3, 'the coordinator is down'],
   [2, 'it crashes again'],
-  [1, 'the mode is off'],
   [2, 'nothing else happens'],
   [3, 'it crashes again'],
   [1, 'it crashes again'],
+  [1, 'the mode is off'],
 ];
-const limitMs = 480_000;
+const limitMs = 360_000;
 
 for (const distribution of triedDistributions()) {
   describeLab(`power cuts on ${distribution}`, () => {
@@ -36,8 +36,9 @@ for (const distribution of triedDistributions()) {
       process.stderr.write(`${new Date().toISOString()} ${distribution}: ${text}\n`);
 
     /** Asks often, so that a short "OK" is not missed. Returns the volumes that had the finding until then. */
-    async function untilHealthy(): Promise<Set<string>> {
+    async function untilHealthy(least = 0): Promise<Set<string>> {
       const seen = new Set<string>();
+      const early: string[] = [];
       let last = '';
       await mortar.until(
         'a healthy cluster',
@@ -46,16 +47,19 @@ for (const distribution of triedDistributions()) {
           const crashes = findings.filter(({ code }: { code: string }) => code === 'brick-crashed');
           for (const { subject } of crashes) seen.add(subject);
           const text = findings
+            .filter(({ code }: { code: string }) => !/^(brick-down|client-stranded|two-copies)/.test(code))
             .map(({ code, subject, sentence }: Record<string, string>) =>
               code === 'brick-crashed' && sentence?.includes(';') ? sentence : `${code} ${subject}`,
             )
             .join(', ');
           if (text !== last) say(`${status}: ${text}`);
           last = text;
-          return status === 'ok';
+          if (status === 'ok' && seen.size < least) early.push(text);
+          return status === 'ok' && seen.size >= least;
         },
         limitMs,
       );
+      expect.soft(early, 'OK before the crash was reported').toEqual([]);
       return seen;
     }
 
@@ -88,7 +92,7 @@ for (const distribution of triedDistributions()) {
       await mortar?.stop();
     });
 
-    for (const [round, [index, twist]] of (wantsAllCases() ? cuts : cuts.slice(0, 4)).entries()) {
+    for (const [round, [index, twist]] of (wantsAllCases() ? cuts : cuts.toSpliced(3, 3)).entries()) {
       test(`the bricks agree after a cut of gluster${index}, if ${twist}`, {
         timeout: 2 * limitMs,
       }, async () => {
@@ -109,11 +113,12 @@ for (const distribution of triedDistributions()) {
           await mortar.until('a problem', async () => (await mortar.get('/v1/health')).status !== 'ok');
         };
 
-        if (isOff) await setMode('off');
+        await setMode(isOff ? 'off' : 'plan');
         const stopWriting = await lab.startWriting(round);
+        onTestFinished(stopWriting);
         if (twist === 'the coordinator is down') await mortar.stopCoordinator('SIGKILL');
         await cut();
-        let healthy = twist === 'the coordinator is down' ? undefined : untilHealthy();
+        let healthy = twist === 'the coordinator is down' ? undefined : untilHealthy(hit.length);
         if (!server.isRunning()) await server.boot();
         if (twist !== 'a file stays open') await stopWriting();
         const counts = await Promise.all(hit.map((volume) => lab.countSilent(volume, round).catch(() => 0)));
@@ -127,7 +132,7 @@ for (const distribution of triedDistributions()) {
           for (const end of ['', '-wal', '-shm'])
             await rm(join(mortar.directory, `state/cache.db${end}`), { force: end !== '' });
           await mortar.startCoordinator();
-          healthy = untilHealthy();
+          healthy = untilHealthy(hit.length);
         }
         if (twist === 'it crashes again') {
           const marker = mortar.lab.server(index === 1 ? 2 : 1);
@@ -141,7 +146,7 @@ for (const distribution of triedDistributions()) {
         if (isOff) {
           await expect.poll(() => crashedVolumes(mortar), { timeout: 60_000 }).toEqual(names);
           await expect
-            .poll(async () => (await command('maintenance gluster2 --check')).stdout, {
+            .poll(async () => JSON.stringify(await command('maintenance gluster2 --check')), {
               timeout: 180_000,
               interval: 2_000,
             })
@@ -154,15 +159,14 @@ for (const distribution of triedDistributions()) {
           );
         }
 
-        expect([...((await healthy) ?? [])].sort()).toEqual(names);
+        expect.soft([...((await healthy) ?? [])].sort()).toEqual(names);
         expect(await crashedVolumes(mortar)).toEqual([]);
         if (twist === 'a file stays open') await stopWriting();
         if (isOff) {
-          expect(await inChangedDirectories('cat foreign/file foreign-file || echo $volume')).toBe(
-            'only\n'.repeat(2 * hit.length),
-          );
-          await inChangedDirectories('rm -r foreign foreign-file');
-          await setMode('plan');
+          expect
+            .soft(await inChangedDirectories('cat foreign/file foreign-file || echo $volume'))
+            .toBe('only\n'.repeat(2 * hit.length));
+          await inChangedDirectories('rm -rf foreign foreign-file');
         }
         await lab.expectRight();
       });
