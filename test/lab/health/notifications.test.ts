@@ -14,7 +14,6 @@ import type { Answer } from '../../support/runtime/coordinator-process.ts';
 import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
 import { makeVolume, mountCommand } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
-import { syncDisks } from '../machinery/faults/power-cut.ts';
 import { createLab, type Lab } from '../machinery/lab.ts';
 import { installOptional, provideOptional } from '../machinery/servers/optional-packages.ts';
 import type { Server } from '../machinery/servers/server.ts';
@@ -151,14 +150,10 @@ describeLab('the messages of a cluster with standby coordinators', () => {
         'maintenance',
         ({ maintenance }) => maintenance?.server === server.name && maintenance.phase === 'ready',
       );
-      await server.sh(
-        `systemctl stop glusterd mortar-coordinator mortar-agent mortar-privileged; ${syncDisks}`,
-        { timeoutMs: limitMs },
-      );
-      await server.powerCut();
-      await untilMissed(server);
-      await until('maintenance', ({ maintenance }) => maintenance?.phase === 'offline');
-      await server.boot();
+      await server.reboot(async () => {
+        await untilMissed(server);
+        await until('maintenance', ({ maintenance }) => maintenance?.phase === 'offline');
+      });
     }
     await until('maintenance', ({ maintenance }) => maintenance === null);
     expect(messages().filter((text) => !text.includes('resolved: '))).toEqual(before);
