@@ -127,6 +127,8 @@ async function lookUp(names: readonly KeptName[], work: LevelWork): Promise<void
     work.unmounted,
     async ({ rootOf }) => {
       const root = await rootOf(subvolume);
+      // A dispersed set only creates a name at the second lookup, when the mount knows its gfid.
+      if (work.isDispersed) await tryEach(names, ({ path }) => withEntry(root, path, async () => null));
       await tryEach(names, ({ path }) =>
         withEntry(root, path, async ({ pinned }) => {
           const args = ['--absolute-names', '-n', 'trusted.ec.heal', pinned];

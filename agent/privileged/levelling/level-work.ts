@@ -67,7 +67,13 @@ export function withFragments<T>(
   use: (mounted: MountWork) => Promise<T>,
 ): Promise<T> {
   const { subvolume } = partsAt(work.graph, work.step.position);
-  return withMounts(work.unmounted, use, [`--xlator-option=${subvolume}.ec-read-mask=${indexes.join(':')}`]);
+  // Each read would start a heal of the other fragments.
+  const options = [`ec-read-mask=${indexes.join(':')}`, 'background-heals=0'];
+  return withMounts(
+    work.unmounted,
+    use,
+    options.map((option) => `--xlator-option=${subvolume}.${option}`),
+  );
 }
 
 export async function versionOf(fragment: BrickCopy, { runCommand }: LevelWork): Promise<string> {

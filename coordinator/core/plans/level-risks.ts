@@ -50,7 +50,7 @@ export function levelRisks(steps: readonly LevelCopies[]): Risk[] {
       'shards-mixed',
       about(
         sharded,
-        'can be a mixture that no brick had, because each shard is chosen by itself. Check the content before you use it',
+        'can be a mixture that no brick had, because each shard is chosen separately. Check the content before you use it',
       ),
     ),
     ...riskOf(

@@ -1,4 +1,5 @@
 // Undoes a repair as an operator would, with `mortar saved`, and compares the result through a client.
+import { randomUUID } from 'node:crypto';
 import { expect } from 'vitest';
 import type { SavedCopyView } from '../../../../coordinator/api/views/saved-view.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
@@ -40,8 +41,9 @@ done < <(find "$top" ! \( -type f -perm 1000 -empty \) -printf '%P\0' | sort -z)
  * a mount with the option `acl`.
  */
 export async function describeTree(server: Server, path: string): Promise<string> {
-  await server.writeFile('/opt/describe-tree', `top=${shellPath(path)}\n${describe}\n`);
-  return server.sh('bash /opt/describe-tree', { timeoutMs: 120_000 });
+  const script = `/opt/describe-tree-${randomUUID()}`;
+  await server.writeFile(script, `top=${shellPath(path)}\n${describe}\n`);
+  return server.sh(`bash ${script}`, { timeoutMs: 120_000 });
 }
 
 /** The same through a new mount on the first server. `afterwards` then runs there, with the entry as `$top`. */

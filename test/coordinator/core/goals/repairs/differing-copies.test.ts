@@ -1,3 +1,4 @@
+// What the repair of `copies-differ` plans for each kind of difference and choice.
 import { describe, expect, test } from 'vitest';
 import type { Difference, ScrubCopy } from '../../../../../shared/model/report/scrub.ts';
 import { morning, type VolumeSpec } from '../../../../support/clusters/cluster-builder.ts';
