@@ -71,8 +71,7 @@ export async function brickDifferences({ lab }: MortarLab, volume: FileVolume): 
   return found.flat().filter((line) => !/: kind is (missing, )*f 1000 /.test(line));
 }
 
-export function expectEqualBricks(mortar: MortarLab, volume: FileVolume): Promise<unknown> {
-  return expectIntact(() =>
-    expect.poll(() => brickDifferences(mortar, volume), { timeout: 30_000, interval: 5_000 }).toEqual([]),
-  );
+export async function expectEqualBricks(mortar: MortarLab, volume: FileVolume): Promise<void> {
+  const found = await brickDifferences(mortar, volume);
+  await expectIntact(() => expect(found).toEqual([]));
 }
