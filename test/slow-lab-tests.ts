@@ -37,6 +37,7 @@ export const slowLabTests = {
     ['lab/expansion/zones', 112, 'turn', 'core/placement/'],
     ['lab/health/hanging-volumes', 89, 'turn', 'hanging-disks lookups-hang process-activity'],
     ['lab/health/quotas', 100, 'turn', 'quota'],
+    ['lab/health/scrub', 400, 'turn', 'scrub privileged/reader/'],
     ['lab/health/tampering', 120, 'turn', 'privileged/walk/ read-quarantine'],
     ['lab/health/usage', 150, 'turn', 'privileged/walk/ find-leftovers usage.ts'],
     ['lab/installation/adoption', 43, 'turn', 'declared/export- coordinator/store/'],
