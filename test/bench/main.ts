@@ -24,6 +24,7 @@ import { placement } from './placement.ts';
 import { type BenchResult, jsonOf, tableOf } from './print.ts';
 import { reader } from './reader.ts';
 import { scale } from './scale.ts';
+import { scrub } from './scrub.ts';
 import { start } from './start.ts';
 import { throughput } from './throughput.ts';
 import { whatIf } from './what-if.ts';
@@ -33,6 +34,7 @@ const benches: Bench[] = [
   growth,
   balance,
   census,
+  scrub,
   year,
   whatIf,
   reader,

@@ -1,5 +1,5 @@
 // Reads the content of a replica or fragment: whole, or the wanted blocks.
-import { createHash } from 'node:crypto';
+import { createHash, hash } from 'node:crypto';
 import { readSync } from 'node:fs';
 import type { Entry } from '../../reader/entry.ts';
 import { withContent } from '../../reader/read-content.ts';
@@ -16,9 +16,15 @@ const chunk = Buffer.allocUnsafeSlow(256 * 1024);
 
 /** Null if the file was replaced meanwhile. */
 export function readWhole(entry: Entry, reading: Reading): string | null {
-  const whole = digesterFor(reading);
+  const { size } = entry.status;
   return withContent(entry, (file) => {
-    readRange(file, 0, entry.status.size, [whole], reading);
+    // A digester costs as much as some KiB.
+    if (size <= chunk.length && !reading.isFragment) {
+      reading.pace(size);
+      return hash('sha256', chunk.subarray(0, readSync(file, chunk, 0, size, 0)));
+    }
+    const whole = digesterFor(reading);
+    readRange(file, 0, size, [whole], reading);
     return whole.digest('hex');
   });
 }
