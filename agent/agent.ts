@@ -186,6 +186,7 @@ export function createAgent(edges: AgentEdges): Agent {
       verifiesMoves: true,
       scrubsBricks: true,
       inspectsHeals: true,
+      watchesCrashes: true,
       provesExpansions: true,
       ...(portChecks && { portChecks: portChecks.checks() }),
       ...(isQuiet() && { isQuiet: true }),

@@ -5,11 +5,13 @@ import { accessRisks } from './access-risks.ts';
 import { detachRisks, fullHealRisks, mixedTypeRisks, restartRisks, thickBrickRisks } from './brick-risks.ts';
 import { commitStakes, replacementStakes } from './brick-stakes.ts';
 import { discardStakes, mixtureRisks, repairStakes } from './copy-risks.ts';
+import { crashStakes } from './crash-stakes.ts';
 import { formatRisks } from './disk-risks.ts';
 import { formatStakes, releaseStakes, removalStakes } from './disk-stakes.ts';
 import { stopRisks } from './ending-risks.ts';
 import { deletionStakes, purgeStakes, shareStakes, snapshotStakes } from './ending-stakes.ts';
 import { peerStakes, restartStakes } from './glusterd-stakes.ts';
+import { levelRisks, levelStakes } from './level-risks.ts';
 import { reserveRisks } from './reserve-risks.ts';
 import { overwriteStakes, replacingRisks, savedStakes } from './saved-risks.ts';
 import { startRisks } from './start-risks.ts';
@@ -68,6 +70,11 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
     risks: [],
     operations: [],
   },
+  'level-copies': {
+    destroys: { what: 'the losing copies of files that differ', stakes: levelStakes },
+    risks: [levelRisks],
+    operations: [],
+  },
   'restore-saved': {
     destroys: { what: 'the owner, mode and attributes of an entry', stakes: overwriteStakes },
     risks: [replacingRisks],
@@ -84,8 +91,13 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   'check-open-files': harmless,
   'stage-saved': harmless,
   'clear-restore': harmless,
+  'approve-heal': {
+    destroys: { what: 'the recent changes on a crashed brick', stakes: crashStakes },
+    risks: [],
+    operations: [],
+  },
+  // Only after that step, or if the other bricks are known to be complete.
   'mark-changes': harmless,
-  'approve-heal': harmless,
   'settle-crash': harmless,
   'save-copies': harmless,
   'heal-entries': harmless,
