@@ -137,6 +137,7 @@ export const slowUnitTests = [
   ['shared/runtime/run-command', 3, 'main'],
   ['shared/runtime/write-out', 3, 'main'],
   ['simulation/', 10, 'main'],
+  ['simulation/crashes', 4, 'main'],
   ['simulation/crash-points/configuration', 15, 'main+turn', 'privileged/configuration/'],
   ['simulation/crash-points/firewall', 15, 'main+turn', 'configuration/firewall/'],
   ['simulation/crash-points/longest-run', 3, 'main'],

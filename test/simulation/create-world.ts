@@ -48,6 +48,8 @@ export function createWorld(
       })),
     })),
   });
+  for (const { name } of scenario.servers)
+    pool.server(name).daemon.machine.hasBootId = scenario.hasBootIds === true;
   // On real servers, half of the replacements right after the start of a volume were affected.
   pool.world.forgetfulness = 0.5;
   const names = scenario.servers.map(({ name }) => name);

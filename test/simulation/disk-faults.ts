@@ -38,7 +38,10 @@ export const diskFaults = {
 } as const satisfies { readonly [K in FaultKind]?: Begin };
 
 /** Cuts the power of a server; the returned function restores it. */
-export function cutPower({ world, cluster }: FaultEdges, name: string): () => void {
+export function cutPower(
+  { world, cluster }: Pick<FaultEdges, 'world' | 'cluster'>,
+  name: string,
+): () => void {
   const programs = [cluster.privileged.get(name)!, cluster.agents.get(name)!];
   for (const program of programs) program.stop('by a power cut');
   world.troubles.powerOff(name);

@@ -53,6 +53,8 @@ export interface Scenario {
   readonly volumes: readonly ScenarioVolume[];
   /** The size of a group of coordinators. Without it there is a single one. */
   readonly coordinators?: number;
+  /** Without it, agents notice no crash. Simulated bricks lose no confirmed change. */
+  readonly hasBootIds?: boolean;
   readonly glusterVersion: string;
   readonly faults: readonly FaultKind[];
   /** Average time between faults in ms. */

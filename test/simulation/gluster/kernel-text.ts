@@ -7,6 +7,7 @@ import { readThinText, thinPartitionsOf } from './thin-pool.ts';
 /** Returns the content of a kernel file; null if it does not exist. */
 export function readKernelText(machine: Machine, path: string): string | null {
   if (/^\/proc\/(1|self)\/mountinfo$/.test(path)) return mountinfoOf(machine);
+  if (path === '/proc/sys/kernel/random/boot_id') return machine.hasBootId ? `${machine.bootedAt}\n` : null;
   if (path === '/proc/partitions') return partitionsOf(machine) + thinPartitionsOf(machine);
   const [, pid, name] = /^\/proc\/([0-9]+)\/(cmdline|stat|comm)$/.exec(path) ?? [];
   const process = pid === undefined ? undefined : machine.processes.get(Number(pid));

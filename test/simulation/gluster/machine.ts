@@ -50,6 +50,7 @@ export interface Machine {
   readonly mountedAtBoot: MachineMount[];
   isOn: boolean;
   bootedAt: number;
+  hasBootId?: boolean;
   readonly processes: Map<number, Process>;
   nextPid: number;
 }

@@ -1,6 +1,7 @@
 // The `RunCommand` edge on a simulated machine: gluster, and the few other programs that Mortar runs as root.
 
 import { basename } from 'node:path';
+import { shutdownUnit } from '../../../agent/privileged/crash/note-shutdown.ts';
 import { searched } from '../../../agent/privileged/half-moved/marked-files.ts';
 import { readerProgram } from '../../../agent/privileged/reader/run-reader.ts';
 import { endOfSearch } from '../../../agent/privileged/verbs/check-emptied.ts';
@@ -51,6 +52,8 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
   if (!machine.isOn) return never;
   const program = basename(file);
   if (program === 'gluster') return runGluster(world, daemon, args);
+  // A simulated server is never shut down in order.
+  if (args.some((word) => word.endsWith(shutdownUnit))) return plainText('');
   // Late disks are not simulated: each unit has been active since the boot.
   if (program === 'systemctl' && args.some((word) => word.endsWith('TimestampMonotonic')))
     return plainText('1\n');
@@ -72,6 +75,8 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
   }
   const scrubbed = answerToScrub(args);
   if (scrubbed !== null) return machine.isOn ? scrubbed : never;
+  if (args[args.indexOf(readerProgram) + 1] === 'list-changes')
+    return machine.isOn ? plainText(JSON.stringify({ changes: [], next: null })) : never;
   // Simulated moves lose no files.
   if (args[args.indexOf(readerProgram) + 1] === 'census')
     return machine.isOn ? plainText(JSON.stringify(cleanComparison)) : never;
@@ -120,6 +125,10 @@ const programs: Readonly<Record<string, Program>> = {
   ...lvmPrograms,
   /** Lists the directories of a brick, which are not simulated, and neither is preallocation. */
   sh: (_, [, script = '']) => plainText(script.endsWith(`dht$' "$brick"`) ? halfOfLayout : 'end\n'),
+  sync(machine, [, path = '']) {
+    syncDisk(mountOf(machine, path).disk);
+    return plainText('');
+  },
   xfs_spaceman: () => plainText(''),
   /** Searches a brick for half-moved files, which are not simulated. */
   chrt(_, args) {

@@ -8,6 +8,7 @@ import {
   seenValue,
   type VolumeSpec,
 } from '../../../support/clusters/cluster-builder.ts';
+import { crashOn } from '../../../support/clusters/crashes.ts';
 import { meshViews, unreachable } from '../../../support/reports/mesh-views.ts';
 import {
   gluster,
@@ -25,6 +26,17 @@ const bricksOn = (...servers: number[]) =>
   servers.map((server, index) => `gluster${server}:b${(index % 2) + 1}/vol1`);
 
 export const redundancyCases: typeof findingCases = [
+  [
+    'a crashed brick',
+    () => found(buildState(clusterWith(), { change: crashOn('gluster2') })),
+    [
+      [
+        'brick-crashed',
+        'vol1',
+        'gluster2:/bricks/b1/vol1-1 crashed, so recent changes of vol1 may be missing there',
+      ],
+    ],
+  ],
   [
     'an arbiter that is smaller than the reserve',
     () => {
