@@ -66,8 +66,9 @@ const matchSets = memoize((volume: Volume, stored: VolumeScrubs | undefined): Vo
   const sets = subvolumesOf(volume).map((members): SetScrubs => {
     const bricks = members.map(brickSpec);
     const set = bricks.map((brick) => byBrick.get(brick)).find((each) => each !== undefined);
-    if (set === undefined) return { bricks, job: null, last: null, found: null, proved: never };
-    if (set.bricks.join() === bricks.join()) return set;
+    if (set?.bricks.join() === bricks.join()) return set;
+    if (set === undefined || bricks.length === 1)
+      return { bricks, job: null, last: null, found: null, proved: never };
     // The lists are of other bricks, but a heal has not removed the differences between those that stay.
     const job = set.job && { ...set.job, id: scrubId(set.job.askedAt, bricks), leastRound: 1 };
     return { ...set, bricks, job, last: null };

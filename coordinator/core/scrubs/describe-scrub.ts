@@ -56,7 +56,7 @@ export function describeExtent(jobs: readonly ScrubJob[]): string {
   return since < 0 ? 'metadata and content' : `metadata, and the content of changes since ${atTime(since)}`;
 }
 
-export function describeDifferences(state: Scrubs, { volume }: ClusterVolume): string {
+function describeDifferences(state: Scrubs, { volume }: ClusterVolume): string {
   const open = scrubsOf(state, volume).sets.flatMap(({ found, last }) => (found ? { ...found, last } : []));
   const count = sum(open.map((found) => found.count));
   const shown = open.flatMap(({ paths }) => paths).slice(0, shownPaths);

@@ -29,7 +29,7 @@ export function requestScrub(
     const isSettling =
       (last !== null && isProof(last) && hasAll(last.crashes, crashed)) || hasAll(accepted, crashed);
     if (mustCompare && !isSettling ? !readsContent : found !== null && !covers(wanted, found))
-      return { ...set, job: job ?? lookAgain(set, occasion) };
+      return { ...set, job: job ?? lookAgain(set, occasion) ?? newJob(set, wanted, 'request', now) };
     const crashes = mustCompare ? crashIdsOf(crashed) : [];
     return { ...set, job: { ...newJob(set, wanted, 'request', now), crashes } };
   });

@@ -4,6 +4,7 @@ import type { State } from '../../../coordinator/core/cluster/state.ts';
 import { followScrubs } from '../../../coordinator/core/scrubs/follow-scrubs.ts';
 import { requestScrub } from '../../../coordinator/core/scrubs/request-scrub.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
+import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
 import type { BrickScrub, Difference, ScrubResult } from '../../../shared/model/report/scrub.ts';
 import {
@@ -36,7 +37,13 @@ export function scrubResult(change: Partial<ScrubResult> = {}): ScrubResult {
   const { differences = [] } = change;
   return {
     ...{ round: 1, names: 1200, bytes: 0, suspects: 0, differing: differences.length, differences },
-    ...{ busy: none, healing: none, unreadable: none, report: '/var/lib/mortar/scrub/report', ...change },
+    ...{
+      busy: none,
+      healing: none,
+      unreadable: none,
+      report: '/var/lib/mortar/scrub/report' as AbsolutePath,
+      ...change,
+    },
   };
 }
 

@@ -19,4 +19,12 @@ export const aboutScrubs = {
       },
     },
   },
+  'scrub-incomplete': {
+    severity: 'warning',
+    cause:
+      'A disk has read errors, a brick has no room for its list, or the servers cannot reach the bricks.',
+    remedy:
+      'Check dmesg and the free space on the servers of the volume. Then scrub it again, with --content if the last scrub read content.',
+    command: 'mortar scrub VOLUME',
+  },
 } as const satisfies Record<string, FindingKind>;

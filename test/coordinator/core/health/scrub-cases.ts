@@ -4,8 +4,20 @@ import { clusterWith, difference, scrubbed, scrubResult } from '../../../support
 import { type findingCases, found } from './finding-cases.ts';
 
 const result = scrubResult({ differences: [difference('/a'), difference('/b', { outliers: [] })] });
+const unread = scrubResult({ unreadable: { count: 1, examples: ['/a'] } });
 
 export const scrubCases: typeof findingCases = [
+  [
+    'a name that a scrub cannot read',
+    () => found(scrubbed(buildState(clusterWith()), { result: unread }), morning),
+    [
+      [
+        'scrub-incomplete',
+        'vol1',
+        'no difference was found in vol1 (1200 names: metadata and content), but the copies are not proved equal: 1 name could not be read (/a)',
+      ],
+    ],
+  ],
   [
     'copies that differ',
     () => found(scrubbed(buildState(clusterWith()), { result }), morning),

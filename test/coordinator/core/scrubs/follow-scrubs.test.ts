@@ -112,6 +112,11 @@ test('a brick that keeps failing ends it', () => {
   pool.problem = 'no space for the list';
   expect(pool.scrub().run().view().running?.whyPaused).toContain('no space for the list');
   expect(pool.run(10, 20_000).view()).toMatchObject({ verdict: 'failed', running: null });
+  const codes = () => pool.findings.map(({ code }) => code);
+  expect(codes()).toContain('scrub-incomplete');
+  pool.problem = null;
+  pool.scrub().run();
+  expect(codes()).not.toContain('scrub-incomplete');
 });
 
 test('an older agent gets no order', () => {
