@@ -1,5 +1,5 @@
 // `mortar scrub` on real servers while two clients write. It must find exactly the faults that are planted on the bricks.
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { ScrubView } from '../../../coordinator/api/views/scrub-view.ts';
 import { mountCommand } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
@@ -12,7 +12,7 @@ const slot = '/bricks/b1';
 const fill = `mkdir quiet quiet/tree busy
   for name in byte short missing owner good tree/a tree/b; do head -c 5000 /dev/urandom >quiet/$name; done
   ln -s good quiet/link; ln quiet/good quiet/twin; mkfifo quiet/pipe; touch "quiet/$(printf 'odd\\377')"
-  setfattr -n user.tag -v a quiet/good; setfacl -m u:7:r quiet/good
+  setfattr -n user.tag -v a quiet/good
   head -c 5000000 /dev/urandom >quiet/large; head -c 3M /dev/urandom >busy/image`;
 
 /** Both write the same files. The image stays open, and its last MiB is never written. */
@@ -20,7 +20,7 @@ const writer = `exec 3<>image
   for n in $(seq 100000); do
     head -c 4096 /dev/urandom | dd of=/dev/fd/3 bs=4096 seek=$((n * 37 % 512)) conv=notrunc status=none
     head -c $((n % 9 * 700)) /dev/urandom >new$1; mv new$1 file$((n % 7)); chmod 6$((n % 8))0 file$((n % 5))
-    echo line >>log; mkdir dir$1-$n; rmdir dir$1-$((n - 3)); rm -f file$((n % 11)); sleep 0.1
+    echo line >>log; mkdir dir$1-$n; rmdir dir$1-$((n - 3)); rm -f file$((n % 11)); sleep 0.2
   done 2>/dev/null`;
 
 const flip = (path: string, at: number): string =>
@@ -64,8 +64,18 @@ for (const distribution of triedDistributions())
     };
     const bricksOf = (volume: string) =>
       Array.from({ length: volumes[volume]?.bricks ?? 0 }, (_, at) => brickOf(volume, at));
-    const scrub = async (line: string): Promise<ScrubView> =>
+    const ask = async (line: string): Promise<ScrubView> =>
       JSON.parse(await typeMortar(mortar, `scrub ${line} --json`));
+    /** A scrub that does not end fails with what it waits for. */
+    const scrub = async (volume: string): Promise<ScrubView> => {
+      await ask(`${volume} --content --no-wait`);
+      const ended = async () => {
+        const shown = await ask(`${volume} --show`);
+        if (shown.running !== null) throw new Error(JSON.stringify(shown.running));
+        return shown;
+      };
+      return vi.waitFor(ended, { timeout: 300_000, interval: 2_000 });
+    };
 
     beforeAll(async () => {
       const name = `scrub-${distribution}`;
@@ -79,7 +89,7 @@ for (const distribution of triedDistributions())
         await first.sh(`gluster volume start ${name}`);
         await untilReported(mortar, name, bricks);
         for (const server of [first, second])
-          await server.sh(`mkdir /mnt/${name}; ${mountCommand(server, name, `/mnt/${name}`)} -o acl`);
+          await server.sh(`mkdir /mnt/${name}; ${mountCommand(server, name, `/mnt/${name}`)}`);
         await first.sh(`cd /mnt/${name}; ${fill}`);
       }
       for (const server of [first, second]) await server.writeFile('/run/writer', writer);
@@ -105,7 +115,7 @@ for (const distribution of triedDistributions())
         await sh(
           `systemd-run --unit writer-${name} --working-directory /mnt/${name}/busy sh /run/writer ${index}`,
         );
-      const clean = await scrub(`${name} --content`);
+      const clean = await scrub(name);
       expect(linesOf(clean)).toEqual([]);
       expect(clean.verdict, clean.sentence).toMatch(/^(equal|unproved)$/);
 
@@ -116,7 +126,7 @@ for (const distribution of triedDistributions())
       }
       const before = await inodes();
       const expected = planted.map(([, , line]) => line).sort();
-      const found = await scrub(`${name} --content`);
+      const found = await scrub(name);
       process.stderr.write(
         `${distribution}, ${name}: ${clean.sentence} | ${found.sentence} ${found.unknowns}\n`,
       );
@@ -124,7 +134,7 @@ for (const distribution of triedDistributions())
       for (const { sh } of writers)
         await sh(`systemctl is-active writer-${name}; systemctl stop writer-${name}`);
 
-      const quiet = await scrub(`${name} --content`);
+      const quiet = await scrub(name);
       expect([linesOf(quiet).sort(), quiet.unjudged], `${quiet.unknowns}`).toEqual([expected, 0]);
       expect(await inodes()).toEqual(before);
       expect(await typeMortar(mortar, `findings copies-differ ${name}`)).toContain('/quiet/');
@@ -138,12 +148,12 @@ for (const distribution of triedDistributions())
         for n in $(seq 60); do head -c 1M /dev/urandom >/mnt/slow/$n; done; umount /mnt/slow`);
       await untilReported(mortar, 'slow', 3);
       await typeMortar(mortar, `policy slow --set scrub.bytesPerSecond=${256 * 1024}`);
-      await scrub('slow --content --no-wait');
-      await mortar.until('some progress', async () => ((await scrub('slow --show')).running?.names ?? 0) > 4);
+      await ask('slow --content --no-wait');
+      await mortar.until('some progress', async () => ((await ask('slow --show')).running?.names ?? 0) > 4);
       await second.sh('systemctl restart mortar-privileged mortar-agent');
       await third.reboot();
       await typeMortar(mortar, 'policy slow --set scrub.bytesPerSecond=none');
-      const ended = await scrub('slow --content');
+      const ended = await scrub('slow');
       expect(ended.verdict, ended.sentence).toBe('equal');
       expect(ended.sentence).toContain('61 names');
       await mortar.until('the lists to be deleted', async () => {

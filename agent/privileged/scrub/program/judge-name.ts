@@ -71,15 +71,21 @@ export function judgeName(
   const copies = looks.map(({ copy }) => copy);
   const count = before === null ? 0 : before.looks + 1;
   const { needsContent } = judging;
-  const anew: Suspect = { looks: 0, needsContent, last: looks, wanted: wholeOf(looks, judging), steady: [] };
-  const end = (verdict: Verdict) => ({ verdict, next: { ...anew, last: looks.map(withoutBlocks) } });
+  const restarted: Suspect = {
+    looks: 0,
+    needsContent,
+    last: looks,
+    wanted: wholeOf(looks, judging),
+    steady: [],
+  };
+  const end = (verdict: Verdict) => ({ verdict, next: { ...restarted, last: looks.map(withoutBlocks) } });
   const again = (next: Suspect, last: 'busy' | 'healing' | 'unreadable') =>
     count < mostLooks
       ? { verdict: { kind: 'suspect' } as const, next: { ...next, looks: count } }
       : end({ kind: last });
 
   if (looks.some(({ isUnreadable }) => isUnreadable))
-    return count < 2 ? again(anew, 'unreadable') : end({ kind: 'unreadable' });
+    return count < 2 ? again(restarted, 'unreadable') : end({ kind: 'unreadable' });
 
   const files = looks.flatMap(({ copy }, at) => (hasContent(copy, at, looks.length, judging) ? at : []));
   const wanted = before !== null && isSameFile(looks, before.last) ? before.wanted : null;
@@ -88,7 +94,7 @@ export function judgeName(
   const aspects = findAspects(copies, digests, judging);
   const lacksContent = !isRead && needsContent;
   if (aspects.length === 0 && !lacksContent) return end({ kind: 'equal' });
-  if (before === null) return again(anew, 'busy');
+  if (before === null) return again(restarted, 'busy');
 
   const isPending = looks.some(({ mark }) => mark === 'pending');
   const isQuiet = looks.every((look, at) => isUnchanged(look, before.last[at]));
@@ -104,7 +110,7 @@ export function judgeName(
   }
 
   const unsettled = isPending || isQuiet ? 'healing' : 'busy';
-  if (wanted === null || !isRead) return again(anew, unsettled);
+  if (wanted === null || !isRead) return again(restarted, unsettled);
   // A block that was equal once is settled, so only blocks that are written all the time stay open.
   const open = [...digests.keys()].filter((at) => !isBlockEqual(digests[at] ?? [], files, judging));
   const wasSteady = new Set(before.steady);
@@ -118,7 +124,7 @@ export function judgeName(
   if (isProved && steady.length > 0) return differs(['content'], pick(digests, steady));
   const last = looks.map((look) => (look.blocks ? { ...look, blocks: pick(look.blocks, open) } : look));
   const rest = { ...wanted, blocks: pick(wanted.blocks, open), reads: wanted.reads + 1 };
-  return again({ ...anew, last, wanted: rest, steady: pick(wanted.blocks, steady) }, unsettled);
+  return again({ ...restarted, last, wanted: rest, steady: pick(wanted.blocks, steady) }, unsettled);
 }
 
 function hasContent(copy: ScrubCopy | null, position: number, count: number, shape: Shape): boolean {
