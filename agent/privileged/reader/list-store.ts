@@ -110,7 +110,7 @@ export function attachList(database: DatabaseSync, path: string, as: string): vo
   database.prepare('ATTACH ? AS ?').run(`${pathToFileURL(path)}?immutable=1`, as);
 }
 
-function withOpen(path: string, use: (descriptor: number) => void): void {
+export function withOpen(path: string, use: (descriptor: number) => void): void {
   const descriptor = openSync(path, 'r');
   try {
     use(descriptor);

@@ -3,10 +3,11 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { asUuid, handleOf } from './handles.ts';
+import { joinPieces } from './list-pieces.ts';
 import { gfidOfList } from './list-store.ts';
 
 export interface ListSource {
@@ -20,13 +21,15 @@ export interface Visit {
   /** The trusted volfile of the volume's clients. */
   readonly volfile: string;
   readonly log: string;
+  /** Where the lists of an arbiter are copied to. */
+  readonly scratch?: string;
 }
 
 /** Calls `use` with the path of each of the lists `names`, for `attachList`. They must be detached when it returns. */
 export function visitBrick<T>(
   { host, path, key }: ListSource,
   names: readonly string[],
-  { volfile, log }: Visit,
+  { volfile, log, scratch = tmpdir() }: Visit,
   use: (paths: string[]) => T,
 ): T {
   const gfids = names.map((name) => gfidOfList(key, name));
@@ -40,13 +43,16 @@ export function visitBrick<T>(
   // A failure shows when the list is read.
   const options = ['--aux-gfid-mount', '--no-root-squash', '--fuse-mountopts=ro'];
   quietly('glusterfs', ['-f', graph, '-l', log, ...options, mount]);
+  const pathOf = (name: string): string => `${mount}/.gfid/${asUuid(gfidOfList(key, name))}`;
+  const copyOf = (name: string): string => join(scratch, `${basename(directory)}-${name}`);
   try {
-    const paths = gfids.map((gfid) => `${mount}/.gfid/${asUuid(gfid)}`);
-    if (paths.every((each) => existsSync(each))) return use(paths);
+    if (names.every((name) => existsSync(pathOf(name))))
+      return use(names.map((name) => joinPieces(name, pathOf, copyOf(name))));
     throw new MortarError('command-failed', `cannot read the list of ${host}:${path}: see ${log}`);
   } finally {
     quietly('umount', ['--lazy', mount]);
     rmSync(graph);
+    for (const name of names) rmSync(copyOf(name), { force: true });
   }
 }
 

@@ -7,13 +7,13 @@ import { systemCodeOf } from '../../../../shared/lib/errors.ts';
 import { scrubBytesPerEntry } from '../../../../shared/model/plan/scrub-steps.ts';
 import { bytesOf, type Entry, isFile, isLinkFile, pathOf } from '../../reader/entry.ts';
 import { limitRate } from '../../reader/limit-rate.ts';
-import { openDatabase, publishList, requireRoom } from '../../reader/list-store.ts';
+import { openDatabase, requireRoom } from '../../reader/list-store.ts';
 import { type Position, readBrick } from '../../reader/read-brick.ts';
 import { lineOf, listedAttributes, unlisted, unreadContent, withoutData } from './describe-copy.ts';
 import { holdsData } from './find-aspects.ts';
 import { type Counts, createProgress } from './progress.ts';
 import { readWhole } from './read-digests.ts';
-import { deleteLists, hasList, openWorkspace, type ScrubTask } from './workspace.ts';
+import { deleteLists, hasList, openWorkspace, publishLooks, type ScrubTask } from './workspace.ts';
 
 const checkpointMs = 10_000;
 const mostOpenLines = 8_000;
@@ -87,7 +87,7 @@ export function listBrick(task: ScrubTask): Counts | null {
   }
   commit([]);
   database.close();
-  publishList(store, partial, 'list-1');
+  publishLooks(task, partial, 'list-1');
   return counts;
 }
 

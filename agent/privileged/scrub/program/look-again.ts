@@ -7,12 +7,20 @@ import { type Entry, isFile } from '../../reader/entry.ts';
 import { withEntryAt } from '../../reader/find-entry.ts';
 import { asUuid } from '../../reader/handles.ts';
 import { limitRate } from '../../reader/limit-rate.ts';
-import { openDatabase, publishList, renameDurably, watchRoom } from '../../reader/list-store.ts';
+import { openDatabase, renameDurably, watchRoom } from '../../reader/list-store.ts';
 import { copyOf, listedAttributes } from './describe-copy.ts';
 import { holdsData } from './find-aspects.ts';
 import type { Look, Wanted } from './judge-name.ts';
 import { type Reading, readBlocks } from './read-digests.ts';
-import { deleteLists, hasList, openWorkspace, pathOfKey, type ScrubTask, withLists } from './workspace.ts';
+import {
+  deleteLists,
+  hasList,
+  openWorkspace,
+  pathOfKey,
+  publishLooks,
+  type ScrubTask,
+  withLists,
+} from './workspace.ts';
 
 const unread = { status: undefined, blocks: undefined, whole: undefined };
 const checkpointMs = 10_000;
@@ -69,7 +77,7 @@ export function lookAgain(task: ScrubTask): void {
   }
   database.exec('COMMIT');
   database.close();
-  publishList(store, `partial-${scope.round}`, `list-${scope.round}`);
+  publishLooks(task, `partial-${scope.round}`, `list-${scope.round}`);
 }
 
 function lookAt(brick: string, path: string, wanted: Wanted | null, reading: Reading): Look {

@@ -6,8 +6,10 @@ import { present } from '../../../../shared/lib/assert.ts';
 import type { ScrubScope } from '../../../../shared/model/plan/scrub-steps.ts';
 import { bytesOf, lettersOf } from '../../reader/entry.ts';
 import { requireBrick } from '../../reader/find-entry.ts';
-import { attachList, deleteList, type ListStore } from '../../reader/list-store.ts';
+import { publishInPieces } from '../../reader/list-pieces.ts';
+import { attachList, deleteList, type ListStore, publishList } from '../../reader/list-store.ts';
 import { visitBrick } from '../../reader/visit-brick.ts';
+import { holdsData } from './find-aspects.ts';
 
 export interface OnBrick {
   readonly brick: string;
@@ -62,6 +64,12 @@ export function deleteLists(store: ListStore, isObsolete: (name: string) => bool
   for (const name of readdirSync(store.directory)) if (isObsolete(name)) deleteList(store, name);
 }
 
+/** Publishes what this brick has seen. */
+export function publishLooks({ brick, key, scope }: ScrubTask, partial: string, name: string): void {
+  const publish = holdsData(scope.position, scope.bricks.length, scope) ? publishList : publishInPieces;
+  publish(storeOf(brick, key), partial, name);
+}
+
 export function hasList({ directory }: ListStore, name: string): boolean {
   return existsSync(join(directory, name));
 }
@@ -77,7 +85,8 @@ export function withLists<T>(
   if (position === undefined) return use([]);
   const { host, path, key } = present(task.scope.bricks[position], `brick ${position} of the subvolume`);
   const source = { host, path, key: present(key, `the key of ${host}:${path}`) };
-  return visitBrick(source, [name], { volfile: task.volfile, log }, ([file = '']) => {
+  const visit = { volfile: task.volfile, log, scratch: storeOf(task.brick, task.key).directory };
+  return visitBrick(source, [name], visit, ([file = '']) => {
     const list = new DatabaseSync(':memory:');
     try {
       attachList(list, file, 'list');
