@@ -185,6 +185,7 @@ export function createAgent(edges: AgentEdges): Agent {
       fixesLayouts: true,
       verifiesMoves: true,
       inspectsHeals: true,
+      refreshesUsage: true,
       provesExpansions: true,
       ...(portChecks && { portChecks: portChecks.checks() }),
       ...(isQuiet() && { isQuiet: true }),

@@ -164,6 +164,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
     notifications: notifier,
     renewReports: async () => (isLeading() ? pacer.renewReports() : undefined),
     isConnected: () => bus.isConnected(),
+    inquire: senders.inquire,
     replaceKeys: (entry) => senders.replaceKeys(entry, live.view().servers.keys()),
   });
   const reportSaver = createReportSaver({ live, store, clock });

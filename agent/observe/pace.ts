@@ -85,6 +85,7 @@ function isUnsettled(gluster: Gluster): boolean {
 function isInTrouble({
   pendingHeals,
   walk,
+  usageRefresh,
   isHealDaemonDown = false,
   isDiskHanging = false,
 }: Brick): boolean {
@@ -92,6 +93,7 @@ function isInTrouble({
     pendingHeals !== 0 ||
     isHealDaemonDown ||
     isDiskHanging ||
+    usageRefresh?.isRunning === true ||
     (walk?.tampered.length ?? 0) > 0 ||
     walk?.halfMoved !== undefined
   );

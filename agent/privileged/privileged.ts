@@ -3,6 +3,7 @@
 
 import { join } from 'node:path';
 import { savedRoot } from '../../shared/model/plan/saved-copies.ts';
+import type { HealInquiry } from '../../shared/model/report/heal-entries.ts';
 import type { ListeningPort } from '../../shared/model/report/network.ts';
 import { withDeclared } from '../../shared/model/report/offered-slot.ts';
 import { statfs } from '../../shared/runtime/file-calls.ts';
@@ -64,6 +65,7 @@ import { createSavedLister } from './saved/list-parts.ts';
 import type { Entrance } from './socket/unix-socket.ts';
 import { createSystemctl } from './systemctl.ts';
 import { startWalker } from './walk/start-walker.ts';
+import { createUsageRefresher } from './walk/usage-refresher.ts';
 import { createWasteKeeper } from './waste/waste-keeper.ts';
 
 /** The unit allows 16 threads, and a hanging read blocks one forever. Four remain for orders. */
@@ -162,6 +164,8 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     stack.defer('the late disks', () => lateDisks.stop());
     const walker = await startWalker({ ...host, config: config.brickWalk });
     stack.defer('the walk of the bricks', () => walker.stop());
+    const refresher = createUsageRefresher(host);
+    stack.defer('the counts of usage', () => refresher.stop());
     const searcher = await startSearcher(host);
     stack.defer('the search for half-moved files', () => searcher.stop());
     const comparer = createComparer(host);
@@ -210,6 +214,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
             .then(syncNewBricks)
             .then(leftovers.withLeftovers)
             .then(waste.withWaste)
+            .then(refresher.withRefreshes)
             .then(rootMeter.noteBricks),
         clock,
       ),
@@ -237,7 +242,8 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       configure: (...signed: Parameters<typeof reconciler.take>) =>
         reconciler.take(...signed).finally(() => followWsync(disks)),
       confirm: parts.firewall.confirm,
-      inspect: inspector.inspect,
+      inspect: async (inquiry: HealInquiry) =>
+        inquiry.usage ? refresher.refresh(inquiry.usage) : inspector.inspect(inquiry),
     };
     stack.defer('the entrance', await edges.entrance.serve(answers));
   }

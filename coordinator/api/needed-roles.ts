@@ -92,6 +92,7 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   declareCluster: 'operator',
   previewDisks: 'operator',
   addDisks: 'operator',
+  refreshUsage: 'operator',
   listBackups: 'operator',
   writeBackup: 'operator',
 

@@ -2,6 +2,7 @@
 // applied in memory, and only then acknowledged. The following activation does the rest.
 
 import type { Clock } from '../../shared/runtime/clock.ts';
+import type { ClusterVolume } from '../core/cluster/cluster.ts';
 import type { Reconciliation } from '../core/cluster/state.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
 import type { Backup } from '../store/backups.ts';
@@ -18,6 +19,7 @@ import type { Moving } from './move-coordinator.ts';
 import type { Notifier } from './notifier.ts';
 import { createPlanRequests } from './plan-requests.ts';
 import { createPolicyRequests } from './policy-requests.ts';
+import { type Inquire, refreshUsage } from './refresh-usage.ts';
 import type { RequestEdges } from './request-edges.ts';
 import { createShareRequests } from './share-requests.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -39,6 +41,7 @@ export function createCoordination(edges: {
   notifications: Pick<Notifier, 'targets' | 'own' | 'setOwn' | 'test'>;
   moving: Pick<Moving, 'moveTo'>;
   isConnected: () => boolean;
+  inquire: Inquire;
   /** Wakes quiet agents. Await it before a request that is answered by gates. */
   renewReports: () => Promise<void>;
   /** Switches to the next signing key, and writes `entry` to the journal. */
@@ -87,6 +90,10 @@ export function createCoordination(edges: {
     notifications: edges.notifications,
     snapshot,
     renewReports: edges.renewReports,
+    refreshUsage(whole: ClusterVolume) {
+      const askedAt = Math.round(clock.now());
+      return { askedAt, bricks: refreshUsage(whole, askedAt, edges.inquire) };
+    },
     /** Why this coordinator is not ready yet, one sentence each; empty if it is. */
     unreadiness(): string[] {
       const missing: string[] = [];

@@ -87,6 +87,7 @@ test('without bus and privileged process it goes on, and when the bus comes it r
     fixesLayouts: true,
     verifiesMoves: true,
     inspectsHeals: true,
+    refreshesUsage: true,
     sections: {
       filesystems: { kind: 'seen' },
       slots: {

@@ -1,9 +1,11 @@
 // What the reader can be asked to do. A task takes one value and returns one, both as JSON. It may be killed at any line and run again.
 
 import { takeCensusTask } from '../census/program/census-task.ts';
+import { countUsage } from '../walk/count-usage.ts';
 
 export const tasks = {
   census: takeCensusTask,
+  usage: countUsage,
 } satisfies Record<string, (input: never) => unknown>;
 
 export type TaskName = keyof typeof tasks;

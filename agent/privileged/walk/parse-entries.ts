@@ -26,11 +26,15 @@ export function parseStat(text: string): Map<string, StatLine> {
       links: Number(links),
       holeBytes: Math.max(0, Number(size) - Number(blocks) * blockBytes),
       diskBytes: Number(blocks) * blockBytes,
-      shownBytes: Math.min(Number(blocks), Math.ceil(Number(size) / blockBytes)) * blockBytes,
+      shownBytes: shownBytesOf(Number(size), Number(blocks) * blockBytes),
       modifiedAt: Math.round(Number(seconds) * 1000),
     });
   }
   return lines;
+}
+
+export function shownBytesOf(size: number, diskBytes: number): number {
+  return Math.min(diskBytes, Math.ceil(size / blockBytes) * blockBytes);
 }
 
 export function kindOfMode(mode: number): Pick<StatLine, 'type' | 'hasMoveBits'> {
@@ -96,7 +100,7 @@ function notedTime(hex: string | undefined): number | null {
 }
 
 /** The third of four 64-bit numbers counts the blocks. GlusterFS can miscount them below zero. */
-function shardsIn(hex: string | undefined): Pick<Identity, 'shardedBytes'> {
+export function shardsIn(hex: string | undefined): Pick<Identity, 'shardedBytes'> {
   if (hex === undefined || !/^[0-9a-f]{64}$/.test(hex)) return {};
   return { shardedBytes: Math.max(0, Number(Buffer.from(hex, 'hex').readBigInt64BE(16))) * blockBytes };
 }

@@ -3,7 +3,6 @@
 import { join } from 'node:path';
 import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError } from '../../../shared/lib/errors.ts';
-import { mostUsageRows } from '../../../shared/model/report/brick-usage.ts';
 import type { BrickWalk } from '../../../shared/model/report/brick-walk.ts';
 import type { BrickWalkConfig } from '../../../shared/protocol/agent-config.ts';
 import type { Timer } from '../../../shared/runtime/clock.ts';
@@ -14,6 +13,7 @@ import { usedBytesAt } from '../root-observers/measure-quietly.ts';
 import { expectBrick } from '../root-observers/read-brick-attributes.ts';
 import { lookAtEntries, mostEntries } from './look-at-entries.ts';
 import { readWindowsBelow } from './read-window.ts';
+import { rowsPerBrick } from './tally-usage.ts';
 import { type OneBrickWalk, walkBrick } from './walk-brick.ts';
 import { type BrickKey, openWalkStore } from './walk-store.ts';
 import { isOver } from './watch-list.ts';
@@ -31,8 +31,6 @@ const thereMs = 30_000;
 const retryMs = 600_000;
 /** A small brick costs little, so it rests only this long. Otherwise a new volume would seem empty for a day. */
 const shortRest = { leastMs: 600_000, msPerEntry: 10_000 };
-/** For the lists of all bricks together, which are a part of every report. */
-const usageRowsPerServer = 200;
 
 export interface WalkerEdges
   extends Pick<
@@ -134,7 +132,7 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
       readUsedBytes: () => usedBytesAt(brick.path, runStoppable),
       tallyRules: () => ({
         ...brick.shape,
-        rows: Math.min(mostUsageRows, Math.floor(usageRowsPerServer / bricks.length)),
+        rows: rowsPerBrick(bricks.length),
       }),
       lookAgainMs: config.lookAgainMs,
       count: mostEntries,

@@ -4,16 +4,29 @@ import { isWithin } from '../../../shared/lib/mount-table.ts';
 import {
   largestFirst,
   maxUsagePathChars,
+  mostUsageRows,
   type UsageRow,
   type UsageTally,
   usageLevels,
 } from '../../../shared/model/report/brick-usage.ts';
 import type { VolumeShape } from '../read-store.ts';
-import type { Entry } from './judge-entry.ts';
+import type { Entry, Identity } from './judge-entry.ts';
 
 export interface TallyRules extends VolumeShape {
   /** The length of each list. */
   readonly rows: number;
+}
+
+export interface Counted
+  extends Pick<Entry, 'path' | 'place' | 'type' | 'hasMoveBits' | 'links' | 'diskBytes' | 'shownBytes'> {
+  readonly identity?: Pick<Identity, 'isPointer' | 'shardedBytes'> | null;
+}
+
+/** For the lists of all bricks together, which are a part of every report. */
+const rowsPerServer = 200;
+
+export function rowsPerBrick(bricks: number): number {
+  return Math.min(mostUsageRows, Math.floor(rowsPerServer / bricks));
 }
 
 export const emptyTally: UsageTally = {
@@ -31,7 +44,7 @@ export const emptyTally: UsageTally = {
 const distributedDirectoryBytes = 4_096;
 
 /** `entries` are the next ones in the order of the walk. */
-export function addToTally(before: UsageTally, entries: readonly Entry[], rules: TallyRules): UsageTally {
+export function addToTally(before: UsageTally, entries: readonly Counted[], rules: TallyRules): UsageTally {
   const tally = structuredClone(before);
   const directories = new Map(tally.directories.map((row) => [row.path, row]));
   for (const entry of entries) {
@@ -57,7 +70,7 @@ export function addToTally(before: UsageTally, entries: readonly Entry[], rules:
 }
 
 /** Each file has exactly one gfid link, whatever its names are. That of a directory is a symbolic link. */
-function addBlocks(tally: UsageTally, entry: Entry, { dataBricks }: TallyRules): void {
+function addBlocks(tally: UsageTally, entry: Counted, { dataBricks }: TallyRules): void {
   if (entry.place === 'names' && entry.type !== 'directory') return;
   tally.diskBytes += entry.diskBytes;
   if (entry.type !== 'file') return;
@@ -66,7 +79,7 @@ function addBlocks(tally: UsageTally, entry: Entry, { dataBricks }: TallyRules):
 }
 
 /** The entry as a client sees it; null if it sees none. Shards count for their file. */
-function rowOf(entry: Entry, { dataBricks, subvolumes }: TallyRules): UsageRow | null {
+function rowOf(entry: Counted, { dataBricks, subvolumes }: TallyRules): UsageRow | null {
   if (entry.place === 'links' || isWithin(entry.path, '.shard')) return null;
   const { type, identity, hasMoveBits, shownBytes } = entry;
   if (identity?.isPointer && !hasMoveBits) return null;

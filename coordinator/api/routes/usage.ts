@@ -1,9 +1,11 @@
 // Where the space of a volume is.
+
 import { Type } from 'typebox';
 import { VolumeName } from '../../../shared/model/names.ts';
+import { Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { type Api, routesOf } from '../typed-instance.ts';
-import { UsageView, viewUsage } from '../views/usage-view.ts';
+import { UsageRequest, UsageView, viewUsage } from '../views/usage-view.ts';
 import { findVolume } from './volumes.ts';
 
 export function addUsageRoutes(api: Api, coordination: Coordination): void {
@@ -16,6 +18,19 @@ export function addUsageRoutes(api: Api, coordination: Coordination): void {
     handler({ params: { name } }) {
       const snapshot = coordination.snapshot();
       return viewUsage(snapshot.cluster, findVolume(snapshot, name));
+    },
+  });
+
+  routesOf(api, 'volumes').post('/v1/volumes/:name/usage', {
+    operationId: 'refreshUsage',
+    summary: 'Start a fast scan of the bricks of a volume, for its usage',
+    params: Type.Object({ name: VolumeName }),
+    body: Strict({}),
+    response: { 202: UsageRequest },
+    handler({ params: { name } }, reply) {
+      const request = coordination.refreshUsage(findVolume(coordination.snapshot(), name));
+      void reply.code(202);
+      return request;
     },
   });
 }

@@ -2,7 +2,7 @@
 import { type Static, Type } from 'typebox';
 import { AbsolutePath, ServerName, type VolumeId } from '../../../shared/model/names.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
-import { largestFirst } from '../../../shared/model/report/brick-usage.ts';
+import { largestFirst, type UsageRefresh } from '../../../shared/model/report/brick-usage.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import {
@@ -67,7 +67,7 @@ function viewDisk(
   };
   const usedBytes = sizeBytes - freeBytes - rootFreeBytes;
   const explained = sumOf(Object.values(parts));
-  const scanned = own[0]?.walk?.usage?.filesystemBytes ?? null;
+  const scanned = lastScanOf(own[0])?.usage.filesystemBytes ?? null;
   const rest =
     explained === null || scanned === null
       ? { otherBytes: null, changedBytes: null }
@@ -85,8 +85,14 @@ function viewDisk(
   };
 }
 
-function blocksOf({ walk }: Brick): number | null {
-  return walk?.usage?.diskBytes ?? null;
+/** That of a refresh, or else of the slow walk. */
+export function lastScanOf(brick: Brick | null | undefined): UsageRefresh['last'] {
+  const { usage, passedFrom: from } = brick?.walk ?? {};
+  return brick?.usageRefresh?.last ?? (usage && from != null ? { usage, from } : undefined);
+}
+
+function blocksOf(brick: Brick): number | null {
+  return lastScanOf(brick)?.usage.diskBytes ?? null;
 }
 
 function sumOf(values: readonly (number | null)[]): number | null {

@@ -9,7 +9,7 @@ import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterBrick, ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
 import { bricksOf } from '../../core/cluster/cluster.ts';
 import { wasteOf } from '../../core/cluster/waste.ts';
-import { DiskUsageView, viewDiskUsages } from './disk-usage-view.ts';
+import { DiskUsageView, lastScanOf, viewDiskUsages } from './disk-usage-view.ts';
 
 const Amount = Type.Object({ count: Type.Integer(), bytes: Type.Integer() });
 type Amount = Static<typeof Amount>;
@@ -21,6 +21,23 @@ const PathUsage = Type.Object({
   isPartial: Type.Boolean({ description: 'Whether it can be larger.' }),
 });
 export type PathUsage = Static<typeof PathUsage>;
+
+const BrickName = Type.String({ description: 'SERVER:PATH' });
+
+export const UsageRequest = Type.Object({
+  askedAt: Type.Integer(),
+  bricks: Type.Array(BrickName, {
+    description: 'Those that were asked. `refreshes` of the usage has their answers.',
+  }),
+});
+export type UsageRequest = Static<typeof UsageRequest>;
+
+const Refresh = Type.Object({
+  brick: BrickName,
+  askedAt: Type.Integer({ description: 'Of the newest request that it has received.' }),
+  isRunning: Type.Boolean(),
+  problem: Type.Optional(Type.String()),
+});
 
 export const UsageView = Type.Object({
   volume: VolumeName,
@@ -45,6 +62,9 @@ export const UsageView = Type.Object({
   }),
   largestFiles: Type.Array(PathUsage),
   disks: Type.Array(DiskUsageView),
+  refreshes: Type.Optional(
+    Type.Array(Refresh, { description: 'The scans on request, on servers that are online.' }),
+  ),
 });
 export type UsageView = Static<typeof UsageView>;
 
@@ -71,14 +91,21 @@ export function viewUsage(cluster: Cluster, whole: ClusterVolume): UsageView {
     deletedOpen: amountIn(whole, ({ seen }) =>
       seen && seen.deletedFiles === undefined ? { count: 0, bytes: 0 } : seen?.deletedFiles,
     ),
-    orphans: amountIn(whole, ({ seen }) => seen?.walk?.usage?.orphans),
+    orphans: amountIn(whole, ({ seen }) => lastScanOf(seen)?.usage.orphans),
     ...(bricksOf(whole).every(({ seen }) => seen?.waste?.count) && { waste: wasteOf(whole) }),
     directories: asTree(sumDirectories(found, sum('linkedBytes') > tolerance * sum('namedBytes'))),
     largestFiles: largestFirst(scans.flatMap(({ largestFiles }) => largestFiles))
       .slice(0, mostUsageRows)
       .map((file) => ({ ...file, path: `/${file.path}`, isPartial: false })),
     disks: viewDiskUsages(cluster, whole),
+    refreshes: bricksOf(whole).flatMap(viewRefresh),
   };
+}
+
+function viewRefresh({ server, seen }: ClusterBrick): Static<typeof Refresh>[] {
+  if (!server?.isFresh || seen?.usageRefresh === undefined) return [];
+  const { last: _, ...refresh } = seen.usageRefresh;
+  return [{ brick: `${server.name}:${seen.path}`, ...refresh }];
 }
 
 function dataBricksOf({ bricks }: Subvolume): ClusterBrick[] {
@@ -88,10 +115,10 @@ function dataBricksOf({ bricks }: Subvolume): ClusterBrick[] {
 /** A brick that was down or new during its scan lacked files. So the scan is that of the fullest brick, unless that one is down. */
 function scanOf(subvolume: Subvolume): Scan | undefined {
   const scans = dataBricksOf(subvolume).flatMap(({ seen, server, isUp }) => {
-    const { usage, passedFrom } = seen?.walk ?? {};
-    if (server === null || usage === undefined || passedFrom == null) return [];
+    const last = lastScanOf(seen);
+    if (server === null || last === undefined) return [];
     const { reportAt, report } = server.state;
-    return { ...usage, at: Math.round(passedFrom + reportAt - report.sentAt), isUp: isUp === true };
+    return { ...last.usage, at: Math.round(last.from + reportAt - report.sentAt), isUp: isUp === true };
   });
   return scans.sort((a, b) => Number(b.isUp) - Number(a.isUp) || b.linkedBytes - a.linkedBytes)[0];
 }

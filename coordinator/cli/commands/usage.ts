@@ -1,4 +1,5 @@
 // `mortar usage VOLUME`: shows what takes the space of a volume and of its disks.
+import { Option } from 'commander';
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import {
@@ -12,17 +13,19 @@ import {
 } from '../../../shared/model/volume/usage-words.ts';
 import type { DiskUsageView } from '../../api/views/disk-usage-view.ts';
 import type { PathUsage, UsageView } from '../../api/views/usage-view.ts';
+import { awaitUsage } from '../await-usage.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { type Column, renderTable } from '../table.ts';
 
 export function addUsageCommand(program: MortarCommand): void {
   program
     .apiCommand('usage <volume>', 'Show what takes the space of a volume')
-    .watchAction(async (run, volume: string) => {
-      run.show(
-        await run.client.get<UsageView>(`/v1/volumes/${encodeURIComponent(volume)}/usage`),
-        renderUsage,
-      );
+    .addOption(
+      new Option('--refresh', 'Scan its bricks now at full speed, and wait for that').conflicts('watch'),
+    )
+    .watchAction(async (run, volume: string, { refresh }: { refresh?: boolean }) => {
+      const path = `/v1/volumes/${encodeURIComponent(volume)}/usage`;
+      run.show(await (refresh ? awaitUsage(run.client, path) : run.client.get<UsageView>(path)), renderUsage);
     });
 }
 

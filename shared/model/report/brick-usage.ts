@@ -1,5 +1,7 @@
 // What takes the space of a brick and of its disk, as the last walk found it. Only the current state is kept.
+
 import { type Static, Type } from 'typebox';
+import { AbsolutePath, VolumeId } from '../names.ts';
 import { inPlace, Nullable } from '../schema.ts';
 
 /** The length of each list: of files, and of the directories of one level. */
@@ -38,6 +40,24 @@ export const BrickUsage = Type.Object({
   filesystemBytes: Bytes,
 });
 export type BrickUsage = Static<typeof BrickUsage>;
+
+/** An operator's request to count bricks now. `askedAt` is by the coordinator's clock. */
+export const UsageInquiry = Type.Object({
+  askedAt: Count,
+  volumeId: VolumeId,
+  paths: Type.Array(AbsolutePath, { maxItems: 4_096 }),
+});
+export type UsageInquiry = Static<typeof UsageInquiry>;
+
+/** A brick's answer to the newest request. */
+export const UsageRefresh = Type.Object({
+  askedAt: Count,
+  isRunning: Type.Boolean(),
+  problem: Type.Optional(Type.String({ maxLength: 512 })),
+  /** The last count and its start, by the server's clock. Missing if the walk has a newer one. */
+  last: Type.Optional(Type.Object({ from: Count, usage: BrickUsage })),
+});
+export type UsageRefresh = Static<typeof UsageRefresh>;
 
 /** A directory that was a brick, and still has its files. */
 export const Leftover = Type.Object({

@@ -4,7 +4,7 @@ import { type Static, Type } from 'typebox';
 import { AbsolutePath, VolumeId, VolumeName } from '../names.ts';
 import { inPlace, Nullable } from '../schema.ts';
 import { mostShares } from '../share/share.ts';
-import { Leftover, mostUsageRows } from './brick-usage.ts';
+import { Leftover, mostUsageRows, UsageRefresh } from './brick-usage.ts';
 import { BrickWalk } from './brick-walk.ts';
 import { BrickCrash, Marking } from './crash.ts';
 import { DamagedFiles } from './damaged-files.ts';
@@ -136,6 +136,8 @@ export const Brick = Type.Object({
   sharers: Type.Optional(Type.Integer({ minimum: 2 })),
   /** Files that were written to the brick outside GlusterFS. Null before the first walk. */
   walk: Type.Optional(Nullable(BrickWalk)),
+  /** Missing until an operator has asked for a count of its usage. */
+  usageRefresh: Type.Optional(UsageRefresh),
   /** Missing if the agent does not count it: it is older, or its walk is turned off. */
   waste: Type.Optional(BrickWaste),
   /** The former bricks on its filesystem. Only one brick of each filesystem has them, and none before the search has ended. */

@@ -1,9 +1,11 @@
 // The files behind the number of pending heals. No brick alone shows why a file waits, so each reports a sample of its heal index, and the
 // coordinator asks the other bricks of the set about the same files. All times are ms since 1970 by the clock of the brick's server.
+
 import { type Static, Type } from 'typebox';
 import { EntryPath, Gfid } from '../entry-names.ts';
 import { AbsolutePath } from '../names.ts';
 import { inPlace, Nullable, OneOf } from '../schema.ts';
+import { UsageInquiry } from './brick-usage.ts';
 import { ShardedSize, Tree } from './file-parts.ts';
 
 /** The marks that a server samples at a time, on all its bricks together. */
@@ -102,6 +104,8 @@ export type BrickInquiry = Static<typeof BrickInquiry>;
 /** The coordinator's request to a server. The next report has the answer. */
 export const HealInquiry = Type.Object({
   bricks: Type.Array(BrickInquiry, { maxItems: mostInspectedBricks }),
+  /** In place of `bricks`, and only for an agent with `refreshesUsage`. */
+  usage: Type.Optional(UsageInquiry),
 });
 export type HealInquiry = Static<typeof HealInquiry>;
 

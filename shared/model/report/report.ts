@@ -111,6 +111,8 @@ export const Report = Type.Object({
   watchesCrashes: Type.Optional(Type.Boolean()),
   /** Whether it answers inquiries about pending heals. Missing in reports of older agents. */
   inspectsHeals: Type.Optional(Type.Boolean()),
+  /** The same for inquiries about usage. */
+  refreshesUsage: Type.Optional(Type.Boolean()),
   /** Whether it knows the step `prove-expansion`. Missing in reports of older agents. */
   provesExpansions: Type.Optional(Type.Boolean()),
   /** Its answers to the newest inquiries about ports. Missing if it answers none. */

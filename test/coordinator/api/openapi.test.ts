@@ -107,6 +107,7 @@ const routes = [
   'post /v1/tokens',
   'post /v1/volumes',
   'post /v1/volumes/{name}/plans',
+  'post /v1/volumes/{name}/usage',
   'put /v1/cluster',
   'put /v1/cluster/declared',
   'put /v1/notifications/{name}',

@@ -133,6 +133,7 @@ export async function serveState(
       isConnected: () => isConnected,
       moving: { moveTo: async (host) => ({ isHere: openAuthority.isHere(host), untold: [] }) },
       replaceKeys() {},
+      inquire() {},
       async renewReports() {},
     },
   });

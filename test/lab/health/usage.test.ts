@@ -76,4 +76,41 @@ describeLab('the usage of volumes', () => {
     ]);
     expect(otherOf(usage) - otherOf(before)).toBeCloseTo(52 * MiB, -7);
   });
+
+  test('a refresh needs no walk, and reaches all names', async () => {
+    await Promise.all(
+      mortar.lab.servers.map((server) =>
+        server.sh(`sed -i 's/^entries_per_second.*/entries_per_second = 0/' /etc/mortar/agent.toml
+          systemctl restart mortar-privileged`),
+      ),
+    );
+    await sh(
+      String.raw`cd /mnt/sharded; mkdir "$(printf 'new\351')"; head -c 30M /dev/urandom >"$(printf 'new\351/é')"; sync`,
+    );
+    await mortar.until('the walk to be off', async () => {
+      const { disks, refreshes, scannedAt }: UsageView = await mortar.get('/v1/volumes/sharded/usage');
+      const { items } = await mortar.get('/v1/bricks?volume=sharded');
+      return (
+        scannedAt === null &&
+        disks.length === 3 &&
+        refreshes?.length === 0 &&
+        items.every(({ isUp }: { isUp: boolean }) => isUp)
+      );
+    });
+    const { stdout, stderr } = await runMortar(['usage', 'sharded', '--refresh', '--json'], {
+      url: mortar.url,
+    });
+    expect(stderr).toBe('');
+    const usage: UsageView = JSON.parse(stdout);
+    expect(usage.largestFiles[0]?.path).toBe('/new\\351/é');
+    expect(usage.directories.map(({ path }) => path)).toEqual([
+      '/new\\351',
+      '/films',
+      '/films/2026',
+      '/small files',
+    ]);
+    expect(usage.directories.filter(({ isPartial }) => isPartial)).toEqual([]);
+    const du = Number.parseInt(await sh('du -sB1 /mnt/sharded'), 10);
+    expect(Math.abs((usage.files?.bytes ?? 0) - du) / du).toBeLessThan(0.02);
+  });
 });

@@ -58,7 +58,7 @@ const state = buildState(
           seenAt: morning,
           value: [seenDisk('sdd', { smart: { health: 'passed', detail: null } })],
         },
-      }))(withCopy(report)),
+      }))(withCopy({ ...report, refreshesUsage: true })),
     rest: {
       views: meshViews(names, () => ({})),
       histories: new Map([
@@ -139,6 +139,7 @@ for (const values of [past, ...past.disks, ...past.processes].flatMap(Object.val
   if (Array.isArray(values)) values.splice(0, values.length - 3);
 await ask('listMounts', 'GET /v1/mounts');
 // One hazard is enough for an example.
+await ask('refreshUsage', 'POST /v1/volumes/films/usage', {});
 await ask('getUsage', 'GET /v1/volumes/films/usage');
 await ask('listSnapshots', 'GET /v1/snapshots?limit=1');
 await ask('getSnapshots', 'GET /v1/volumes/films/snapshots');

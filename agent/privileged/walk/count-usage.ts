@@ -1,0 +1,74 @@
+// The task of the reader that adds up a brick at full speed, by the rules of the slow walk. It also reaches names that are not UTF-8.
+import { isUtf8 } from 'node:buffer';
+import { statfsSync } from 'node:fs';
+import { type BrickUsage, maxUsagePathChars } from '../../../shared/model/report/brick-usage.ts';
+import { bytesOf, type Entry, isDirectory, linkAttribute, textOf } from '../reader/entry.ts';
+import { requireBrick } from '../reader/find-entry.ts';
+import { readBrick } from '../reader/read-brick.ts';
+import { kindOfMode, shardsIn, shownBytesOf } from './parse-entries.ts';
+import { addToTally, type Counted, emptyTally, type TallyRules } from './tally-usage.ts';
+import type { BrickKey } from './walk-store.ts';
+import { placeOf } from './walk-tree.ts';
+
+const shardAttribute = 'trusted.glusterfs.shard.file-size';
+const attributes = /^trusted\.glusterfs\.(dht\.linkto|shard\.file-size)$/;
+const batchLength = 1_024;
+
+export function countUsage({ path, volumeId, rules }: BrickKey & { readonly rules: TallyRules }): BrickUsage {
+  requireBrick(path, volumeId);
+  const usedAtStart = usedBytesAt(path);
+  let tally = emptyTally;
+  const batch: Counted[] = [];
+  for (const entry of countedIn(path))
+    if (batch.push(entry) === batchLength) tally = addToTally(tally, batch.splice(0), rules);
+  return { ...addToTally(tally, batch, rules), filesystemBytes: Math.min(usedAtStart, usedBytesAt(path)) };
+}
+
+function* countedIn(brick: string): Generator<Counted> {
+  const paths = new WeakMap<Entry, string>();
+  const directoryOf = ({ parent }: Entry): string => (parent && paths.get(parent)) ?? '';
+  const roleOf = (entry: Entry) => placeOf(directoryOf(entry), entry.name);
+  const skips = (entry: Entry): boolean => roleOf(entry) === 'ignored';
+  for (const walk of [
+    readBrick(brick, { attributes, skips }),
+    readBrick(brick, { top: '.glusterfs', skips }),
+  ]) {
+    for (const entry of walk) {
+      if (entry.parent === null) continue;
+      const [directory, role] = [directoryOf(entry), roleOf(entry)];
+      const path = `${directory && `${directory}/`}${readable(entry.name)}`.slice(0, maxUsagePathChars);
+      if (isDirectory(entry)) paths.set(entry, path);
+      if (role !== 'passage') yield asCounted(entry, path, role === 'link' ? 'links' : 'names');
+    }
+  }
+}
+
+function asCounted({ status, attributes }: Entry, path: string, place: Counted['place']): Counted {
+  const { type, hasMoveBits } = kindOfMode(status.mode);
+  const { links, size, usedBytes: diskBytes } = status;
+  const identity =
+    attributes.size === 0
+      ? null
+      : { isPointer: attributes.has(linkAttribute), ...shardsIn(attributes.get(shardAttribute)) };
+  return {
+    path,
+    place,
+    type,
+    hasMoveBits,
+    links,
+    diskBytes,
+    shownBytes: shownBytesOf(size, diskBytes),
+    identity,
+  };
+}
+
+function readable(name: string): string {
+  if (!/[\x80-\xff]/.test(name)) return name;
+  const bytes = bytesOf(name);
+  return isUtf8(bytes) ? bytes.toString() : textOf(name);
+}
+
+function usedBytesAt(path: string): number {
+  const { blocks, bfree, bsize } = statfsSync(path);
+  return (blocks - bfree) * bsize;
+}
