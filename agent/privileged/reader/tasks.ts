@@ -1,9 +1,18 @@
 // What the reader can be asked to do. A task takes one value and returns one, both as JSON. It may be killed at any line and run again.
 
 import { takeCensusTask } from '../census/program/census-task.ts';
+import { compareLists } from '../scrub/program/compare-lists.ts';
+import { listBrick } from '../scrub/program/list-brick.ts';
+import { fetchSuspects, lookAgain } from '../scrub/program/look-again.ts';
+import { closeWorkspace } from '../scrub/program/workspace.ts';
 import { countUsage } from '../walk/count-usage.ts';
 
 export const tasks = {
+  'scrub-close': closeWorkspace,
+  'scrub-compare': compareLists,
+  'scrub-fetch': fetchSuspects,
+  'scrub-list': listBrick,
+  'scrub-look': lookAgain,
   census: takeCensusTask,
   usage: countUsage,
 } satisfies Record<string, (input: never) => unknown>;
