@@ -9,7 +9,7 @@ import type { Bench, BenchRow } from './bench.ts';
 
 const smallest = 1_000;
 const perDirectory = 100;
-const mostMebibytes = 64;
+const mostMebibytes = 100;
 
 export const census: Bench = {
   name: 'census',

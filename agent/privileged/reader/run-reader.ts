@@ -7,10 +7,11 @@ import type { InputOf, ResultOf, TaskName } from './tasks.ts';
 
 export const readerProgram = '/usr/lib/mortar/reader.mjs';
 
-/** A small young generation and no threads for the compiler keep it small. Early versions of Node 24 warn of their SQLite. */
+/** A heap that grows slowly and no threads for the compiler keep it small. Early versions of Node 24 warn of their SQLite. */
 export const readerOptions = [
   '--max-semi-space-size=1',
   '--max-old-space-size=256',
+  '--heap-growing-percent=25',
   '--single-threaded',
   '--no-warnings',
 ];

@@ -33,6 +33,7 @@ const basicStatus = 0x7ff;
 /** The kernel allocates as much as it is offered for an attribute, so the first attempt is small. */
 const [usualBytes, mostBytes] = [512, 65_536];
 const [path, key, answer] = [Buffer.alloc(4097), Buffer.alloc(257), Buffer.alloc(mostBytes)];
+const [asPath, asKey] = [writerTo(path), writerTo(key)];
 const numbers = new DataView(answer.buffer, answer.byteOffset);
 
 export interface Status {
@@ -61,12 +62,12 @@ export interface Listed {
 
 /** Never follows a link in the last part of `name`. */
 export function openAt(directory: number, name: string, flags: number): number {
-  return checked(c.openat(directory, text(path, name), flags | constants.O_NOFOLLOW | closeOnExec));
+  return checked(c.openat(directory, asPath(name), flags | constants.O_NOFOLLOW | closeOnExec));
 }
 
 /** The empty name is `directory` itself, which can then be any descriptor. */
 export function statusAt(directory: number, name: string): Status {
-  checked(c.statx(directory, text(path, name), statusFlags, basicStatus, answer));
+  checked(c.statx(directory, asPath(name), statusFlags, basicStatus, answer));
   return {
     mode: numbers.getUint16(28, true),
     uid: numbers.getUint32(20, true),
@@ -87,7 +88,7 @@ function deviceOf(major: number, minor: number): number {
 }
 
 export function targetAt(directory: number, name: string): string {
-  return answer.toString('latin1', 0, checked(c.readlinkat(directory, text(path, name), answer, 4096)));
+  return answer.toString('latin1', 0, checked(c.readlinkat(directory, asPath(name), answer, 4096)));
 }
 
 export function enter(directory: number): void {
@@ -119,13 +120,20 @@ export function attributeNames(file: number | string): string[] {
   const list = typeof file === 'number' ? c.listxattr : c.llistxattr;
   let length = list(placeOf(file), answer, usualBytes);
   if (length < 0 && koffi.errno() === koffi.os.errno.ERANGE) length = list(path, answer, mostBytes);
-  return checked(length) === 0 ? [] : answer.toString('latin1', 0, length - 1).split('\0');
+  const letters = answer.toString('latin1', 0, checked(length));
+  const names: string[] = [];
+  // Faster than `split`.
+  for (let at = 0, end = 0; at < length; at = end + 1) {
+    end = letters.indexOf('\0', at);
+    names.push(letters.slice(at, end));
+  }
+  return names;
 }
 
 /** In hexadecimal digits, or null if `file` lacks it. */
 export function attributeOf(file: number | string, name: string): string | null {
   const get = typeof file === 'number' ? c.getxattr : c.lgetxattr;
-  let length = get(placeOf(file), text(key, name), answer, usualBytes);
+  let length = get(placeOf(file), asKey(name), answer, usualBytes);
   if (length < 0 && koffi.errno() === koffi.os.errno.ERANGE) length = get(path, key, answer, mostBytes);
   if (length < 0 && koffi.errno() === koffi.os.errno.ENODATA) return null;
   return answer.toString('hex', 0, checked(length));
@@ -133,7 +141,7 @@ export function attributeOf(file: number | string, name: string): string | null 
 
 export function setAttribute(file: number, name: string, hex: string): void {
   const value = Buffer.from(hex, 'hex');
-  checked(c.setxattr(placeOf(file), text(key, name), value, value.length, 0));
+  checked(c.setxattr(placeOf(file), asKey(name), value, value.length, 0));
 }
 
 /** Returns null if a client has deleted what `call` needs, or has replaced it by something of another type. */
@@ -152,15 +160,20 @@ export function pinnedPath(descriptor: number): string {
 }
 
 function placeOf(file: number | string): Buffer {
-  return text(path, typeof file === 'number' ? pinnedPath(file) : file);
+  return asPath(typeof file === 'number' ? pinnedPath(file) : file);
 }
 
-/** For short names, a loop is faster than a call of Node. */
-function text(buffer: Buffer, name: string): Buffer {
-  if (name.length >= buffer.length) throw failure(koffi.os.errno.ENAMETOOLONG ?? 0);
-  for (let at = 0; at < name.length; at += 1) buffer[at] = name.charCodeAt(at);
-  buffer[name.length] = 0;
-  return buffer;
+/** Several calls in a row have the same name. For short ones, a loop is faster than a call of Node. */
+function writerTo(buffer: Buffer): (name: string) => Buffer {
+  let last = '';
+  return (name) => {
+    if (name === last) return buffer;
+    if (name.length >= buffer.length) throw failure(koffi.os.errno.ENAMETOOLONG ?? 0);
+    for (let at = 0; at < name.length; at += 1) buffer[at] = name.charCodeAt(at);
+    buffer[name.length] = 0;
+    last = name;
+    return buffer;
+  };
 }
 
 function long(at: number): number {

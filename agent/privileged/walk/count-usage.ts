@@ -12,7 +12,9 @@ import { placeOf } from './walk-tree.ts';
 
 const shardAttribute = 'trusted.glusterfs.shard.file-size';
 const attributes = /^trusted\.glusterfs\.(dht\.linkto|shard\.file-size)$/;
-const batchLength = 1_024;
+const batchLength = 256;
+/** The role of an entry follows from the start of its path. */
+const decidingChars = '.glusterfs/00/00/0'.length;
 
 export function countUsage({ path, volumeId, rules }: BrickKey & { readonly rules: TallyRules }): BrickUsage {
   requireBrick(path, volumeId);
@@ -27,7 +29,7 @@ export function countUsage({ path, volumeId, rules }: BrickKey & { readonly rule
 function* countedIn(brick: string): Generator<Counted> {
   const paths = new WeakMap<Entry, string>();
   const directoryOf = ({ parent }: Entry): string => (parent && paths.get(parent)) ?? '';
-  const roleOf = (entry: Entry) => placeOf(directoryOf(entry), entry.name);
+  const roleOf = (entry: Entry) => placeOf(directoryOf(entry).slice(0, decidingChars), entry.name);
   const skips = (entry: Entry): boolean => roleOf(entry) === 'ignored';
   for (const walk of [
     readBrick(brick, { attributes, skips }),
@@ -36,7 +38,7 @@ function* countedIn(brick: string): Generator<Counted> {
     for (const entry of walk) {
       if (entry.parent === null) continue;
       const [directory, role] = [directoryOf(entry), roleOf(entry)];
-      const path = `${directory && `${directory}/`}${readable(entry.name)}`.slice(0, maxUsagePathChars);
+      const path = pathIn(directory, entry.name);
       if (isDirectory(entry)) paths.set(entry, path);
       if (role !== 'passage') yield asCounted(entry, path, role === 'link' ? 'links' : 'names');
     }
@@ -60,6 +62,12 @@ function asCounted({ status, attributes }: Entry, path: string, place: Counted['
     shownBytes: shownBytesOf(size, diskBytes),
     identity,
   };
+}
+
+/** All entries below a long path share one text. */
+function pathIn(directory: string, name: string): string {
+  if (directory.length >= maxUsagePathChars) return directory;
+  return directory === '' ? readable(name) : `${directory}/${readable(name)}`;
 }
 
 function readable(name: string): string {

@@ -37,7 +37,11 @@ export function compareLists(
     });
   }
   for (const statement of differences.split(/;$/m)) exec(statement);
-  return { names: countNames(database), report, ...writeReport(database, report) };
+  return {
+    names: countNames(database),
+    report: report as Comparison['report'],
+    ...writeReport(database, report),
+  };
 }
 
 function countNames(database: DatabaseSync): number {
