@@ -187,6 +187,7 @@ export function createAgent(edges: AgentEdges): Agent {
       scrubsBricks: true,
       inspectsHeals: true,
       refreshesUsage: true,
+      watchesCrashes: true,
       provesExpansions: true,
       ...(portChecks && { portChecks: portChecks.checks() }),
       ...(isQuiet() && { isQuiet: true }),

@@ -92,12 +92,14 @@ function isInTrouble({
   usageRefresh,
   isHealDaemonDown = false,
   isDiskHanging = false,
+  marking,
 }: Brick): boolean {
   return (
     pendingHeals !== 0 ||
     isHealDaemonDown ||
     isDiskHanging ||
     usageRefresh?.isRunning === true ||
+    marking?.status === 'running' ||
     (walk?.tampered.length ?? 0) > 0 ||
     walk?.halfMoved !== undefined
   );

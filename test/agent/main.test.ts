@@ -89,6 +89,7 @@ test('without bus and privileged process it goes on, and when the bus comes it r
     scrubsBricks: true,
     inspectsHeals: true,
     refreshesUsage: true,
+    watchesCrashes: true,
     sections: {
       filesystems: { kind: 'seen' },
       slots: {

@@ -6,14 +6,16 @@ import { listBrick } from '../scrub/program/list-brick.ts';
 import { fetchSuspects, lookAgain } from '../scrub/program/look-again.ts';
 import { closeWorkspace } from '../scrub/program/workspace.ts';
 import { countUsage } from '../walk/count-usage.ts';
+import { listChanges } from './list-changes.ts';
 
 export const tasks = {
+  census: takeCensusTask,
+  'list-changes': listChanges,
   'scrub-close': closeWorkspace,
   'scrub-compare': compareLists,
   'scrub-fetch': fetchSuspects,
   'scrub-list': listBrick,
   'scrub-look': lookAgain,
-  census: takeCensusTask,
   usage: countUsage,
 } satisfies Record<string, (input: never) => unknown>;
 

@@ -10,6 +10,7 @@ import { accountFindings } from './account-findings.ts';
 import { subvolumeFindings } from './brick-findings.ts';
 import { censusFindings } from './census-findings.ts';
 import { configurationFindings } from './configuration-findings.ts';
+import { crashFindings, untilHeardAgain } from './crash-findings.ts';
 import { deadDiskFindings } from './dead-disk-findings.ts';
 import { diskFindings } from './disk-findings.ts';
 import { diskSupplyFindings } from './disk-supply-findings.ts';
@@ -29,6 +30,7 @@ import { portFindings } from './port-findings.ts';
 import { redundancyFindings } from './redundancy-findings.ts';
 import { replicationFindings } from './replication-findings.ts';
 import { reportFindings } from './report-findings.ts';
+import { scrubFindings } from './scrub-findings.ts';
 import { serverFindings } from './server-findings.ts';
 import { slowDiskFindings } from './slow-disk-findings.ts';
 import { smartFindings } from './smart-findings.ts';
@@ -63,10 +65,11 @@ export function collectFindings(
     ...systemDiskFindings(cluster),
     ...thinPoolFindings(state, cluster),
     ...diskSupplyFindings(state, cluster),
-    ...cluster.volumes.flatMap(subvolumeFindings),
+    ...cluster.volumes.flatMap((volume) => subvolumeFindings(state, cluster, volume)),
     ...cluster.volumes.flatMap(optionFindings),
     ...hazardFindings(state, cluster),
     ...redundancyFindings(state, cluster),
+    ...crashFindings(state, cluster),
     ...volumeFindings(state, cluster, conclusions),
     ...clientFindings(state, cluster),
     ...replicationFindings(cluster),
@@ -77,11 +80,16 @@ export function collectFindings(
     ...firewallFindings(state, cluster),
     ...portFindings(state, cluster),
     ...censusFindings(state, cluster),
+    ...scrubFindings(state, cluster),
     ...planFindings(state, cluster, conclusions),
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),
   ];
   const traced = traceCauses(
-    withOwn(withMesh(holdRemovals(findings, cluster), cluster), state, cluster.now),
+    withOwn(
+      untilHeardAgain(withMesh(holdRemovals(findings, cluster), cluster), state, cluster),
+      state,
+      cluster.now,
+    ),
     cluster,
   );
   return sortFindings(markExpected(traced, state.intent.maintenance, cluster));

@@ -4,15 +4,16 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { expectVerified } from '../machinery/clients/expect-intact.ts';
 import { makeVolume } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
-import { syncDisks } from '../machinery/faults/power-cut.ts';
 import { readHealth } from '../machinery/operator/follow-remedy.ts';
 import { codeUnder } from '../machinery/operator/read-guide.ts';
+import { typeMortar } from '../machinery/operator/terminal.ts';
 import { type MortarLab, startMortarLab, untilReported, writerProgram } from '../mortar.ts';
 
 const mebibyte = 1024 ** 2;
@@ -22,12 +23,8 @@ const list = '/var/tmp/list.jsonl';
 /** Enough for three servers: a boot, the heals after it, and the minute for which a server must be healthy. */
 const limitMs = 570_000;
 
-const lab = `${process.execPath} test/lab/main.ts --lab ${name}`;
-/**
- * As an update does, it stops glusterd and with it the bricks, so clients are notified and do not wait for a timeout. The server stays
- * offline for as long as a real one needs to restart, so that the outage is seen.
- */
-const restart = `${lab} on $SERVER sh -c "systemctl stop glusterd; ${syncDisks}" && ${lab} kill $SERVER && sleep 20 && ${lab} boot $SERVER`;
+/** As long as a real server needs to restart, so that the outage is seen. */
+const offMs = 20_000;
 
 describeLab('servers in maintenance', () => {
   let mortar: MortarLab;
@@ -42,7 +39,7 @@ describeLab('servers in maintenance', () => {
   });
   afterAll(() => mortar?.stop());
 
-  test('go down one after the other under a volume that is written to', async () => {
+  test('go down one after the other under a volume that is written to', async ({ annotate }) => {
     const client = mortar.lab.server(4);
     await client.sh(`mkdir ${mountPoint}
       mount -t glusterfs -o backup-volfile-servers=gluster2:gluster3 gluster1:/vol1 ${mountPoint}`);
@@ -55,12 +52,28 @@ describeLab('servers in maintenance', () => {
     // After an early failure the test does not wait for the writer, whose end would be an unhandled rejection.
     writing.catch(() => {});
 
-    const words = ['maintenance', '--all', '--reason', 'a new kernel', '--run', restart];
+    await makeVolume([mortar.lab.server(2)], { name: 'alone', shape: 'distribute', slot: '/bricks/b2' });
+    await mortar.lab.server(2).sh('umount /mnt/alone');
+    await untilReported(mortar, 'alone', 1);
+    await expect(typeMortar(mortar, 'maintenance --all')).rejects.toThrow(
+      /alone would go offline with gluster2/,
+    );
+
+    // Like `systemctl reboot`, the command returns before the server goes down.
+    const restart = `touch ${mortar.directory}/restart-$SERVER`;
+    const restarts = new Map<string, Promise<void>>();
+    const words = ['maintenance', '--all', '--allow-outage', 'alone', '--reason', 'kernel', '--run', restart];
     const command = spawn(process.execPath, ['coordinator/cli/main.ts', ...words, '--url', mortar.url]);
-    const output = text(command.stdout);
+    const output = Promise.all([text(command.stdout), text(command.stderr)]).then((parts) => parts.join(''));
     const ended = once(command, 'exit');
     const expected = new Set<string>();
     while (command.exitCode === null) {
+      for (const server of mortar.lab.servers)
+        if (!restarts.has(server.name) && existsSync(`${mortar.directory}/restart-${server.name}`))
+          restarts.set(
+            server.name,
+            server.reboot(() => delay(offMs)),
+          );
       const { maintenance } = await mortar.get('/v1/maintenance');
       if (maintenance?.phase === 'offline' && maintenance.findings.length > 0)
         expected.add(maintenance.server);
@@ -70,7 +83,21 @@ describeLab('servers in maintenance', () => {
       );
       await Promise.race([ended, delay(500)]);
     }
+    await Promise.all(restarts.values());
     expect(await output).toMatch(/The maintenance is complete\.\n$/);
+    const lines = (await output).trimEnd().split('\n');
+    expect(lines.length, await output).toBeLessThanOrEqual(25);
+    expect(await output).toContain('drops all locks');
+    expect(await output).not.toMatch(/firewall|may not have been made/);
+    // The line of the last server is the result.
+    for (const server of ['gluster1', 'gluster2']) {
+      const phases = ['can go offline now', 'is offline', 'is online again', 'is online and healed'];
+      const seen = lines.flatMap((line) =>
+        phases.filter((each) => line.startsWith(`MAINTENANCE  ${server} ${each}`)),
+      );
+      expect(seen, await output).toEqual(phases);
+    }
+    await annotate(await output);
     expect(command.exitCode).toBe(0);
     expect([...expected]).toEqual(['gluster1', 'gluster2', 'gluster3']);
 
@@ -78,6 +105,7 @@ describeLab('servers in maintenance', () => {
     expect(JSON.parse(await writing)).toMatchObject({ error: null });
     await expectVerified(client.sh(`${writerProgram} verify ${mountPoint} ${list}`));
     const heals = await mortar.lab.server(1).sh('gluster volume heal vol1 info summary');
+    await mortar.lab.server(1).sh('gluster --mode=script volume stop alone');
     expect(heals.match(/Total Number of entries: .*/g)).toEqual(Array(3).fill('Total Number of entries: 0'));
   });
 

@@ -14,6 +14,7 @@ import {
   type VolumeSpec,
 } from '../../../support/clusters/cluster-builder.ts';
 import { withConnected } from '../../../support/clusters/connected-clients.ts';
+import { crashOn, markedOn } from '../../../support/clusters/crashes.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 import { declaring } from '../../../support/clusters/declaring.ts';
 import { lostSubject, reportingLost, withLostDisk } from '../../../support/clusters/lost-disks.ts';
@@ -23,6 +24,7 @@ import { onVolumes, snapshotFrom } from '../../../support/clusters/volume-snapsh
 import { cluster, uneven } from '../../../support/plans/decided-growth.ts';
 import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
 import { bricksOn } from '../../../support/plans/replacement-cases.ts';
+import { scrubbed } from '../../../support/reports/scrub-results.ts';
 import { gluster } from '../../../support/reports/section-changes.ts';
 
 /** `spec` has the time, the policies and the memory of the coordinator. */
@@ -101,7 +103,25 @@ function declared(volume: object, clients: readonly string[] = []): Scene {
     withConnected(scene(cluster(60), change!)({ ...spec, rest: { ...rest, ...spec.rest } }), clients);
 }
 
+const crashed = (...changes: Change[]): Scene => scene(cluster(60), crashOn('gluster2'), ...changes);
+
 export const coordinatorTrials = {
+  'mark-changes': {
+    step: 'mark-changes',
+    due: crashed(),
+    harmful: {
+      'a crash of the other brick': crashed(crashOn('gluster1')),
+      'a restart of the other brick': crashed(bricks('gluster1', { restartedAt: morning })),
+      'data that only the crashed brick had': crashed(crashOn('gluster2', { hadPendingHeals: true })),
+    },
+  },
+  'settle-crash': {
+    step: 'settle-crash',
+    due: crashed(markedOn('gluster1', ['gluster2'])),
+    harmful: {
+      'a pending heal': crashed(markedOn('gluster1', ['gluster2']), bricks('gluster1', { pendingHeals: 1 })),
+    },
+  },
   'reclaim-space': {
     step: 'reclaim-space',
     due: scene(cluster(15, {})),
@@ -138,6 +158,14 @@ export const coordinatorTrials = {
     harmful: { 'an active snapshot': thin({ freeGiB: 40 }, snapshots(true)) },
   },
   'count-waste': { step: 'count-waste', due: scene(cluster(15, {}), bricks('gluster1', { waste: {} })) },
+  'scrub-brick': {
+    step: 'scrub-brick',
+    due: (spec) => scrubbed(scene(cluster(60))(spec), {}),
+    harmful: {
+      'a brick that is down': (spec) =>
+        scrubbed(scene(cluster(60), bricks('gluster2', { isUp: false }))(spec), {}),
+    },
+  },
   'take-census': { step: 'take-census', due: scene(uneven(60, 60), leftCensus) },
   expand: {
     step: 'add-brick',
@@ -168,6 +196,18 @@ export const coordinatorTrials = {
         bricks('gluster1', { pendingHeals: 9, lingeringHeals: 9 }),
       ),
       'a reserve for a root slot': scene(lostOne({ root: {} }, { reserve: null }), lost, onRoots()),
+    },
+  },
+  'restart-crashed': {
+    step: 'force-start',
+    due: scene(cluster(60), bricks('gluster2', { isUp: false, fatalSignal: 11 })),
+    harmful: {
+      'a stopped brick': scene(cluster(60), bricks('gluster2', { isUp: false })),
+      'a stopped partner': scene(
+        cluster(60),
+        bricks('gluster1', { isUp: false }),
+        bricks('gluster2', { isUp: false, fatalSignal: 11 }),
+      ),
     },
   },
   'renew-task': { step: 'fix-layout', due: afterDeadDisk() },
