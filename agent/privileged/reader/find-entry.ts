@@ -5,8 +5,8 @@ import { describe, type Entry, isDirectory, textOf, type Wanted } from './entry.
 import { asDigits, handleOf, rootGfid } from './handles.ts';
 import { attributeOf, openAt, pathOnly, unlessGone } from './system-calls.ts';
 
-/** A client can nest directories without end, and each level of a walk holds a descriptor. */
-export const mostLevels = 20_000;
+/** A client can nest directories without end, and each level of a walk holds a descriptor and 3 KiB. A path has 2,048 levels at most. */
+export const mostLevels = 5_000;
 
 const directoryHandle = /^\.\.\/\.\.\/..\/..\/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\/([^/]+)$/;
 
