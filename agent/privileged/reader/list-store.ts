@@ -13,7 +13,7 @@ export interface ListStore {
   readonly brick: string;
   /** Such as `BRICK/.glusterfs/mortar-census`. Its owner creates and deletes it. */
   readonly directory: string;
-  /** 32 random hexadecimal digits. Whoever knows them can read the lists. */
+  /** 32 random hexadecimal digits. A server needs them to read the lists. */
   readonly key: string;
 }
 
@@ -45,7 +45,7 @@ export function openDatabase(directory: string, name: string | null, isDurable =
   return database;
 }
 
-/** Throws if the disk is nearly full. So does a directory that was deleted, which ends a task that nobody waits for. Returns the bytes. */
+/** Throws if the disk is nearly full. So does a directory that was deleted, which ends an abandoned task. Returns the bytes. */
 export function requireRoom(directory: string): number {
   const { bfree, blocks, bsize } = statfsSync(directory);
   if (bfree < leastFreeShare * blocks) throw tooFull();

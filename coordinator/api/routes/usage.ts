@@ -26,11 +26,7 @@ export function addUsageRoutes(api: Api, coordination: Coordination): void {
     summary: 'Start a fast scan of the bricks of a volume, for its usage',
     params: Type.Object({ name: VolumeName }),
     body: Strict({}),
-    response: { 202: UsageRequest },
-    handler({ params: { name } }, reply) {
-      const request = coordination.refreshUsage(findVolume(coordination.snapshot(), name));
-      void reply.code(202);
-      return request;
-    },
+    response: { 200: UsageRequest },
+    handler: ({ params: { name } }) => coordination.refreshUsage(findVolume(coordination.snapshot(), name)),
   });
 }
