@@ -89,6 +89,7 @@ function isUnsettled(gluster: Gluster): boolean {
 function isInTrouble({
   pendingHeals,
   walk,
+  usageRefresh,
   isHealDaemonDown = false,
   isDiskHanging = false,
   marking,
@@ -97,6 +98,7 @@ function isInTrouble({
     pendingHeals !== 0 ||
     isHealDaemonDown ||
     isDiskHanging ||
+    usageRefresh?.isRunning === true ||
     marking?.status === 'running' ||
     (walk?.tampered.length ?? 0) > 0 ||
     walk?.halfMoved !== undefined

@@ -5,16 +5,18 @@ import { compareLists } from '../scrub/program/compare-lists.ts';
 import { listBrick } from '../scrub/program/list-brick.ts';
 import { fetchSuspects, lookAgain } from '../scrub/program/look-again.ts';
 import { closeWorkspace } from '../scrub/program/workspace.ts';
+import { countUsage } from '../walk/count-usage.ts';
 import { listChanges } from './list-changes.ts';
 
 export const tasks = {
   census: takeCensusTask,
   'list-changes': listChanges,
-  'scrub-list': listBrick,
-  'scrub-fetch': fetchSuspects,
-  'scrub-look': lookAgain,
-  'scrub-compare': compareLists,
   'scrub-close': closeWorkspace,
+  'scrub-compare': compareLists,
+  'scrub-fetch': fetchSuspects,
+  'scrub-list': listBrick,
+  'scrub-look': lookAgain,
+  usage: countUsage,
 } satisfies Record<string, (input: never) => unknown>;
 
 export type TaskName = keyof typeof tasks;
