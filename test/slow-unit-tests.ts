@@ -120,7 +120,7 @@ export const slowUnitTests = [
   ['coordinator/loop/membership', 3, 'main'],
   ['coordinator/notify/', 10, 'main'],
   ['coordinator/remedies', 13, 'gate', 'core/health/ findings/catalogue/'],
-  ['coordinator/standby/replica', 13, 'gate', 'coordinator/standby/'],
+  ['coordinator/standby/replica', 25, 'gate', 'coordinator/standby/'],
   ['coordinator/store/', 10, 'main'],
   ['coordinator/store/crash', 7, 'gate', 'coordinator/store/'],
   ['coordinator/store/damaged-cache', 3, 'main'],

@@ -110,6 +110,20 @@ test('a leader that was cut off sends no late alarm about its majority', async (
   expect(chat.news.filter((each) => /no-majority|standby-missing/.test(each))).toEqual([]);
 });
 
+test('the next leader sends the all-clear of an alert, once and in time', async () => {
+  const { a, chat, silent, pass } = await start();
+  const aboutServer = () => chat.news.filter((each) => / server-\S+ gluster1$/.test(each));
+  silent.add('gluster1');
+  await pass(minuteMs);
+  const [alert] = aboutServer();
+  expect(alert).toMatch(/^finding /);
+  silent.clear();
+  await pass(2 * minuteMs);
+  a.kill();
+  await pass(9 * minuteMs);
+  expect(aboutServer()).toEqual([alert, alert?.replace('finding', 'finding-over')]);
+});
+
 test('a takeover delivers the queued alerts once, and none about agents that are reconnecting', async () => {
   const [calm, failing] = [await start(), await start()];
   await calm.pass(3 * minuteMs);
