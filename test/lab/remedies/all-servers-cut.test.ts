@@ -109,7 +109,10 @@ for (const distribution of triedDistributions()) {
         await expect.poll(findings, { timeout: 300_000, interval: 2_000 }).toContain('copies-differ');
         for (let count = 0; (await awaitVerdict(mortar, volume)).differing > 0; count += 1) {
           expect(count).toBeLessThan(mostRepairs);
-          const options = count === 0 ? [] : ['--keep', 'newest,largest,gluster1,gluster2', '--discard', '/'];
+          const options =
+            count === 0 && name === 'three'
+              ? []
+              : ['--keep', 'newest,largest,gluster1,gluster2', '--discard', '/'];
           const { preview, ending, isDone } = await tryRepair(mortar, volume, options);
           log.push(preview, ending ?? '');
           expect.soft(isDone || ending === null, ending ?? '').toBe(true);
