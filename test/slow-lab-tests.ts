@@ -39,7 +39,7 @@ export const slowLabTests = {
     ['lab/health/quotas', 100, 'turn', 'quota'],
     ['lab/health/scrub', 400, 'turn', 'scrub privileged/reader/'],
     ['lab/health/tampering', 120, 'turn', 'privileged/walk/ read-quarantine'],
-    ['lab/health/usage', 150, 'turn', 'privileged/walk/ find-leftovers usage.ts'],
+    ['lab/health/usage', 150, 'turn', 'privileged/walk/ privileged/reader/ find-leftovers usage.ts'],
     ['lab/installation/adoption', 43, 'turn', 'declared/export- coordinator/store/'],
     ['lab/installation/another-machine', 140, 'turn', 'move-coordinator backup commands/move commands/restore guide/access'],
     ['lab/installation/bare-servers', 75, 'turn', 'core/declared/ form-pool plan-creation plan-first-disks'],

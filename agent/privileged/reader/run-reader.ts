@@ -7,11 +7,12 @@ import type { InputOf, ResultOf, TaskName } from './tasks.ts';
 
 export const readerProgram = '/usr/lib/mortar/reader.mjs';
 
-/** A heap that grows slowly and no threads for the compiler keep it small. Early versions of Node 24 warn of their SQLite. */
+/** These keep it small: else the engine takes a batch of entries for long-lived. Early versions of Node 24 warn of their SQLite. */
 export const readerOptions = [
   '--max-semi-space-size=1',
   '--max-old-space-size=256',
   '--heap-growing-percent=25',
+  '--no-allocation-site-pretenuring',
   '--single-threaded',
   '--no-warnings',
 ];
