@@ -58,7 +58,7 @@ export const slowLabTests = {
     ['lab/moves/rebalance', 380, 'turn', 'rebalance judge-balance'],
     ['lab/moves/shrink', 252, 'gate', 'shrink remove-brick'],
     ['lab/moves/unsafe-options', 66, 'turn', 'unsafe-options'],
-    ['lab/moves/verified', 240, 'turn', 'census verified-moves verification'],
+    ['lab/moves/verified', 240, 'turn', 'census privileged/reader/ verified-moves verification'],
     ['lab/network/configuration', 220, 'turn', 'hosts-block hosts-file privileged/configuration/ core/configuration/'],
     ['lab/network/firewall', 130, 'turn', 'firewall'],
     ['lab/network/geo-replication', 420, 'turn', 'replicat session-'],

@@ -6,14 +6,8 @@ import { openDatabase } from '../../reader/list-store.ts';
 import { readBrick } from '../../reader/read-brick.ts';
 import { readChanges } from './changelog.ts';
 import { extrasOf } from './extras.ts';
+import type { Name } from './lists.ts';
 import { workspaceOf } from './workspace.ts';
-
-export interface Name {
-  readonly entry: Entry;
-  /** As clients see it. */
-  readonly size: number | bigint;
-  readonly extras: string;
-}
 
 /** Clients that keep renaming new directories would never let the list end. */
 const mostPasses = 20;

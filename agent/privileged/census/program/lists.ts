@@ -1,8 +1,14 @@
 // The columns of the lists of a census.
 import type { SQLInputValue } from 'node:sqlite';
-import { bytesOf } from '../../reader/entry.ts';
+import { bytesOf, type Entry } from '../../reader/entry.ts';
 import type { Change } from './changelog.ts';
-import type { Name } from './list-names.ts';
+
+export interface Name {
+  readonly entry: Entry;
+  /** As clients see it. */
+  readonly size: number | bigint;
+  readonly extras: string;
+}
 
 export interface ListFormat<Row> {
   readonly columns: string;
