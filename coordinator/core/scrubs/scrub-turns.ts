@@ -19,7 +19,7 @@ import type { State } from '../cluster/state.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
 import { onlyAwaitsEnd } from '../execution/concurrent-plans.ts';
-import { healBacklog } from '../gates/heal-backlog.ts';
+import { healBacklog, isBacklog } from '../gates/heal-backlog.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { hasCrashed } from '../redundancy/crashed-bricks.ts';
@@ -119,6 +119,9 @@ function whySetWaits(
   if (unfilled.length > 0) return `${listBricks(unfilled)} must be filled by a heal`;
   const isUrgent = job.reason === 'crash' || job.leastRound > 1;
   if (isUrgent && Math.abs(now - job.askedAt) >= healWaitMs) return null;
-  const backlog = healBacklog(volume.kind, bricks);
+  // A busy dispersed set always has a few marks, and the bricks judge marked names themselves.
+  const backlog = healBacklog(volume.kind, bricks).filter(({ seen }) =>
+    isBacklog(volume.kind, seen?.pendingHeals ?? 0),
+  );
   return backlog.length > 0 ? `heals are pending on ${listBricks(backlog)}` : null;
 }

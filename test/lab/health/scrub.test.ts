@@ -20,7 +20,7 @@ const writer = `exec 3<>image
   for n in $(seq 100000); do
     head -c 4096 /dev/urandom | dd of=/dev/fd/3 bs=4096 seek=$((n * 37 % 512)) conv=notrunc status=none
     head -c $((n % 9 * 700)) /dev/urandom >new$1; mv new$1 file$((n % 7)); chmod 6$((n % 8))0 file$((n % 5))
-    echo line >>log; mkdir dir$1-$n; rmdir dir$1-$((n - 3)); rm -f file$((n % 11)); sleep 0.2
+    echo line >>log; mkdir dir$1-$n; rmdir dir$1-$((n - 3)); rm -f file$((n % 11)); sleep 0.5
   done 2>/dev/null`;
 
 const flip = (path: string, at: number): string =>
@@ -111,6 +111,13 @@ for (const distribution of triedDistributions())
           ),
         );
 
+      // A new mount may have written before it reached all bricks.
+      await mortar.until(`${name} to be healed`, async () => {
+        const info = await mortar.lab.server(1).sh(`gluster volume heal ${name} info`);
+        if (info.match(/entries: 0$/gm)?.length === bricks.length) return true;
+        await mortar.lab.server(1).sh(`gluster volume heal ${name}`);
+        throw new Error(info);
+      });
       for (const { index, sh } of writers)
         await sh(
           `systemd-run --unit writer-${name} --working-directory /mnt/${name}/busy sh /run/writer ${index}`,
@@ -147,7 +154,7 @@ for (const distribution of triedDistributions())
         mkdir /mnt/slow; ${mountCommand(first, 'slow', '/mnt/slow')}
         for n in $(seq 60); do head -c 1M /dev/urandom >/mnt/slow/$n; done; umount /mnt/slow`);
       await untilReported(mortar, 'slow', 3);
-      await typeMortar(mortar, `policy slow --set scrub.bytesPerSecond=${256 * 1024}`);
+      await typeMortar(mortar, 'policy slow --set scrub.bytesPerSecond=256KiB');
       await ask('slow --content --no-wait');
       await mortar.until('some progress', async () => ((await ask('slow --show')).running?.names ?? 0) > 4);
       await second.sh('systemctl restart mortar-privileged mortar-agent');

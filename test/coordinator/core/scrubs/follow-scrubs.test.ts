@@ -77,6 +77,12 @@ test.each([
   expect(pool.run(8, 10_000).view().verdict).toBe('equal');
 });
 
+test('the few marks of a busy dispersed set do not pause it', () => {
+  const pool = new ScrubbedPool(clusterWith({ kind: 'disperse', redundancy: 1 }));
+  pool.bricks.gluster1 = { pendingHeals: 3, lingeringHeals: 2 };
+  expect(pool.scrub().run().view().verdict).toBe('equal');
+});
+
 test('a frozen cluster gets no order', () => {
   const pool = new ScrubbedPool();
   pool.spec = { rest: { intent: { ...defaultClusterIntent, isFrozen: true } } };
