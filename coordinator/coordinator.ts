@@ -8,7 +8,7 @@ import type { Clock } from '../shared/runtime/clock.ts';
 import type { DroppedMessages } from '../shared/runtime/dropped-messages.ts';
 import type { Log } from '../shared/runtime/log.ts';
 import type { ReleaseStack } from '../shared/runtime/release-stack.ts';
-import { concludedIn } from './core/notifications/new-notifications.ts';
+import { concludedIn } from './core/notifications/conclusions.ts';
 import { isFresh } from './core/view/server-online.ts';
 import { createDisks, type DiskSetup } from './disks/create-disks.ts';
 import { createReportAsker } from './link/ask-for-reports.ts';
@@ -164,6 +164,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
     notifications: notifier,
     renewReports: async () => (isLeading() ? pacer.renewReports() : undefined),
     isConnected: () => bus.isConnected(),
+    inquire: senders.inquire,
     replaceKeys: (entry) => senders.replaceKeys(entry, live.view().servers.keys()),
   });
   const reportSaver = createReportSaver({ live, store, clock });

@@ -37,8 +37,9 @@ export const slowLabTests = {
     ['lab/expansion/zones', 112, 'turn', 'core/placement/'],
     ['lab/health/hanging-volumes', 89, 'turn', 'hanging-disks lookups-hang process-activity'],
     ['lab/health/quotas', 100, 'turn', 'quota'],
+    ['lab/health/scrub', 400, 'turn', 'scrub privileged/reader/'],
     ['lab/health/tampering', 120, 'turn', 'privileged/walk/ read-quarantine'],
-    ['lab/health/usage', 150, 'turn', 'privileged/walk/ find-leftovers usage.ts'],
+    ['lab/health/usage', 150, 'turn', 'privileged/walk/ privileged/reader/ find-leftovers usage.ts'],
     ['lab/installation/adoption', 43, 'turn', 'declared/export- coordinator/store/'],
     ['lab/installation/another-machine', 140, 'turn', 'move-coordinator backup commands/move commands/restore guide/access'],
     ['lab/installation/bare-servers', 75, 'turn', 'core/declared/ form-pool plan-creation plan-first-disks'],
@@ -57,7 +58,7 @@ export const slowLabTests = {
     ['lab/moves/rebalance', 380, 'turn', 'rebalance judge-balance'],
     ['lab/moves/shrink', 252, 'gate', 'shrink remove-brick'],
     ['lab/moves/unsafe-options', 66, 'turn', 'unsafe-options'],
-    ['lab/moves/verified', 240, 'turn', 'census verified-moves verification'],
+    ['lab/moves/verified', 240, 'turn', 'census privileged/reader/ verified-moves verification'],
     ['lab/network/configuration', 220, 'turn', 'hosts-block hosts-file privileged/configuration/ core/configuration/'],
     ['lab/network/firewall', 130, 'turn', 'firewall'],
     ['lab/network/geo-replication', 420, 'turn', 'replicat session-'],
@@ -113,6 +114,7 @@ export const slowLabTests = {
   // These run without other labs. They kill labs and look at the remains, print times, or wait for mounts that time out on busy disks.
   'lab-alone': [
     ['lab/disks/format-disk', 150, 'gate', 'format-disk privileged/disks/'],
+    ['lab/health/notifications', 1000, 'long', 'core/notifications/ loop/notifier delivery-queue restart-effects dead-containers'],
     ['lab/resilience/standby', 450, 'turn', 'coordinator/standby/ leadership'],
     ['lab/resilience/storm', 90, 'turn', 'pace-agents nats-server nats-bus'],
     ['lab/self-tests/lab', 100, 'turn', 'machinery/servers/ machinery/lab.ts'],

@@ -61,7 +61,7 @@ export async function healNames(work: LevelWork): Promise<Applied> {
 
 /** The name and what is below it. Throws if one of them must not be looked up. */
 async function namesToHeal(
-  { path, kept, isTree }: LevelName,
+  { path, kept, isTree, isMoved }: LevelName,
   comparer: Comparer,
   work: LevelWork,
 ): Promise<KeptName[]> {
@@ -77,6 +77,8 @@ async function namesToHeal(
     await judgeName(name, comparer, work).catch((error: Error) => {
       throw name.path === path ? error : leave(`${name.path}: ${error.message}`);
     });
+    // Its heal must wait for the next scrub, which lists the names in it.
+    if (isMoved && work.isDispersed) return [];
     const inside = isTree || work.isDispersed ? await namesIn(name.path, source, work) : null;
     if (inside !== null && work.isDispersed) await expectNoRemains(name.path, work);
     for (const child of isTree ? [...(inside ?? [])].slice(0, mostInTree - names.length) : [])
@@ -125,6 +127,8 @@ async function lookUp(names: readonly KeptName[], work: LevelWork): Promise<void
     work.unmounted,
     async ({ rootOf }) => {
       const root = await rootOf(subvolume);
+      // A dispersed set only creates a name at the second lookup, when the mount knows its gfid.
+      if (work.isDispersed) await tryEach(names, ({ path }) => withEntry(root, path, async () => null));
       await tryEach(names, ({ path }) =>
         withEntry(root, path, async ({ pinned }) => {
           const args = ['--absolute-names', '-n', 'trusted.ec.heal', pinned];

@@ -9,6 +9,7 @@ import { describeCheck, replicaWords } from '../../../shared/model/report/replic
 import { describeProof } from '../../../shared/model/volume/scrub-words.ts';
 import {
   decisionKinds,
+  decisionWordOf,
   decisionWords,
   policyModes,
   volumeKinds,
@@ -70,6 +71,8 @@ export const volumeList: List<VolumeSummary> = {
       words: decisionKinds,
       shown: decisionWords,
       value: ({ decision }) => decision?.kind ?? null,
+      text: ({ decision, criticalFinding }) =>
+        decision === null ? '-' : decisionWordOf(decision.kind, criticalFinding),
     },
     {
       title: 'PROVED EQUAL',
@@ -137,6 +140,7 @@ export function renderVolume(volume: VolumeView, width: number | null, isWide: b
     ...(quota == null ? [] : [`quota: ${size(quota.usedBytes)} used of ${size(quota.limitBytes)}`]),
     `policy: mode ${policy.mode}, threshold ${policy.level.freePercent}% free, target ${policy.target.freePercent}% free${volume.isDefaultPolicy ? ' (default policy)' : ''}`,
     ...troubleOf(volume).map((trouble) => `state: ${trouble} (${volume.condition?.sentence})`),
+    ...(volume.criticalFinding === undefined ? [] : [`critical: ${volume.criticalFinding.sentence}`]),
     ...consistencyOf(volume),
     ...proofOf(volume),
   ];
@@ -151,7 +155,7 @@ export function renderVolume(volume: VolumeView, width: number | null, isWide: b
   const { decision } = volume;
   const parts = [
     `${head.map(printable).join('\n')}\n${(volume.replicas ?? []).map(renderReplica).join('')}`,
-    decision === null ? '' : `${renderDecision(decision)}${adviceFor(volume)}`,
+    decision === null ? '' : `${renderDecision(decision, volume.criticalFinding)}${adviceFor(volume)}`,
     subvolumes,
     bricks,
     renderQuotas(volume.directoryQuotas ?? [], width),

@@ -96,6 +96,34 @@ test('without a majority, nothing changes, reads work, people are told, and serv
   expect(c.store.load().policies.get(volume)).toEqual(autoPolicy);
 });
 
+test('a leader that was cut off sends no late alarm about its majority', async () => {
+  const { a, chat, pass } = await start();
+  [a.faults.isCutOff, chat.isDown] = [true, true];
+  await pass(takeoverMs);
+  a.restart();
+  await pass(90_000);
+  expect(a.coordination.notifications.targets()).toMatchObject([{ waiting: 1 }]);
+  a.faults.isCutOff = false;
+  await pass(4_000);
+  chat.isDown = false;
+  await pass(2 * minuteMs);
+  expect(chat.news.filter((each) => /no-majority|standby-missing/.test(each))).toEqual([]);
+});
+
+test('the next leader sends the all-clear of an alert, once and in time', async () => {
+  const { a, chat, silent, pass } = await start();
+  const aboutServer = () => chat.news.filter((each) => / server-\S+ gluster1$/.test(each));
+  silent.add('gluster1');
+  await pass(minuteMs);
+  const [alert] = aboutServer();
+  expect(alert).toMatch(/^finding /);
+  silent.clear();
+  await pass(2 * minuteMs);
+  a.kill();
+  await pass(9 * minuteMs);
+  expect(aboutServer()).toEqual([alert, alert?.replace('finding', 'finding-over')]);
+});
+
 test('a takeover delivers the queued alerts once, and none about agents that are reconnecting', async () => {
   const [calm, failing] = [await start(), await start()];
   await calm.pass(3 * minuteMs);

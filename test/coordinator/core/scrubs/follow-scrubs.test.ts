@@ -77,6 +77,12 @@ test.each([
   expect(pool.run(8, 10_000).view().verdict).toBe('equal');
 });
 
+test('the few marks of a busy dispersed set do not pause it', () => {
+  const pool = new ScrubbedPool(clusterWith({ kind: 'disperse', redundancy: 1 }));
+  pool.bricks.gluster1 = { pendingHeals: 3, lingeringHeals: 2 };
+  expect(pool.scrub().run().view().verdict).toBe('equal');
+});
+
 test('a frozen cluster gets no order', () => {
   const pool = new ScrubbedPool();
   pool.spec = { rest: { intent: { ...defaultClusterIntent, isFrozen: true } } };
@@ -112,6 +118,11 @@ test('a brick that keeps failing ends it', () => {
   pool.problem = 'no space for the list';
   expect(pool.scrub().run().view().running?.whyPaused).toContain('no space for the list');
   expect(pool.run(10, 20_000).view()).toMatchObject({ verdict: 'failed', running: null });
+  const codes = () => pool.findings.map(({ code }) => code);
+  expect(codes()).toContain('scrub-incomplete');
+  pool.problem = null;
+  pool.scrub().run();
+  expect(codes()).not.toContain('scrub-incomplete');
 });
 
 test('an older agent gets no order', () => {
