@@ -9,7 +9,11 @@ const pollMs = 1_000;
 const mostSilentPolls = 60;
 
 /** `path` is that of the volume's usage. Throws MortarError if a brick fails, because old figures must not seem new. */
-export async function awaitUsage(client: Client, path: string, pauseMs = pollMs): Promise<UsageView> {
+export async function awaitUsage(
+  client: Client,
+  path: `/v1/volumes/${string}/usage`,
+  pauseMs = pollMs,
+): Promise<UsageView> {
   const { askedAt, bricks } = await client.send('POST', path, {});
   for (let silentPolls = 0; ; ) {
     await delay(pauseMs);

@@ -109,7 +109,7 @@ async function join(own: BrickCopy, other: BrickCopy, isPartner: boolean, work: 
   return 'deleted';
 }
 
-/** A joined directory would keep only one owner, mode and ACL, and could open the files of the other to everybody. */
+/** A joined directory would keep only one owner, mode and ACL, and could expose the files of the other. */
 function haveSameAccess(own: BrickCopy, other: BrickCopy): boolean {
   const fields = ['mode', 'uid', 'gid'] as const;
   return (
