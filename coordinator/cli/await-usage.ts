@@ -1,7 +1,7 @@
 // Has the bricks of a volume count their usage, and waits for them.
 import { setTimeout as delay } from 'node:timers/promises';
 import { MortarError } from '../../shared/lib/errors.ts';
-import type { UsageRequest, UsageView } from '../api/views/usage-view.ts';
+import type { UsageView } from '../api/views/usage-view.ts';
 import type { Client } from './client.ts';
 
 const pollMs = 1_000;
