@@ -52,6 +52,13 @@ for (const distribution of triedDistributions()) {
     }, 600_000);
     afterAll(() => mortar?.stop());
 
+    /** One at a time, because each is a plan. */
+    let lastRestore: Promise<string> = Promise.resolve('');
+    function restore(volume: string, path: string): Promise<string> {
+      lastRestore = lastRestore.catch(() => '').then(() => restoreSaved(mortar, { volume, path }));
+      return lastRestore;
+    }
+
     async function plant(volume: FileVolume): Promise<void> {
       const { name, servers } = volume;
       await on(
@@ -143,13 +150,13 @@ for (const distribution of triedDistributions()) {
         await on(1, volume, mountAgain(volume));
         await expectIntact(async () => expect(await seen(volume, 'd')).toBe(right));
         for (const [path, expected] of losing) {
-          const restored = await restoreSaved(mortar, { volume: name, path });
+          const restored = await restore(name, path);
           await expectIntact(async () => expect(await seen(volume, restored)).toBe(expected));
         }
         // One byte of a shard, and for a fragment what its eight bits decode to.
         const [path, counts] = isDispersed ? ['d/byte', /^([1-9]|1[0-6])\n$/] : ['d/vm.img', /^1\n$/];
         if (!isDispersed && name !== 'images') return;
-        const restored = await restoreSaved(mortar, { volume: name, path });
+        const restored = await restore(name, path);
         const count = await on(1, volume, `cd /mnt/${name}; cmp -l ${path} ${restored} 2>&1 | wc -l`);
         await expectIntact(() => expect(count).toMatch(counts));
       },
