@@ -24,6 +24,7 @@ const patienceMs = 4 * minuteMs;
 const pauseMs = 2_000;
 /** On a dispersed set, each one waits for the heals that it starts. */
 const mostPasses = 10;
+const mostProofs = 5;
 /** Of each directory that a brick lacks. GlusterFS heals the rest too, and the next scrub compares it. */
 const mostInTree = 1_000;
 const mostInDirectory = 1_000_000;
@@ -52,11 +53,27 @@ export async function healNames(work: LevelWork): Promise<Applied> {
     problems.push(...judged.problems);
     waiting = judged.results;
   }
-  problems.push(...(await proveNames(level, comparer, work)));
+  problems.push(...(await proveOnceHealed(level, comparer, work)));
   const done = `all bricks and a new mount show ${counted(level.length, 'name')} as chosen; ${comparer.describe()}`;
   return problems.length === 0
     ? { kind: 'begun', message: done }
     : { kind: 'failed', message: `not repaired: ${firstProblems(problems)}. Run mortar repair again` };
+}
+
+/** The first lookup can create a link file on a brick. Until its heal, clients list it as a second file. */
+async function proveOnceHealed(
+  names: readonly KeptName[],
+  comparer: Comparer,
+  work: LevelWork,
+): Promise<string[]> {
+  let left = names;
+  for (let pass = 1; ; pass += 1) {
+    const problems = await proveNames(left, comparer, work);
+    await problemOfChange(['volume', 'heal', work.step.volume], work);
+    if (problems.length === 0 || pass === mostProofs) return problems;
+    left = left.filter(({ path }) => problems.some((problem) => problem.startsWith(`${path}: `)));
+    await wait(work.clock, pass * pauseMs);
+  }
 }
 
 /** The name and what is below it. Throws if one of them must not be looked up. */
