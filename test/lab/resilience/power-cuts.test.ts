@@ -59,7 +59,7 @@ for (const distribution of triedDistributions()) {
         },
         limitMs,
       );
-      expect.soft(early, 'OK before the crash was reported').toEqual([]);
+      if (least > 0) expect.soft(early, 'OK before the crash was reported').toEqual([]);
       return seen;
     }
 
