@@ -64,8 +64,9 @@ async function markPage(
     await wait(edges.clock, pauseMs);
     await work.awaitOrder();
     const { blame, graph } = await checkSet(step, edges);
-    const held = await findHeld(blame, left, { ...edges, graph });
-    const free = left.filter(({ gfid }) => !held.has(gfid));
+    const { held, missing } = await askCrashed(blame, left, { ...edges, graph });
+    // GlusterFS 11 cannot create a symbolic link that has a mark (gluster/glusterfs#4064). That of its directory is enough.
+    const free = left.filter(({ gfid, kind }) => !held.has(gfid) && !(kind === 'other' && missing.has(gfid)));
     const gfidsOf = (...kinds: Change['kind'][]) =>
       free.flatMap(({ gfid, kind }) => (kinds.includes(kind) ? gfid : []));
     const marks = {
@@ -103,15 +104,16 @@ export async function checkSet(step: MarkStep, edges: StepEdges) {
 }
 
 /**
- * The entries for which a crashed replica blames a survivor. It may have their only copy, and a mark against it would be a split-brain. A
+ * `held` are the entries for which a crashed replica blames a survivor. It may have their only copy, and a mark against it would be a split-brain. A
  * dispersed set needs no such care, because it refuses to change a file without enough good fragments.
  */
-async function findHeld(
+async function askCrashed(
   { blamed, isDispersed }: Blame,
   changes: readonly Change[],
   edges: BlameEdges,
-): Promise<Map<string, string>> {
+): Promise<{ held: Map<string, string>; missing: Set<string> }> {
   const held = new Map<string, string>();
+  const missing = new Set<string>();
   for (const brick of isDispersed ? [] : blamed) {
     const { code, stdout, stderr } = await withMounts(edges, async ({ rootOf }) => {
       const root = await rootOf(brick.client);
@@ -126,6 +128,8 @@ async function findHeld(
     });
     if (code === null || /not connected|connection abort/.test(stderr))
       throw new MortarError('command-failed', `${brick.spec} does not respond`);
+    for (const [, gfid = '', error = ''] of stderr.matchAll(/([0-9a-f-]{36}): (.+)$/gm))
+      if (isDeleted.test(error)) missing.add(gfid);
     const survivors = partnersOf(edges.graph, brick).filter((other) => !blamed.includes(other));
     for (const block of stdout.split('\n\n')) {
       const marks = [...block.matchAll(/^trusted\.afr\.(.+)=0x0*[1-9a-f]/gm)];
@@ -133,5 +137,5 @@ async function findHeld(
       if (isAhead) held.set(block.split('\n', 1).join().slice(-36), `${brick.spec} has a pending heal of it`);
     }
   }
-  return held;
+  return { held, missing };
 }
