@@ -120,6 +120,15 @@ for (const distribution of triedDistributions()) {
         await cut();
         let healthy = twist === 'the coordinator is down' ? undefined : untilHealthy(hit.length);
         if (!server.isRunning()) await server.boot();
+        if (twist === 'it crashes again') {
+          const marker = mortar.lab.server(index === 1 ? 2 : 1);
+          await marker.sh(
+            `until grep -qsa -e '--client-pid=-1[2]' /proc/[0-9]*/cmdline; do sleep 0.2; done; sleep 1`,
+            { timeoutMs: limitMs },
+          );
+          await cut();
+          await server.boot();
+        }
         if (twist !== 'a file stays open') await stopWriting();
         const counts = await Promise.all(hit.map((volume) => lab.countSilent(volume, round).catch(() => 0)));
         for (const [at, { name }] of hit.entries())
@@ -133,15 +142,6 @@ for (const distribution of triedDistributions()) {
             await rm(join(mortar.directory, `state/cache.db${end}`), { force: end !== '' });
           await mortar.startCoordinator();
           healthy = untilHealthy(hit.length);
-        }
-        if (twist === 'it crashes again') {
-          const marker = mortar.lab.server(index === 1 ? 2 : 1);
-          await marker.sh(
-            `until grep -qsa -e '--client-pid=-1[2]' /proc/[0-9]*/cmdline; do sleep 0.2; done; sleep 1`,
-            { timeoutMs: limitMs },
-          );
-          await cut();
-          await server.boot();
         }
         if (isOff) {
           await expect.poll(() => crashedVolumes(mortar), { timeout: 60_000 }).toEqual(names);

@@ -65,6 +65,8 @@ export async function compareBricks(bricks: readonly PlacedBrick[], kind: SetKin
 
 function valuesOf(aspect: string, copies: readonly Record<string, string>[], kind: SetKind): unknown[] {
   const values = copies.map((copy) => copy[aspect]);
+  // A heal does not write the size of an empty file.
+  if (aspect === 'trusted.ec.size') return values.map((value) => BigInt(value ?? 0));
   if (kind === 'arbiter' && (aspect === 'content' || aspect === 'size')) return values.slice(0, -1);
   return kind === 'disperse' && aspect === 'content' ? [] : values;
 }
