@@ -10,7 +10,7 @@ import {
 } from '../../../shared/model/volume/scrub-record.ts';
 import { type Chores, scrubSubject } from '../cluster/chore.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
-import { countUnjudged, covers, isProof, partsOf } from '../cluster/scrubs.ts';
+import { countUnjudged, covers, isProof, partsOf, scrubId } from '../cluster/scrubs.ts';
 
 const mostPaths = 5;
 /** As that of the examples in a result. */
@@ -56,7 +56,13 @@ export function problemOf(job: ScrubJob, subvolume: Subvolume, chores?: Chores):
 function withResult(set: SetScrubs, job: ScrubJob, reported: ScrubResult, now: number): SetScrubs {
   const { suspects: _, differences: __, ...result } = reported;
   const last = { ...job, endedAt: now, result, problem: null };
-  const found = foundAfter(set.found, job, reported);
+  // A further look goes by paths, so only a new scrub finds what a client has renamed.
+  const haveVanished = result.differing < (set.last?.result?.differing ?? 0) && !job.followsRepair;
+  const isIncomplete = job.leastRound > 1 && (haveVanished || set.found?.isIncomplete === true);
+  if (isIncomplete && result.differing === 0)
+    return { ...set, job: { ...job, id: scrubId(now, set.bricks), askedAt: now, leastRound: 1 } };
+  const open = foundAfter(set.found, job, reported);
+  const found = open && { ...open, isIncomplete };
   if (found !== null || !isProof(last)) return { ...set, job: null, last, found };
   // A look at the former differences says nothing new about all other names.
   const at = job.leastRound > 1 ? (job.readAt ?? now) : now;

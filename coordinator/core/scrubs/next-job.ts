@@ -81,7 +81,8 @@ export function lookAgain(set: SetScrubs, { subvolume, crashed, plans, now }: Oc
   const { id, readsContent, since, result, endedAt } = last;
   const readAt = last.leastRound > 1 ? (last.readAt ?? endedAt) : endedAt;
   const job = newJob(set, { readsContent, since }, 'recheck', now);
-  return { ...job, id, crashes, leastRound: result.round + 1, readAt };
+  const followsRepair = wasRepairedSince(last, plans, now);
+  return { ...job, id, crashes, leastRound: result.round + 1, readAt, followsRepair };
 }
 
 /** An offline server may have crashed, too, and earlier than the others. */
@@ -113,7 +114,10 @@ function isListLost(subvolume: Subvolume, id: string): boolean {
 /** Whether a repair or the end of a crash may have removed differences since the last look. */
 function hasNews({ last }: SetScrubs, { crashed, plans, now }: Occasion): boolean {
   if (last === null) return false;
-  if (last.crashes.length > 0 && crashed === undefined) return true;
+  return (last.crashes.length > 0 && crashed === undefined) || wasRepairedSince(last, plans, now);
+}
+
+function wasRepairedSince(last: ScrubJob, plans: readonly PlanRecord[], now: number): boolean {
   return plans.filter(repairsDifferences).some(({ status, steps, endedAt }) => {
     const wasBrokenOff = status !== 'done' && steps.some(({ attempts }) => attempts > 0);
     const ends = [...steps.map((step) => step.endedAt), wasBrokenOff ? endedAt : null];

@@ -36,6 +36,8 @@ export interface Turn extends ScrubbedSet {
 const mostAtOnce = { crash: 4, recheck: 4, request: 4, schedule: 1 } as const;
 /** Heals that never end may need a repair that waits for the proof after a crash. Their entries are not judged. */
 const healWaitMs = minuteMs;
+/** So many cause no load. A busy dispersed volume nearly always has some, and stuck ones must not prevent all scrubs. */
+const fewHeals = 64;
 
 /** All scrubs that have not ended, the most urgent first. */
 export function scrubTurns(state: State, cluster: Cluster): readonly Turn[] {
@@ -118,7 +120,10 @@ function whySetWaits(
   const unfilled = unfilledBricks(bricks);
   if (unfilled.length > 0) return `${listBricks(unfilled)} must be filled by a heal`;
   const isUrgent = job.reason === 'crash' || job.leastRound > 1;
-  if (isUrgent && Math.abs(now - job.askedAt) >= healWaitMs) return null;
-  const backlog = healBacklog(volume.kind, bricks);
+  const hasWaited = Math.abs(now - job.askedAt) >= healWaitMs;
+  if (isUrgent && hasWaited) return null;
+  const backlog = healBacklog(volume.kind, bricks).filter(
+    ({ seen }) => !hasWaited || (seen?.pendingHeals ?? 0) > fewHeals,
+  );
   return backlog.length > 0 ? `heals are pending on ${listBricks(backlog)}` : null;
 }

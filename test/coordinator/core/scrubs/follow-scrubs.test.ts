@@ -77,6 +77,13 @@ test.each([
   expect(pool.run(8, 10_000).view().verdict).toBe('equal');
 });
 
+test('a few heals that never end delay it by a minute', () => {
+  const pool = new ScrubbedPool();
+  pool.bricks.gluster1 = { pendingHeals: 3 };
+  expect(pool.scrub().run(5, 10_000).orders).toEqual([]);
+  expect(pool.run(5, 10_000).view().running).toBeNull();
+});
+
 test('a frozen cluster gets no order', () => {
   const pool = new ScrubbedPool();
   pool.spec = { rest: { intent: { ...defaultClusterIntent, isFrozen: true } } };
@@ -201,7 +208,7 @@ describe('differences', () => {
     pool.finds = { [kind]: { count: 1, examples: ['/a'] } };
     expect(pool.scrub().run().differs?.sentence).toContain('are not yet proved equal: /a');
     pool.finds = {};
-    expect(pool.run(6, 10_000).differs).toBeUndefined();
+    expect(pool.run(12, 10_000).differs).toBeUndefined();
   });
 
   test('end although another file is always busy, but without a proof', () => {
@@ -211,6 +218,16 @@ describe('differences', () => {
     pool.scrub(true).run().finds = { busy };
     expect(pool.scrub().run().view()).toMatchObject({ verdict: 'unproved', proved: { metadataAt: null } });
     expect(pool.differs).toBeUndefined();
+  });
+
+  test('that vanish without a repair may only be renamed, so all is read again', () => {
+    const pool = differing(['/a', '/b']);
+    pool.finds = { differences: [difference('/b')] };
+    pool.scrub().run().finds = {};
+    pool.scrub().run(2).finds = { differences: [difference('/renamed')] };
+    expect(pool.run().differs?.sentence).toContain('/renamed');
+    expect(pool.tasks().slice(-4)).toEqual(['list 3', 'compare 3', 'list 1', 'compare 1']);
+    expect(pool.view().proved.metadataAt).toBeNull();
   });
 
   test('that stay are looked at ever more rarely', () => {
