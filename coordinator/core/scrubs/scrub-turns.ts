@@ -19,7 +19,7 @@ import type { State } from '../cluster/state.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
 import { onlyAwaitsEnd } from '../execution/concurrent-plans.ts';
-import { healBacklog } from '../gates/heal-backlog.ts';
+import { healBacklog, isBacklog } from '../gates/heal-backlog.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { hasCrashed } from '../redundancy/crashed-bricks.ts';
@@ -36,7 +36,7 @@ export interface Turn extends ScrubbedSet {
 const mostAtOnce = { crash: 4, recheck: 4, request: 4, schedule: 1 } as const;
 /** Heals that never end may need a repair that waits for the proof after a crash. Their entries are not judged. */
 const healWaitMs = minuteMs;
-/** So many cause no load. A busy dispersed volume nearly always has some, and stuck ones must not prevent all scrubs. */
+/** So many cause no load. Stuck ones must not prevent all scrubs. */
 const fewHeals = 64;
 
 /** All scrubs that have not ended, the most urgent first. */
@@ -122,8 +122,9 @@ function whySetWaits(
   const isUrgent = job.reason === 'crash' || job.leastRound > 1;
   const hasWaited = Math.abs(now - job.askedAt) >= healWaitMs;
   if (isUrgent && hasWaited) return null;
-  const backlog = healBacklog(volume.kind, bricks).filter(
-    ({ seen }) => !hasWaited || (seen?.pendingHeals ?? 0) > fewHeals,
+  // A busy dispersed set always has a few marks, and the bricks judge marked names themselves.
+  const backlog = healBacklog(volume.kind, bricks).filter(({ seen }) =>
+    hasWaited ? (seen?.pendingHeals ?? 0) > fewHeals : isBacklog(volume.kind, seen?.pendingHeals ?? 0),
   );
   return backlog.length > 0 ? `heals are pending on ${listBricks(backlog)}` : null;
 }
