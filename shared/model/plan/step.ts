@@ -26,6 +26,7 @@ import { FormatDisk, MountDisk, ReleaseDisk } from './disk-steps.ts';
 import { RestartGlusterd, RestorePeers } from './glusterd-steps.ts';
 import { BrickName, NewBrick } from './goal.ts';
 import { LevelCopies } from './level-copies.ts';
+import { MakeBrickDirectory } from './make-brick-directory.ts';
 import { ProveExpansion } from './proof-step.ts';
 import { ProvideDisk } from './provided-disk.ts';
 import { RepairFiles } from './repair-files.ts';
@@ -65,15 +66,6 @@ const isForced = Type.Optional(Type.Literal(true));
 
 /** The storage.reserve that a volume without one gets first, for a new brick in a root slot. */
 const reservePercent = Type.Optional(KeepFreePercent);
-
-export const MakeBrickDirectory = Type.Object({
-  kind: Type.Literal('make-brick-directory'),
-  /** The server of the new brick, on which the step runs. */
-  server: ServerName,
-  /** The required mount point. It prevents a directory from being created below an unmounted disk. */
-  mountPoint: AbsolutePath,
-  path: AbsolutePath,
-});
 
 export const AddBrick = Type.Object({
   kind: Type.Literal('add-brick'),
