@@ -2,15 +2,7 @@
 // coordinator, and the verbs in the privileged process.
 
 import { type Static, Type } from 'typebox';
-import {
-  AbsolutePath,
-  HostName,
-  NewVolumeName,
-  PeerUuid,
-  ServerName,
-  VolumeId,
-  VolumeName,
-} from '../names.ts';
+import { AbsolutePath, NewVolumeName, PeerUuid, ServerName, VolumeId, VolumeName } from '../names.ts';
 import { KeepFreePercent } from '../report/slot.ts';
 import { ThinPoolName } from '../report/thin-pool.ts';
 import { Nullable, OneOf } from '../schema.ts';
@@ -27,6 +19,7 @@ import { RestartGlusterd, RestorePeers } from './glusterd-steps.ts';
 import { BrickName, NewBrick } from './goal.ts';
 import { LevelCopies } from './level-copies.ts';
 import { MakeBrickDirectory } from './make-brick-directory.ts';
+import { DetachPeer, ProbePeer, StartGlusterd } from './pool-steps.ts';
 import { ProveExpansion } from './proof-step.ts';
 import { ProvideDisk } from './provided-disk.ts';
 import { RepairFiles } from './repair-files.ts';
@@ -183,32 +176,6 @@ export const RebalanceStop = Type.Object({
   ...onVolume,
   /** The task before the one to stop, which must not be stopped itself. */
   sparedTaskId: Type.Optional(Nullable(Type.String({ maxLength: 64 }))),
-});
-
-/** Detaches a server without bricks from the pool. */
-export const DetachPeer = Type.Object({
-  kind: Type.Literal('detach-peer'),
-  /** Another member, on which the command runs. */
-  server: ServerName,
-  peer: PeerUuid,
-  /** The name of the peer in the pool. */
-  name: HostName,
-});
-
-/** Starts glusterd now and enables it at boot. */
-export const StartGlusterd = Type.Object({ kind: Type.Literal('start-glusterd'), server: ServerName });
-
-/** Adds a server to the pool, or adds another name for an existing member. */
-export const ProbePeer = Type.Object({
-  kind: Type.Literal('probe-peer'),
-  /** A member, on which the command runs. */
-  server: ServerName,
-  /** The name or address of the other server in GlusterFS. */
-  name: HostName,
-  /** Its name in Mortar, if that differs. */
-  member: Type.Optional(ServerName),
-  /** The expected UUID of its glusterd. Another host with the same name is not added. Null in a plan that first starts glusterd. */
-  peer: Nullable(PeerUuid),
 });
 
 /** Returns the name of the probed server in Mortar. */

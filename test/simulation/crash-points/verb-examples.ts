@@ -2,7 +2,7 @@
 // example, so every verb is tested with crashes.
 
 import { present } from '../../../shared/lib/assert.ts';
-import type { AbsolutePath, PeerUuid, VolumeName } from '../../../shared/model/names.ts';
+import type { AbsolutePath, PeerUuid } from '../../../shared/model/names.ts';
 import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { censusExamples } from './census-examples.ts';
 import { choreExamples } from './chore-examples.ts';
@@ -12,6 +12,7 @@ import { diskExamples } from './disk-examples.ts';
 import { endingExamples } from './ending-examples.ts';
 import { glusterdExamples } from './glusterd-examples.ts';
 import { logicalVolumeExamples } from './lvm-examples.ts';
+import { newVolumeExamples } from './new-volume-examples.ts';
 import { sessionExamples } from './session-examples.ts';
 import { shareExamples } from './share-examples.ts';
 import { snapshotExamples } from './snapshot-examples.ts';
@@ -260,30 +261,7 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
       },
     },
   ],
-  'create-volume': [
-    {
-      name: 'make a volume',
-      prepare({ pool }) {
-        for (const name of names) pool.server(name).makeDirectory(`${b3}/vol2`);
-        return {
-          ...{ kind: 'create-volume', server: self, volume: 'vol2' as VolumeName },
-          ...{ replicaCount: 3, arbiterCount: 1, disperseCount: 0, redundancyCount: 0 },
-          bricks: names.map((host) => ({ host, path: path(`${b3}/vol2`) })),
-          expectedBytes: 0,
-        };
-      },
-    },
-  ],
-  'start-volume': [
-    {
-      name: 'start a volume that was made',
-      async prepare({ pool, gluster }) {
-        for (const name of names) pool.server(name).makeDirectory(`${b3}/vol2`);
-        await gluster(`volume create vol2 replica 3 ${names.map((name) => `${name}:${b3}/vol2`).join(' ')}`);
-        return { kind: 'start-volume', server: self, ...volumeIn(pool, 'vol2') };
-      },
-    },
-  ],
+  ...newVolumeExamples,
   'set-share': shareExamples,
   ...sessionExamples,
   ...snapshotExamples,
