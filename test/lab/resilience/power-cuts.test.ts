@@ -113,6 +113,7 @@ for (const distribution of triedDistributions()) {
           await mortar.until('a problem', async () => (await mortar.get('/v1/health')).status !== 'ok');
         };
 
+        const cutAt = Math.floor(Date.now() / 1_000);
         await setMode(isOff ? 'off' : 'plan');
         const stopWriting = await lab.startWriting(round);
         onTestFinished(stopWriting);
@@ -154,20 +155,28 @@ for (const distribution of triedDistributions()) {
           expect(await crashedVolumes(mortar)).toEqual(names);
           // Only this brick has them.
           await inChangedDirectories('mkdir foreign; echo only | tee foreign/file >foreign-file');
-          await Promise.all(
-            names.map((name) => followCommand(mortar, name, `mortar repair brick-crashed ${name}`)),
+          const repairs = names.map((name) =>
+            followCommand(mortar, name, `mortar repair brick-crashed ${name}`),
           );
+          // The heal of their directory leaves them alone, and cannot end beside them.
+          await mortar.lab
+            .server(2)
+            .sh(
+              `until [ "$(journalctl -u mortar-privileged --since @${cutAt} | grep -c 'marked the changes')" -ge ${hit.length} ]; do sleep 1; done`,
+              { timeoutMs: limitMs },
+            );
+          expect(await inChangedDirectories('cat foreign/file foreign-file')).toBe(
+            'only\n'.repeat(2 * hit.length),
+          );
+          await inChangedDirectories('rm -r foreign foreign-file; gluster volume heal $volume');
+          // A dispersed volume drops the mark of a directory although its names are not healed.
+          await mortar.lab.server(4).sh(`getfattr -n trusted.ec.heal /mnt/dispersed/round-${round}/still`);
+          await Promise.all(repairs);
         }
 
         expect.soft([...((await healthy) ?? [])].sort()).toEqual(names);
         expect(await crashedVolumes(mortar)).toEqual([]);
         if (twist === 'a file stays open') await stopWriting();
-        if (isOff) {
-          expect
-            .soft(await inChangedDirectories('cat foreign/file foreign-file || echo $volume'))
-            .toBe('only\n'.repeat(2 * hit.length));
-          await inChangedDirectories('rm -rf foreign foreign-file');
-        }
         await lab.expectRight();
       });
     }
