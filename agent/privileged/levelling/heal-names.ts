@@ -2,11 +2,13 @@
 // name where it is missing, and its heal takes the largest of unmarked copies. So a name is only looked up if no unsaved copy can lose.
 import { opendir } from 'node:fs/promises';
 import { posix } from 'node:path';
+import { compareText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { pathText } from '../../../shared/lib/path-text.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { LevelName } from '../../../shared/model/plan/level-copies.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
+import { writeAttribute } from '../entries/entry-attributes.ts';
 import { isLinkFile } from '../entries/entry-parts.ts';
 import { withEntry } from '../entries/open-entry.ts';
 import { type Comparer, createComparer } from '../file-repair/compare-copies.ts';
@@ -16,7 +18,7 @@ import { partsAt } from '../file-repair/volume-graph.ts';
 import type { GraphBrick } from '../gluster/parse-client-graph.ts';
 import { type Applied, problemOfChange } from '../verbs/verb.ts';
 import { judgeName, type KeptName } from './judge-name.ts';
-import { firstProblems, type LevelWork, setOf } from './level-work.ts';
+import { firstProblems, type LevelWork, setOf, versionAttribute, versionOf } from './level-work.ts';
 import { proveNames } from './prove-names.ts';
 
 /** Then the order is repeated. */
@@ -37,6 +39,7 @@ export async function healNames(work: LevelWork): Promise<Applied> {
   const ready = await tryEach(step.names, (name) => namesToHeal(name, comparer, work));
   problems.push(...ready.problems);
   const names = [...new Map(ready.results.flat().map((name) => [name.path, name])).values()];
+  if (work.isDispersed) for (const { path } of names) await makeReadable(path, work);
   const level: KeptName[] = [];
   for (let waiting = names, pass = 1; waiting.length > 0; pass += 1) {
     if (clock.elapsed() > endsAt)
@@ -116,6 +119,28 @@ async function expectNoRemains(directory: string, work: LevelWork): Promise<void
     for (const { client } of setOf(work))
       if (await withMounted(client, { path }, work, (copy) => !isLinkFile(copy)))
         leave(`its heal would delete ${path}, which too few bricks have`);
+  }
+}
+
+/**
+ * A directory of which too few bricks have one version cannot even be asked for its heal. That heal merges the names of all bricks, but
+ * leaves the second half of the version, which counts changes of metadata.
+ */
+async function makeReadable(path: string, work: LevelWork): Promise<void> {
+  const copies: { client: string; version: string }[] = [];
+  for (const { client } of setOf(work))
+    await withMounted(client, { path }, work, async (copy) => {
+      if (copy.stats.isDirectory()) copies.push({ client, version: await versionOf(copy, work) });
+    });
+  const groups = [...Map.groupBy(copies, ({ version }) => version).values()];
+  if (groups.some(({ length }) => length >= work.needed)) return;
+  copies.sort((a, b) => compareText(b.version, a.version));
+  const newest = copies[0]?.version ?? '';
+  for (const [at, { client, version }] of copies.entries()) {
+    const aligned = at < work.needed ? newest : version.slice(0, 16) + newest.slice(16);
+    await withMounted(client, { path }, work, (copy) =>
+      writeAttribute(copy, versionAttribute, aligned, work.runCommand),
+    );
   }
 }
 
