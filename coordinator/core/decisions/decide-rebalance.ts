@@ -2,6 +2,7 @@
 
 import { balanceWindowOf, type Policy } from '../../../shared/model/policy/policy.ts';
 import { isAllowedBy } from '../chores/stops.ts';
+import { differencesOf } from '../cluster/scrubs.ts';
 import { isRetirement } from '../execution/concurrent-plans.ts';
 import { closedHealGate } from '../gates/volume-gates.ts';
 import { planRebalance } from '../goals/plan-rebalance.ts';
@@ -43,7 +44,9 @@ export function decideRebalance(question: Question, alternatives: readonly strin
     const sentence = `${held.sentence}. To propose it now: mortar volume rebalance ${name}`;
     return { ...held, sentence, isRebalanceUseful: true };
   }
-  const [repair] = [...closedHealGate({ cluster, volume }), ...waits];
+  // A move keeps whichever copy it reads.
+  const differing = isAuto && differencesOf(state, volume).length > 0 ? [`copies in ${name} differ`] : [];
+  const [repair] = [...closedHealGate({ cluster, volume }), ...waits, ...differing];
   if (repair !== undefined) return blocked(question, 'its files cannot be moved now', [repair]);
   // Several volumes at once would load the same disks and networks. A retirement takes days, which a full subvolume cannot wait.
   const other = runningPlans(state).find((record) => !isRetirement(record));

@@ -15,6 +15,8 @@ import { noSpare, uneven } from '../../../support/plans/decided-growth.ts';
 import { recordOf } from '../../../support/plans/plan-in-flight.ts';
 import { activate, createPool, type SimulatedPool } from '../../../support/plans/simulated-pool.ts';
 
+import { difference, scrubbed, scrubResult } from '../../../support/reports/scrub-results.ts';
+
 const balance = autoBalance;
 const window = { days: ['sun' as const], from: '02:00', to: '04:00' };
 const limits = { maxBricks: 4, maxSizeBytes: null, maxGrowthsPerDay: 4 };
@@ -145,4 +147,13 @@ describe('after an operator has cancelled the move of files', () => {
     run(pool, auto, 4);
     expect(later(pool)?.status).toBe('running');
   });
+});
+
+test('no rebalance starts by policy while copies differ', () => {
+  const policy: PolicyChange = { mode: 'auto', limits: { ...limits, maxBricks: 9 }, balance };
+  const state = buildState(uneven(4, 30, noSpare), { policies: { vol1: policy } });
+  const kindOf = (differences: ReturnType<typeof difference>[]) =>
+    reconcile(scrubbed(state, { result: scrubResult({ differences }) }), morning).decisions[0]?.kind;
+  expect(kindOf([])).toBe('changing');
+  expect(kindOf([difference('/a')])).toBe('no-room');
 });
