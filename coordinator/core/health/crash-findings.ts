@@ -2,7 +2,7 @@
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { hasFailed } from '../../../shared/model/report/section.ts';
 import { hasDifferences, markingOf, mayHeal, whyNotMarkable } from '../chores/heal-crashes.ts';
-import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
+import { bricksOf, type Cluster, type ClusterServer, serverNamed, volumesNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { silenceMs } from '../pool/mesh/evidence.ts';
@@ -15,6 +15,25 @@ const firstBeats = 60;
 
 /** One for each volume, with the case that asks most of an operator. */
 export function crashFindings(state: State, cluster: Cluster): Finding[] {
+  const reported = findReported(state, cluster);
+  // The first report of an agent that has just started lacks its bricks.
+  const unseen = (state.findings ?? []).filter(
+    ({ code, subject }) =>
+      code === 'brick-crashed' &&
+      !reported.some((each) => each.subject === subject) &&
+      volumesNamed(cluster, subject)
+        .flatMap(bricksOf)
+        .some(({ server }) => server?.state.report.sections.bricks.kind === 'failed'),
+  );
+  const sentence = (name: string): string =>
+    `a brick of ${name} crashed, and not all its bricks are reported`;
+  return [
+    ...reported,
+    ...unseen.map(({ code, subject }) => makeFinding(code, subject, sentence(subject), { as: 'waiting' })),
+  ];
+}
+
+function findReported(state: State, cluster: Cluster): Finding[] {
   return [...Map.groupBy(crashedSets(cluster), ({ volume }) => volume)].map(([{ volume }, sets]) => {
     const bricks = listBricks(sets.flatMap(({ crashed }) => crashed.map(({ member }) => member)));
     const { as, note } = judge(state, sets);

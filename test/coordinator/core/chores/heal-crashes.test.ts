@@ -258,3 +258,18 @@ test('a server that was dead stays a finding until its agent is heard again', ()
   ]);
   expect(codesAt(morning)).not.toContain('server-dead');
 });
+
+test('a crash stays a finding while a restarted agent has not read its bricks', () => {
+  const { findings } = reconcile(stateWith('replica', [first]), morning);
+  const bricks = {
+    kind: 'failed',
+    failedAt: morning,
+    code: 'internal',
+    message: 'not yet',
+    lastSeenAt: null,
+  } as const;
+  const unread: Change = (report) =>
+    report.server === 'gluster1' ? { ...report, sections: { ...report.sections, bricks } } : report;
+  expect(findingOf({ ...stateWith('replica', [unread]), findings })).toBeDefined();
+  expect(findingOf({ ...stateWith('replica', []), findings })).toBeUndefined();
+});
