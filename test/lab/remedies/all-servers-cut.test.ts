@@ -91,7 +91,7 @@ for (const distribution of triedDistributions()) {
     test.concurrent.for(volumes)(
       'ends with equal copies of $name',
       { timeout: 720_000 },
-      async (volume, { expect, onTestFinished }) => {
+      async (volume, { expect, onTestFailed }) => {
         const { name } = volume;
         const findings = async (): Promise<string[]> => {
           const { findings } = await mortar.get('/v1/health');
@@ -100,7 +100,7 @@ for (const distribution of triedDistributions()) {
           );
         };
         const log = [`before: ${(await brickDifferences(mortar, volume)).join('\n')}`];
-        onTestFinished(async () => {
+        onTestFailed(async () => {
           const { text } = await mortarSays(mortar, 'scrub', name, '--show');
           process.stderr.write(
             [name, ...log, text, ...(await brickDifferences(mortar, volume)), ''].join('\n'),
