@@ -57,7 +57,7 @@ export async function tryRepair(
   return { preview, ending: (await mortarSays(mortar, 'plan', 'show', id)).text, isDone: code === 0 };
 }
 
-/** What differs between the bricks of each subvolume. DHT creates link files only where a lookup finds them missing. */
+/** What differs between the bricks of each subvolume. Link files are only created by lookups, and a healed one has no size of 0. */
 export async function brickDifferences({ lab }: MortarLab, volume: FileVolume): Promise<string[]> {
   const kind = volume.shape.startsWith('disperse')
     ? 'disperse'
@@ -68,7 +68,8 @@ export async function brickDifferences({ lab }: MortarLab, volume: FileVolume): 
     volume.servers.map((number) => ({ server: lab.server(number), path })),
   );
   const found = await Promise.all(sets.map((bricks) => compareBricks(bricks, kind)));
-  return found.flat().filter((line) => !/: kind is (missing, )*f 1000 /.test(line));
+  const harmless = /: (kind is (missing, )*f 1000 |trusted.ec.size is ((0x0+|missing)(, |$))+$)/;
+  return found.flat().filter((line) => !harmless.test(line));
 }
 
 export async function expectEqualBricks(mortar: MortarLab, volume: FileVolume): Promise<void> {
