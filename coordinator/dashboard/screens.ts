@@ -26,6 +26,8 @@ export interface Screen {
   /** The URL is `#/PATH`, or `#/PATH/NAME` for one item. */
   readonly path: string;
   readonly title: string;
+  /** Its heading in the navigation. */
+  readonly group?: 'Storage' | 'Cluster' | 'Activity' | 'Administration';
   readonly List: ComponentType<{ name: string }>;
   /** Shows the item called `name`. */
   readonly One?: ComponentType<{ name: string }>;
@@ -37,28 +39,36 @@ export interface Screen {
 
 export const screens: readonly [Screen, ...Screen[]] = [
   { path: '', title: 'Overview', List: OverviewScreen },
+  { path: 'volumes', title: 'Volumes', group: 'Storage', List: VolumesScreen, One: VolumeScreen },
+  { path: 'shares', title: 'Shares', group: 'Storage', List: SharesScreen, One: ShareScreen },
+  { path: 'policy', title: 'Policy', group: 'Storage', List: DefaultPolicyScreen, One: PolicyScreen },
+  { path: 'servers', title: 'Servers', group: 'Cluster', List: ServersScreen, One: ServerScreen },
+  { path: 'disks', title: 'Disks', group: 'Cluster', List: DisksScreen },
+  { path: 'mesh', title: 'Mesh', group: 'Cluster', List: MeshScreen },
+  {
+    path: 'configuration',
+    title: 'Configuration',
+    group: 'Cluster',
+    List: ConfigurationsScreen,
+    One: ConfigurationScreen,
+  },
   {
     path: 'findings',
     title: 'Findings',
+    group: 'Activity',
     List: FindingsScreen,
     countIn: ({ counts }) => counts.findings.critical + counts.findings.warning,
   },
-  { path: 'volumes', title: 'Volumes', List: VolumesScreen, One: VolumeScreen },
-  { path: 'shares', title: 'Shares', List: SharesScreen, One: ShareScreen },
-  { path: 'servers', title: 'Servers', List: ServersScreen, One: ServerScreen },
-  { path: 'disks', title: 'Disks', List: DisksScreen },
-  { path: 'mesh', title: 'Mesh', List: MeshScreen },
-  { path: 'configuration', title: 'Configuration', List: ConfigurationsScreen, One: ConfigurationScreen },
   {
     path: 'plans',
     title: 'Plans',
+    group: 'Activity',
     List: PlansScreen,
     One: PlanScreen,
     countIn: ({ counts }) => counts.plans.proposed,
   },
-  { path: 'policy', title: 'Policy', List: DefaultPolicyScreen, One: PolicyScreen },
-  { path: 'journal', title: 'Journal', List: JournalScreen },
-  { path: 'notifications', title: 'Notifications', List: NotificationsScreen },
-  { path: 'audit', title: 'Audit', List: AuditScreen, role: 'admin' },
-  { path: 'access', title: 'Access', List: AccessScreen, role: 'admin' },
+  { path: 'journal', title: 'Journal', group: 'Activity', List: JournalScreen },
+  { path: 'notifications', title: 'Notifications', group: 'Administration', List: NotificationsScreen },
+  { path: 'access', title: 'Access', group: 'Administration', List: AccessScreen, role: 'admin' },
+  { path: 'audit', title: 'Audit', group: 'Administration', List: AuditScreen, role: 'admin' },
 ];

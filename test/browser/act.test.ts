@@ -98,6 +98,7 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
     await page.getByRole('button', { name: 'Save changes' }).waitFor({ state: 'detached' });
     expect(state().policies.get('archive' as never)?.mode).toBe('plan');
     await passTime();
+    if (look.width === 390) await page.getByRole('button', { name: 'Menu' }).click();
     await page.getByRole('link', { name: 'Audit' }).click();
     await page.getByText('mode: off → plan').waitFor();
   });
@@ -141,9 +142,9 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
   });
 
   test.each([
-    ['#/volumes/films', 'Preview expansion', 'expand films'],
-    ['#/volumes/films', 'Preview rebalance', 'rebalance films'],
-    ['#/volumes/films', 'Preview shrink', 'remove a brick from films'],
+    ['#/volumes/films?tab=capacity', 'Preview expansion', 'expand films'],
+    ['#/volumes/films?tab=capacity', 'Preview rebalance', 'rebalance films'],
+    ['#/volumes/films?tab=capacity', 'Preview shrink', 'remove a brick from films'],
     ['#/servers/gluster2', 'Retire server …', 'retire gluster2'],
   ])('opens %s, creates a plan with "%s" and approves it', async (address, button, purpose) => {
     const disks = { b1: { freePercent: 60 }, b2: { freePercent: 90 }, b3: {} };

@@ -62,9 +62,10 @@ describe.skipIf(missingForBrowser() !== null)('the page', () => {
 
   test('shows a subvolume in red if its files need room, and charts it on request', async () => {
     const { page } = await open(expandedState(0.5, 90), '#/volumes/vol1');
-    await page.locator('.space-bar.critical').first().waitFor();
     await page.getByLabel('Part of the volume').selectOption('subvolume 1');
     await page.getByRole('img', { name: /^Usage of subvolume 1/ }).waitFor();
+    await page.getByRole('link', { name: 'Bricks', exact: true }).click();
+    await page.locator('.space-bar.critical').first().waitFor();
   });
 
   test('requires no action before an automatic expansion', async () => {

@@ -11,6 +11,7 @@ test.skipIf(missingForBrowser() !== null)('from the path to the plan', async () 
   const browser = await openBrowser();
   onTestFinished(() => browser.close());
   const { page } = await visit(browser, served, '#/volumes/vol1', { width: 1400, scheme: 'light' });
+  await page.getByRole('link', { name: 'pending heals', exact: true }).click();
   expect(await page.getByRole('table', { name: 'Oldest entries' }).textContent()).toMatch(
     /\/<b>app\.db.*split-brain/,
   );

@@ -2,10 +2,12 @@
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import type { DiskView } from '../../coordinator/api/views/disk-view.ts';
 import { bundleDashboard } from '../../packaging/bundle-dashboard.ts';
 import { runMortar } from '../coordinator/cli/run-mortar.ts';
 import { type Fleet, startFleet } from '../fleet/start-fleet.ts';
 import { findBarriers } from './find-barriers.ts';
+import { look } from './look.ts';
 import { missingForBrowser, openBrowser, visit } from './open-browser.ts';
 
 const pictures = join(import.meta.dirname, '../../.cache/screens');
@@ -55,7 +57,8 @@ describe.skipIf(missingForBrowser() !== null)('an admin', { timeout: 5 * limitMs
 
   test('adds a disk, creates a volume and deletes it', async () => {
     await open('Disks');
-    await press('Add disk …');
+    await page.getByLabel('Select gluster1:/dev/vdd').check();
+    await press('Add 1 disk …');
     await page.getByLabel('Mount point').fill('/bricks/new');
     await see('/dev/vdd on gluster1 (1 TiB, serial SIM-1003) will be formatted for /bricks/new', 'add-disk');
     expect(await findBarriers(page)).toEqual([]);
@@ -79,6 +82,7 @@ describe.skipIf(missingForBrowser() !== null)('an admin', { timeout: 5 * limitMs
     expect(await fleet.get('/v1/volumes/photos')).toMatchObject({ status: 'started' });
 
     await open('photos');
+    await open('Settings');
     await press('Preview deletion');
     await page.getByLabel('Type photos to confirm').fill('photos');
     await see(/mount -t glusterfs .*photos/, 'delete-volume');
@@ -88,6 +92,24 @@ describe.skipIf(missingForBrowser() !== null)('an admin', { timeout: 5 * limitMs
     expect(await fleet.has('/v1/volumes/photos')).toBe(false);
     const { servers, volumes } = await declared();
     expect([servers[0].disks, volumes]).toEqual([[{ serial: 'SIM-1003', mount: '/bricks/new' }], []]);
+    expect(complaints).toEqual([]);
+  });
+
+  test('adds several disks in one step, and leaves the others blank', async () => {
+    await open('Disks');
+    await press('Select 6 blank disks');
+    await page.getByLabel('Select gluster2:/dev/vdd').uncheck();
+    await press('Add 5 disks …');
+    await page.getByRole('button', { name: 'Format and add' }).waitFor();
+    await look(page, 'add-disks');
+    expect(await page.getByLabel('Mount point').count()).toBe(0);
+    await press('Format and add');
+    const blank = async (): Promise<string[]> =>
+      (await fleet.get('/v1/disks')).items
+        .filter(({ use }: DiskView) => use === 'blank')
+        .map(({ server, device }: DiskView) => `${server}:${device}`);
+    await expect.poll(blank, { timeout: limitMs }).toEqual(['gluster2:/dev/vdd']);
+    await page.getByRole('button', { name: 'Select 1 blank disk' }).waitFor();
     expect(complaints).toEqual([]);
   });
 

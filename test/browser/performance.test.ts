@@ -10,7 +10,10 @@ test.skipIf(missingForBrowser() !== null)('tables, charts and their period', asy
   onTestFinished(() => served.close());
   const browser = await openBrowser();
   onTestFinished(() => browser.close());
-  const { page } = await visit(browser, served, '#/volumes/films', { width: 1400, scheme: 'light' });
+  const { page } = await visit(browser, served, '#/volumes/films?load=hour', {
+    width: 1400,
+    scheme: 'light',
+  });
   const section = page.getByRole('region', { name: 'Performance' });
   const textOf = (name: string) => section.getByRole('table', { name }).textContent();
   expect(await textOf('Load of each disk')).toMatch(/gluster1sdb.*MiB\/s.* ms\d+%/);

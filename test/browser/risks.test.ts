@@ -15,9 +15,13 @@ test.skipIf(missingForBrowser() !== null)(
     onTestFinished(() => served.close());
     const browser = await openBrowser();
     onTestFinished(() => browser.close());
-    const { page } = await visit(browser, served, '#/volumes/vol1', { width: 1400, scheme: 'light' });
+    const { page } = await visit(browser, served, '#/volumes/vol1?tab=protection', {
+      width: 1400,
+      scheme: 'light',
+    });
     await page.getByText('A program runs chmod on a moving file.').click();
     await page.getByText('What you can do: Pause programs that change permissions.').waitFor();
+    await page.getByRole('link', { name: 'Capacity' }).click();
     await page.getByRole('button', { name: 'Preview rebalance' }).click();
     await page.locator('.risks + *').getByRole('button', { name: 'Create plan' }).click();
     await page.getByRole('heading', { level: 1, name: 'rebalance vol1' }).waitFor();

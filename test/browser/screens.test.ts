@@ -18,6 +18,11 @@ const screens: Record<string, { address: string; heading: string | RegExp }> = {
   findings: { address: '#/findings', heading: 'Findings' },
   volumes: { address: '#/volumes', heading: 'Volumes' },
   volume: { address: '#/volumes/films', heading: 'films' },
+  'volume-capacity': { address: '#/volumes/films?tab=capacity', heading: 'films' },
+  'volume-bricks': { address: '#/volumes/films?tab=bricks', heading: 'films' },
+  'volume-protection': { address: '#/volumes/films?tab=protection', heading: 'films' },
+  'volume-performance': { address: '#/volumes/films?tab=performance', heading: 'films' },
+  'volume-settings': { address: '#/volumes/films?tab=settings', heading: 'films' },
   shares: { address: '#/shares', heading: 'Shares' },
   share: { address: '#/shares/photos', heading: 'photos' },
   servers: { address: '#/servers', heading: 'Servers' },
@@ -95,6 +100,8 @@ describe.skipIf(missingForBrowser() !== null)('the page', () => {
         // Only the light look reloads each screen, because axe-core must then be loaded again.
         if (look === 'light') await page.reload();
         await page.getByRole('heading', { level: 1, name: heading }).waitFor();
+        const [, part] = address.split('?tab=');
+        if (part !== undefined) await page.locator(`.tabs [aria-current][href$=${part}]`).waitFor();
         await page.locator('main:not(:has(.loading))').waitFor();
         const picture = { x: 0, y: 0, width: visitor.width ?? 1280, height: mostHigh };
         await page.screenshot({ path: join(pictures, `${name}-${look}.png`), fullPage: true, clip: picture });

@@ -15,7 +15,10 @@ test.skipIf(missingForBrowser() !== null)('differences, progress and cancellatio
   onTestFinished(() => served.close());
   const browser = await openBrowser();
   onTestFinished(() => browser.close());
-  const { page } = await visit(browser, served, '#/volumes/vol1', { width: 1280, scheme: 'light' });
+  const { page } = await visit(browser, served, '#/volumes/vol1?tab=protection', {
+    width: 1280,
+    scheme: 'light',
+  });
   const section = page.locator('section', { has: page.getByRole('heading', { name: 'Scrub' }) });
   async function takePictures(name: string): Promise<void> {
     for (const width of [390, 1280]) {

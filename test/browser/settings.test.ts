@@ -202,14 +202,14 @@ describe.skipIf(missingForBrowser() !== null)('an administrator', () => {
     const { page } = await visit(browser, served, '#/journal?all=true', { ...visitor, zone: 'Asia/Tokyo' });
     const time = page.locator('.journal time').first();
     await time.getByText(/19:00:0\d$/).waitFor();
-    if (size === 'phone') await page.getByText('Settings', { exact: true }).click();
+    if (size === 'phone') await page.getByRole('button', { name: 'Menu' }).click();
     await page.getByLabel('Time zone').selectOption('UTC');
     await time.getByText(/10:00:0\d$/).waitFor();
     await page.reload();
     await time.getByText(/10:00:0\d$/).waitFor();
     await page.getByLabel('from').fill('2026-11-21T09:30');
     expect(decodeURIComponent(page.url())).toContain('from=2026-11-21T09:30Z');
-    if (size === 'phone') await page.getByText('Settings', { exact: true }).click();
+    if (size === 'phone') await page.getByRole('button', { name: 'Menu' }).click();
     await look(page, `time-zone-${size}`);
     await page.getByLabel('Time zone').selectOption('local');
     expect(await page.getByLabel('from').inputValue()).toBe('2026-11-21T18:30');

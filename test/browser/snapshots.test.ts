@@ -13,7 +13,10 @@ test.skipIf(missingForBrowser() !== null)(
     onTestFinished(() => served.close());
     const browser = await openBrowser();
     onTestFinished(() => browser.close());
-    const { page } = await visit(browser, served, '#/volumes/vol1', { width: 1400, scheme: 'light' });
+    const { page } = await visit(browser, served, '#/volumes/vol1?tab=protection', {
+      width: 1400,
+      scheme: 'light',
+    });
     await page.getByRole('link', { name: 'schedule: every 1h, keeping 2' }).waitFor();
     await page.getByText('last-week', { exact: true }).click();
     await page.getByText('gluster1:/snaps/last-week/vol1').waitFor();
@@ -35,7 +38,7 @@ test.skipIf(missingForBrowser() !== null)(
     const browser = await openBrowser();
     onTestFinished(() => browser.close());
     const { page } = await visit(browser, served, '#/policy/vol1', { width: 1400, scheme: 'light' });
-    await page.locator('summary', { hasText: 'Snapshots' }).click();
+    await page.getByText('Snapshots', { exact: true }).click();
     await page.getByLabel('Snapshots to keep').fill('1');
     await page.keyboard.press('Tab');
     expect(await page.getByRole('note', { name: 'Risks' }).textContent()).toContain('expires 1 of the 2');

@@ -9,7 +9,10 @@ test.skipIf(missingForBrowser() !== null)('directories, files and leftovers', as
   onTestFinished(() => served.close());
   const browser = await openBrowser();
   onTestFinished(() => browser.close());
-  const { page } = await visit(browser, served, '#/volumes/vol1', { width: 1400, scheme: 'light' });
+  const { page } = await visit(browser, served, '#/volumes/vol1?tab=capacity', {
+    width: 1400,
+    scheme: 'light',
+  });
   const textOf = (name: string) => page.getByRole('table', { name }).textContent();
   expect(await textOf('Largest directories')).toContain('/<b>logsat least 5 GiB');
   expect(await textOf('Largest files')).toContain('/films/long.mkv9 GiB');

@@ -3,6 +3,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { DashboardFile } from '../../coordinator/api/dashboard-files.ts';
 import { alikeServers, buildState } from '../support/clusters/cluster-builder.ts';
+import { look } from './look.ts';
 import { missingForBrowser, openBrowser, visit } from './open-browser.ts';
 import { buildPage, type ServedPage, servePage } from './serve-page.ts';
 import { shownState } from './shown-cluster.ts';
@@ -79,12 +80,34 @@ describe.skipIf(missingForBrowser() !== null)('who uses the page', () => {
   });
 
   test('sees how far the copy in the other cluster is behind, and what to run', async () => {
-    const { page } = await visit(browser, served, '#/volumes/films');
+    const { page } = await visit(browser, served, '#/volumes/films?tab=protection');
     const session = page.getByRole('region', { name: 'Geo-replication' });
     await session.getByText('to root@backup1::copy', { exact: true }).waitFor();
     await session.getByText('changes not copied for 20m').waitFor();
     await session.getByText('no differences in 16 compared files').waitFor();
     await session.getByText(/^mortar repair replication-behind /).waitFor();
+  });
+
+  test('finds the space, the health and the mount command of a volume without scrolling', async () => {
+    const { page } = await visit(browser, served, '#/volumes/films');
+    await page.getByRole('region', { name: 'Health' }).getByRole('button', { name: 'Approve' }).waitFor();
+    const mount = page.getByRole('region', { name: 'Mount' });
+    expect(await mount.innerText()).toMatch(/\/etc\/hosts:\s+10\.0\.0\.1 gluster1.*mount -t glusterfs/s);
+    const { y, height } = (await mount.locator('pre').last().boundingBox()) ?? { y: Infinity, height: 0 };
+    expect(y + height).toBeLessThan(900);
+  });
+
+  test('opens the menu on a phone, which closes after a choice', async () => {
+    const { page } = await visit(browser, served, '', { width: 390 });
+    const disks = page.getByRole('list', { name: 'Cluster' }).getByRole('link', { name: 'Disks' });
+    expect(await disks.count()).toBe(0);
+    await page.getByRole('button', { name: 'Menu' }).click();
+    await look(page, 'menu');
+    await page.setViewportSize({ width: 390, height: 900 });
+    await disks.click();
+    await page.getByRole('heading', { level: 1, name: 'Disks' }).waitFor();
+    await disks.waitFor({ state: 'detached' });
+    expect(await page.evaluate('document.activeElement.tagName')).toBe('MAIN');
   });
 
   test('mutes a finding, and takes that back', async () => {
@@ -114,10 +137,17 @@ describe.skipIf(missingForBrowser() !== null)('who uses the page', () => {
   });
 
   test('lets a server join, finds that in the audit log, and takes it back', async () => {
-    const { page } = await visit(browser, served, '#/access');
+    const { page } = await visit(browser, served, '#/servers');
+    const add = page.getByRole('button', { name: 'Add server' });
+    await add.click();
     await page.getByRole('button', { name: 'Create join token' }).click();
     await page.getByText(/^echo \S+ \| mortar-agent join -$/).waitFor();
+    await look(page, 'add-server');
+    await page.getByRole('button', { name: 'Close' }).click();
+    await add.waitFor();
+    expect(await focused(page)).toBe('Add server');
     await passTime();
+    await page.getByRole('link', { name: 'Access' }).click();
     const row = page.getByRole('row').filter({ hasText: 'any new server' });
     await row.getByRole('button', { name: 'Revoke' }).click();
     await row.getByText('Revoke this join token?').waitFor();
@@ -156,7 +186,7 @@ describe.skipIf(missingForBrowser() !== null)('who uses the page', () => {
       films: { kind: 'distribute' as const, bricks: ['gluster1:b1/films', 'gluster1:b2/films'] },
     };
     served = await servePage(buildState({ servers, volumes }), files);
-    const { page } = await visit(browser, served, '#/volumes/films');
+    const { page } = await visit(browser, served, '#/volumes/films?tab=capacity');
     await page.getByRole('button', { name: 'Preview rebalance' }).click();
     const table = page.getByRole('table', { name: 'Subvolumes before and after the rebalance' });
     await table.getByRole('row', { name: /^1 10.0% 50.0% 100 GiB$/ }).waitFor();
@@ -172,6 +202,9 @@ describe.skipIf(missingForBrowser() !== null)('who uses the page', () => {
     await tabTo(page, 'films');
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { level: 1, name: 'films' }).waitFor();
+    await tabTo(page, 'Capacity');
+    await page.keyboard.press('Enter');
+    await page.getByRole('heading', { name: 'Expansion status' }).waitFor();
     await tabTo(page, 'Preview expansion');
     await page.keyboard.press('Enter');
     await page.getByRole('button', { name: 'Create plan' }).waitFor();

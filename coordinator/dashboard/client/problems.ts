@@ -9,6 +9,14 @@ export interface Problem {
   readonly plan: ListedPlan | null;
 }
 
+interface VolumeParts {
+  readonly name: string;
+  readonly subvolumes: readonly {
+    readonly index: number;
+    readonly bricks: readonly { host: string; server: string | null; path: string }[];
+  }[];
+}
+
 /** Findings that more or better distributed space repairs. */
 const aboutSpace: readonly FindingCode[] = ['volume-full', 'volume-low-on-space', 'no-room-to-grow'];
 
@@ -29,6 +37,24 @@ export function problemsIn(findings: readonly ListedFinding[], proposals: readon
     ...problems.filter((problem) => !isCritical(problem) && problem.plan !== null),
     ...problems.filter((problem) => !isCritical(problem) && problem.plan === null),
   ];
+}
+
+/** Returns the findings about a volume, its subvolumes and its bricks, and those that cause them. Other consequences are left out. */
+export function findingsAbout(
+  { name, subvolumes }: VolumeParts,
+  findings: readonly ListedFinding[],
+): ListedFinding[] {
+  const subjects = new Set([
+    name,
+    ...subvolumes.flatMap(({ index, bricks }) => [
+      `${name}/${index + 1}`,
+      ...bricks.flatMap(({ host, server, path }) => [`${host}:${path}`, `${server ?? host}:${path}`]),
+    ]),
+  ]);
+  return findings.flatMap((finding) => {
+    const consequences = finding.consequences?.filter(({ subject }) => subjects.has(subject)) ?? [];
+    return subjects.has(finding.subject) || consequences.length > 0 ? [{ ...finding, consequences }] : [];
+  });
 }
 
 function repairs({ volume, goal, finding }: ListedPlan, { code, subject }: ListedFinding): boolean {

@@ -6,6 +6,7 @@ import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { PlanningPath } from '../../api/contract.ts';
 import type { PlanRequestBody, ServerPlanRequestBody } from '../../api/views/plan-request.ts';
 import { linkTo } from './route.ts';
+import { linkToTab } from './volume-tabs.ts';
 
 /** The body of the request, with plain strings as names. */
 interface Body {
@@ -103,8 +104,9 @@ function offerFor(action: FindingAction): PlanChoice | Link | null {
     case 'edit-policy':
       return { label: 'Edit policy', href: linkTo('policy', action.volume) };
     case 'show-volume':
-    case 'show-heals':
       return { label: 'View volume', href: linkTo('volumes', action.volume) };
+    case 'show-heals':
+      return { label: 'View heals', href: linkToTab(action.volume, 'protection') };
     case 'show-server':
       return { label: 'View server', href: linkTo('servers', action.server) };
     case 'show-configuration':

@@ -15,6 +15,7 @@ import { NoLeaderBanner } from '../components/cluster/coordinators.tsx';
 import { Answered } from '../components/elements/answered.tsx';
 import { screens } from '../screens.ts';
 import { FreezeBanner, FreezeButton } from './freeze.tsx';
+import { Navigation } from './navigation.tsx';
 import { Search } from './search.tsx';
 import { Settings } from './settings.tsx';
 
@@ -32,13 +33,18 @@ export function Frame({ onSignIn }: { onSignIn: () => void }) {
   const Shown = name === null ? shown.List : (shown.One ?? shown.List);
   const [zone, setZone] = useState(keptTimeZone);
   const content = useRef<HTMLElement>(null);
-  const navigation = useRef<HTMLElement>(null);
+  /** Only a phone hides the menu. */
+  const [isMenuOpen, setMenuOpen] = useState(false);
+
+  function closeMenu(): void {
+    // The link with the focus disappears.
+    if (isMenuOpen) content.current?.focus({ preventScroll: true });
+    setMenuOpen(false);
+  }
 
   useEffect(() => {
     scrollTo(0, 0);
-    // On a phone, the navigation is wider than the screen.
-    const link = navigation.current?.querySelector<HTMLElement>('[aria-current]');
-    if (link) navigation.current?.scrollTo({ left: link.offsetLeft + (link.offsetWidth - innerWidth) / 2 });
+    setMenuOpen(false);
   }, [name, shown]);
   const waiting =
     health === null ? 0 : screens.reduce((sum, { countIn }) => sum + (countIn?.(health) ?? 0), 0);
@@ -65,17 +71,15 @@ export function Frame({ onSignIn }: { onSignIn: () => void }) {
             <img src="/icon.svg" alt="" width="22" height="22" />
             Mortar
           </a>
-          <nav aria-label="Screens" ref={navigation}>
-            {open.map(({ path, title, countIn }) => {
-              const count = health === null ? 0 : (countIn?.(health) ?? 0);
-              return (
-                <a key={path} href={linkTo(path)} aria-current={path === shown.path ? 'page' : undefined}>
-                  {title}
-                  {count > 0 && <span class="count">{count}</span>}
-                </a>
-              );
-            })}
-          </nav>
+          <button
+            type="button"
+            class="menu"
+            aria-expanded={isMenuOpen}
+            onClick={() => setMenuOpen(!isMenuOpen)}
+          >
+            Menu {waiting > 0 && <span class="count">{waiting}</span>}
+          </button>
+          <Navigation screens={open} shown={shown} health={health} onChoose={closeMenu} />
           <div class="foot">
             <Settings zone={zone} onZone={setZone} />
             <Reader onSignIn={onSignIn} />

@@ -95,7 +95,7 @@ function placeOf({ kind, name, of }: Hit): string {
     case 'plan':
       return linkTo('plans', name);
     case 'brick':
-      return linkTo('volumes', of);
+      return linkTo('volumes', of, { tab: 'bricks' });
     case 'finding':
       return linkTo('findings', null, { code: of ?? '' });
   }

@@ -36,22 +36,18 @@ export function Settings({ zone, onZone }: Props) {
   }
 
   return (
-    // On a phone, there is only room for a menu.
-    <details class="menu" open={innerWidth > 760}>
-      <summary>Settings</summary>
-      <div>
-        {/* biome-ignore lint/a11y/noLabelWithoutControl: Select is the control */}
-        <label class="theme">
-          <span>Theme</span>
-          <Select label="Theme" value={theme} choices={themes} onChange={chooseTheme} />
-        </label>
-        {/* biome-ignore lint/a11y/noLabelWithoutControl: Select is the control */}
-        <label class="theme">
-          <span>Times</span>
-          <Select label="Time zone" value={zone} choices={timeZones} onChange={chooseZone} />
-        </label>
-        <a href="/docs">API reference</a>
-      </div>
-    </details>
+    <>
+      {/* biome-ignore lint/a11y/noLabelWithoutControl: Select is the control */}
+      <label class="theme">
+        <span>Theme</span>
+        <Select label="Theme" value={theme} choices={themes} onChange={chooseTheme} />
+      </label>
+      {/* biome-ignore lint/a11y/noLabelWithoutControl: Select is the control */}
+      <label class="theme">
+        <span>Times</span>
+        <Select label="Time zone" value={zone} choices={timeZones} onChange={chooseZone} />
+      </label>
+      <a href="/docs">API reference</a>
+    </>
   );
 }

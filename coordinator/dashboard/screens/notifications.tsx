@@ -8,31 +8,27 @@ import { useAnswer } from '../client/use-answer.ts';
 import { TargetForm } from '../components/cluster/target-form.tsx';
 import { Answered } from '../components/elements/answered.tsx';
 import { Badge } from '../components/elements/badge.tsx';
-import { Title } from '../components/elements/headings.tsx';
 import { Ago, Since } from '../components/elements/quantities.tsx';
 import { Table } from '../components/elements/table.tsx';
 import { Action, DeleteAction } from '../components/forms/action.tsx';
+import { ListTitle } from '../components/forms/list-title.tsx';
 
 export function NotificationsScreen() {
-  /** The target in the form. Empty for a new one. */
+  /** The target that is being changed. */
   const [edited, edit] = useState<string | null>(null);
   const isAdmin = useMay('admin');
-  const close = () => edit(null);
   return (
     <>
-      <Title text="Notifications" />
+      <ListTitle
+        text="Notifications"
+        label="Add target"
+        needs="admin"
+        form={(close) => <TargetForm existing={null} onClose={close} />}
+      />
       <Answered to={useAnswer(questions.notified())}>
         {({ items }) => <Targets targets={items} onEdit={isAdmin ? edit : null} />}
       </Answered>
-      {isAdmin && edited === null && (
-        <p class="actions">
-          <button type="button" onClick={() => edit('')}>
-            Add target
-          </button>
-        </p>
-      )}
-      {edited === '' && <TargetForm existing={null} onClose={close} />}
-      {edited !== null && edited !== '' && <Change key={edited} name={edited} onClose={close} />}
+      {edited !== null && <Change key={edited} name={edited} onClose={() => edit(null)} />}
     </>
   );
 }

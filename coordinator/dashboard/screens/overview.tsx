@@ -1,4 +1,4 @@
-// The overview: what is wrong, since when, what resolves it, and when it is over. Then capacity, volumes, servers and events.
+// The overview: what is wrong, since when, what resolves it, and when it is over. Then volumes, capacity, servers and events.
 import { useEffect, useState } from 'preact/hooks';
 import { counted } from '../../../shared/lib/counted.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
@@ -47,11 +47,10 @@ export function OverviewScreen() {
           <div class="columns">
             <div>
               <ActionRequired health={value} plans={open} />
-              <Capacity capacity={capacity} />
               <Section title="Volumes" aside={<a href={linkTo('volumes')}>All volumes</a>}>
                 <Answered to={volumes}>{({ items }) => <VolumeTable volumes={items} isBrief />}</Answered>
               </Section>
-              {value.coordinators && <Coordinators group={value.coordinators} />}
+              <Capacity capacity={capacity} />
             </div>
             <div>
               <Section title="In progress" aside={<a href={linkTo('plans')}>All plans</a>}>
@@ -68,6 +67,7 @@ export function OverviewScreen() {
                   <p class="loading">Loading …</p>
                 )}
               </Section>
+              {value.coordinators && <Coordinators group={value.coordinators} />}
               <Section title="Recent events" aside={<a href={linkTo('journal')}>All events</a>}>
                 <Answered to={events}>
                   {({ items }) =>

@@ -3,12 +3,14 @@ import type { ServerSummary } from '../../api/views/server-view.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { Section, Title } from '../components/elements/headings.tsx';
+import { Section } from '../components/elements/headings.tsx';
 import { Listing } from '../components/elements/listing.tsx';
 import { Ago, OutOf } from '../components/elements/quantities.tsx';
 import { ServerState } from '../components/elements/state-badges.tsx';
 import { Table } from '../components/elements/table.tsx';
 import { ChoiceFilter, TextFilter } from '../components/forms/filter.tsx';
+import { ListTitle } from '../components/forms/list-title.tsx';
+import { AddServer } from '../components/servers/add-server.tsx';
 import { HowToJoin } from '../components/servers/how-to-join.tsx';
 import { ZoneTable } from '../components/servers/zone-table.tsx';
 import { spaceColumns } from '../components/space/space-bar.tsx';
@@ -20,12 +22,15 @@ export function ServersScreen() {
   const { value: zones } = useAnswer(questions.zones());
   return (
     <>
-      <Title text="Servers">
-        <p class="facts">
-          <TextFilter name="search" label="Search servers" />
-          <ChoiceFilter name="order" label="Order" choices={orders} none="Problems first" />
-        </p>
-      </Title>
+      <ListTitle
+        text="Servers"
+        label="Add server"
+        needs="admin"
+        form={(close) => <AddServer onClose={close} />}
+      >
+        <TextFilter name="search" label="Search servers" />
+        <ChoiceFilter name="order" label="Order" choices={orders} none="Problems first" />
+      </ListTitle>
       {zone !== '' && (
         <p class="facts">
           <span>

@@ -13,6 +13,7 @@ import { Sentence } from '../components/elements/text.tsx';
 import { ShareAction } from '../components/shares/share-action.tsx';
 import { ShareForm } from '../components/shares/share-form.tsx';
 import { ShareKeys } from '../components/shares/share-keys.tsx';
+import { ClientSetup } from '../components/volumes/client-setup.tsx';
 
 const protocols: Readonly<Record<string, string>> = { glusterfs: 'GlusterFS', nfs: 'NFS' };
 
@@ -40,11 +41,21 @@ export function ShareScreen({ name }: { name: string }) {
           <Sentence text={share.glusterProblem} />
           <Sentence text={share.nfsProblem && `NFS does not work yet: ${share.nfsProblem}`} />
           {share.mounts.map(({ protocol, command, fstab }) => (
-            <Section key={protocol} title={`Mount with ${protocols[protocol] ?? protocol}`}>
-              <p>Run as root on a client:</p>
-              <pre>{command}</pre>
-              <p>To mount it at every boot, add to /etc/fstab:</p>
-              <pre>{fstab}</pre>
+            <Section
+              key={protocol}
+              title={`Mount with ${protocols[protocol] ?? protocol}`}
+              aside={<small>as root on a client</small>}
+            >
+              <ol class="instructions">
+                {protocol === 'glusterfs' && <ClientSetup hostsLines={share.hostsLines} />}
+                <li>
+                  Mount the share:
+                  <pre>{command}</pre>
+                </li>
+                <li>
+                  To mount it at every boot, add to <code>/etc/fstab</code>:<pre>{fstab}</pre>
+                </li>
+              </ol>
             </Section>
           ))}
           <ShareKeys share={share} />

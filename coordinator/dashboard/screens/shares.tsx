@@ -1,22 +1,23 @@
 // All shares with their usage, and the form that creates one.
-import { useState } from 'preact/hooks';
 import type { ShareView } from '../../api/views/share-view.ts';
-import { useMay } from '../client/caller.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
-import { Title } from '../components/elements/headings.tsx';
 import { Listing } from '../components/elements/listing.tsx';
 import { ShareState, ShareUse } from '../components/elements/state-badges.tsx';
 import { Table } from '../components/elements/table.tsx';
+import { ListTitle } from '../components/forms/list-title.tsx';
 import { ShareForm } from '../components/shares/share-form.tsx';
 import { sizeColumn } from '../components/space/space-bar.tsx';
 
 export function SharesScreen() {
-  const [isOpen, setOpen] = useState(false);
-  const isOperator = useMay('operator');
   return (
     <>
-      <Title text="Shares" />
+      <ListTitle
+        text="Shares"
+        label="Create share"
+        needs="operator"
+        form={(close) => <ShareForm existing={null} onClose={close} />}
+      />
       <Listing
         question={questions.shares}
         file="shares"
@@ -24,14 +25,6 @@ export function SharesScreen() {
       >
         {(shares) => <Shares shares={shares} />}
       </Listing>
-      {isOperator && !isOpen && (
-        <p class="actions">
-          <button type="button" onClick={() => setOpen(true)}>
-            Create share
-          </button>
-        </p>
-      )}
-      {isOpen && <ShareForm existing={null} onClose={() => setOpen(false)} />}
     </>
   );
 }

@@ -1,11 +1,13 @@
-// One volume: space and forecast, the current decision with its reasons, its subvolumes and its risks.
+// One volume, in tabs. The first has the everyday: space, health and how to mount it.
 
+import type { ComponentChildren } from 'preact';
 import { counted } from '../../../shared/lib/counted.ts';
 import { furtherReasons } from '../../../shared/model/volume/volume-words.ts';
 import type { VolumeView } from '../../api/views/volume-view.ts';
 import { questions } from '../client/questions.ts';
-import { linkTo } from '../client/route.ts';
+import { linkTo, useFilters } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
+import { linkToTab, tabIn, type VolumeTab, volumeTabNames, volumeTabs } from '../client/volume-tabs.ts';
 import { Answered } from '../components/elements/answered.tsx';
 import { Section, Title } from '../components/elements/headings.tsx';
 import { ConditionBadge, DecisionBadge } from '../components/elements/state-badges.tsx';
@@ -25,10 +27,64 @@ import { Replicas } from '../components/volumes/replicas.tsx';
 import { Scrub } from '../components/volumes/scrub.tsx';
 import { Snapshots } from '../components/volumes/snapshots.tsx';
 import { SubvolumeTable } from '../components/volumes/subvolume-table.tsx';
-import { VolumeChanges } from '../components/volumes/volume-changes.tsx';
-import { VolumeClients, VolumeOptions, VolumeStatus } from '../components/volumes/volume-settings.tsx';
+import { BrickReplacement, VolumeChanges } from '../components/volumes/volume-changes.tsx';
+import { VolumeHealth } from '../components/volumes/volume-health.tsx';
+import {
+  VolumeClients,
+  VolumeMount,
+  VolumeOptions,
+  VolumeStatus,
+} from '../components/volumes/volume-settings.tsx';
+
+const contents: Readonly<Record<VolumeTab, (volume: VolumeView) => ComponentChildren>> = {
+  summary: (volume) => (
+    <>
+      <VolumeSpace volume={volume} />
+      <LastExpansions volumes={[volume]} />
+      <div class="pair">
+        <VolumeHealth volume={volume} />
+        <VolumeMount volume={volume} />
+      </div>
+      <Section title="Usage and forecast">
+        <UseChart volume={volume} />
+      </Section>
+      <VolumeClients volume={volume} />
+    </>
+  ),
+  capacity: (volume) => (
+    <>
+      <Decision volume={volume} />
+      <DirectoryQuotas quotas={volume.directoryQuotas} />
+      <Usage volume={volume.name} />
+    </>
+  ),
+  bricks: (volume) => (
+    <Section title="Subvolumes" aside={<small>fullest first</small>}>
+      <SubvolumeTable volume={volume} />
+      <BrickReplacement volume={volume} />
+    </Section>
+  ),
+  protection: ({ name, kind, replicas }) => (
+    <>
+      <Heals volume={name} />
+      <Scrub volume={name} hasCopies={kind !== 'distribute'} />
+      <Snapshots volume={name} />
+      <Replicas replicas={replicas} />
+      <Hazards volume={name} />
+    </>
+  ),
+  performance: ({ name }) => <Performance of={{ volume: name }} nothing="No load has been measured yet." />,
+  settings: (volume) => (
+    <>
+      <VolumeOptions volume={volume} />
+      <VolumeStatus volume={volume} />
+    </>
+  ),
+};
 
 export function VolumeScreen({ name }: { name: string }) {
+  const [filters] = useFilters();
+  const tab = tabIn(filters);
   return (
     <Answered to={useAnswer(questions.volume(name))}>
       {(volume) => (
@@ -46,26 +102,16 @@ export function VolumeScreen({ name }: { name: string }) {
               <a href={linkTo('journal', null, { volume: name })}>journal</a>
             </p>
           </Title>
-          <VolumeSpace volume={volume} />
-          <LastExpansions volumes={[volume]} />
-          <Heals volume={name} />
-          <Section title="Usage and forecast">
-            <UseChart volume={volume} />
-          </Section>
-          <Decision volume={volume} />
-          <Replicas replicas={volume.replicas} />
-          <Section title="Subvolumes" aside={<small>fullest first</small>}>
-            <SubvolumeTable volume={volume} />
-          </Section>
-          <Performance of={{ volume: name }} />
-          <VolumeClients volume={volume} />
-          <DirectoryQuotas quotas={volume.directoryQuotas} />
-          <Usage volume={name} />
-          <Scrub volume={name} hasCopies={volume.kind !== 'distribute'} />
-          <Snapshots volume={name} />
-          <Hazards volume={name} />
-          <VolumeOptions volume={volume} />
-          <VolumeStatus volume={volume} />
+          <nav class="tabs" aria-label="Parts of the volume">
+            {volumeTabNames.map((each) => (
+              <a key={each} href={linkToTab(name, each)} aria-current={each === tab ? 'page' : undefined}>
+                {volumeTabs[each]}
+              </a>
+            ))}
+          </nav>
+          <div class="tab" key={tab}>
+            {contents[tab](volume)}
+          </div>
         </>
       )}
     </Answered>

@@ -2,9 +2,9 @@
 
 import { questions } from '../client/questions.ts';
 import { useFilters } from '../client/route.ts';
-import { Title } from '../components/elements/headings.tsx';
 import { Listing } from '../components/elements/listing.tsx';
 import { TextFilter } from '../components/forms/filter.tsx';
+import { ListTitle } from '../components/forms/list-title.tsx';
 import { DeletedVolumes } from '../components/volumes/deleted-volumes.tsx';
 import { VolumeForm } from '../components/volumes/volume-form.tsx';
 import { NoVolumes, VolumeTable } from '../components/volumes/volume-table.tsx';
@@ -13,9 +13,14 @@ export function VolumesScreen() {
   const [{ search = '', order = 'out-of-space' }] = useFilters();
   return (
     <>
-      <Title text="Volumes">
+      <ListTitle
+        text="Volumes"
+        label="Create volume"
+        needs="operator"
+        form={(close) => <VolumeForm onClose={close} />}
+      >
         <TextFilter name="search" label="Search volumes" />
-      </Title>
+      </ListTitle>
       <Listing
         key={`${search} ${order}`}
         question={questions.volumes}
@@ -25,7 +30,6 @@ export function VolumesScreen() {
       >
         {(volumes) => <VolumeTable volumes={volumes} order={order} />}
       </Listing>
-      <VolumeForm />
       <DeletedVolumes />
     </>
   );

@@ -13,17 +13,25 @@ const tones: Record<MemberView['state'], Tone> = {
   unknown: 'quiet',
 };
 
-const columns: Column<MemberView>[] = [
-  { title: 'Name', cell: ({ name }) => name },
-  { title: 'State', cell: ({ state }) => <Badge tone={tones[state]}>{state}</Badge> },
-  { title: 'Version', isExtra: true, cell: ({ version }) => version ?? '–' },
-  { title: 'Lag', isNumber: true, cell: ({ lag }) => (lag === null ? '–' : counted(lag, 'change')) },
-];
-
-export function Coordinators({ group }: { group: GroupView }) {
+/** Versions are shown only if they differ, as during an upgrade. */
+export function Coordinators({ group: { members } }: { group: GroupView }) {
+  const areAlike = new Set(members.flatMap(({ version }) => version ?? [])).size <= 1;
+  const columns: Column<MemberView>[] = [
+    {
+      title: 'Name',
+      cell: ({ name, version }) => (
+        <>
+          <span title={version ?? undefined}>{name}</span>
+          {!areAlike && <p class="fine long">{version}</p>}
+        </>
+      ),
+    },
+    { title: 'State', cell: ({ state }) => <Badge tone={tones[state]}>{state}</Badge> },
+    { title: 'Lag', isNumber: true, cell: ({ lag }) => (lag === null ? '–' : counted(lag, 'change')) },
+  ];
   return (
     <Section title="Coordinators">
-      <Table caption="Coordinators" columns={columns} items={group.members} keyOf={({ name }) => name} />
+      <Table caption="Coordinators" columns={columns} items={members} keyOf={({ name }) => name} />
     </Section>
   );
 }

@@ -18,7 +18,9 @@ interface Props {
 
 export function Repairs({ finding, hasPlan }: Props) {
   const { plans, links, disks } = repairsOf(finding);
-  const others = hasPlan ? links.filter(({ href }) => !href.startsWith(linkTo('plans'))) : links;
+  const others = links.filter(
+    ({ href }) => href !== location.hash && !(hasPlan && href.startsWith(linkTo('plans'))),
+  );
   if (!useMay('operator')) return null;
   return (
     <>

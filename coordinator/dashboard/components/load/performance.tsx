@@ -12,7 +12,7 @@ import type { DiskLoadView, IostatView, ProcessLoadView } from '../../../api/vie
 import { type Filters, questions } from '../../client/questions.ts';
 import { linkTo } from '../../client/route.ts';
 import { useAnswer } from '../../client/use-answer.ts';
-import { Answered } from '../elements/answered.tsx';
+import { Answered, Nothing } from '../elements/answered.tsx';
 import { Section } from '../elements/headings.tsx';
 import { type Column, Table } from '../elements/table.tsx';
 import { Path } from '../elements/text.tsx';
@@ -20,12 +20,13 @@ import { LoadCharts } from './load-charts.tsx';
 
 const shownAtOnce = 6;
 
-export function Performance({ of }: { of: Filters }) {
+/** `nothing` is shown instead of the section if there is no data. */
+export function Performance({ of, nothing }: { of: Filters; nothing?: string }) {
   return (
     <Answered to={useAnswer(questions.iostat(of))}>
       {(view) => {
         const isMeasured = view.disks.length + view.processes.length > 0;
-        if (!isMeasured && view.unmeasured.length === 0) return null;
+        if (!isMeasured && view.unmeasured.length === 0) return nothing && <Nothing>{nothing}</Nothing>;
         return (
           <Section title="Performance">
             {describeGaps(view).map((sentence) => (

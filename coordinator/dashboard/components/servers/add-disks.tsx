@@ -11,6 +11,7 @@ import { Risks } from '../plans/risks.tsx';
 interface Props {
   /** As `SERVER:DEVICE`. */
   readonly disks: readonly string[];
+  readonly onAdded?: () => void;
   readonly onClose: () => void;
 }
 
@@ -29,7 +30,7 @@ export function AddDisksButton({ disks }: Pick<Props, 'disks'>) {
   );
 }
 
-export function AddDisks({ disks, onClose }: Props) {
+export function AddDisks({ disks, onAdded, onClose }: Props) {
   const [mount, setMount] = useState('');
   const [isDone, setDone] = useState(false);
   const wanted = {
@@ -38,6 +39,8 @@ export function AddDisks({ disks, onClose }: Props) {
       return { server: disk.slice(0, at), device: disk.slice(at + 1), ...(mount !== '' && { mount }) };
     }),
   };
+  // Two disks of a server cannot have the same mount point.
+  const isOneEach = new Set(wanted.disks.map(({ server }) => server)).size === disks.length;
   const answer = usePreview(wanted);
   const preview = isDone || answer instanceof Refusal ? null : answer;
   return (
@@ -49,7 +52,9 @@ export function AddDisks({ disks, onClose }: Props) {
           <code>mortar export</code>
         </p>
       ) : (
-        <TextField label="Mount point" placeholder="automatic" value={mount} onInput={setMount} />
+        isOneEach && (
+          <TextField label="Mount point" placeholder="automatic" value={mount} onInput={setMount} />
+        )
       )}
       {answer instanceof Refusal && <Refusals of={[answer.message]} />}
       {preview !== null && <DeclaredChanges preview={preview} />}
@@ -60,7 +65,10 @@ export function AddDisks({ disks, onClose }: Props) {
             path="/v1/disks"
             body={{ ...wanted, shown: preview.hash }}
             weight="grave"
-            onDone={() => setDone(true)}
+            onDone={() => {
+              setDone(true);
+              onAdded?.();
+            }}
           >
             Format and add
           </Action>

@@ -1,5 +1,6 @@
-// The disks of one server or of all, with a button for each blank one.
+// The disks of one server or of all. Blank ones can be selected, and added in one step.
 import { useState } from 'preact/hooks';
+import { counted } from '../../../../shared/lib/counted.ts';
 import type { DiskView } from '../../../api/views/disk-view.ts';
 import { useMay } from '../../client/caller.ts';
 import { questions } from '../../client/questions.ts';
@@ -28,34 +29,96 @@ const serverColumn: Column<DiskView> = {
 };
 
 export function DiskList({ server }: { server?: string }) {
-  const [chosen, setChosen] = useState<string | null>(null);
+  /** As `SERVER:DEVICE`, from any page of the list. */
+  const [selected, setSelected] = useState<readonly string[]>([]);
+  /** The disks in the preview, which stays open after they are added. */
+  const [adding, setAdding] = useState<readonly string[] | null>(null);
+  const isOperator = useMay('operator');
+  const canAdd = ({ use, isFresh }: DiskView) => isOperator && use === 'blank' && isFresh;
+
+  function select(names: readonly string[]): void {
+    setSelected([...new Set(names)].sort());
+    setAdding(null);
+  }
+
+  const selectColumn: Column<DiskView> = {
+    title: 'Add',
+    cell(disk) {
+      const name = nameOf(disk);
+      const others = selected.filter((each) => each !== name);
+      return (
+        canAdd(disk) && (
+          <input
+            type="checkbox"
+            aria-label={`Select ${name}`}
+            checked={selected.includes(name)}
+            onChange={({ currentTarget }) => select(currentTarget.checked ? [...others, name] : others)}
+          />
+        )
+      );
+    },
+  };
   return (
-    <>
-      {chosen !== null && <AddDisks key={chosen} disks={[chosen]} onClose={() => setChosen(null)} />}
-      <Listing
-        question={questions.disks}
-        filters={{ server }}
-        nothing="No known disks."
-        {...(server === undefined && { file: 'disks' })}
-      >
-        {(disks) => (
+    <Listing
+      question={questions.disks}
+      filters={{ server }}
+      nothing="No known disks."
+      {...(server === undefined && { file: 'disks' })}
+    >
+      {(disks) => (
+        <>
+          {(disks.some(canAdd) || selected.length > 0) && (
+            <Selection
+              blank={disks.filter(canAdd).map(nameOf)}
+              selected={selected}
+              onSelect={select}
+              onAdd={() => setAdding(selected)}
+            />
+          )}
+          {adding !== null && (
+            <AddDisks disks={adding} onAdded={() => setSelected([])} onClose={() => setAdding(null)} />
+          )}
           <Table<DiskView>
             caption="Disks"
             items={disks}
             keyOf={nameOf}
             columns={[
+              ...(disks.some(canAdd) ? [selectColumn] : []),
               ...(server === undefined ? [serverColumn] : []),
               { title: 'Device', cell: ({ device }) => <code>{device}</code> },
               { title: 'Serial', isExtra: server === undefined, cell: ({ serial }) => serial ?? '–' },
               { ...sizeColumn<DiskView>('Size', ({ sizeBytes }) => sizeBytes), isExtra: true },
-              { title: 'Use', cell: (disk) => <Use disk={disk} onAdd={() => setChosen(nameOf(disk))} /> },
+              { title: 'Use', cell: (disk) => <Use disk={disk} /> },
               { title: 'Slots', isExtra: true, cell: ({ slots }) => <code>{slots.join(', ')}</code> },
               { title: 'SMART', cell: ({ smart }) => <Health smart={smart} /> },
             ]}
           />
-        )}
-      </Listing>
-    </>
+        </>
+      )}
+    </Listing>
+  );
+}
+
+interface SelectionProps {
+  /** The disks on this page that can be added. */
+  readonly blank: readonly string[];
+  readonly selected: readonly string[];
+  readonly onSelect: (names: readonly string[]) => void;
+  readonly onAdd: () => void;
+}
+
+function Selection({ blank, selected, onSelect, onAdd }: SelectionProps) {
+  const isEmpty = selected.length === 0;
+  return (
+    <p class="actions">
+      <button type="button" class={isEmpty ? undefined : 'main'} disabled={isEmpty} onClick={onAdd}>
+        Add {isEmpty ? 'disks' : counted(selected.length, 'disk')} …
+      </button>
+      <button type="button" onClick={() => onSelect(isEmpty ? blank : [])}>
+        {isEmpty ? `Select ${counted(blank.length, 'blank disk')}` : 'Clear selection'}
+      </button>
+      <small>A volume with replica 3 needs a disk on each of three servers.</small>
+    </p>
   );
 }
 
@@ -63,16 +126,10 @@ function nameOf({ server, device }: DiskView): string {
   return `${server}:${device}`;
 }
 
-function Use({ disk: { use, volumes, sentence, isFresh }, onAdd }: { disk: DiskView; onAdd: () => void }) {
-  const canAdd = useMay('operator') && use === 'blank' && isFresh;
+function Use({ disk: { use, volumes, sentence } }: { disk: DiskView }) {
   return (
     <>
       {use} {volumes.length > 0 && `(${volumes.join(', ')})`}
-      {canAdd && (
-        <button type="button" class="small" onClick={onAdd}>
-          Add disk …
-        </button>
-      )}
       {(use === 'other' || use === 'unknown') && <p class="fine">{sentence}</p>}
     </>
   );

@@ -9,7 +9,7 @@ export function HowToJoin() {
       <code>mortar join-token create</code> on the coordinator host
       {useMay('admin') && (
         <>
-          , or open <a href={linkTo('access')}>Access</a>,
+          , or choose “Add server” under <a href={linkTo('servers')}>Servers</a>,
         </>
       )}{' '}
       to get the command that joins it.

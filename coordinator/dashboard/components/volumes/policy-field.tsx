@@ -1,8 +1,9 @@
-// One setting of a policy with its default and its explanation.
+// One setting of a policy with a line of help. Its key opens the full explanation.
 import type { PolicySettingView } from '../../../api/views/policy-preview-view.ts';
 
 interface Props {
   readonly label: string;
+  readonly help: string;
   readonly setting: PolicySettingView;
   readonly value: string;
   readonly isChanged: boolean;
@@ -11,7 +12,7 @@ interface Props {
   readonly onChange: (text: string) => void;
 }
 
-export function PolicyField({ label, setting, value, isChanged, isReadOnly, onChange }: Props) {
+export function PolicyField({ label, help, setting, value, isChanged, isReadOnly, onChange }: Props) {
   const { key, fallback, description, choices } = setting;
   const id = `policy-${key}`;
   const given = {
@@ -43,11 +44,17 @@ export function PolicyField({ label, setting, value, isChanged, isReadOnly, onCh
       ) : (
         <input {...given} />
       )}
-      <p class="fine" id={`${id}-why`}>
-        <code>{key}</code> <span>(default: {fallback})</span>
-        <br />
-        <Marked text={description} />.
-      </p>
+      <div>
+        <p id={`${id}-why`}>
+          <Marked text={help} />.
+        </p>
+        <details class="fine">
+          <summary>
+            <code>{key}</code> (default: {fallback})
+          </summary>
+          <Marked text={description} />.
+        </details>
+      </div>
     </div>
   );
 }

@@ -59,13 +59,14 @@ export function PolicyForm({ volume, policy, settings }: Props) {
       {policyGroups.map(({ title, labels }, index) => (
         <details key={title} open={index === 0}>
           <summary>{title}</summary>
-          {Object.entries(labels).map(([key, label]) => {
+          {Object.entries(labels).map(([key, [label, help]]) => {
             const setting = known.get(key);
             return (
               setting !== undefined && (
                 <PolicyField
                   key={`${key} ${present.get(key)}`}
                   label={label}
+                  help={help}
                   setting={{ ...setting, fallback: inWords(key, setting.fallback) }}
                   value={changed[key] ?? present.get(key) ?? 'none'}
                   isChanged={key in changed}

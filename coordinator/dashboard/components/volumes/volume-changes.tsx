@@ -6,7 +6,27 @@ import { planFor, replacementFor } from '../../client/repairs.ts';
 import { Select } from '../forms/controls.tsx';
 import { PlanPreview } from '../plans/plan-preview.tsx';
 
-export function VolumeChanges({ volume: { name, shape, subvolumes } }: { volume: VolumeView }) {
+export function VolumeChanges({ volume: { name, shape } }: { volume: VolumeView }) {
+  if (!useMay('operator')) return null;
+  return (
+    <div class="actions">
+      <PlanPreview
+        choices={[
+          planFor(name, 'Preview expansion', { goal: 'grow' }),
+          ...(shape.subvolumes > 1
+            ? [
+                planFor(name, 'Preview rebalance', { goal: 'rebalance' }),
+                planFor(name, 'Preview shrink', { goal: 'shrink' }),
+              ]
+            : []),
+        ]}
+      />
+      <small>A preview makes no changes.</small>
+    </div>
+  );
+}
+
+export function BrickReplacement({ volume: { name, subvolumes } }: { volume: VolumeView }) {
   const bricks = subvolumes.flatMap((subvolume) => subvolume.bricks);
   // A brick that is down is the one to replace.
   const worst = bricks.find(({ isUp }) => isUp === false) ?? bricks[0];
@@ -19,25 +39,9 @@ export function VolumeChanges({ volume: { name, shape, subvolumes } }: { volume:
     `${specOf(each)}${each.isUp === false ? ' (down)' : ''}`,
   ]);
   return (
-    <>
-      <div class="actions">
-        <PlanPreview
-          choices={[
-            planFor(name, 'Preview expansion', { goal: 'grow' }),
-            ...(shape.subvolumes > 1
-              ? [
-                  planFor(name, 'Preview rebalance', { goal: 'rebalance' }),
-                  planFor(name, 'Preview shrink', { goal: 'shrink' }),
-                ]
-              : []),
-          ]}
-        />
-        <small>A preview makes no changes.</small>
-      </div>
-      <div class="actions">
-        <Select label="Brick" value={brick} choices={Object.fromEntries(texts)} onChange={choose} />
-        <PlanPreview key={brick} choices={[replacementFor(name, brick)]} />
-      </div>
-    </>
+    <div class="actions">
+      <Select label="Brick" value={brick} choices={Object.fromEntries(texts)} onChange={choose} />
+      <PlanPreview key={brick} choices={[replacementFor(name, brick)]} />
+    </div>
   );
 }

@@ -1,25 +1,14 @@
-// The form for a new volume, behind its button.
+// The form for a new volume.
 import { useState } from 'preact/hooks';
 import { readList } from '../../../../shared/lib/read-value.ts';
-import { useMay } from '../../client/caller.ts';
 import { TextField } from '../forms/field.tsx';
 import { PlanPreview } from '../plans/plan-preview.tsx';
 
-export function VolumeForm() {
-  const [isOpen, setOpen] = useState(false);
+export function VolumeForm({ onClose }: { onClose: () => void }) {
   const [name, setName] = useState('');
   const [type, setType] = useState('replica 3');
   const [size, setSize] = useState('');
   const [tags, setTags] = useState('');
-  if (!useMay('operator')) return null;
-  if (!isOpen)
-    return (
-      <p class="actions">
-        <button type="button" onClick={() => setOpen(true)}>
-          Create volume
-        </button>
-      </p>
-    );
   const wanted = { name: name.trim(), type, size: size.trim() || undefined, tags: readList(tags) };
   return (
     <>
@@ -51,7 +40,7 @@ export function VolumeForm() {
           key={JSON.stringify(wanted)}
           choices={[{ label: 'Preview volume', path: '/v1/volumes', wanted }]}
         />
-        <button type="button" onClick={() => setOpen(false)}>
+        <button type="button" onClick={onClose}>
           Cancel
         </button>
       </div>

@@ -7,15 +7,40 @@ import { Section } from '../elements/headings.tsx';
 import { Table } from '../elements/table.tsx';
 import { TextField } from '../forms/field.tsx';
 import { PlanPreview } from '../plans/plan-preview.tsx';
+import { ClientSetup } from './client-setup.tsx';
 
 interface Props {
   readonly volume: VolumeView;
 }
 
-export function VolumeClients({ volume: { mountCommand, clients = [], areClientsKnown } }: Props) {
+export function VolumeMount({ volume: { mountCommand, hostsLines, hasFirewall, options } }: Props) {
   return (
-    <Section title="Mount and clients">
-      <pre>{mountCommand}</pre>
+    <Section title="Mount" aside={<small>as root on a client</small>}>
+      <ol class="instructions">
+        <ClientSetup hostsLines={hostsLines} />
+        {hasFirewall === true && (
+          <li>
+            Declare its address in <code>cluster.toml</code>, or add it to <code>allow</code> under{' '}
+            <code>[firewall]</code>.
+          </li>
+        )}
+        {(options['auth.allow'] ?? '*') !== '*' && (
+          <li>
+            Check that the option <code>auth.allow</code> admits its address.
+          </li>
+        )}
+        <li>
+          Mount the volume:
+          <pre>{mountCommand}</pre>
+        </li>
+      </ol>
+    </Section>
+  );
+}
+
+export function VolumeClients({ volume: { clients = [], areClientsKnown } }: Props) {
+  return (
+    <Section title="Clients">
       {clients.length > 0 && (
         <Table
           caption="Clients of the volume"
