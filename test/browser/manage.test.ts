@@ -82,10 +82,11 @@ describe.skipIf(missingForBrowser() !== null)('an admin', { timeout: 5 * limitMs
     expect(await fleet.get('/v1/volumes/photos')).toMatchObject({ status: 'started' });
 
     await open('photos');
+    await see(/mount -t glusterfs .*photos/, 'new-volume');
     await open('Settings');
     await press('Preview deletion');
     await page.getByLabel('Type photos to confirm').fill('photos');
-    await see(/mount -t glusterfs .*photos/, 'delete-volume');
+    await see('It starts after its approval', 'delete-volume');
     await carryOut('deleted');
     await open('Volumes');
     await see('Its files are still in', 'deleted-volumes');
