@@ -55,6 +55,7 @@ export interface AgentEdges extends ObserverEdges {
   random: () => number;
   /** A random name of this run of the agent. */
   run: string;
+  boot?: string | undefined;
   /** Shows a one-line status of the agent to operators. */
   setStatus: (status: string) => void;
   /** Called after each beat. */
@@ -188,6 +189,7 @@ export function createAgent(edges: AgentEdges): Agent {
       inspectsHeals: true,
       refreshesUsage: true,
       watchesCrashes: true,
+      ...(edges.boot && { boot: edges.boot }),
       provesExpansions: true,
       ...(portChecks && { portChecks: portChecks.checks() }),
       ...(isQuiet() && { isQuiet: true }),

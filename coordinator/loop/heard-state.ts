@@ -101,6 +101,7 @@ export function createHeardState(start: HeardBefore) {
         reportAt: now,
         beat: isSameRun ? resizes.afterReport(known, report) : null,
         beatAt: isSameRun ? known.beatAt : null,
+        ...(isBootUnchecked(report, known) && { isBootUnchecked: true }),
       });
       return true;
     },
@@ -147,4 +148,9 @@ export function createHeardState(start: HeardBefore) {
       }
     },
   };
+}
+
+function isBootUnchecked({ boot, sections }: Report, known: ServerState | undefined): boolean {
+  if (known?.report.boot === undefined || sections.bricks.kind !== 'failed') return false;
+  return known.isBootUnchecked === true || known.report.boot !== boot;
 }

@@ -76,7 +76,7 @@ export function blameBricks(blame: Blame, marks: Marks, edges: BlameEdges): Prom
 }
 
 /** Calls `use` with the root of a mount of the set. Each change through it blames the bricks, and needs all others. */
-export function withBlamingMount<T>(
+function withBlamingMount<T>(
   { blamed, isDispersed }: Blame,
   edges: BlameEdges,
   use: (root: string) => Promise<T>,

@@ -9,7 +9,15 @@ import { parseOrExplain } from '../../../shared/protocol/valid-json.ts';
 import { warnOfFailure } from '../../../shared/runtime/failures.ts';
 import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { HostEdges } from '../host-edges.ts';
-import { afterBoot, afterLook, CrashRecord, keyOf, marginOf, type Noted } from './follow-crashes.ts';
+import {
+  afterBoot,
+  afterLook,
+  CrashRecord,
+  keyOf,
+  lostRecord,
+  marginOf,
+  type Noted,
+} from './follow-crashes.ts';
 import { awaitShutdown, type ShutdownEdges, wasOrderly } from './note-shutdown.ts';
 
 type OfBrick = Pick<Noted, 'volumeId' | 'path'>;
@@ -40,7 +48,10 @@ export async function openCrashWatch(
   const marginMs = marginOf(Number(await readKernel('sys/vm/dirty_expire_centisecs')));
   const last = await readTextOrNull(filesystem, file, 4 * 1024 ** 2)
     .then(parseRecord)
-    .catch(warn);
+    .catch((error: unknown) => {
+      warn(error);
+      return lostRecord(marginMs, clock.now());
+    });
   let record: CrashRecord = last ?? { boot, seenAt: clock.now(), marginMs, bricks: [] };
   let stored = last ?? null;
   let crashed: CrashRecord | undefined;
@@ -73,7 +84,8 @@ export async function openCrashWatch(
     if (!isOrderly) log.warn({ boot: last.boot }, 'the last boot has ended without an orderly shutdown');
     crashed = isOrderly ? undefined : last;
     record = { ...afterBoot(last, boot, isOrderly, clock.now()), marginMs };
-    await keep().catch(warn);
+    // The bricks of a lost record are only known at the first look.
+    if (!last.isLost) await keep().catch(warn);
   }
 
   return {
@@ -83,6 +95,7 @@ export async function openCrashWatch(
       if (boot === '') return bricks;
       const now = clock.now();
       const newSince = Math.max(0, bootedAt || now - noticedWithinMs);
+      if (crashed?.isLost && bricks.length === 0) return bricks;
       record = afterLook(record, { bricks, now, newSince, crashed });
       [bootedAt, crashed] = [null, undefined];
       await keep().catch(warn);

@@ -26,6 +26,8 @@ export const CrashRecord = Type.Object({
   /** How long the kernel may keep a change in memory. */
   marginMs: Type.Integer(),
   bricks: Type.Array(Noted),
+  /** Set if it stands for a record that could not be read. */
+  isLost: Type.Optional(Type.Boolean()),
 });
 export type CrashRecord = Static<typeof CrashRecord>;
 
@@ -43,6 +45,11 @@ export function marginOf(expireCentiseconds: number): number {
   return Math.max(15 * minuteMs, 30 * expireCentiseconds || 0);
 }
 
+/** An unreadable record may have had open crashes of any age. So all bricks have crashed, and may have had the only copy of a change. */
+export function lostRecord(marginMs: number, now: number): CrashRecord {
+  return { boot: `lost.${now}`, seenAt: 0, marginMs, bricks: [], isLost: true };
+}
+
 export function afterBoot(record: CrashRecord, boot: string, wasOrderly: boolean, now: number): CrashRecord {
   const bricks = record.bricks.map((noted) => ({
     ...noted,
@@ -50,7 +57,7 @@ export function afterBoot(record: CrashRecord, boot: string, wasOrderly: boolean
     restartedAt: now,
     ...(!wasOrderly && { crash: crashOf(noted, record.boot, record) }),
   }));
-  return { ...record, boot, bricks };
+  return { boot, seenAt: record.seenAt, marginMs: record.marginMs, bricks };
 }
 
 export function afterLook(record: CrashRecord, look: Look): CrashRecord {
@@ -93,7 +100,8 @@ function follow(known: Noted | undefined, brick: Brick, record: CrashRecord, loo
 
 function firstNote({ volumeId, path }: Brick, { now, newSince, crashed }: Look): Noted {
   const seenAt = crashed?.seenAt ?? now;
-  const noted = { volumeId, path, pid: null, seenAt, hasPendingHeals: false, hasFailed: false, isNew: true };
+  const hasPendingHeals = crashed?.isLost === true;
+  const noted = { volumeId, path, pid: null, seenAt, hasPendingHeals, hasFailed: false, isNew: true };
   return {
     ...noted,
     restartedAt: newSince,

@@ -13,9 +13,10 @@ export type ShutdownEdges = Pick<
 
 export const shutdownUnit = 'mortar-shutdown.service';
 
-/** The store also has the paths of other servers, for which the sync fails. */
-const script = `[ "$(systemctl is-system-running)" = stopping ] || exit 0
-sed -n 's/^path=//p' "$store"/vols/*/bricks/* | sort -u | xargs -r -d '\\n' sync -f 2>/dev/null
+/** The store also has the paths of other servers, so a missing path is the only error that leaves the shutdown orderly. */
+export const shutdownScript = `[ "$(systemctl is-system-running)" = stopping ] || exit 0
+sed -n 's/^path=//p' "$store"/vols/*/bricks/* | sort -u | LC_ALL=C xargs -r -d '\\n' sync -f 2>&1 |
+  grep -v -e ': No such file or directory$' -e ': Not a directory$' && exit 1
 cat /proc/sys/kernel/random/boot_id >"$note" && sync -f "$note"`;
 
 export async function wasOrderly(boot: string, edges: ShutdownEdges): Promise<boolean> {
@@ -40,7 +41,7 @@ export async function awaitShutdown(edges: ShutdownEdges): Promise<void> {
     'TimeoutStopSec=300',
     `ExecStop=/bin/sh -c \${script}`,
   ];
-  const values = [`script=${script}`, `store=${storeDirectory}`, `note=${notePath(edges)}`];
+  const values = [`script=${shutdownScript}`, `store=${storeDirectory}`, `note=${notePath(edges)}`];
   const { code, stderr } = await runCommand({
     file: '/usr/bin/systemd-run',
     args: [

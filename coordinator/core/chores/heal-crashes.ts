@@ -1,32 +1,44 @@
-// Orders the heal of crashed bricks: a survivor marks its recent changes, and when no heal is pending any more, the crashes are settled.
-// Each order of the marking follows a new check of the whole set.
+// Orders the heal of crashed bricks: a survivor marks its recent changes, and each order of that follows a new check of the whole set.
+// Marks prove nothing, so a comparison then settles the crashes (scrub-bricks.ts).
+import { minuteMs } from '../../../shared/lib/time.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { type ChoreStep, type Chores, isPending, subjectOf } from '../cluster/chore.ts';
 import type { Cluster, ClusterBrick } from '../cluster/cluster.ts';
-import { differencesOf } from '../cluster/scrubs.ts';
+import { openPlansFor } from '../cluster/plan-index.ts';
+import { differencesOf, scrubsOf } from '../cluster/scrubs.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { unhealed, unknownBacklog } from '../gates/heal-backlog.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { policyOf } from '../plans/policy-of.ts';
-import { type CrashedSet, crashedSets, settleSteps, windowStart } from '../redundancy/crashed-bricks.ts';
+import { type CrashedSet, crashedSets, markingOf, windowStart } from '../redundancy/crashed-bricks.ts';
 import { describeUnfilled, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
+import { isRepairing } from '../scrubs/scrub-turns.ts';
 import { isAllowedBy } from './stops.ts';
 import { unaskedTable } from './unasked-table.ts';
 
 const { rests } = unaskedTable['mark-changes'];
+const afterComparisonMs = 5 * minuteMs;
 
 export function dueCrashChores(state: State, cluster: Cluster, chores: Chores): ChoreStep[] {
   return crashedSets(cluster).flatMap((set): ChoreStep[] => {
     const marker = markerOf(set);
     if (marker === undefined || whyNotMarkable(set) !== null) return [];
     const status = markingOf(set)?.status;
-    if (status === 'marked' && isHealed(set))
-      return settleSteps(set).filter((step) => isRested(step, chores, cluster.now));
-    if (status === 'running' || !mayHeal(state, set)) return [];
+    if (status === 'running' || (status === 'marked' && isHealed(set)) || !mayHeal(state, set)) return [];
+    if (status === 'failed' && isBeingCompared(state, set, cluster.now)) return [];
+    // That repair may keep the copy of a crashed brick.
+    if (status !== 'marked' && openPlansFor(state, set.volume.volume).some(isRepairing)) return [];
     const restMs = status === 'failed' ? rests.failed : status === 'marked' ? rests.usual : rests.unfinished;
     return markSteps(set, marker).filter((step) => isRested(step, chores, cluster.now, restMs));
   });
+}
+
+/** Another attempt would void the comparison, whose result an operator also needs time to accept or repair. */
+function isBeingCompared(state: State, { volume, set }: CrashedSet, now: number): boolean {
+  const { job, last } = scrubsOf(state, volume.volume).sets[set.index] ?? {};
+  if (job?.crashes.length) return true;
+  return last != null && last.crashes.length > 0 && Math.abs(now - last.endedAt) < afterComparisonMs;
 }
 
 /** Whether the last chore of the same subject is old enough. */
@@ -44,15 +56,21 @@ export function isRested(
 export function mayHeal(state: State, set: CrashedSet): boolean {
   if (set.survivors.length === 0) return false;
   const policy = policyOf(state, set.volume.volume.name);
-  return (
-    isApproved(set) ||
-    (set.doubt === null && !hasDifferences(state, set) && isAllowedBy('mark-changes', policy))
-  );
+  return isApproved(set) || (whyOnlyProposed(state, set) === null && isAllowedBy('mark-changes', policy));
 }
 
-/** A scrub has found them, so a survivor may have the wrong copy. */
-export function hasDifferences(state: State, { volume, set }: CrashedSet): boolean {
-  return differencesOf(state, volume).some(({ subvolume }) => subvolume === set);
+/** Why the heal needs an approval in every mode, in one sentence; null if it does not. */
+export function whyOnlyProposed(state: State, crashed: CrashedSet): string | null {
+  const { volume, set, doubt } = crashed;
+  if (doubt !== null) return doubt;
+  const { kind, redundancyCount } = volume.volume;
+  if (kind === 'disperse' ? redundancyCount > 1 : set.bricks.length > 3)
+    return 'the heal is untested for this type of volume';
+  // A survivor may have the wrong copy. What is found after the marking has begun does not stop it.
+  const differed =
+    markingOf(crashed) === undefined &&
+    differencesOf(state, volume).some(({ subvolume }) => subvolume === set);
+  return differed ? 'the copies differed before' : null;
 }
 
 export function isApproved({ crashed }: CrashedSet): boolean {
@@ -69,13 +87,6 @@ export function whyNotMarkable(crashed: CrashedSet): string | null {
   return whyUnsupported(volume.volume) ?? describeUnfilled(unfilled);
 }
 
-/** The work for exactly the present crashes, or for more of them. */
-export function markingOf({ crashed, survivors }: CrashedSet) {
-  return survivors
-    .flatMap(({ seen }) => seen?.marking ?? [])
-    .find(({ crashes }) => crashed.every(({ crash }) => crashes.includes(crash.id)));
-}
-
 /** An arbiter does not see each write. */
 function markerOf(set: CrashedSet): ClusterBrick | undefined {
   const marking = markingOf(set);
@@ -85,7 +96,7 @@ function markerOf(set: CrashedSet): ClusterBrick | undefined {
   return able.find(({ seen }) => marking !== undefined && seen?.marking === marking) ?? able[0];
 }
 
-function isHealed({ volume: { volume }, set: { bricks } }: CrashedSet): boolean {
+export function isHealed({ volume: { volume }, set: { bricks } }: CrashedSet): boolean {
   return unhealed(volume.kind, bricks).length + unknownBacklog(volume.kind, bricks).length === 0;
 }
 

@@ -3,15 +3,22 @@
 import { hourMs } from '../../../shared/lib/time.ts';
 import { type ScrubBrick, scrubStage } from '../../../shared/model/plan/scrub-steps.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
+import type { EndedJob } from '../../../shared/model/volume/scrub-record.ts';
 import { type Chores, isPending, scrubSubject, subjectOf } from '../cluster/chore.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { membersAmong } from '../cluster/members.ts';
-import { isProof, partsOf, scrubsOf } from '../cluster/scrubs.ts';
+import { countUnjudged, isProof, partsOf, scrubsOf } from '../cluster/scrubs.ts';
 import type { State } from '../cluster/state.ts';
-import { type CrashedSet, crashedSets, crashedSetsOf, settleSteps } from '../redundancy/crashed-bricks.ts';
+import {
+  type CrashedSet,
+  crashedSets,
+  crashedSetsOf,
+  markingOf,
+  settleSteps,
+} from '../redundancy/crashed-bricks.ts';
 import { hasAll } from '../scrubs/next-job.ts';
 import { rateOf, scrubTurns, type Turn } from '../scrubs/scrub-turns.ts';
-import { isRested } from './heal-crashes.ts';
+import { isHealed, isRested } from './heal-crashes.ts';
 import { unaskedTable } from './unasked-table.ts';
 
 const { rests } = unaskedTable['scrub-brick'];
@@ -98,6 +105,12 @@ export function dueSettlements(state: State, cluster: Cluster, chores: Chores): 
     .filter((step) => isRested(step, chores, now));
 }
 
+/** A growing log is never judged. Its heal is trusted if it came from undoubted survivors, and all other names are equal. */
+function isOnlyBusy({ result }: EndedJob, crashed: CrashedSet): boolean {
+  if (result === null || result.differing > 0 || countUnjudged(result) > result.busy.count) return false;
+  return crashed.doubt === null && markingOf(crashed)?.status === 'marked' && isHealed(crashed);
+}
+
 function mayEnd(state: State, crashed: CrashedSet, now: number): boolean {
   const { volume, set } = crashed;
   const record = scrubsOf(state, volume.volume).sets[set.index];
@@ -105,7 +118,8 @@ function mayEnd(state: State, crashed: CrashedSet, now: number): boolean {
     return false;
   const { last, accepted, blindSpot } = record;
   if (hasAll(accepted, crashed)) return true;
-  if (set.bricks.length > 1) return last !== null && isProof(last) && hasAll(last.crashes, crashed);
+  if (set.bricks.length > 1)
+    return last !== null && hasAll(last.crashes, crashed) && (isProof(last) || isOnlyBusy(last, crashed));
   return (
     blindSpot !== undefined &&
     hasAll(blindSpot.crashes, crashed) &&

@@ -20,6 +20,8 @@ export interface ServerState {
   /** The newest beat of the same run of the agent; null before the first one. */
   readonly beat: Beat | null;
   readonly beatAt: number | null;
+  /** Set from a new boot until its bricks are reported, and with them their crashes. */
+  readonly isBootUnchecked?: true;
 }
 
 export interface ClusterServer {

@@ -1,12 +1,12 @@
 // The finding about bricks that have crashed. It lasts until their copies are proved, also while their servers are offline again.
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { hasFailed } from '../../../shared/model/report/section.ts';
-import { hasDifferences, markingOf, mayHeal, whyNotMarkable } from '../chores/heal-crashes.ts';
+import { mayHeal, whyNotMarkable, whyOnlyProposed } from '../chores/heal-crashes.ts';
 import { bricksOf, type Cluster, type ClusterServer, serverNamed, volumesNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { silenceMs } from '../pool/mesh/evidence.ts';
-import { type CrashedSet, crashedSets } from '../redundancy/crashed-bricks.ts';
+import { type CrashedSet, crashedSets, isMarkingOver, markingOf } from '../redundancy/crashed-bricks.ts';
 import { judgeComparisons } from '../scrubs/describe-crash.ts';
 import { makeFinding } from './make-finding.ts';
 
@@ -44,14 +44,24 @@ function findReported(state: State, cluster: Cluster): Finding[] {
 
 /**
  * Keeps the findings of the last activation about offline servers until these have reported their bricks. A server that boots answers probes
- * before its agent tells of a crash, and health must not be OK in between.
+ * before its agent tells of a crash, and health must not be OK in between. It may also boot before it is seen as offline.
  */
 export function untilHeardAgain(findings: Finding[], state: State, cluster: Cluster): Finding[] {
   const isAway = ({ code }: Finding): boolean => code === 'server-dead' || code === 'server-off-bus';
   const last = (state.findings ?? []).filter(
     (finding) => isAway(finding) || finding.code === 'server-silent',
   );
-  const held = last.flatMap(({ code, subject, sentence }) => {
+  const booted = cluster.servers
+    .filter(
+      ({ name, role, state: { isBootUnchecked, beat } }) =>
+        isBootUnchecked &&
+        role === 'server' &&
+        (beat?.sequence ?? 0) < firstBeats &&
+        !last.some((each) => isAway(each) && each.subject === name),
+    )
+    .map(({ name }) => ({ code: 'server-off-bus' as const, subject: name, sentence: describeUnseen(name) }));
+  const others = last.filter(({ subject }) => !booted.some((each) => each.subject === subject));
+  const held = [...others, ...booted].flatMap(({ code, subject, sentence }) => {
     const server = serverNamed(cluster, subject);
     const hasOther = findings.some(
       (each) =>
@@ -60,8 +70,7 @@ export function untilHeardAgain(findings: Finding[], state: State, cluster: Clus
     if (server === undefined || hasOther || isHeard(server, cluster.now)) return [];
     if (!server.isFresh || server.state.report.sections.bricks.kind === 'seen')
       return makeFinding(code, subject, sentence, { SERVER: subject });
-    const unseen = `${subject} has not reported its bricks since it was offline`;
-    return makeFinding(code === 'server-dead' ? 'server-off-bus' : code, subject, unseen, {
+    return makeFinding(code === 'server-dead' ? 'server-off-bus' : code, subject, describeUnseen(subject), {
       SERVER: subject,
     });
   });
@@ -69,6 +78,10 @@ export function untilHeardAgain(findings: Finding[], state: State, cluster: Clus
   const isReplaced = ({ code, subject }: Finding): boolean =>
     code === 'server-silent' && held.some((each) => each.subject === subject);
   return held.length === 0 ? findings : [...findings.filter((finding) => !isReplaced(finding)), ...held];
+}
+
+function describeUnseen(server: string): string {
+  return `${server} has not reported its bricks since it was offline`;
 }
 
 function isHeard({ isFresh, role, state: { beat, beatAt, report } }: ClusterServer, now: number): boolean {
@@ -81,20 +94,23 @@ function isHeard({ isFresh, role, state: { beat, beatAt, report } }: ClusterServ
   return isFresh && now - (beatAt ?? 0) < silenceMs && !isLooking;
 }
 
+function judgeCompared(state: State, sets: readonly CrashedSet[]): { as: string; note: string | null } {
+  const judged = judgeComparisons(state, sets);
+  const isAfterHeal = judged.as === 'no-survivor' && sets.every(isMarkingOver);
+  const { as, note } = isAfterHeal ? { as: 'healing', note: null } : judged;
+  const [failure] = sets.flatMap((set) => markingOf(set)?.problem ?? []);
+  if (failure === undefined) return { as, note };
+  return { as, note: `${note === null ? '' : `${note}; `}the heal failed: ${failure}` };
+}
+
 function judge(state: State, sets: readonly CrashedSet[]): { as?: string; note?: string | null } {
-  const healable = sets.filter(({ survivors }) => survivors.length > 0);
+  const healable = sets.filter((set) => set.survivors.length > 0 && !isMarkingOver(set));
   const proposed = healable.find((set) => !mayHeal(state, set));
-  if (proposed !== undefined)
-    return {
-      note: proposed.doubt ?? (hasDifferences(state, proposed) ? 'the copies differed before' : null),
-    };
-  const [note] = healable.flatMap((set) => whyNotMarkable(set) ?? markingOf(set)?.problem ?? []);
+  if (proposed !== undefined) return { note: whyOnlyProposed(state, proposed) };
+  const [note] = healable.flatMap((set) => whyNotMarkable(set) ?? []);
   if (note !== undefined) return { as: 'waiting', note: `the heal waits: ${note}` };
-  if (healable.length < sets.length)
-    return judgeComparisons(
-      state,
-      sets.filter((set) => !healable.includes(set)),
-    );
+  const compared = sets.filter((set) => !healable.includes(set));
+  if (compared.length > 0) return judgeCompared(state, compared);
   return state.intent.isFrozen
     ? { as: 'waiting', note: 'the heal waits: the cluster is frozen' }
     : { as: 'healing' };

@@ -1,4 +1,4 @@
-// How far the check of a volume is after a crash without a survivor, for the finding `brick-crashed`.
+// How far the check of a volume is after a crash, for the finding `brick-crashed`.
 import { scrubsOf } from '../cluster/scrubs.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';

@@ -8,7 +8,7 @@ import type { State } from '../cluster/state.ts';
 import { isAnyGlusterdOnline, whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { type CrashedSet, crashedSets } from '../redundancy/crashed-bricks.ts';
 import { advanceJob } from './end-job.ts';
-import { crashIdsOf, hasAll, nextJob } from './next-job.ts';
+import { beforeHeal, crashIdsOf, hasAll, nextJob } from './next-job.ts';
 import { scheduleScrub } from './request-scrub.ts';
 import { nextScrub } from './schedule-scrubs.ts';
 import { scrubTurns, whyNoScrub } from './scrub-turns.ts';
@@ -44,7 +44,7 @@ function followVolume(
     const isWaiting = (): boolean =>
       scrubTurns(state, cluster).find((turn) => turn.subvolume === subvolume)?.whyWaits !== null;
     const advanced = advanceJob(before, subvolume, { chores: state.chores, now, isWaiting });
-    const set = withBlindSpot(advanced, crashed, now);
+    const set = withBlindSpot(beforeHeal(advanced, crashed), crashed, now);
     const job = canScrub ? nextJob(set, { subvolume, crashed, plans, now }) : set.job;
     return job === set.job ? set : { ...set, job };
   });

@@ -1,11 +1,10 @@
-// Decides when a subvolume is compared without a request or a schedule: after a crash without a trustworthy survivor, and again as long
-// as something is open.
+// Decides when a subvolume is compared without a request or a schedule: after a crash, and again as long as something is open.
 import { dayMs, hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Extent, ScrubJob, SetScrubs } from '../../../shared/model/volume/scrub-record.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
 import { covers, isProof, partsOf, scrubId } from '../cluster/scrubs.ts';
-import { type CrashedSet, windowStart } from '../redundancy/crashed-bricks.ts';
+import { type CrashedSet, isMarkingOver, windowStart } from '../redundancy/crashed-bricks.ts';
 import { isRepairing, repairsDifferences } from './scrub-turns.ts';
 
 export interface Occasion {
@@ -36,9 +35,19 @@ export function hasAll(known: readonly string[] | undefined, crashed: CrashedSet
   return crashIdsOf(crashed).every((id) => known?.includes(id));
 }
 
-/** Whether only a comparison can end these crashes. */
+/** Whether the comparison of these crashes is due: their marking is over, or no trustworthy survivor can begin one. */
 export function needsComparison(crashed: CrashedSet | undefined): crashed is CrashedSet {
-  return crashed?.doubt != null && !crashed.crashed.every(({ crash }) => crash.isApproved);
+  if (crashed === undefined) return false;
+  const isApproved = crashed.survivors.length > 0 && crashed.crashed.every(({ crash }) => crash.isApproved);
+  return isMarkingOver(crashed) || (crashed.doubt !== null && !isApproved);
+}
+
+/** `set` without what was tried for its crashes before a heal that is still to come, so that they are compared anew after it. */
+export function beforeHeal(set: SetScrubs, crashed: CrashedSet | undefined): SetScrubs {
+  const { job, last } = set;
+  if (crashed === undefined || needsComparison(crashed)) return set;
+  if (last === null || last.crashes.length === 0 || isProof(last)) return set;
+  return { ...set, job: job?.reason === 'recheck' ? null : job, last: { ...last, crashes: [] } };
 }
 
 export function newJob(

@@ -72,7 +72,7 @@ export function acceptUnproved(state: State, volume: ClusterVolume, now: number)
     const isFormer = found !== null && last?.result?.differing === 0 && covers(last, found);
     if (found !== null && !isFormer) return set;
     const wasTried = last !== null && hasAll(last.crashes, crashed);
-    if (needsComparison(crashed) && (wasTried || !isComparable))
+    if (crashed !== undefined && (!isComparable || (wasTried && needsComparison(crashed))))
       return { ...set, found: null, accepted: crashIdsOf(crashed) };
     return isFormer ? { ...set, found: null } : set;
   });

@@ -47,9 +47,14 @@ for (const distribution of triedDistributions()) {
           const crashes = findings.filter(({ code }: { code: string }) => code === 'brick-crashed');
           for (const { subject } of crashes) seen.add(subject);
           const text = findings
-            .filter(({ code }: { code: string }) => !/^(brick-down|client-stranded|two-copies)/.test(code))
+            .filter(
+              ({ code }: { code: string }) =>
+                !/^(brick-down|brick-port|client-stranded|two-copies)/.test(code),
+            )
             .map(({ code, subject, sentence }: Record<string, string>) =>
-              code === 'brick-crashed' && sentence?.includes(';') ? sentence : `${code} ${subject}`,
+              code === 'copies-differ' || (code === 'brick-crashed' && sentence?.includes(';'))
+                ? sentence?.replace(/^.* changes of| may be missing there/g, '')
+                : `${code} ${subject}`,
             )
             .join(', ');
           if (text !== last) say(`${status}: ${text}`);
@@ -168,9 +173,21 @@ for (const distribution of triedDistributions()) {
           expect(await inChangedDirectories('cat foreign/file foreign-file')).toBe(
             'only\n'.repeat(2 * hit.length),
           );
+          // A dispersed volume drops the mark of a directory although its names are not healed. The comparison must notice that.
+          expect((await command('scrub dispersed')).code).toBe(2);
+          expect(await crashedVolumes(mortar)).toContain('dispersed');
           await inChangedDirectories('rm -r foreign foreign-file; gluster volume heal $volume');
-          // A dispersed volume drops the mark of a directory although its names are not healed.
           await mortar.lab.server(4).sh(`getfattr -n trusted.ec.heal /mnt/dispersed/round-${round}/still`);
+          await mortar.until(
+            'equal copies',
+            async () => {
+              const open = await crashedVolumes(mortar);
+              for (const { stdout } of await Promise.all(open.map((name) => command(`scrub ${name}`))))
+                say(stdout);
+              return open.length === 0;
+            },
+            limitMs,
+          );
           await Promise.all(repairs);
         }
 

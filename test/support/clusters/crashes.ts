@@ -12,7 +12,11 @@ export const lostSince = crashedAt - 900_000;
 /** The ID of the crash is the name of the server. All agents watch for crashes. */
 export function crashOn(server: string, crash: Partial<BrickCrash> = {}): Change {
   const whole = { id: server, at: crashedAt, since: lostSince, hadPendingHeals: false, ...crash };
-  return (report) => ({ ...bricksOn(server, { crash: whole }).change!(report), watchesCrashes: true });
+  return (report) => ({
+    ...bricksOn(server, { crash: whole }).change!(report),
+    watchesCrashes: true,
+    scrubsBricks: true,
+  });
 }
 
 export function markedOn(server: string, crashes: string[], marking: Partial<Marking> = {}): Change {

@@ -14,7 +14,8 @@ export const aboutCrashes = {
     cases: {
       healing: {
         cause,
-        remedy: 'No action is required: Mortar heals the recently changed files from the other bricks.',
+        remedy:
+          'No action is required: Mortar heals the recently changed files from the other bricks, and compares them.',
         isAutomatic: true,
       },
       waiting: {

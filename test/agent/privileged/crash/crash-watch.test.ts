@@ -123,3 +123,14 @@ test('a new process of a brick is a restart, unless it is the first', async () =
   ]);
   expect(await restartAt({ pid: 8 })).toBe(start + 4 * minuteMs);
 });
+
+test('an unreadable record is a crash of all bricks, without a limit of the window', async () => {
+  const server = createServer();
+  await server.look({});
+  server.write('crashes.json', '{"boot":');
+  await server.look();
+  const crash = { since: 0, hadPendingHeals: true };
+  expect(await server.look({}, { path: '/b2' })).toMatchObject([{ crash }, { crash }]);
+  await (await server.open()).change(brick, null);
+  expect((await server.look({}))[0]?.crash).toBeUndefined();
+});

@@ -41,7 +41,9 @@ function stateWith(type: keyof typeof types, changes: Change[], mode: 'plan' | '
 }
 
 function choresOf(state: State) {
-  return [...(reconcile(state, morning).chores?.values() ?? [])].map(({ order }) => order.step);
+  return [...(reconcile(state, morning).chores?.values() ?? [])]
+    .map(({ order }) => order.step)
+    .filter(({ kind }) => kind !== 'scrub-brick');
 }
 
 const findingOf = (state: State) =>
@@ -133,7 +135,7 @@ describe('a crash', () => {
       ['mark-changes gluster2'],
       /no luck/,
     ],
-    ['is settled after the heal', 'replica', [first, done], ['settle-crash gluster1'], /No action/],
+    ['is not settled by the heal alone', 'replica', [first, done], [], /No action/],
     [
       'is not settled during it',
       'replica',

@@ -1,4 +1,4 @@
-// After a crash without a trustworthy survivor, only a comparison or an operator ends it.
+// After a crash, only a comparison or an operator ends it.
 import { expect, test } from 'vitest';
 import { acceptUnproved, cancelScrub } from '../../../../coordinator/core/scrubs/request-scrub.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
