@@ -132,7 +132,7 @@ describe('a crash', () => {
       'names the error of its marking',
       'replica',
       [first, markedOn('gluster2', ['gluster1'], { status: 'failed', problem: 'no luck' })],
-      ['mark-changes gluster2'],
+      [],
       /no luck/,
     ],
     ['is not settled by the heal alone', 'replica', [first, done], [], /No action/],

@@ -59,7 +59,12 @@ test('a heal after a comparison is followed by a new one at once', () => {
   const pool = mark(crashed(), 'failed');
   pool.finds = { differences: [difference('/a')] };
   expect(findingOf(pool.run())?.sentence).toMatch(/differ; the heal failed: no luck/);
-  mark(pool, 'running').run(1, 30 * minuteMs).finds = {};
+  const isMarkedAgain = () =>
+    [...(pool.state().chores?.values() ?? [])].some(({ order }) => order.step.kind === 'mark-changes');
+  expect(isMarkedAgain()).toBe(false);
+  pool.run(1, 5 * minuteMs);
+  expect(isMarkedAgain()).toBe(true);
+  mark(pool, 'running').run(1).finds = {};
   expect(mark(pool, 'marked').run(10).crashed).toEqual([]);
   expect(pool.differs).toBeUndefined();
 });
