@@ -18,7 +18,7 @@ function awaitAnswers(...answers: Refreshes[]): Promise<UsageView> {
     send: async () => ({ askedAt: 5, bricks: ['a', 'b'] }),
     get: async () => ({ refreshes: answers.length > 1 ? answers.shift() : answers[0] }),
   };
-  return awaitUsage(client as unknown as Client, '/usage', 0);
+  return awaitUsage(client as unknown as Client, '/v1/volumes/vol1/usage', 0);
 }
 
 test('it waits until each brick has ended this request, however long that takes', async () => {
