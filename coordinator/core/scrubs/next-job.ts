@@ -42,7 +42,7 @@ export function needsComparison(crashed: CrashedSet | undefined): crashed is Cra
   return isMarkingOver(crashed) || (crashed.doubt !== null && !isApproved);
 }
 
-/** `set` without what was tried for its crashes before a heal that is still to come, so that they are compared anew after it. */
+/** `set` without what was tried for its crashes before a heal that is still to come, so that they are compared again after it. */
 export function beforeHeal(set: SetScrubs, crashed: CrashedSet | undefined): SetScrubs {
   const { job, last } = set;
   if (crashed === undefined || needsComparison(crashed)) return set;
