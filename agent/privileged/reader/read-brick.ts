@@ -39,7 +39,7 @@ interface Level {
 
 /** A deep level lists little more than the longest name at once. */
 const listedBytes = { usual: 8192, deep: 320, usualLevels: 64 };
-const bookkeeping = /^\.glusterfs($|-anonymous-inode-)/;
+export const bookkeeping = /^\.glusterfs($|-anonymous-inode-)/;
 const shortages = ['EMFILE', 'ENFILE', 'ENOMEM'];
 
 export function readBrick(brick: string, options: WalkOptions = {}): Walk {

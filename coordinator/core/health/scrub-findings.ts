@@ -1,16 +1,33 @@
 // Findings about what scrubs have found. They follow from the stored results, so they outlast the lists on the bricks.
+import { atTime, dayMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { scrubsOf } from '../cluster/scrubs.ts';
 import type { State } from '../cluster/state.ts';
 import { judgeScrubs } from '../scrubs/describe-scrub.ts';
+import { scrubTurns } from '../scrubs/scrub-turns.ts';
 import { makeFinding } from './make-finding.ts';
+
+const longPauseMs = dayMs;
 
 export function scrubFindings(state: State, cluster: Cluster): Finding[] {
   return [...(state.scrubs?.keys() ?? [])].flatMap((id) => {
     const volume = volumeById(cluster, id);
-    return volume === undefined ? [] : findingOf(state, volume);
+    if (volume === undefined) return [];
+    const found = findingOf(state, volume);
+    return found.length > 0 ? found : longPause(state, cluster, volume);
   });
+}
+
+function longPause(state: State, cluster: Cluster, { volume }: ClusterVolume): Finding[] {
+  for (const { job, whyWaits, volume: scrubbed } of scrubTurns(state, cluster)) {
+    const { pausedAt = cluster.now } = job;
+    if (scrubbed.volume.id !== volume.id || whyWaits === null || cluster.now - pausedAt < longPauseMs)
+      continue;
+    const sentence = `the scrub of ${volume.name} has been paused since ${atTime(pausedAt)}: ${whyWaits}`;
+    return [makeFinding('scrub-incomplete', volume.name, sentence, { as: 'paused' })];
+  }
+  return [];
 }
 
 function findingOf(state: State, whole: ClusterVolume): Finding[] {

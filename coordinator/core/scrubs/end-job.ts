@@ -10,7 +10,8 @@ import {
 } from '../../../shared/model/volume/scrub-record.ts';
 import { type Chores, scrubSubject } from '../cluster/chore.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
-import { countUnjudged, covers, isProof, partsOf, scrubId } from '../cluster/scrubs.ts';
+import { countUnjudged, covers, isProof, partsOf } from '../cluster/scrubs.ts';
+import type { Turn } from './scrub-turns.ts';
 
 const mostPaths = 5;
 /** As that of the examples in a result. */
@@ -23,15 +24,20 @@ const forgottenMs = 10 * minuteMs;
 export function advanceJob(
   set: SetScrubs,
   subvolume: Subvolume,
-  { chores, now, isWaiting }: { chores: Chores | undefined; now: number; isWaiting: () => boolean },
+  { chores, now, turn }: { chores: Chores | undefined; now: number; turn: Turn | undefined },
 ): SetScrubs {
   const { job } = set;
   if (job === null) return set;
   const stage = scrubStage(partsOf(subvolume, job.id), job.leastRound);
   if (stage.task === null) return withResult(set, job, stage.result, now);
+  const isWaiting = turn?.whyWaits !== null;
+  const { pausedAt, ...going } = job;
+  const isPaused = isWaiting && !turn?.isQueued;
+  if (isPaused !== (pausedAt !== undefined))
+    return { ...set, job: isPaused ? { ...job, pausedAt: now } : going };
   const problem = problemOf(job, subvolume, chores);
   const agoMs = Math.abs(now - (job.failures?.at ?? 0));
-  if (problem === undefined || agoMs < minuteMs || isWaiting()) return set;
+  if (problem === undefined || agoMs < minuteMs || isWaiting) return set;
   const count = agoMs < forgottenMs ? (job.failures?.count ?? 0) + 1 : 1;
   return count < mostFailures
     ? { ...set, job: { ...job, failures: { count, at: now } } }
@@ -56,13 +62,7 @@ export function problemOf(job: ScrubJob, subvolume: Subvolume, chores?: Chores):
 function withResult(set: SetScrubs, job: ScrubJob, reported: ScrubResult, now: number): SetScrubs {
   const { suspects: _, differences: __, ...result } = reported;
   const last = { ...job, endedAt: now, result, problem: null };
-  // A further look goes by paths, so only a new scrub finds what a client has renamed.
-  const haveVanished = result.differing < (set.last?.result?.differing ?? 0) && !job.followsRepair;
-  const isIncomplete = job.leastRound > 1 && (haveVanished || set.found?.isIncomplete === true);
-  if (isIncomplete && result.differing === 0)
-    return { ...set, job: { ...job, id: scrubId(now, set.bricks), askedAt: now, leastRound: 1 } };
-  const open = foundAfter(set.found, job, reported);
-  const found = open && { ...open, isIncomplete };
+  const found = foundAfter(set.found, job, reported);
   if (found !== null || !isProof(last)) return { ...set, job: null, last, found };
   // A look at the former differences says nothing new about all other names.
   const at = job.leastRound > 1 ? (job.readAt ?? now) : now;
@@ -75,27 +75,32 @@ function withResult(set: SetScrubs, job: ScrubJob, reported: ScrubResult, now: n
 
 function foundAfter(before: Found | null, job: ScrubJob, result: ScrubResult): Found | null {
   const unseen = before !== null && !covers(job, before) ? before : null;
-  const { differing, differences, busy, unreadable } = result;
-  if (differing === 0) return unseen ?? (before !== null && mayHide(result, before) ? before : null);
+  const { differing, differences, unconfirmed = 0 } = result;
+  const isUntraced =
+    before !== null && (job.leastRound === 1 || before.isUntraced) && mayHide(result, before);
+  const hidden = before !== null && (isUntraced || unconfirmed > 0) ? { ...before, isUntraced } : null;
+  if (differing === 0) return unseen ?? hidden;
+  const open = unseen ?? hidden;
   // Other differences may hide one of the content.
   const needsContent =
     differences.length < differing || differences.some(({ aspects }) => aspects.join() !== 'metadata');
-  const starts = [job.since ?? -1, ...(unseen === null ? [] : [unseen.since ?? -1])];
+  const starts = [job.since ?? -1, ...(open === null ? [] : [open.since ?? -1])];
   return {
-    readsContent: (job.readsContent && needsContent) || unseen?.readsContent === true,
+    readsContent: (job.readsContent && needsContent) || open?.readsContent === true,
     since: starts.includes(-1) ? null : Math.min(...starts),
     count: differing,
     paths: differences.slice(0, mostPaths).map(({ path }) => path.slice(-mostPathLength)),
     undecided: differences.filter(({ outliers }) => outliers.length === 0).length,
-    unjudged: busy.count + unreadable.count,
+    isUntraced,
+    others: open?.others ?? unjudgedExamples(result),
   };
 }
 
-/** Whether a former difference may be among the names that were not judged. Some files are always busy, so not all can be demanded. */
-function mayHide(result: ScrubResult, before: Found): boolean {
-  return (
-    result.healing.count > 0 ||
-    countUnjudged(result) > before.unjudged ||
-    unjudgedKinds.some((kind) => result[kind].examples.some((path) => before.paths.includes(path)))
-  );
+/** Whether a former difference may be among the names that a new scrub has not judged. Some files are always busy, so not all can be demanded. */
+function mayHide(result: ScrubResult, { others }: Found): boolean {
+  return unjudgedExamples(result).filter((path) => others.includes(path)).length < countUnjudged(result);
+}
+
+function unjudgedExamples(result: ScrubResult): string[] {
+  return unjudgedKinds.flatMap((kind) => result[kind].examples);
 }

@@ -41,9 +41,8 @@ function followVolume(
     const subvolume = volume.subvolumes[at];
     if (subvolume === undefined) return before;
     const crashed = crashes.find(({ set }) => set === subvolume);
-    const isWaiting = (): boolean =>
-      scrubTurns(state, cluster).find((turn) => turn.subvolume === subvolume)?.whyWaits !== null;
-    const advanced = advanceJob(before, subvolume, { chores: state.chores, now, isWaiting });
+    const turn = scrubTurns(state, cluster).find((each) => each.subvolume === subvolume);
+    const advanced = advanceJob(before, subvolume, { chores: state.chores, now, turn });
     const set = withBlindSpot(advanced, crashed, now);
     const job = canScrub ? nextJob(set, { subvolume, crashed, plans, now }) : set.job;
     return job === set.job ? set : { ...set, job };

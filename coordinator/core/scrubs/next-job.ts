@@ -81,8 +81,7 @@ export function lookAgain(set: SetScrubs, { subvolume, crashed, plans, now }: Oc
   const { id, readsContent, since, result, endedAt } = last;
   const readAt = last.leastRound > 1 ? (last.readAt ?? endedAt) : endedAt;
   const job = newJob(set, { readsContent, since }, 'recheck', now);
-  const followsRepair = wasRepairedSince(last, plans, now);
-  return { ...job, id, crashes, leastRound: result.round + 1, readAt, followsRepair };
+  return { ...job, id, crashes, leastRound: result.round + 1, readAt };
 }
 
 /** An offline server may have crashed, too, and earlier than the others. */

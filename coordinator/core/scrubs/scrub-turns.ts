@@ -30,6 +30,8 @@ export interface Turn extends ScrubbedSet {
   readonly job: ScrubJob;
   /** In one sentence; null if it may read. */
   readonly whyWaits: string | null;
+  /** Set if it only waits for other scrubs. */
+  readonly isQueued?: true;
 }
 
 /** How many bricks of a server may be read at once. The rate is limited for each. */
@@ -58,13 +60,14 @@ const turnsOf = memoize((cluster: Cluster, state: State): readonly Turn[] => {
   );
   const reading = new Map<string, number>();
   const ofVolume = memoize((volume: ClusterVolume) => whyVolumeWaits(state, cluster, volume));
-  return open.map((turn) => {
+  return open.map((turn): Turn => {
     const { volume, subvolume, job } = turn;
     const why = ofVolume(volume) ?? whySetWaits(volume, subvolume, job, cluster.now);
     if (why !== null) return { ...turn, whyWaits: why };
     const servers = subvolume.bricks.flatMap(({ server }) => server?.name ?? []);
     const full = servers.find((server) => (reading.get(server) ?? 0) >= mostAtOnce[job.reason]);
-    if (full !== undefined) return { ...turn, whyWaits: `other bricks of ${full} are scrubbed first` };
+    if (full !== undefined)
+      return { ...turn, whyWaits: `other bricks of ${full} are scrubbed first`, isQueued: true };
     for (const server of servers) reading.set(server, (reading.get(server) ?? 0) + 1);
     return { ...turn, whyWaits: null };
   });

@@ -82,6 +82,8 @@ export const ScrubResult = Type.Object({
   busy: Unjudged,
   healing: Unjudged,
   unreadable: Unjudged,
+  /** How many of these an earlier result of this scrub has reported as differences, also under other names. Absent if none. */
+  unconfirmed: Type.Optional(Count),
   /** The file on this server with all paths, which exists if there are any. */
   report: AbsolutePath,
 });

@@ -30,8 +30,8 @@ const ScrubJob = Type.Object({
   readAt: Type.Optional(Time),
   /** How many looks in a row have come before it without a new reason. */
   repeats: Count,
-  /** Set if a repair explains the differences that it no longer finds. */
-  followsRepair: Type.Optional(Type.Boolean()),
+  /** Since when it cannot read, for another reason than other scrubs. */
+  pausedAt: Type.Optional(Time),
   failures: Type.Optional(Type.Object({ count: Count, at: Time })),
 });
 export type ScrubJob = Static<typeof ScrubJob>;
@@ -58,10 +58,10 @@ const Found = Type.Object({
   paths: Type.Array(Type.String()),
   /** How many of the reported ones have no copy that is known to be wrong. */
   undecided: Count,
-  /** Set if others have vanished without a repair. A client may only have renamed them. */
-  isIncomplete: Type.Optional(Type.Boolean()),
-  /** How many other names were busy or unreadable then. */
-  unjudged: Count,
+  /** Set if the lists on the bricks began after them, so that they may be among the names that were not judged. */
+  isUntraced: Type.Boolean(),
+  /** Some names that were not judged either, and are none of them. */
+  others: Type.Array(Type.String()),
 });
 export type Found = Static<typeof Found>;
 

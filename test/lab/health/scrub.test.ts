@@ -8,6 +8,7 @@ import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { type MortarLab, startMortarLab, untilReported } from '../mortar.ts';
 
 const slot = '/bricks/b1';
+const longestPauseMs = 120_000;
 
 const fill = `mkdir quiet quiet/tree busy
   for name in byte short missing owner good tree/a tree/b; do head -c 5000 /dev/urandom >quiet/$name; done
@@ -69,12 +70,17 @@ for (const distribution of triedDistributions())
     /** A scrub that does not end fails with what it waits for. */
     const scrub = async (volume: string): Promise<ScrubView> => {
       await ask(`${volume} --content --no-wait`);
+      let movedAt = Date.now();
       const ended = async () => {
         const shown = await ask(`${volume} --show`);
-        if (shown.running !== null) throw new Error(JSON.stringify(shown.running));
-        return shown;
+        if (!shown.running?.whyPaused) movedAt = Date.now();
+        if (shown.running === null || Date.now() - movedAt > longestPauseMs) return shown;
+        throw new Error(JSON.stringify(shown.running));
       };
-      return vi.waitFor(ended, { timeout: 300_000, interval: 2_000 });
+      const shown = await vi.waitFor(ended, { timeout: 300_000, interval: 2_000 });
+      expect(shown.running).toBeNull();
+      expect(shown.verdict, shown.sentence).not.toBe('failed');
+      return shown;
     };
 
     beforeAll(async () => {

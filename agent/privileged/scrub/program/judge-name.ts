@@ -29,6 +29,10 @@ export interface Look {
   /** Its directory is marked, so a heal may still create or delete the name. */
   readonly isParentMarked?: true;
   readonly isUnreadable?: true;
+  /** The trace of the name (traces.ts). */
+  readonly place?: string;
+  /** The paths of earlier traces that no longer lead here. Null where one still exists, but its path is unknown. */
+  readonly moves?: Readonly<Record<string, string | null>>;
 }
 
 /** The parts of a file to read. Blocks beyond its end are empty. */

@@ -13,6 +13,7 @@ import { lineOf, listedAttributes, unlisted, unreadContent, withoutData } from '
 import { holdsData } from './find-aspects.ts';
 import { type Counts, createProgress } from './progress.ts';
 import { readWhole } from './read-digests.ts';
+import { placeOf } from './traces.ts';
 import { deleteLists, hasList, openWorkspace, publishLooks, type ScrubTask } from './workspace.ts';
 
 const checkpointMs = 10_000;
@@ -20,7 +21,7 @@ const mostOpenLines = 8_000;
 const partial = 'partial-1';
 
 const schema = `
-  CREATE TABLE IF NOT EXISTS parts (directory TEXT, digest TEXT, bare TEXT, names INTEGER);
+  CREATE TABLE IF NOT EXISTS parts (directory TEXT, digest TEXT, bare TEXT, names INTEGER, trace TEXT);
   CREATE TABLE IF NOT EXISTS lines (lines BLOB);
   CREATE TABLE IF NOT EXISTS checkpoint (state TEXT);`;
 
@@ -99,26 +100,30 @@ interface Parts {
 
 /** The directory of the root's own line is ''. */
 function createParts(database: DatabaseSync, hasArbiter: boolean): Parts {
-  const insertPart = database.prepare('INSERT INTO parts VALUES (?, ?, ?, ?)');
+  const insertPart = database.prepare('INSERT INTO parts VALUES (?, ?, ?, ?, ?)');
   const insertLines = database.prepare('INSERT INTO lines VALUES (?)');
   const open: { directory: Entry | null; lines: string[] }[] = [];
   let openLines = 0;
 
-  function write(directory: string, lines: string[]): void {
+  function write(directory: string, lines: string[], trace: string | null = null): void {
     const text = lines.sort().join('\0');
     const bytes = bytesOf(text);
     // Two bricks that cannot read a file do not agree.
     const isWhole = !/\/[?!](\0|$)/.test(text);
     const digest = isWhole ? hash('sha256', bytes, 'base64') : null;
     const bare = isWhole && hasArbiter ? hash('sha256', withoutData(text), 'base64') : digest;
-    insertPart.run(directory, digest, bare, lines.length);
+    insertPart.run(directory, digest, bare, lines.length, trace);
     insertLines.run(bytes);
   }
 
   function closeFrom(depth: number): void {
     for (const { directory, lines } of open.splice(depth)) {
       openLines -= lines.length;
-      write(directory === null ? '' : pathOf(directory), lines);
+      write(
+        directory === null ? '' : pathOf(directory),
+        lines,
+        directory && (directory.gfid ?? placeOf(directory)),
+      );
     }
   }
 

@@ -10,8 +10,10 @@ import { limitRate } from '../../reader/limit-rate.ts';
 import { openDatabase, renameDurably, watchRoom } from '../../reader/list-store.ts';
 import { copyOf, listedAttributes } from './describe-copy.ts';
 import { holdsData } from './find-aspects.ts';
+import { tracesOf } from './follow-name.ts';
 import type { Look, Wanted } from './judge-name.ts';
 import { type Reading, readBlocks } from './read-digests.ts';
+import { locate, placeOf } from './traces.ts';
 import {
   deleteLists,
   hasList,
@@ -39,13 +41,17 @@ export function fetchSuspects(task: ScrubTask): void {
   deleteLists(store, (name) => !name.startsWith('suspects-'));
   const fetched = `fetched-${process.pid}`;
   const database = openDatabase(store.directory, fetched);
-  database.exec('CREATE TABLE looks (key BLOB PRIMARY KEY, wanted TEXT, look TEXT) WITHOUT ROWID; BEGIN');
-  const insert = database.prepare('INSERT INTO looks VALUES (?, ?, NULL)');
+  database.exec(
+    'CREATE TABLE looks (key BLOB PRIMARY KEY, wanted TEXT, traces TEXT, look TEXT) WITHOUT ROWID; BEGIN',
+  );
+  const insert = database.prepare('INSERT INTO looks VALUES (?, ?, ?, NULL)');
   const tick = watchRoom(store.directory);
   withLists(task, [0], `suspects-${round - 1}`, ([list]) => {
-    const query = list?.prepare(`SELECT key, suspect -> 'wanted' AS wanted FROM ${dueNames}`);
-    for (const { key = null, wanted = null } of query?.iterate() ?? []) {
-      insert.run(key, wanted);
+    const query = list?.prepare(
+      `SELECT key, suspect -> 'wanted' AS wanted, suspect -> 'traces' AS traces FROM ${dueNames}`,
+    );
+    for (const { key = null, wanted = null, traces = null } of query?.iterate() ?? []) {
+      insert.run(key, wanted, traces);
       tick();
     }
   });
@@ -59,7 +65,7 @@ export function lookAgain(task: ScrubTask): void {
   const store = openWorkspace(task);
   if (hasList(store, `list-${scope.round}`)) return;
   const database = openDatabase(store.directory, `partial-${scope.round}`, true);
-  const next = database.prepare('SELECT key, wanted FROM looks WHERE key > ? AND look IS NULL LIMIT 1');
+  const next = database.prepare('SELECT * FROM looks WHERE key > ? AND look IS NULL LIMIT 1');
   const update = database.prepare('UPDATE looks SET look = ? WHERE key = ? AND has_room()');
   const pace = limitRate(scope.bytesPerSecond ?? Number.POSITIVE_INFINITY);
   const reading = { isFragment: scope.redundancy > 0, pace };
@@ -69,7 +75,8 @@ export function lookAgain(task: ScrubTask): void {
   for (let row = next.get(Buffer.of(0)); row !== undefined; row = next.get(row.key as Uint8Array)) {
     const key = row.key as Uint8Array;
     pace(scrubBytesPerEntry);
-    const look = lookAt(brick, pathOfKey(key), hasData ? JSON.parse(String(row.wanted)) : null, reading);
+    const wanted = hasData ? JSON.parse(String(row.wanted)) : null;
+    const look = lookAt(brick, pathOfKey(key), wanted, JSON.parse(String(row.traces)), reading);
     update.run(JSON.stringify(look), key);
     if (performance.now() < dueMs) continue;
     database.exec('COMMIT; BEGIN');
@@ -80,7 +87,13 @@ export function lookAgain(task: ScrubTask): void {
   publishLooks(task, `partial-${scope.round}`, `list-${scope.round}`);
 }
 
-function lookAt(brick: string, path: string, wanted: Wanted | null, reading: Reading): Look {
+function lookAt(
+  brick: string,
+  path: string,
+  wanted: Wanted | null,
+  traces: readonly string[],
+  reading: Reading,
+): Look {
   try {
     const read = withEntryAt(brick, path, {}, (entry) => ({
       status: entry.status,
@@ -92,13 +105,28 @@ function lookAt(brick: string, path: string, wanted: Wanted | null, reading: Rea
       const isWhole = whole !== undefined && status?.ctimeMs === entry.status.ctimeMs;
       const mark = markOf(brick, entry);
       const copy = copyOf(entry, isWhole && !reading.isFragment ? whole : null);
-      return { copy, ...(blocks && { blocks }), ...(isWhole && { whole }), ...(mark && { mark }) };
+      const place = placeOf(entry);
+      const content = { ...(blocks && { blocks }), ...(isWhole && { whole }) };
+      return { copy, ...content, ...(mark && { mark }), ...(place && { place }) };
     });
-    return { ...(look ?? { copy: null }), ...(isParentMarked(brick, path) && { isParentMarked: true }) };
+    const moves = movesOf(brick, traces, look === null ? [] : tracesOf(look));
+    return {
+      ...(look ?? { copy: null }),
+      ...(moves && { moves }),
+      ...(isParentMarked(brick, path) && { isParentMarked: true }),
+    };
   } catch (error) {
     if (systemCodeOf(error) === null) throw error;
     return { copy: null, isUnreadable: true };
   }
+}
+
+function movesOf(brick: string, traces: readonly string[], present: readonly string[]): Look['moves'] {
+  const moves = traces.flatMap((trace) => {
+    const path = present.includes(trace) ? undefined : locate(brick, trace);
+    return path === undefined ? [] : [[trace, path] as const];
+  });
+  return moves.length === 0 ? undefined : Object.fromEntries(moves);
 }
 
 /** Of the nearest directory that exists. */

@@ -1,5 +1,5 @@
 // Turns the verdicts of a round into the result for the report, and writes all paths to a file.
-import { appendFileSync, closeSync, constants, openSync, rmSync } from 'node:fs';
+import { appendFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
@@ -10,11 +10,11 @@ import {
   mostDifferences,
   type ScrubResult,
 } from '../../../../shared/model/report/scrub.ts';
-import { lettersOf, textOf } from '../../reader/entry.ts';
-import { pathOfDirectory } from '../../reader/find-entry.ts';
-import { asDigits, handleOf } from '../../reader/handles.ts';
-import { attributeNames, attributeOf, pathOnly, unlessGone } from '../../reader/system-calls.ts';
-import type { Suspect, Verdict } from './judge-name.ts';
+import { textOf } from '../../reader/entry.ts';
+import { asDigits } from '../../reader/handles.ts';
+import type { Followed } from './follow-name.ts';
+import type { Verdict } from './judge-name.ts';
+import { locate } from './traces.ts';
 import { folderOf, pathOfKey, type ScrubTask } from './workspace.ts';
 
 export function summarise({ brick, scope }: ScrubTask, database: DatabaseSync): ScrubResult {
@@ -37,13 +37,15 @@ export function summarise({ brick, scope }: ScrubTask, database: DatabaseSync): 
     if (verdict.kind === 'equal' || verdict.kind === 'suspect') continue;
     const what = verdict.kind === 'differs' ? verdict.aspects.join() : verdict.kind;
     appendFileSync(report, `${what} ${path}\n`);
+    const followed: Followed | null = JSON.parse(String(row.suspect));
     if (verdict.kind !== 'differs') {
+      if (followed?.hasDiffered) result.unconfirmed = (result.unconfirmed ?? 0) + 1;
       const unjudged = result[verdict.kind];
       unjudged.count += 1;
       if (unjudged.examples.length < 5) unjudged.examples.push(path.slice(-512).toWellFormed());
       continue;
     }
-    const copies = (JSON.parse(String(row.suspect)) as Suspect).last.map(({ copy }) => copy);
+    const copies = followed?.last.map(({ copy }) => copy) ?? [];
     const difference: Difference = { path, aspects: verdict.aspects, copies, outliers: verdict.outliers };
     if (isFolded(difference, lacking)) continue;
     result.differing += 1;
@@ -81,18 +83,8 @@ function isFolded(difference: Difference, lacking: Difference[]): boolean {
   return false;
 }
 
-/** The handle of a file names its directory and its name. */
 function fileOfShard(brick: string, path: string): string | null {
   const [, uuid] = /^\/\.shard\/([0-9a-f-]{36})\.\d+$/.exec(path) ?? [];
-  if (uuid === undefined) return null;
-  const file = unlessGone(() => openSync(handleOf(brick, asDigits(uuid)), pathOnly | constants.O_NOFOLLOW));
-  if (file === null) return null;
-  try {
-    const name = attributeNames(file).find((each) => each.startsWith('trusted.gfid2path.'));
-    const place = lettersOf(Buffer.from((name && attributeOf(file, name)) ?? '', 'hex'));
-    const directory = /^[0-9a-f-]{36}\//.test(place) && pathOfDirectory(brick, asDigits(place.slice(0, 36)));
-    return directory ? shown(join(directory, place.slice(37))) : null;
-  } finally {
-    closeSync(file);
-  }
+  const file = uuid && locate(brick, asDigits(uuid));
+  return file ? shown(file) : null;
 }

@@ -26,5 +26,13 @@ export const aboutScrubs = {
     remedy:
       'Check dmesg and the free space on the servers of the volume. Then scrub it again, with --content if the last scrub read content.',
     command: 'mortar scrub VOLUME',
+    cases: {
+      paused: {
+        cause:
+          'A scrub waits for bricks, heals, moves and a freeze, so the copies are not compared meanwhile.',
+        remedy: 'Remove the reason of the pause. The scrub then goes on automatically.',
+        command: 'mortar scrub VOLUME --show',
+      },
+    },
   },
 } as const satisfies Record<string, FindingKind>;

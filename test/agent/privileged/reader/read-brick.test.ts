@@ -14,7 +14,7 @@ import {
   readBrick,
   type WalkOptions,
 } from '../../../../agent/privileged/reader/read-brick.ts';
-import { digestOf } from '../../../../agent/privileged/reader/read-content.ts';
+import { readBlocks, readWhole } from '../../../../agent/privileged/scrub/program/read-digests.ts';
 
 function makeBrick(script: string): { brick: string; sh: (script: string) => string } {
   const brick = join(mkdtempSync(join(tmpdir(), 'mortar-reader-')), 'brick');
@@ -152,11 +152,13 @@ test('content is read in parts, and not from what has taken the place of a file'
   const text = sh('cat file');
   withEntryAt(brick, 'file', {}, (entry) => {
     let paced = 0;
-    expect(digestOf(entry, { pace: (bytes) => (paced += bytes) })).toBe(hash('sha256', text));
+    const reading = { isFragment: false, pace: (bytes: number) => (paced += bytes) };
+    expect(readWhole(entry, reading)).toBe(hash('sha256', text));
     expect(paced).toBe(text.length);
-    expect(digestOf(entry, { start: 2, end: 4 })).toBe(hash('sha256', '2\n'));
+    const { blocks } = readBlocks(entry, { blockBytes: 2, blocks: [1], reads: 1 }, reading);
+    expect(blocks).toEqual([hash('sha256', '2\n').slice(0, 24)]);
     sh('rm file; ln -s ../outside/secret file');
-    expect(digestOf(entry)).toBeNull();
+    expect(readWhole(entry, reading)).toBeNull();
   });
   expect.assertions(4);
 });

@@ -77,6 +77,19 @@ test.each([
   expect(pool.run(8, 10_000).view().verdict).toBe('equal');
 });
 
+test('a pause of a day is a finding, but a short one in a long scrub is not', () => {
+  const pool = slow().run(30, hourMs);
+  const incomplete = () => pool.findings.find(({ code }) => code === 'scrub-incomplete')?.sentence;
+  pool.spec = { change: taskOn('gluster2', { status: 'started' }) };
+  pool.run(23, hourMs);
+  expect(incomplete()).toBeUndefined();
+  pool.restartCoordinator().run(3, hourMs);
+  expect(incomplete()).toMatch(/^the scrub of vol1 has been paused since .*: a rebalance/);
+  pool.spec = {};
+  pool.run(1);
+  expect(incomplete()).toBeUndefined();
+});
+
 test('a few heals that never end delay it by a minute', () => {
   const pool = new ScrubbedPool();
   pool.bricks.gluster1 = { pendingHeals: 3 };
@@ -211,7 +224,7 @@ describe('differences', () => {
 
   test.each(['busy', 'healing', 'unreadable'])('stay while their name is %s', (kind) => {
     const pool = differing();
-    pool.finds = { [kind]: { count: 1, examples: ['/a'] } };
+    pool.finds = { [kind]: { count: 1, examples: ['/a'] }, unconfirmed: 1 };
     expect(pool.scrub().run().differs?.sentence).toContain('are not yet proved equal: /a');
     pool.finds = {};
     expect(pool.run(12, 10_000).differs).toBeUndefined();
@@ -226,14 +239,33 @@ describe('differences', () => {
     expect(pool.differs).toBeUndefined();
   });
 
-  test('that vanish without a repair may only be renamed, so all is read again', () => {
-    const pool = differing(['/a', '/b']);
-    pool.finds = { differences: [difference('/b')] };
-    pool.scrub().run().finds = {};
-    pool.scrub().run(2).finds = { differences: [difference('/renamed')] };
-    expect(pool.run().differs?.sentence).toContain('/renamed');
-    expect(pool.tasks().slice(-4)).toEqual(['list 3', 'compare 3', 'list 1', 'compare 1']);
-    expect(pool.view().proved.metadataAt).toBeNull();
+  test.each([
+    ['another look', false, { unconfirmed: 1 }],
+    ['a new scrub', true, {}],
+  ])('stay if %s finds them busy under another name', (_, isNew, counted) => {
+    const pool = new ScrubbedPool();
+    pool.finds = { busy: { count: 1, examples: ['/log'] }, differences: [difference('/a')] };
+    pool.scrub(true).run().finds = { busy: { count: 1, examples: ['/renamed'] }, ...counted };
+    expect(pool.scrub(isNew).run().differs).toBeDefined();
+    expect(pool.run(12, 10_000).differs).toBeDefined();
+    pool.finds = {};
+    expect(pool.run(12, 60_000).differs).toBeUndefined();
+  });
+
+  test('that a new scrub finds busy outlast the others that it finds', () => {
+    const pool = differing();
+    const busy = { count: 1, examples: ['/a'] };
+    pool.finds = { busy, differences: [difference('/b')] };
+    pool.scrub(true).run().finds = { busy };
+    expect(pool.scrub().run().differs).toBeDefined();
+  });
+
+  test('end by a new scrub that only finds busy what was busy before', () => {
+    const pool = new ScrubbedPool();
+    const busy = { count: 1, examples: ['/log'] };
+    pool.finds = { busy, differences: [difference('/a')] };
+    pool.scrub(true).run().finds = { busy };
+    expect(pool.scrub(true).run().differs).toBeUndefined();
   });
 
   test('that stay are looked at ever more rarely', () => {
