@@ -92,7 +92,7 @@ function foundAfter(before: Found | null, job: ScrubJob, result: ScrubResult): F
     paths: differences.slice(0, mostPaths).map(({ path }) => path.slice(-mostPathLength)),
     undecided: differences.filter(({ outliers }) => outliers.length === 0).length,
     isUntraced,
-    others: open?.others ?? unjudgedExamples(result),
+    others: unjudgedExamples(result).filter((path) => open?.others.includes(path) ?? true),
   };
 }
 

@@ -68,8 +68,8 @@ for (const distribution of triedDistributions())
     const ask = async (line: string): Promise<ScrubView> =>
       JSON.parse(await typeMortar(mortar, `scrub ${line} --json`));
     /** A scrub that does not end fails with what it waits for. */
-    const scrub = async (volume: string): Promise<ScrubView> => {
-      await ask(`${volume} --content --no-wait`);
+    const scrub = async (volume: string, flags = '--content --no-wait'): Promise<ScrubView> => {
+      await ask(`${volume} ${flags}`);
       let movedAt = Date.now();
       const ended = async () => {
         const shown = await ask(`${volume} --show`);
@@ -151,6 +151,12 @@ for (const distribution of triedDistributions())
       expect([linesOf(quiet).sort(), quiet.unjudged], `${quiet.unknowns}`).toEqual([expected, 0]);
       expect(await inodes()).toEqual(before);
       expect(await typeMortar(mortar, `findings copies-differ ${name}`)).toContain('/quiet/');
+
+      // Without --content it only looks at the differences again.
+      await mortar.lab.server(1).sh(`cd /mnt/${name}; mv quiet/byte busy/renamed; mv busy moved`);
+      const followed = linesOf(await scrub(name, '--no-wait')).join('\n');
+      expect(followed).toContain('/moved/renamed content');
+      if (faults.includes(inUse)) expect(followed).toContain('/moved/image content');
     });
 
     test('goes on after a restart of an agent and of a server, and leaves no lists', async () => {

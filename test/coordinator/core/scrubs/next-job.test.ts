@@ -25,15 +25,7 @@ test('differences keep it open until they are gone', () => {
   expect(pool.ask(acceptUnproved)).toContain('differ');
   expect(pool.crashed).toHaveLength(3);
   pool.finds = {};
-  expect(pool.scrub().run(10).tasks()).toEqual([
-    'list 1',
-    'compare 1',
-    'list 2',
-    'compare 2',
-    'list 1',
-    'compare 1',
-    'close',
-  ]);
+  expect(pool.scrub().run(10).tasks()).toEqual(['list 1', 'compare 1', 'list 2', 'compare 2', 'close']);
   expect([pool.crashed, pool.differs]).toEqual([[], undefined]);
 });
 
