@@ -19,7 +19,7 @@ import { partsAt } from '../file-repair/volume-graph.ts';
 import { countTree } from '../heals/count-tree.ts';
 import { withPlace } from '../saved/write-entries.ts';
 import type { Applied } from '../verbs/verb.ts';
-import { findChanged, firstProblems, type LevelWork, withGfid } from './level-work.ts';
+import { expectUnchanged, findChanged, firstProblems, type LevelWork, withGfid } from './level-work.ts';
 import { isOverwritten, type Overwriting, overwriteCopies } from './overwrite-copies.ts';
 import { saveReadings } from './save-readings.ts';
 
@@ -168,9 +168,6 @@ function edgesFor(change: CopyChange, work: LevelWork): RemoveEdges & { expectKe
   return {
     ...work,
     origin: originOf(partsAt(work.graph, work.step.position), change.group, work),
-    async expectKept() {
-      const brick = await findChanged(change, work);
-      if (brick !== null) leave(`it has changed on ${brick.spec} since the preview`);
-    },
+    expectKept: () => expectUnchanged(change, work),
   };
 }

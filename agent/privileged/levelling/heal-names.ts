@@ -6,7 +6,7 @@ import { compareText } from '../../../shared/lib/compare-text.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { pathText } from '../../../shared/lib/path-text.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
-import type { LevelName } from '../../../shared/model/plan/level-copies.ts';
+import { type LevelName, mostNamesInTree } from '../../../shared/model/plan/level-copies.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import { writeAttribute } from '../entries/entry-attributes.ts';
 import { isLinkFile } from '../entries/entry-parts.ts';
@@ -17,7 +17,7 @@ import { withMounted, withMounts } from '../file-repair/fresh-mounts.ts';
 import { partsAt } from '../file-repair/volume-graph.ts';
 import type { GraphBrick } from '../gluster/parse-client-graph.ts';
 import { type Applied, problemOfChange } from '../verbs/verb.ts';
-import { judgeName, type KeptName } from './judge-name.ts';
+import { checkLookup, type KeptName } from './check-lookup.ts';
 import { firstProblems, type LevelWork, setOf, versionAttribute, versionOf } from './level-work.ts';
 import { proveNames } from './prove-names.ts';
 
@@ -27,8 +27,6 @@ const pauseMs = 2_000;
 /** On a dispersed set, each one waits for the heals that it starts. */
 const mostPasses = 10;
 const mostProofs = 5;
-/** Of each directory that a brick lacks. GlusterFS heals the rest too, and the next scrub compares it. */
-const mostInTree = 1_000;
 const mostInDirectory = 1_000_000;
 
 export async function healNames(work: LevelWork): Promise<Applied> {
@@ -48,7 +46,7 @@ export async function healNames(work: LevelWork): Promise<Applied> {
     if (!work.isDispersed) await problemOfChange(['volume', 'heal', step.volume], work);
     await wait(clock, pauseMs);
     const judged = await tryEach(waiting, async (name) => {
-      const state = await judgeName(name, comparer, work);
+      const state = await checkLookup(name, comparer, work);
       if (state === 'level') level.push(name);
       if (state === 'healing' && work.isDispersed && pass === mostPasses) leave('GlusterFS does not heal it');
       return state === 'healing' ? name : null;
@@ -94,15 +92,16 @@ async function namesToHeal(
   const source = partsAt(work.graph, kept.source);
   const names: KeptName[] = [{ path, gfid: kept.gfid, source }];
   for (const name of names) {
-    await judgeName(name, comparer, work).catch((error: Error) => {
+    await checkLookup(name, comparer, work).catch((error: Error) => {
       throw name.path === path ? error : leave(`${name.path}: ${error.message}`);
     });
     // Its heal must wait for the next scrub, which lists the names in it.
     if (isMoved && work.isDispersed) return [];
     const inside = isTree || work.isDispersed ? await namesIn(name.path, source, work) : null;
     if (inside !== null && work.isDispersed) await expectNoRemains(name.path, work);
-    for (const child of isTree ? [...(inside ?? [])].slice(0, mostInTree - names.length) : [])
-      names.push({ path: posix.join(name.path, child), gfid: null, source });
+    for (const child of isTree ? (inside ?? []) : [])
+      if (names.push({ path: posix.join(name.path, child), gfid: null, source }) > mostNamesInTree + 1)
+        leave(`it has more than ${mostNamesInTree} names, too many to check before a heal`);
   }
   return names;
 }

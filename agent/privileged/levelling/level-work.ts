@@ -4,7 +4,7 @@ import type { CopyChange, LevelCopies, ShownCopy } from '../../../shared/model/p
 import { readAttributes } from '../entries/entry-attributes.ts';
 import { isLinkFile } from '../entries/entry-parts.ts';
 import type { SaveEdges } from '../entries/save-copy.ts';
-import type { BrickCopy } from '../file-repair/file-work.ts';
+import { type BrickCopy, leave } from '../file-repair/file-work.ts';
 import { hasGfid, type MountWork, withMounted, withMounts } from '../file-repair/fresh-mounts.ts';
 import { type MountEdges, partsAt } from '../file-repair/volume-graph.ts';
 import type { GraphBrick } from '../gluster/parse-client-graph.ts';
@@ -60,6 +60,12 @@ export async function findChanged(change: CopyChange, work: LevelWork): Promise<
   return null;
 }
 
+/** Throws MortarError if `findChanged` finds a brick. */
+export async function expectUnchanged(change: CopyChange, work: LevelWork): Promise<void> {
+  const brick = await findChanged(change, work);
+  if (brick !== null) leave(`it has changed on ${brick.spec} since the preview`);
+}
+
 /** As `withMounts`, where the dispersed set of the step reads only the fragments of the bricks with these `indexes` in it. */
 export function withFragments<T>(
   indexes: readonly number[],
@@ -99,12 +105,17 @@ async function hasTarget(path: string, gfid: string, work: LevelWork): Promise<b
 }
 
 /** The time of a directory changes with the repair of its names. */
-function isAsShown({ stats }: BrickCopy, shown: ShownCopy): boolean {
-  const isSameContent =
-    !stats.isFile() ||
-    (Number(stats.size) === shown.size && Math.abs(Number(stats.mtimeMs) - shown.mtime) <= timeErrorMs);
+export function isUnwritten({ stats }: BrickCopy, shown: ShownCopy): boolean {
   return (
-    isSameContent &&
+    !stats.isFile() ||
+    (Number(stats.size) === shown.size && Math.abs(Number(stats.mtimeMs) - shown.mtime) <= timeErrorMs)
+  );
+}
+
+function isAsShown(copy: BrickCopy, shown: ShownCopy): boolean {
+  const { stats } = copy;
+  return (
+    isUnwritten(copy, shown) &&
     Number(stats.mode & 0o7777n) === shown.mode &&
     Number(stats.uid) === shown.uid &&
     Number(stats.gid) === shown.gid

@@ -1,18 +1,32 @@
 // Makes GlusterFS heal the losing copies of files, once these are saved. All losers of a file are blamed at once: between two marks, a heal
 // would take the largest of the remaining copies.
-import { chmod, chown, truncate, utimes } from 'node:fs/promises';
+import { truncate, utimes } from 'node:fs/promises';
 import type { CopyChange, Overwrite } from '../../../shared/model/plan/level-copies.ts';
 import { blameBricks } from '../crash/blame-bricks.ts';
 import { writeAttribute } from '../entries/entry-attributes.ts';
+import { gfidLink } from '../entries/gfid-paths.ts';
+import { expectClosed } from '../entries/open-clients.ts';
+import { withEntry } from '../entries/open-entry.ts';
 import { attributesOfUsers } from '../file-repair/compare-copies.ts';
 import { type BrickCopy, leave, tryEach } from '../file-repair/file-work.ts';
 import { partsAt } from '../file-repair/volume-graph.ts';
 import { withoutBlame } from '../heals/blames.ts';
-import { type LevelWork, setOf, versionAttribute, versionOf, withGfid } from './level-work.ts';
+import { runInUnit } from '../run-in-unit.ts';
+import {
+  expectUnchanged,
+  isUnwritten,
+  type LevelWork,
+  setOf,
+  versionAttribute,
+  versionOf,
+  withGfid,
+} from './level-work.ts';
 
 export type Overwriting = CopyChange & { readonly fate: Overwrite };
 
 const ofUsers = /^(user\.|system\.posix_acl_)/;
+/** This process may neither give files away nor set their setgid bits. A link has no mode. */
+const ownerScript = 'chown "$2" "$1" && { [ "$3" = link ] || chmod "$3" "$1"; }';
 
 /** Whether the source already blames all losers, as after an interrupted attempt. */
 export async function isOverwritten({ shown, fate }: Overwriting, work: LevelWork): Promise<boolean> {
@@ -31,6 +45,12 @@ export async function isOverwritten({ shown, fate }: Overwriting, work: LevelWor
 export async function overwriteCopies(changes: readonly Overwriting[], work: LevelWork): Promise<string[]> {
   const prepare = work.isDispersed ? outdateFragments : dropBlames;
   const { results, problems } = await tryEach(changes, async (change) => {
+    // The saving of the other files has taken time, in which a client may have written this one.
+    if (work.isDispersed && change.fate.isOfContent)
+      await withEntry(work.step.path, gfidLink(change.shown.gfid), (own) =>
+        expectClosed(own, work.runCommand),
+      );
+    await expectUnchanged(change, work);
     await prepare(change, work);
     return work.isDispersed ? null : change;
   });
@@ -72,10 +92,14 @@ async function dropBlames({ shown, fate }: Overwriting, work: LevelWork): Promis
  * A dispersed set heals from enough fragments with one version and size, and takes the metadata that enough have. A loser gets version 0,
  * because a mark would raise that of the keepers, possibly to the one that the loser has.
  */
-async function outdateFragments({ shown: { gfid }, fate }: Overwriting, work: LevelWork): Promise<void> {
+async function outdateFragments({ shown, fate, witnesses }: Overwriting, work: LevelWork): Promise<void> {
+  const { gfid } = shown;
   const { runCommand } = work;
-  const forEach = async (positions: readonly number[], act: (copy: BrickCopy) => Promise<unknown>) => {
-    for (const position of positions) await withGfid(position, gfid, work, act);
+  const forEach = async (
+    positions: readonly number[],
+    act: (copy: BrickCopy, position: number) => Promise<unknown>,
+  ) => {
+    for (const position of positions) await withGfid(position, gfid, work, (copy) => act(copy, position));
   };
   const isThere = await withGfid(fate.source, gfid, work, async (source) => {
     const all = [...fate.keepers, ...losersOf(fate, work)];
@@ -94,8 +118,10 @@ async function outdateFragments({ shown: { gfid }, fate }: Overwriting, work: Le
   const { cut } = fate;
   if (cut === undefined) return;
   const version = versions.sort().at(-1) ?? null;
-  await forEach(fate.keepers, async (copy) => {
+  await forEach(fate.keepers, async (copy, position) => {
     const { pinned, stats } = copy;
+    const seen = witnesses.find((each) => each.position === position)?.shown ?? shown;
+    if (!isUnwritten(copy, seen)) leave('a client has just written it');
     await truncate(pinned, cut.fragmentBytes);
     await utimes(pinned, stats.atime, stats.mtime);
     await writeAttribute(copy, 'trusted.ec.size', cut.fileBytes.toString(16).padStart(16, '0'), runCommand);
@@ -109,8 +135,15 @@ function metadataOf(copy: BrickCopy): string {
 
 async function copyMetadata(source: BrickCopy, copy: BrickCopy, { runCommand }: LevelWork): Promise<void> {
   if (metadataOf(source) === metadataOf(copy)) return;
-  await chown(copy.pinned, Number(source.stats.uid), Number(source.stats.gid));
   for (const name of new Set([...Object.keys(source.attributes), ...Object.keys(copy.attributes)]))
     if (ofUsers.test(name)) await writeAttribute(copy, name, source.attributes[name] ?? null, runCommand);
-  if (!source.stats.isSymbolicLink()) await chmod(copy.pinned, Number(source.stats.mode & 0o7777n));
+  const { stats } = source;
+  // With fewer than five digits, chmod keeps the setgid bit of a directory.
+  const mode = stats.isSymbolicLink() ? 'link' : (stats.mode & 0o7777n).toString(8).padStart(5, '0');
+  const args = [copy.pinned, `+${stats.uid}:+${stats.gid}`, mode];
+  const { ok, said } = await runInUnit(
+    { script: ownerScript, args, timeoutMs: 30_000, maxOutputBytes: 4_096 },
+    runCommand,
+  );
+  if (!ok) leave(`its owner and mode cannot be set: ${said}`);
 }

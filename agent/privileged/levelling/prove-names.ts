@@ -8,7 +8,7 @@ import { type BrickCopy, tryEach } from '../file-repair/file-work.ts';
 import { hasGfid, withMounted, withMounts } from '../file-repair/fresh-mounts.ts';
 import { proveFiles } from '../file-repair/prove-files.ts';
 import { partsAt } from '../file-repair/volume-graph.ts';
-import type { KeptName } from './judge-name.ts';
+import type { KeptName } from './check-lookup.ts';
 import { type LevelWork, setOf, versionOf, withFragments } from './level-work.ts';
 
 /** Returns a sentence for each name that is not as chosen. */

@@ -9,9 +9,11 @@ import { listed } from '../cluster/wording.ts';
 import { changesLost } from './copy-risks.ts';
 import type { StakeContext } from './step-harm.ts';
 
+const unrestorable = 'its saved fragments cannot be restored';
+
 /** A `save` counts too, because a step of another brick overwrites its copies. */
 export function levelStakes(
-  { server, path, volumeId, changes }: LevelCopies,
+  { server, path, volumeId, stage, changes }: LevelCopies,
   { cluster }: StakeContext,
 ): Stake[] {
   if (changes.length === 0) return [];
@@ -22,9 +24,13 @@ export function levelStakes(
     ({ fate }) => fate.kind === 'overwrite' || (fate.kind === 'remove' && !fate.lost),
   );
   const losses = [
-    ...changes.flatMap(lossOfEntry),
+    ...changes.flatMap((change) => lossOfEntry(change, volume?.volume.kind === 'disperse')),
+    ...(stage === 'discard' ? changes.flatMap(lossOfCut) : []),
     ...lossOfRemains(changes, subject),
-    ...changesLost(replaced.map(shownPath), `the copies on ${subject}`),
+    ...changesLost(
+      replaced.filter((change) => lossOfCut(change).length === 0).map(shownPath),
+      `the copies on ${subject}`,
+    ),
   ];
   const kept = replaced.flatMap(({ fate, witnesses }) =>
     fate.kind === 'overwrite' ? fate.keepers : witnesses.map(({ position }) => position),
@@ -63,14 +69,22 @@ export function levelRisks(steps: readonly LevelCopies[]): Risk[] {
   ];
 }
 
-function lossOfEntry(change: CopyChange): Loss[] {
+function lossOfCut(change: CopyChange): Loss[] {
+  if (change.fate.kind !== 'overwrite' || change.fate.cut === undefined) return [];
+  const { fileBytes, lostBytes } = change.fate.cut;
+  const name = shownPath(change);
+  const sentence = `${name} keeps ${fileBytes} of ${fileBytes + lostBytes} B, which can be wrong where they were last written. Even synced bytes can be lost, and ${unrestorable}`;
+  return [{ code: 'files-deleted', sentence, name, files: 1, bytes: lostBytes }];
+}
+
+function lossOfEntry(change: CopyChange, isDispersed: boolean): Loss[] {
   const { fate, shown } = change;
   if (fate.kind !== 'remove' || !fate.lost?.isReadable) return [];
   const { names, bytes } = fate.lost;
   const name = shownPath(change);
   const content =
     shown.type === 'directory' ? ` with ${names === null ? 'all its content' : counted(names, 'name')}` : '';
-  const sentence = `${name} leaves the volume${content}${bytes === null ? '' : ` (${formatBytes(bytes)})`}; only the saved copy remains`;
+  const sentence = `${name} leaves the volume${content}${bytes === null ? '' : ` (${formatBytes(bytes)})`}; ${isDispersed ? unrestorable : 'only the saved copy remains'}`;
   return [{ code: 'files-deleted', sentence, name, files: names === null ? null : names + 1, bytes }];
 }
 

@@ -11,6 +11,8 @@ import { describeSavedPlace } from './saved-copies.ts';
 
 /** Names in one plan. */
 export const mostLevelledNames = 400;
+/** Below a directory that a brick lacks. Its heal reaches all of them, so each is checked before. */
+export const mostNamesInTree = 2_000;
 
 const Count = Type.Integer({ minimum: 0 });
 const Positions = Type.Array(Count, { minItems: 1, maxItems: mostBricksInSet });
@@ -32,8 +34,8 @@ const Overwrite = Type.Object({
   isOfContent: Type.Boolean(),
   /** Set if nothing shows that the fragments of the keepers belong together. */
   isUnproved: Type.Optional(Type.Literal(true)),
-  /** Set if they are of different writes: the sizes of the file and of each fragment that they can still give. */
-  cut: Type.Optional(Type.Object({ fileBytes: Count, fragmentBytes: Count })),
+  /** Set if they are of different writes: the sizes of the file and of each fragment that they can still give, and what the longest had beyond. */
+  cut: Type.Optional(Type.Object({ fileBytes: Count, fragmentBytes: Count, lostBytes: Count })),
 });
 export type Overwrite = Static<typeof Overwrite>;
 

@@ -6,17 +6,17 @@ import { describeLab } from '../machinery/describe-lab.ts';
 import { syncDisks } from '../machinery/faults/power-cut.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { type MortarLab, startMortarLab, untilReported } from '../mortar.ts';
+import { createVolume, type FileVolume, filePrelude, mountAgain } from './file-volumes.ts';
 import {
-  createVolume,
-  dispersedVolume,
-  type FileVolume,
-  filePrelude,
-  mountAgain,
-  replicatedVolumes,
-} from './file-volumes.ts';
-import { awaitVerdict, brickDifferences, expectEqualBricks, mortarSays, tryRepair } from './level-volume.ts';
+  awaitVerdict,
+  brickDifferences,
+  expectEqualBricks,
+  mortarSays,
+  triedVolumes,
+  tryRepair,
+} from './level-volume.ts';
 
-const volumes = [...replicatedVolumes, dispersedVolume];
+const volumes = triedVolumes();
 const mostRepairs = 8;
 
 /** The first 20,000 bytes of each file never change. */
@@ -114,8 +114,9 @@ for (const distribution of triedDistributions()) {
               ? []
               : ['--keep', 'newest,largest,gluster1,gluster2', '--discard', '/'];
           const { preview, ending, isDone } = await tryRepair(mortar, volume, options);
-          log.push(preview, ending ?? '');
-          expect.soft(isDone || ending === null, ending ?? '').toBe(true);
+          log.push(ending ?? preview);
+          // Only the repair without a choice may have nothing to do.
+          expect(isDone || (ending === null && options.length === 0), ending ?? preview).toBe(true);
         }
         await expect
           .poll(async () => (await findings()).join(), { timeout: 180_000, interval: 2_000 })

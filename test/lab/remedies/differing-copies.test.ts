@@ -6,17 +6,10 @@ import { describeTree, restoreSaved } from '../machinery/clients/saved-copies.ts
 import { describeLab } from '../machinery/describe-lab.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { type MortarLab, startMortarLab } from '../mortar.ts';
-import {
-  createVolume,
-  dispersedVolume,
-  type FileVolume,
-  filePrelude,
-  mountAgain,
-  replicatedVolumes,
-} from './file-volumes.ts';
-import { awaitVerdict, expectEqualBricks, mortarSays, tryRepair } from './level-volume.ts';
+import { createVolume, dispersedVolume, type FileVolume, filePrelude, mountAgain } from './file-volumes.ts';
+import { awaitVerdict, expectEqualBricks, mortarSays, triedVolumes, tryRepair } from './level-volume.ts';
 
-const volumes = [...replicatedVolumes, dispersedVolume];
+const volumes = triedVolumes();
 
 /** `on PATH` prints the copies on this server, `spoil PATH TEXT` overwrites bytes, and `lose PATH` deletes as a crash would. */
 const prelude = (name: string): string => `${filePrelude}

@@ -5,13 +5,19 @@ import { runMortar } from '../../coordinator/cli/run-mortar.ts';
 import { compareBricks } from '../machinery/clients/compare-bricks.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import type { MortarLab } from '../mortar.ts';
-import { bricksOf, type FileVolume } from './file-volumes.ts';
+import { bricksOf, dispersedVolume, type FileVolume, replicatedVolumes } from './file-volumes.ts';
 
 export interface Attempt {
   readonly preview: string;
   /** The output of `mortar plan show` after its end; null without a plan. */
   readonly ending: string | null;
   readonly isDone: boolean;
+}
+
+/** A server carries out one order at a time, so each volume adds minutes. MORTAR_LAB_ALL=1 tries all kinds. */
+export function triedVolumes(): FileVolume[] {
+  const isTried = ({ name }: FileVolume): boolean => process.env.MORTAR_LAB_ALL === '1' || name === 'three';
+  return [...replicatedVolumes.filter(isTried), dispersedVolume];
 }
 
 export async function mortarSays(

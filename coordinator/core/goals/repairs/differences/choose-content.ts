@@ -89,10 +89,14 @@ function fragmentsToKeep(
   if (chosen === null)
     return `${equal ? 'the bad fragment cannot be named' : 'its fragments are of different writes'}, so choose ${set.needed} bricks`;
   const keepers = candidates.filter((each) => chosen.some(({ holding }) => holding === each));
-  return { keepers, isUnproved: true, ...(equal === null && { cut: commonPart(keepers, set) }) };
+  return { keepers, isUnproved: true, ...(equal === null && { cut: commonPart(keepers, holdings, set) }) };
 }
 
-function commonPart(keepers: readonly Holding[], { needed }: CopySet): NonNullable<Overwrite['cut']> {
+function commonPart(
+  keepers: readonly Holding[],
+  all: readonly Holding[],
+  { needed }: CopySet,
+): NonNullable<Overwrite['cut']> {
   const sizes = keepers.map(({ copy }) => copy.size);
   const fileSizes = keepers.map(({ copy }) => copy.fileSize ?? 0);
   const stripeBytes = chunkBytes * needed;
@@ -100,7 +104,8 @@ function commonPart(keepers: readonly Holding[], { needed }: CopySet): NonNullab
   const leastBytes = Math.min(heldBytes, ...fileSizes);
   // A stripe that has grown on only some of them would decode to noise.
   const fileBytes = new Set(sizes).size > 1 ? leastBytes - (leastBytes % stripeBytes) : leastBytes;
-  return { fileBytes, fragmentBytes: Math.ceil(fileBytes / stripeBytes) * chunkBytes };
+  const lostBytes = Math.max(...all.map(({ copy }) => copy.fileSize ?? 0)) - fileBytes;
+  return { fileBytes, fragmentBytes: Math.ceil(fileBytes / stripeBytes) * chunkBytes, lostBytes };
 }
 
 /** Those with one key, if they can give a file; otherwise null. */

@@ -144,8 +144,8 @@ function adviceOn({ skipped }: Selection, servers: readonly string[]): string[] 
     ...(reasons.some((each) => /majority|choose/.test(each))
       ? [`choose with --keep, whose words apply in their order, for example --keep ${rules}`]
       : []),
-    ...(reasons.some((each) => /too few|only the arbiter/.test(each))
-      ? ['--discard / gives up all names that cannot be read, and no others']
+    ...(reasons.some((each) => /too few|only the arbiter|different writes/.test(each))
+      ? ['--discard / gives up all that cannot be read, and nothing else']
       : []),
   ];
 }

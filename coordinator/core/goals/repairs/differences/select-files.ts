@@ -1,6 +1,6 @@
 // Decides which differing files one plan repairs. Some wait for others: a sharded file is repaired whole, and the heal of a directory would
 // spread or delete what is undecided in it.
-import { mostLevelledNames } from '../../../../../shared/model/plan/level-copies.ts';
+import { mostLevelledNames, mostNamesInTree } from '../../../../../shared/model/plan/level-copies.ts';
 import { shardAt } from '../../../../../shared/model/report/file-parts.ts';
 import type { Difference } from '../../../../../shared/model/report/scrub.ts';
 import { type DifferingFile, holdingsOf, isArbiter } from './differing-files.ts';
@@ -47,8 +47,11 @@ export function selectFiles(
       return 'its directory is repaired first';
     if (!isDirectory(file) || movesNames(own)) return null;
     const open = files.filter((other) => !settled.has(other) && isBelow(other, file));
-    if ([...own.names.values()].some(({ isTree }) => isTree))
+    if ([...own.names.values()].some(({ isTree }) => isTree)) {
+      if (file.differences.some(({ below }) => (below?.names ?? 0) > mostNamesInTree))
+        return `it has more than ${mostNamesInTree} names, too many to check before a heal`;
       return open.length > 0 ? 'a name in it is skipped' : null;
+    }
     if (!file.differences.some(({ set }) => set.isDispersed)) return null;
     if (open.some((other) => other.differences.some((each) => isOfNames(each) && isIn(each, file))))
       return 'a name in it is skipped';

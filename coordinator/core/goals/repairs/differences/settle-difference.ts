@@ -68,6 +68,9 @@ export function settleDifference(file: DifferingFile, choices: Choices): Settled
     const copies = own.filter((each) => own.find(({ at }) => at === each.at) === each);
     const content = chooseContent(copies, choices.keep, present(own[0], 'a copy').difference.set);
     if (typeof content === 'string') return content;
+    const { difference } = content.source;
+    if (content.fate.cut && !choices.mayLeave(difference, false))
+      return `its fragments are of different writes, and give at most ${content.fate.cut.fileBytes} B; to allow that loss, add --discard ${difference.path.replace(/[^/]*$/, '')}`;
     sources.push(content.source);
     changes.push(...overwrites(content, copies));
   }

@@ -158,6 +158,12 @@ describe('names', () => {
         'heal b',
       ],
     ],
+    [
+      'a directory with too many names to check is left',
+      [{ ...tree, below: { names: 2_001, bytes: 0 } }],
+      {},
+      /more than 2000 names/,
+    ],
     ['a link file can win', [at('/a', link, file(), link)], {}, ['2: remove a', 'gone a']],
     ['a directory only loses by its name', rivals, {}, /--discard \/d/],
     ['and then only the losing one', rivals, { discard: ['/d'] }, ['2: remove d', 'heal d']],
@@ -227,13 +233,19 @@ describe('fragments', () => {
     [
       'different writes are cut to their whole stripes',
       [at('/a', next, last, old)],
-      { keep: 'largest' },
+      { keep: 'largest', discard: ['/'] },
       ['1: save a', '2: save a', '3: overwrite a from 1,2, cut to 4096', 'heal a'],
+    ],
+    [
+      'but not by --keep alone',
+      [at('/d/a', next, last, old)],
+      { keep: 'largest' },
+      /at most 4096 B; to allow that loss, add --discard \/d\//,
     ],
     [
       'two that have lost an append keep what was synced',
       [at('/a', fragment(5000, '2', 1024), next, fragment(5000, '2', 1024))],
-      { keep: 'largest' },
+      { keep: 'largest', discard: ['/'] },
       ['1: save a', '2: save a', '3: overwrite a from 1,3, cut to 2048', 'heal a'],
     ],
     [
@@ -258,6 +270,14 @@ describe('fragments', () => {
       dispersed,
     ]),
   );
+
+  test('a cut is a loss that names the file, and promises no saved copy', () => {
+    const { plan } = preview([at('/a', next, last, old)], { keep: 'largest', discard: ['/'] }, dispersed);
+    expect(plan?.stakes?.flatMap(({ losses }) => losses)).toMatchObject([{ name: '/a', bytes: 4904 }]);
+    expect(plan?.risks?.map(({ sentence }) => sentence).join()).toMatch(
+      /\/a keeps 4096 of 9000 B.*synced bytes can be lost.*cannot be restored/,
+    );
+  });
 
   test('a choice of fragments is a risk', () => {
     const { plan } = preview(unnamed, { keep: 'gluster1,gluster3' }, dispersed);

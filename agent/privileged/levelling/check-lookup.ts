@@ -1,5 +1,7 @@
 // Tells whether the copies under a name are equal, or become so by a heal that loses nothing but saved copies.
 import { posix } from 'node:path';
+import { minuteMs } from '../../../shared/lib/time.ts';
+import { gfidIn } from '../entries/entry-attributes.ts';
 import { isFragment, isLinkFile, realSizeOf } from '../entries/entry-parts.ts';
 import { attributesOfUsers, type Comparer } from '../file-repair/compare-copies.ts';
 import { type BrickCopy, isPending, leave } from '../file-repair/file-work.ts';
@@ -16,7 +18,7 @@ export interface KeptName {
 }
 
 /** gone: a client has deleted or renamed it since, or it is a link file. Throws MortarError if no heal can make the copies equal. */
-export async function judgeName(
+export async function checkLookup(
   name: KeptName,
   comparer: Comparer,
   work: LevelWork,
@@ -32,7 +34,7 @@ export async function judgeName(
         if (copy.stats.ino !== kept.stats.ino) leave(`it is another file on ${brick.spec}`);
         return work.isDispersed ? areEqualFragments(kept, copy, work) : areEqual(kept, copy, brick, comparer);
       });
-      if (isEqual === null) await expectCreatable(name, kept, brick, work);
+      if (isEqual === null) await expectCreatable(name, kept, brick, comparer, work);
       equal.push(isEqual === true);
     }
     if (
@@ -54,13 +56,22 @@ async function areEqual(
   kept: BrickCopy,
   copy: BrickCopy,
   brick: GraphBrick,
-  { expectSame }: Comparer,
+  comparer: Comparer,
 ): Promise<boolean> {
   if (isPending(kept, `trusted.afr.${brick.client}`)) return false;
+  await expectAlike(kept, copy, brick, comparer);
+  return true;
+}
+
+async function expectAlike(
+  kept: BrickCopy,
+  copy: BrickCopy,
+  brick: GraphBrick,
+  { expectSame }: Comparer,
+): Promise<void> {
   if (!brick.isArbiter || !kept.stats.isFile()) await expectSame(kept, copy, brick.spec);
   else if ((['mode', 'uid', 'gid'] as const).some((field) => kept.stats[field] !== copy.stats[field]))
     leave(`${brick.spec} shows another owner or mode`);
-  return true;
 }
 
 async function areEqualFragments(kept: BrickCopy, copy: BrickCopy, work: LevelWork): Promise<boolean> {
@@ -91,15 +102,25 @@ async function expectCreatable(
   { path, gfid, source }: KeptName,
   kept: BrickCopy,
   lacking: GraphBrick,
+  comparer: Comparer,
   work: LevelWork,
 ): Promise<void> {
-  // A directory cannot have two names.
-  if (
-    kept.stats.isDirectory() &&
-    gfid !== null &&
-    (await withMounted(lacking.client, { path: null, gfid }, work, () => true))
-  )
-    leave(`${lacking.spec} has this directory under another name; --discard one of them`);
+  // The new name would lead to the inode that the brick already has, and a heal would then overwrite one of the two contents.
+  await withMounted(
+    lacking.client,
+    { path: null, gfid: gfid ?? (await gfidOf(kept, work)) },
+    work,
+    async (copy) => {
+      if (kept.stats.isDirectory())
+        leave(`${lacking.spec} has this directory under another name; --discard one of them`);
+      const mark = kept.attributes[`trusted.afr.${lacking.client}`] ?? '';
+      // Too few fragments to give a file can lose, and so can a copy that is blamed.
+      if (work.isDispersed || withoutBlame(mark, ['data']) !== mark) return;
+      await expectAlike(kept, copy, lacking, comparer).catch((error: Error) =>
+        leave(`${error.message} under another name of this file; --discard the name of the wrong copy`),
+      );
+    },
+  );
   const isDeleted = await withMounted(
     lacking.client,
     { path: posix.dirname(path) },
@@ -110,4 +131,13 @@ async function expectCreatable(
     },
   );
   if (isDeleted) leave('a lookup would delete it, because its directory has a pending heal');
+}
+
+/** A mount only shows it under a name that it does not list. */
+async function gfidOf({ attributes, pinned }: BrickCopy, { runCommand }: LevelWork): Promise<string> {
+  const noted = gfidIn(attributes);
+  if (noted !== null) return noted;
+  const args = ['--absolute-names', '--only-values', '-n', 'glusterfs.gfid.string', pinned];
+  const { stdout } = await runCommand({ file: 'getfattr', args, timeoutMs: minuteMs, maxOutputBytes: 1024 });
+  return /^[0-9a-f-]{36}/.exec(stdout)?.[0] ?? leave('its gfid cannot be read');
 }
