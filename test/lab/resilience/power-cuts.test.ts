@@ -90,7 +90,7 @@ for (const distribution of triedDistributions()) {
             await server.run([
               'sh',
               '-c',
-              `journalctl -o cat -u mortar-privileged | grep -i 'crash\\|shutdown' | cut -c1-420 | tail -n 40`,
+              `journalctl -o cat -u mortar-privileged | grep -i 'crash\\|shutdown' | cut -c1-420 | tail -n 20; grep -a 'sharded.*Completed data selfheal' /var/log/glusterfs/glustershd.log | tail -n 20`,
             ])
           ).stdout,
         );

@@ -27,6 +27,13 @@ const writer = '/usr/lib/mortar/test/crash-writer.ts';
 const model = '/srv/model';
 const patiently = { timeoutMs: 600_000 };
 
+/**
+ * The flag of a write outlasts it by a second, for a shard even after the close. If it is on disk at the cut, and no other brick blames this
+ * one, GlusterFS takes the crashed copy as the source as soon as it returns. Mortar cannot prevent that loss of unsynced writes.
+ */
+const untilNoneIsDirty = `for try in $(seq 50); do
+  ls ${slot}/*/.glusterfs/indices/dirty | grep -q '^[0-9a-f]\\{8\\}-' || break; sleep 0.2; done`;
+
 export type CrashLab = Awaited<ReturnType<typeof startCrashLab>>;
 
 export async function startCrashLab(name: string, distribution: Distribution) {
@@ -74,7 +81,7 @@ export async function startCrashLab(name: string, distribution: Distribution) {
     /** Syncs new files, changes them without a sync, and then keeps writing to an open one until the returned function is called. */
     async startWriting(round: number): Promise<() => Promise<void>> {
       await write('prepare', round);
-      await Promise.all(servers.map((server) => server.sh(syncDisks)));
+      await Promise.all(servers.map((server) => server.sh(`${untilNoneIsDirty}; ${syncDisks}`, patiently)));
       await client.sh('rm -f /run/stop-writer /run/writer-began');
       await write('change', round);
       const writing = write('write', round).then(
