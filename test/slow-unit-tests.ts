@@ -19,6 +19,7 @@ export const slowUnitTests = [
   ['agent/privileged/gluster/one-damaged-entry', 15, 'main+turn', 'privileged/gluster/'],
   ['agent/privileged/heals/', 8, 'main'],
   ['agent/privileged/heals/losing-copies', 47, 'gate', 'agent/privileged/heals/'],
+  ['agent/privileged/levelling/', 3, 'main'],
   ['agent/privileged/mounts/', 10, 'main'],
   ['agent/privileged/mounts/mend-mounts', 19, 'gate', 'agent/privileged/mounts/'],
   ['agent/privileged/nfs/nfs-part', 8, 'main'],
