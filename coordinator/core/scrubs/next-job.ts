@@ -42,7 +42,7 @@ export function needsComparison(crashed: CrashedSet | undefined): crashed is Cra
   return isMarkingOver(crashed) || (crashed.doubt !== null && !isApproved);
 }
 
-/** `set` without what was tried for its crashes before a heal that is still to come, so that they are compared anew after it. */
+/** `set` without what was tried for its crashes before a heal that is still to come, so that they are compared again after it. */
 export function beforeHeal(set: SetScrubs, crashed: CrashedSet | undefined): SetScrubs {
   const { job, last } = set;
   if (crashed === undefined || needsComparison(crashed)) return set;
@@ -90,8 +90,7 @@ export function lookAgain(set: SetScrubs, { subvolume, crashed, plans, now }: Oc
   const { id, readsContent, since, result, endedAt } = last;
   const readAt = last.leastRound > 1 ? (last.readAt ?? endedAt) : endedAt;
   const job = newJob(set, { readsContent, since }, 'recheck', now);
-  const followsRepair = wasRepairedSince(last, plans, now);
-  return { ...job, id, crashes, leastRound: result.round + 1, readAt, followsRepair };
+  return { ...job, id, crashes, leastRound: result.round + 1, readAt };
 }
 
 /** An offline server may have crashed, too, and earlier than the others. */
