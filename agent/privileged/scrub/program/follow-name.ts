@@ -37,8 +37,8 @@ export function followName(
   const lost: string[] = [];
   for (const trace of before.traces.filter((each) => !present.includes(each))) {
     const paths = new Set(looks.flatMap(({ moves }) => moves?.[trace] ?? []));
-    const anew = { ...before, looks: count, last: [], wanted: null, steady: [], traces: [trace] };
-    for (const path of paths) moved.push([path, { verdict: open, next: anew }]);
+    const there = { ...before, looks: count, last: [], wanted: null, steady: [], traces: [trace] };
+    for (const path of paths) moved.push([path, { verdict: open, next: there }]);
     const mayExist = looks.some(({ moves, isUnreadable }) => isUnreadable ?? moves?.[trace] === null);
     if (paths.size === 0 && mayExist) lost.push(trace);
   }
