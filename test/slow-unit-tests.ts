@@ -5,6 +5,7 @@
 export const slowUnitTests = [
   ['agent/privileged/census/census', 22, 'gate', 'agent/privileged/census/ agent/privileged/reader/'],
   ['agent/privileged/scrub/program', 25, 'gate', 'agent/privileged/scrub/ agent/privileged/reader/'],
+  ['agent/privileged/scrub/renames', 12, 'gate', 'agent/privileged/scrub/ agent/privileged/reader/'],
   ['agent/doctor/doctor', 3, 'main'],
   ['agent/main', 3, 'main'],
   ['agent/mesh/neighbours', 3, 'main'],
