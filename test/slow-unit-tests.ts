@@ -5,6 +5,7 @@
 export const slowUnitTests = [
   ['agent/privileged/census/census', 22, 'gate', 'agent/privileged/census/ agent/privileged/reader/'],
   ['agent/privileged/scrub/program', 25, 'gate', 'agent/privileged/scrub/ agent/privileged/reader/'],
+  ['agent/privileged/scrub/renames', 12, 'gate', 'agent/privileged/scrub/ agent/privileged/reader/'],
   ['agent/doctor/doctor', 3, 'main'],
   ['agent/main', 3, 'main'],
   ['agent/mesh/neighbours', 3, 'main'],
@@ -19,6 +20,7 @@ export const slowUnitTests = [
   ['agent/privileged/gluster/one-damaged-entry', 15, 'main+turn', 'privileged/gluster/'],
   ['agent/privileged/heals/', 8, 'main'],
   ['agent/privileged/heals/losing-copies', 47, 'gate', 'agent/privileged/heals/'],
+  ['agent/privileged/levelling/', 3, 'main'],
   ['agent/privileged/mounts/', 10, 'main'],
   ['agent/privileged/mounts/mend-mounts', 19, 'gate', 'agent/privileged/mounts/'],
   ['agent/privileged/nfs/nfs-part', 8, 'main'],
