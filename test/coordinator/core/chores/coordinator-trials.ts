@@ -1,4 +1,5 @@
 // For each chore and plan of the table of unasked work, a cluster in which it is due, and those in which it would do harm.
+import { withScrubs } from '../../../../coordinator/core/cluster/scrubs.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { RiskCode } from '../../../../shared/model/plan/risk.ts';
@@ -24,7 +25,7 @@ import { onVolumes, snapshotFrom } from '../../../support/clusters/volume-snapsh
 import { cluster, uneven } from '../../../support/plans/decided-growth.ts';
 import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
 import { bricksOn } from '../../../support/plans/replacement-cases.ts';
-import { scrubbed } from '../../../support/reports/scrub-results.ts';
+import { difference, scrubbed, scrubResult } from '../../../support/reports/scrub-results.ts';
 import { gluster } from '../../../support/reports/section-changes.ts';
 
 /** `spec` has the time, the policies and the memory of the coordinator. */
@@ -105,6 +106,18 @@ function declared(volume: object, clients: readonly string[] = []): Scene {
 
 const crashed = (...changes: Change[]): Scene => scene(cluster(60), crashOn('gluster2'), ...changes);
 
+/** The crash is marked, and a comparison has then found `differences`. */
+function compared(...differences: ReturnType<typeof difference>[]): Scene {
+  const before = scene(cluster(60))({});
+  const records = [...(scrubbed(before, { result: scrubResult({ differences }) }).scrubs?.values() ?? [])];
+  const ofCrash = records.map((record) => ({
+    ...record,
+    sets: record.sets.map((set) => ({ ...set, last: set.last && { ...set.last, crashes: ['gluster2'] } })),
+  }));
+  const marked = crashed(markedOn('gluster1', ['gluster2']));
+  return (spec) => ({ ...marked(spec), scrubs: withScrubs(before.scrubs, ofCrash) });
+}
+
 export const coordinatorTrials = {
   'mark-changes': {
     step: 'mark-changes',
@@ -117,9 +130,10 @@ export const coordinatorTrials = {
   },
   'settle-crash': {
     step: 'settle-crash',
-    due: crashed(markedOn('gluster1', ['gluster2'])),
+    due: compared(),
     harmful: {
-      'a pending heal': crashed(markedOn('gluster1', ['gluster2']), bricks('gluster1', { pendingHeals: 1 })),
+      'no comparison': crashed(markedOn('gluster1', ['gluster2'])),
+      'a difference': compared(difference('/a')),
     },
   },
   'reclaim-space': {
