@@ -181,5 +181,7 @@ test('the command tells it, and shows the whole volume first', async () => {
     expect(text).not.toContain('do not help');
   }
   expect(await mortar('volumes')).toMatch(/vol1 +replicate +\[#+-+\] +52% +94%, files have room/);
-  expect(await mortar('volumes', '-o', 'csv')).toMatch(/^volume,kind,fullest-subvolume,.*,used\n[^\n]+\n$/);
+  expect(await mortar('volumes', '-o', 'csv')).toMatch(
+    /^volume,kind,fullest-subvolume,.*,used,proved-equal\n[^\n]+\n$/,
+  );
 });
