@@ -124,9 +124,13 @@ function lossOfTree({ path, files, bytes, examples = [], mayBeMore }: LostTree):
   return { code: 'files-deleted', sentence, name: path, files, bytes };
 }
 
-export function changesLost(paths: readonly string[], where: string): Loss[] {
+export function changesLost(
+  paths: readonly string[],
+  where: string,
+  fate = 'they remain in the saved copies',
+): Loss[] {
   const names = [...new Set(paths)];
-  const sentence = `changes of ${firstOf(names)} that only ${where} have disappear from the volume; they remain in the saved copies`;
+  const sentence = `changes of ${firstOf(names)} that only ${where} have disappear from the volume; ${fate}`;
   return names.length === 0
     ? []
     : [{ code: 'copies-discarded', sentence, name: where, files: names.length, bytes: null }];

@@ -30,6 +30,7 @@ export function levelStakes(
     ...changesLost(
       replaced.filter((change) => lossOfCut(change).length === 0).map(shownPath),
       `the copies on ${subject}`,
+      volume?.volume.kind === 'disperse' ? 'saved fragments cannot be restored' : undefined,
     ),
   ];
   const kept = replaced.flatMap(({ fate, witnesses }) =>
