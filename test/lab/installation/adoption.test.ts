@@ -86,7 +86,7 @@ describeLab('a pool that was made by hand', () => {
     const state = join(mortar.directory, 'state');
     await writeFile(join(state, 'intents.db'), 'x'.repeat(8192));
     await expect(mortar.startCoordinator()).rejects.toThrow(
-      `mortar restore ${file} --state-directory ${state}`,
+      `mortar coordinator restore ${file} --state-directory ${state}`,
     );
     expect(await run('restore', file, '--state-directory', state)).toMatchObject({ code: 0, stderr: '' });
     await mortar.startCoordinator();
