@@ -120,7 +120,7 @@ for (const distribution of triedDistributions()) {
 
         const cutAt = Math.floor(Date.now() / 1_000);
         await setMode(isOff ? 'off' : 'plan');
-        const stopWriting = await lab.startWriting(round);
+        const stopWriting = await lab.startWriting(round, server);
         onTestFinished(stopWriting);
         if (twist === 'the coordinator is down') await mortar.stopCoordinator('SIGKILL');
         await cut();
