@@ -11,6 +11,7 @@ import { createLogger } from '../../shared/runtime/logger.ts';
 import { createReload } from '../../shared/runtime/reload.ts';
 import { runCommand } from '../../shared/runtime/run-command.ts';
 import { readPrivilegedConfig } from './config.ts';
+import { holdProgram, holdWord } from './crash/before-glusterd.ts';
 import { systemDisks } from './disks/disk-edges.ts';
 import { probeMount } from './mounts/probe-mount.ts';
 import { createPrivileged, releaseLimitMs } from './privileged.ts';
@@ -28,6 +29,7 @@ The part of mortar-agent that runs as root: systemctl start mortar-privileged
 Default FILE: ${agentConfigPath}. For details: man 8 mortar-agent
 `;
 if (process.argv[2] === restoreWord) process.exit(await restoreProgram(process.argv[3] ?? ''));
+if (process.argv[2] === holdWord) process.exit(await holdProgram(agentConfigPath));
 const configPath = configPathOf({ name, usage, configPath: agentConfigPath });
 // Brick directories get mode 0755, and only the owner may write to files created here.
 process.umask(0o022);

@@ -15,6 +15,7 @@ import { createFirewallPart } from './configuration/firewall/firewall-part.ts';
 import { createHostsFile } from './configuration/hosts-file.ts';
 import { startConfigurationReconciler } from './configuration/reconciler.ts';
 import { openCrashWatch } from './crash/crash-watch.ts';
+import { createHealHolder } from './crash/hold-heals.ts';
 import { createMarker } from './crash/marker.ts';
 import { createDirectoryGuard } from './directories/directory-guard.ts';
 import { withDeadDisks } from './disks/dead-disks.ts';
@@ -204,6 +205,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     };
     const inspector = createHealInspector(brickEdges);
     const syncNewBricks = createBrickSync(host);
+    const holdCrashedHeals = createHealHolder(host);
     const markLost = watchLostDisks(disks);
     const markHanging = watchHangingDisks(host);
     const markProcesses = watchTaskProcesses(host);
@@ -236,6 +238,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
             .then(markHanging)
             .then(markLost)
             .then(crashes.withCrashes)
+            .then(holdCrashedHeals)
             .then(inspector.withHeals)
             .then(syncNewBricks)
             .then(leftovers.withLeftovers)

@@ -204,7 +204,12 @@ async function installAgent(
   }
   for (const file of await readdir(join(root, 'agent/s3')))
     await server.writeFile(`/usr/lib/mortar/${file}`, await readFile(join(root, 'agent/s3', file)));
-  for (const unit of ['mortar-privileged.service', 'mortar-agent.service', 'mortar-s3.service']) {
+  for (const unit of [
+    'mortar-privileged.service',
+    'mortar-agent.service',
+    'mortar-s3.service',
+    'glusterd.service.d/mortar.conf',
+  ]) {
     const text = await readFile(join(root, 'packaging/systemd', unit), 'utf8');
     await server.writeFile(`/etc/systemd/system/${unit}`, savesCpu() ? withFastNode(text) : text);
   }

@@ -18,8 +18,9 @@ import {
   marginOf,
   type Noted,
 } from './follow-crashes.ts';
-import { awaitShutdown, type ShutdownEdges, wasOrderly } from './note-shutdown.ts';
+import { awaitShutdown, readOrderlyBoot, type ShutdownEdges } from './note-shutdown.ts';
 
+type RecordEdges = Pick<HostEdges, 'filesystem' | 'stateDirectory' | 'procDirectory'>;
 type OfBrick = Pick<Noted, 'volumeId' | 'path'>;
 
 export interface CrashWatch {
@@ -34,24 +35,23 @@ export interface CrashWatch {
 const storeEveryMs = 20_000;
 /** The servers of a new volume notice it up to this long after each other. */
 const noticedWithinMs = 30_000;
+const bootFile = 'sys/kernel/random/boot_id';
 const validator = Compile(CrashRecord);
 
 export async function openCrashWatch(
   edges: ShutdownEdges & Pick<HostEdges, 'clock' | 'log' | 'procDirectory'>,
 ): Promise<CrashWatch> {
   const { clock, log, filesystem } = edges;
-  const file = join(edges.stateDirectory, 'crashes.json');
+  const file = recordPath(edges);
   const warn = warnOfFailure(log, 'cannot watch for crashes');
   const readKernel = async (name: string): Promise<string> =>
     (await readTextOrNull(filesystem, join(edges.procDirectory, name), 1024).catch(warn))?.trim() ?? '';
-  const boot = await readKernel('sys/kernel/random/boot_id');
+  const boot = await readKernel(bootFile);
   const marginMs = marginOf(Number(await readKernel('sys/vm/dirty_expire_centisecs')));
-  const last = await readTextOrNull(filesystem, file, 4 * 1024 ** 2)
-    .then(parseRecord)
-    .catch((error: unknown) => {
-      warn(error);
-      return lostRecord(marginMs, clock.now());
-    });
+  const last = await readRecord(edges).catch((error: unknown) => {
+    warn(error);
+    return lostRecord(marginMs, clock.now());
+  });
   let record: CrashRecord = last ?? { boot, seenAt: clock.now(), marginMs, bricks: [] };
   let stored = last ?? null;
   let crashed: CrashRecord | undefined;
@@ -80,7 +80,7 @@ export async function openCrashWatch(
   }
 
   if (last && boot !== '' && last.boot !== boot) {
-    const isOrderly = (await wasOrderly(last.boot, edges).catch(warn)) === true;
+    const isOrderly = (await readOrderlyBoot(edges).catch(warn)) === last.boot;
     if (!isOrderly) log.warn({ boot: last.boot }, 'the last boot has ended without an orderly shutdown');
     crashed = isOrderly ? undefined : last;
     record = { ...afterBoot(last, boot, isOrderly, clock.now()), marginMs };
@@ -117,11 +117,29 @@ export async function openCrashWatch(
   };
 }
 
+/** The paths of the crashed bricks that are not running. It changes nothing, and also works before or during the start of the watch. */
+export async function listCrashedBricks(edges: RecordEdges): Promise<string[]> {
+  // The watch deletes this note after it has stored the new boot.
+  const orderlyBoot = await readOrderlyBoot(edges);
+  const last = await readRecord(edges);
+  if (last === null) return [];
+  const boot = (await readTextOrNull(edges.filesystem, join(edges.procDirectory, bootFile), 1024))?.trim();
+  const { bricks } = boot && boot !== last.boot ? afterBoot(last, boot, orderlyBoot === last.boot, 0) : last;
+  return bricks.flatMap(({ path, pid, crash, hasFailed }) =>
+    pid === null && (crash || hasFailed) ? path : [],
+  );
+}
+
 function outlineOf(record: CrashRecord | null): string {
   return JSON.stringify(record, (key, value) => (key === 'seenAt' ? undefined : value));
 }
 
-function parseRecord(text: string | null): CrashRecord | null {
+function recordPath({ stateDirectory }: RecordEdges): string {
+  return join(stateDirectory, 'crashes.json');
+}
+
+async function readRecord(edges: RecordEdges): Promise<CrashRecord | null> {
+  const text = await readTextOrNull(edges.filesystem, recordPath(edges), 4 * 1024 ** 2);
   const parsed = text === null ? null : parseOrExplain('crashes', validator, text);
   if (parsed?.ok === false) throw new MortarError('bad-input', parsed.sentence);
   return parsed?.value ?? null;

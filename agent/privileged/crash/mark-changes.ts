@@ -47,7 +47,7 @@ export async function markChanges(step: MarkStep, work: MarkWork, edges: StepEdg
 }
 
 /** Its result is ignored: GlusterFS reports a failure while any brick of the volume is down, and heals the others. */
-export function requestHeal({ volume }: MarkStep, { gluster }: StepEdges): Promise<unknown> {
+export function requestHeal({ volume }: Pick<MarkStep, 'volume'>, { gluster }: StepEdges): Promise<unknown> {
   return gluster.change(['volume', 'heal', volume]);
 }
 

@@ -11,6 +11,8 @@ export type ShutdownEdges = Pick<
   'filesystem' | 'runCommand' | 'systemctl' | 'stateDirectory' | 'storeDirectory'
 >;
 
+type NoteEdges = Pick<HostEdges, 'filesystem' | 'stateDirectory'>;
+
 export const shutdownUnit = 'mortar-shutdown.service';
 
 /** The store also has the paths of other servers, so a missing path is the only error that leaves the shutdown orderly. */
@@ -19,8 +21,9 @@ sed -n 's/^path=//p' "$store"/vols/*/bricks/* | sort -u | LC_ALL=C xargs -r -d '
   grep -v -e ': No such file or directory$' -e ': Not a directory$' && exit 1
 cat /proc/sys/kernel/random/boot_id >"$note" && sync -f "$note"`;
 
-export async function wasOrderly(boot: string, edges: ShutdownEdges): Promise<boolean> {
-  return (await readTextOrNull(edges.filesystem, notePath(edges), 1024))?.trim() === boot;
+/** The ID of the boot that has last ended in order, if it is still noted. */
+export async function readOrderlyBoot(edges: NoteEdges): Promise<string | undefined> {
+  return (await readTextOrNull(edges.filesystem, notePath(edges), 1024))?.trim();
 }
 
 /** Starts the unit, unless it is active. Call it only when the end of the last boot is stored. */
@@ -57,6 +60,6 @@ export async function awaitShutdown(edges: ShutdownEdges): Promise<void> {
     throw new MortarError('command-failed', onOneLine(stderr, 500) || 'systemd does not respond');
 }
 
-function notePath({ stateDirectory }: ShutdownEdges): string {
+function notePath({ stateDirectory }: NoteEdges): string {
   return join(stateDirectory, 'orderly-shutdown');
 }

@@ -4,6 +4,8 @@
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { describeFailure } from '../../../shared/runtime/failures.ts';
+import type { CrashWatch } from '../crash/crash-watch.ts';
+import { holdHeals } from '../crash/hold-heals.ts';
 import type { BrickStatus } from '../gluster/parse-volume-status.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
 import type { HostEdges } from '../host-edges.ts';
@@ -30,6 +32,7 @@ export type StartLateBricks = (disks: LateDisks) => Promise<boolean>;
 export interface LateBrickEdges
   extends Pick<HostEdges, 'clock' | 'log' | 'filesystem' | 'runCommand' | 'storeDirectory'> {
   gluster: Pick<GlusterCli, 'readBricks' | 'change'>;
+  crashes: Pick<CrashWatch, 'of'>;
 }
 
 export function createLateBrickStarter(edges: LateBrickEdges): StartLateBricks {
@@ -79,6 +82,8 @@ export function createLateBrickStarter(edges: LateBrickEdges): StartLateBricks {
     if (stopped !== undefined) return `that would also start ${specOf(stopped)}`;
     // The command would turn any directory into a brick.
     for (const path of due) await expectBrick({ volumeId: id, path }, edges.runCommand);
+    for (const path of due)
+      if (edges.crashes.of({ volumeId: id, path })?.crash) await holdHeals(path, edges.filesystem);
     const { kind, message } = await gluster.change(['volume', 'start', name, 'force']);
     if (kind !== 'accepted') return message;
     for (const path of due) started.add(path);

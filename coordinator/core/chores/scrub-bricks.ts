@@ -13,6 +13,7 @@ import {
   type CrashedSet,
   crashedSets,
   crashedSetsOf,
+  isMarkingOver,
   markingOf,
   settleSteps,
 } from '../redundancy/crashed-bricks.ts';
@@ -36,6 +37,9 @@ function tasksOf(turn: Turn, state: State, chores: Chores): ScrubBrick[] {
   const bytesPerSecond = rateOf(state, turn.volume.volume, job.reason);
   const parts = partsOf(subvolume, job.id);
   const stage = scrubStage(parts, job.leastRound);
+  const resumesHeals = crashedSetsOf(turn.volume).some(
+    (crashed) => crashed.set === subvolume && (crashed.survivors.length === 0 || isMarkingOver(crashed)),
+  );
   const bricks = subvolume.bricks.map(({ brick: { host, path } }, at) => ({
     host,
     path,
@@ -57,7 +61,7 @@ function tasksOf(turn: Turn, state: State, chores: Chores): ScrubBrick[] {
     const { readsContent, since } = job;
     const shape = { hasArbiter: arbiterCount > 0, redundancy: redundancyCount, bricks, position };
     const scope = { readsContent, since, bytesPerSecond, ...shape, round: stage.round };
-    return [{ ...step, scrub: job.id, task: stage.task, scope }];
+    return [{ ...step, scrub: job.id, task: stage.task, scope, ...(resumesHeals && { resumesHeals }) }];
   });
 }
 

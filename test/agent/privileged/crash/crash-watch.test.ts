@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { openCrashWatch } from '../../../../agent/privileged/crash/crash-watch.ts';
+import { listCrashedBricks, openCrashWatch } from '../../../../agent/privileged/crash/crash-watch.ts';
 import { createSystemctl } from '../../../../agent/privileged/systemctl.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
 import type { Brick } from '../../../../shared/model/report/brick.ts';
@@ -43,6 +43,12 @@ function createServer() {
   return {
     write,
     open,
+    listCrashed: () =>
+      listCrashedBricks({
+        filesystem: systemFilesystem,
+        stateDirectory: directory,
+        procDirectory: directory,
+      }),
     reboot(how: 'orderly' | 'crash'): void {
       if (how === 'orderly') write('orderly-shutdown', `boot-${boot}`);
       boot += 1;
@@ -133,4 +139,19 @@ test('an unreadable record is a crash of all bricks, without a limit of the wind
   expect(await server.look({}, { path: '/b2' })).toMatchObject([{ crash }, { crash }]);
   await (await server.open()).change(brick, null);
   expect((await server.look({}))[0]?.crash).toBeUndefined();
+});
+
+test('the crashed bricks are known before and after the start of the agent, until they run', async () => {
+  const server = createServer();
+  expect(await server.listCrashed()).toEqual([]);
+  await server.look({});
+  server.reboot('orderly');
+  expect(await server.listCrashed()).toEqual([]);
+  await server.look({});
+  server.reboot('crash');
+  expect(await server.listCrashed()).toEqual(['/b1']);
+  await server.open();
+  expect(await server.listCrashed()).toEqual(['/b1']);
+  await server.look({});
+  expect(await server.listCrashed()).toEqual([]);
 });

@@ -12,6 +12,7 @@ import { createMountTable } from '../../../../shared/lib/mount-table.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
 import { createManualClock } from '../../../support/runtime/manual-clock.ts';
+import { noCrashes } from '../crash/no-crashes.ts';
 
 export const uuid = '11111111-2222-4333-8444-555555555555';
 const path = '/bricks/b1/films';
@@ -57,6 +58,7 @@ export async function boot(differences: Partial<typeof usual> = {}) {
       createMountTable(
         `1 0 8:1 / / rw - ext4 /dev/sda rw\n${host.isMounted ? '2 1 8:16 / /bricks/b1 rw - xfs /dev/sdb rw\n' : ''}`,
       ),
+    crashes: noCrashes.crashes,
     gluster: {
       async readBricks() {
         if (host.isStopped) throw new Error('Volume films is not started');

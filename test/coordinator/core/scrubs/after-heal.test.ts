@@ -80,3 +80,16 @@ test.each([
     actions: [{ kind: 'repair' }],
   });
 });
+
+test('GlusterFS may heal from a crashed brick only when no marks can follow', () => {
+  const doubted = crashed();
+  Object.assign(doubted.bricks.gluster3!.crash!, { hadPendingHeals: true });
+  const pools = [
+    doubted,
+    mark(crashed(), 'marked'),
+    mark(crashed(), 'failed'),
+    new ScrubbedPool().crash('a'),
+  ];
+  const firstLists = pools.map((pool) => pool.run().orders.find(({ task }) => task === 'list'));
+  expect(firstLists.map((order) => order && order.resumesHeals === true)).toEqual([false, true, true, true]);
+});

@@ -1,0 +1,65 @@
+// The index of flags on a brick, as GlusterFS keeps it: hard links to one file.
+import { linkSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { createHealHolder, holdHeals, resumeHeals } from '../../../../agent/privileged/crash/hold-heals.ts';
+import { dayMs } from '../../../../shared/lib/time.ts';
+import type { Brick } from '../../../../shared/model/report/brick.ts';
+import { systemClock } from '../../../../shared/runtime/clock.ts';
+import { systemFilesystem as filesystem } from '../../../../shared/runtime/filesystem.ts';
+import { recordLog } from '../../../support/runtime/log-recorder.ts';
+
+function createBrick() {
+  const path = mkdtempSync(join(tmpdir(), 'hold-heals-'));
+  onTestFinished(() => rmSync(path, { recursive: true }));
+  const index = join(path, '.glusterfs/indices/dirty');
+  mkdirSync(index, { recursive: true });
+  writeFileSync(join(index, 'dirty-base'), '');
+  const flag = (gfid: string) => linkSync(join(index, 'dirty-base'), join(index, gfid));
+  flag('a');
+  return { path, flag, flagged: () => readdirSync(index).sort() };
+}
+
+test('no entry is lost if a held file is flagged again, or the server crashes again', async () => {
+  const { path, flag, flagged } = createBrick();
+  await holdHeals(path, filesystem);
+  expect(flagged()).toEqual(['dirty-base']);
+  for (const gfid of ['a', 'b']) flag(gfid);
+  await holdHeals(path, filesystem);
+  expect(flagged()).toEqual(['dirty-base']);
+  flag('b');
+  expect(await resumeHeals(path, filesystem)).toBe(true);
+  expect(flagged()).toEqual(['a', 'b', 'dirty-base']);
+  expect(readdirSync(join(path, '.glusterfs/indices'))).toEqual(['dirty']);
+  expect(await resumeHeals(path, filesystem)).toBe(false);
+});
+
+test('nothing is created where the disk is not mounted', async () => {
+  const { path } = createBrick();
+  await holdHeals(join(path, 'missing'), filesystem);
+  await resumeHeals(join(path, 'missing'), filesystem);
+  expect(readdirSync(path)).toEqual(['.glusterfs']);
+});
+
+test.each([
+  ['the crash is settled', { crash: undefined }],
+  ['a day has passed', { restartedAt: 0 }],
+])('heals are held from before the start of a crashed brick until %s', async (_, end) => {
+  const { path, flag, flagged } = createBrick();
+  const holder = createHealHolder({
+    filesystem,
+    clock: { ...systemClock, now: () => dayMs + 1 },
+    log: recordLog().log,
+  });
+  const brick = { path, hasVolumeId: true, isUp: true, restartedAt: dayMs, crash: { id: 'x' } };
+  const look = (change: object) => holder([{ ...brick, ...change } as Brick]);
+  await look({ crash: undefined, isUp: false });
+  expect(flagged()).toEqual(['a', 'dirty-base']);
+  await look({ isUp: false });
+  flag('b');
+  await look({});
+  expect(flagged()).toEqual(['b', 'dirty-base']);
+  await look(end);
+  expect(flagged()).toEqual(['a', 'b', 'dirty-base']);
+});
