@@ -2,7 +2,7 @@
 import { describeError } from '../lib/errors.ts';
 import type { Checker } from '../model/compile.ts';
 
-type CheckerOf<T> = Pick<Checker, 'Errors'> & { Check(value: unknown): value is T };
+export type CheckerOf<T> = Pick<Checker, 'Errors'> & { Check(value: unknown): value is T };
 
 /** Returns the value in `text`, or one sentence about `what` that says why it is invalid. */
 export function parseOrExplain<T>(

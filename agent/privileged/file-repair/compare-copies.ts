@@ -16,6 +16,8 @@ export interface Comparer {
   describe(): string;
 }
 
+/** The names of the attributes that clients set. */
+export const ofUsers = /^(user\.|system\.posix_acl_)/;
 export const chunkBytes = 1024 * 1024;
 /** In this many places, including both ends, even when the time is up. */
 const mostSamples = 32;
@@ -114,7 +116,7 @@ export function findOtherChunk(
 export function attributesOfUsers({ attributes }: Pick<BrickCopy, 'attributes'>): string {
   return JSON.stringify(
     Object.entries(attributes)
-      .filter(([name]) => /^(user\.|system\.posix_acl_)/.test(name))
+      .filter(([name]) => ofUsers.test(name))
       .sort(),
   );
 }

@@ -7,7 +7,7 @@ import { writeAttribute } from '../entries/entry-attributes.ts';
 import { gfidLink } from '../entries/gfid-paths.ts';
 import { expectClosed } from '../entries/open-clients.ts';
 import { withEntry } from '../entries/open-entry.ts';
-import { attributesOfUsers } from '../file-repair/compare-copies.ts';
+import { attributesOfUsers, ofUsers } from '../file-repair/compare-copies.ts';
 import { type BrickCopy, leave, tryEach } from '../file-repair/file-work.ts';
 import { partsAt } from '../file-repair/volume-graph.ts';
 import { withoutBlame } from '../heals/blames.ts';
@@ -24,7 +24,6 @@ import {
 
 export type Overwriting = CopyChange & { readonly fate: Overwrite };
 
-const ofUsers = /^(user\.|system\.posix_acl_)/;
 /** This process may neither give files away nor set their setgid bits. A link has no mode. */
 const ownerScript = 'chown "$2" "$1" && { [ "$3" = link ] || chmod "$3" "$1"; }';
 

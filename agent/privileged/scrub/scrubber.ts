@@ -1,23 +1,16 @@
-// Runs the tasks of scrubs in the background, one at a time for each brick, and reports them. A task that a pause or a restart has
-// interrupted is neither running nor done, so the coordinator orders it again.
+// Runs the tasks of scrubs in the background, and reports them with their progress.
 import { join } from 'node:path';
 import { Type } from 'typebox';
-import { MortarError } from '../../../shared/lib/errors.ts';
-import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import type { ScrubBrick } from '../../../shared/model/plan/scrub-steps.ts';
 import { type Gluster, mostEntries } from '../../../shared/model/report/gluster.ts';
 import { BrickScrub, mostDifferenceBytes, ScrubProgress } from '../../../shared/model/report/scrub.ts';
 import { parseOrExplain } from '../../../shared/protocol/valid-json.ts';
-import { waitAtMost } from '../../../shared/runtime/clock.ts';
-import { describeFailure, warnOfFailure } from '../../../shared/runtime/failures.ts';
-import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
-import type { RunCommand } from '../../../shared/runtime/run-command.ts';
-import type { HostEdges } from '../host-edges.ts';
+import { warnOfFailure } from '../../../shared/runtime/failures.ts';
+import { readTextOrNull } from '../../../shared/runtime/files.ts';
+import { type JobEdges, newKey, openBrickJobs } from '../brick-jobs.ts';
 import { progressFileOf, runTask, type TaskEdges } from './run-task.ts';
 
-/** The order waits this long, so that the report which follows it shows the end of a short task. */
-const patienceMs = 10_000;
 /** Before each attempt. */
 const pausesMs = [0, 2_000, 20_000];
 const validators = { parts: Compile(Type.Array(BrickScrub)), progress: Compile(ScrubProgress) };
@@ -32,52 +25,20 @@ export interface Scrubber {
   stop(): Promise<void>;
 }
 
-export async function openScrubber(
-  edges: TaskEdges & Pick<HostEdges, 'clock' | 'log' | 'filesystem'>,
-): Promise<Scrubber> {
-  const { clock, log, filesystem, stateDirectory } = edges;
-  const file = join(stateDirectory, 'scrubs.json');
-  const stored = await readTextOrNull(filesystem, file, 64 * 1024 ** 2)
-    .then(parseParts)
-    .catch(warnOfFailure(log, `cannot read ${file}`));
-  const parts = new Map<string, BrickScrub>((stored ?? []).map((part) => [part.path, part]));
-  const jobs = new Map<string, () => Promise<void>>();
-  let saved: Promise<unknown> = Promise.resolve();
-
-  function save(): Promise<unknown> {
-    const text = (): string =>
-      JSON.stringify([...parts.values()].map((part) => ({ ...part, running: null })));
-    saved = saved
-      .then(() => writeFileDurably(filesystem, file, text(), { mode: 0o600 }))
-      .catch(warnOfFailure(log, `cannot write ${file}`));
-    return saved;
-  }
-
-  /** Null if it was stopped. */
-  async function attempt(
-    step: ScrubBrick,
-    part: BrickScrub,
-    signal: AbortSignal,
-  ): Promise<BrickScrub | null> {
-    const runCommand: RunCommand = (command) => edges.runCommand({ ...command, signal });
-    const aborted = new Promise<void>((resolve) => signal.addEventListener('abort', () => resolve()));
-    let problem = '';
-    for (const pauseMs of pausesMs) {
-      if (pauseMs > 0) await waitAtMost(clock, pauseMs, aborted);
-      if (signal.aborted) return null;
-      try {
-        return { ...part, ...(await runTask(step, part, { ...edges, runCommand })) };
-      } catch (error) {
-        if (signal.aborted) return null;
-        problem = describeFailure(error).slice(0, 512);
-        log.warn({ path: step.path, task: step.task, problem }, 'a task of a scrub has failed');
-      }
-    }
-    return { ...part, problem };
-  }
+export async function openScrubber(edges: TaskEdges & JobEdges): Promise<Scrubber> {
+  const { log, filesystem, stateDirectory } = edges;
+  const jobs = await openBrickJobs<BrickScrub>(
+    {
+      file: join(stateDirectory, 'scrubs.json'),
+      validator: validators.parts,
+      failure: 'a task of a scrub has failed',
+    },
+    edges,
+  );
+  const { records: parts } = jobs;
 
   function newPart({ scrub: id, volume, volumeId, path }: ScrubBrick): BrickScrub {
-    const key = sha256Hex(filesystem.randomName() + filesystem.randomName()).slice(0, 32);
+    const key = newKey(filesystem);
     const nothing = { running: null, progress: null, problem: null, result: null };
     return { id, volume, volumeId, path, key, listed: 0, ...nothing };
   }
@@ -103,28 +64,23 @@ export async function openScrubber(
 
     async take(step) {
       const { path, task } = step;
-      await jobs.get(path)?.();
+      await jobs.stopAt(path);
       if (task === 'pause') return;
       const known = parts.get(path);
       const part = known?.id === step.scrub ? { ...known, problem: null } : newPart(step);
       if (known !== undefined && known.key !== part.key) await forgetProgress(known);
-      parts.set(path, { ...part, running: task });
       // The key names the checkpoint.
-      if (known?.key !== part.key) await save();
-      const stopping = new AbortController();
-      const ended = attempt(step, part, stopping.signal).then(async (result) => {
-        const isClosed = task === 'close' && result !== null;
-        if (isClosed || result?.listed === 1) await forgetProgress(part);
-        if (isClosed) parts.delete(path);
-        else parts.set(path, result ?? part);
-        await save();
-        jobs.delete(path);
+      if (known?.key !== part.key) await jobs.store(part);
+      await jobs.start(part, {
+        task,
+        pausesMs,
+        async run(runCommand) {
+          if (task === 'close') await forgetProgress(part);
+          const result = await runTask(step, part, { ...edges, runCommand });
+          if (result.listed === 1) await forgetProgress(part);
+          return result;
+        },
       });
-      jobs.set(path, () => {
-        stopping.abort();
-        return ended;
-      });
-      await waitAtMost(clock, patienceMs, ended);
     },
 
     async withScrubs(gluster) {
@@ -133,9 +89,7 @@ export async function openScrubber(
       return { ...gluster, scrubs: withinOneMessage(scrubs) };
     },
 
-    async stop() {
-      await Promise.all([...jobs.values()].map((stop) => stop()));
-    },
+    stop: jobs.stop,
   };
 }
 
@@ -151,10 +105,4 @@ function withinOneMessage(scrubs: readonly BrickScrub[]): BrickScrub[] {
     });
     return { ...part, result: { ...part.result, differences } };
   });
-}
-
-function parseParts(text: string | null): BrickScrub[] {
-  const parsed = parseOrExplain('scrubs', validators.parts, text ?? '[]');
-  if (parsed.ok) return parsed.value;
-  throw new MortarError('bad-input', parsed.sentence);
 }
