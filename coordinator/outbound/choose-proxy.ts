@@ -9,20 +9,23 @@ type Environment = Readonly<Record<string, string | undefined>>;
 /** Returns null for a direct connection. Throws MortarError('bad-config'), without the value: it may contain a password. */
 export function chooseProxy(url: URL, environment: Environment): URL | null {
   const variables = proxyVariables(environment);
-  const name = url.protocol === 'https:' ? 'https_proxy' : 'http_proxy';
+  const own = url.protocol === 'https:' ? 'https_proxy' : 'http_proxy';
+  const name = own in variables ? own : 'all_proxy';
   const text = variables[name];
   const exceptions = (variables.no_proxy ?? '').toLowerCase().match(/[^\s,]+/g) ?? [];
   if (text === undefined || exceptions.some((exception) => covers(exception, url))) return null;
   const proxy = URL.parse(text.includes('://') ? text : `http://${text}`);
   if (proxy !== null && isProxyAddress(proxy)) return proxy;
   const form = 'http://HOST:PORT or http://USER:PASSWORD@HOST:PORT';
-  const advice = 'in a password, write # as %23, % as %25, / as %2F and ? as %3F';
+  const advice = /^socks\w*:\/\//i.test(text)
+    ? 'SOCKS is not supported'
+    : 'in a password, write # as %23, % as %25, / as %2F and ? as %3F';
   throw new MortarError('bad-config', `${name} of the coordinator must have the form ${form}; ${advice}`);
 }
 
 /** Returns the variables that are set, each in both cases, since programs differ in which they read. Lower case takes precedence. */
 export function proxyVariables(environment: Environment): Record<string, string> {
-  const entries = ['http_proxy', 'https_proxy', 'no_proxy'].flatMap((name) => {
+  const entries = ['http_proxy', 'https_proxy', 'all_proxy', 'no_proxy'].flatMap((name) => {
     const value = environment[name]?.trim() || environment[name.toUpperCase()]?.trim();
     return value ? [name, name.toUpperCase()].map((key) => [key, value]) : [];
   });

@@ -11,6 +11,10 @@ test.each([
   ['https://a', { https_proxy: '', HTTPS_PROXY: ' q:2 ' }, 'http://q:2/'],
   ['https://a', { https_proxy: 'ann:p@ss@[fd00::1]:1' }, 'http://ann:p%40ss@[fd00::1]:1/'],
   ['https://a', { https_proxy: 'p:1', NO_PROXY: 'a' }, undefined],
+  ['https://a', { all_proxy: 'p:1', http_proxy: 'q:2' }, 'http://p:1/'],
+  ['http://a', { ALL_PROXY: 'p:1' }, 'http://p:1/'],
+  ['https://a', { all_proxy: 'socks5://p:1', https_proxy: 'q:2' }, 'http://q:2/'],
+  ['https://a', { all_proxy: 'p:1', no_proxy: 'a' }, undefined],
 ])('%s with %j uses the proxy %s', (url, environment, proxy) => {
   expect(chooseProxy(new URL(url), environment)?.href).toBe(proxy);
 });
@@ -43,4 +47,10 @@ test.each([
 ])('%s is refused without its password', (https_proxy) => {
   const choose = () => chooseProxy(new URL('https://a'), { https_proxy });
   expect(choose).toThrow(/^https_proxy of the coordinator must have the form(?!.*4711)/);
+});
+
+test('a SOCKS proxy in all_proxy is named, and not bypassed', () => {
+  expect(() => chooseProxy(new URL('https://a'), { all_proxy: 'socks5h://p:1' })).toThrow(
+    /^all_proxy of the coordinator must have the form .*; SOCKS is not supported$/,
+  );
 });
