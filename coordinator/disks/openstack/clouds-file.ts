@@ -63,7 +63,7 @@ async function readTls(settings: CloudSettings, directory: string): Promise<TlsF
   const verify = settings.text('verify') ?? '';
   if (/^(false|no|off)$/i.test(verify))
     throw settings.refuse('verify cannot be false: set cacert to the certificate of the CA');
-  const read = (path: string) => readCloudText(resolve(directory, path));
+  const read = (path: string) => readRelative(path, directory);
   const cacert = settings.text('cacert') ?? (verify.includes('/') ? verify : null);
   const trust = cacert === null ? {} : { ca: await read(cacert) };
   const cert = settings.text('cert');
@@ -75,4 +75,11 @@ async function readTls(settings: CloudSettings, directory: string): Promise<TlsF
     throw settings.refuse('cert and key must be a certificate and its key in PEM, without a passphrase');
   }
   return { ...trust, ...pair };
+}
+
+/** Falls back to the working directory, where openstacksdk and earlier releases look. The error is that of `directory`. */
+function readRelative(path: string, directory: string): Promise<string> {
+  return readCloudText(resolve(directory, path)).catch((error: unknown) =>
+    readCloudText(resolve(path)).catch(() => Promise.reject(error)),
+  );
 }

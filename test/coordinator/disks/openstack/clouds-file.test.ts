@@ -1,7 +1,7 @@
 // clouds.yaml as Horizon and people write it. No error may contain a value of the file.
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { ownCertificate } from '../../../../coordinator/certificate.ts';
 import { readCloud } from '../../../../coordinator/disks/openstack/clouds-file.ts';
@@ -31,6 +31,16 @@ clouds:
     interface: internalURL
     cacert: CACERT
 `;
+
+test('a relative cacert is looked for beside clouds.yaml, then in the working directory', async () => {
+  const withPath = (path: string) => password.replace('CACERT', path);
+  const own = relative('.', import.meta.filename);
+  expect((await read(withPath(own))).tls.ca).toContain('// clouds.yaml as Horizon');
+  expect((await read(withPath('package.json'), { 'package.json': 'beside' })).tls.ca).toBe('beside');
+  await expect(read(withPath('missing.pem'))).rejects.toThrow(
+    /mortar-clouds-\w+\/missing.pem cannot be read/,
+  );
+});
 
 test('a user with a password', async () => {
   expect(await read(password)).toEqual({
