@@ -9,6 +9,9 @@ export const powerStatuses = { asleep: 3, unknown: 5 } as const;
 /** Bit 3 is "DISK FAILING", and bit 4 a pre-failure attribute at its threshold. The higher ones are about the past. */
 const failingBits = 0b1_1000;
 
+/** The bit of `critical_warning` for a temperature out of range. */
+const nvmeHotBit = 0b10;
+
 interface Output {
   readonly smartctl?: { exit_status?: number; messages?: { string: string }[] };
   readonly smart_status?: { passed?: boolean; scsi?: { ie_string?: string } };
@@ -31,13 +34,15 @@ const ataCounters: Readonly<Record<string, string>> = {
 };
 
 /** By their bit in `critical_warning`. */
-const nvmeWarnings = [
-  'few spare blocks',
-  'temperature out of range',
-  'degraded reliability',
-  'read-only media',
-  'failed backup of its cache',
-] as const;
+const nvmeWarnings: readonly (readonly [bit: number, defect: string])[] = [
+  [0b1, 'few spare blocks'],
+  [0b100, 'degraded reliability'],
+  [0b1000, 'read-only media'],
+  [0b1_0000, 'failed backup of its cache'],
+];
+
+/** In the name of an ATA attribute, or in a SCSI exception. */
+const aboutHeat = /temperature/i;
 
 export function parseSmart(text: string): Smart {
   return tryOrNull(() => judge(JSON.parse(text))) ?? smartOf('unknown', ['smartctl printed no result']);
@@ -49,18 +54,43 @@ export function smartOf(health: Smart['health'], details: readonly string[] = []
 
 function judge(output: Output): Smart {
   const { exit_status: status = 0, messages = [] } = output.smartctl ?? {};
-  if (status === powerStatuses.asleep) return smartOf('asleep');
+  if (status === powerStatuses.asleep) {
+    // smartctl takes any failure of the check for SLEEP, a mode that Linux does not use by itself.
+    const isSilent = messages.some(({ string }) => string.includes('in SLEEP mode'));
+    return isSilent ? smartOf('unknown', ['no response to the check of its power mode']) : smartOf('asleep');
+  }
   if (status === powerStatuses.unknown) return smartOf('unknown', ['a check could wake the disk']);
   const passed = output.smart_status?.passed;
   const defects = [...ataDefects(output), ...nvmeDefects(output), ...scsiDefects(output)];
-  if (passed === false || (status & failingBits) !== 0) return smartOf('failing', defects);
+  const isFailing = (passed === false || (status & failingBits) !== 0) && !failsOnlyByHeat(output);
+  if (isHot(output))
+    return {
+      ...smartOf(isFailing ? 'failing' : 'warning', [...defects, 'temperature out of range']),
+      isHot: true,
+    };
+  if (isFailing) return smartOf('failing', defects);
   if (defects.length > 0) return smartOf('warning', defects);
   if (passed === true) return smartOf('passed');
   return smartOf('unknown', [messages[0]?.string ?? 'SMART is unavailable or disabled']);
 }
 
+/** NVMe and SCSI disks fail the check while they are hot, and pass it again afterwards. */
+function failsOnlyByHeat({ nvme_smart_health_information_log: log, smart_status: status }: Output): boolean {
+  return log?.critical_warning === nvmeHotBit || aboutHeat.test(status?.scsi?.ie_string ?? '');
+}
+
+function isHot(output: Output): boolean {
+  const { nvme_smart_health_information_log: log, ata_smart_attributes: attributes } = output;
+  return (
+    failsOnlyByHeat(output) ||
+    ((log?.critical_warning ?? 0) & nvmeHotBit) !== 0 ||
+    (attributes?.table ?? []).some(({ name, when_failed: when }) => when === 'now' && aboutHeat.test(name))
+  );
+}
+
 function ataDefects({ ata_smart_attributes: attributes }: Output): string[] {
   return (attributes?.table ?? []).flatMap(({ name, when_failed: whenFailed, raw }) => {
+    if (aboutHeat.test(name)) return [];
     const noun = ataCounters[name];
     // The raw number can have further counters in its upper bytes.
     const count = noun === undefined ? [] : ifAny(Number.parseInt(raw.string, 10), noun);
@@ -71,7 +101,7 @@ function ataDefects({ ata_smart_attributes: attributes }: Output): string[] {
 function nvmeDefects({ nvme_smart_health_information_log: log = {} }: Output): string[] {
   const { critical_warning: warnings = 0, media_errors: errors = 0, percentage_used: usedPercent = 0 } = log;
   return [
-    ...nvmeWarnings.filter((_, bit) => (warnings & (1 << bit)) !== 0),
+    ...nvmeWarnings.flatMap(([bit, defect]) => ((warnings & bit) === 0 ? [] : defect)),
     ...ifAny(errors, 'media error'),
     ...(usedPercent >= 100 ? [`${usedPercent}% of its endurance used`] : []),
   ];
@@ -79,7 +109,8 @@ function nvmeDefects({ nvme_smart_health_information_log: log = {} }: Output): s
 
 function scsiDefects({ smart_status: status, scsi_grown_defect_list: defects = 0 }: Output): string[] {
   const exception = status?.scsi?.ie_string;
-  return [...(exception === undefined ? [] : [exception]), ...ifAny(defects, 'grown defect')];
+  const isDefect = exception !== undefined && !aboutHeat.test(exception);
+  return [...(isDefect ? [exception] : []), ...ifAny(defects, 'grown defect')];
 }
 
 function ifAny(count: number, noun: string): string[] {

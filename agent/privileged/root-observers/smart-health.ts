@@ -19,7 +19,9 @@ type SmartEdges = Pick<HostEdges, 'clock' | 'log'> &
 export const smartctlPath = '/usr/sbin/smartctl';
 
 /** The exit status is also in the output, and must not make the unit fail. */
-const script = `${smartctlPath} --json=c --health --attributes --nocheck=standby,${powerStatuses.asleep},${powerStatuses.unknown} --device="$1" "$2" || true`;
+const script = `${smartctlPath} --json=c --health --attributes "$@" || true`;
+
+const skipAsleep = `--nocheck=standby,${powerStatuses.asleep}`;
 
 /** ATA and SCSI need the first capability, NVMe the second. */
 const confinement = [
@@ -69,11 +71,17 @@ async function readSmart(device: string, edges: SmartEdges): Promise<Smart> {
   if ((await textAt(`${directory}/power/runtime_status`, edges)) === 'suspended') return smartOf('asleep');
   const type = (await textAt(`${directory}/vendor`, edges)) === 'ATA' ? 'sat' : 'auto';
   const properties = [...confinement, `DeviceAllow=${device} rw`];
-  try {
-    const { stdout, said } = await runInUnit(
-      { script, args: [type, device], properties, timeoutMs: 30_000, maxOutputBytes: 256 * 1024 },
+  const ask = (skip: string): ReturnType<typeof runInUnit> => {
+    const args = [skip, `--device=${type}`, device];
+    return runInUnit(
+      { script, args, properties, timeoutMs: 30_000, maxOutputBytes: 256 * 1024 },
       edges.runCommand,
     );
+  };
+  try {
+    const first = await ask(`${skipAsleep},${powerStatuses.unknown}`);
+    // Before 7.3, smartctl cannot skip a disk whose power mode is unknown.
+    const { stdout, said } = first.stdout.includes('INVALID ARGUMENT TO -n') ? await ask(skipAsleep) : first;
     return stdout === '' && said !== '' ? smartOf('unknown', [said]) : parseSmart(stdout);
   } catch (error) {
     if (!(error instanceof MortarError)) throw error;

@@ -1,4 +1,4 @@
-// One finding for each disk that predicts its own failure.
+// One finding for each disk that predicts its own failure, and for each that needs cooling.
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { SeenDisk } from '../../../shared/model/report/disk.ts';
 import { describeDevice } from '../../../shared/model/report/lost-disk.ts';
@@ -11,17 +11,30 @@ export function smartFindings({ servers }: Cluster): Finding[] {
   return servers
     .filter(({ isFresh, role }) => isFresh && role === 'server')
     .flatMap((server) =>
-      disksOf(server)
-        .filter(({ smart }) => smart?.health === 'failing')
-        .map((disk) => describeFailing(server, disk)),
+      disksOf(server).flatMap((disk) => [
+        ...(disk.smart?.health === 'failing' ? [describeFailing(server, disk)] : []),
+        ...(disk.smart?.isHot === true ? [describeHot(server, disk)] : []),
+      ]),
     );
 }
 
+function nameOf(server: ClusterServer, { device, serials }: SeenDisk): string {
+  return `the disk ${describeDevice({ device, serial: serials[0] ?? null })} of ${server.name}`;
+}
+
+function describeHot(server: ClusterServer, disk: SeenDisk): Finding {
+  const sentence = `${nameOf(server, disk)} is outside its temperature range`;
+  return makeFinding('disk-hot', `${server.name}:${disk.device}`, sentence, {
+    SERVER: server.name,
+    DEVICE: disk.device,
+  });
+}
+
 function describeFailing(server: ClusterServer, disk: SeenDisk): Finding {
-  const { device, serials, smart } = disk;
+  const { device, smart } = disk;
   const volumes = volumesOn(server, disk);
   const sentence = [
-    `the disk ${describeDevice({ device, serial: serials[0] ?? null })} of ${server.name} fails its SMART check`,
+    `${nameOf(server, disk)} fails its SMART check`,
     smart?.detail ? `: ${smart.detail}` : '',
     volumes.length === 0 ? '' : `. Affected volumes: ${listed(volumes)}`,
   ].join('');

@@ -4,7 +4,7 @@ import { byRepair, type FindingKind } from './finding-kind.ts';
 const cause =
   'The disk, its cable or its controller has failed, its filesystem is damaged or locked, or it was removed or is not attached yet.';
 
-const predicted = 'The disk is damaged, worn out or overheated, and predicts its own failure.';
+const predicted = 'The disk is damaged or worn out, and predicts its own failure.';
 
 /** The case of its consequences. */
 export const onDeadDisk = {
@@ -41,5 +41,14 @@ export const aboutDeadDisks = {
         on: 'SERVER',
       },
     },
+  },
+  'disk-hot': {
+    severity: 'warning',
+    cause:
+      'The disk is hotter, or rarely colder, than its vendor allows. Heat slows it down and shortens its life.',
+    remedy:
+      'Check the fans and the airflow of SERVER, and the temperature of the room. The disk is checked again every hour.',
+    command: 'smartctl -x DEVICE',
+    on: 'SERVER',
   },
 } as const satisfies Record<string, FindingKind>;

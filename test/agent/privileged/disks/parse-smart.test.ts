@@ -59,6 +59,31 @@ test.each<[string, status: number, output: object, health: string, detail: strin
   });
 });
 
+const failed = (more: object = {}): object => ({ smart_status: { passed: false, ...more } });
+
+test.each<[string, status: number, output: object, health: string, detail: string]>([
+  ['NVMe', 8, { ...nvme({ critical_warning: 2 }), ...failed() }, 'warning', ''],
+  ['SCSI', 8, failed({ scsi: { ie_string: 'WARNING - SPECIFIED TEMPERATURE EXCEEDED' } }), 'warning', ''],
+  ['ATA', 32, ata('Airflow_Temperature_Cel', '61', 'now'), 'warning', ''],
+  ['worn NVMe', 8, { ...nvme({ critical_warning: 3 }), ...failed() }, 'failing', 'few spare blocks, '],
+  ['failing ATA', 8, { ...ata('Airflow_Temperature_Cel', '61', 'now'), ...failed() }, 'failing', ''],
+])('a hot %s disk needs cooling', (_, status, output, health, defects) => {
+  expect(parseSmart(JSON.stringify({ smartctl: { exit_status: status }, ...output }))).toEqual({
+    health,
+    detail: `${defects}temperature out of range`,
+    isHot: true,
+  });
+});
+
+test.each([
+  ['STANDBY', 'asleep', null],
+  ['STANDBY BY TIMER', 'asleep', null],
+  ['SLEEP', 'unknown', 'no response to the check of its power mode'],
+])('a disk in %s mode is %s', (mode, health, detail) => {
+  const messages = [{ string: `Device is in ${mode} mode, exit(3)`, severity: 'information' }];
+  expect(parseSmart(JSON.stringify({ smartctl: { messages, exit_status: 3 } }))).toEqual({ health, detail });
+});
+
 test('an error of smartctl is the reason', () => {
   const detail = '/dev/vda: Unable to detect device type';
   const smartctl = { messages: [{ string: detail, severity: 'error' }], exit_status: 1 };

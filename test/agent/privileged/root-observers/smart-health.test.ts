@@ -10,8 +10,8 @@ import { seenDisk } from '../../../support/clusters/seen-disks.ts';
 import { recordLog } from '../../../support/runtime/log-recorder.ts';
 import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 
-/** smartctl exits with each of `statuses` in turn. */
-function setUp(statuses: number[], { power = 'active', isInstalled = true } = {}) {
+/** smartctl exits with each of `statuses` in turn, or prints it. */
+function setUp(statuses: (number | object)[], { power = 'active', isInstalled = true } = {}) {
   const root = mkdtempSync(join(tmpdir(), 'mortar-smart-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   mkdirSync(join(root, 'block/sda/device/power'), { recursive: true });
@@ -29,7 +29,8 @@ function setUp(statuses: number[], { power = 'active', isInstalled = true } = {}
     },
     async runCommand({ args }) {
       commands.push(args.join(' '));
-      const stdout = JSON.stringify({ smartctl: { exit_status: statuses.shift() } });
+      const next = statuses.shift();
+      const stdout = JSON.stringify(typeof next === 'object' ? next : { smartctl: { exit_status: next } });
       return { code: 0, signal: null, stdout, stderr: '', isTimedOut: false, durationMs: 0 };
     },
   });
@@ -49,8 +50,15 @@ test('a disk is asked once an hour, and keeps failing while it sleeps or does no
     await clock.advance(hourMs);
   }
   expect(commands[0]).toMatch(
-    /CAP_SYS_RAWIO .*DeviceAllow=\/dev\/sda .*--nocheck=standby,3,5 .* sat \/dev\/sda$/,
+    /CAP_SYS_RAWIO .*DeviceAllow=\/dev\/sda .*--nocheck=standby,3,5 --device=sat \/dev\/sda$/,
   );
+});
+
+test('smartctl 7.2 is asked again without the value that it lacks', async () => {
+  const messages = [{ string: '=======> INVALID ARGUMENT TO -n: standby,3,5', severity: 'error' }];
+  const { commands, health } = setUp([{ smartctl: { version: [7, 2], messages, exit_status: 1 } }, 8]);
+  await expect.poll(() => health()).toBe('failing');
+  expect(commands[1]).toContain('--nocheck=standby,3 ');
 });
 
 test('a new disk does not inherit the result of the old one', async () => {

@@ -52,13 +52,16 @@ export const diskCases: typeof findingCases = [
     ],
   ],
   [
-    'a disk that fails its SMART check, beside one with a few defects',
+    'a disk that fails its SMART check, beside one with a few defects and a hot one',
     () =>
       found(
         withChange('gluster2', () => ({
           inventory: seen([
             seenDisk('sdb', { smart: { health: 'failing', detail: '8 pending sectors' } }, '/bricks/b1'),
             seenDisk('sdc', { smart: { health: 'warning', detail: '1 reallocated sector' } }),
+            seenDisk('sdd', {
+              smart: { health: 'warning', detail: 'temperature out of range', isHot: true },
+            }),
           ]),
         })),
       ),
@@ -67,6 +70,11 @@ export const diskCases: typeof findingCases = [
         'disk-failing',
         'gluster2:/dev/sdb',
         'the disk /dev/sdb (serial WD-sdb) of gluster2 fails its SMART check: 8 pending sectors. Affected volumes: vol1',
+      ],
+      [
+        'disk-hot',
+        'gluster2:/dev/sdd',
+        'the disk /dev/sdd (serial WD-sdd) of gluster2 is outside its temperature range',
       ],
     ],
   ],
