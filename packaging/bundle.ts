@@ -25,6 +25,14 @@ export const agentPrograms: readonly ProgramName[] = ['agent', 'privileged', 're
 /** The directory beside mortar.mjs with the files that it loads when it needs them. */
 export const commandParts = 'mortar-parts';
 
+const yamlReader = 'shared/runtime/input/yaml-reader.ts';
+
+/** The threads and processes that a program starts. Each must be beside the code that starts it. */
+const helpers: { readonly [Name in ProgramName]?: Readonly<Record<string, string>> } = {
+  coordinator: { 'lease-worker': 'coordinator/standby/lease-worker.ts', 'yaml-reader': yamlReader },
+  mortar: { [`${commandParts}/yaml-reader`]: yamlReader },
+};
+
 /**
  * Writes NAME.mjs and its source map for each program to `outDirectory`, which is created if it is missing, and `commandParts` for `mortar`.
  * `suffix` is appended to their version. Returns the directories of the npm packages in them.
@@ -34,26 +42,26 @@ export async function bundlePrograms(
   outDirectory: string,
   suffix = '',
 ): Promise<string[]> {
-  const daemons = names.filter((name) => name !== 'mortar');
+  const whole = names.flatMap((name) => [
+    ...(name === 'mortar' ? [] : [[name, entryPoints[name]]]),
+    ...Object.entries(helpers[name] ?? {}),
+  ]);
   const packages = [
-    ...(await bundle(daemons, outDirectory, suffix)),
-    ...(names.includes('mortar') ? await bundle(['mortar'], outDirectory, suffix) : []),
+    ...(await bundle(Object.fromEntries(whole), outDirectory, suffix)),
+    ...(names.includes('mortar') ? await bundle({ mortar: entryPoints.mortar }, outDirectory, suffix) : []),
   ];
   return [...new Set(packages)].sort();
 }
 
 async function bundle(
-  names: readonly ProgramName[],
+  sources: Readonly<Record<string, string>>,
   outDirectory: string,
   suffix: string,
 ): Promise<string[]> {
-  const hasParts = names.includes('mortar');
+  const hasParts = 'mortar' in sources;
   const { metafile } = await build({
     absWorkingDir: root,
-    entryPoints: {
-      ...Object.fromEntries(names.map((name) => [name, entryPoints[name]])),
-      ...(names.includes('coordinator') && { 'lease-worker': 'coordinator/standby/lease-worker.ts' }),
-    },
+    entryPoints: sources,
     outdir: outDirectory,
     bundle: true,
     splitting: hasParts,

@@ -2,10 +2,15 @@
 // `--set`.
 import { MortarError } from '../../shared/lib/errors.ts';
 import { isRecord } from '../../shared/lib/merge-patch.ts';
-import { defaultPolicy, type Policy } from '../../shared/model/policy/policy.ts';
+import { defaultPolicy, Policy } from '../../shared/model/policy/policy.ts';
 import { readPolicyTable } from '../../shared/model/policy/policy-table.ts';
 import { configError, type ParsedFile } from '../../shared/runtime/config-file.ts';
 import { readSettings } from '../../shared/runtime/input/parse-settings.ts';
+import { withTypedTexts } from '../../shared/runtime/input/typed-texts.ts';
+
+/** The fields in which the output of `mortar policy` has the policy. */
+const outputFields = { policy: Policy, defaults: Policy };
+const policyOrOutput = { anyOf: [Policy, { properties: outputFields }] };
 
 const remedy = 'write settings, such as mode = "plan" or {"mode": "plan"}; {} means the defaults';
 
@@ -14,7 +19,7 @@ const remedy = 'write settings, such as mode = "plan" or {"mode": "plan"}; {} me
  * have more settings than this program. Throws MortarError with the line of each mistake.
  */
 export async function readPolicyFile(file: string, known: Policy): Promise<Policy> {
-  const parsed = await readSettings(file, remedy);
+  const parsed = withTypedTexts(await readSettings(file, remedy), policyOrOutput);
   const { place, table } = tableIn(parsed);
   const { policy, problems } = readPolicyTable(defaultPolicy, table, known);
   if (problems.length === 0) return policy;
@@ -29,7 +34,7 @@ function tableIn({ path, value }: ParsedFile): { place: string; table: Readonly<
     Object.hasOwn(defaultPolicy, key.replace(/\..*/s, '')),
   );
   if (hasSettings) return { place: '', table: value };
-  for (const field of ['policy', 'defaults']) {
+  for (const field of Object.keys(outputFields)) {
     const table = value[field];
     if (isRecord(table)) return { place: `/${field}`, table };
   }

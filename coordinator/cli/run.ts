@@ -93,12 +93,11 @@ export async function openRun(
     isTyped: (option) => command.getOptionValueSource(option) === 'cli',
   });
   // Its import takes longer than most commands.
-  const yaml = output === 'yaml' ? await import('yaml') : null;
+  const yaml = output === 'yaml' ? await import('./write-yaml.ts') : null;
 
   /** Returns null if `output` is for people. */
   function serialise(value: unknown): string | null {
-    // YAML 1.1, so that older readers do not take the policy mode "off" for false.
-    if (yaml !== null) return `${isEndless ? '---\n' : ''}${yaml.stringify(value, { version: '1.1' })}`;
+    if (yaml !== null) return `${isEndless ? '---\n' : ''}${yaml.writeYaml(value)}`;
     // With several values, each one is a single line, so programs can separate them.
     return output === 'json' ? `${JSON.stringify(value, null, isEndless ? 0 : 2)}\n` : null;
   }

@@ -6,20 +6,29 @@ export const inputLimits = {
   bytes: 4 * 1024 * 1024,
   /** Tables and lists within each other. Mortar's own files have at most 8 levels. */
   depth: 32,
-  /** The export of a cluster of the design size has half as many. */
-  keys: 150_000,
-  /** In all lists together: 1,000 volumes whose `allow` is as long as an option can be, and all mounts of 1,000 clients. */
-  entries: 400_000,
+  /** No valid declaration has more in 4 MiB of JSON, the form in which it is sent. */
+  keys: 400_000,
+  /** The same for all lists together. */
+  entries: 1_050_000,
   /** Keys of one table, or entries of one list. No schema takes more. */
   width: 10_000,
   /** Of a key together with those of its tables. */
   keyChars: 256,
-  /** Of one value: a list of 2,000 hosts. The patterns of schemas run out of stack in far longer ones. */
-  textChars: 100_000,
-  /** Words, punctuation marks and line ends in YAML, whose parser needs about 400 bytes for each. */
-  yamlWords: 400_000,
+  /** Of one value: a list of 2,000 hosts with the longest names. The patterns of schemas run out of stack in far longer ones. */
+  textChars: 520_000,
   /** The search for mistakes ends here, because a suggestion costs far more than a valid value. */
   problems: 20,
+} as const;
+
+/** For reading one YAML text. The parser needs about 1 KiB for each key or list entry. */
+export const yamlLimits = {
+  /** Enough for twice the design size. It fits beside the coordinator within the `MemoryMax` of its unit. */
+  coordinatorHeapBytes: 512 * 1024 ** 2,
+  /** Enough for every valid declaration. */
+  commandHeapBytes: 2048 * 1024 ** 2,
+  timeMs: 300_000,
+  /** Texts that wait, and the one that is being read. */
+  queued: 4,
 } as const;
 
 /** Returns the sentence for an input called `name` that has too many bytes. */

@@ -21,7 +21,7 @@ export function jsonPlaces(text: string, { isFile = false } = {}): Places {
     const { offset } = scanner;
     const written = scanner.quoted('"') ?? scanner.match(/[\w.+-]+/y);
     if (scanner.offset === offset) scanner.giveUp();
-    else if (isFile || depth > 1) outline.addText(written, offset);
+    else if (isFile || depth > 1) outline.check('textChars', written.length, offset);
   }
 
   function readField(table: Branch): void {

@@ -26,13 +26,22 @@ export interface Branch extends Place {
 const excesses = {
   depth: 'levels of tables and lists',
   keys: 'keys',
-  entries: 'list entries and words in texts',
+  entries: 'list entries',
   width: 'entries in one table or list',
   keyChars: 'characters in a key and the keys above it',
   textChars: 'characters in one value',
-  yamlWords: 'words, marks and line ends in YAML; TOML and JSON may have more',
   bytes: 'characters that aliases repeat',
 } as const;
+
+export function placesBelow(root: Branch): Places {
+  return {
+    get: (pointer) =>
+      pathOf(pointer).reduce<Branch | undefined>(
+        (branch, name) => branch?.keys?.get(name) ?? branch?.entries?.[Number(name)],
+        root,
+      ),
+  };
+}
 
 export class Outline implements Places {
   readonly root: Branch = { line: 1, column: 1, depth: 0, keyChars: 0, keys: null, entries: null };
@@ -48,10 +57,7 @@ export class Outline implements Places {
   }
 
   get(pointer: string): Place | undefined {
-    return pathOf(pointer).reduce<Branch | undefined>(
-      (branch, name) => branch?.keys?.get(name) ?? branch?.entries?.[Number(name)],
-      this.root,
-    );
+    return placesBelow(this.root).get(pointer);
   }
 
   /** Returns the key `name` of `table`, whose first occurrence counts. Throws as `check` does. */
@@ -73,13 +79,6 @@ export class Outline implements Places {
     if (list.entries === null) list.entries = [entry];
     else this.check('width', list.entries.push(entry), offset);
     return entry;
-  }
-
-  /** A text may be read as a list later, so each separator or escape in it counts as an entry. Throws as `check` does. */
-  addText(text: string, offset: number): void {
-    this.check('textChars', text.length, offset);
-    this.#entries += text.match(/[,;\s\\]+/g)?.length ?? 0;
-    this.check('entries', this.#entries, offset);
   }
 
   /** Throws MortarError('bad-input') with the line of `offset` if `count` exceeds the limit. */

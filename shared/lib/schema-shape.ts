@@ -27,6 +27,8 @@ export interface Schema {
   /** The value may be a secret, and must not be in messages. */
   readonly writeOnly?: boolean;
   readonly 'x-kind'?: ValueKindName;
+  /** A text that may also be a number in any notation, such as a size. */
+  readonly 'x-amount'?: boolean;
   readonly 'x-null-is-empty'?: boolean;
   /** Entries that people write in this list, but that change nothing. Each is left out, unless its opposite is there. */
   readonly 'x-implied'?: readonly (readonly [entry: string, opposite?: string])[];

@@ -4,22 +4,23 @@ import type { Branch, Outline } from './outline.ts';
 
 export class Anchors {
   readonly #outline: Outline;
-  readonly #values = new Map<string, unknown>();
+  readonly #values = new Map<string, { value: unknown; offset: number }>();
   #repeatedChars = 0;
 
   constructor(outline: Outline) {
     this.#outline = outline;
   }
 
-  /** Returns `value`. It must be complete, so that nothing can contain itself. */
-  keep(name: string | undefined, value: unknown): unknown {
-    if (name !== undefined) this.#values.set(name, value);
+  /** Returns `value`. It must be complete, so that nothing can contain itself. Of two anchors with one name, the later one counts. */
+  keep(name: string | undefined, value: unknown, offset: number): unknown {
+    if (name !== undefined && offset >= (this.#values.get(name)?.offset ?? 0))
+      this.#values.set(name, { value, offset });
     return value;
   }
 
   /** Returns the value of the alias at `offset`, or undefined if it has no anchor. Throws as `Outline.check` does. */
   repeat(name: string, branch: Branch, offset: number): unknown {
-    const value = this.#values.get(name);
+    const value = this.#values.get(name)?.value;
     this.#count(value, branch, offset);
     return value;
   }
@@ -31,7 +32,6 @@ export class Anchors {
     } else if (isRecord(value)) {
       for (const name in value) this.#count(value[name], outline.addKey(branch, name, offset), offset);
     } else if (typeof value === 'string') {
-      outline.addText(value, offset);
       this.#repeatedChars += value.length;
       outline.check('bytes', this.#repeatedChars, offset);
     }

@@ -1,6 +1,6 @@
 // cluster.toml: parses it, with the position of each error, and writes one for an existing cluster.
 import { stringify } from 'smol-toml';
-import type { PlacedProblem } from '../lib/json-pointer.ts';
+import { type PlacedProblem, valueAt } from '../lib/json-pointer.ts';
 import { isRecord } from '../lib/merge-patch.ts';
 import type { Places } from '../lib/outline.ts';
 import { declarationProblems } from '../model/declared/declaration-problems.ts';
@@ -13,6 +13,7 @@ import {
   placesIn,
   withKey,
 } from './config-file.ts';
+import { withTypedTexts } from './input/typed-texts.ts';
 import { describePlainSizes } from './plain-sizes.ts';
 
 export interface ClusterToml {
@@ -34,7 +35,7 @@ export const howToBegin =
 
 /** Returns the declared cluster in a cluster.toml, or in the output of `mortar export` as JSON or YAML. Throws ConfigError. */
 export function readClusterFile(parsed: ParsedFile): ClusterToml {
-  const file = withoutFrame(parsed);
+  const file = withTypedTexts(withoutFrame(parsed), DeclaredCluster);
   const cluster = checkConfig(file, DeclaredCluster);
   const refuse = (problems: readonly PlacedProblem[]): ConfigError =>
     configError(file, problems.map(withKey));
@@ -55,7 +56,7 @@ function withoutFrame(file: ParsedFile): ParsedFile {
     const outer = places();
     return { get: (pointer) => outer.get(`/cluster${pointer}`) };
   };
-  return { ...file, value: value.cluster, places: inner };
+  return { ...file, value: value.cluster, typed: valueAt(file.typed, ['cluster']), places: inner };
 }
 
 /** Returns a cluster.toml that declares `cluster`. The `remarks` become comments at its beginning. */

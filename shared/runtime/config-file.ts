@@ -69,6 +69,8 @@ export interface ParsedFile {
   /** Only used in errors. */
   readonly path: string;
   readonly value: unknown;
+  /** Of YAML: the same, with each number and boolean as the text that was typed. `withTypedTexts` chooses between them. */
+  readonly typed?: unknown;
   /** Returns the start of each key by its JSON pointer. Only called for errors. */
   places(): Places;
 }

@@ -37,7 +37,7 @@ export function tomlPlaces(text: string): Places {
     const { offset } = scanner;
     const written =
       scanner.quoted('"""') ?? scanner.quoted("'''") ?? scanner.quoted('"') ?? scanner.quoted("'");
-    if (written !== null) outline.addText(written, offset);
+    if (written !== null) outline.check('textChars', written.length, offset);
     // Another value, or the quotes with which a text of several lines may end.
     scanner.match(/[^,\]}#\n]*/y);
     if (scanner.offset === offset) scanner.giveUp();

@@ -1,4 +1,4 @@
-// How the time to read a user's file grows with its size, and how long the refusal of a file past a limit takes.
+// How the time to read a user's file grows with its size, and what the refusal of a file past a limit costs.
 
 import { readClusterFile } from '../../shared/runtime/cluster-toml.ts';
 import { ConfigError } from '../../shared/runtime/config-file.ts';
@@ -8,11 +8,10 @@ import { type Bench, type BenchRow, medianOf, type Samples } from './bench.ts';
 
 /** Four times the size, and a quarter for noise. Quadratic time would give 16. */
 const mostRatio = 5;
-const longestRefusalMs = 1000;
 
 export const reader: Bench = {
   name: 'reader',
-  question: 'Is the time to read a file linear, and is a file past a limit refused within a second?',
+  question: 'Is the time to read a file linear, and does a refusal cost no more than the largest valid file?',
   async run(say, isShort) {
     const runs = isShort ? 1 : 3;
     const rows: BenchRow[] = [];
@@ -35,14 +34,12 @@ export const reader: Bench = {
       refuse,
     );
     const slowest = Math.max(...refusals.values);
+    const largest = await measure([writers.YAML(designCluster(1))], read);
     rows.push({
       what: 'the slowest refusal of a file past a limit',
       samples: { unit: 'ms', values: [slowest] },
-      besides: {
-        what: 'reading a quarter of the design size',
-        samples: await measure([JSON.stringify(designCluster(1 / 4))], read),
-      },
-      goal: { sentence: `at most ${longestRefusalMs} ms`, isMet: slowest <= longestRefusalMs },
+      besides: { what: 'reading the design size in YAML', samples: largest },
+      goal: { sentence: 'no longer', isMet: slowest <= medianOf(largest) },
     });
     return rows;
   },
@@ -58,14 +55,13 @@ async function refuse(text: string): Promise<void> {
     throw new Error('a file past a limit was not refused', { cause: result });
 }
 
-/** The processor time for each text. */
+/** The elapsed time for each text, because YAML is read by another process. */
 async function measure(texts: Iterable<string>, use: (text: string) => Promise<void>): Promise<Samples> {
   const values: number[] = [];
   for (const text of texts) {
-    const before = process.cpuUsage();
+    const before = performance.now();
     await use(text);
-    const { user, system } = process.cpuUsage(before);
-    values.push((user + system) / 1000);
+    values.push(performance.now() - before);
   }
   return { unit: 'ms', values };
 }

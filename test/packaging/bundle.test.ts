@@ -58,7 +58,13 @@ test('mortar.mjs finds its parts', () => {
   expect(`${complete('mortar finding mute server-dea').stdout}`).toMatch(/^server-dead\t/);
 });
 
-test('mortar.mjs completes a command with three files, and without the modules of other commands', () => {
+test('mortar.mjs finds its reader of YAML', () => {
+  const args = [join(directory, 'mortar.mjs'), 'what-if', '-f', '-'];
+  const { stderr } = spawnSync(process.execPath, args, { cwd: '/', input: 'a: &a 1\na: *a' });
+  expect(`${stderr}`).toContain('line 2: invalid YAML; the key exists twice');
+});
+
+test('mortar.mjs completes a command with two files, and without the modules of other commands', () => {
   const observer = `
     const files = [];
     process.getBuiltinModule('node:module').registerHooks({
@@ -71,7 +77,7 @@ test('mortar.mjs completes a command with three files, and without the modules o
   ];
   const { stderr } = spawnSync(process.execPath, [...args, 'complete', 'mortar st']);
   const { files, modules } = JSON.parse(`${stderr}`);
-  expect(files).toHaveLength(3);
+  expect(files).toHaveLength(2);
   expect(modules).toContain('NativeModule events');
   for (const name of ['child_process', 'worker_threads', 'fs/promises', 'os'])
     expect(modules).not.toContain(`NativeModule ${name}`);

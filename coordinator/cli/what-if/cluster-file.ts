@@ -6,8 +6,9 @@ import { Strict } from '../../../shared/model/schema.ts';
 import { mostShares, ShareName } from '../../../shared/model/share/share.ts';
 import { typeWords } from '../../../shared/model/volume/volume-type.ts';
 
-/** A size or a percentage, which `describeCluster` reads. */
-const Amount = (description: string) => Type.String({ maxLength: 32, description });
+/** A size, a percentage or a duration, which `describeCluster` reads. */
+const Amount = (description: string, options: { default?: string } = {}) =>
+  Type.String({ maxLength: 32, 'x-amount': true, description, ...options });
 /** A duration also names a day: `4w` is day 28. */
 const Day = (minimum: number, description: string, options: { default?: number } = {}) =>
   Type.Integer({ minimum, maximum: 1830, 'x-kind': 'days', description, ...options });
@@ -96,10 +97,8 @@ const Volumes = Strict({
         'the number of subvolumes, 1 to 1000 (default: as few as `size` requires); without `size`, they are as large as possible',
     }),
   ),
-  used: Type.String({
-    maxLength: 32,
+  used: Amount('the data in the new volume, such as "10TiB", or "50%" of its size (default 0)', {
     default: '0',
-    description: 'the data in the new volume, such as "10TiB", or "50%" of its size (default 0)',
   }),
   growth_per_day: GrowthPerDay,
   append_percent: Type.Optional(
@@ -124,12 +123,10 @@ const Shares = Strict({
     description: 'the name of the volume that has its files',
   }),
   size: Amount('how much its clients can write, such as "2TiB"'),
-  used: Type.String({
-    maxLength: 32,
-    default: '0',
-    description:
-      'the data in the share when its volume is created, such as "1TiB", or "50%" of its size (default 0)',
-  }),
+  used: Amount(
+    'the data in the share when its volume is created, such as "1TiB", or "50%" of its size (default 0)',
+    { default: '0' },
+  ),
   growth_per_day: GrowthPerDay,
 });
 
@@ -163,11 +160,10 @@ export const ClusterFile = Strict({
       description: 'the date of day 0 in quotes, such as "2026-12-01" (default: a Monday)',
     }),
   ),
-  approval: Type.String({
-    maxLength: 32,
-    default: '0s',
-    description: 'the time until a proposed expansion or rebalance is approved, such as "1d" (default 0s)',
-  }),
+  approval: Amount(
+    'the time until a proposed expansion or rebalance is approved, such as "1d" (default 0s)',
+    { default: '0s' },
+  ),
   policy: PolicySettings(
     'the policy of all volumes: a table [policy] with the settings of `mortar policy --set` (default: the default policy)',
   ),

@@ -4,6 +4,7 @@ import { inputLimits } from '../../../shared/lib/input-limits.ts';
 import { riskOfMoves, unattendedMoves } from '../../../shared/model/policy/unattended-moves.ts';
 import { checkConfig, configError } from '../../../shared/runtime/config-file.ts';
 import { readSettings } from '../../../shared/runtime/input/parse-settings.ts';
+import { withTypedTexts } from '../../../shared/runtime/input/typed-texts.ts';
 import { describePlainSizes } from '../../../shared/runtime/plain-sizes.ts';
 import type { DescribedCluster } from '../../core/what-if/described-cluster.ts';
 import type { Outlook } from '../../core/what-if/outlook.ts';
@@ -26,7 +27,7 @@ export async function lookAhead(
   path: string,
   warn: (sentence: string) => void,
 ): Promise<{ outlook: Outlook; hasDates: boolean }> {
-  const parsed = await readSettings(path, remedy);
+  const parsed = withTypedTexts(await readSettings(path, remedy), ClusterFile);
   const file = checkConfig(parsed, ClusterFile);
   const tooMany = findTooMany(file);
   if (tooMany !== null) throw configError(parsed, [tooMany]);

@@ -17,6 +17,7 @@ import {
 import type { DeclaredFirewall } from '../../../shared/model/declared/declared-firewall.ts';
 import { type DeclaredVolume, sizeOf } from '../../../shared/model/declared/declared-volumes.ts';
 import { rootSlotsOf } from '../../../shared/model/declared/root-slot.ts';
+import { isSameValue } from '../../../shared/model/volume/volume-options.ts';
 import { parseVolumeType } from '../../../shared/model/volume/volume-type.ts';
 import { listed } from '../cluster/wording.ts';
 import { compareNfs } from './compare-nfs.ts';
@@ -114,7 +115,7 @@ function partsOf(before: DeclaredVolume, after: DeclaredVolume): string[] {
   const options = new Set([...Object.keys(before.options), ...Object.keys(after.options)]);
   const set = sortedByText(options, (option) => option).flatMap((option) => {
     const [old, now] = [before.options[option], after.options[option]];
-    if (old === now) return [];
+    if (old !== undefined && now !== undefined && isSameValue(option, old, now)) return [];
     return now === undefined
       ? `${option} is no longer declared and keeps its value`
       : `${option} ${old ?? 'undeclared'} becomes ${now}`;

@@ -5,6 +5,7 @@ import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import { describeError, errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
 import { isRecord, mergePatch } from '../../../shared/lib/merge-patch.ts';
 import { readInputText } from '../../../shared/runtime/input/read-input.ts';
+import { readYaml } from '../../../shared/runtime/input/read-yaml.ts';
 
 type Table = Readonly<Record<string, unknown>>;
 
@@ -53,8 +54,8 @@ export async function readCloudText(path: string): Promise<string> {
 }
 
 async function parse(path: string, text: string): Promise<Table> {
-  const { parseYaml } = await import('../../../shared/runtime/input/parse-yaml.ts');
-  return tableOf(parseYaml(path, text, { isSecret: true, asTexts: true }).value);
+  // A password may look like a number.
+  return tableOf((await readYaml(path, text, { isSecret: true })).typed);
 }
 
 /** An unreadable file is no error: it may hold the passwords of other users. */

@@ -29,6 +29,7 @@ export const DeclaredVolume = Strict({
     Type.String({
       minLength: 1,
       maxLength: 32,
+      'x-amount': true,
       description:
         'the space that its files have at least, such as "10TiB"; without it subvolumes says how large it is',
     }),

@@ -1,12 +1,13 @@
 // Reads the files of settings that people write, in TOML, JSON or YAML. The first line decides the format, because pipes and requests have
 // no file name. The agent reads only TOML and does not import this file, which would add the YAML parser to it.
 import { describeError, MortarError } from '../../lib/errors.ts';
-import { describeTooLarge, inputLimits } from '../../lib/input-limits.ts';
+import { describeTooLarge, inputLimits, yamlLimits } from '../../lib/input-limits.ts';
 import { jsonPlaces } from '../../lib/json-places.ts';
 import { parseJson } from '../../lib/parse-json.ts';
 import { Scanner } from '../../lib/scanner.ts';
 import { ConfigError, inFile, type ParsedFile, parseToml } from '../config-file.ts';
 import { readInputText, readStandardInput } from './read-input.ts';
+import { readYaml, type YamlOptions } from './read-yaml.ts';
 
 /** An object, or a list that cannot be the head of a TOML table. */
 const startOfJson = /\{|\[(?:\s*[{\]]|\r?\n|\[\[|(?:"[^"\n]*"|\d+),)/y;
@@ -14,20 +15,27 @@ const startOfJson = /\{|\[(?:\s*[{\]]|\r?\n|\[\[|(?:"[^"\n]*"|\d+),)/y;
 const startOfYaml =
   /(?:---|%YAML|%TAG|[?-](?!\s*[=.]))\s|[&!]\S|(?:"[^"\n]*"|'[^'\n]*'|[^\s"'=:[]+)[ \t]*:(?:\s|$)/y;
 
-/** Returns the content of `file` ("-": standard input). Throws MortarError('bad-input') if it is unreadable, and as `parseSettings` does. */
+/** Returns the content of a command's `file` ("-": standard input). Throws MortarError('bad-input') if it is unreadable, and as `parseSettings` does. */
 export async function readSettings(file: string, remedy: string): Promise<ParsedFile> {
   const isInput = file === '-';
   const text = await (isInput ? readStandardInput() : readInputText(file)).catch((cause: unknown) => {
     throw new MortarError('bad-input', describeError(cause), { cause });
   });
-  return await parseSettings(isInput ? 'standard input' : file, text, remedy);
+  return await parseSettings(isInput ? 'standard input' : file, text, remedy, {
+    heapBytes: yamlLimits.commandHeapBytes,
+  });
 }
 
 /**
  * Returns the content of `written`. `path` is only used in errors, and `remedy` in that for a file without settings. Throws ConfigError with
- * the line of a mistake or of an exceeded limit.
+ * the line of a mistake or of an exceeded limit, and as `readYaml` does.
  */
-export async function parseSettings(path: string, written: string, remedy: string): Promise<ParsedFile> {
+export async function parseSettings(
+  path: string,
+  written: string,
+  remedy: string,
+  forYaml?: YamlOptions,
+): Promise<ParsedFile> {
   if (written.length > inputLimits.bytes) throw new ConfigError(path, [describeTooLarge('the file')]);
   // The text in a request has not been decoded by Mortar.
   const text = written.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
@@ -41,7 +49,5 @@ export async function parseSettings(path: string, written: string, remedy: strin
   if (scanner.match(startOfJson) !== '')
     return { path, value: inFile(path, () => parseJson(text)), places: () => jsonPlaces(text) };
   if (scanner.match(startOfYaml) === '') return parseToml(path, text);
-  // Its import takes longer than most commands.
-  const { parseYaml } = await import('./parse-yaml.ts');
-  return parseYaml(path, text);
+  return await readYaml(path, text, forYaml);
 }

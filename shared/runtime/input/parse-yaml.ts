@@ -10,44 +10,57 @@ import {
   Lexer,
   type ParsedNode,
   Parser,
+  type Scalar,
   type YAMLMap,
 } from 'yaml';
 import { MortarError } from '../../lib/errors.ts';
 import { isRecord } from '../../lib/merge-patch.ts';
 import { type Branch, Outline } from '../../lib/outline.ts';
-import { skimYaml } from '../../lib/skim-yaml.ts';
 import { Anchors, withMerges } from '../../lib/yaml-anchors.ts';
 import { withPlainSpaces } from '../../lib/yaml-spaces.ts';
-import { inFile, type ParsedFile } from '../config-file.ts';
 
-interface YamlOptions {
-  /** Errors quote nothing of the text. */
-  readonly isSecret?: boolean;
-  /** All values except null are texts, as a password may look like a number. */
-  readonly asTexts?: boolean;
+export interface YamlContent {
+  readonly value: unknown;
+  /** The same, with each number and boolean as the text that was typed. */
+  readonly typed: unknown;
+  /** The places of its keys and list entries. */
+  readonly root: Branch;
 }
 
-interface Reading extends YamlOptions {
+interface Reading {
   readonly text: string;
   readonly outline: Outline;
+  readonly isSecret: boolean;
 }
+
+const mergeKey = 'tag:yaml.org,2002:merge';
+/** A list of tables with one key each, as Python writes an OrderedDict. */
+const orderedTable = 'tag:yaml.org,2002:omap';
 
 const useQuotes = 'put texts with special characters in quotes';
 /** The messages of the library may quote a line of any length. */
 const longestMessage = 200;
 
-/** Returns the content of `text`, with aliases and merges (`<<`) resolved. `path` is only used in errors. Throws ConfigError. */
-export function parseYaml(path: string, text: string, options: YamlOptions = {}): ParsedFile {
-  const outline = new Outline(text);
-  const reading = { ...options, text: withPlainSpaces(text), outline };
-  inFile(path, () => skimYaml(reading.text));
-  return { path, value: inFile(path, () => contentOf(treeOf(reading), reading)), places: () => outline };
+/**
+ * Returns the content of `written`, with aliases and merges (`<<`) resolved. With `isSecret`, errors quote nothing of it. Throws
+ * MortarError('bad-input'). It may take seconds, so call `readYaml` instead.
+ */
+export function parseYaml(written: string, isSecret = false): YamlContent {
+  const text = withPlainSpaces(written);
+  const start = (): Reading => ({ text, outline: new Outline(text), isSecret });
+  const tree = treeOf(start());
+  const typed = contentOf(tree, start(), typedIn);
+  const reading = start();
+  return { value: contentOf(tree, reading, ({ value }) => value), typed, root: reading.outline.root };
+}
+
+function typedIn({ value, source }: Scalar.Parsed): string | null {
+  return value === null ? null : source;
 }
 
 function treeOf(reading: Reading): ParsedNode | null {
   // Also after `%YAML 1.1`, where the key `on` would be true and 22:00 a number.
-  const schema = reading.asTexts ? 'failsafe' : 'core';
-  const composer = new Composer({ schema, merge: false, resolveKnownTags: false, uniqueKeys: false });
+  const composer = new Composer({ schema: 'core', merge: false, resolveKnownTags: false, uniqueKeys: false });
   let first: MortarError | undefined;
   // The library has no option to stop at an error. It reports a thrown one again at each level.
   Object.assign(composer, {
@@ -76,7 +89,7 @@ function* tokensOf(reading: Reading): Generator<CST.Token> {
       if (token.type === 'error') throw syntaxError(reading, token.offset, token.message);
       yield token;
     }
-    // For what follows a mistake, where `skimYaml` ends. The stack also has the document and a scalar, and a collection an unfinished item.
+    // Early, because the composer recurses. The stack also has the document and a scalar, and a collection an unfinished item.
     const open = parser.stack.at(-1);
     outline.check('depth', parser.stack.length - 2, parser.offset);
     if (open !== undefined && 'items' in open) outline.check('width', open.items.length - 1, parser.offset);
@@ -84,8 +97,12 @@ function* tokensOf(reading: Reading): Generator<CST.Token> {
   yield* parser.end();
 }
 
-function contentOf(tree: ParsedNode | null, reading: Reading): unknown {
-  const { outline, asTexts } = reading;
+function contentOf(
+  tree: ParsedNode | null,
+  reading: Reading,
+  valueIn: (scalar: Scalar.Parsed) => unknown,
+): unknown {
+  const { outline } = reading;
   const anchors = new Anchors(outline);
 
   function read(node: ParsedNode | null, branch: Branch): unknown {
@@ -95,17 +112,21 @@ function contentOf(tree: ParsedNode | null, reading: Reading): unknown {
       if (value !== undefined) return structuredClone(value);
       throw mistake(reading, node.range[0], `an alias (*name) has no anchor; ${useQuotes}`);
     }
-    let value: unknown = null;
-    if (isMap(node)) value = readTable(node, branch);
+    let value: unknown;
+    if (isMap(node)) value = readTable(node.items, branch);
+    else if (isSeq(node) && node.tag === orderedTable && node.items.every(isMap))
+      value = readTable(
+        node.items.flatMap((entry) => (entry as YAMLMap.Parsed).items),
+        branch,
+      );
     else if (isSeq(node))
       value = node.items.map((item) => read(item, outline.addEntry(branch, item.range[0])));
-    else if (!(asTexts && node.type === 'PLAIN' && /^(~|null|Null|NULL|)$/.test(node.source)))
-      value = node.value;
-    if (typeof value === 'string') outline.addText(value, node.range[0]);
-    return anchors.keep(node.anchor, value);
+    else value = valueIn(node);
+    if (typeof value === 'string') outline.check('textChars', value.length, node.range[0]);
+    return anchors.keep(node.anchor, value, node.range[0]);
   }
 
-  function readTable({ items }: YAMLMap.Parsed, table: Branch): unknown {
+  function readTable(items: YAMLMap.Parsed['items'], table: Branch): unknown {
     const own = new Map<string, unknown>();
     const merged: object[] = [];
     for (const { key, value } of items) {
@@ -113,11 +134,11 @@ function contentOf(tree: ParsedNode | null, reading: Reading): unknown {
       const written = read(key, table) ?? '';
       if (typeof written === 'object')
         throw mistake(reading, offset, `a key is a table or a list; ${useQuotes}`);
-      const name = String(written);
+      const name = isScalar(key) ? key.source : String(written);
       const branch = outline.addKey(table, name, offset);
       if (own.has(name))
         throw mistake(reading, offset, `the key exists twice; the first one is on line ${branch.line}`);
-      if (name === '<<' && isScalar(key) && key.type === 'PLAIN') {
+      if (name === '<<' && isScalar(key) && (key.type === 'PLAIN' || key.tag === mergeKey)) {
         // A table may have several merges, and each one counts.
         const tables = [read(value, outline.addEntry(branch, offset))].flat();
         if (!tables.every(isRecord)) throw mistake(reading, offset, '<< takes only tables');

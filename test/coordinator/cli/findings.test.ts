@@ -71,6 +71,7 @@ test('no format sends control characters to a terminal, and programs get them al
   }
   expect(JSON.parse(await mortar('mutes', '--json')).items[0].reason).toBe(reason);
   expect(await mortar('mutes', '-o', 'csv')).toContain(reason);
+  expect(await mortar('mutes', '-o', 'yaml')).toContain('reason: "a\\u001b[2Jb\\u009bc"\n');
 });
 
 test('a reason is no formula in CSV', async () => {

@@ -28,7 +28,7 @@ const laws: Law[] = [
   // They would add the YAML parser to the agent.
   {
     folder: 'agent',
-    never: ['shared/runtime/input/parse-settings.ts', 'shared/runtime/input/parse-yaml.ts'],
+    never: ['parse-settings', 'parse-yaml', 'read-yaml'].map((name) => `shared/runtime/input/${name}.ts`),
   },
   { folder: 'agent/privileged', only: ['shared', 'node:', 'npm:'] },
   { folder: 'coordinator', only: ['shared', 'node:', 'npm:'] },
@@ -124,7 +124,7 @@ const packageHomes: Record<string, string[]> = {
   'smol-toml': ['shared/runtime'],
   'systemd-notify': ['shared/runtime'],
   uplot: ['coordinator/dashboard'],
-  yaml: ['coordinator/cli', 'shared/runtime/input/parse-yaml.ts'],
+  yaml: ['coordinator/cli/write-yaml.ts', 'shared/runtime/input/parse-yaml.ts'],
 };
 
 /** Packages for tests and builds, which no program of Mortar may use. */

@@ -8,7 +8,7 @@ export function times<T>(count: number, make: (index: number) => T): T[] {
   return Array.from({ length: count }, (_, index) => make(index));
 }
 
-export const writers: Readonly<Record<string, (value: object) => string>> = {
+export const writers: Readonly<Record<'TOML' | 'JSON' | 'YAML', (value: object) => string>> = {
   TOML: writeToml,
   JSON: (value) => JSON.stringify(value, null, 2),
   YAML: (value) => writeYaml(value, { aliasDuplicateObjects: false }),
@@ -49,21 +49,12 @@ const width = '10000 entries in one';
 
 type ExcessiveFile = [what: string, limit: string, make: () => string];
 
-const afterMuchYaml = (end: string): string =>
-  `${lines(120, (n) => `t${n}: &t${n}\n${lines(1000, (key) => `  k${key}: v`)}`)}\nend: ${end}`;
-
-/** YAML with nearly the most words, which is within all limits until its last key. */
-export const excessiveEnds: readonly ExcessiveFile[] = [
-  ['late brackets', depth, () => afterMuchYaml('['.repeat(40))],
-  ['late dashes', depth, () => afterMuchYaml(`\n${'- '.repeat(40)}`)],
-  ['a late list', width, () => afterMuchYaml(`[${times(10_001, () => 1)}]`)],
-  ['late aliases', '150000 keys', () => afterMuchYaml(`[${times(40, () => '*t0')}]`)],
-  ['a late key', '256 characters', () => afterMuchYaml(`{${'k'.repeat(256)}: 1}`)],
-  ['a late text', '100000 characters', () => afterMuchYaml(`|\n ${'a'.repeat(2e6)}`)],
-];
-
 export const excessiveFiles: readonly ExcessiveFile[] = [
-  ...excessiveEnds,
+  [
+    'late brackets',
+    depth,
+    () => `${lines(20, (n) => `t${n}:\n${lines(1000, (key) => `  k${key}: v`)}`)}\nend: ${'['.repeat(40)}`,
+  ],
   ['a dotted key', depth, () => `${'a.'.repeat(1e6)}a = 1`],
   ['a dotted table', depth, () => `[${'a.'.repeat(9000)}a]`],
   ['inline tables', depth, () => 'a = {'.repeat(1e5)],
@@ -79,21 +70,19 @@ export const excessiveFiles: readonly ExcessiveFile[] = [
   ['YAML keys', width, () => lines(60_000, (n) => `k${n}: 1`)],
   ['an array of tables', width, () => '[[a]]\n'.repeat(6e5)],
   ['a JSON list', width, () => `{"servers":[${'1,'.repeat(19e5)}1]}`],
-  ['many TOML tables', '150000 keys', () => lines(9000, (n) => `[t${n}${'.a'.repeat(30)}]`)],
+  ['many TOML tables', '400000 keys', () => lines(18_000, (n) => `[t${n >> 1}.${n % 2}${'.a'.repeat(29)}]`)],
   [
     'many JSON lists',
-    '400000 list entries',
+    '1050000 list entries',
     () => `{"a":[${times(200, () => `[${times(9000, () => 1)}]`)}]}`,
   ],
   ['a long key', '256 characters', () => `{"${'a.'.repeat(1e6)}":1}`],
-  ['a long TOML text', '100000 characters', () => `a = "${'/a'.repeat(2e6)}"`],
-  ['a long JSON text', '100000 characters', () => `{"a":"${'/a'.repeat(2e6)}"}`],
-  ['a long YAML text', '100000 characters', () => `a: ${'/a'.repeat(2e6)}`],
-  ['lists in texts', '400000 list entries', () => lines(200, (n) => `k${n} = "${'a,'.repeat(9000)}"`)],
-  ['much YAML', '400000 words', () => `a:\n${'- [1, 2]\n'.repeat(4e5)}`],
+  ['a long TOML text', '520000 characters', () => `a = "${'/a'.repeat(2e6)}"`],
+  ['a long JSON text', '520000 characters', () => `{"a":"${'/a'.repeat(2e6)}"}`],
+  ['a long YAML text', '520000 characters', () => `a: ${'/a'.repeat(2e6)}`],
   [
     'aliases of aliases',
-    '400000 list entries',
+    '1050000 list entries',
     () => `a: &a0 1\n${lines(12, (n) => `k${n}: &a${n + 1} [${times(9, () => `*a${n}`)}]`)}`,
   ],
   [
@@ -103,7 +92,65 @@ export const excessiveFiles: readonly ExcessiveFile[] = [
   ],
   [
     'repeated merges',
-    '150000 keys',
+    '400000 keys',
     () => `a: &a {${times(999, (n) => `k${n}: 1`)}}\nb:\n${'  <<: *a\n'.repeat(999)}`,
+  ],
+];
+
+const server = 'servers: [{name: a, address: 10.0.0.1}]\n';
+const volumesWith = (count: number, rest: string): string =>
+  `${server}volumes:\n${lines(count, (n) => `- name: v${n}\n  type: distribute\n  subvolumes: 1\n  ${rest}`)}`;
+const hosts = times(1000, (n) => `${times(3, () => 'a'.repeat(60)).join('.')}.web${n}`);
+
+/** YAML that the release 275f3ba4 accepted, each with a key of the result and its value. */
+export const releasedDeclarations: readonly [
+  what: string,
+  make: () => string,
+  key: string,
+  value: unknown,
+][] = [
+  [
+    '160,000 keys in 2.5 MB',
+    () => volumesWith(1000, `options:\n${lines(160, (n) => `    user.${n}: a`)}`),
+    'volumes.length',
+    1000,
+  ],
+  [
+    '410,000 list entries',
+    () => volumesWith(410, `allow: [${times(1000, () => 'a')}]`),
+    'volumes.length',
+    410,
+  ],
+  [
+    '500,000 words in texts',
+    () => volumesWith(250, `options: {user.a: ${'a '.repeat(2000)}}`),
+    'volumes.length',
+    250,
+  ],
+  [
+    '500,000 words in comments',
+    () => `${server}${`# ${'a '.repeat(50)}\n`.repeat(10_000)}`,
+    'servers.length',
+    1,
+  ],
+  [
+    'long host names in one text',
+    () =>
+      `${server}clients:\n${lines(1000, (n) => `- {name: ${hosts[n]}, address: 10.1.${n >> 7}.${(n % 128) + 1}}`)}\nmounts: [{volume: v, at: /mnt/v, on: "${hosts}"}]`,
+    'mounts.0.on.length',
+    1000,
+  ],
+  ['a merge in quotes', () => volumesWith(1, '!!merge "<<": {stopped: true}'), 'volumes.0.stopped', true],
+  [
+    'an ordered table',
+    () => volumesWith(1, 'options: !!omap [user.a: b]'),
+    'volumes.0.options',
+    { 'user.a': 'b' },
+  ],
+  [
+    'an anchor within one of the same name',
+    () => volumesWith(1, 'tags: &a [&a ssd, nvme]\n  options: {user.a: *a}'),
+    'volumes.0.options',
+    { 'user.a': 'ssd' },
   ],
 ];

@@ -32,18 +32,22 @@ test.each([
   ['a: 1\n```', 'line 2: invalid YAML; remove this line'],
   ['a:\n  b: "\\q"\n  c: "\\z"', 'Invalid escape sequence \\q at line 2, column 7'],
 ])('%j is refused', (text, problem) => {
-  expect(() => parseYaml('file', text)).toThrow(problem);
+  expect(() => parseYaml(text)).toThrow(problem);
+});
+
+test('a chain of merges adds no depth', () => {
+  const chain = Array.from({ length: 50 }, (_, n) => `k${n}: &a${n + 1} {<<: *a${n}, b: 2}\n`);
+  expect(parseYaml(`a: &a0 {b: 1, c: 1}\n${chain.join('')}`).value).toHaveProperty('k49', { b: 2, c: 1 });
 });
 
 test('passwords stay as they are written, and out of errors', () => {
-  const options = { isSecret: true, asTexts: true };
-  expect(parseYaml('file', 'a: 007\nb: null\nc: "null"', options).value).toEqual({
+  expect(parseYaml('a: 007\nb: null\nc: "null"', true).typed).toEqual({
     a: '007',
     b: null,
     c: 'null',
   });
-  expect(() => parseYaml('file', 'a: |hunter2', options)).toThrow(
-    /^file: line 1: invalid YAML; put texts with special characters in quotes$/,
+  expect(() => parseYaml('a: |hunter2', true)).toThrow(
+    /^line 1: invalid YAML; put texts with special characters in quotes$/,
   );
 });
 
@@ -51,7 +55,7 @@ test('any value is read as it was written', () => {
   fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 4 }), (a) => {
       const text = stringify({ a }, { defaultKeyType: 'QUOTE_DOUBLE' });
-      expect(JSON.stringify(parseYaml('file', text).value)).toBe(JSON.stringify({ a }));
+      expect(JSON.stringify(parseYaml(text).value)).toBe(JSON.stringify({ a }));
     }),
   );
 });
