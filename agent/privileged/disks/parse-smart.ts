@@ -55,7 +55,7 @@ export function smartOf(health: Smart['health'], details: readonly string[] = []
 function judge(output: Output): Smart {
   const { exit_status: status = 0, messages = [] } = output.smartctl ?? {};
   if (status === powerStatuses.asleep) {
-    // smartctl takes any failure of the check for SLEEP, a mode that Linux does not use by itself.
+    // smartctl takes any failure of the check for SLEEP, a mode that Linux only uses on request.
     const isSilent = messages.some(({ string }) => string.includes('in SLEEP mode'));
     return isSilent ? smartOf('unknown', ['no response to the check of its power mode']) : smartOf('asleep');
   }
