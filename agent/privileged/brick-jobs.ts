@@ -20,6 +20,8 @@ interface BrickRecord {
 
 interface Job<R extends BrickRecord> {
   readonly task: NonNullable<R['running']>;
+  /** Whether its end deletes the record, even after a failure. */
+  readonly isLast: boolean;
   /** Before each attempt. */
   readonly pausesMs: readonly number[];
   /** Returns what it adds to the record. A stop ends the commands of `runCommand`. */
@@ -31,7 +33,7 @@ export interface BrickJobs<R extends BrickRecord> {
   readonly records: ReadonlyMap<string, R>;
   /** Stores the record in place of that of its brick. */
   store(record: R): Promise<unknown>;
-  /** Starts the job, and waits for it briefly. The task `close` deletes the record, even if it fails. */
+  /** Starts the job, and waits for it briefly. */
   start(record: R, job: Job<R>): Promise<void>;
   stopAt(path: string): Promise<void>;
   stop(): Promise<void>;
@@ -96,7 +98,7 @@ export async function openBrickJobs<R extends BrickRecord>(
       records.set(path, { ...record, running: job.task });
       const stopping = new AbortController();
       const ended = attempt(record, job, stopping.signal).then(async (result) => {
-        if (job.task === 'close' && result !== null) records.delete(path);
+        if (job.isLast && result !== null) records.delete(path);
         else records.set(path, result ?? record);
         await save();
         stoppers.delete(path);

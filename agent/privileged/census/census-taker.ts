@@ -50,6 +50,7 @@ export async function openCensusTaker(edges: TaskEdges & JobEdges): Promise<Cens
       const census = known?.id === step.census ? known : newCensus(step);
       await jobs.start(census, {
         task,
+        isLast: task === 'close',
         pausesMs: pausesMs[task === 'compare' ? 'compare' : 'local'],
         run: async (runCommand) => ({
           comparison: await runTask(step, { key: census.key, ownsChangelog }, { ...edges, runCommand }),

@@ -16,6 +16,7 @@ import {
   keyOf,
   lostRecord,
   marginOf,
+  mayHaveLostWrites,
   type Noted,
 } from './follow-crashes.ts';
 import { awaitShutdown, readOrderlyBoot, type ShutdownEdges } from './note-shutdown.ts';
@@ -125,9 +126,7 @@ export async function listCrashedBricks(edges: RecordEdges): Promise<string[]> {
   if (last === null) return [];
   const boot = (await readTextOrNull(edges.filesystem, join(edges.procDirectory, bootFile), 1024))?.trim();
   const { bricks } = boot && boot !== last.boot ? afterBoot(last, boot, orderlyBoot === last.boot, 0) : last;
-  return bricks.flatMap(({ path, pid, crash, hasFailed }) =>
-    pid === null && (crash || hasFailed) ? path : [],
-  );
+  return bricks.filter((noted) => noted.pid === null && mayHaveLostWrites(noted)).map(({ path }) => path);
 }
 
 function outlineOf(record: CrashRecord | null): string {

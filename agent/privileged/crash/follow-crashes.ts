@@ -69,6 +69,11 @@ export function afterLook(record: CrashRecord, look: Look): CrashRecord {
   return { ...record, seenAt: look.now, bricks: [...listed, ...unlisted].slice(0, 2 * mostBricks) };
 }
 
+/** A failed filesystem only gets its crash when it works again. */
+export function mayHaveLostWrites(noted: Noted | undefined): boolean {
+  return noted?.crash !== undefined || noted?.hasFailed === true;
+}
+
 export function keyOf({ volumeId, path }: { readonly volumeId: string; readonly path: string }): string {
   return `${volumeId} ${path}`;
 }

@@ -47,7 +47,7 @@ export async function markChanges(step: MarkStep, work: MarkWork, edges: StepEdg
 }
 
 /** Its result is ignored: GlusterFS reports a failure while any brick of the volume is down, and heals the others. */
-export function requestHeal({ volume }: Pick<MarkStep, 'volume'>, { gluster }: StepEdges): Promise<unknown> {
+export function requestHeal({ volume }: MarkStep, { gluster }: StepEdges): Promise<unknown> {
   return gluster.change(['volume', 'heal', volume]);
 }
 
@@ -64,9 +64,11 @@ async function markPage(
     await wait(edges.clock, pauseMs);
     await work.awaitOrder();
     const { blame, graph } = await checkSet(step, edges);
-    const { held, missing } = await askCrashed(blame, left, { ...edges, graph });
+    const { ahead, missing } = await askCrashed(blame, left, { ...edges, graph });
     // GlusterFS 11 cannot create a symbolic link that has a mark (gluster/glusterfs#4064). That of its directory is enough.
-    const free = left.filter(({ gfid, kind }) => !held.has(gfid) && !(kind === 'other' && missing.has(gfid)));
+    const free = left.filter(
+      ({ gfid, kind }) => !ahead.has(gfid) && !(kind === 'other' && missing.has(gfid)),
+    );
     const gfidsOf = (...kinds: Change['kind'][]) =>
       free.flatMap(({ gfid, kind }) => (kinds.includes(kind) ? gfid : []));
     const marks = {
@@ -74,7 +76,7 @@ async function markPage(
       metadata: gfidsOf('file', 'other'),
       names: gfidsOf('directory'),
     };
-    const errors = [...held, ...(await blameBricks(blame, marks, { ...edges, graph }))];
+    const errors = [...ahead, ...(await blameBricks(blame, marks, { ...edges, graph }))];
     failed = new Map(errors.filter(([, error]) => pauseMs === 0 || !isDeleted.test(error)));
     left = left.filter(({ gfid }) => failed.has(gfid));
     await requestHeal(step, edges);
@@ -104,15 +106,15 @@ export async function checkSet(step: MarkStep, edges: StepEdges) {
 }
 
 /**
- * `held` are the entries for which a crashed replica blames a survivor. It may have their only copy, and a mark against it would be a split-brain. A
+ * `ahead` are the entries for which a crashed replica blames a survivor. It may have their only copy, and a mark against it would be a split-brain. A
  * dispersed set needs no such care, because it refuses to change a file without enough good fragments.
  */
 async function askCrashed(
   { blamed, isDispersed }: Blame,
   changes: readonly Change[],
   edges: BlameEdges,
-): Promise<{ held: Map<string, string>; missing: Set<string> }> {
-  const held = new Map<string, string>();
+): Promise<{ ahead: Map<string, string>; missing: Set<string> }> {
+  const ahead = new Map<string, string>();
   const missing = new Set<string>();
   for (const brick of isDispersed ? [] : blamed) {
     const { code, stdout, stderr } = await withMounts(edges, async ({ rootOf }) => {
@@ -134,8 +136,9 @@ async function askCrashed(
     for (const block of stdout.split('\n\n')) {
       const marks = [...block.matchAll(/^trusted\.afr\.(.+)=0x0*[1-9a-f]/gm)];
       const isAhead = marks.some(([, name]) => survivors.some(({ client }) => client === name));
-      if (isAhead) held.set(block.split('\n', 1).join().slice(-36), `${brick.spec} has a pending heal of it`);
+      if (isAhead)
+        ahead.set(block.split('\n', 1).join().slice(-36), `${brick.spec} has a pending heal of it`);
     }
   }
-  return { held, missing };
+  return { ahead, missing };
 }

@@ -5,6 +5,7 @@ import { isWithin } from '../../../shared/lib/mount-table.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { describeFailure } from '../../../shared/runtime/failures.ts';
 import type { CrashWatch } from '../crash/crash-watch.ts';
+import { mayHaveLostWrites } from '../crash/follow-crashes.ts';
 import { holdHeals } from '../crash/hold-heals.ts';
 import type { BrickStatus } from '../gluster/parse-volume-status.ts';
 import type { GlusterCli } from '../gluster-cli.ts';
@@ -83,7 +84,8 @@ export function createLateBrickStarter(edges: LateBrickEdges): StartLateBricks {
     // The command would turn any directory into a brick.
     for (const path of due) await expectBrick({ volumeId: id, path }, edges.runCommand);
     for (const path of due)
-      if (edges.crashes.of({ volumeId: id, path })?.crash) await holdHeals(path, edges.filesystem);
+      if (mayHaveLostWrites(edges.crashes.of({ volumeId: id, path })))
+        await holdHeals(path, edges.filesystem);
     const { kind, message } = await gluster.change(['volume', 'start', name, 'force']);
     if (kind !== 'accepted') return message;
     for (const path of due) started.add(path);

@@ -73,6 +73,7 @@ export async function openScrubber(edges: TaskEdges & JobEdges): Promise<Scrubbe
       if (known?.key !== part.key) await jobs.store(part);
       await jobs.start(part, {
         task,
+        isLast: task === 'close',
         pausesMs,
         async run(runCommand) {
           if (task === 'close') await forgetProgress(part);

@@ -1,6 +1,4 @@
 // Starts, pauses and ends the tasks of a scrub on a brick.
-import { resumeHeals } from '../crash/hold-heals.ts';
-import { requestHeal } from '../crash/mark-changes.ts';
 import { type Applied, refused, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';
 
@@ -26,7 +24,6 @@ export const scrubBrick: Verb<'scrub-brick'> = {
       if (!found.volume.bricks.some((brick) => brick.path === path))
         return refused(`${path} is not a brick of ${step.volume}`);
     }
-    if (step.resumesHeals && (await resumeHeals(path, edges.filesystem))) await requestHeal(step, edges);
     await edges.scrubs.take(step);
     return { kind: 'begun', message: `${edges.scrubs.of(path)?.running ? 'started' : 'ended'} on ${path}` };
   },

@@ -13,7 +13,6 @@ import {
   type CrashedSet,
   crashedSets,
   crashedSetsOf,
-  isMarkingOver,
   markingOf,
   settleSteps,
 } from '../redundancy/crashed-bricks.ts';
@@ -37,9 +36,6 @@ function tasksOf(turn: Turn, state: State, chores: Chores): ScrubBrick[] {
   const bytesPerSecond = rateOf(state, turn.volume.volume, job.reason);
   const parts = partsOf(subvolume, job.id);
   const stage = scrubStage(parts, job.leastRound);
-  const resumesHeals = crashedSetsOf(turn.volume).some(
-    (crashed) => crashed.set === subvolume && (crashed.survivors.length === 0 || isMarkingOver(crashed)),
-  );
   const bricks = subvolume.bricks.map(({ brick: { host, path } }, at) => ({
     host,
     path,
@@ -61,7 +57,7 @@ function tasksOf(turn: Turn, state: State, chores: Chores): ScrubBrick[] {
     const { readsContent, since } = job;
     const shape = { hasArbiter: arbiterCount > 0, redundancy: redundancyCount, bricks, position };
     const scope = { readsContent, since, bytesPerSecond, ...shape, round: stage.round };
-    return [{ ...step, scrub: job.id, task: stage.task, scope, ...(resumesHeals && { resumesHeals }) }];
+    return [{ ...step, scrub: job.id, task: stage.task, scope }];
   });
 }
 
@@ -111,7 +107,8 @@ export function dueSettlements(state: State, cluster: Cluster, chores: Chores): 
 
 /** A growing log is never judged. Its heal is trusted if it came from undoubted survivors, and all other names are equal. */
 function isOnlyBusy({ result }: EndedJob, crashed: CrashedSet): boolean {
-  if (result === null || result.differing > 0 || countUnjudged(result) > result.busy.count) return false;
+  if (result === null || result.differing > 0 || result.unconfirmed) return false;
+  if (countUnjudged(result) > result.busy.count) return false;
   return crashed.doubt === null && markingOf(crashed)?.status === 'marked' && isHealed(crashed);
 }
 

@@ -43,8 +43,6 @@ export const ScrubBrick = Type.Object({
   task: OneOf(['list', 'compare', 'pause', 'close']),
   /** For `list` and `compare`. */
   scope: Type.Optional(ScrubScope),
-  /** Set if no marks will follow a crash of the set, so that GlusterFS may heal the writes that were interrupted. */
-  resumesHeals: Type.Optional(Type.Boolean()),
 });
 export type ScrubBrick = Static<typeof ScrubBrick>;
 

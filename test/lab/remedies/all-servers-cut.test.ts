@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, test } from 'vitest';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
-import { syncDisks } from '../machinery/faults/power-cut.ts';
+import { leaveFlags, syncDisks } from '../machinery/faults/power-cut.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { type MortarLab, startMortarLab, untilReported } from '../mortar.ts';
 import { createVolume, type FileVolume, filePrelude, mountAgain } from './file-volumes.ts';
@@ -72,6 +72,7 @@ for (const distribution of triedDistributions()) {
       for (const volume of volumes) await lab.server(1).sh(mountAgain(volume));
       await inAll(`${synced}; find . -type f -exec sync {} +`);
       for (const { name, servers } of volumes) await untilReported(mortar, name, 2 * servers.length);
+      await lab.server(1).sh(leaveFlags('/bricks/b1/*', 'd/over2'));
       await Promise.all(lab.servers.map((server) => server.sh(syncDisks)));
       for (const n of [1, 2, 3]) {
         await inAll(`n=${n}; ${unsynced}`);
@@ -107,6 +108,10 @@ for (const distribution of triedDistributions()) {
           );
         });
         await expect.poll(findings, { timeout: 300_000, interval: 2_000 }).toContain('copies-differ');
+        // Only gluster2 has stored this write. GlusterFS would have undone it, because the copy of gluster1 has a flag.
+        const stored = `cat /bricks/b1/${name}-?/d/over2 | grep -c new || true`;
+        if (!volume.shape.startsWith('disperse'))
+          expect(Number(await mortar.lab.server(2).sh(stored))).toBeGreaterThan(0);
         for (let count = 0; (await awaitVerdict(mortar, volume)).differing > 0; count += 1) {
           expect(count).toBeLessThan(mostRepairs);
           const options =

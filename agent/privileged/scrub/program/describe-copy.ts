@@ -7,10 +7,10 @@ import { asUuid } from '../../reader/handles.ts';
 import type { Look } from './judge-name.ts';
 
 /** Each server has its own labels and seals. */
-const ofUsers = /^(user\.|system\.posix_acl_|security\.(?!selinux$|evm$))/;
+const compared = /^(user\.|system\.posix_acl_|security\.(?!selinux$|evm$))/;
 const shardSize = 'trusted.glusterfs.shard.file-size';
 export const listedAttributes = new RegExp(
-  `${ofUsers.source}|^trusted\\.(ec\\.(version|size)|glusterfs\\.(dht\\.linkto|shard\\.file-size))$`,
+  `${compared.source}|^trusted\\.(ec\\.(version|size)|glusterfs\\.(dht\\.linkto|shard\\.file-size))$`,
 );
 
 /** In place of the fields of a line: its content, or the entry itself, could not be read. */
@@ -73,7 +73,7 @@ function attributesOf({ attributes, target, status }: Entry): string {
   const values = isSpecial ? [`${status.mode & constants.S_IFMT} ${status.device}`] : [];
   if (target !== null) values.push(target);
   for (const [name, value] of attributes)
-    if (ofUsers.test(name)) values.push(`${name}=${value}`);
+    if (compared.test(name)) values.push(`${name}=${value}`);
     else if (name === shardSize) values.push(value.slice(0, 16));
   return values.length === 0 ? '' : hash('sha256', values.sort().join('\0')).slice(0, 32);
 }

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createHealHolder, holdHeals, resumeHeals } from '../../../../agent/privileged/crash/hold-heals.ts';
-import { dayMs } from '../../../../shared/lib/time.ts';
 import type { Brick } from '../../../../shared/model/report/brick.ts';
-import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem as filesystem } from '../../../../shared/runtime/filesystem.ts';
+import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
 import { recordLog } from '../../../support/runtime/log-recorder.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 
 function createBrick() {
   const path = mkdtempSync(join(tmpdir(), 'hold-heals-'));
@@ -29,10 +29,9 @@ test('no entry is lost if a held file is flagged again, or the server crashes ag
   await holdHeals(path, filesystem);
   expect(flagged()).toEqual(['dirty-base']);
   flag('b');
-  expect(await resumeHeals(path, filesystem)).toBe(true);
+  await resumeHeals(path, filesystem);
   expect(flagged()).toEqual(['a', 'b', 'dirty-base']);
   expect(readdirSync(join(path, '.glusterfs/indices'))).toEqual(['dirty']);
-  expect(await resumeHeals(path, filesystem)).toBe(false);
 });
 
 test('nothing is created where the disk is not mounted', async () => {
@@ -42,24 +41,28 @@ test('nothing is created where the disk is not mounted', async () => {
   expect(readdirSync(path)).toEqual(['.glusterfs']);
 });
 
-test.each([
-  ['the crash is settled', { crash: undefined }],
-  ['a day has passed', { restartedAt: 0 }],
-])('heals are held from before the start of a crashed brick until %s', async (_, end) => {
+test('heals are held from before the start of a crashed brick until it is settled', async () => {
   const { path, flag, flagged } = createBrick();
+  let isFull = false;
   const holder = createHealHolder({
-    filesystem,
-    clock: { ...systemClock, now: () => dayMs + 1 },
+    filesystem: {
+      ...filesystem,
+      rename: (from, to) => (isFull ? Promise.reject(new Error('no space')) : filesystem.rename(from, to)),
+    },
+    oneAtATime: createOneAtATime(createManualClock()),
     log: recordLog().log,
   });
-  const brick = { path, hasVolumeId: true, isUp: true, restartedAt: dayMs, crash: { id: 'x' } };
+  const brick = { path, hasVolumeId: true, isUp: true, crash: { id: 'x' } };
   const look = (change: object) => holder([{ ...brick, ...change } as Brick]);
   await look({ crash: undefined, isUp: false });
   expect(flagged()).toEqual(['a', 'dirty-base']);
   await look({ isUp: false });
   flag('b');
   await look({});
+  isFull = true;
+  await look({ crash: undefined });
   expect(flagged()).toEqual(['b', 'dirty-base']);
-  await look(end);
+  isFull = false;
+  await look({ crash: undefined });
   expect(flagged()).toEqual(['a', 'b', 'dirty-base']);
 });

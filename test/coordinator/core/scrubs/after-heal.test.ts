@@ -46,6 +46,12 @@ test('busy names hold it up only after a doubt, or a failed marking', () => {
   expect(pools.map((pool) => pool.run().crashed.length)).toEqual([0, 1, 1]);
 });
 
+test('a name that has differed holds it up while it is busy', () => {
+  const pool = mark(crashed(), 'marked');
+  pool.finds = { busy: one, unconfirmed: 1 };
+  expect(pool.run().crashed).toEqual(['gluster3']);
+});
+
 test.each(['marked', 'failed'] as const)('a heal that never ends can be accepted if %s', (status) => {
   const pool = mark(crashed(), status, 1);
   pool.finds = { healing: one };
@@ -79,17 +85,4 @@ test.each([
     sentence: expect.stringContaining('untested'),
     actions: [{ kind: 'repair' }],
   });
-});
-
-test('GlusterFS may heal from a crashed brick only when no marks can follow', () => {
-  const doubted = crashed();
-  Object.assign(doubted.bricks.gluster3!.crash!, { hadPendingHeals: true });
-  const pools = [
-    doubted,
-    mark(crashed(), 'marked'),
-    mark(crashed(), 'failed'),
-    new ScrubbedPool().crash('a'),
-  ];
-  const firstLists = pools.map((pool) => pool.run().orders.find(({ task }) => task === 'list'));
-  expect(firstLists.map((order) => order && order.resumesHeals === true)).toEqual([false, true, true, true]);
 });

@@ -7,7 +7,7 @@ import { expectIntact } from '../clients/expect-intact.ts';
 import { mountCommand, type Shape, shapes } from '../cluster/volume.ts';
 import type { Distribution } from '../host/lab-record.ts';
 import type { Server } from '../servers/server.ts';
-import { syncDisks } from './power-cut.ts';
+import { leaveFlags, syncDisks } from './power-cut.ts';
 
 export interface CrashVolume {
   readonly name: string;
@@ -27,17 +27,6 @@ const slot = '/bricks/b1';
 const writer = '/usr/lib/mortar/test/crash-writer.ts';
 const model = '/srv/model';
 const patiently = { timeoutMs: 600_000 };
-
-/**
- * The flag of a write outlasts it by a second, so a cut can leave it on the disk. GlusterFS then takes the crashed copy as the source. This
- * sets the flag of a file in each replicated brick, so that every cut does that.
- */
-const leaveFlag = (name: string) => `for brick in ${slot}/*; do
-  [ $brick != ${slot}/dispersed ] || continue
-  gfid=$(getfattr --absolute-names -e hex -n trusted.gfid $brick/${name} | sed -En 's/.*=0x(.{8})(.{4})(.{4})(.{4})/\\1-\\2-\\3-\\4-/p')
-  setfattr -n trusted.afr.dirty -v 0x000000010000000000000000 $brick/${name}
-  (cd $brick/.glusterfs/indices/dirty; [ -e $gfid ] || ln $(ls -d dirty-* | head -n 1) $gfid)
-done`;
 
 export type CrashLab = Awaited<ReturnType<typeof startCrashLab>>;
 
@@ -86,7 +75,7 @@ export async function startCrashLab(name: string, distribution: Distribution) {
     /** Syncs new files, changes them without a sync, and then keeps writing to an open one until the returned function is called. */
     async startWriting(round: number, victim: Server): Promise<() => Promise<void>> {
       await write('prepare', round);
-      await victim.sh(leaveFlag(`round-${round}/still/quiet/file`));
+      await victim.sh(leaveFlags(`${slot}/*`, `round-${round}/still/quiet/file`));
       await Promise.all(servers.map((server) => server.sh(syncDisks, patiently)));
       await client.sh('rm -f /run/stop-writer /run/writer-began');
       await write('change', round);
