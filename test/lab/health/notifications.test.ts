@@ -1,17 +1,22 @@
 // Counts the messages that a chat receives from three servers, each with an agent and a coordinator from the packages. Planned work sends no
 // warning. A power cut of the leader sends one alert and one all-clear, although a rolling reboot with further takeovers comes in between.
+// The fourth host is a client without an agent.
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { buildPrograms, buildRuntime } from '../../../packaging/packages/build-packages.ts';
 import type { Answer } from '../../support/runtime/coordinator-process.ts';
+import { makeFreshClient, provideClientMirror } from '../machinery/clients/fresh-client.ts';
 import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
+import { formPool, startGluster } from '../machinery/cluster/gluster-pool.ts';
 import { makeVolume, mountCommand } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { createLab, type Lab } from '../machinery/lab.ts';
@@ -26,6 +31,7 @@ const slot = '/bricks/b1';
 describeLab('the messages of a cluster with standby coordinators', () => {
   let packages: string;
   let lab: Lab;
+  let servers: readonly Server[] = [];
   const received: string[] = [];
   const chat = createServer(async (request, response) => {
     received.push(((await json(request)) as { text: string }).text);
@@ -41,7 +47,7 @@ describeLab('the messages of a cluster with standby coordinators', () => {
   async function ask(path: string, method = 'GET', body?: object): Promise<Answer> {
     const curl = ['curl', '-sf', '--max-time', '20', '--unix-socket', '/run/mortar-coordinator/api.sock'];
     const sent = body === undefined ? [] : ['--json', JSON.stringify(body)];
-    const host = lab.servers.find((each) => each.isRunning()) as Server;
+    const host = servers.find((each) => each.isRunning()) as Server;
     const { code, stdout } = await host.run([...curl, '-X', method, ...sent, `http://localhost/v1/${path}`]);
     return code === 0 ? JSON.parse(stdout) : null;
   }
@@ -75,30 +81,34 @@ describeLab('the messages of a cluster with standby coordinators', () => {
     await buildPrograms(packages, { compression: 'none' });
     await buildRuntime(packages, { compression: 'none' });
     lab = createLab({
-      ...{ name: 'notifications', servers: 3, disks: 2, diskSizeBytes: 400 * mebibyte },
+      ...{ name: 'notifications', servers: 4, disks: 2, diskSizeBytes: 400 * mebibyte },
       binds: [
         await provideOptional('bookworm', ['etcd-server']),
+        await provideClientMirror('bookworm', join(packages, 'mirror')),
         { host: packages, server: '/packages', readOnly: true },
       ],
     });
     await lab.start();
+    servers = lab.servers.slice(0, 3);
     await Promise.all(
-      lab.servers.map(async (server) => {
+      servers.map(async (server) => {
         await server.formatDisk(1, slot);
         await installOptional(server);
         await server.sh('systemctl disable --quiet etcd; dpkg --install /packages/*.deb', {
           timeoutMs: limitMs,
         });
+        await server.sh(`printf '[http]\\nhost = "${server.address}"\\n' >>/etc/mortar/coordinator.toml
+          systemctl restart mortar-coordinator`);
       }),
     );
-    await lab.startGluster();
-    await lab.formPool();
-    await makeVolume(lab.servers, { name: 'films', shape: 'replica 3', slot });
+    await startGluster(servers);
+    await formPool(servers);
+    await makeVolume(servers, { name: 'films', shape: 'replica 3', slot });
     const first = lab.server(1);
     await until('health', () => true);
     const line = (await first.sh('mortar join-token create --uses 3')).trim();
-    await Promise.all(lab.servers.map((server) => server.sh(`${line} --slot ${slot}`)));
-    for (const server of lab.servers.slice(1))
+    await Promise.all(servers.map((server) => server.sh(`${line} --slot ${slot}`)));
+    for (const server of servers.slice(1))
       await server.sh(await first.sh('mortar coordinator token'), { timeoutMs: limitMs });
     await untilHealthy();
     await once(chat.listen(0, lab.hostAddress), 'listening');
@@ -107,7 +117,7 @@ describeLab('the messages of a cluster with standby coordinators', () => {
   });
   beforeEach(({ onTestFailed }) =>
     onTestFailed(async () => {
-      const host = lab.servers.find((each) => each.isRunning());
+      const host = servers.find((each) => each.isRunning());
       const state = await host?.sh('mortar journal || true; mortar findings || true');
       process.stdout.write(state ?? '');
     }),
@@ -119,11 +129,16 @@ describeLab('the messages of a cluster with standby coordinators', () => {
     rmSync(packages, { recursive: true, force: true });
   });
 
-  test('disk add and an automatic expansion send their results, and no warning', async () => {
-    const disks = lab.servers.map(({ name }) => `${name}:/dev/vdc`).join(' ');
-    await lab.server(1).sh(`mortar disk add ${disks} --yes --wait`, { timeoutMs: limitMs });
+  test('disk add and an automatic expansion send their results, and no warning', async ({ annotate }) => {
+    const disks = servers.map(({ name }) => `${name}:/dev/vdc`).join(' ');
+    const output = await lab
+      .server(1)
+      .sh(`mortar disk add ${disks} --yes --wait 2>&1`, { timeoutMs: limitMs });
+    await annotate(output);
+    expect(output).toMatch(/The slot gluster3:\S+ is ready\.\n$/);
+    await annotate(`Messages after disk add: ${received.length}`);
     await send('PUT', 'volumes/films/policy', { ...eagerPolicy(6), holdSeconds: 15 });
-    for (const server of lab.servers) await server.fillFilesystem(slot, 160 * mebibyte);
+    for (const server of servers) await server.fillFilesystem(slot, 160 * mebibyte);
     await waitFor('the news of the expansion', limitMs, () =>
       received.some((text) => /films .*from .*MiB to/.test(text)),
     );
@@ -131,9 +146,30 @@ describeLab('the messages of a cluster with standby coordinators', () => {
     expect(warnings()).toEqual([]);
   });
 
+  test('a fresh client mounts the volume with the printed instructions', async ({ annotate }) => {
+    const client = lab.server(4);
+    await makeFreshClient(client);
+    const output = await lab.server(1).sh('mortar volume show films');
+    const printed =
+      /^A new client needs: (.+)\n.* add to its \/etc\/hosts:\n((?: .+\n)+)To mount it:\n(.+)\n/m.exec(
+        output,
+      );
+    const [all = '', install = '', hosts = '', mount = ''] = printed ?? [];
+    expect(all, output).not.toBe('');
+    await annotate(all);
+    const isMounted = async () => (await client.run(['sh', '-c', mount])).code === 0;
+    expect(await isMounted()).toBe(false);
+    await client.sh(install);
+    expect(await isMounted()).toBe(false);
+    await client.writeFile('/etc/hosts', `${await client.readFile('/etc/hosts')}${hosts}`);
+    await client.sh(mount);
+    await client.sh('echo hello >/mnt/films/greeting; umount /mnt/films');
+    expect(await lab.server(1).readFile('/mnt/films/greeting')).toBe('hello\n');
+  });
+
   test('a power cut of the leader sends one alert, which names the server', async () => {
     const { coordinators } = await untilHealthy();
-    const leader = lab.servers.find(({ name }) => name === coordinators.leader) as Server;
+    const leader = servers.find(({ name }) => name === coordinators.leader) as Server;
     await leader.powerCut();
     await waitFor('the alert', limitMs, () => warnings().length > 0);
     await untilMissed(leader);
@@ -142,20 +178,65 @@ describeLab('the messages of a cluster with standby coordinators', () => {
     expect(warnings()).toEqual([expect.stringMatching(`^critical: ${leader.name} is down or disconnected`)]);
   });
 
-  test('a rolling reboot with its takeovers sends nothing', { timeout: 900_000 }, async () => {
+  test('a rolling reboot with its takeovers sends nothing, and prints each phase', {
+    timeout: 900_000,
+  }, async ({ annotate }) => {
     const before = messages();
-    await send('POST', 'maintenance', { servers: lab.servers.map(({ name }) => name) });
-    for (const server of lab.servers) {
-      await until(
-        'maintenance',
-        ({ maintenance }) => maintenance?.server === server.name && maintenance.phase === 'ready',
-      );
+    const { text, fingerprint } = await send('POST', 'tokens', {
+      name: 'adm',
+      role: 'operator',
+      lifeSeconds: 3600,
+    });
+    const url = JSON.stringify(servers.map(({ address }) => address));
+    const context = `context = "lab"\n[contexts.lab]\nurl = ${url}\nfingerprint = "${fingerprint}"\ntoken = "${text}"\n`;
+    mkdirSync(join(packages, 'mortar'));
+    writeFileSync(join(packages, 'mortar/config.toml'), context, { mode: 0o600 });
+    // Like `systemctl reboot`, the command returns before the server goes down.
+    const words = ['server', 'maintenance', '--all', '--run', `touch ${packages}/restart-$SERVER`];
+    const env = { ...process.env, ...lab.environment, XDG_CONFIG_HOME: packages };
+    const command = spawn(process.execPath, ['coordinator/cli/main.ts', ...words], { env });
+    const ended = once(command, 'close');
+    /** The printed lines, and between them what the servers really do. */
+    const events: string[] = [];
+    for (const input of [command.stdout, command.stderr])
+      createInterface({ input }).on('line', (line) => events.push(line));
+    const untilTrue = (what: string, isTrue: () => boolean) =>
+      waitFor(what, limitMs, () => {
+        expect(command.exitCode).toBeNull();
+        return isTrue();
+      }).catch((error) => expect.unreachable(`${error}\n${events.join('\n')}`));
+    for (const server of servers) {
+      const { name } = server;
+      await untilTrue(`the turn of ${name}`, () => existsSync(`${packages}/restart-${name}`));
+      await sleep(5_000);
+      events.push(`LAB  ${name} shuts down`);
       await server.reboot(async () => {
         await untilMissed(server);
-        await until('maintenance', ({ maintenance }) => maintenance?.phase === 'offline');
+        await untilTrue(`the line of ${name}`, () =>
+          events.some((each) => each.includes(`${name} is offline`)),
+        );
+        events.push(`LAB  ${name} boots`);
       });
     }
-    await until('maintenance', ({ maintenance }) => maintenance === null);
+    const [code] = await ended;
+    await annotate(events.join('\n'));
+    expect(code).toBe(0);
+    expect(events.filter((line) => !line.startsWith('LAB')).length).toBeLessThanOrEqual(25);
+    const phases = servers.flatMap(({ name }) =>
+      [
+        'can go offline now',
+        'shuts down',
+        'is offline',
+        'boots',
+        'is online again',
+        'is online and healed',
+      ].map((phase) => expect.stringMatching(`^\\w+  ${name} ${phase}`)),
+    );
+    // Indented lines are effects. Whether a server has to wait for its turn depends on the heals.
+    expect(events.filter((line) => !/^ {2}- |must not go offline yet/.test(line))).toEqual([
+      ...phases.slice(0, -1),
+      'The maintenance is complete.',
+    ]);
     expect(messages().filter((text) => !text.includes('resolved: '))).toEqual(before);
   });
 
