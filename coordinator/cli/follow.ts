@@ -1,20 +1,11 @@
-// `--wait`: shows the progress of something until it is over. On a terminal it is one line that changes; elsewhere there is a line for each
-// step, and one each minute.
+// `--wait`: shows each phase of something until it is over. A terminal also has the details, in a last line that changes.
 import { type Command, Option } from 'commander';
 import { shortenText } from '../../shared/lib/printed-commands.ts';
+import { reasonLine } from './lasting-reason.ts';
+import { nothingShown, type Progress, tellPhase } from './progress-lines.ts';
 import type { Run } from './run.ts';
 import { printable } from './table.ts';
 import { keepLooking } from './watch.ts';
-
-export interface Progress {
-  /** What is in progress, such as a step. */
-  readonly step: string;
-  /** How far it is, such as `25%, about 12 m left`. */
-  readonly detail: string;
-  readonly isOver: boolean;
-}
-
-const pauseMs = 60_000;
 
 /** Makes `command` wait `until` something is done, unless users type `--no-wait`. They may also type `--wait`. */
 export function waitByDefault<Kind extends Command>(command: Kind, until: string): Kind {
@@ -23,29 +14,38 @@ export function waitByDefault<Kind extends Command>(command: Kind, until: string
     .addOption(new Option('--wait', `Wait until ${until}`).default(true).hideHelp());
 }
 
-/** Calls `look` after each change in the cluster until it is over. The coordinator may restart meanwhile. */
-export async function follow({ client, terminal }: Run, look: () => Promise<Progress>): Promise<void> {
+/**
+ * Calls `look` after each change in the cluster until it returns null. The coordinator may restart meanwhile. `explain` returns further
+ * reasons when one has lasted.
+ */
+export async function follow(
+  { client, terminal }: Run,
+  look: () => Promise<Progress | null>,
+  explain: () => Promise<readonly string[]> = async () => [],
+): Promise<void> {
   const { width, height } = terminal;
-  let last = { step: '', at: 0 };
-  const show = (words: string, step: string) => {
-    const text = printable(words);
-    if (height !== null && width !== null) {
-      const line = shortenText(text, width - 1);
-      return terminal.complain(`\r${line}\u001b[K`);
-    }
-    const now = Date.now();
-    if (step === last.step && now - last.at < pauseMs) return;
-    last = { step, at: now };
-    terminal.complain(`${text}\n`);
+  const isLive = height !== null && width !== null;
+  const erase = isLive ? '\r\u001b[K' : '';
+  let shown = nothingShown;
+  const write = (lines: readonly string[], detail?: string) => {
+    const last = isLive && detail !== undefined ? shortenText(printable(`  ${detail}`), width - 1) : '';
+    const text = `${erase}${lines.map((line) => `${printable(line)}\n`).join('')}${last}`;
+    if (text !== '') terminal.complain(text);
+  };
+  const show = (progress: Progress) => {
+    const told = tellPhase(shown, progress, { now: performance.now(), isLive });
+    shown = told.shown;
+    write(told.lines, progress.detail);
+    return told.isStuck;
   };
   await keepLooking(
     client,
     async () => {
-      const { step, detail, isOver } = await look();
-      if (!isOver) show(detail === '' ? step : `${step}: ${detail}`, step);
-      return !isOver;
+      const progress = await look();
+      if (progress !== null && show(progress)) write((await explain()).map(reasonLine));
+      return progress !== null;
     },
-    (problem) => show(problem, problem),
+    (reason) => show({ phase: shown.phase ?? '', reason }),
   );
-  if (height !== null) terminal.complain('\r\u001b[K');
+  write([]);
 }

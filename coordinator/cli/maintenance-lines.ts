@@ -1,7 +1,7 @@
-// The lines of a running `mortar maintenance`, PURE: one for each phase of each server. While a server shuts down or boots, the reports
-// suggest faults that pass, so a reason is shown only when it lasts.
+// The lines of a running `mortar maintenance`, PURE: one for each phase of each server, and a reason that lasts.
 import { minuteMs } from '../../shared/lib/time.ts';
 import type { MaintenanceView } from '../api/views/maintenance-view.ts';
+import { noteReason, type Reason, reasonLine } from './lasting-reason.ts';
 import { printable } from './table.ts';
 
 /** Longer than the minute in which the heals of a started brick are unknown. */
@@ -13,8 +13,7 @@ export interface Told {
   /** The last line about a phase. */
   readonly phase: string;
   readonly warnings: readonly string[];
-  /** The current reason, since when it holds, and whether it has been shown. */
-  readonly reason: { readonly text: string; readonly since: number; readonly isShown: boolean } | null;
+  readonly reason: Reason | null;
 }
 
 export const nothingTold: Told = { last: null, phase: '', warnings: [], reason: null };
@@ -29,9 +28,7 @@ export function tellProgress(
   const { server, total, next, reasons } = view;
   const phase = describePhase(view, hasRun) ?? before.phase;
   const [text] = reasons;
-  const since = before.reason !== null && before.reason.text === text ? before.reason.since : now;
-  const wasShown = before.reason !== null && before.reason.text === text && before.reason.isShown;
-  const isShown = wasShown || last === null || now - since >= lastingMs;
+  const { reason, isDue } = noteReason(before.reason, text, { now, afterMs: last === null ? 0 : lastingMs });
   // A single server has room for all effects. An older coordinator does not tell them apart.
   const effects = (total === 1 ? view.effects : (view.warnings ?? view.effects)).slice(0, mostWarnings);
   const warnings =
@@ -42,7 +39,7 @@ export function tellProgress(
   const lines = [
     ...(last?.next[0] === server ? [`MAINTENANCE  ${last.server} is online and healed`] : []),
     ...(phase === before.phase ? [] : [`MAINTENANCE  ${phase}${place}`]),
-    ...(text !== undefined && isShown && !wasShown ? [`  Reason: ${text}`] : []),
+    ...(isDue && text !== undefined ? [reasonLine(text)] : []),
     ...warnings.map((each) => `  - ${each}`),
   ];
   return {
@@ -50,7 +47,7 @@ export function tellProgress(
       last: view,
       phase,
       warnings: [...before.warnings, ...warnings],
-      reason: text === undefined ? null : { text, since, isShown },
+      reason,
     },
     text: lines.map((line) => `${printable(line)}\n`).join(''),
   };

@@ -1,23 +1,17 @@
 // `mortar apply -f cluster.toml` declares the cluster. `mortar export` writes such a file for the existing cluster.
 import { Option } from 'commander';
-import { counted } from '../../../shared/lib/counted.ts';
-import { formatDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
-import { minuteMs } from '../../../shared/lib/time.ts';
 import type { DeclarationPreviewView } from '../../api/views/declaration-view.ts';
-import type { PlanSummary } from '../../api/views/plan-view.ts';
 import { confirmRisks, expiryQuery } from '../confirm-risks.ts';
 import { unbroken } from '../fold.ts';
-import { follow } from '../follow.ts';
-import { describeProgress } from '../follow-plan.ts';
+import { followDeclaration, newestFailures } from '../follow-declaration.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { renderRisks } from '../render-risks.ts';
 import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
 import { warn } from '../terminal.ts';
 import { warnOfUnknownTags } from '../unknown-tags.ts';
-import { planPath } from './plans.ts';
 
 interface ApplyOptions {
   file: string;
@@ -74,9 +68,6 @@ Volumes that are missing in the file are never deleted. Example:
 
 Exit codes: 0 OK, 1 error or refusal, 2 (with --dry-run) changes to apply.`;
 
-/** Longer than the longest delay between two attempts of an agent. */
-const mostIdleMs = 10 * minuteMs;
-
 async function apply(run: Run, { file, dryRun, remove, wait, yes }: ApplyOptions): Promise<void> {
   // Imported here because its schemas take longer to load than most commands to run.
   const { policyTagsOf, readClusterToml } = await import('../cluster-toml.ts');
@@ -100,70 +91,15 @@ async function apply(run: Run, { file, dryRun, remove, wait, yes }: ApplyOptions
     const wanted = { ...body, shown: await confirmRisks(run, async () => preview) };
     const query = yes === true ? expiryQuery(preview.risks) : {};
     const before = wait === true ? await newestFailures(run) : [];
-    run.show(await run.client.send('PUT', '/v1/cluster/declared', wanted, query), renderDeclaration);
-    if (wait === true) await followDeclaration(run, before);
+    const applied = await run.client.send('PUT', '/v1/cluster/declared', wanted, query);
+    run.show(applied, () => renderDeclaration(wait === true ? withoutReasons(applied) : applied));
+    if (wait !== true) return;
+    await followDeclaration(run, before, {
+      phase: 'waiting for the hosts',
+      findDifferences: async () => (await run.client.get('/v1/cluster/diff')).differences,
+    });
+    run.terminal.complain('The cluster is as declared.\n');
   } else if (preview.changes.length + preview.work.length > 0) run.terminal.exitWith(2);
-}
-
-/** The newest plan that failed, and the newest one that was cancelled. */
-export async function newestFailures({ client }: Run): Promise<PlanSummary[]> {
-  const pages = await Promise.all(
-    ['failed', 'cancelled'].map((status) => client.get('/v1/plans', { status, limit: 1 })),
-  );
-  return pages.flatMap(({ items }) => items);
-}
-
-/**
- * Shows the running plan of the declaration, or a difference between the declared and the actual cluster, until there is neither. Throws
- * MortarError if a plan fails or is cancelled that is not in `before`: it starts again only with the next declaration.
- */
-export async function followDeclaration(
-  run: Run,
-  before: readonly PlanSummary[],
-  findDifferences = allDifferences,
-): Promise<void> {
-  const { client } = run;
-  const known = new Set(before.map(({ id }) => id));
-  let ended: PlanSummary | undefined;
-  let idle = { left: '', since: performance.now() };
-  await follow(run, async () => {
-    const differences = await findDifferences(run);
-    const open = await client.list('/v1/plans', { open: 'true' });
-    const running = open.filter(({ status }) => status !== 'proposed');
-    const plan = running.find(({ approvedBy }) => approvedBy === 'declaration');
-    if (plan === undefined) {
-      const failed = differences.length === 0 ? [] : await newestFailures(run);
-      ended = failed.find(({ id }) => !known.has(id));
-      const left = differences.map(({ sentence }) => sentence).join('\n');
-      // The next change may have to wait for another plan.
-      if (left !== idle.left || running.length > 0) idle = { left, since: performance.now() };
-      const isStuck = left !== '' && performance.now() - idle.since >= mostIdleMs;
-      const step = `${counted(differences.length, 'difference')} left`;
-      return {
-        step,
-        detail: differences[0]?.sentence ?? '',
-        isOver: differences.length === 0 || ended !== undefined || isStuck,
-      };
-    }
-    idle = { left: '', since: performance.now() };
-    const { step, detail } = describeProgress(await client.get(planPath(plan.id), { limit: 1 }));
-    return { step: `${plan.purpose}, ${step}`, detail, isOver: false };
-  });
-  if (ended !== undefined) {
-    const how = ended.status === 'failed' ? 'failed' : 'was cancelled';
-    throw new MortarError('conflict', `${ended.id} ${how}: ${ended.message}`);
-  }
-  if (idle.left !== '') {
-    const [first] = idle.left.split('\n');
-    throw new MortarError(
-      'command-timed-out',
-      `no progress for ${formatDuration(mostIdleMs)}: ${first}\nTo list all differences: mortar diff. To see what prevents changes: mortar status`,
-    );
-  }
-}
-
-async function allDifferences({ client }: Run): Promise<{ sentence: string }[]> {
-  return (await client.get('/v1/cluster/diff')).differences;
 }
 
 function renderDry(preview: DeclarationPreviewView, file: string): string {
@@ -172,6 +108,11 @@ function renderDry(preview: DeclarationPreviewView, file: string): string {
       ? ''
       : `To apply exactly this: mortar apply --shown ${preview.hash} -f ${shellWord(file)}\n`;
   return `${renderDeclaration(preview)}${end}`;
+}
+
+/** Most reasons for a later start pass by themselves. A command that waits shows those that last. */
+export function withoutReasons(preview: DeclarationPreviewView): DeclarationPreviewView {
+  return { ...preview, work: preview.work.map((piece) => ({ ...piece, waitsFor: [] })) };
 }
 
 const signs = { add: '+', change: '~', remove: '-' } as const;

@@ -3,10 +3,11 @@ import { Option } from 'commander';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { AddedDisksView } from '../../api/views/disk-view.ts';
 import { confirmRisks } from '../confirm-risks.ts';
+import { followDeclaration, newestFailures } from '../follow-declaration.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
-import { followDeclaration, newestFailures, renderDeclaration } from './apply.ts';
+import { renderDeclaration, withoutReasons } from './apply.ts';
 import { addDiskList } from './disks.ts';
 
 interface AddOptions {
@@ -43,9 +44,10 @@ async function add(run: Run, words: string[], { mount, dryRun, wait }: AddOption
       () =>
         `${renderDeclaration(preview)}To do exactly this, replace --dry-run with --shown ${preview.hash}\n`,
     );
+  const render = (view: AddedDisksView) => renderDeclaration(wait ? withoutReasons(view) : view);
   let isShown = false;
   const shown = await confirmRisks(run, async () => {
-    run.terminal.complain(renderDeclaration({ ...preview, risks: [] }));
+    run.terminal.complain(render({ ...preview, risks: [] }));
     isShown = true;
     return preview;
   }, ['disk-formatted']);
@@ -53,11 +55,13 @@ async function add(run: Run, words: string[], { mount, dryRun, wait }: AddOption
   const added = await run.client.send('POST', '/v1/disks', { disks, shown });
   run.show(
     added,
-    () =>
-      `${isShown ? '' : renderDeclaration(added)}Declared. If you keep a cluster.toml, update it: mortar export\n`,
+    () => `${isShown ? '' : render(added)}Declared. If you keep a cluster.toml, update it: mortar export\n`,
   );
   if (!wait) return;
-  await followDeclaration(run, before, () => findUnmounted(run, added));
+  await followDeclaration(run, before, {
+    phase: 'waiting for the disks',
+    findDifferences: () => findUnmounted(run, added),
+  });
   for (const { server, path } of added.slots)
     run.terminal.complain(`The slot ${server}:${printable(path)} is ready.\n`);
 }

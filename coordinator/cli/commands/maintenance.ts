@@ -1,4 +1,4 @@
-// `mortar maintenance`: takes servers offline one after another. The coordinator keeps the state; this command only shows it and runs the
+// `mortar server maintenance`: takes servers offline one after another. The coordinator keeps the state; this command only shows it and runs the
 // maintenance command. It can be interrupted and run again at any time.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -34,7 +34,7 @@ interface Answer {
 
 const path = '/v1/maintenance';
 const pollMs = 1_000;
-const byHand = `  If a server is offline for less than 10 seconds, or not at all, run this afterwards: mortar maintenance --done
+const byHand = `  If a server is offline for less than 10 seconds, or not at all, run this afterwards: mortar server maintenance --done
   Ctrl-C ends only this display, not the maintenance.
 `;
 
@@ -86,7 +86,7 @@ function problemOf(
     return 'use only one of --all, --check, --done and --end';
   if (all === true && server !== undefined) return 'name a server, or use --all, not both';
   if (check === true && server === undefined)
-    return 'name the server to check: mortar maintenance SERVER --check';
+    return 'name the server to check: mortar server maintenance SERVER --check';
   const starts = all === true || (server !== undefined && !done && !end && !check);
   if (run !== undefined && !starts) return '--run needs a server or --all';
   if (allowOutage !== undefined && !starts)
@@ -189,7 +189,7 @@ async function execute({ terminal }: Run, command: string, server: string): Prom
   const code: number = (await once(child, 'exit'))[0] ?? 1;
   if (code !== 0)
     terminal.complain(
-      `mortar: the command for ${server} failed with exit code ${code}. The maintenance continues when the server has restarted. If it is offline for less than 10 seconds, or not at all, run this afterwards: mortar maintenance --done\n`,
+      `mortar: the command for ${server} failed with exit code ${code}. The maintenance continues when the server has restarted. If it is offline for less than 10 seconds, or not at all, run this afterwards: mortar server maintenance --done\n`,
     );
   return code;
 }
@@ -212,7 +212,7 @@ export function renderMaintenance(maintenance: MaintenanceView): string {
     more.length === 0 ? '' : `  Other reasons:\n${lines(more)}`,
     effects.length === 0 ? '' : `  Effects:\n${lines(effects)}`,
     phase === 'ready'
-      ? `  To do: update or restart ${server}. If it is offline for less than 10 seconds, or not at all, run this afterwards: mortar maintenance --done\n`
+      ? `  To do: update or restart ${server}. If it is offline for less than 10 seconds, or not at all, run this afterwards: mortar server maintenance --done\n`
       : '',
     findings.length === 0 ? '' : `  Expected meanwhile:\n${lines(findings.map((each) => each.sentence))}`,
     `  Started ${atTime(startedAt)} by ${printable(by)}${because}. Ends when ${server} is back and healed, at the latest ${atTime(endsAt)}.\n`,

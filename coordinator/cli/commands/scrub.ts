@@ -5,8 +5,9 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { describeAspects, describeProof } from '../../../shared/model/volume/scrub-words.ts';
 import type { ScrubView } from '../../api/views/scrub-view.ts';
-import { follow, type Progress, waitByDefault } from '../follow.ts';
+import { follow, waitByDefault } from '../follow.ts';
 import type { MortarCommand } from '../mortar-command.ts';
+import type { Progress } from '../progress-lines.ts';
 import type { Run } from '../run.ts';
 import { printable, renderTable } from '../table.ts';
 import { size } from '../wording.ts';
@@ -64,7 +65,7 @@ async function awaitScrub(run: Run, path: `/v1/volumes/${string}/scrub`, start: 
       [isAsAsked, requests] = [true, requests + 1];
     }
     const { running } = scrub;
-    if (running === null) return { step: '', detail: '', isOver: true };
+    if (running === null) return null;
     isAsAsked &&= running.reason === 'request';
     return describeRunning(running);
   });
@@ -73,14 +74,14 @@ async function awaitScrub(run: Run, path: `/v1/volumes/${string}/scrub`, start: 
 
 function describeRunning(running: NonNullable<ScrubView['running']>): Progress {
   const { extent, percent, names, bytes, timeLeftMs, whyPaused } = running;
-  if (whyPaused !== null) return { step: `paused at ${percent}%`, detail: whyPaused, isOver: false };
+  if (whyPaused !== null) return { phase: `paused at ${percent}%: ${whyPaused}` };
   const detail = [
     `${percent}%`,
     counted(names, 'name'),
     ...(bytes > 0 ? [size(bytes)] : []),
     ...(timeLeftMs === null ? [] : [`about ${formatDuration(timeLeftMs)} left`]),
   ];
-  return { step: `comparing ${extent}`, detail: detail.join(', '), isOver: false };
+  return { phase: `comparing ${extent}`, detail: detail.join(', ') };
 }
 
 function renderScrub(scrub: ScrubView, width: number | null, isWide: boolean): string {
@@ -88,7 +89,7 @@ function renderScrub(scrub: ScrubView, width: number | null, isWide: boolean): s
   const progress = running && describeRunning(running);
   const rate = bytesPerSecond === null ? 'no limit' : `${size(bytesPerSecond)}/s per brick`;
   const head = [
-    progress && `scrub: ${progress.step}: ${progress.detail} (${rate})`,
+    progress && `scrub: ${[progress.phase, progress.detail].filter(Boolean).join(': ')} (${rate})`,
     obstacle !== null && `cannot scrub: ${obstacle}`,
     scrub.verdict !== 'none' &&
       `result${endedAt === null ? '' : ` of ${atTime(endedAt)}`}: ${scrub.sentence}`,

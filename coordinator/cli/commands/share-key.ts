@@ -43,9 +43,9 @@ function followKey(run: Run, share: string, goal: 'usable' | 'ended'): Promise<v
   return follow(run, async () => {
     const { s3 } = await run.client.get(sharePath(share));
     const problem = s3?.problem ?? null;
-    const step = goal === 'ended' ? 'the key is still valid' : 'sending the key to the gateway';
+    const phase = goal === 'ended' ? 'the key is still valid' : 'sending the key to the gateway';
     const isOver = goal === 'ended' ? s3?.hasNewestKeys !== false : problem === null;
-    return { step, detail: problem ?? '', isOver };
+    return isOver ? null : { phase, reason: problem ?? undefined };
   });
 }
 

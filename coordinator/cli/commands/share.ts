@@ -111,7 +111,7 @@ async function followNextPlan(run: Run, volume: string, earlier: readonly string
   let next: string | undefined;
   await follow(run, async () => {
     next = (await plansFor(run, volume)).find((id) => !earlier.includes(id));
-    return { step: `waiting to update the shares of ${volume}`, detail: '', isOver: next !== undefined };
+    return next === undefined ? { phase: `waiting to update the shares of ${volume}` } : null;
   });
   if (next !== undefined) await followPlan(run, next);
 }
@@ -199,7 +199,7 @@ async function untilReady(run: Run, share: ShareView): Promise<ShareView> {
         `\n${share.name} is stored, and set up as soon as this is possible. You can end this command with Ctrl-C.\n`,
       );
     }
-    return { step: `setting up ${share.name}`, detail: reason ?? problem ?? '', isOver };
+    return isOver ? null : { phase: `setting up ${share.name}`, reason: reason ?? problem ?? undefined };
   });
   return last;
 }

@@ -23,12 +23,14 @@ export async function runMortar(
     url,
     token,
     width = null,
+    height = null,
     env = {},
     answer,
   }: {
     url?: string;
     token?: string;
     width?: number | null;
+    height?: number | null;
     env?: Record<string, string>;
     answer?: string | undefined;
   } = {},
@@ -39,7 +41,7 @@ export async function runMortar(
   await withEnvironment({ MORTAR_URL: url, MORTAR_TOKEN: token, ...env }, () =>
     runCommandLine(args, {
       width,
-      height: null,
+      height,
       ...(answer !== undefined && { ask: async () => answer }),
       write: (part) => void stdout.push(part),
       complain: (part) => void stderr.push(part),

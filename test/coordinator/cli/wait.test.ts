@@ -11,7 +11,12 @@ import { waitByDefault } from '../../../coordinator/cli/follow.ts';
 import { runMortar } from './run-mortar.ts';
 
 const GiB = 1024 ** 3;
-const step = (index: number, status: string) => ({ index, description: `do ${index}`, progress: { status } });
+const step = (index: number, status: string, kind = `kind-${index}`) => ({
+  index,
+  description: `do ${index}`,
+  step: { kind },
+  progress: { status },
+});
 const job = {
   ...{ stepIndex: 1, startedAt: 0, files: 3, bytes: 10 * GiB, pending: null },
   ...{ share: 0.5, bytesPerSecond: GiB, timeLeftMs: 10_000, isEstimated: true },
@@ -37,14 +42,15 @@ let server: Server;
 afterEach(() => void server.closeAllConnections());
 
 /** Starts a coordinator that answers with what `answer` returns for the method and path of a request. */
-async function serve(answer: (request: string) => unknown): Promise<string> {
+async function serve(answer: (request: string, query: URLSearchParams) => unknown): Promise<string> {
   server = createServer((request, response) => {
     response.setHeader('server', 'mortar');
+    const { pathname, searchParams } = new URL(request.url ?? '', 'http://localhost');
     if (request.url === '/v1/events') {
       response.writeHead(200, { 'content-type': 'text/event-stream' });
       const timer = setInterval(() => response.write('event: changed\n\n'), 10);
       response.on('close', () => clearInterval(timer));
-    } else response.end(JSON.stringify(answer(`${request.method} ${request.url?.split('?')[0]}`)));
+    } else response.end(JSON.stringify(answer(`${request.method} ${pathname}`, searchParams)));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -56,15 +62,38 @@ function oneByOne<T>(answers: readonly T[]): () => T | undefined {
   return () => (left.length > 1 ? left.shift() : left[0]);
 }
 
-test('it tells each step with the time left, then the result', async () => {
+test('it tells each step, then the result', async () => {
   const next = oneByOne([...running, ...running.slice(1), { ...plan, status: 'done', steps: [] }]);
   const url = await serve((request) => (request.startsWith('POST') ? running[0] : next()));
   expect(await runMortar(['plan', 'approve', plan.id, '--hash', 'a', '--wait'], { url })).toEqual({
     code: 0,
     stdout: 'grow-films-1: done (expand films, 100 GiB → 200 GiB)\n',
-    stderr:
-      'step 1 of 2: do 0\nstep 2 of 2: [#####-----]  50% about 10s left, 3 files and 10 GiB moved, 1 GiB/s\n',
+    stderr: 'step 1 of 2: do 0\nstep 2 of 2: do 1\n',
   });
+});
+
+test('steps of the same kind are one phase', async () => {
+  const kinds = ['make-directory', 'make-directory', 'make-directory', 'add-bricks'];
+  const at = (current: number) => ({
+    ...plan,
+    status: current < kinds.length ? 'running' : 'done',
+    steps: kinds.map((kind, index) => step(index, index < current ? 'done' : 'waiting', kind)),
+  });
+  const url = await serve(oneByOne([0, 1, 2, 3, 4].map(at)));
+  expect((await runMortar(['wait', plan.id], { url })).stderr).toBe(
+    'steps 1 to 3 of 4: do 0, and 2 more like it\nstep 4 of 4: do 3\n',
+  );
+});
+
+test('a terminal keeps the phases, and has the time left in a line that changes', async () => {
+  const url = await serve(oneByOne([...running, { ...plan, status: 'done', steps: [] }]));
+  const { stderr } = await runMortar(['wait', plan.id], { url, width: 100, height: 24 });
+  expect(stderr.split('\r\u001b[K')).toEqual([
+    '',
+    'step 1 of 2: do 0\n',
+    'step 2 of 2: do 1\n  step 2 of 2: [#####-----]  50% about 10s left, 3 files and 10 GiB moved, 1 GiB/s',
+    '',
+  ]);
 });
 
 test('a plan that fails ends with 2 and its reason, also as JSON', async () => {
@@ -135,22 +164,30 @@ test.each([
   expect(`${ended.stdout}${ended.stderr}`.includes('Attempt 2')).toBe(isKnown);
 });
 
-test('apply waits until the cluster is as declared', async () => {
+test('apply tells each plan and the result, but no passing finding', async () => {
   const file = join(await mkdtemp(join(tmpdir(), 'mortar-wait-')), 'cluster.toml');
   await writeFile(file, '[[servers]]\nname = "gluster1"\naddress = "10.0.0.1"\n');
   const next = oneByOne([
     { differences: [{ subject: 'films', sentence: 'films is missing' }] },
+    { differences: [{ subject: 'films', sentence: 'films is missing' }] },
+    { differences: [{ subject: 'films', sentence: 'films is missing' }] },
+    { differences: [{ subject: 'web1', sentence: 'films is being mounted' }] },
     { differences: [] },
   ]);
-  const url = await serve((request) => {
+  const own = running.map((each) => ({ ...each, purpose: 'create films', approvedBy: 'declaration' }));
+  const open = oneByOne([[], own, own, []]);
+  const view = oneByOne(own);
+  const work = [{ sentence: 'create films', steps: [], waitsFor: ['gluster2 cannot resolve gluster1'] }];
+  const url = await serve((request, query) => {
     if (request === 'GET /v1/cluster/diff') return next();
-    if (request === 'GET /v1/plans') return { items: [], next: null };
-    return { changes: [], work: [], hash: 'a', refusals: [] };
+    if (request === 'GET /v1/plans') return { items: query.has('open') ? open() : [], next: null };
+    if (request.startsWith('GET /v1/plans/')) return view();
+    return { changes: [], work, hash: 'a', refusals: [] };
   });
   expect(await runMortar(['apply', '-f', file, '--wait'], { url })).toEqual({
     code: 0,
-    stdout: 'No changes.\n',
-    stderr: '1 difference left: films is missing\n',
+    stdout: '* create films\n',
+    stderr: 'waiting for the hosts\ncreate films\nThe cluster is as declared.\n',
   });
   await rm(dirname(file), { recursive: true });
 });

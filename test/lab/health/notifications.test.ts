@@ -136,6 +136,7 @@ describeLab('the messages of a cluster with standby coordinators', () => {
       .sh(`mortar disk add ${disks} --yes --wait 2>&1`, { timeoutMs: limitMs });
     await annotate(output);
     expect(output).toMatch(/The slot gluster3:\S+ is ready\.\n$/);
+    expect(output).not.toMatch(/systemctl|Reason:|differences? left/);
     await annotate(`Messages after disk add: ${received.length}`);
     await send('PUT', 'volumes/films/policy', { ...eagerPolicy(6), holdSeconds: 15 });
     for (const server of servers) await server.fillFilesystem(slot, 160 * mebibyte);
