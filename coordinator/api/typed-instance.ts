@@ -57,7 +57,7 @@ type Method = 'get' | 'post' | 'put' | 'patch' | 'delete';
 type AddRoute<M extends Method> = <Url extends string, Params, Query, Body, Response>(
   url: Url,
   route: Route<Params, Query, Body, Response>,
-) => NoInfer<{ method: Uppercase<M>; url: Url; response: Response }>;
+) => NoInfer<{ method: Uppercase<M>; url: Url; body: Body | undefined; response: Response }>;
 
 /** Returns the functions that add routes to `api`, in the section `tag` of the OpenAPI document. */
 export function routesOf(api: Api, tag: string): { [M in Method]: AddRoute<M> } {
@@ -72,7 +72,7 @@ export function routesOf(api: Api, tag: string): { [M in Method]: AddRoute<M> } 
         config: { isShared, neededRole: role },
       };
       api.route({ ...options, method, url, schema: { ...schema, tags: [tag] } } as RouteOptions);
-      return { method, url, response: schema.response };
+      return { method, url, body: schema.body, response: schema.response };
     };
   }
   return {

@@ -2,7 +2,7 @@
 // coordinator. Responses have the types of the API's views, but a field may be missing in that of an older coordinator.
 import { type ErrorCode, errorCodes, MortarError } from '../../shared/lib/errors.ts';
 import { pathOf } from '../../shared/lib/json-pointer.ts';
-import type { AnswerOf, ChangeMethod, ItemOf, PathOf } from '../api/contract.ts';
+import type { AnswerOf, BodyOf, ChangeMethod, ItemOf, PathOf } from '../api/contract.ts';
 import type { Problem } from '../api/errors.ts';
 import { type Answered, exchange, openExchange, type Request } from './exchange.ts';
 import { readAddress, readFingerprint, readToken } from './read-access.ts';
@@ -34,7 +34,7 @@ export interface Client {
   send<M extends ChangeMethod, Path extends PathOf<M>>(
     method: M,
     path: Path,
-    body?: unknown,
+    body: NoInfer<BodyOf<M, Path>>,
     query?: Query,
   ): Promise<AnswerOf<M, Path>>;
   /**

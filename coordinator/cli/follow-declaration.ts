@@ -82,6 +82,6 @@ export async function followDeclaration(
 async function whyNoPlanStarts({ client }: Run): Promise<string[]> {
   const { cluster } = await client.get('/v1/cluster/declared');
   if (cluster === null) return [];
-  const { work } = await client.send('POST', '/v1/cluster/declared/preview', { cluster });
+  const { work } = await client.send('POST', '/v1/cluster/declared/preview', { cluster, remove: [] });
   return [...new Set(work.flatMap(({ waitsFor }) => waitsFor))].slice(0, mostReasons);
 }

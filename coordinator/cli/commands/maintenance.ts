@@ -58,7 +58,7 @@ export function addMaintenanceCommand(program: MortarCommand): void {
       if (options.end === true) return show(run, await run.client.send('DELETE', path, {}));
       const { maintenance } = await run.client.get(path);
       if (options.done === true) {
-        const body = { server: server ?? maintenance?.server ?? '', isDone: true };
+        const body = { server: server ?? maintenance?.server ?? '', isDone: true } as const;
         if (body.server === '') throw new MortarError('conflict', 'no server is in maintenance');
         return show(run, await run.client.send('PATCH', path, body));
       }

@@ -1,5 +1,6 @@
 // `mortar plan show|approve|pause|resume|cancel|wait ID`: shows a plan or changes its state. Without one of these words, it is `mortar plans`.
 
+import type { BodyOf } from '../../api/contract.ts';
 import { chooseLosses } from '../confirm-risks.ts';
 import { fold } from '../fold.ts';
 import { followPlan } from '../follow-plan.ts';
@@ -51,7 +52,7 @@ async function change(
   run: Run,
   id: string,
   verb: 'approve' | 'cancel' | 'pause' | 'resume',
-  body: object,
+  body: BodyOf<'POST', `/v1/plans/${string}/${typeof verb}`>,
 ): Promise<void> {
   const plan = await run.client.send('POST', `${planPath(id)}/${verb}`, body);
   // Not on standard output, which programs read.

@@ -4,7 +4,7 @@ import { Option } from 'commander';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
 import type { Verdict } from '../../../shared/model/policy/decision.ts';
 import { describeDecision, furtherReasons } from '../../../shared/model/volume/volume-words.ts';
-import type { PlanningPath } from '../../api/contract.ts';
+import type { BodyOf, PlanningPath } from '../../api/contract.ts';
 import type { PreviewView } from '../../api/views/plan-view.ts';
 import { renderCandidates } from '../candidates.ts';
 import { followPlan } from '../follow-plan.ts';
@@ -12,6 +12,7 @@ import type { MortarCommand } from '../mortar-command.ts';
 import { renderChoices, renderDetails } from '../render-guidance.ts';
 import { renderRisks } from '../render-risks.ts';
 import { renderStakes } from '../render-stakes.ts';
+import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
 import { describeSharing, ordinal } from '../wording.ts';
 import { renderBalance } from './balance.ts';
@@ -42,17 +43,31 @@ export function withPlanOptions(command: MortarCommand): MortarCommand {
  * Shows the preview of the plan that `path` makes of `wanted`, and creates the plan unless this is a dry run. If no plan is possible or an
  * obstacle prevents it, nothing is created and the command exits with 2.
  */
-export async function showPreview(command: MortarCommand, path: PlanningPath, wanted: object): Promise<void> {
+export async function showPreview<Path extends PlanningPath>(
+  command: MortarCommand,
+  path: Path,
+  wanted: NoInfer<BodyOf<'POST', Path>>,
+): Promise<void> {
   const { dryRun, wait } = command.opts<PlanOptions>();
   const run = await command.openRun(wait);
-  let preview = await run.client.send('POST', path, wanted);
+  let preview = await requestPlan(run, path, wanted);
   const isPossible = preview.plan !== null && preview.decision.kind === 'proposed';
   if (isPossible && dryRun !== true) {
-    preview = await run.client.send('POST', path, { ...wanted, propose: true });
+    preview = await requestPlan(run, path, wanted, true);
   }
   run.show(preview, renderPreview);
   if (!isPossible) run.terminal.exitWith(2);
   else if (wait === true && preview.proposed !== null) await followPlan(run, preview.proposed.id);
+}
+
+/** Returns the preview of a plan. `propose` also creates the plan. */
+export function requestPlan(
+  { client }: Run,
+  path: PlanningPath,
+  wanted: BodyOf<'POST', PlanningPath>,
+  propose?: true,
+): Promise<PreviewView> {
+  return client.send('POST', path, { ...wanted, propose });
 }
 
 /** Returns a decision with the reasons that its sentence does not name. */

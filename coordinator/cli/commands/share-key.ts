@@ -29,7 +29,7 @@ export function addShareKeyCommands(share: MortarCommand): void {
   waitByDefault(group.apiCommand('revoke <share> <key>', 'Revoke a key'), 'it is invalid').apiAction(
     async (run, name: string, key: string, options: { wait: boolean }) => {
       const path = `${sharePath(name)}/keys/${encodeURIComponent(key)}` as const;
-      const changed = await run.client.send('DELETE', path);
+      const changed = await run.client.send('DELETE', path, undefined);
       if (options.wait) await followKey(run, name, 'ended');
       const isValid = !options.wait && changed.s3?.hasNewestKeys === false;
       const still = isValid ? ` It stays valid until the gateway is updated: ${changed.s3?.problem}.` : '';

@@ -1,6 +1,7 @@
 // `mortar share create|resize|allow|delete`: changes shares, and waits until clients can use them.
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { readListOf } from '../../../shared/lib/read-value.ts';
+import type { ShareRequest } from '../../api/contract.ts';
 import type { SharePreviewView, ShareView } from '../../api/views/share-view.ts';
 import { confirmRisks, yesHelp } from '../confirm-risks.ts';
 import { follow, waitByDefault } from '../follow.ts';
@@ -55,7 +56,7 @@ export function addShareCommand(program: MortarCommand): void {
       };
       // Only with this option, the share may exist: a declared one whose directory has files.
       const before = useFiles ? await run.client.list('/v1/shares') : [];
-      const created = await request(run, 'create', name, body);
+      const created = await request(run, { name, create: body });
       if (created === null) return;
       const share = wait ? await untilReady(run, created) : created;
       if (share.state !== 'failed' || before.some((each) => each.name === name)) return show(run, share);
@@ -89,7 +90,7 @@ export function addShareCommand(program: MortarCommand): void {
       const run = await command.openRun(wait);
       const before = wait === true ? await run.client.get(sharePath(name)) : null;
       const earlier = before === null ? [] : await plansFor(run, before.volume);
-      const deleted = await request(run, 'delete', name, { deleteFiles });
+      const deleted = await request(run, { name, delete: { deleteFiles } });
       if (deleted === null) return;
       run.show(deleted, ({ volume }) =>
         deleteFiles
@@ -128,23 +129,20 @@ function withPreview(command: MortarCommand): MortarCommand {
 }
 
 /** Requests a change after its risks are confirmed, or warns of them. Returns null after a dry run. */
-async function request(
-  run: Run,
-  kind: 'create' | 'change' | 'delete',
-  name: string,
-  settings: object,
-): Promise<ShareView | null> {
+async function request(run: Run, wanted: ShareRequest): Promise<ShareView | null> {
   const { client, command, terminal } = run;
-  const look = () => client.send('POST', '/v1/share-preview', { name, [kind]: settings });
+  const { name, create } = wanted;
+  const look = () => client.send('POST', '/v1/share-preview', wanted);
   if (command.opts<{ dryRun?: true }>().dryRun === true) {
     run.show(await look(), (preview) => renderPreview(name, preview));
     return null;
   }
   const shown = await confirmRisks(run, () => look().catch(ignoreInvalid));
-  const body = { ...settings, shown };
-  const changed = await (kind === 'create'
-    ? client.send('POST', '/v1/shares', { name, ...body })
-    : client.send(kind === 'change' ? 'PATCH' : 'DELETE', sharePath(name), body));
+  const changed = await (create !== undefined
+    ? client.send('POST', '/v1/shares', { name, ...create, shown })
+    : wanted.delete === undefined
+      ? client.send('PATCH', sharePath(name), { ...wanted.change, shown })
+      : client.send('DELETE', sharePath(name), { ...wanted.delete, shown }));
   const unseen = shown === undefined ? (changed.risks ?? []) : [];
   // The result says that files are deleted.
   for (const { code, sentence } of unseen) if (code !== 'files-deleted') warn(terminal, sentence);
@@ -165,8 +163,8 @@ function renderPreview(name: string, { allow, steps, risks, hash }: SharePreview
   return `${lines.map(printable).join('\n')}\n${renderRisks(risks)}To apply exactly this, replace --dry-run with: --shown ${hash}\n`;
 }
 
-async function change(run: Run, name: string, body: object): Promise<void> {
-  const changed = await request(run, 'change', name, body);
+async function change(run: Run, name: string, body: ShareRequest['change']): Promise<void> {
+  const changed = await request(run, { name, change: body });
   if (changed === null) return;
   show(run, run.command.opts<{ wait: boolean }>().wait ? await untilReady(run, changed) : changed);
 }

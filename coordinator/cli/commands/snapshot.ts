@@ -7,7 +7,7 @@ export function addSnapshotCommand(program: MortarCommand): void {
   const group = program.command('snapshot').description('Create or delete a snapshot of a volume');
   addSnapshotList(group, 'list');
 
-  const add = (usage: string, summary: string, goal: string): MortarCommand =>
+  const add = (usage: string, summary: string, goal: `${'create' | 'delete'}-snapshot`): MortarCommand =>
     group
       .apiCommand(usage, summary)
       .option('--dry-run', 'Show the plan without carrying it out')

@@ -2,7 +2,7 @@
 import { Option } from 'commander';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { atTime } from '../../../shared/lib/time.ts';
-import { accessRoles, mostLifeSeconds } from '../../../shared/model/access-roles.ts';
+import { type AccessRole, accessRoles, mostLifeSeconds } from '../../../shared/model/access-roles.ts';
 import type { NewTokenView, TokenView } from '../../api/views/token-view.ts';
 import type { List } from '../list/list.ts';
 import { type MortarCommand, oneOf } from '../mortar-command.ts';
@@ -17,7 +17,7 @@ export function addTokenCommands(program: MortarCommand): void {
     .apiCommand('create <name>', 'Create a token for a person or a program')
     .addOption(oneOf(new Option('--role <role>', 'Role of the token'), accessRoles).default(accessRoles[0]))
     .option('--ttl <duration>', 'Lifetime', '90d')
-    .apiAction(async (run, name: string, { role, ttl }: { role: string; ttl: string }) => {
+    .apiAction(async (run, name: string, { role, ttl }: { role: AccessRole; ttl: string }) => {
       const body = { name, role, lifeSeconds: readLifetime(ttl, mostLifeSeconds) };
       run.show(await run.client.send('POST', '/v1/tokens', body), describeNewToken);
     });
@@ -28,7 +28,10 @@ export function addTokenCommands(program: MortarCommand): void {
 
   token.apiCommand('revoke <id>', 'Revoke a token').apiAction(async (run, id: string) => {
     const path = `/v1/tokens/${encodeURIComponent(id)}` as const;
-    run.show(await run.client.send('DELETE', path), ({ name }) => `The token of ${name} is revoked.\n`);
+    run.show(
+      await run.client.send('DELETE', path, undefined),
+      ({ name }) => `The token of ${name} is revoked.\n`,
+    );
   });
 }
 

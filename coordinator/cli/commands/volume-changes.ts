@@ -12,7 +12,7 @@ interface Options {
   readonly onto?: string;
   readonly subvolume?: string;
   readonly layoutOnly?: true;
-  readonly throttle?: string;
+  readonly throttle?: (typeof throttles)[number];
   readonly from?: string;
 }
 

@@ -3,7 +3,6 @@
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { readList } from '../../../shared/lib/read-value.ts';
 import { atTime } from '../../../shared/lib/time.ts';
-import type { PlanningPath } from '../../api/contract.ts';
 import type { DeletedVolumeView } from '../../api/views/deleted-volume-view.ts';
 import type { PreviewView } from '../../api/views/plan-view.ts';
 import { confirmRisks, yesHelp } from '../confirm-risks.ts';
@@ -78,7 +77,7 @@ export function addVolumeCommand(program: MortarCommand): void {
     .action((name: string, { id }: { id?: string }, command: MortarCommand) =>
       carryOut(
         command,
-        pathOf(name, 'deleted-volumes'),
+        `/v1/deleted-volumes/${encodeURIComponent(name)}/plans`,
         { goal: 'purge-volume', id, confirm: name },
         askForName,
       ),
@@ -99,8 +98,8 @@ const deletedList: List<DeletedVolumeView> = {
   empty: 'No deleted volume has bricks left.\n',
 };
 
-function pathOf(name: string, list: 'volumes' | 'deleted-volumes' = 'volumes'): PlanningPath {
-  return `/v1/${list}/${encodeURIComponent(name)}/plans`;
+function pathOf(name: string): `/v1/volumes/${string}/plans` {
+  return `/v1/volumes/${encodeURIComponent(name)}/plans`;
 }
 
 function countIn(text: string): number {

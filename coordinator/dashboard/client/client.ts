@@ -1,5 +1,5 @@
 // Sends requests to the coordinator's API with the token of the user. The token is deleted when the tab closes.
-import type { AnswerOf, ChangeMethod, PathOf } from '../../api/contract.ts';
+import type { AnswerOf, BodyOf, ChangeMethod, PathOf } from '../../api/contract.ts';
 import type { Problem } from '../../api/errors.ts';
 
 const tokenKey = 'mortar-token';
@@ -47,11 +47,11 @@ export async function ask<T>({ path }: Address<T>): Promise<T> {
 export async function change<M extends ChangeMethod, Path extends PathOf<M>>(
   method: M,
   path: Path,
-  body: object = {},
+  body: NoInfer<BodyOf<M, Path>>,
 ): Promise<AnswerOf<M, Path>> {
   const response = await send(path, {
     method,
-    body: JSON.stringify(body),
+    body: JSON.stringify(body ?? {}),
     signal: AbortSignal.timeout(patienceMs),
     // An unknown name in a change is an error.
     headers: { 'content-type': 'application/json', prefer: 'handling=strict' },

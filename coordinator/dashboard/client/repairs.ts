@@ -3,23 +3,18 @@
 import { respell } from '../../../shared/model/command-nouns.ts';
 import type { FindingAction } from '../../../shared/model/findings/action.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
-import type { PlanningPath } from '../../api/contract.ts';
-import type { PlanRequestBody, ServerPlanRequestBody } from '../../api/views/plan-request.ts';
+import type { BodyOf, PlanningPath } from '../../api/contract.ts';
 import { linkTo } from './route.ts';
 import { linkToTab } from './volume-tabs.ts';
 
-/** The body of the request, with plain strings as names. */
-interface Body {
-  readonly goal?: PlanRequestBody['goal'] | ServerPlanRequestBody['goal'] | 'purge-volume';
-  readonly [field: string]: unknown;
-}
+type BodyFor<List extends string> = BodyOf<'POST', `/v1/${List}/${string}/plans`>;
 
 /** A plan that can be previewed. */
-export interface PlanChoice {
-  readonly label: string;
-  readonly path: PlanningPath;
-  readonly wanted: Body;
-}
+export type PlanChoice = { readonly label: string } & WithBody<PlanningPath>;
+
+type WithBody<Path extends PlanningPath> = Path extends unknown
+  ? { readonly path: Path; readonly wanted: BodyOf<'POST', Path> }
+  : never;
 
 interface Link {
   readonly label: string;
@@ -40,7 +35,7 @@ export function replacementFor(volume: string, brick: string): PlanChoice {
   return planFor(volume, 'Replace brick …', { goal: 'replace-brick', brick: name });
 }
 
-export function planFor(volume: string, label: string, wanted: Body): PlanChoice {
+export function planFor(volume: string, label: string, wanted: BodyFor<'volumes'>): PlanChoice {
   return { label, path: `/v1/volumes/${encodeURIComponent(volume)}/plans`, wanted };
 }
 
@@ -49,7 +44,7 @@ export function repairPlanFor(
   code: string,
   subject: string,
   label = 'Repair …',
-  chosen: Body = {},
+  chosen: Omit<BodyFor<'findings'>, 'subject'> = {},
 ): PlanChoice {
   return { label, path: `/v1/findings/${code}/plans`, wanted: { subject, ...chosen } };
 }
@@ -58,7 +53,7 @@ export function retirePlanFor(server: string): PlanChoice {
   return serverPlanFor(server, 'Retire server …', { goal: 'retire' });
 }
 
-function serverPlanFor(server: string, label: string, wanted: Body): PlanChoice {
+function serverPlanFor(server: string, label: string, wanted: BodyFor<'servers'>): PlanChoice {
   return { label, path: `/v1/servers/${encodeURIComponent(server)}/plans`, wanted };
 }
 

@@ -76,8 +76,7 @@ function Changes({ share }: { share: ShareView }) {
         Change
       </button>
       <ShareAction
-        kind="delete"
-        name={share.name}
+        wanted={{ name: share.name, delete: {} }}
         question={`Delete ${share.name}? Its files are kept in ${share.volume}.`}
         onDone={() => location.assign(linkTo('shares'))}
       >

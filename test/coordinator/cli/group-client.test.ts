@@ -24,6 +24,6 @@ test('a read is repeated once and a change never, and a hanging or foreign addre
     {},
   );
   await expect(client.get('/v1/cluster')).rejects.toThrow(failing);
-  await expect(client.send('POST', '/v1/backups')).rejects.toThrow('may or may not have been made');
+  await expect(client.send('POST', '/v1/backups', {})).rejects.toThrow('may or may not have been made');
   expect(methods).toEqual(['GET', 'GET', 'POST']);
 });

@@ -233,8 +233,8 @@ describeLab('the messages of a cluster with standby coordinators', () => {
         'is online and healed',
       ].map((phase) => expect.stringMatching(`^\\w+  ${name} ${phase}`)),
     );
-    // Indented lines are effects. Whether a server has to wait for its turn depends on the heals.
-    expect(events.filter((line) => !/^ {2}- |must not go offline yet/.test(line))).toEqual([
+    // Indented lines are effects. Whether the other two lines appear depends on the heals, and on when the server is asked.
+    expect(events.filter((line) => !/^ {2}- |must not go offline yet|the work on \S+ is done/.test(line))).toEqual([
       ...phases.slice(0, -1),
       'The maintenance is complete.',
     ]);

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { AccessRole } from '../../../../shared/model/access-roles.ts';
-import type { AnswerOf, ChangeMethod, PathOf } from '../../../api/contract.ts';
+import type { AnswerOf, BodyOf, ChangeMethod, PathOf } from '../../../api/contract.ts';
 import { useMay } from '../../client/caller.ts';
 import { asRefusal, change } from '../../client/client.ts';
 import { mostRows, save } from '../../client/csv.ts';
@@ -11,7 +11,6 @@ interface Props<M extends ChangeMethod, Path extends PathOf<M>> {
   /** Default: POST. */
   readonly method?: M;
   readonly path: Path;
-  readonly body?: object;
   /** The required role. Other callers do not see the button. */
   readonly needs?: AccessRole;
   /** `main` for the usual action, `grave` for one that cannot be undone. */
@@ -25,6 +24,9 @@ interface Props<M extends ChangeMethod, Path extends PathOf<M>> {
   readonly children: ComponentChildren;
 }
 
+/** The body may be left out if it can be empty. */
+type WithBody<Body> = Record<never, never> extends Body ? { readonly body?: Body } : { readonly body: Body };
+
 /** Requests a change. */
 export function Action<Path extends PathOf<M>, M extends ChangeMethod = 'POST'>({
   method = 'POST' as M,
@@ -36,7 +38,7 @@ export function Action<Path extends PathOf<M>, M extends ChangeMethod = 'POST'>(
   isDisabled = false,
   onDone,
   children,
-}: Props<M, Path>) {
+}: Props<M, Path> & NoInfer<WithBody<BodyOf<M, Path>>>) {
   const { isBusy, alert, setProblem, attempt } = useAttempt();
   const [isOpen, setOpen] = useState(false);
   // The reason was about another request.
@@ -46,7 +48,7 @@ export function Action<Path extends PathOf<M>, M extends ChangeMethod = 'POST'>(
   function act(): void {
     setOpen(false);
     void attempt(async () => {
-      const answer = await change(method, path, body);
+      const answer = await change(method, path, body as BodyOf<M, Path>);
       onDone?.(answer);
     });
   }

@@ -73,7 +73,7 @@ function PreviewCard({ choice, first, onClose }: CardProps) {
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const [isOutdated, setOutdated] = useState(false);
   const [typed, setTyped] = useState('');
-  const needsName = isDeletion(wanted.goal);
+  const needsName = 'goal' in wanted && isDeletion(wanted.goal);
 
   async function choose(chosen: Record<string, unknown>): Promise<void> {
     const body = { ...choice.wanted, ...chosen };
@@ -101,7 +101,7 @@ function PreviewCard({ choice, first, onClose }: CardProps) {
       ) : (
         <>
           {plan.balance === undefined ? (
-            !isDeletion(wanted.goal) && <PlanEffect {...plan} timeToFull={timeToFull} />
+            !needsName && <PlanEffect {...plan} timeToFull={timeToFull} />
           ) : (
             <BalanceTable balance={plan.balance} />
           )}

@@ -1,5 +1,6 @@
 // Turns blank disks into slots, after a preview that names each disk that is formatted.
 import { useEffect, useState } from 'preact/hooks';
+import type { BodyOf } from '../../../api/contract.ts';
 import type { AddedDisksView } from '../../../api/views/disk-view.ts';
 import { asRefusal, change, Refusal } from '../../client/client.ts';
 import { DeclaredChanges } from '../cluster/cluster-file.tsx';
@@ -87,7 +88,7 @@ function reveal(card: HTMLElement | null): void {
 }
 
 /** Null until the answer to exactly this request has arrived. */
-function usePreview(wanted: object): AddedDisksView | Refusal | null {
+function usePreview(wanted: BodyOf<'POST', '/v1/disks/preview'>): AddedDisksView | Refusal | null {
   const request = JSON.stringify(wanted);
   const [last, setLast] = useState<{ request: string; answer: AddedDisksView | Refusal } | null>(null);
   useEffect(() => {

@@ -1,34 +1,32 @@
 // A button that creates, changes or deletes a share. It previews the change first, and asks if that has risks.
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import type { ShareRequest } from '../../../api/contract.ts';
 import type { SharePreviewView } from '../../../api/views/share-view.ts';
 import { change } from '../../client/client.ts';
 import { useAttempt } from '../forms/action.tsx';
 import { Risks } from '../plans/risks.tsx';
 
-const methods = { create: 'POST', change: 'PATCH', delete: 'DELETE' } as const;
-
 interface Props {
-  readonly kind: keyof typeof methods;
-  readonly name: string;
-  readonly settings?: object;
+  readonly wanted: ShareRequest;
   /** Asks this even without risks. */
   readonly question?: string;
   readonly onDone: () => void;
   readonly children: ComponentChildren;
 }
 
-export function ShareAction({ kind, name, settings = {}, question, onDone, children }: Props) {
+export function ShareAction({ wanted, question, onDone, children }: Props) {
   const { isBusy, alert, attempt } = useAttempt();
   const [shown, setShown] = useState<(SharePreviewView & { readonly request: string }) | null>(null);
-  const wanted = { name, [kind]: settings };
   const request = JSON.stringify(wanted);
 
   async function send(hash: string): Promise<void> {
     setShown(null);
-    const body = { ...settings, shown: hash };
-    if (kind === 'create') await change(methods[kind], '/v1/shares', { ...body, name });
-    else await change(methods[kind], `/v1/shares/${name}`, body);
+    const { name, create } = wanted;
+    if (create !== undefined) await change('POST', '/v1/shares', { ...create, name, shown: hash });
+    else if (wanted.delete === undefined)
+      await change('PATCH', `/v1/shares/${name}`, { ...wanted.change, shown: hash });
+    else await change('DELETE', `/v1/shares/${name}`, { ...wanted.delete, shown: hash });
     onDone();
   }
 
@@ -43,7 +41,7 @@ export function ShareAction({ kind, name, settings = {}, question, onDone, child
       <span class="action">
         <button
           type="button"
-          class={kind === 'delete' ? 'grave' : 'main'}
+          class={wanted.delete === undefined ? 'main' : 'grave'}
           disabled={isBusy}
           onClick={() => void attempt(look)}
         >

@@ -42,14 +42,10 @@ export function ShareForm({ existing, onClose }: Props) {
     ...(clients !== before.clients && { allow: settings.allow }),
     ...(nfs !== before.nfs && { nfs: settings.nfs }),
   };
-  const request =
+  const wanted =
     existing === null
-      ? {
-          kind: 'create' as const,
-          name: name.trim(),
-          settings: { ...settings, volume, s3: objects === 'yes' },
-        }
-      : { kind: 'change' as const, name: existing.name, settings: changes };
+      ? { name: name.trim(), create: { ...settings, volume, s3: objects === 'yes' } }
+      : { name: existing.name, change: changes };
   return (
     <form class="entries" onSubmit={(event) => event.preventDefault()}>
       <h2>{existing === null ? 'Create share' : `Change ${existing.name}`}</h2>
@@ -70,7 +66,7 @@ export function ShareForm({ existing, onClose }: Props) {
       />
       <ChoiceField label="NFS" value={nfs} choices={yesNo} onChange={setNfs} />
       <div class="actions">
-        <ShareAction {...request} onDone={onClose}>
+        <ShareAction wanted={wanted} onDone={onClose}>
           {existing === null ? 'Create share' : 'Save share'}
         </ShareAction>
         <button type="button" onClick={onClose}>

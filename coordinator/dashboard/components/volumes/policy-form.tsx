@@ -110,7 +110,10 @@ export function PolicyForm({ volume, policy, settings }: Props) {
   );
 }
 
-function previewOf(volume: string | null, settings: object): Promise<PolicyPreviewView | Refusal> {
+function previewOf(
+  volume: string | null,
+  settings: Record<string, string>,
+): Promise<PolicyPreviewView | Refusal> {
   return change('POST', '/v1/policy-preview', { volume, settings }).catch(asRefusal);
 }
 
