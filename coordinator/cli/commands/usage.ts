@@ -39,7 +39,7 @@ function renderUsage(usage: UsageView, width: number | null): string {
   const { scannedAt, unscanned, directories, largestFiles, disks } = usage;
   const line = (title: string, text: string): string => `${`${title}:`.padEnd(18)}${text}`;
   const lines = [
-    describeUnscanned(unscanned),
+    describeUnscanned(unscanned, usage.volume),
     scannedAt === null ? null : line('Scanned', `${formatDuration(Math.max(0, Date.now() - scannedAt))} ago`),
     ...amountTitles.map(([key, title]) => line(title, describeAmount(usage[key]))),
     usage.waste ? line(wasteTitle, describeWasteAmount(usage.waste)) : null,

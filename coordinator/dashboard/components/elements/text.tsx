@@ -33,6 +33,16 @@ export function Sentence({ text }: { text: string | null }) {
   );
 }
 
+/** Explains why something is missing, without the weight of a problem. Empty for null. */
+export function Remark({ text }: { text: string | null }) {
+  if (text === null) return null;
+  return (
+    <p class="remark">
+      <Linked text={text} />
+    </p>
+  );
+}
+
 export function Reasons({ of, isLinked }: { of: readonly string[]; isLinked?: boolean }) {
   return <ul class="reasons">{itemsOf(of, isLinked)}</ul>;
 }

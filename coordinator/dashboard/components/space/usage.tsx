@@ -16,7 +16,7 @@ import { Answered } from '../elements/answered.tsx';
 import { Section } from '../elements/headings.tsx';
 import { Ago, Size } from '../elements/quantities.tsx';
 import { Table } from '../elements/table.tsx';
-import { Path, Sentence } from '../elements/text.tsx';
+import { Path, Remark } from '../elements/text.tsx';
 import { sizeColumn } from './space-bar.tsx';
 
 const shownAtOnce = 8;
@@ -27,7 +27,7 @@ export function Usage({ volume }: { volume: string }) {
       <Answered to={useAnswer(questions.usage(volume))}>
         {(usage) => (
           <>
-            <Sentence text={describeUnscanned(usage.unscanned)} />
+            <Remark text={describeUnscanned(usage.unscanned, volume)} />
             {usage.scannedAt !== null && <Scanned usage={usage} />}
           </>
         )}

@@ -10,7 +10,7 @@ import { Badge } from '../elements/badge.tsx';
 import { Section } from '../elements/headings.tsx';
 import { Ago, Duration, Size } from '../elements/quantities.tsx';
 import { Table } from '../elements/table.tsx';
-import { Linked, Path, Sentence } from '../elements/text.tsx';
+import { Linked, Path, Remark, Sentence } from '../elements/text.tsx';
 import { Action } from '../forms/action.tsx';
 import { PlanPreview } from '../plans/plan-preview.tsx';
 import { Progress } from '../plans/progress.tsx';
@@ -35,7 +35,7 @@ export function Scrub({ volume, hasCopies }: { volume: string; hasCopies: boolea
           </p>
         ))}
         {differences.length > 0 && <Differences scrub={scrub} />}
-        {hasCopies && obstacle !== null && <Sentence text={`Cannot scrub: ${obstacle}`} />}
+        {hasCopies && obstacle !== null && <Remark text={`Cannot scrub: ${obstacle}`} />}
         <div class="actions">
           {running === null && obstacle === null && (
             <>

@@ -10,7 +10,7 @@ import { Answered } from '../elements/answered.tsx';
 import { Badge } from '../elements/badge.tsx';
 import { Section } from '../elements/headings.tsx';
 import { Moment } from '../elements/quantities.tsx';
-import { Path, Sentence } from '../elements/text.tsx';
+import { Path, Remark } from '../elements/text.tsx';
 import { PlanPreview } from '../plans/plan-preview.tsx';
 
 export function Snapshots({ volume }: { volume: string }) {
@@ -26,7 +26,7 @@ export function Snapshots({ volume }: { volume: string }) {
             {obstacle === null ? (
               <PlanPreview choices={[planFor(volume, 'Preview snapshot', { goal: 'create-snapshot' })]} />
             ) : (
-              <Sentence text={`Cannot create a snapshot: ${obstacle}`} />
+              <Remark text={`Cannot create a snapshot: ${obstacle}`} />
             )}
             <div>
               {snapshots?.map((snapshot) => (

@@ -110,7 +110,7 @@ export function VolumeStatus({ volume: { name, status } }: Props) {
           ]}
         />
       </div>
-      <small>Only an admin can delete a volume. Its files stay until they are purged.</small>
+      <p class="fine">Only an admin can delete a volume. Its files stay until they are purged.</p>
     </Section>
   );
 }
