@@ -63,7 +63,7 @@ import type { Terminal } from './terminal.ts';
 
 /**
  * Returns the `mortar` command. `parseAsync` runs it. It throws MortarError on failure, and CommanderError where commander would exit.
- * If `first`, the first word that was typed, is a command without verbs, the nouns are left out to save time.
+ * If `first`, the first word that was typed, is a command without verbs, later commands and the nouns are left out to save time.
  */
 export function createProgram(terminal: Terminal, first = ''): Command {
   const program = new MortarCommand('mortar', terminal)
@@ -76,12 +76,15 @@ export function createProgram(terminal: Terminal, first = ''): Command {
     .configureOutput({ writeOut: terminal.write, writeErr: terminal.complain })
     .exitOverride();
   const adders = new Map<string, AddCommands>();
+  const isNoun = Object.hasOwn(commandNouns, first.replace(/s$/, ''));
+  const isEnough = () => !isNoun && adders.has(first);
   for (const add of commands) {
+    if (isEnough()) break;
     const before = program.commands.length;
     add(program);
     for (const command of program.commands.slice(before)) adders.set(command.name(), add);
   }
-  if (!adders.has(first) || Object.hasOwn(commandNouns, first.replace(/s$/, ''))) addNouns(program, adders);
+  if (!isEnough()) addNouns(program, adders);
   for (const group of [program, ...program.commands].filter(({ commands }) => commands.length > 0))
     group.helpCommand('help [command]', 'Show help for a command');
   for (const command of program.commands) {

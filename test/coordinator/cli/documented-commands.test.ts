@@ -59,6 +59,18 @@ test.each(pages)('%s spells commands as noun and verb', (path) => {
   expect(lines.filter((line) => line !== respell(line))).toEqual([]);
 });
 
+test('hints and remedies spell commands as noun and verb', () => {
+  // These have released texts that programs read: the marks in written files, and the field `command` of an action.
+  const released = /privileged\/(configuration\/hosts-block|nfs\/\w+-config)|findings\/action/;
+  const sources = globSync('{agent,coordinator,shared}/**/*.{ts,tsx}', { cwd: root });
+  const lines = sources
+    .filter((path) => !released.test(path))
+    .flatMap(
+      (path) => readFileSync(join(root, path), 'utf8').match(/^(?! *(\/\/|\/?\*)).*mortar .*/gm) ?? [],
+    );
+  expect(lines.filter((line) => line !== respell(line))).toEqual([]);
+});
+
 test.each([
   ['Run `mortar helth`.', 'unknown command'],
   ['    mortar plan aprove ID', 'unknown command'],

@@ -176,5 +176,5 @@ describe('a name that is also a verb', () => {
 });
 
 test('a command without verbs does not build the nouns', () => {
-  expect(commandAt(createProgram(ownTerminal(), 'status'), ['volume', 'grow'])).toBeUndefined();
+  expect(createProgram(ownTerminal(), 'status').commands.map((each) => each.name())).toEqual(['status']);
 });
