@@ -27,7 +27,7 @@ test('one scanned brick of each subvolume is enough', async () => {
 
 test('a subvolume without a scan is unknown, not empty', async () => {
   const text = await usage(['gluster3', 'gluster4']);
-  expect(text).toMatch(/^No complete scan yet of 1 subvolume.* mortar volume usage films --refresh\n/);
+  expect(text).toMatch(/^No complete scan yet of 1 subvolume.* mortar volume usage vol1 --refresh\n/);
   expect(text).toContain('Files: unknown');
   expect(text).toContain('/films at least 20 GiB');
 });
