@@ -140,7 +140,7 @@ export const releasedDeclarations: readonly [
     'mounts.0.on.length',
     1000,
   ],
-  ['a merge in quotes', () => volumesWith(1, '!!merge "<<": {stopped: true}'), 'volumes.0.stopped', true],
+  ['a merge in quotes', () => volumesWith(1, '!!merge "<<": {tags: [ssd]}'), 'volumes.0.tags', ['ssd']],
   [
     'an ordered table',
     () => volumesWith(1, 'options: !!omap [user.a: b]'),
