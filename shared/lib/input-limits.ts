@@ -21,15 +21,18 @@ export const inputLimits = {
 } as const;
 
 /** For reading one YAML text. The parser needs about 1 KiB for each key or list entry. */
+export interface YamlLimits {
+  readonly heapBytes: number;
+  /** Including the wait for other texts. */
+  readonly timeMs: number;
+}
+
 export const yamlLimits = {
-  /** Enough for twice the design size. It fits beside the coordinator within the `MemoryMax` of its unit. */
-  coordinatorHeapBytes: 512 * 1024 ** 2,
+  /** Enough for twice the design size. The heap fits within the `MemoryMax` of its unit, and the API closes a silent connection after 60 s. */
+  coordinator: { heapBytes: 512 * 1024 ** 2, timeMs: 45_000 },
   /** Enough for every valid declaration. */
-  commandHeapBytes: 2048 * 1024 ** 2,
-  timeMs: 300_000,
-  /** Texts that wait, and the one that is being read. */
-  queued: 4,
-} as const;
+  command: { heapBytes: 2048 * 1024 ** 2, timeMs: 300_000 },
+} as const satisfies Record<string, YamlLimits>;
 
 /** Returns the sentence for an input called `name` that has too many bytes. */
 export function describeTooLarge(name: string): string {

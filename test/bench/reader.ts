@@ -11,7 +11,7 @@ const mostRatio = 5;
 
 export const reader: Bench = {
   name: 'reader',
-  question: 'Is the time to read a file linear, and does a refusal cost no more than the largest valid file?',
+  question: 'Is the time to read a file linear, and does a refusal cost no more than a large valid file?',
   async run(say, isShort) {
     const runs = isShort ? 1 : 3;
     const rows: BenchRow[] = [];

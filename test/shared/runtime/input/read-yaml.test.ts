@@ -34,16 +34,19 @@ test('a long text keeps its typed texts, and the lines of its mistakes', async (
   ]);
 });
 
-test('a text that needs too much memory is refused, and the next one is read', async () => {
+test.each([
+  ['32 MiB of memory', { heapBytes: 32 * 1024 ** 2 }],
+  ['1ms', { timeMs: 1 }],
+])('a text that needs more than %s is refused, and the next one is read', async (limit, lower) => {
   const text = times(200, (n) => `k${n}: [${times(1000, () => 'a')}]\n`).join('');
-  await expect(parseSettings('file', text, '', { heapBytes: 32 * 1024 ** 2 })).rejects.toThrow(
-    'file: over the limit of 32 MiB of memory for reading YAML; TOML and JSON need far less',
+  await expect(parseSettings('file', text, '', { ...yamlLimits.command, ...lower })).rejects.toThrow(
+    `file: over the limit of ${limit} for reading YAML; TOML and JSON need far less`,
   );
   expect((await send(long(valid))).statusCode).toBe(200);
 });
 
 test('only a few texts wait', async () => {
-  const waiting = times(yamlLimits.queued, () => parseSettings('file', long(valid), ''));
+  const waiting = times(4, () => parseSettings('file', long(valid), ''));
   expect((await send(long(valid))).json()).toMatchObject({
     status: 429,
     detail: '4 other YAML files are being read; try again later',
