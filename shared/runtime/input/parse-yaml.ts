@@ -84,17 +84,25 @@ function treeOf(reading: Reading): ParsedNode | null {
 function* tokensOf(reading: Reading): Generator<CST.Token> {
   const { text, outline } = reading;
   const parser = new Parser();
+  let entries = 0;
   for (const lexeme of new Lexer().lex(text)) {
     for (const token of parser.next(lexeme)) {
       if (token.type === 'error') throw syntaxError(reading, token.offset, token.message);
       yield token;
     }
-    // Early, because the composer recurses. The stack also has the document and a scalar, and a collection an unfinished item.
+    // Checked early, so that a refusal costs no more than a valid text. The stack also has the document and a scalar, and a collection an
+    // unfinished item.
     const open = parser.stack.at(-1);
     outline.check('depth', parser.stack.length - 2, parser.offset);
     if (open !== undefined && 'items' in open) outline.check('width', open.items.length - 1, parser.offset);
+    if (isMarkOfEntry(lexeme, open)) outline.check('entries', ++entries, parser.offset);
   }
   yield* parser.end();
+}
+
+function isMarkOfEntry(lexeme: string, open: CST.Token | undefined): boolean {
+  if (open?.type === 'block-seq') return lexeme === '-';
+  return open?.type === 'flow-collection' && open.start.source === '[' && lexeme === ',';
 }
 
 function contentOf(
