@@ -1,5 +1,6 @@
 // How the time to read a user's file grows with its size, and what the refusal of a file past a limit costs.
 
+import { readFileSync } from 'node:fs';
 import { readClusterFile } from '../../shared/runtime/cluster-toml.ts';
 import { ConfigError } from '../../shared/runtime/config-file.ts';
 import { parseSettings } from '../../shared/runtime/input/parse-settings.ts';
@@ -55,13 +56,19 @@ async function refuse(text: string): Promise<void> {
     throw new Error('a file past a limit was not refused', { cause: result });
 }
 
-/** The elapsed time for each text, because YAML is read by another process. */
+/** The processor time for each text. */
 async function measure(texts: Iterable<string>, use: (text: string) => Promise<void>): Promise<Samples> {
   const values: number[] = [];
   for (const text of texts) {
-    const before = performance.now();
+    const before = processorMs();
     await use(text);
-    values.push(performance.now() - before);
+    values.push(processorMs() - before);
   }
   return { unit: 'ms', values };
+}
+
+/** Of this process and its ended children, which read YAML. Linux counts in hundredths of a second. */
+function processorMs(): number {
+  const fields = readFileSync('/proc/self/stat', 'utf8').replace(/.*\) /, '').split(' ');
+  return fields.slice(11, 15).reduce((sum, ticks) => sum + 10 * Number(ticks), 0);
 }
