@@ -1,4 +1,5 @@
 // The form of a host in coordinator.toml. Its port has a setting of its own.
+import { isLoopbackAddress } from '../shared/lib/ip-address.ts';
 
 /** A name, also with letters like ü (`*.` only makes sense in certificates), an IPv4 or an IPv6 address. An empty host is as none, and not every address of the machine. */
 export const hostSetting = {
@@ -7,3 +8,8 @@ export const hostSetting = {
   maxLength: 253,
   'x-kind': 'own-address',
 } as const;
+
+/** Whether other hosts cannot reach what listens on `host`. */
+export function isLoopbackHost(host: string): boolean {
+  return host === 'localhost' || isLoopbackAddress(host);
+}

@@ -8,6 +8,7 @@ import { endAtOnce, runDaemon } from '../shared/runtime/lifecycle.ts';
 import { createLogger } from '../shared/runtime/logger.ts';
 import { connectNatsBus } from '../shared/runtime/nats-bus.ts';
 import { createReload } from '../shared/runtime/reload.ts';
+import type { ApiPort } from './api/callers.ts';
 import { readDashboard } from './api/dashboard-files.ts';
 import { openApi } from './api/open-api.ts';
 import { type CoordinatorConfig, readCoordinatorConfig } from './config.ts';
@@ -18,9 +19,9 @@ import { listeningHost } from './link/known-place.ts';
 import { openBus } from './link/open-bus.ts';
 import { createMeters } from './meters.ts';
 import { createTargets } from './notify/create-targets.ts';
-import { commonSettings } from './standby/common-settings.ts';
 import { openGroup } from './standby/members/open-group.ts';
 import { openState } from './standby/members/open-state.ts';
+import { readOwnSettings, readSettings } from './standby/settings/adopted-settings.ts';
 
 const name = 'mortar-coordinator';
 const usage = `usage: mortar-coordinator [--config FILE] | --help | --version
@@ -37,10 +38,12 @@ await runDaemon({
   name,
   log: createLogger({ name, level: 'info' }),
   async start(stack, systemd) {
-    const read = () => readCoordinatorConfig(configPath);
+    const read = () => readSettings(configPath);
+    const written = await readCoordinatorConfig(configPath);
+    const log = createLogger({ name, level: written.log_level });
+    const { store, member } = await openState(written, log, stack);
+    // Only now, because a new state brings its settings.
     const config = await read();
-    const log = createLogger({ name, level: config.log_level });
-    const { store, member } = await openState(config, log, stack);
 
     const {
       access: busAccess,
@@ -55,10 +58,13 @@ await runDaemon({
     const meters = createMeters(bus, dropped);
 
     let { notify } = config;
+    let apiPort: ApiPort | undefined;
     const { leadership, groupRequests, groupQuestions, peerAnswers } = await openGroup({
       ...{ config, authority, member, store, log, stack },
       clock: systemClock,
-      settings: () => commonSettings({ ...config, notify }),
+      running: () => ({ ...config, notify }),
+      readOwn: () => readOwnSettings(configPath),
+      api: () => apiPort,
       stop: () => process.kill(process.pid, 'SIGTERM'),
       onDeposed(error) {
         log.fatal({ error }, 'this coordinator cannot continue, and returns as a follower');
@@ -114,7 +120,10 @@ await runDaemon({
       ownCertificate: async () => certificate,
       onCertificate: coordinator.setCertificate,
       groupRequests,
-      group: member && leadership ? { host: door.host ?? '::', member, leadership, peerAnswers } : undefined,
+      group:
+        member && leadership
+          ? { host: door.host ?? '::', member, leadership, peerAnswers, announce: (port) => (apiPort = port) }
+          : undefined,
     });
     await firstConclusion.promise;
     systemd.notifyStatus(`answers on ${apiUrl}`);

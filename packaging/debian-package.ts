@@ -1,7 +1,7 @@
 // Unpacks a program of a Debian package into a cache of this tree. It is not installed, because that would need root, and would start and
 // enable its service. Shared libraries are added if the machine lacks them.
 import { execFile } from 'node:child_process';
-import { mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 
@@ -9,11 +9,14 @@ const run = promisify(execFile);
 
 /** Maximum number of libraries whose dependencies are checked; more than any program here has. */
 const mostPackages = 40;
+const debianKeys = '/usr/share/keyrings/debian-archive-keyring.gpg';
 
 /** A package, and whether to include the shared libraries that it needs. */
 export interface DebianPackage {
   readonly packageName: string;
   readonly withLibraries: boolean;
+  /** A release of Debian, such as `trixie`, instead of the sources of this machine. */
+  readonly release?: string | undefined;
 }
 
 /**
@@ -40,6 +43,14 @@ async function downloadInto(root: string, scratch: string, wanted: DebianPackage
   const own = ['-o', `Dir::State=${join(scratch, 'state')}`, '-o', `Dir::Cache=${join(scratch, 'cache')}`];
   await mkdir(join(scratch, 'state/lists/partial'), { recursive: true });
   await mkdir(join(scratch, 'cache/archives/partial'), { recursive: true });
+  if (wanted.release !== undefined) {
+    const list = join(scratch, 'sources.list');
+    await writeFile(
+      list,
+      `deb [signed-by=${debianKeys}] http://deb.debian.org/debian ${wanted.release} main\n`,
+    );
+    own.push('-o', `Dir::Etc::SourceList=${list}`, '-o', 'Dir::Etc::SourceParts=-');
+  }
   await run('apt-get', [...own, '--quiet', 'update'], { cwd: scratch });
   const queue = [wanted.packageName];
   const seen = new Set(queue);

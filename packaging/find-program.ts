@@ -13,6 +13,7 @@ interface Program {
   readonly packageName: string;
   /** Where the package installs it. */
   readonly path: string;
+  readonly release?: string;
 }
 
 /**
@@ -40,10 +41,10 @@ async function isExecutable(path: string): Promise<boolean> {
 }
 
 /** Only the program is moved to the cache, in the last step, so parallel or interrupted runs do no harm. */
-async function download({ packageName, path }: Program, target: string): Promise<void> {
+async function download({ packageName, path, release }: Program, target: string): Promise<void> {
   const unpacked = `${target}.${crypto.randomUUID()}.package`;
   try {
-    await unpackDebianPackage({ packageName, withLibraries: false }, unpacked);
+    await unpackDebianPackage({ packageName, release, withLibraries: false }, unpacked);
     await rename(join(unpacked, path), target);
   } catch (cause) {
     const name = basename(path);

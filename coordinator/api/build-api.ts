@@ -20,6 +20,7 @@ import { addDashboardRoutes, type DashboardFile } from './dashboard-files.ts';
 import { completeDocument, documentHead } from './document.ts';
 import { answerClientError, requestPath, sendError, sendProblem } from './errors.ts';
 import { type Forwarding, forwardRequests } from './group/forward-requests.ts';
+import { tellAddresses } from './group/tell-addresses.ts';
 import { guardAccess } from './guard-access.ts';
 import { limitRequests, limitWarnings, type RequestLimits } from './limit-requests.ts';
 import { cacheResponses } from './response-cache.ts';
@@ -125,6 +126,7 @@ export function buildApi({ hostNames = [hostname()], ...options }: ApiOptions): 
     transformObject: (made) => completeDocument('openapiObject' in made ? made.openapiObject : {}),
   });
   guardAccess(api, { ...access, recognise, log });
+  if (access.group !== undefined) tellAddresses(api, access.group);
   if (forwarding !== undefined) forwardRequests(api, forwarding);
   limitRequests(api, access.now, options.limits);
   takeTurns(api);

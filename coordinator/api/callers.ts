@@ -1,14 +1,11 @@
 // Identifies callers. On the unix socket, file permissions control access; on the port, tokens do.
 import type { FastifyRequest } from 'fastify';
 import type { AccessRole } from '../../shared/model/access-roles.ts';
+import type { ApiPort } from '../core/cluster/coordinator-group.ts';
 import type { StoredToken, Tokens } from '../store/tokens.ts';
 import { findToken } from './bearer-tokens.ts';
 
-/** The URL for holders of a token, and the fingerprint of its certificate, which is null without TLS. */
-export interface ApiPort {
-  readonly url: string;
-  readonly fingerprint: string | null;
-}
+export type { ApiPort };
 
 export interface Caller {
   /** The name for the journal and the audit log. */

@@ -4,6 +4,7 @@ import { Server } from 'node:tls';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
 import type { CoordinatorConfig } from '../config.ts';
+import { isLoopbackHost } from '../host-setting.ts';
 import type { GroupRequests } from '../standby/group-requests.ts';
 import type { Store } from '../store/open-store.ts';
 import { type ApiOptions, buildApi } from './build-api.ts';
@@ -41,7 +42,8 @@ export async function openApi(config: CoordinatorConfig['http'], edges: ApiEdges
     log.error({ error }, 'invalid certificate; the API uses the coordinator’s own');
     return edges.ownCertificate();
   });
-  const url = portUrl(config, certificate);
+  const inGroup = edges.group?.member.self.host;
+  const url = portUrl(config, certificate, inGroup);
   const port = { url, fingerprint: certificate?.fingerprint ?? null };
   const access = {
     tokens: store.tokens,
@@ -66,7 +68,7 @@ export async function openApi(config: CoordinatorConfig['http'], edges: ApiEdges
   const api = buildApi({
     ...optionsAt({ kind: 'port', anonymous, port }),
     recognise: recogniseByToken(store.tokens, clock.now, anonymous),
-    hostNames: [hostname(), ...config.names],
+    hostNames: [hostname(), ...config.names, ...(inGroup === undefined ? [] : [inGroup])],
     dashboard,
     ...(certificate && { certificate }),
   });
@@ -74,6 +76,8 @@ export async function openApi(config: CoordinatorConfig['http'], edges: ApiEdges
   // The loopback stays as it is without `host`: only [http.tls] makes it require TLS.
   if (api.server instanceof Server && config.tls === undefined) allowPlainOnLoopback(api.server);
   await listen(api, config);
+  if (inGroup !== undefined && (isLoopbackHost(inGroup) || !isLoopbackHost(config.host)))
+    edges.group?.announce?.(port);
   stack.defer('the API on the loopback', await listenOnLoopback(api, log));
   if (certificate !== null && config.tls !== undefined) {
     edges.onCertificate(isUsable ? certificate.certificatePem : null);

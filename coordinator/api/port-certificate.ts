@@ -5,7 +5,7 @@ import { hostname } from 'node:os';
 import { createSecureContext } from 'node:tls';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { parseFingerprint } from '../../shared/lib/fingerprint.ts';
-import { hostInUrl, isLoopbackAddress } from '../../shared/lib/ip-address.ts';
+import { hostInUrl } from '../../shared/lib/ip-address.ts';
 import { minuteMs } from '../../shared/lib/time.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import { readInputText } from '../../shared/runtime/input/read-input.ts';
@@ -13,6 +13,7 @@ import type { Log } from '../../shared/runtime/log.ts';
 import { createPeriodic, type Periodic } from '../../shared/runtime/periodic.ts';
 import type { Certificate } from '../certificate.ts';
 import type { CoordinatorConfig } from '../config.ts';
+import { isLoopbackHost } from '../host-setting.ts';
 
 type Http = CoordinatorConfig['http'];
 export type PortCertificate = Pick<Certificate, 'certificatePem' | 'keyPem' | 'fingerprint'>;
@@ -25,7 +26,7 @@ export async function portCertificate(
   { host, tls }: Http,
   own: () => Promise<PortCertificate>,
 ): Promise<PortCertificate | null> {
-  if (tls === undefined) return host === 'localhost' || isLoopbackAddress(host) ? null : await own();
+  if (tls === undefined) return isLoopbackHost(host) ? null : await own();
   try {
     const [certificatePem, keyPem] = await Promise.all([
       readInputText(tls.certificate),
@@ -40,9 +41,15 @@ export async function portCertificate(
   }
 }
 
-/** Returns the URL that users on other hosts are most likely to need. */
-export function portUrl({ host, port }: Http, certificate: PortCertificate | null): string {
-  const name = ['0.0.0.0', '::'].includes(host) ? hostname() : host;
+/** Returns the URL that users on other hosts are most likely to need. `inGroup` is the address at which other coordinators reach this one. */
+export function portUrl(
+  { host, port, tls }: Http,
+  certificate: PortCertificate | null,
+  inGroup?: string,
+): string {
+  // A configured certificate is for a name.
+  const own = tls === undefined ? (inGroup ?? hostname()) : hostname();
+  const name = ['0.0.0.0', '::'].includes(host) ? own : host;
   return `${certificate === null ? 'http' : 'https'}://${hostInUrl(name)}:${port}`;
 }
 

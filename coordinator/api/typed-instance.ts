@@ -14,6 +14,7 @@ import type {
 } from 'fastify';
 import { assert } from '../../shared/lib/assert.ts';
 import type { AccessRole } from '../../shared/model/access-roles.ts';
+import type { CoordinatorGroup } from '../core/cluster/coordinator-group.ts';
 import type { GroupRequests } from '../standby/group-requests.ts';
 import type { Store } from '../store/open-store.ts';
 import { type ApiPort, type Caller, describeCaller } from './callers.ts';
@@ -91,6 +92,8 @@ export interface Access extends Pick<Store, 'tokens' | 'audit'> {
   /** ms since 1970. */
   readonly now: () => number;
   readonly port: ApiPort;
+  /** Missing for a single coordinator. */
+  readonly group?: () => CoordinatorGroup;
   /** In a group: why requests do not reach a leader now; empty if they do. */
   readonly whyLeaderless?: () => Promise<string[]>;
 }

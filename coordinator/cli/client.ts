@@ -58,6 +58,8 @@ export interface Credentials extends Pick<Request, 'token' | 'fingerprint' | 'is
   readonly warn?: ((sentence: string) => void) | undefined;
   /** Called with a warning for each answer that is not from the leader of a group. */
   readonly warnOfNoLeader?: (sentence: string) => void;
+  /** Called with the URLs of the group after each answer of a leader or a single coordinator that has shown its certificate. */
+  readonly learn?: ((urls: readonly string[]) => Promise<void>) | undefined;
   /** What to say if there is no coordinator at the address, instead of how the connection failed. */
   readonly absence?: string | undefined;
   /** Returns what the user has typed for a field of a request, such as `--reason`. Null if errors should name the field. */
@@ -121,6 +123,7 @@ export function createClient(address: string, settings: Credentials = {}, limitM
     if (!isKnown) throw foreign(base, answered);
     if (answered.follower !== undefined)
       settings.warnOfNoLeader?.(`no leader answers; the data of ${answered.follower} may be out of date`);
+    else if (url.protocol === 'https:') await settings.learn?.(answered.members ?? []);
     return value as T;
   }
 

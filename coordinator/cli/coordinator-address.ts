@@ -7,13 +7,14 @@ import { join } from 'node:path';
 import { didYouMean } from '../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { shellWord } from '../../shared/lib/shell-word.ts';
+import { splitAddresses } from './read-access.ts';
 
 /** The coordinator's socket on this host. It needs no token. */
 const ownSocket = 'unix:/run/mortar-coordinator/api.sock';
 const ownPort = 'http://127.0.0.1:7480';
 
 export interface Coordinator {
-  /** A context may list the coordinators of a group. */
+  /** A list has the coordinators of a group. */
   readonly url: string | readonly string[];
   readonly fingerprint?: string | undefined;
   readonly token?: string | undefined;
@@ -57,7 +58,7 @@ export async function findCoordinator({ url, fingerprint, context, isTyped }: Wa
   const given = { fingerprint, isFingerprintShared: !isTyped('fingerprint') };
   // An empty line in an environment file means that a variable is not set.
   const isNamed = url !== undefined && (isTyped('url') || url.trim() !== '');
-  if (context === undefined && isNamed) return { url, token, ...given };
+  if (context === undefined && isNamed) return { url: splitAddresses(url), token, ...given };
   const known = await readContexts();
   const name = context ?? (usual?.trim() || known.current);
   if (!name) {

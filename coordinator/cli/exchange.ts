@@ -30,6 +30,8 @@ export interface Answered {
   readonly server: string | undefined;
   /** The follower that has answered from its own state, because no leader did. */
   readonly follower: string | undefined;
+  /** The URLs of all members, if a group has answered. */
+  readonly members?: readonly string[] | undefined;
   readonly text: string;
 }
 
@@ -46,7 +48,8 @@ export async function exchange(url: URL, { timeoutMs, signal, ...request }: Exch
   );
   const { statusCode: status = 0, headers } = response;
   const follower = headers['x-mortar-no-leader']?.toString();
-  return { status, server: headers.server?.toString(), follower, text: await text(response) };
+  const members = headers['x-mortar-coordinators']?.toString().split(',');
+  return { status, server: headers.server?.toString(), follower, members, text: await text(response) };
 }
 
 /** Resolves when the response begins. `signal` can still end it after that. */

@@ -3,6 +3,8 @@
 import { MortarError } from '../../shared/lib/errors.ts';
 import { parseFingerprint } from '../../shared/lib/fingerprint.ts';
 
+export const mostAddresses = 9;
+
 /** Returns the URL in `address`. Throws MortarError('bad-input') if it is invalid. */
 export function readAddress(address: string): URL {
   const text = withoutFrame(address);
@@ -12,6 +14,14 @@ export function readAddress(address: string): URL {
     'bad-input',
     `invalid coordinator URL "${text}": expected http://HOST:PORT, https://HOST:PORT or unix:/PATH`,
   );
+}
+
+/** Returns the addresses in a list with commas. A comma within a path separates nothing. */
+export function splitAddresses(list: string): string[] {
+  const text = withoutFrame(list);
+  const parts = text.split(text.includes('/') ? /,(?=\s*https?:\/\/)/i : ',').map((part) => part.trim());
+  if (parts.length <= mostAddresses) return parts;
+  throw new MortarError('bad-input', `too many coordinator URLs: ${parts.length}, at most ${mostAddresses}`);
 }
 
 /** Adds what is missing in `gluster1`, `10.0.0.10:7480` and `/run/api.sock`. A coordinator uses TLS on all addresses except the loopback. */

@@ -4,10 +4,11 @@ import type { Command } from 'commander';
 import { didYouMean } from '../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { ItemOf, PathOf } from '../api/contract.ts';
-import { type Client, type Credentials, createClient, type Query } from './client.ts';
+import type { Client, Credentials, Query } from './client.ts';
 import { findCoordinator } from './coordinator-address.ts';
 import { fold } from './fold.ts';
-import { createGroupClient } from './group-client.ts';
+import { connectTo } from './group-client.ts';
+import { type Learned, recallAddresses } from './learned-addresses.ts';
 import { type Choice, chooseFields, chooseItems, unseenNames } from './list/choose.ts';
 import { adviseWide, type List, type NamedThing, renderList, writeCsv, writeNames } from './list/list.ts';
 import { describeNoVolumes } from './no-volumes.ts';
@@ -92,6 +93,11 @@ export async function openRun(
     ...options,
     isTyped: (option) => command.getOptionValueSource(option) === 'cli',
   });
+  // --url names the hosts to ask, as for a join.
+  const learned: Learned =
+    command.getOptionValueSource('url') === 'cli'
+      ? { urls: [] }
+      : await recallAddresses({ url, ...credentials });
   // Its import takes longer than most commands.
   const yaml = output === 'yaml' ? await import('./write-yaml.ts') : null;
 
@@ -115,11 +121,12 @@ export async function openRun(
     ...credentials,
     warn: isFingerprintShared === true ? (sentence) => warnOnce(command, terminal, sentence) : undefined,
     warnOfNoLeader: (sentence) => warnOnce(command, terminal, sentence),
+    learn: learned.learn,
     isStrict,
     optionOf: (field) => optionOf(command, field),
   };
   const connect = (chosen: Credentials): Client =>
-    typeof url === 'string' ? createClient(url, chosen) : createGroupClient(url, chosen);
+    connectTo([url].flat(), { ...chosen, learned: learned.urls });
   const client = connect(settings);
   const run: Run = {
     command,

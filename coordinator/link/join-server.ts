@@ -2,8 +2,6 @@
 // also answers a greeting, and new or removed coordinators. Callers with too many refused requests are blocked for a while.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer } from 'node:https';
-import type { Static, TSchema } from 'typebox';
-import { Compile } from 'typebox/compile';
 import { AssertionError } from '../../shared/lib/assert.ts';
 import { describeError, errorCodeOf, MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
 import { hostInUrl } from '../../shared/lib/ip-address.ts';
@@ -14,6 +12,7 @@ import type { Clock } from '../../shared/runtime/clock.ts';
 import { keepPortFree } from '../../shared/runtime/keep-port-free.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { Certificate } from '../certificate.ts';
+import { type Questions, question } from '../join-questions.ts';
 import type { Membership } from '../loop/membership.ts';
 
 const maxBodyBytes = 16 * 1024;
@@ -22,9 +21,6 @@ const mostConnections = 500;
 const requestLimitMs = 10_000;
 /** Per minute and network. Successful joins do not count, however many come from one network. */
 const mostRefusals = 20;
-
-/** By path. Each gets the body of a request. */
-export type Questions = Record<string, (text: string) => Promise<object>>;
 
 export interface JoinServerOptions {
   /** Undefined for all addresses of both families. */
@@ -96,15 +92,6 @@ export async function serveJoins(options: JoinServerOptions): Promise<() => Prom
     });
 }
 
-export function question<T extends TSchema>(schema: T, ask: (body: Static<T>) => Promise<object>) {
-  const valid = Compile(schema);
-  return async (text: string): Promise<object> => {
-    const body = parseJson(text);
-    if (!valid.Check(body)) throw new MortarError('bad-input', 'the question does not fit its form');
-    return ask(body as Static<T>);
-  };
-}
-
 async function readBody(request: IncomingMessage): Promise<string> {
   let text = '';
   request.setEncoding('utf8');
@@ -118,15 +105,6 @@ async function readBody(request: IncomingMessage): Promise<string> {
 function say(response: ServerResponse, status: number, body: object): void {
   response.writeHead(status, { 'content-type': 'application/json', connection: 'close' });
   response.end(JSON.stringify(body));
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    // No schema accepts undefined.
-    return undefined;
-  }
 }
 
 function whyNot(cause: Error, place: string): MortarError {

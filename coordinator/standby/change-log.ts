@@ -1,4 +1,5 @@
 // What a group of coordinators shares: a log of the writes to intents.db, and the lease of the one coordinator that may append to it.
+import type { ApiPort } from '../core/cluster/coordinator-group.ts';
 import type { CommonSettings } from './common-settings.ts';
 
 /** How long a lease lasts without a renewal. A takeover after a power cut takes this time and an election of etcd. */
@@ -19,6 +20,7 @@ export interface Progress {
   readonly problem: string | null;
   readonly warning?: string;
   readonly settings?: CommonSettings | undefined;
+  readonly api?: ApiPort | undefined;
 }
 
 export interface LogState {

@@ -2,14 +2,16 @@
 import { canonicalJson } from '../../shared/lib/canonical-json.ts';
 import { sha256Hex } from '../../shared/lib/hash.ts';
 import type { CoordinatorConfig } from '../config.ts';
+import { sharedSettings } from './settings/adopted-settings.ts';
 
 /** Hashes by the name of the setting, because the values contain secrets. */
 export type CommonSettings = Readonly<Record<string, string>>;
 
-export function commonSettings({ notify, disks, nats }: CoordinatorConfig): CommonSettings {
+export function commonSettings(config: CoordinatorConfig): CommonSettings {
+  const { '[notify]': notify, '[disks]': disks, 'nats.url': url } = sharedSettings(config);
   const hash = (value: unknown): string => sha256Hex(canonicalJson(value ?? null));
   // Each may link to its own page.
-  return { '[notify]': hash({ ...notify, page: null }), '[disks]': hash(disks), 'nats.url': hash(nats.url) };
+  return { '[notify]': hash({ ...notify, page: null }), '[disks]': hash(disks), 'nats.url': hash(url) };
 }
 
 export function differingSettings(own: CommonSettings = {}, other: CommonSettings = {}): string[] {

@@ -12,6 +12,8 @@ export const keys = {
   /** Each ends with a lease of its coordinator. */
   online: 'state/online/',
   entries: 'log/',
+  /** Never has a value that matters. */
+  scratch: 'scratch',
 } as const;
 
 export function entryKey(number: number): string {

@@ -1,6 +1,7 @@
 // The shared log in etcd. Every read is confirmed by a majority, so a coordinator that is cut off gets errors instead of old answers.
 import { type ChangeLog, type LogState, leaseMs, type Progress } from './change-log.ts';
 import {
+  type CallEtcd,
   connectEtcd,
   type EtcdAccess,
   type RangeAnswer,
@@ -62,7 +63,7 @@ export async function openEtcdLog(name: string, access: EtcdAccess): Promise<Cha
       lease.hold({ id, fence: header.revision }, askedAt);
       return true;
     },
-    trim: (number) => call('kv/deleterange', keyRange(keys.entries, entryKey(number + 1))),
+    trim: (number) => trimEntries(call, number),
     async leave() {
       await lease.stop();
       // Leases that cannot be revoked end within seconds.
@@ -70,6 +71,18 @@ export async function openEtcdLog(name: string, access: EtcdAccess): Promise<Cha
       await Promise.allSettled(held.map((id) => call('lease/revoke', { ID: id })));
     },
   };
+}
+
+/** Deletes the entries up to `number`, and the revisions that still hold them. `limitMs` also waits until their space is free. */
+export async function trimEntries(call: CallEtcd, number: number, limitMs?: number): Promise<void> {
+  const { header } = await call<TransactionAnswer>(
+    'kv/deleterange',
+    keyRange(keys.entries, entryKey(number + 1)),
+  );
+  // Refused if nothing was written since the last one. After other failures, the next one makes up for it.
+  await call('kv/compaction', { revision: header.revision, physical: limitMs !== undefined }, limitMs).catch(
+    () => null,
+  );
 }
 
 function stateOf(values: ReadonlyMap<string, Buffer>): LogState {

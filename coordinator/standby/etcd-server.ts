@@ -1,30 +1,25 @@
 // The etcd of this host. It has its own ports and data directory, so the service of Debian's package can run beside it.
 import { lookup } from 'node:dns/promises';
-import { access, constants } from 'node:fs/promises';
 import { join } from 'node:path';
-import { MortarError } from '../../shared/lib/errors.ts';
 import { hostInUrl } from '../../shared/lib/ip-address.ts';
 import type { CoordinatorConfig } from '../config.ts';
 import { type CoordinatorPlace, groupDirectory, type MemberFile } from '../store/group.ts';
 import type { EtcdAccess } from './etcd-client.ts';
+import { flagsOf, readEtcdVersion } from './etcd-version.ts';
 import { runGroupProgram } from './group-programs.ts';
 import { type MutualTls, tlsFilesIn } from './own-member.ts';
 
 const tuning = {
   // A member that returns from a partition does not cause an election.
   'pre-vote': true,
-  // Mortar reads no old revision, and each keeps deleted entries on the disk.
+  // Every five minutes, for old revisions of the other keys. The leader compacts after each deletion of entries.
   'auto-compaction-mode': 'revision',
   'auto-compaction-retention': 100,
-  // So many writes stay in memory; the default is 100,000.
+  // etcd keeps so many writes in memory, and 5,000 more for slow members. lease-worker.ts limits their mean size. The default is 100,000.
   'snapshot-count': 1_000,
   'max-wals': 2,
-  // A host with several addresses may connect from another one than its certificate names.
-  'experimental-peer-skip-client-san-verification': true,
-  logger: 'zap',
-  'log-outputs': 'stderr',
-  'log-level': 'warn',
 };
+const logging = { logger: 'zap', 'log-outputs': 'stderr', 'log-level': 'warn' };
 
 export function etcdPeerUrl({ host, etcdPort }: Pick<CoordinatorPlace, 'host' | 'etcdPort'>): string {
   return `https://${hostInUrl(host)}:${etcdPort}`;
@@ -36,16 +31,6 @@ function clientUrl({ group }: CoordinatorConfig): string {
 
 export function etcdAccess(config: CoordinatorConfig, tls: MutualTls): EtcdAccess {
   return { url: clientUrl(config), ...tls };
-}
-
-/** Throws MortarError('conflict') if etcd is not installed on this host, whose coordinator is called `name`. */
-export async function requireEtcd({ group }: CoordinatorConfig, name: string): Promise<void> {
-  await access(group.etcd_binary, constants.X_OK).catch(() => {
-    throw new MortarError(
-      'conflict',
-      `several coordinators need etcd, but ${name} has no ${group.etcd_binary}: install the package etcd-server there, or set group.etcd_binary`,
-    );
-  });
 }
 
 export async function runEtcd(
@@ -70,6 +55,9 @@ export async function runEtcd(
     ...tls,
     ...Object.fromEntries(Object.entries(tls).map(([name, value]) => [`peer-${name}`, value])),
     ...tuning,
+    // A missing etcd must not keep the coordinator from answering reads.
+    ...flagsOf(await readEtcdVersion(config.group.etcd_binary).catch(() => null)),
+    ...logging,
   };
   const args = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
   await runGroupProgram(config.state_directory, 'etcd', [config.group.etcd_binary, ...args]);

@@ -7,10 +7,10 @@ import { differingSettings } from './common-settings.ts';
 export const mostKept = 1_000;
 
 /** The newest entry that may be deleted. An entry stays until a majority has it in its database, however long the log gets. */
-export function lastUnneeded({ head, members }: LogState, names: readonly string[]): number {
+export function lastUnneeded({ head, members }: LogState, names: readonly string[], kept = mostKept): number {
   const applied = names.map((name) => members.get(name)?.applied ?? 0).sort((a, b) => b - a);
   const byMajority = applied[Math.floor(applied.length / 2)] ?? 0;
-  return Math.max(applied.at(-1) ?? 0, Math.min(byMajority, head - mostKept));
+  return Math.max(applied.at(-1) ?? 0, Math.min(byMajority, head - kept));
 }
 
 /** Whether a coordinator with an older format than `format` could lead. Then it should, because all others can read what it writes. */
@@ -18,19 +18,25 @@ export function hasOlderCandidate({ members }: LogState, format: number): boolea
   return members.values().some((each) => each.isOnline && each.problem === null && each.format < format);
 }
 
-/** `state` is null if no majority answers. */
-export function describeMembers(state: LogState | null, names: readonly string[]): GroupMember[] {
+/** `state` is null if no majority answers. Then only the addresses remain from `before`. */
+export function describeMembers(
+  state: LogState | null,
+  names: readonly string[],
+  before: readonly GroupMember[] = [],
+): GroupMember[] {
   return names.map((name) => {
     const known = state?.members.get(name);
+    const api = (state === null ? before.find((each) => each.name === name) : known)?.api;
+    const member = { name, ...(api && { api }) };
     if (state === null || known === undefined)
-      return { name, isOnline: state === null ? null : false, lag: null, version: null, problem: null };
+      return { ...member, isOnline: state === null ? null : false, lag: null, version: null, problem: null };
     const { isOnline, applied, version, problem, warning } = known;
     const leader = state.members.get(state.leader ?? name);
     // Another version may have other defaults.
     const otherSettings =
       leader?.version === version ? differingSettings(known.settings, leader.settings) : [];
     return {
-      name,
+      ...member,
       isOnline,
       lag: name === state.leader ? 0 : Math.max(0, state.head - applied),
       version,

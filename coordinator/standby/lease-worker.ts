@@ -3,7 +3,7 @@ import { setTimeout } from 'node:timers/promises';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { LogEntry } from './change-log.ts';
 import { connectEtcd, renewLease, type TransactionAnswer } from './etcd-client.ts';
-import { entryKey, hasValue, keys, put, wasCreatedAt } from './etcd-keys.ts';
+import { entryKey, hasValue, keyRange, keys, put, wasCreatedAt } from './etcd-keys.ts';
 import {
   createLeaseCells,
   type HeldLease,
@@ -15,14 +15,19 @@ import {
 /** Renewals overlap, so one that is lost in an election of etcd does not delay the next. */
 const renewEveryMs = 500;
 const retryMs = 100;
+/** Of the newest 6,000 writes, which then take at most 375 MiB. */
+const meanWriteBytes = 64 * 1024;
 
 const call = connectEtcd(workerData.access);
 const cells = createLeaseCells(workerData.memory);
 let held: HeldLease | null = null;
+let padded: Promise<unknown> = Promise.resolve();
 
 parentPort?.on('message', async (request: LeaseRequest) => {
   if (request.kind === 'append') {
+    await padded;
     cells.answer(held !== null && (await append(held, request.entry, request.endsAt)));
+    padded = pad(request.entry);
   } else {
     held = request.lease;
     setInterval(renew, renewEveryMs, held);
@@ -36,6 +41,15 @@ async function renew({ id }: HeldLease): Promise<void> {
   const exists = await renewLease(call, id, trustedMs).catch(() => null);
   if (exists === true) cells.renewedAt(askedAt);
   if (exists === false) cells.end();
+}
+
+/**
+ * etcd keeps its newest writes in memory by their number, whatever their size, and has no flag for it before 3.6. Empty writes after a large
+ * entry push older ones out. Unlike an entry in pieces, they need no new format.
+ */
+function pad({ bytes }: LogEntry): Promise<unknown> {
+  const length = Math.floor(bytes.length / meanWriteBytes);
+  return Promise.allSettled(Array.from({ length }, () => call('kv/deleterange', keyRange(keys.scratch))));
 }
 
 async function append({ fence }: HeldLease, { number, bytes }: LogEntry, endsAt: number): Promise<boolean> {

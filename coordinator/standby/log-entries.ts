@@ -16,9 +16,9 @@ const formats: Record<StoreWrite['kind'] | keyof StoreChange, number> = {
 export const newestFormat = Math.max(...Object.values(formats));
 
 /** etcd refuses requests above 1.5 MiB. */
-const mostBytes = 1024 ** 2;
+export const mostEntryBytes = 1024 ** 2;
 /** Each step rewrites its whole plan, with the messages of all earlier steps. */
-const mostProposalBytes = mostBytes / 4;
+const mostProposalBytes = mostEntryBytes / 4;
 /** The default takes seconds for the configurations of a large pool. */
 const fast = { params: { [constants.BROTLI_PARAM_QUALITY]: 4 } };
 
@@ -28,7 +28,9 @@ export function encodeEntry(write: StoreWrite): Uint8Array {
   const used = Object.entries(formats).filter(([name]) => name === write.kind || name in change);
   const format = Math.max(...used.map(([, since]) => since));
   const bytes = brotliCompressSync(JSON.stringify({ format, write }), fast);
-  const limit = change.plans?.some(({ status }) => status === 'proposed') ? mostProposalBytes : mostBytes;
+  const limit = change.plans?.some(({ status }) => status === 'proposed')
+    ? mostProposalBytes
+    : mostEntryBytes;
   if (bytes.length <= limit) return bytes;
   throw new MortarError(
     'store-unavailable',

@@ -7,7 +7,7 @@ import { version } from '../../shared/lib/version.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { createPeriodic } from '../../shared/runtime/periodic.ts';
-import type { CoordinatorGroup } from '../core/cluster/coordinator-group.ts';
+import type { ApiPort, CoordinatorGroup, GroupMember } from '../core/cluster/coordinator-group.ts';
 import type { Leadership, LeadershipEvents } from '../loop/leadership.ts';
 import type { Store } from '../store/open-store.ts';
 import type { LogPosition } from '../store/writes.ts';
@@ -23,6 +23,9 @@ export interface ReplicaEdges {
   /** True while this coordinator is being removed. It does not take over then. */
   readonly isLeaving?: () => boolean;
   readonly settings?: () => CommonSettings;
+  readonly api?: () => ApiPort | undefined;
+  /** True while etcd refuses all writes for lack of space. */
+  readonly isFull?: () => boolean;
   readonly changeLog: ChangeLog;
   readonly store: Pick<Store, 'sharedLog'>;
   readonly clock: Clock;
@@ -41,7 +44,7 @@ export function createReplica(edges: ReplicaEdges): Leadership {
   const { name, names, changeLog, store, clock, log, onDeposed } = edges;
   const position = (): LogPosition => present(store.sharedLog.position(), 'the position in the log');
   let role: 'follower' | 'leader' | 'stopped' = 'follower';
-  let group = groupIn(null);
+  let group = groupIn(null, []);
   let trimmed = 0;
   /** Since when the lease is free, on the monotonic clock. */
   let vacantSince: number | null = null;
@@ -64,15 +67,23 @@ export function createReplica(edges: ReplicaEdges): Leadership {
     return role === 'leader';
   }
 
-  function groupIn(state: LogState | null): CoordinatorGroup {
+  function groupIn(state: LogState | null, before: readonly GroupMember[]): CoordinatorGroup {
     // The lease of this coordinator's previous process is of no use.
     const other = state === null || state.leader === name ? null : state.leader;
+    const isFull = edges.isFull?.() ?? false;
     const leader = role === 'leader' ? name : other;
-    return { self: name, leader, hasMajority: state !== null, members: describeMembers(state, names()) };
+    return {
+      self: name,
+      leader,
+      hasMajority: state !== null,
+      // Without leases, all would seem offline.
+      members: describeMembers(isFull ? null : state, names(), before),
+      ...(isFull && { isFull }),
+    };
   }
 
   function show(state: LogState | null, events: LeadershipEvents): void {
-    const next = groupIn(state);
+    const next = groupIn(state, group.members);
     if (isDeepStrictEqual(next, group)) return;
     if (next.leader !== group.leader)
       log.info({ leader: next.leader }, `${next.leader ?? 'no coordinator'} leads`);
@@ -89,6 +100,7 @@ export function createReplica(edges: ReplicaEdges): Leadership {
       problem,
       ...(warning !== null && { warning }),
       settings: edges.settings?.(),
+      api: edges.api?.(),
     });
   }
 
@@ -120,6 +132,7 @@ export function createReplica(edges: ReplicaEdges): Leadership {
 
   async function follow(state: LogState, events: LeadershipEvents): Promise<void> {
     const problem = await catchUp(state);
+    if (edges.isFull?.()) return;
     await announce(problem, group.leader === null ? null : events.warning());
     vacantSince = state.leader === null ? (vacantSince ?? clock.elapsed()) : null;
     if (problem !== null || vacantSince === null || !names().includes(name) || edges.isLeaving?.()) return;

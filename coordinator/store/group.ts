@@ -119,6 +119,9 @@ export function groupIn(read: Read, write: Write) {
     /** Whether this state began when its host was removed from a group. */
     hasLeft: (): boolean => read('group-left') !== null,
     noteLeaving: (entry: JournalEntry): void => write('group-left', String(entry.at), entry),
+    /** When this state was restored from a backup that knows no group, although one may have begun since. 0 if it was not. */
+    unsureSince: (): number => Number(read('group-unsure')),
+    noteUnsure: (at: number): void => write('group-unsure', String(at)),
     ended: (): readonly string[] => ended() ?? [],
     /** `id` is the identity of a group, or the fingerprint of a coordinator. Hosts that were offline at its end ask for it. */
     hasEnded: (id: string): boolean => ended()?.includes(id) ?? false,

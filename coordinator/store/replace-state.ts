@@ -11,7 +11,15 @@ export const databaseNames = ['intents.db', 'cache.db'] as const;
 /** What is set aside. */
 const extents = {
   databases: databaseNames.flatMap(databaseFiles),
-  all: [...databaseNames.flatMap(databaseFiles), 'coordinator.pub', 'tls', 'nats', 'group', 'backups'],
+  all: [
+    ...databaseNames.flatMap(databaseFiles),
+    'coordinator.pub',
+    'tls',
+    'nats',
+    'group',
+    'adopted',
+    'backups',
+  ],
 };
 export type Extent = keyof typeof extents;
 

@@ -9,14 +9,7 @@ import { hourMs } from '../../shared/lib/time.ts';
 import type { PlanRecord } from '../../shared/model/plan/plan.ts';
 import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
 import type { BusMember } from '../core/pool/admit-member.ts';
-import {
-  endedGroupDirectory,
-  howToStartEmpty,
-  type MemberFile,
-  memberFilePath,
-  readMemberFile,
-  storedGroupIn,
-} from './group.ts';
+import { endedGroupDirectory, type MemberFile, readMemberFile, storedGroupIn } from './group.ts';
 import { intentsIn } from './intents.ts';
 import { journalIn } from './journal.ts';
 import { endedIn, retiredIn } from './lasting-ends.ts';
@@ -79,7 +72,15 @@ export function restoreBackup(
     const member = readMemberFile(directory) ?? (isWhole ? readMemberFile(source) : null);
     const former = readMemberFile(directory, endedGroupDirectory);
     const [retired, ended] = [retiredIn(intents), endedIn(intents, endsGroup)];
-    const restored = stage(file, staged.intents, { now, isRecent, retired, ended, member, former });
+    const restored = stage(file, staged.intents, {
+      now,
+      isRecent,
+      retired,
+      ended,
+      member,
+      former,
+      endsGroup,
+    });
     // On the reinstalled host of a member, this would make a working group set its newer state aside.
     if (restored.isOfGroup && !endsGroup)
       throw new MortarError(
@@ -114,15 +115,6 @@ export function restoreBackup(
   } finally {
     removeStaged();
   }
-}
-
-/** A restore ends the whole group, which is no remedy for one damaged member. Throws MortarError('conflict'). */
-export function refuseGroupMember(directory: string): void {
-  if (!existsSync(memberFilePath(directory))) return;
-  throw new MortarError(
-    'conflict',
-    `this host is in a group of coordinators.\nTo end the group and continue here, stop the others and add --alone.\nIf they work, instead ${howToStartEmpty(directory)}.\nThen remove this host and add it again (mortar coordinator)`,
-  );
 }
 
 /** The names that `restoreBackup` uses, which sort by time. */
@@ -172,6 +164,7 @@ function stageCache(file: string, staged: string, now: number): boolean {
 interface Circumstances {
   readonly now: number;
   readonly isRecent: boolean;
+  readonly endsGroup: boolean;
   readonly retired: BusMember[];
   readonly ended: readonly string[];
   /** This host in its present group, and in the last one that ended. */
@@ -186,7 +179,7 @@ interface Circumstances {
 function stage(
   file: string,
   staged: string,
-  { now, isRecent, retired, ended, member, former }: Circumstances,
+  { now, isRecent, retired, ended, member, former, endsGroup }: Circumstances,
 ): Omit<Restored, 'replaced'> & { hasCertificate: boolean; isOfGroup: boolean } {
   try {
     copyDatabase(file, staged);
@@ -212,6 +205,7 @@ function stage(
         journal: [{ at: now, plan: null, event: 'restored', message }],
       });
       ended.forEach(storedGroupIn(database).noteEnd);
+      storedGroupIn(database).noteUnsure(endsGroup ? 0 : now);
       // The log of its group has continued since.
       forgetLog(database, member ?? (isOfGroup ? former : null));
       const place = intents.knownSecret('place');

@@ -36,6 +36,8 @@ at \\fI/docs\\fR, and for programs in \\fI/openapi.json\\fR. Lists are complete,
 .B MORTAR_URL, MORTAR_FINGERPRINT
 Defaults for \\fB\\-\\-url\\fR and \\fB\\-\\-fingerprint\\fR. Without a URL, the command uses \\fIunix:/run/mortar\\-coordinator/api.sock\\fR if
 that socket exists, otherwise \\fIhttp://127.0.0.1:7480\\fR.
+Separate the URLs of standby coordinators by commas. Over HTTPS, and unless \\fB\\-\\-url\\fR is given, the command learns further ones, keeps them in
+\\fI~/.local/state/mortar\\fR, and checks their certificates in the same way. With several, a change waits up to 30 seconds for a takeover.
 .TP
 .B MORTAR_TOKEN
 The API token, which is required for all connections except the socket. To create one: \\fBmortar token create\\fR.

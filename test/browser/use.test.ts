@@ -179,6 +179,28 @@ describe.skipIf(missingForBrowser() !== null)('who uses the page', () => {
     await banner.waitFor({ state: 'detached' });
   });
 
+  test('gets links to the other coordinators when its own is gone', async () => {
+    const { page } = await visit(browser, served, '#/volumes');
+    const members = [served.url, 'https://10.0.0.2:7480', undefined].map((url, index) => ({
+      ...{ name: `mortar${index + 1}`, state: 'follower', lag: 0, version: null, url },
+    }));
+    await page.route('**/v1/health*', async (route) => {
+      const health = await route.fetch().then(
+        (response) => response.json(),
+        () => null,
+      );
+      const coordinators = { leader: 'mortar1', answeredBy: 'mortar1', members };
+      await (health === null ? route.abort() : route.fulfill({ json: { ...health, coordinators } }));
+    });
+    await page.reload();
+    await page.getByRole('link', { name: 'films' }).waitFor();
+    await served.close();
+    await page.getByText('Try another coordinator: mortar2, mortar3.').waitFor();
+    const link = page.getByRole('link', { name: /^mortar\d/ });
+    expect(await link.getAttribute('href')).toBe('https://10.0.0.2:7480/#/volumes');
+    served = await servePage(shownState(), files);
+  });
+
   test('previews a rebalance, with the fill of each subvolume before and after', async () => {
     await served.close();
     const servers = alikeServers(1, { b1: { freePercent: 10 }, b2: { freePercent: 90 } });

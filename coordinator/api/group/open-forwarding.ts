@@ -3,6 +3,7 @@ import type { Clock } from '../../../shared/runtime/clock.ts';
 import type { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
 import type { PeerAnswers } from '../../standby/members/database-copies.ts';
 import { type ApiOptions, buildApi } from '../build-api.ts';
+import type { ApiPort } from '../callers.ts';
 import { listen } from '../listen.ts';
 import { exposeRole } from '../views/group-metrics.ts';
 import { type Entrance, recogniseForwarded } from './forwarded-callers.ts';
@@ -15,6 +16,8 @@ export interface ApiGroup extends GroupEdges {
   readonly host: string;
   /** Routes below `/peer/`. They have no role, and followers answer them too. */
   readonly peerAnswers?: PeerAnswers;
+  /** Receives the port of the API if the other members can reach it. A renewal changes the fingerprint in this object. */
+  readonly announce?: (port: ApiPort) => void;
 }
 
 type SharedOptions = Pick<ApiOptions, 'coordination' | 'log' | 'access' | 'exposeProcess' | 'forwarding'>;
@@ -28,7 +31,7 @@ export async function openForwarding(
   const { host, member, leadership } = group;
   const link = createLeaderLink(group, clock);
   const audit = startGroupAudit(single.access.audit, { leadership, link, clock, log: single.log, stack });
-  const shared = { ...single, access: { ...single.access, audit } };
+  const shared = { ...single, access: { ...single.access, audit, group: leadership.group } };
 
   const peers = buildApi({
     ...shared,

@@ -6,6 +6,7 @@ import { accessRoles, mostLifeSeconds } from '../../../shared/model/access-roles
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { makeTokenText } from '../bearer-tokens.ts';
+import { addressesLike } from '../group/tell-addresses.ts';
 import { readLog } from '../read-log.ts';
 import { type Access, type Api, askerOf, callerOf, routesOf } from '../typed-instance.ts';
 import { AuditView } from '../views/audit-view.ts';
@@ -14,7 +15,7 @@ import { pageQuery, writeCursor } from '../views/page.ts';
 import { NewTokenView, TokenId, TokenName, TokenView, viewToken } from '../views/token-view.ts';
 import { journalPage, timeQuery } from './journal.ts';
 
-export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now, port }: Access) {
+export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now, port, group }: Access) {
   const routes = routesOf(api, 'access');
 
   return [
@@ -44,7 +45,8 @@ export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now,
         const token = { id, name, role, createdAt, createdBy: askerOf(request), expiresAt };
         tokens.add({ ...token, secretHash });
         void reply.code(201);
-        return { ...viewToken(token), text, ...(callerOf(request).port ?? port) };
+        const asked = callerOf(request).port ?? port;
+        return { ...viewToken(token), text, ...asked, ...(group && addressesLike(asked, group())) };
       },
     }),
 

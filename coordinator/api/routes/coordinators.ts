@@ -8,11 +8,12 @@ import type { Coordination } from '../../loop/coordination.ts';
 import type { GroupRequests } from '../../standby/group-requests.ts';
 import { CoordinatorName } from '../../store/group.ts';
 import { type Access, type Api, askerOf, routesOf } from '../typed-instance.ts';
-import { CoordinatorView, viewCoordinator } from '../views/coordinator-view.ts';
+import { CoordinatorView, JoinedView, viewCoordinator } from '../views/coordinator-view.ts';
+import { viewGroup } from '../views/group-view.ts';
 
 const usualTtlSeconds = 900;
 
-export function addCoordinatorRoutes(api: Api, _: Coordination, { groupRequests }: Access) {
+export function addCoordinatorRoutes(api: Api, _: Coordination, { groupRequests, group: seen }: Access) {
   const routes = routesOf(api, 'cluster');
   const group = (): GroupRequests => present(groupRequests, 'the requests of the group');
 
@@ -22,7 +23,10 @@ export function addCoordinatorRoutes(api: Api, _: Coordination, { groupRequests 
       role: 'viewer',
       summary: 'List the members of the group of coordinators; empty for a single coordinator',
       response: { 200: Type.Object({ items: Type.Array(CoordinatorView) }) },
-      handler: () => ({ items: groupRequests?.list().map(viewCoordinator) ?? [] }),
+      handler() {
+        const view = seen && viewGroup(seen());
+        return { items: groupRequests?.list().map((each) => viewCoordinator(each, view)) ?? [] };
+      },
     }),
 
     routes.post('/v1/coordinator-tokens', {
@@ -57,11 +61,12 @@ export function addCoordinatorRoutes(api: Api, _: Coordination, { groupRequests 
       summary:
         'Make the coordinator that answers a standby of the cluster that created the token. It sets its own state aside and restarts',
       body: Strict({ token: Type.String({ minLength: 1, maxLength: mostTokenChars, writeOnly: true }) }),
-      response: { 200: CoordinatorView },
+      response: { 200: JoinedView },
       async handler({ body, socket }) {
         // The download may take longer than a connection may be idle. Injected requests have no such limit.
         socket.setTimeout?.(0);
-        return viewCoordinator(await group().join(body.token));
+        const { self, ...outcome } = await group().join(body.token);
+        return { ...viewCoordinator(self), ...outcome };
       },
     }),
 

@@ -4,13 +4,15 @@ import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import type { CoordinatorGroup, GroupMember } from '../../core/cluster/coordinator-group.ts';
 import { Count } from './page.ts';
 
-const MemberView = Type.Object({
+export const MemberView = Type.Object({
   name: Type.String(),
   /** `stuck`: online, but it cannot apply changes. `unknown`: no majority answers. */
   state: OneOf(['leader', 'follower', 'stuck', 'offline', 'unknown']),
   /** The number of changes that its database lacks. */
   lag: Nullable(Count),
   version: Nullable(Type.String()),
+  /** Of its API and page. Missing if other hosts cannot reach them. */
+  url: Type.Optional(Type.String()),
 });
 export type MemberView = Static<typeof MemberView>;
 
@@ -27,8 +29,14 @@ export function viewGroup({ self, leader, members }: CoordinatorGroup): GroupVie
     leader,
     answeredBy: self,
     members: members.map((member) => {
-      const { name, lag, version } = member;
-      return { name, state: name === leader ? 'leader' : stateOf(member), lag, version };
+      const { name, lag, version, api } = member;
+      return {
+        name,
+        state: name === leader ? 'leader' : stateOf(member),
+        lag,
+        version,
+        ...(api && { url: api.url }),
+      };
     }),
   };
 }

@@ -32,6 +32,14 @@ export const NewTokenView = Type.Object({
   text: Type.String({ description: 'The bearer token. It is only in this response.' }),
   url: Type.String({ description: 'URL of the API.' }),
   fingerprint: Nullable(Type.String({ description: 'Fingerprint of its certificate; null without TLS.' })),
+  urls: Type.Optional(
+    Type.Array(Type.String(), { description: 'In a group: all URLs with this fingerprint.' }),
+  ),
+  leftOut: Type.Optional(
+    Type.Array(Type.String(), {
+      description: 'The coordinators with another certificate, or without a URL.',
+    }),
+  ),
 });
 export type NewTokenView = Static<typeof NewTokenView>;
 

@@ -1,5 +1,8 @@
-// `mortar contexts`: lists the clusters in the user's configuration.
+// `mortar contexts`: lists, adds and selects the clusters in the user's configuration.
+import { Option } from 'commander';
+import type { AddOptions } from '../add-context.ts';
 import { type Coordinator, readContexts, useContext } from '../coordinator-address.ts';
+import { recallAddresses } from '../learned-addresses.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 
@@ -20,15 +23,27 @@ export function addContextsCommand(program: MortarCommand): void {
     .action(async (_, command: MortarCommand) => {
       const [run, known] = await Promise.all([command.openRun(), readContexts()]);
       const { path, current, contexts } = known;
-      const items = [...contexts].map(([name, { url }]) => ({
+      const items = await Array.fromAsync(contexts, async ([name, context]) => ({
         name,
-        url: listed(url),
+        url: listed([context.url, (await recallAddresses(context)).urls].flat()),
         isCurrent: name === current,
       }));
       await run.showList(
         { items },
         { ...contextList, empty: `No contexts in ${path}. For an example: mortar contexts --help\n` },
       );
+    });
+
+  group
+    .command('add <context>')
+    .description('Save the export lines of a token as a context')
+    .addOption(new Option('--url <urls>', 'Coordinator URLs, separated by commas').env('MORTAR_URL'))
+    .addOption(new Option('--fingerprint <sha256>', 'Certificate fingerprint').env('MORTAR_FINGERPRINT'))
+    .option('--replace', 'Overwrite a context of this name')
+    .action(async (name: string, options: AddOptions) => {
+      // Imported here because its schema takes longer to load than most commands to run.
+      const { addContext } = await import('../add-context.ts');
+      program.terminal.write(await addContext(name, options));
     });
 
   group
@@ -56,6 +71,8 @@ const contextList: List<Context> = {
 };
 
 const example = `
+To add a cluster, run the export lines from mortar token create, and then: mortar contexts add NAME
+
 The configuration is ~/.config/mortar/config.toml. Only you may read it (chmod 600). Example:
 
   context = "office"                   # set by: mortar contexts use office
@@ -65,5 +82,6 @@ The configuration is ~/.config/mortar/config.toml. Only you may read it (chmod 6
   token = "…"
 
 With standby coordinators, list all: url = ["10.0.0.10", "10.0.0.11", "10.0.0.12"]
+Over HTTPS, the command learns further ones, and keeps them in ~/.local/state/mortar.
 
 To use another cluster than "context": --context NAME or MORTAR_CONTEXT. --url and MORTAR_URL take precedence over the configuration.`;

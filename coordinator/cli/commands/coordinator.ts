@@ -9,6 +9,7 @@ import type { Client } from '../client.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { readLifetime } from '../read-option.ts';
+import { warn } from '../terminal.ts';
 
 type Listed = { items: CoordinatorView[] };
 
@@ -36,13 +37,23 @@ export function addCoordinatorCommands(program: MortarCommand): void {
       // Imported here because its schemas take longer to load than most commands to run.
       const { readToken } = await import('../../../shared/runtime/input/read-token.ts');
       const body = { token: await readToken(argument) };
-      const { id, name } = await run.client.within(joinLimitMs).send('POST', '/v1/coordinators/join', body);
+      const joined = await run.client.within(joinLimitMs).send('POST', '/v1/coordinators/join', body);
+      const { id, name, adopted = [], problems = [] } = joined;
+      for (const problem of problems) warn(run.terminal, problem);
       const listed = await awaitList(
         run.clientForRestarts(),
         (items) => items.some((each) => each.id === id && each.status === 'member'),
         `${name} is still joining, and the cluster works without it. Check the firewall, and here and on the leader: ${logs}`,
       );
-      run.show(listed, ({ items }) => `${name} is a standby coordinator. ${describeSize(items)}\n`);
+      run.show({ ...listed, adopted, problems }, ({ items }) =>
+        [
+          ...(adopted.length === 0 ? [] : [`Copied from the leader: ${adopted.join(', ')}.\n`]),
+          ...items.flatMap((each) =>
+            each.url === undefined ? [] : [`The API of ${each.name} is at ${each.url}\n`],
+          ),
+          `${name} is a standby coordinator. ${describeSize(items)}\n`,
+        ].join(''),
+      );
     });
 
   group
@@ -94,6 +105,8 @@ const coordinatorList: List<CoordinatorView> = {
     { title: 'NAME', names: 'item', value: ({ name }) => name },
     { title: 'ADDRESS', names: 'item', value: ({ address }) => address },
     { title: 'STATUS', names: 'item', value: ({ status }) => status },
+    { title: 'STATE', names: 'item', value: ({ state }) => state ?? null },
+    { title: 'URL', canDrop: true, value: ({ url }) => url ?? null },
   ],
   empty: 'This is a single coordinator. To add a standby: mortar coordinator token\n',
 };

@@ -22,10 +22,16 @@ export function addRestoreCommand(program: MortarCommand): void {
     .addOption(jsonOption())
     .action(async (file: string, options: { stateDirectory: string; alone?: boolean; json?: boolean }) => {
       // Imported here because no other command needs a database.
-      const { refuseGroupMember, restoreBackup } = await import('../../store/restore-backup.ts');
+      const { restoreBackup } = await import('../../store/restore-backup.ts');
       const directory = resolve(options.stateDirectory);
       const endsGroup = options.alone === true;
-      if (!endsGroup) refuseGroupMember(directory);
+      if (!endsGroup) {
+        const { refuseBesideGroup, refuseGroupMember } = await import(
+          '../../standby/members/running-group.ts'
+        );
+        refuseGroupMember(directory);
+        await refuseBesideGroup(resolve(file));
+      }
       const unit = directory === ownDirectory ? await lookAtUnit() : null;
       if (unit === 'running') await tellSystemd(['stop']);
       let restored: Restored;

@@ -36,9 +36,14 @@ export function addTokenCommands(program: MortarCommand): void {
 }
 
 /** Returns shell commands for the host of the token's user. */
-function describeNewToken({ text, name, role, expiresAt, url, fingerprint }: NewTokenView): string {
+function describeNewToken(token: NewTokenView): string {
+  const { text, name, role, expiresAt, url, urls = [url], leftOut = [], fingerprint } = token;
+  const missing =
+    leftOut.length === 0
+      ? ''
+      : `These lines do not reach ${leftOut.join(', ')} from other hosts: check host and tls under [http] in coordinator.toml there.\n`;
   const certificate = fingerprint === null ? '' : `export MORTAR_FINGERPRINT=${fingerprint}\n`;
-  return `export MORTAR_URL=${shellWord(url)}\n${certificate}export MORTAR_TOKEN=${text}\n${name} has the role ${role} until ${atTime(expiresAt)}. The token is not shown again.\n`;
+  return `export MORTAR_URL=${shellWord(urls.join())}\n${certificate}export MORTAR_TOKEN=${text}\n${name} has the role ${role} until ${atTime(expiresAt)}. The token is not shown again.\n${missing}`;
 }
 
 const tokenList: List<TokenView> = {

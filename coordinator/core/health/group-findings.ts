@@ -10,7 +10,13 @@ export function groupFindings(group: CoordinatorGroup): Finding[] {
   return [...findNoLeader(group), ...findTooFew(group), ...group.members.flatMap(findMissing)];
 }
 
-function findNoLeader({ self, leader, hasMajority }: CoordinatorGroup): Finding[] {
+function findNoLeader({ self, leader, hasMajority, isFull }: CoordinatorGroup): Finding[] {
+  if (isFull === true)
+    return [
+      makeFinding('no-majority', self, 'etcd has raised the alarm NOSPACE, so Mortar changes nothing', {
+        as: 'no-space',
+      }),
+    ];
   if (leader !== null) return [];
   const sentence = hasMajority
     ? 'no coordinator has taken over, so Mortar changes nothing'

@@ -2,6 +2,7 @@
 import { useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { isAllowed } from '../../../shared/model/access-roles.ts';
+import type { GroupView } from '../../api/views/group-view.ts';
 import { CallerContext } from '../client/caller.ts';
 import { hasToken, signInWith } from '../client/client.ts';
 import { useLoss } from '../client/follow-changes.ts';
@@ -11,7 +12,7 @@ import { questions } from '../client/questions.ts';
 import { linkTo, useRoute } from '../client/route.ts';
 import { keptTimeZone, TimeZoneContext } from '../client/time-zone.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { NoLeaderBanner } from '../components/cluster/coordinators.tsx';
+import { NoLeaderBanner, OtherCoordinators } from '../components/cluster/coordinators.tsx';
 import { Answered } from '../components/elements/answered.tsx';
 import { screens } from '../screens.ts';
 import { FreezeBanner, FreezeButton } from './freeze.tsx';
@@ -90,7 +91,7 @@ export function Frame({ onSignIn }: { onSignIn: () => void }) {
             <Search />
             <FreezeButton />
           </div>
-          <ConnectionBanner />
+          <ConnectionBanner group={health?.coordinators} />
           {health?.coordinators && <NoLeaderBanner group={health.coordinators} />}
           <FreezeBanner />
           {/* Times cannot be shown before the coordinator’s time is known. */}
@@ -119,7 +120,7 @@ function Reader({ onSignIn }: { onSignIn: () => void }) {
 const graceMs = 2_000;
 
 /** Warns that the page is outdated while the coordinator sends no events. */
-function ConnectionBanner() {
+function ConnectionBanner({ group }: { group: GroupView | undefined }) {
   useNow();
   const loss = useLoss();
   const lostMs = loss === null ? 0 : Date.now() - loss.since;
@@ -129,6 +130,7 @@ function ConnectionBanner() {
         <p class="banner">
           <strong>Disconnected for {formatDuration(Math.floor(lostMs / 1_000) * 1_000)}.</strong> The data
           below may be out of date. {loss?.refusal?.message} Reconnecting …
+          {group && <OtherCoordinators group={group} />}
         </p>
       )}
     </div>

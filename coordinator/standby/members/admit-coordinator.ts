@@ -8,9 +8,12 @@ import { formatJoinToken } from '../../../shared/protocol/joining.ts';
 import { fingerprintOf } from '../../certificate.ts';
 import type { GroupMember } from '../../core/cluster/coordinator-group.ts';
 import type { CoordinatorPlace, Group } from '../../store/group.ts';
+import { commonSettings } from '../common-settings.ts';
 import { etcdAccess, etcdPeerUrl, runEtcd } from '../etcd-server.ts';
+import { requireEtcd } from '../etcd-version.ts';
 import { issueCertificate, makeAuthority } from '../group-certificates.ts';
 import { type MemberCredentials, writeMember } from '../own-member.ts';
+import { openOwnApi } from '../settings/hand-over.ts';
 import { etcdMembers } from './etcd-members.ts';
 import { type GroupHost, groupEntry, ownPlace, requireFitHost } from './group-host.ts';
 import type { Candidate, JoinAnswer } from './group-questions.ts';
@@ -52,7 +55,8 @@ export async function admitCoordinator(
       'the token has expired, is used, or is not one for a coordinator; to create one: mortar coordinator token',
     );
   const voters = member?.coordinators().filter(({ status }) => status !== 'joining') ?? [ownPlace(host)];
-  const refusal = whyNotAdded(candidate, { voters, settings: host.settings() });
+  const { minor: etcdSeries } = await requireEtcd(host.config, member?.self.name ?? ownPlace(host).name);
+  const refusal = whyNotAdded(candidate, { voters, etcdSeries, settings: commonSettings(host.running()) });
   if (refusal !== null) throw new MortarError('conflict', refusal);
   const isOther = ({ name }: CoordinatorPlace): boolean => name !== place.name;
   const why = whyNotAddedYet(store.group.coordinators().filter(isOther), seen);
@@ -82,6 +86,7 @@ async function foundGroup(host: GroupHost, learner: CoordinatorPlace): Promise<G
   const { config, clock } = host;
   await closeGroupDirectory(config.state_directory);
   await requireFitHost(host);
+  const settings = await host.readOwn();
   const empty = { identity: randomUUID(), authority: await makeAuthority(), coordinators: [] };
   const own = await credentialsFor(ownPlace(host), empty);
   await writeMember(config.state_directory, own);
@@ -94,6 +99,7 @@ async function foundGroup(host: GroupHost, learner: CoordinatorPlace): Promise<G
       `etcd did not start on ${own.self.name}, which stays a single coordinator; see there: systemctl status mortar-etcd.path mortar-etcd`,
     );
   });
+  await openOwnApi(settings, own.self.host);
   return { ...empty, coordinators: [own.self] };
 }
 

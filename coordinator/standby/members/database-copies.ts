@@ -1,18 +1,21 @@
-// Copies both databases through the port between the coordinators. intents.db names its position in the log, so the receiver continues from
+// Copies both databases, and the shared settings, through the port between the coordinators. intents.db names its position in the log, so the receiver continues from
 // there. cache.db has the usage history, without which a takeover would lose the forecasts.
 import { createWriteStream } from 'node:fs';
 import { mkdir, mkdtemp, open, rm } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { type Coordinator, groupDirectory } from '../../store/group.ts';
-import type { Store } from '../../store/open-store.ts';
 import { acceptCopies, databaseNames } from '../../store/replace-state.ts';
+import { readerOf } from '../../store/stored-json.ts';
 import type { MutualTls } from '../own-member.ts';
 import { requestPeer } from '../peer-request.ts';
+import { makeOffer, Offer } from '../settings/hand-over.ts';
+import type { GroupHost } from './group-host.ts';
 
 const greetingLimitMs = 3_000;
 /** For 600 MB at 1 MB/s. */
@@ -21,8 +24,8 @@ const downloadLimitMs = 10 * minuteMs;
 /** The answers to GET requests of other members, by path. */
 export type PeerAnswers = Record<string, () => Promise<string | Readable>>;
 
-export async function serveCopies(store: Store, stateDirectory: string): Promise<PeerAnswers> {
-  const copies = join(groupDirectory(stateDirectory), 'copies');
+export async function serveCopies({ store, config, running }: GroupHost): Promise<PeerAnswers> {
+  const copies = join(groupDirectory(config.state_directory), 'copies');
   await rm(copies, { recursive: true, force: true });
 
   /** The file is deleted while it is open, so its space is free as soon as the download ends in any way. */
@@ -40,6 +43,7 @@ export async function serveCopies(store: Store, stateDirectory: string): Promise
 
   return {
     '/peer/greeting': async () => '',
+    '/peer/settings': async () => JSON.stringify(await makeOffer(running())),
     '/peer/intents.db': () => stream(store.copyIntents),
     '/peer/cache.db': () => stream(store.copyCache),
   };
@@ -48,6 +52,11 @@ export async function serveCopies(store: Store, stateDirectory: string): Promise
 /** Resolves if `peer` runs with a database that has the holder of `tls` in its group. */
 export async function greetPeer(peer: Coordinator, tls: MutualTls): Promise<void> {
   (await get(peer, tls, 'greeting', greetingLimitMs)).resume();
+}
+
+export async function downloadOffer(peer: Coordinator, tls: MutualTls): Promise<Offer> {
+  const response = await get(peer, tls, 'settings', minuteMs);
+  return readerOf(Offer)(await text(response), `the settings of ${peer.name}`);
 }
 
 export async function downloadDatabases(peer: Coordinator, tls: MutualTls, incoming: string): Promise<void> {

@@ -11,15 +11,17 @@ import { CoordinatorPlace } from '../../store/group.ts';
 import type { Store } from '../../store/open-store.ts';
 import type { JournalEntry } from '../../store/store.ts';
 import { rowReaderOf } from '../../store/stored-json.ts';
-import type { CommonSettings } from '../common-settings.ts';
-import { requireEtcd } from '../etcd-server.ts';
+import { type EtcdVersion, requireEtcd } from '../etcd-version.ts';
 import { requireWatchedDirectory } from '../group-programs.ts';
 import type { OwnMember } from '../own-member.ts';
+import type { OwnSettings } from '../settings/adopted-settings.ts';
 
 export interface GroupHost {
   readonly config: CoordinatorConfig;
-  /** Those in effect, which a reload may have changed. */
-  readonly settings: () => CommonSettings;
+  /** The settings in effect, which a reload may have changed. */
+  readonly running: () => CoordinatorConfig;
+  /** Reads coordinator.toml as the next start will. */
+  readonly readOwn: () => Promise<OwnSettings>;
   readonly authority: Pick<Authority, 'door' | 'place'>;
   /** Null for a single coordinator. */
   readonly member: OwnMember | null;
@@ -37,18 +39,18 @@ export function ownPlace({ config: { group }, authority }: GroupHost): Coordinat
   return { name: group.name ?? hostname().toLowerCase(), host, joinPort, natsPort, ...ports };
 }
 
-/** Throws MortarError('conflict') if this host could not start as a member. */
-export async function requireFitHost(host: GroupHost): Promise<void> {
+/** Returns the version of its etcd. Throws MortarError('conflict') if this host could not start as a member. */
+export async function requireFitHost(host: GroupHost): Promise<EtcdVersion> {
   const { config, member } = host;
   const place = ownPlace(host);
-  await requireEtcd(config, place.name);
+  const etcd = await requireEtcd(config, place.name);
   const row = rowReaderOf(CoordinatorPlace)(JSON.stringify(place));
   if ('problem' in row)
     throw new MortarError(
       'conflict',
       `${place.name} at ${place.host} cannot be a member: ${row.problem}; set group.name or join.address`,
     );
-  if (member !== null) return;
+  if (member !== null) return etcd;
   requireWatchedDirectory(config.state_directory, process.env.STATE_DIRECTORY, place.name);
   for (const key of ['port', 'route_port', 'etcd_port', 'etcd_client_port'] as const) {
     const port = config.group[key];
@@ -63,6 +65,7 @@ export async function requireFitHost(host: GroupHost): Promise<void> {
     });
     await once(server.close(), 'close');
   }
+  return etcd;
 }
 
 export function groupEntry({ clock }: GroupHost, message: string): JournalEntry {

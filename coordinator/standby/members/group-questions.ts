@@ -1,13 +1,14 @@
 // What coordinators ask at the join port, because they have no certificate of the group yet, or no longer one that counts. Like an agent, the
 // caller recognises the cluster by the fingerprint of its certificate before it sends anything.
 
+import { createHmac } from 'node:crypto';
 import { type Static, type TSchema, Type } from 'typebox';
 import { Compile } from 'typebox/compile';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { type JoinEndpoint, Refusal } from '../../../shared/protocol/joining.ts';
 import { exchange, noCoordinator } from '../../../shared/runtime/ask-coordinator.ts';
 import { fingerprintOf } from '../../certificate.ts';
-import { storedCertificate } from '../../link/kept-certificate.ts';
+import { storedCertificate } from '../../kept-certificate.ts';
 import { Coordinator, CoordinatorPlace } from '../../store/group.ts';
 import type { Store } from '../../store/open-store.ts';
 import { MemberCredentials, type OwnMember } from '../own-member.ts';
@@ -21,6 +22,10 @@ export const joinQuestion = {
     place: CoordinatorPlace,
     version: Type.String({ maxLength: 100 }),
     settings: Type.Record(Type.String(), Type.String()),
+    /** The N of its etcd 3.N. */
+    etcdSeries: Type.Optional(Type.Integer()),
+    /** The settings that it takes over from the leader. */
+    open: Type.Optional(Type.Array(Type.String())),
   }),
   answer: Type.Union([
     Type.Object({ kind: Type.Literal('admitted'), leader: Coordinator, credentials: MemberCredentials }),
@@ -34,9 +39,27 @@ export const removalQuestion = {
   path: '/coordinators/removal',
   // Each start waits so long for a host that is down.
   limitMs: 2_000,
-  body: Type.Object({ identity: Type.String(), fingerprint: Type.String() }),
+  body: Type.Object({
+    identity: Type.String(),
+    fingerprint: Type.String(),
+    /** From a member of a group that has its majority. */
+    proof: Type.Optional(Type.String({ pattern: '^[0-9a-f]{64}$' })),
+  }),
   answer: Type.Object({ isRemoved: Type.Boolean() }),
 };
+export type RemovalQuestion = Static<typeof removalQuestion.body>;
+
+export const groupQuestion = {
+  path: '/coordinators/group',
+  limitMs: 3_000,
+  body: Type.Object({}),
+  answer: Type.Object({ isMember: Type.Boolean() }),
+};
+
+/** Shows that the caller has the private key of the cluster's certificate. */
+export function proofOf(identity: string, store: Store): string {
+  return createHmac('sha256', storedCertificate(store).keyPem).update(`group ${identity}`).digest('hex');
+}
 
 /**
  * `write` gets the address of this host in the connection. Throws MortarError: `conflict` with the reason of a refusal, `bad-output` if another
@@ -53,7 +76,11 @@ export async function askGroup<Body extends TSchema, Answer extends TSchema>(
 }
 
 /** Whether any coordinator knows that `member` was removed, or that its group has ended. Neither is ever undone, so one answer is enough. */
-export async function isRemoved({ identity, self, coordinators }: OwnMember, store: Store): Promise<boolean> {
+export async function isRemoved(
+  { identity, self, coordinators }: OwnMember,
+  store: Store,
+  hasMajority = false,
+): Promise<boolean> {
   const others = coordinators().filter(({ fingerprint }) => fingerprint !== self.fingerprint);
   if (others.length === coordinators().length) return true;
   const fingerprint = fingerprintOf(storedCertificate(store).certificatePem);
@@ -62,6 +89,7 @@ export async function isRemoved({ identity, self, coordinators }: OwnMember, sto
       askGroup({ host, port, fingerprint }, removalQuestion, () => ({
         identity,
         fingerprint: self.fingerprint,
+        ...(hasMajority && { proof: proofOf(identity, store) }),
       })),
     ),
   );

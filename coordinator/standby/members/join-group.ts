@@ -4,15 +4,19 @@ import { errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { version } from '../../../shared/lib/version.ts';
 import { type JoinEndpoint, parseJoinToken } from '../../../shared/protocol/joining.ts';
-import { type Coordinator, howToStartEmpty } from '../../store/group.ts';
+import { howToStartEmpty } from '../../store/group.ts';
 import { prepareState } from '../../store/replace-state.ts';
+import { commonSettings } from '../common-settings.ts';
+import type { Joined } from '../group-requests.ts';
 import { writeMember } from '../own-member.ts';
-import { downloadDatabases, greetPeer } from './database-copies.ts';
+import type { OwnSettings } from '../settings/adopted-settings.ts';
+import { acceptOffer } from '../settings/hand-over.ts';
+import { downloadDatabases, downloadOffer, greetPeer } from './database-copies.ts';
 import { type GroupHost, ownPlace, requireFitHost } from './group-host.ts';
 import { askGroup, type Candidate, type JoinAnswer, joinQuestion } from './group-questions.ts';
 import { keepTrying } from './keep-trying.ts';
 
-export async function joinGroup(host: GroupHost, text: string, hasMajority: boolean): Promise<Coordinator> {
+export async function joinGroup(host: GroupHost, text: string, hasMajority: boolean): Promise<Joined> {
   const token = parseJoinToken(text);
   if (token === null)
     throw new MortarError(
@@ -26,16 +30,23 @@ export async function joinGroup(host: GroupHost, text: string, hasMajority: bool
   // A member whose addition was interrupted, or whose group is lost, gets a newer state of the same cluster.
   if (host.member === null || token.door.fingerprint !== host.authority.door.fingerprint)
     refuseOwnCluster(host);
-  await requireFitHost(host);
+  const etcd = await requireFitHost(host);
 
-  const { leader, credentials } = await apply(host, token.door, token.secret);
+  const own = await host.readOwn();
+  const { leader, credentials } = await apply(host, own, token.door, {
+    secret: token.secret,
+    etcdSeries: etcd.minor,
+  });
   await keepTrying(host.clock, () => greetPeer(leader, credentials.tls));
+  const offer = await downloadOffer(leader, credentials.tls);
+  let joined: Joined = { self: credentials.self, adopted: [], problems: [] };
   await prepareState(host.config.state_directory, 'all', async (incoming) => {
     await downloadDatabases(leader, credentials.tls, incoming);
     await writeMember(incoming, credentials);
+    joined = { ...joined, ...(await acceptOffer(offer, own, { incoming, address: credentials.self.host })) };
   });
   host.restart('it becomes a standby');
-  return credentials.self;
+  return joined;
 }
 
 function refuseOwnCluster({ store, config }: GroupHost): void {
@@ -52,14 +63,15 @@ function refuseOwnCluster({ store, config }: GroupHost): void {
 /** Asks at `first`, and then where the leader is said to be. */
 function apply(
   host: GroupHost,
+  { config, open }: OwnSettings,
   first: JoinEndpoint,
-  secret: string,
+  known: Pick<Candidate, 'secret' | 'etcdSeries'>,
 ): Promise<Extract<JoinAnswer, { kind: 'admitted' }>> {
   const { nats, join } = host.config;
   // Of several addresses, the one that leads to the other coordinators is the best guess.
   const isOpen = join.address === undefined && ['0.0.0.0', '::'].includes(nats.host);
   const write = (ownAddress: string): Candidate => ({
-    ...{ secret, version, settings: host.settings() },
+    ...{ ...known, version, settings: commonSettings(config), open: [...open] },
     place: { ...ownPlace(host), ...(isOpen && { host: ownAddress }) },
   });
   let door = first;

@@ -17,10 +17,14 @@ export function isValidFor(
   return now < expiresAt && (usedBy === null || (usedBy.name === name && usedBy.host === host));
 }
 
-/** `voters` are the coordinators that have joined, and `settings` those of their leader. */
+/** `voters` are the coordinators that have joined, and the rest is of their leader. */
 export function whyNotAdded(
   candidate: Omit<Candidate, 'secret'>,
-  { voters, settings }: { voters: readonly CoordinatorPlace[]; settings: CommonSettings },
+  {
+    voters,
+    settings,
+    etcdSeries,
+  }: { voters: readonly CoordinatorPlace[]; settings: CommonSettings; etcdSeries?: number },
 ): string | null {
   const { name, host, etcdPort } = candidate.place;
   const same = voters.find(
@@ -33,9 +37,17 @@ export function whyNotAdded(
     return `${name} at ${host} and the others cannot reach each other: check nats.host and join.address in coordinator.toml`;
   if (candidate.version !== version)
     return `${name} has Mortar ${candidate.version}, but the leader has ${version}: install the same version`;
-  const differing = differingSettings(settings, candidate.settings);
+  if (
+    candidate.etcdSeries !== undefined &&
+    etcdSeries !== undefined &&
+    ![0, 1].includes(candidate.etcdSeries - etcdSeries)
+  )
+    return `${name} has etcd 3.${candidate.etcdSeries}, but the leader has 3.${etcdSeries}: install the same version`;
+  const differing = differingSettings(settings, candidate.settings).filter(
+    (each) => !candidate.open?.includes(each),
+  );
   if (differing.length > 0)
-    return `coordinator.toml of ${name} differs from that of the leader in ${differing.join(' and ')}: copy these settings and the files that they name, then restart mortar-coordinator on ${name}`;
+    return `coordinator.toml of ${name} differs from that of the leader in ${differing.join(' and ')}: remove these settings there, and repeat the command, which then copies those of the leader`;
   return null;
 }
 

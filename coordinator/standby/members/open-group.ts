@@ -1,13 +1,20 @@
 // Wires everything about standby coordinators. For a single coordinator nothing runs: it only answers the requests that begin a group.
 import { describeError, errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
 import type { GroupMember } from '../../core/cluster/coordinator-group.ts';
-import { type Questions, question } from '../../link/join-server.ts';
+import { type Questions, question } from '../../join-questions.ts';
 import type { Leadership } from '../../loop/leadership.ts';
 import type { GroupRequests } from '../group-requests.ts';
 import { admitCoordinator, createGroupToken } from './admit-coordinator.ts';
 import { type PeerAnswers, serveCopies } from './database-copies.ts';
+import { giveWay, isBesideGroup } from './give-way.ts';
 import type { GroupHost } from './group-host.ts';
-import { type Candidate, type JoinAnswer, joinQuestion, removalQuestion } from './group-questions.ts';
+import {
+  type Candidate,
+  groupQuestion,
+  type JoinAnswer,
+  joinQuestion,
+  removalQuestion,
+} from './group-questions.ts';
 import { joinGroup } from './join-group.ts';
 import { beginRemoval } from './settle-members.ts';
 import { type MemberEdges, startMember } from './start-member.ts';
@@ -28,7 +35,7 @@ const mostWaiting = 20;
 export async function openGroup(
   edges: Omit<GroupHost, 'restart'> & Omit<MemberEdges, 'inTurn'> & { stop: () => void },
 ): Promise<OpenGroup> {
-  const { config, member, store, clock, log } = edges;
+  const { member, store, clock, log } = edges;
   const host: GroupHost = { ...edges, restart };
   let isRestarting = false;
   let waiting = 0;
@@ -79,10 +86,12 @@ export async function openGroup(
     },
     groupQuestions: {
       [joinQuestion.path]: question(joinQuestion.body, admit),
-      [removalQuestion.path]: question(removalQuestion.body, async ({ identity, fingerprint }) => ({
-        isRemoved: [identity, fingerprint].some(store.group.hasEnded),
-      })),
+      [removalQuestion.path]: question(removalQuestion.body, async (asked) => {
+        if (isBesideGroup(host, asked)) await inTurn(() => giveWay(host));
+        return { isRemoved: [asked.identity, asked.fingerprint].some(store.group.hasEnded) };
+      }),
+      [groupQuestion.path]: question(groupQuestion.body, async () => ({ isMember: member !== null })),
     },
-    peerAnswers: member === null ? {} : await serveCopies(store, config.state_directory),
+    peerAnswers: member === null ? {} : await serveCopies(host),
   };
 }

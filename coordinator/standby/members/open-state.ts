@@ -53,10 +53,13 @@ export async function openState(
 }
 
 /** Prepares an empty state that knows of the removal, because contexts and load balancers may still list this host. */
-export function prepareRemoval(directory: string, log: Log): Promise<void> {
+export function prepareRemoval(
+  directory: string,
+  log: Log,
+  message = 'this coordinator was removed from its group',
+): Promise<void> {
   return prepareState(directory, 'all', async (incoming) => {
     const store = openStore({ directory: incoming, log });
-    const message = 'this coordinator was removed from its group';
     try {
       store.group.noteLeaving({ at: Date.now(), plan: null, event: 'coordinators-set', message });
     } finally {

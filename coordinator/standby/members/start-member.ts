@@ -4,10 +4,14 @@ import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { createPeriodic } from '../../../shared/runtime/periodic.ts';
 import type { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
+import type { ApiPort } from '../../core/cluster/coordinator-group.ts';
 import type { Leadership } from '../../loop/leadership.ts';
 import { carryNotifications, prepareState } from '../../store/replace-state.ts';
+import { commonSettings } from '../common-settings.ts';
+import { connectEtcd } from '../etcd-client.ts';
 import { openEtcdLog } from '../etcd-log.ts';
 import { etcdAccess } from '../etcd-server.ts';
+import { createEtcdSpace } from '../etcd-space.ts';
 import type { OwnMember } from '../own-member.ts';
 import { createReplica } from '../replica.ts';
 import { downloadDatabases } from './database-copies.ts';
@@ -19,6 +23,8 @@ import { settleMembers } from './settle-members.ts';
 
 export interface MemberEdges {
   readonly stack: ReleaseStack;
+  /** Undefined until the API listens, or if other hosts cannot reach it. */
+  readonly api: () => ApiPort | undefined;
   /** Must end the process at once. */
   readonly onDeposed: (error: unknown) => never;
   /** Runs `change` while no other change of the members or of this host's state does. */
@@ -33,7 +39,7 @@ const downloadEveryMs = minuteMs;
 export async function startMember(
   host: GroupHost,
   member: OwnMember,
-  { stack, onDeposed, inTurn }: MemberEdges,
+  { stack, onDeposed, inTurn, api }: MemberEdges,
 ): Promise<Leadership> {
   const { config, store, clock, log, restart } = host;
   const { self, tls, coordinators } = member;
@@ -42,13 +48,16 @@ export async function startMember(
   let nextDownloadAt = 0;
   let lastProblem = '';
 
+  const names = (): string[] => coordinators().map(({ name }) => name);
+  const changeLog = await openEtcdLog(self.name, access);
+  const space = createEtcdSpace({ call: connectEtcd(access), changeLog, names, clock, log });
   const leadership = createReplica({
-    ...{ store, clock, log, onDeposed },
+    ...{ store, clock, log, onDeposed, names, changeLog },
+    isFull: space.isFull,
     name: self.name,
-    names: () => coordinators().map(({ name }) => name),
     isLeaving: () => coordinators().some(({ name, status }) => name === self.name && status === 'leaving'),
-    settings: host.settings,
-    changeLog: await openEtcdLog(self.name, access),
+    settings: () => commonSettings(host.running()),
+    api,
     onOutdated(leader) {
       if (clock.elapsed() < nextDownloadAt) return;
       nextDownloadAt = Number.POSITIVE_INFINITY;
@@ -87,8 +96,8 @@ export async function startMember(
 
   /** etcd tells a removed member nothing more, and the rest of an ended group only misses one. */
   async function noticeRemoval(): Promise<void> {
-    if (leadership.group().members.every(({ isOnline }) => isOnline) || !(await isRemoved(member, store)))
-      return;
+    const { members, hasMajority } = leadership.group();
+    if (members.every(({ isOnline }) => isOnline) || !(await isRemoved(member, store, hasMajority))) return;
     await inTurn(async () => {
       await prepareRemoval(config.state_directory, log);
       restart('it was removed from its group');
@@ -105,6 +114,7 @@ export async function startMember(
   for (const [periodMs, task] of [
     [settleEveryMs, settle],
     [askEveryMs, noticeRemoval],
+    [askEveryMs, space.tend],
   ] as const) {
     const job = createPeriodic({ clock, periodMs, task, onError: report });
     job.start();

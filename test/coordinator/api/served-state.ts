@@ -35,7 +35,7 @@ const groupRequests: GroupRequests = {
     text: formatJoinToken(openAuthority.door, 'd'.repeat(22)),
     expiresAt: morning + ttlMs,
   }),
-  join: async () => ({ ...standby, status: 'joining' }),
+  join: async () => ({ self: { ...standby, status: 'joining' }, adopted: ['[notify]'], problems: [] }),
   remove: async (name) => ({ ...standby, name, status: 'leaving' }),
 };
 

@@ -126,3 +126,31 @@ test('an unknown context, and a token that others can read, are refused', async 
   await chmod(file, 0o644);
   expect((await runMortar(['servers'], { env })).stderr).toContain(`run: chmod 600 ${file}\n`);
 });
+
+test('a context is added from the lines of a token, and replaced only on request', async () => {
+  const folder = join(home, 'added');
+  const path = join(folder, 'mortar/config.toml');
+  const url = /url = "(.*)"/.exec(await readFile(file, 'utf8'))?.[1] ?? '';
+  const add = (address: string, token: string, ...words: string[]) =>
+    runMortar(['contexts', 'add', ...words], { url: address, token, env: { XDG_CONFIG_HOME: folder } });
+  expect((await add('', 't', 'one')).stderr).toContain('no coordinator is named');
+  expect((await add(url, 't', 'a.b')).stderr).toContain('invalid name');
+  expect((await add('127.0.0.1:1', 't', 'one')).stderr).toContain('cannot connect');
+  await expect(stat(path)).rejects.toThrow();
+
+  expect((await add(`127.0.0.1:1,${url}`, 'first', 'one')).stdout).toContain('It is the current one');
+  expect((await stat(path)).mode & 0o777).toBe(0o600);
+  await writeFile(path, '\n# Ours\n', { flag: 'a' });
+  expect((await add(url, 'second', 'two')).stdout).toContain('mortar contexts use two');
+  expect((await add(url, 'third', 'one')).stderr).toContain('--replace');
+  await add(url, 'third', 'one', '--replace');
+  const table = (name: string, token: string) => `[contexts.${name}]\nurl = ["${url}"]\ntoken = "${token}"\n`;
+  expect(await readFile(path, 'utf8')).toBe(
+    `context = "one"\n${table('one', 'third')}\n# Ours\n\n${table('two', 'second')}`,
+  );
+
+  const inline = 'contexts = { one = { url = "gluster1" } }\n';
+  await writeFile(path, inline);
+  expect((await add(url, 't', 'one', '--replace')).stderr).toContain('as a table of its own');
+  expect(await readFile(path, 'utf8')).toBe(inline);
+});

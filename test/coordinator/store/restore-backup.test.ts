@@ -14,7 +14,7 @@ import { basename, join } from 'node:path';
 import Database from 'better-sqlite3';
 import { describe, expect, test } from 'vitest';
 import type { BusMember } from '../../../coordinator/core/pool/admit-member.ts';
-import { keptCertificate } from '../../../coordinator/link/kept-certificate.ts';
+import { keptCertificate } from '../../../coordinator/kept-certificate.ts';
 import { knownPlace } from '../../../coordinator/link/known-place.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
 import { restoreBackup } from '../../../coordinator/store/restore-backup.ts';

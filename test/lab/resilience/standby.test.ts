@@ -50,6 +50,7 @@ describeLab('three coordinators', () => {
   let storage: Server;
   let hosts: Server[];
   const acknowledged: string[] = [];
+  let tokenLines: string;
   let attempts = 0;
   let expansions = 0;
 
@@ -87,7 +88,7 @@ describeLab('three coordinators', () => {
 
   async function installStorage(): Promise<void> {
     for (const [index, slot] of slots.entries()) await storage.formatDisk(index + 1, slot);
-    await storage.sh(`dpkg --install /packages/*.deb /packages/old/mortar-agent_*.deb; systemctl start glusterd
+    await storage.sh(`dpkg --install /packages/*.deb /packages/old/mortar-agent_*.deb /packages/old/mortar-cli_*.deb; systemctl start glusterd
       gluster volume create films ${storage.host}:${slots[0]}/films; gluster volume start films
       mkdir -p /mnt/films; mount -t glusterfs ${storage.host}:/films /mnt/films; mv /usr/sbin/gluster /usr/lib/`);
     await storage.writeFile('/usr/sbin/gluster', heldGluster, 0o755);
@@ -171,7 +172,7 @@ describeLab('three coordinators', () => {
     });
   }
 
-  test('are added with one command each, beside the etcd of Debian', async () => {
+  test('are added with one command each and no edit of a file, beside the etcd of Debian', async () => {
     const first = hosts[0]!;
     const line = await first.sh('systemctl start etcd; mortar join-token create');
     await storage.sh(`${line.trim()} ${slots.map((slot) => `--slot ${slot}`).join(' ')}`);
@@ -181,13 +182,32 @@ describeLab('three coordinators', () => {
       await host.sh(await first.sh('mortar coordinator token'), { timeoutMs: limitMs });
     await awaitGroup();
     await first.sh('systemctl is-active etcd; systemctl stop etcd');
+    for (const host of hosts)
+      expect(await host.sh('dpkg --verify mortar-coordinator')).not.toContain('/etc/');
+    const printed = await first.sh('mortar token create remote --role admin');
+    tokenLines = printed
+      .split('\n')
+      .filter((each) => each.startsWith('export '))
+      .join('\n');
   });
 
-  test('expand once when the leader loses power', () =>
+  /** Runs a command once on a host without a coordinator, which has learned no address. */
+  const remote = (words: string) =>
+    storage.sh(`${tokenLines}\nXDG_STATE_HOME=$(mktemp -d) mortar ${words}`, { timeoutMs: limitMs });
+
+  test('expand once when the leader loses power, while the printed lines of a token keep working', () =>
     expandDuring(
       (leader) => leader.powerCut(),
       async (leader, second) => {
-        await change(second);
+        const [volumes] = await Promise.all([remote('volume list'), remote('token create during-cut')]);
+        acknowledged.push('during-cut');
+        expect(volumes).toContain('films');
+        await awaitAnswer(second, 'coordinators', ({ items }) =>
+          items.some(({ state }: Answer) => state === 'offline'),
+        );
+        const listed = await remote('coordinator list');
+        expect(listed).toMatch(new RegExp(`^${leader.name} .* offline `, 'm'));
+        expect(listed).toContain(' leader ');
         await awaitAnswer(second, 'plans?open=true', ({ items }) => items.length === 0);
         await leader.boot();
       },

@@ -22,6 +22,10 @@ import { findEtcd } from './etcd-process.ts';
 export interface GroupOptions extends Pick<CoordinatorOptions, 'directory' | 'program' | 'settings'> {
   /** Default: 127.0.0.1. */
   readonly address?: string;
+  /** Default: the etcd of this machine. */
+  readonly etcd?: string;
+  /** Variables for etcd. */
+  readonly etcdEnvironment?: NodeJS.ProcessEnv;
 }
 
 export type GroupHost = Awaited<ReturnType<typeof createHost>>;
@@ -36,15 +40,19 @@ export async function createHost(name: string, { address = '127.0.0.1', ...optio
   const ports = { nats: 0, join: 0, http: 0, peer: 0, route: 0, etcd: 0, etcdClient: 0 };
   // Below the ports of outgoing connections, which could take one while its program is down.
   for (const key of Object.keys(ports) as (keyof typeof ports)[]) ports[key] = await freePort(nextPort++);
+  const etcd = options.etcd ?? (await findEtcd());
   const coordinator = createCoordinatorProcess({
     ...{ directory, program: options.program, joinPort: ports.join, httpPort: ports.http },
     nats: { host: address, port: ports.nats },
-    settings: [
-      ...(options.settings ?? []),
-      ...['[group]', `name = "${name}"`, `port = ${ports.peer}`, `route_port = ${ports.route}`],
-      ...[`etcd_port = ${ports.etcd}`, `etcd_client_port = ${ports.etcdClient}`],
-      `etcd_binary = "${await findEtcd()}"`,
-    ],
+    // Written at each start, so a test can change them.
+    get settings() {
+      return [
+        ...(options.settings ?? []),
+        ...['[group]', `name = "${name}"`, `port = ${ports.peer}`, `route_port = ${ports.route}`],
+        ...[`etcd_port = ${ports.etcd}`, `etcd_client_port = ${ports.etcdClient}`],
+        `etcd_binary = "${etcd}"`,
+      ];
+    },
     // Without a majority it is not ready.
     upPath: '/livez',
   });
@@ -56,7 +64,11 @@ export async function createHost(name: string, { address = '127.0.0.1', ...optio
     const { script, pid } = programFiles(stateDirectory, program);
     if (programs.has(program) || !existsSync(script)) return;
     const log = openSync(join(directory, `${program}.log`), 'a');
-    const child = spawn('setpriv', ['--pdeathsig', 'KILL', 'sh', script], { stdio: ['ignore', log, log] });
+    const env = { ...process.env, ...options.etcdEnvironment };
+    const child = spawn('setpriv', ['--pdeathsig', 'KILL', 'sh', script], {
+      env,
+      stdio: ['ignore', log, log],
+    });
     closeSync(log);
     programs.set(program, child);
     child.once('exit', () => {

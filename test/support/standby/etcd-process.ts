@@ -11,8 +11,12 @@ import { keyRange } from '../../../coordinator/standby/etcd-keys.ts';
 import { findProgram } from '../../../packaging/find-program.ts';
 import { freePort } from '../bus/nats-server-process.ts';
 
-export function findEtcd(): Promise<string> {
-  return findProgram({ packageName: 'etcd-server', path: '/usr/bin/etcd' });
+/** That of this machine, or of another release of Debian: bullseye has 3.3.25, like Ubuntu 22.04, and trixie 3.5. */
+export function findEtcd(release?: 'bullseye' | 'trixie'): Promise<string> {
+  const program = { packageName: 'etcd-server', path: '/usr/bin/etcd' };
+  if (release === undefined) return findProgram(program);
+  const cache = join(import.meta.dirname, `../../../.cache/debian-${release}`);
+  return findProgram({ ...program, release }, { search: [], cache });
 }
 
 /** Starts a cluster of `count` members, and resolves when it accepts writes. */

@@ -17,6 +17,26 @@ const coreFolders = [
   ...['reconcile.ts', 'what-if'],
 ].map((name) => `coordinator/core/${name}`);
 
+/** What each folder may import from the rest of the coordinator. The core, the store, the command and the page have stricter laws below. */
+const coordinatorFolders: Record<string, string[]> = {
+  outbound: [],
+  disks: ['core', 'outbound'],
+  notify: ['core', 'store', 'outbound', 'host-setting.ts'],
+  loop: ['core', 'store', 'notify'],
+  standby: [
+    ...['types of core', 'types of loop', 'store', 'disks', 'notify'],
+    ...['config.ts', 'host-setting.ts', 'certificate.ts', 'kept-certificate.ts', 'join-questions.ts'],
+  ],
+  link: [
+    ...['core', 'store', 'types of loop', 'standby'],
+    ...['types of config.ts', 'types of certificate.ts', 'kept-certificate.ts', 'join-questions.ts'],
+  ],
+  api: [
+    ...['core', 'store', 'notify', 'types of loop', 'standby'],
+    ...['types of config.ts', 'types of certificate.ts', 'host-setting.ts'],
+  ],
+};
+
 const laws: Law[] = [
   ...coreFolders.map((folder, at) => ({ folder, only: [...coreFolders.slice(0, at), 'shared'] })),
   { folder: 'shared/lib', only: ['node:crypto'] },
@@ -37,9 +57,15 @@ const laws: Law[] = [
     folder: 'coordinator/store',
     only: ['types of coordinator/core', 'shared/model', 'shared/lib', 'shared/runtime', 'node:', 'npm:'],
   },
-  { folder: 'coordinator/loop', never: ['coordinator/api', 'coordinator/link'] },
-  { folder: 'coordinator/api', never: ['coordinator/link'] },
-  { folder: 'coordinator/link', never: ['coordinator/api'] },
+  ...Object.entries(coordinatorFolders).map(([name, others]) => ({
+    folder: `coordinator/${name}`,
+    only: [
+      ...others.map((other) => other.replace(/^(types of )?/, '$1coordinator/')),
+      'shared',
+      'node:',
+      'npm:',
+    ],
+  })),
   // The command line is a client of the API. Three of its commands work without a coordinator: one restores a backup before it starts, one
   // finds out why it does not start, and one simulates a cluster that does not exist.
   {
@@ -49,6 +75,7 @@ const laws: Law[] = [
         'shared',
         'coordinator/config.ts',
         'coordinator/store/restore-backup.ts',
+        'coordinator/standby/members/running-group.ts',
         'coordinator/core/what-if',
         'types of coordinator/api',
       ],
@@ -156,6 +183,8 @@ function reasonAgainst({ path }: Source, target: Import): string | null {
   if (toolPackages.includes(target.to)) return 'that is for tests';
   const homes = packageHomes[target.to];
   if (homes !== undefined && !homes.some((home) => isIn(path, home))) return `only ${homes.join(', ')} may`;
+  const home = /^coordinator\/[^/]+(?=\/)/.exec(path)?.[0];
+  if (home !== undefined && !laws.some(({ folder }) => folder === home)) return `${home} has no law yet`;
   for (const { folder, except, only, never } of laws) {
     if (!isIn(path, folder) || except?.some((name) => isIn(path, name))) continue;
     if (never?.some((name) => isNamed(target, name))) return `${folder} never does`;

@@ -36,6 +36,24 @@ export function Coordinators({ group: { members } }: { group: GroupView }) {
   );
 }
 
+/** For a page that has lost its coordinator. Behind a proxy or under another name, it cannot tell which one that is, and lists all. */
+export function OtherCoordinators({ group: { members } }: { group: GroupView }) {
+  const others = members.filter(({ url }) => url !== location.origin);
+  return (
+    <>
+      {' '}
+      Try another coordinator:{' '}
+      {others.map(({ name, url }, index) => (
+        <span key={name}>
+          {index > 0 && ', '}
+          {url !== undefined && /^https?:/.test(url) ? <a href={`${url}/${location.hash}`}>{name}</a> : name}
+        </span>
+      ))}
+      .
+    </>
+  );
+}
+
 export function NoLeaderBanner({ group: { leader, answeredBy } }: { group: GroupView }) {
   return (
     <div role="status">

@@ -23,6 +23,13 @@ export const aboutCoordinator = {
     on: 'each coordinator host',
     command: 'systemctl status mortar-etcd mortar-coordinator',
     cases: {
+      'no-space': {
+        cause: 'The database of etcd has reached its quota, and Mortar could not shrink it.',
+        remedy:
+          'Free 2 GiB in /var/lib/mortar-coordinator on each coordinator host, and start those that are down: Mortar then ends the alarm automatically. If it stays, stop the coordinators and continue on the last leader: mortar coordinator restore /var/lib/mortar-coordinator --alone.',
+        on: 'each coordinator host',
+        command: 'journalctl -u mortar-etcd -u mortar-coordinator',
+      },
       'no-leader': {
         cause: 'No running coordinator has all changes in its database, or etcd refuses writes.',
         remedy: 'Start the other coordinators, and check the logs and the free space of all.',

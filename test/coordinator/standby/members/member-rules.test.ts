@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { CoordinatorConfig } from '../../../../coordinator/config.ts';
 import { commonSettings } from '../../../../coordinator/standby/common-settings.ts';
-import { requireEtcd } from '../../../../coordinator/standby/etcd-server.ts';
+import { requireEtcd } from '../../../../coordinator/standby/etcd-version.ts';
 import { requireWatchedDirectory } from '../../../../coordinator/standby/group-programs.ts';
 import { describeMembers } from '../../../../coordinator/standby/group-rules.ts';
 import {

@@ -131,7 +131,7 @@ test('an interrupted addition leaves a working cluster and can be repeated, but 
   await askGroup(door, joinQuestion, () => ({ secret, place, version, settings }));
   await leaderOf([a]);
   await change(a, 'first');
-  expect(await mortar(a, 'coordinator', 'list')).toMatch(/^b .* joining$/m);
+  expect(await mortar(a, 'coordinator', 'list')).toMatch(/^b .* joining +offline/m);
 
   await expect(add(c, token)).rejects.toThrow('is used');
   expect(await add(b, token)).toContain('Add a third one');

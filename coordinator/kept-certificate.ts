@@ -4,11 +4,11 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Type } from 'typebox';
-import { unlessMissing } from '../../shared/runtime/files.ts';
-import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
-import { type Certificate, ownCertificate, type PemPair, pathsIn, writeCertificate } from '../certificate.ts';
-import type { Store } from '../store/open-store.ts';
-import { readerOf } from '../store/stored-json.ts';
+import { unlessMissing } from '../shared/runtime/files.ts';
+import { systemFilesystem } from '../shared/runtime/filesystem.ts';
+import { type Certificate, ownCertificate, type PemPair, pathsIn, writeCertificate } from './certificate.ts';
+import type { Store } from './store/open-store.ts';
+import { readerOf } from './store/stored-json.ts';
 
 const readKept = readerOf(Type.Object({ certificatePem: Type.String(), keyPem: Type.String() }));
 

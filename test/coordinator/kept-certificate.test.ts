@@ -3,9 +3,9 @@ import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { keptCertificate } from '../../../coordinator/link/kept-certificate.ts';
-import { openStore } from '../../../coordinator/store/open-store.ts';
-import { recordLog } from '../../support/runtime/log-recorder.ts';
+import { keptCertificate } from '../../coordinator/kept-certificate.ts';
+import { openStore } from '../../coordinator/store/open-store.ts';
+import { recordLog } from '../support/runtime/log-recorder.ts';
 
 test('with its database a coordinator is the same to its servers on another machine; without it, it is another', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'mortar-kept-'));

@@ -1,0 +1,67 @@
+// The versions of etcd that a group can use, and their flags.
+import { access, constants } from 'node:fs/promises';
+import { describeError, MortarError } from '../../shared/lib/errors.ts';
+import { runCommand } from '../../shared/runtime/run-command.ts';
+import type { CoordinatorConfig } from '../config.ts';
+
+export interface EtcdVersion {
+  readonly major: number;
+  readonly minor: number;
+  readonly patch: number;
+}
+
+/**
+ * The first usable release of each series 3.N. 3.3 has no learners. Early releases of 3.4, and 3.5 before 3.5.6, can damage their data in a
+ * defragmentation. 3.4.23, 3.5.16 and 3.5.30 were tried; of 3.6, only the flags were read.
+ */
+const firstPatches: Readonly<Record<number, number>> = { 4: 23, 5: 6, 6: 0 };
+const usableRange = '3.4.23 to 3.6, except 3.5.0 to 3.5.5';
+
+export function isUsable({ major, minor, patch }: EtcdVersion): boolean {
+  return major === 3 && patch >= (firstPatches[minor] ?? Number.POSITIVE_INFINITY);
+}
+
+/** The flags that depend on the version. The next series still accepts them, so etcd can be upgraded beside a running coordinator. */
+export function flagsOf(version: EtcdVersion | null): Record<string, boolean> {
+  const isStable = version !== null && (version.major > 3 || version.minor >= 6);
+  // A host with several addresses may connect from another one than its certificate names.
+  return { [`${isStable ? '' : 'experimental-'}peer-skip-client-san-verification`]: true };
+}
+
+/** Throws MortarError if `binary` does not run or names no version. */
+export async function readEtcdVersion(binary: string): Promise<EtcdVersion> {
+  const { stdout, stderr } = await runCommand({
+    ...{ file: binary, args: ['--version'], timeoutMs: 30_000, maxOutputBytes: 64 * 1024 },
+    // As in mortar-etcd.service.
+    env: { ETCD_UNSUPPORTED_ARCH: 'arm64' },
+  });
+  const found = /^etcd Version: (\d+\.\d+\.\d+)/m.exec(stdout)?.[1];
+  if (found !== undefined) return parseEtcdVersion(found);
+  throw new MortarError('bad-output', `it printed ${JSON.stringify((stdout + stderr).trim().slice(0, 200))}`);
+}
+
+export function parseEtcdVersion(text: string): EtcdVersion {
+  const [major = 0, minor = 0, patch = 0] = text.split('.').map((part) => Number.parseInt(part, 10));
+  return { major, minor, patch };
+}
+
+/** Throws MortarError('conflict') unless this host, whose coordinator is called `name`, has a usable etcd. */
+export async function requireEtcd(
+  { group: { etcd_binary } }: CoordinatorConfig,
+  name: string,
+): Promise<EtcdVersion> {
+  const refusal = (what: string, advice: string): MortarError =>
+    new MortarError(
+      'conflict',
+      `several coordinators need etcd ${usableRange}, but ${name} has ${what}: ${advice}, or set group.etcd_binary`,
+    );
+  await access(etcd_binary, constants.X_OK).catch(() => {
+    throw refusal(`no ${etcd_binary}`, 'install the package etcd-server there');
+  });
+  const advice = 'install one of these versions there';
+  const version = await readEtcdVersion(etcd_binary).catch((error: unknown) => {
+    throw refusal(`a ${etcd_binary} that names no version (${describeError(error)})`, advice);
+  });
+  if (isUsable(version)) return version;
+  throw refusal(`${version.major}.${version.minor}.${version.patch}`, advice);
+}
