@@ -70,7 +70,12 @@ describeLab('web servers with shared uploads', () => {
     const line = `cd /packages\n${adapted(script)}`;
     const tidy = (text: string) => text.replaceAll(/\s+/g, ' ').trim();
     if (output === null || output === '') {
-      const stdout = await server.sh(line);
+      const stdout = await server.sh(`exec 2>&1; ${line}`);
+      if (script.includes('mortar apply')) {
+        process.stdout.write(stdout);
+        expect(stdout).toMatch(/\nThe cluster is as declared\.\n$/);
+        expect(stdout).not.toMatch(/starts later|differences? left/);
+      }
       printed = /^mortar-agent join .*$/m.exec(stdout)?.[0] ?? printed;
       return;
     }
