@@ -114,7 +114,7 @@ export const slowLabTests = {
   // These run without other labs. They kill labs and look at the remains, print times, or wait for mounts that time out on busy disks.
   'lab-alone': [
     ['lab/disks/format-disk', 150, 'gate', 'format-disk privileged/disks/'],
-    ['lab/health/notifications', 1000, 'long', 'core/notifications/ loop/notifier delivery-queue restart-effects dead-containers'],
+    ['lab/health/notifications', 1080, 'long', 'core/notifications/ loop/notifier delivery-queue restart-effects dead-containers maintenance-lines hosts-lines'],
     ['lab/resilience/standby', 450, 'turn', 'coordinator/standby/ leadership'],
     ['lab/resilience/storm', 90, 'turn', 'pace-agents nats-server nats-bus'],
     ['lab/self-tests/lab', 100, 'turn', 'machinery/servers/ machinery/lab.ts'],

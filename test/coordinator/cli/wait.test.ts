@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Command } from 'commander';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { waitByDefault } from '../../../coordinator/cli/follow.ts';
 import { runMortar } from './run-mortar.ts';
 
@@ -189,6 +189,30 @@ test('apply tells each plan and the result, but no passing finding', async () =>
     stdout: '* create films\n',
     stderr: 'waiting for the hosts\ncreate films\nThe cluster is as declared.\n',
   });
+  await rm(dirname(file), { recursive: true });
+});
+
+test('apply tells once why nothing happens, and gives up after ten minutes', async () => {
+  const file = join(await mkdtemp(join(tmpdir(), 'mortar-wait-')), 'cluster.toml');
+  await writeFile(file, '[[servers]]\nname = "gluster1"\naddress = "10.0.0.1"\n');
+  vi.useFakeTimers({ toFake: ['performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const work = [{ sentence: 'create films', steps: [], waitsFor: ['changes are frozen'] }];
+  const url = await serve((request) => {
+    if (request === 'GET /v1/plans') return { items: [], next: null };
+    if (request !== 'GET /v1/cluster/diff')
+      return { cluster: {}, changes: [], work, hash: 'a', refusals: [] };
+    vi.advanceTimersByTime(120_000);
+    return { differences: [{ subject: 'films', sentence: 'films is missing' }] };
+  });
+  const { code, stderr } = await runMortar(['apply', '-f', file, '--wait'], { url });
+  expect([code, ...stderr.split('\n').slice(0, 4)]).toEqual([
+    1,
+    'waiting for the hosts',
+    '  Reason: films is missing',
+    '  Reason: changes are frozen',
+    'mortar: no progress for 10m: films is missing',
+  ]);
   await rm(dirname(file), { recursive: true });
 });
 

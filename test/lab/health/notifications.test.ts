@@ -137,7 +137,6 @@ describeLab('the messages of a cluster with standby coordinators', () => {
     await annotate(output);
     expect(output).toMatch(/The slot gluster3:\S+ is ready\.\n$/);
     expect(output).not.toMatch(/systemctl|Reason:|differences? left/);
-    await annotate(`Messages after disk add: ${received.length}`);
     await send('PUT', 'volumes/films/policy', { ...eagerPolicy(6), holdSeconds: 15 });
     for (const server of servers) await server.fillFilesystem(slot, 160 * mebibyte);
     await waitFor('the news of the expansion', limitMs, () =>
@@ -234,10 +233,9 @@ describeLab('the messages of a cluster with standby coordinators', () => {
       ].map((phase) => expect.stringMatching(`^\\w+  ${name} ${phase}`)),
     );
     // Indented lines are effects. Whether the other two lines appear depends on the heals, and on when the server is asked.
-    expect(events.filter((line) => !/^ {2}- |must not go offline yet|the work on \S+ is done/.test(line))).toEqual([
-      ...phases.slice(0, -1),
-      'The maintenance is complete.',
-    ]);
+    expect(
+      events.filter((line) => !/^ {2}- |must not go offline yet|the work on \S+ is done/.test(line)),
+    ).toEqual([...phases.slice(0, -1), 'The maintenance is complete.']);
     expect(messages().filter((text) => !text.includes('resolved: '))).toEqual(before);
   });
 
