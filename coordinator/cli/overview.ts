@@ -16,7 +16,7 @@ const everyday: readonly Row[] = [
   ['plan approve PLAN', 'Carry out a plan'],
   ['disk add SERVER:DEVICE', 'Format blank disks for bricks'],
   ['server maintenance SERVER', 'Take a server offline safely, as for a reboot'],
-  ['repair', 'List and plan repairs, as of a dead disk'],
+  ['repair', 'Replace a dead disk, or plan other repairs'],
   ['apply -f cluster.toml', 'Set up hosts, disks, volumes and mounts'],
   ['journal', 'Show what Mortar has done, and why'],
 ];

@@ -54,7 +54,7 @@ export const commandNouns: Readonly<Record<string, Noun>> = {
     related: ['disk', 'join-token', 'doctor'],
   },
   disk: {
-    summary: 'List, add, enlarge or remove disks',
+    summary: 'List, add, enlarge or remove disks; for dead ones, see repair',
     verbs: ['prepare', 'enlarge', 'remove'].map((verb) => ({ verb, short: `${verb}-disk` })),
     related: ['slots', 'repair', 'volume replace-brick', 'volume iostat'],
   },

@@ -1,4 +1,5 @@
 // `mortar health`: shows the status in one line, and the findings. The exit code contains the status for monitoring.
+
 import { Option } from 'commander';
 import { counted } from '../../../shared/lib/counted.ts';
 import { atTime, hourMs } from '../../../shared/lib/time.ts';
@@ -6,6 +7,7 @@ import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
 import { type Remedy, wordsBeforeCommand } from '../../../shared/model/findings/remedy.ts';
 import { causesAmong, fewOfEachCode } from '../../../shared/model/findings/root-causes.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
+import { everydayHelp } from '../everyday-help.ts';
 import { unbroken } from '../fold.ts';
 import { type MortarCommand, oneOf } from '../mortar-command.ts';
 import { type CheckState, checkHealth } from '../nagios.ts';
@@ -23,6 +25,7 @@ interface Options {
 export function addHealthCommand(program: MortarCommand): void {
   program
     .apiCommand('health', 'Show cluster health; exit with 2 unless it is "ok"')
+    .addHelpText('after', everydayHelp.health)
     .addOption(
       new Option('--nagios', 'Act as a monitoring plugin; exit with 0 to 3').conflicts([
         'json',

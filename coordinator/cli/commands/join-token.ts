@@ -1,8 +1,10 @@
 // `mortar join-token create`, `list` and `revoke`, and `mortar forget SERVER`: control which servers have access to the bus.
+
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { longestTtlSeconds } from '../../../shared/model/access-roles.ts';
 import type { JoinTokenView } from '../../api/views/join-token-view.ts';
+import { everydayHelp } from '../everyday-help.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { readLifetime } from '../read-option.ts';
@@ -19,8 +21,9 @@ export function addJoinTokenCommands(program: MortarCommand): void {
   tokens
     .apiCommand('create', 'Create a join token; print the command for the server')
     .option('--server <name>', 'Only for this server, which may have joined before')
-    .option('--ttl <duration>', 'Lifetime', '1h')
+    .option('--ttl <duration>', 'Lifetime of the token', '1h')
     .option('--uses <number>', 'Maximum number of servers', '1')
+    .addHelpText('after', everydayHelp.joinToken)
     .apiAction(async (run, { server, ttl, uses }: CreateOptions) => {
       if (!/^\d+$/.test(uses))
         throw new MortarError('bad-input', `invalid --uses "${uses}": expected a number`);

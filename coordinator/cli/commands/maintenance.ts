@@ -1,5 +1,6 @@
 // `mortar server maintenance`: takes servers offline one after another. The coordinator keeps the state; this command only shows it and runs the
 // maintenance command. It can be interrupted and run again at any time.
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -9,6 +10,7 @@ import { atTime } from '../../../shared/lib/time.ts';
 import { readHostName } from '../../../shared/lib/value-kinds.ts';
 import { longestMaintenanceMs } from '../../../shared/model/longest-maintenance.ts';
 import type { MaintenanceView } from '../../api/views/maintenance-view.ts';
+import { everydayHelp } from '../everyday-help.ts';
 import { compareNames } from '../list/choose.ts';
 import { lastingMs, nothingTold, tellProgress } from '../maintenance-lines.ts';
 import { collect, type MortarCommand } from '../mortar-command.ts';
@@ -49,6 +51,7 @@ export function addMaintenanceCommand(program: MortarCommand): void {
     .option('--reason <text>', 'Reason, shown to others')
     .option('--done', 'Report that work is finished; needed only if offline under 10s')
     .option('--end', 'End at once, without waiting until the server is healed')
+    .addHelpText('after', everydayHelp.maintenance)
     .apiAction(async (run, server: string | undefined, options: Options) => {
       const limitMs =
         options.for === undefined ? undefined : readDuration('--for', options.for, longestMaintenanceMs);

@@ -11,6 +11,7 @@ import { settingsOf } from '../../../shared/model/policy/policy-settings.ts';
 import type { PolicyView } from '../../api/views/volume-view.ts';
 import type { Query } from '../client.ts';
 import { confirmPolicy } from '../confirm-risks.ts';
+import { everydayHelp } from '../everyday-help.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import type { Run } from '../run.ts';
 import { renderTable } from '../table.ts';
@@ -21,6 +22,7 @@ export function addPolicyCommand(program: MortarCommand): void {
   program
     .apiCommand('policy [volume]', 'Show or change the policy of a volume, or the default')
     .alias('policies')
+    .addHelpText('after', everydayHelp.policy)
     .option('--set <key=value...>', 'Change settings, such as mode=auto holdSeconds=5m')
     .option('--explain', 'Explain each setting and its default')
     .option('--file <file>', 'Replace the whole policy: TOML, JSON or YAML ("-": stdin)')

@@ -7,6 +7,7 @@ import { describeDecision, furtherReasons } from '../../../shared/model/volume/v
 import type { BodyOf, PlanningPath } from '../../api/contract.ts';
 import type { PreviewView } from '../../api/views/plan-view.ts';
 import { renderCandidates } from '../candidates.ts';
+import { everydayHelp } from '../everyday-help.ts';
 import { followPlan } from '../follow-plan.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { renderChoices, renderDetails } from '../render-guidance.ts';
@@ -30,6 +31,7 @@ export function planCommand(parent: MortarCommand, usage: string, summary: strin
 
 export function withPlanOptions(command: MortarCommand): MortarCommand {
   return command
+    .addHelpText('after', everydayHelp.plan)
     .option('--dry-run', 'Show the plan without creating it')
     .addOption(
       new Option(

@@ -1,8 +1,10 @@
 // `mortar repair`: lists the findings that Mortar can repair, or plans the repair of one.
+
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { severities } from '../../../shared/model/findings/severity.ts';
 import { choiceNames, typedChoices } from '../../../shared/model/plan/typed-choices.ts';
 import type { RepairView } from '../../api/views/repair-view.ts';
+import { everydayHelp } from '../everyday-help.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { readOption } from '../read-option.ts';
@@ -12,7 +14,9 @@ import { showPreview, withPlanOptions } from './preview.ts';
 
 export function addRepairCommand(program: MortarCommand): void {
   const summary = 'List what can be repaired; with CODE, plan a repair';
-  const command = withPlanOptions(program.listCommand('repair [code] [subject]', summary));
+  const command = withPlanOptions(
+    program.listCommand('repair [code] [subject]', summary).addHelpText('after', everydayHelp.repair),
+  );
   for (const { option, value, label, read } of Object.values(typedChoices))
     command.option(`--${option} <${value}>`, label, (text, before: unknown) =>
       readOption(`--${option}`, () => read(text, before)),

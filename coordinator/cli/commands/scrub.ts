@@ -1,10 +1,12 @@
 // `mortar scrub VOLUME`: compares the copies. The coordinator keeps the state, so the command can be interrupted and run again.
+
 import { counted } from '../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { describeAspects, describeProof } from '../../../shared/model/volume/scrub-words.ts';
 import type { ScrubView } from '../../api/views/scrub-view.ts';
+import { everydayHelp } from '../everyday-help.ts';
 import { follow, waitByDefault } from '../follow.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import type { Progress } from '../progress-lines.ts';
@@ -26,6 +28,7 @@ const mostRequests = 3;
 export function addScrubCommand(program: MortarCommand): void {
   const command = program
     .apiCommand('scrub <volume>', 'Compare the copies; exit with 2 unless they are equal')
+    .addHelpText('after', everydayHelp.scrub)
     .option('--content', 'Also compare the content, which reads every file')
     .option('--show', 'Only show the progress and the last result')
     .option('--cancel', 'Cancel the scrub in progress')
