@@ -59,7 +59,7 @@ export const slowTests = {
   fleet: [
     ['coordinator/link/nats-cluster', 45, 'turn', 'coordinator/link/ nats-bus'],
     ['coordinator/standby/change-log', 25, 'gate', 'coordinator/standby/'],
-    ['coordinator/standby/etcd-space', 40, 'turn', 'coordinator/standby/'],
+    ['coordinator/standby/etcd-space', 90, 'turn', 'coordinator/standby/'],
     ['coordinator/standby/members/real-etcd', 100, 'turn', 'coordinator/standby/'],
     ['coordinator/standby/members/no-editor', 100, 'turn', 'coordinator/standby/ api/group/ learned-addresses'],
     ['coordinator/standby/members/open-group', 150, 'turn', 'coordinator/standby/ api/group/'],

@@ -11,6 +11,7 @@ import { baselinePath, formatBaseline, parseBaseline, recordFigures, worseFigure
 import type { Bench } from './bench.ts';
 import { census } from './census.ts';
 import { chaos } from './chaos.ts';
+import { etcd } from './etcd.ts';
 import { failover } from './failover.ts';
 import { writeFiguresPage } from './figures-page.ts';
 import { footprint } from './footprint.ts';
@@ -46,6 +47,7 @@ const benches: Bench[] = [
   mesh,
   api,
   failover,
+  etcd,
   page,
   start,
   packages,

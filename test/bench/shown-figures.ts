@@ -14,6 +14,8 @@ export const shownFigures: readonly ShownFigure[] = [
     'failover',
     'until a write after a power cut, of the leader, whose etcd also leads',
   ],
+  ['etcd’s database, 50,000 changes', 'etcd', '50,000 changes of 3.4 kB, database'],
+  ['its memory', 'etcd', '50,000 changes of 3.4 kB, memory'],
   ['needless expansions', 'forecast', 'beside a threshold of 20% free, needless expansions'],
   [
     'full disks despite a day of warning',
