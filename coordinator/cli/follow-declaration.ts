@@ -60,9 +60,9 @@ export async function followDeclaration(
       }
       idle = { left: '', since: performance.now() };
       const view = await client.get(planPath(plan.id), { limit: 1 });
-      const { phase: step, detail = step } = describeProgress(view);
+      const { phase: step, detail = step, reason } = describeProgress(view);
       if (view.status !== 'running') return { phase: `${plan.purpose}, ${step}` };
-      return { phase: plan.purpose, detail, reason: view.message ?? undefined };
+      return { phase: plan.purpose, detail, reason };
     },
     () => whyNoPlanStarts(run),
   );

@@ -53,5 +53,5 @@ export function describeProgress(plan: PlanView): Progress {
     more.length === 0
       ? `${place}: ${first.description}`
       : `steps ${ordinal(first.index)} to ${ordinal(first.index + more.length)} of ${steps.length}: ${first.description}, and ${more.length} more like it`;
-  return { phase, detail: detail === phase ? undefined : detail };
+  return { phase, detail: detail === phase ? undefined : detail, reason: plan.message ?? undefined };
 }

@@ -2,7 +2,7 @@
 // that the target is back, and the others follow at once, oldest first. A target that asks for a pause gets nothing but tests during it.
 // News that is no longer true stays in the queue without being sent.
 import { randomUUID } from 'node:crypto';
-import { describeError } from '../../shared/lib/errors.ts';
+import { describeError, errorCodeOf } from '../../shared/lib/errors.ts';
 import { dayMs, hourMs } from '../../shared/lib/time.ts';
 import type { News, Notification, Notified } from '../../shared/model/findings/notification.ts';
 import type { Clock, Timer } from '../../shared/runtime/clock.ts';
@@ -25,7 +25,7 @@ export interface Target {
   deliver(notification: Notification, settled?: readonly string[]): Promise<string | null>;
 }
 
-type Queued = Delivery & { readonly dueAt: number };
+type Queued = Delivery & { readonly dueAt: number } & Pick<Retry, 'mayHaveArrived'>;
 
 export type DeliveryQueue = ReturnType<typeof createDeliveryQueue>;
 
@@ -55,7 +55,12 @@ export function createDeliveryQueue(edges: {
   const { clock, log, save } = edges;
   const { name } = edges.target;
   let { target } = edges;
-  let waiting: Queued[] = edges.waiting.map((delivery) => ({ ...delivery, dueAt: 0 }));
+  // The earlier coordinator may have ended during a first attempt.
+  let waiting: Queued[] = edges.waiting.map((each) => ({
+    ...each,
+    dueAt: 0,
+    mayHaveArrived: each.attempts === 0,
+  }));
   let underWay: Delivery | null = null;
   let timer: Timer | null = null;
   let pause: Timer | null = null;
@@ -64,8 +69,6 @@ export function createDeliveryQueue(edges: {
   let deliveredAt: number | null = null;
   let failingSince = waiting.find(({ attempts }) => attempts > 0)?.notification.at ?? null;
   let problem: string | null = null;
-  /** Whether all that has failed is held back or withdrawn. No attempt would then show that the target is back. */
-  let hasNothingToRetry = false;
 
   function goOn(): void {
     timer?.cancel();
@@ -81,7 +84,6 @@ export function createDeliveryQueue(edges: {
     }
     const later = waiting.filter((each) => !isDue(each)).map(({ dueAt }) => dueAt);
     if (later.length > 0) timer = clock.after(Math.min(...later) - now, goOn);
-    else hasNothingToRetry = true;
   }
 
   /** Returns `delivery` with only the news that may be sent now; the rest follows it as a new one. Null if all must wait. */
@@ -98,7 +100,7 @@ export function createDeliveryQueue(edges: {
     return taken;
   }
 
-  async function attempt(delivery: Delivery): Promise<void> {
+  async function attempt(delivery: Queued): Promise<void> {
     underWay = delivery;
     const { notification } = delivery;
     const retry = await handOver(delivery);
@@ -112,7 +114,14 @@ export function createDeliveryQueue(edges: {
       const attempts = delivery.attempts + 1;
       // After a pause of the whole target, it is still the first.
       const dueAt = retry.pauseMs === undefined ? now + pauseAfter(attempts) : 0;
-      const tried = { ...delivery, attempts, dueAt, ...(retry.settled && { settled: retry.settled }) };
+      const mayHaveArrived = delivery.mayHaveArrived === true || retry.mayHaveArrived === true;
+      const tried = {
+        ...delivery,
+        attempts,
+        dueAt,
+        mayHaveArrived,
+        ...(retry.settled && { settled: retry.settled }),
+      };
       waiting = waiting.map((each) => (each === delivery ? tried : each));
       save({ put: [tried] });
     }
@@ -121,7 +130,6 @@ export function createDeliveryQueue(edges: {
 
   /** Returns null if the target has taken it. */
   async function handOver({ notification, attempts, settled }: Delivery): Promise<Retry | null> {
-    hasNothingToRetry = false;
     try {
       problem = await target.deliver(notification, settled);
     } catch (error) {
@@ -130,7 +138,10 @@ export function createDeliveryQueue(edges: {
       if (failingSince === null)
         log.warn({ target: name, problem }, 'a notification could not be delivered; it is sent again later');
       failingSince ??= clock.now();
-      const retry = error instanceof Refusal ? error.retry : {};
+      const retry: Retry =
+        error instanceof Refusal
+          ? error.retry
+          : { mayHaveArrived: errorCodeOf(error) === 'command-timed-out' };
       if (retry.pauseMs !== undefined) startPause(retry.pauseMs ?? pauseAfter(attempts + 1));
       return retry;
     }
@@ -175,7 +186,7 @@ export function createDeliveryQueue(edges: {
       waiting: waiting.length,
       ...counts,
       deliveredAt,
-      failingSince: hasNothingToRetry ? null : failingSince,
+      failingSince,
       problem,
     }),
     /** Adds a notification at the end. If there are too many, the oldest of the least severe ones is dropped. */
@@ -191,7 +202,7 @@ export function createDeliveryQueue(edges: {
       }
       goOn();
     },
-    /** Removes the queued news that `isOutdated`. Returns the part of it that no recipient is known to have. */
+    /** Removes the queued news that `isOutdated`. Returns the part of it that no recipient can have. */
     withdraw(isOutdated: (news: News) => boolean): News[] {
       const affected = waiting.filter((each) => each !== underWay && each.notification.news.some(isOutdated));
       for (const delivery of affected) {
@@ -203,9 +214,8 @@ export function createDeliveryQueue(edges: {
           save({ put: [rest] });
         }
       }
-      if (affected.length > 0 && waiting.length === 0) hasNothingToRetry = true;
-      return affected.flatMap(({ settled, notification }) =>
-        settled?.length ? [] : notification.news.filter(isOutdated),
+      return affected.flatMap(({ settled, mayHaveArrived, notification }) =>
+        settled?.length || mayHaveArrived ? [] : notification.news.filter(isOutdated),
       );
     },
     /** Sends what has become true again. */

@@ -6,6 +6,8 @@ export interface Retry {
   readonly pauseMs?: number | null;
   /** The recipients that the next attempt leaves out: they have the notification, or refuse it for good. */
   readonly settled?: readonly string[];
+  /** Whether the receiver may have taken it without an answer. */
+  readonly mayHaveArrived?: boolean;
 }
 
 export class Refusal extends MortarError {

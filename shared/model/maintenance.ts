@@ -19,6 +19,8 @@ export const Maintenance = Strict({
   by: Type.String(),
   /** When the server was first seen offline. Null until then. */
   leftAt: Nullable(time),
+  /** Since when it has been reporting again. Missing until then. */
+  backAt: Type.Optional(time),
   /** When an operator or a command reported the work as done. Null until then. */
   doneAt: Nullable(time),
   /** Since when the server has been online again with all heals done. Null until then. */

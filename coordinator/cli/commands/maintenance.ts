@@ -124,31 +124,43 @@ async function follow(
   wanted: readonly string[] | null,
 ): Promise<void> {
   const client = run.clientForRestarts();
-  /** The exit code of the command for each server. */
-  const codes = new Map<string, number>();
+  /** The exit code of the command for each server; null while it runs. */
+  const codes = new Map<string, number | null>();
+  let running: Promise<unknown> | undefined;
   let told = nothingTold;
   let answeredAt = Date.now();
   let problem: string | null = null;
+
+  /** Does not wait for the command, which may outlast the restart of its server. */
+  async function work(line: string, { server, phase }: MaintenanceView): Promise<void> {
+    if (phase === 'ready' && !codes.has(server) && !codes.values().some((code) => code === null)) {
+      codes.set(server, null);
+      running = execute(run, line, server).then((code) => codes.set(server, code));
+    }
+    // Repeated until the coordinator has accepted it.
+    if (codes.get(server) === 0 && (phase === 'ready' || phase === 'waiting'))
+      await client.send('PATCH', path, { server, isDone: true });
+  }
+
   // A reason that lasts causes no event.
   for (; ; await delay(pollMs)) {
     try {
       const { maintenance } = await client.get(path);
-      [answeredAt, problem] = [Date.now(), null];
       const isOver =
         maintenance === null ||
         (wanted !== null && ![maintenance.server, ...maintenance.next].some((name) => wanted.includes(name)));
-      if (isOver) return finish(run, { maintenance }, told.last, wanted);
-      const { server, phase, sentence } = maintenance;
+      if (isOver) {
+        await running;
+        return finish(run, { maintenance }, told.last, wanted);
+      }
+      const { server, sentence } = maintenance;
       const before = told.last;
       const progress = tellProgress(told, maintenance, { now: Date.now(), hasRun: codes.has(server) });
       told = progress.told;
       const text = `${progress.text}${before === null && command === undefined ? byHand : ''}`;
       if (text !== '' || sentence !== before?.sentence) run.show({ maintenance }, () => text);
-      if (command === undefined || phase !== 'ready' || wanted?.includes(server) === false) continue;
-      if (!codes.has(server)) codes.set(server, await execute(run, command, server));
-      answeredAt = Date.now();
-      // Repeated until the coordinator has accepted it.
-      if (codes.get(server) === 0) await client.send('PATCH', path, { server, isDone: true });
+      if (command !== undefined && wanted?.includes(server) !== false) await work(command, maintenance);
+      [answeredAt, problem] = [Date.now(), null];
     } catch (error) {
       if (!(error instanceof MortarError)) throw error;
       // The coordinator may be restarting with its server. The maintenance does not depend on this command.

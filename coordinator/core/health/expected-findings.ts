@@ -1,6 +1,7 @@
 // Marks the findings that the maintenance of a server explains. They are listed but do not count as problems. Loss of access to files is
 // expected only where the operator has accepted it, because the check before the outage has excluded the rest.
 
+import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Finding, FindingCode } from '../../../shared/model/findings/finding.ts';
 import type { Maintenance } from '../../../shared/model/maintenance.ts';
 import { brickSpec, type Cluster, subvolumesOn } from '../cluster/cluster.ts';
@@ -17,17 +18,21 @@ const ofUpdates: readonly FindingCode[] = ['versions-differ', 'gluster-versions-
 
 const neverExpected: readonly FindingCode[] = ['subvolume-down', 'mount-not-answering', 'network-split'];
 
+/** A disk or a service that is still missing this long after the return of its server will not come. */
+export const startingMs = 5 * minuteMs;
+
 export function markExpected(
   findings: readonly Finding[],
   maintenance: Maintenance | undefined,
   cluster: Cluster,
 ): readonly Finding[] {
   if (maintenance === undefined) return findings;
-  const { server, endsAt, allowOutage = [] } = maintenance;
+  const { server, endsAt, backAt = cluster.now, allowOutage = [] } = maintenance;
+  const mayRestart = cluster.now - backAt < startingMs;
   const affected = cluster.volumes.filter((volume) => subvolumesOn(volume, server).length > 0);
   const own = affected
     .flatMap((volume) => subvolumesOn(volume, server).flatMap(({ bricks }) => bricks))
-    .filter((member) => member.server?.name === server);
+    .filter((member) => mayRestart && member.server?.name === server);
   const subjects = new Set([
     ...own.map(({ brick }) => findingId({ code: 'brick-down', subject: brickSpec(brick) })),
     ...affected.flatMap(({ volume }) => ofVolume.map((code) => findingId({ code, subject: volume.name }))),
@@ -42,7 +47,7 @@ export function markExpected(
     );
   const isExplained = (finding: Pick<Finding, 'code' | 'subject'>): boolean =>
     subjects.has(findingId(finding)) ||
-    (isRestartEffect(finding.code) && serverIn(finding.subject) === server) ||
+    (mayRestart && isRestartEffect(finding.code) && serverIn(finding.subject) === server) ||
     ofUpdates.includes(finding.code);
   return findings.map((finding) => {
     const { code, causedBy = [] } = finding;

@@ -76,7 +76,9 @@ export function followMaintenance(state: State, cluster: Cluster): Followed {
       wakeAt: now,
     };
   const left = phase === 'offline' ? (leftAt ?? now) : leftAt;
-  const followed = { ...maintenance, leftAt: left, wellSince: since };
+  const { backAt = now, ...rest } = maintenance;
+  const isBack = left !== null && serverNamed(cluster, server)?.isFresh === true;
+  const followed = { ...rest, leftAt: left, wellSince: since, ...(isBack && { backAt }) };
   return {
     intent: isSameJson(followed, intent.maintenance) ? intent : { ...intent, maintenance: followed },
     message: null,

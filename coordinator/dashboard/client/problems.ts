@@ -1,5 +1,7 @@
 // The list of required actions, PURE: open findings and plans that need approval. A plan that repairs a finding is part of its entry.
 
+import { isWithin } from '../../../shared/lib/mount-table.ts';
+import { isAboutDisk } from '../../../shared/model/findings/about-disks.ts';
 import type { FindingCode, ListedFinding } from '../../../shared/model/findings/finding.ts';
 import { causesAmong } from '../../../shared/model/findings/root-causes.ts';
 import type { ListedPlan } from '../../api/views/plan-view.ts';
@@ -39,7 +41,7 @@ export function problemsIn(findings: readonly ListedFinding[], proposals: readon
   ];
 }
 
-/** Returns the findings about a volume, its subvolumes and its bricks, and those that cause them. Other consequences are left out. */
+/** Returns the findings about a volume, its subvolumes, bricks and disks, and those that cause them. Other consequences are left out. */
 export function findingsAbout(
   { name, subvolumes }: VolumeParts,
   findings: readonly ListedFinding[],
@@ -53,7 +55,11 @@ export function findingsAbout(
   ]);
   return findings.flatMap((finding) => {
     const consequences = finding.consequences?.filter(({ subject }) => subjects.has(subject)) ?? [];
-    return subjects.has(finding.subject) || consequences.length > 0 ? [{ ...finding, consequences }] : [];
+    const isOfDisk =
+      isAboutDisk(finding.code) && subjects.values().some((each) => isWithin(each, finding.subject));
+    return subjects.has(finding.subject) || isOfDisk || consequences.length > 0
+      ? [{ ...finding, consequences }]
+      : [];
   });
 }
 

@@ -1,9 +1,14 @@
 // "OK" needs evidence, and what is normal or planned raises nothing.
+
 import { expect, test } from 'vitest';
 import { soundCondition } from '../../../coordinator/core/cluster/own-condition.ts';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
+import { criticalByVolume } from '../../../coordinator/core/health/critical-volumes.ts';
+import { listFindings } from '../../../coordinator/core/health/list-findings.ts';
+import { makeFinding } from '../../../coordinator/core/health/make-finding.ts';
 import { beginMaintenance } from '../../../coordinator/core/maintenance/follow-maintenance.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
+import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { defaultClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
@@ -100,6 +105,17 @@ test('a volume with a critical finding is not shown as OK', async () => {
   expect(`${list.stdout}${detail.stdout}`).not.toMatch(/\bOK\b/);
   expect(list.stdout).toContain('no expansion');
   expect(detail.stdout).toContain('critical: GlusterFS has found corrupt files');
+});
+
+test('a critical finding about a disk belongs to the volumes that have a brick on it', () => {
+  const view = viewCluster(buildState(cluster), morning);
+  const volumesOf = (disk: string) => [
+    ...criticalByVolume(
+      listFindings([makeFinding('disk-read-only', disk, '')], new Map(), [], 0),
+      view,
+    ).keys(),
+  ];
+  expect(['gluster1:/bricks/b1', 'gluster1:/bricks/b'].map(volumesOf)).toEqual([['vol1'], []]);
 });
 
 test('the shared storage of GlusterFS raises nothing and is not expanded, even on a well-filled root', () => {

@@ -1,6 +1,9 @@
 // The maintenance of a server over the API and in the shell: started once, visible to every client, kept across a restart.
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
 import { runMortar } from '../cli/run-mortar.ts';
 import { type ServedState, serveOnPort } from './served-state.ts';
@@ -126,6 +129,26 @@ test('a command for one server does not run for another one that is in maintenan
   await ask('DELETE');
   while (!isOver) await pass();
   expect((await shell).stdout).toMatch(/gluster1 can go offline now/);
+});
+
+test('the shell keeps following while a long command runs, and ends after it', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'mortar-work-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  let isOver = false;
+  const command = `touch ${directory}/began; until [ -e ${directory}/end ]; do sleep 0.1; done`;
+  const shell = runMortar(['maintenance', 'gluster2', '--run', command], { url }).finally(() => {
+    isOver = true;
+  });
+  while (!existsSync(join(directory, 'began'))) await pass();
+  await ask('PATCH', { server: 'gluster2', isDone: true });
+  for (let turn = 0; turn < 20; turn += 1) await pass();
+  await delay(2_500);
+  await ask('DELETE');
+  await delay(1_500);
+  expect(isOver).toBe(false);
+  writeFileSync(join(directory, 'end'), '');
+  while (!isOver) await pass();
+  expect(await shell).toMatchObject({ code: 0, stdout: expect.stringMatching(/is complete\.\n$/) });
 });
 
 test('a command does the work once the server can go down, and the shell follows until it is over', async () => {

@@ -6,6 +6,7 @@ import { createNotifier } from '../../../coordinator/loop/notifier.ts';
 import { mostWaiting, type Target } from '../../../coordinator/notify/delivery-queue.ts';
 import { Refusal } from '../../../coordinator/notify/refusal.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs, hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { type Notification, newsEvents } from '../../../shared/model/findings/notification.ts';
@@ -148,7 +149,7 @@ test('what waits outlives the coordinator, with its id; what has no target any m
   });
 });
 
-test('a target does not count as failing once its only message has become false', async () => {
+test('a target counts as failing although its only message has become false', async () => {
   await inWorld(async (world) => {
     const chat = createReceiver('chat');
     chat.problem = 'away';
@@ -157,9 +158,28 @@ test('a target does not count as failing once its only message has become false'
     await world.clock.advance(minuteMs);
     world.findings = [];
     await world.clock.advance(5 * minuteMs);
-    expect(notifying.targets()).toMatchObject([{ waiting: 1, failingSince: null, problem: 'away' }]);
+    expect(notifying.targets()).toMatchObject([
+      { waiting: 1, failingSince: expect.any(Number), problem: 'away' },
+    ]);
     await world.clock.advance(hourMs);
-    expect(notifying.targets()).toMatchObject([{ waiting: 0, failingSince: null }]);
+    expect(notifying.targets()).toMatchObject([{ waiting: 0, failingSince: expect.any(Number) }]);
+    await notifying.end();
+  });
+});
+
+test('an alert that got no answer may have arrived, so its all-clear is sent', async () => {
+  await inWorld(async (world) => {
+    const chat = createReceiver('chat');
+    const { deliver } = chat.target;
+    chat.target.deliver = () => Promise.reject(new MortarError('command-timed-out', 'did not answer'));
+    world.findings = [full];
+    const notifying = world.start(chat);
+    await world.clock.advance(minuteMs);
+    world.findings = [];
+    await world.clock.advance(minuteMs);
+    chat.target.deliver = deliver;
+    await world.clock.advance(hourMs);
+    expect(chat.taken.flatMap(({ news }) => news.map(({ event }) => event))).toEqual(['finding-over']);
     await notifying.end();
   });
 });

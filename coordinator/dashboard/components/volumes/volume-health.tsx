@@ -29,7 +29,8 @@ export function VolumeHealth({ volume }: { volume: VolumeView }) {
         {heals !== undefined && <a href={linkToTab(name, 'protection')}>pending heals</a>}
         {decision !== null && (
           <span>
-            <a href={linkToTab(name, 'capacity')}>expansion:</a> <DecisionBadge kind={decision.kind} />
+            <a href={linkToTab(name, 'capacity')}>expansion:</a>{' '}
+            <DecisionBadge kind={decision.kind} beside={volume.criticalFinding} />
           </span>
         )}
       </p>

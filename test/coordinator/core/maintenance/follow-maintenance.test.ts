@@ -1,5 +1,6 @@
 // The maintenance of one server after the other, as one activation after the other sees it.
 import { describe, expect, test } from 'vitest';
+import { startingMs } from '../../../../coordinator/core/health/expected-findings.ts';
 import {
   beginMaintenance,
   settledMs,
@@ -78,6 +79,24 @@ test('a server that was offline is over when it is healed for a minute, and the 
   const { followed } = run.after(1);
   expect(followed?.message).toBe('the maintenance of gluster2 is over: it is online and healed');
   expect(run.intent().maintenance).toMatchObject({ server: 'gluster3', leftAt: null, next: [], total: 2 });
+});
+
+test('a brick that does not come back with its server is no longer expected', () => {
+  const run = coordinator(['gluster2']);
+  const change = onServer('gluster2', ({ bricks }) => ({
+    bricks: {
+      kind: 'seen',
+      seenAt: morning,
+      value: seenValue(bricks).map((each) => ({ ...each, isUp: false, pid: null })),
+    },
+  }));
+  const isExpectedAfter = (ms: number) => {
+    const finding = run.after(ms, { change }).findings.find(({ code }) => code === 'brick-down');
+    return finding && finding.expected !== undefined;
+  };
+  expect([0, 2 * startingMs].map(isExpectedAfter)).toEqual([true, true]);
+  run.after(1_000, away('gluster2'));
+  expect([2 * startingMs, startingMs - 1, 1].map(isExpectedAfter)).toEqual([true, true, false]);
 });
 
 test.each<[string, StateSpec]>([

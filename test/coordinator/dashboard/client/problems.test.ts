@@ -24,3 +24,11 @@ test('a cause keeps only its consequences for this volume', () => {
   const all = [about('gluster1', 'home/1', 'films/1'), about('gluster2', 'home/1')];
   expect(findingsAbout(films, all)).toEqual([about('gluster1', 'films/1')]);
 });
+
+test('of the disks that have its bricks', () => {
+  const all = ['gluster1:/b', 'gluster1:/b2', 'gluster2:/b'].map((disk) => ({
+    ...about(disk),
+    code: 'disk-read-only' as const,
+  }));
+  expect(findingsAbout(films, all).map(({ subject }) => subject)).toEqual(['gluster1:/b']);
+});
