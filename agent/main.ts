@@ -2,7 +2,6 @@
 // mortar-agent, the unprivileged process of a server. Creates the real edges and passes them on. Usage: main.ts [--config FILE]; main.ts
 // join TOKEN [--config FILE] joins this server to a cluster and exits; main.ts doctor checks the installation.
 import { randomUUID } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
 import { agentConfigPath } from '../shared/protocol/agent-config.ts';
 import { askCoordinator } from '../shared/runtime/ask-coordinator.ts';
 import { systemClock } from '../shared/runtime/clock.ts';
@@ -30,6 +29,7 @@ import { listenByTcp } from './mesh/hold-ports.ts';
 import { connectByTcp } from './mesh/tcp-probe.ts';
 import { systemFiles } from './observe/files.ts';
 import { systemResolver } from './observe/names.ts';
+import { readBoot } from './observe/read-boot.ts';
 import { createPrivilegedClient } from './privileged-client.ts';
 
 const name = 'mortar-agent';
@@ -99,7 +99,7 @@ void runDaemon({
       listenTcp: listenByTcp,
       random: Math.random,
       run: randomUUID(),
-      boot: (await readFile('/proc/sys/kernel/random/boot_id', 'utf8').catch(() => '')).trim(),
+      boot: await readBoot(),
       setStatus: systemd.notifyStatus,
       notifyWatchdog: systemd.notifyAlive,
     });

@@ -3,7 +3,7 @@
 
 // biome-ignore format: one row per line
 export const slowUnitTests = [
-  ['agent/privileged/census/census', 22, 'gate', 'agent/privileged/census/ agent/privileged/reader/'],
+  ['agent/privileged/census/census', 22, 'gate', 'agent/privileged/census/ agent/privileged/reader/ brick-jobs'],
   ['agent/privileged/scrub/program', 25, 'gate', 'agent/privileged/scrub/ agent/privileged/reader/'],
   ['agent/privileged/scrub/renames', 12, 'gate', 'agent/privileged/scrub/ agent/privileged/reader/'],
   ['agent/doctor/doctor', 3, 'main'],

@@ -105,12 +105,14 @@ export function describeAllowed(schema: Schema | undefined, isConfiguration: boo
 
 /** Returns the limits of a number with a unit. */
 function limitsOf(kind: ValueKindName, schema: Schema): string {
-  const { maximum } = schema;
+  const { minimum = 0, maximum } = schema;
   if (kind === 'percent') return rangeOf(schema);
   if (maximum === undefined) return '';
   if (sizeKinds.has(kind)) return `, at most ${formatBytes(maximum)}`;
   const unitMs = { milliseconds: 1, seconds: 1000, hours: hourMs, days: dayMs }[kind as string];
-  return unitMs === undefined ? '' : `, at most ${formatDuration(maximum * unitMs)}`;
+  if (unitMs === undefined) return '';
+  const least = minimum > 1 ? `, at least ${formatDuration(minimum * unitMs)}` : '';
+  return `${least}, at most ${formatDuration(maximum * unitMs)}`;
 }
 
 function rangeOf({ minimum, exclusiveMinimum, maximum }: Schema): string {

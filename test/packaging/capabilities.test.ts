@@ -16,6 +16,7 @@ const needs: Readonly<Record<string, readonly string[]>> = {
   getfattr: ['DAC_READ_SEARCH', 'SYS_ADMIN'],
   setfattr: ['SYS_ADMIN'],
   tar: ['DAC_READ_SEARCH', 'SYS_ADMIN'],
+  env: ['DAC_READ_SEARCH'],
   prlimit: [],
   // It reads without changing the time of access.
   'reader.mjs': ['DAC_OVERRIDE', 'FOWNER', 'SYS_ADMIN'],

@@ -173,10 +173,12 @@ async function writeArchive(
   try {
     // The kernel enforces the limit, because a compressed or growing file needs more than was counted. tar follows no link.
     const { code, signal, stderr, isTimedOut } = await edges.runCommand({
-      file: 'prlimit',
+      file: 'env',
       args: [
+        // tar would open the directory, which fails on a dispersed set while its versions differ.
+        ...[`--chdir=${entry.parent}`, 'prlimit'],
         ...[`--fsize=${roomBytes}`, '--core=0', 'tar', '--create', `--file=${temporary}`, '--sparse'],
-        ...['--numeric-owner', '--xattrs', '--xattrs-include=*', `--directory=${entry.parent}`],
+        ...['--numeric-owner', '--xattrs', '--xattrs-include=*'],
         // It leaves out sockets, which have no content.
         '--warning=no-file-ignored',
         ...['--unquote', inOctal(pathBytes(basename(entry.path)))],

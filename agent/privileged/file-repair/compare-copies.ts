@@ -74,7 +74,7 @@ export function createComparer(clock: Pick<Clock, 'elapsed'>): Comparer {
         a.isSymbolicLink() &&
         (await readlink(placeOf(kept), 'hex')) !== (await readlink(placeOf(seen), 'hex'))
       )
-        leave(`${who} shows another target`);
+        leave(`${who} shows another target; delete the link through a mount, and create it again`);
       const difference = a.isFile() ? await findDifference(kept, seen) : null;
       if (difference === null) return;
       // A client may be writing to both.

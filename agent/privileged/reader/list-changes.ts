@@ -4,6 +4,7 @@ import { constants } from 'node:fs';
 import { type Entry, isDirectory, isFile } from './entry.ts';
 import { pathOfDirectory, requireBrick, withEntryAt } from './find-entry.ts';
 import { asDigits } from './handles.ts';
+import { isGfidOfList } from './list-store.ts';
 import { type Position, readBrick } from './read-brick.ts';
 
 export interface Change {
@@ -48,6 +49,7 @@ export function listChanges({ brick, volumeId, since, after, most }: ChangeQuery
 
 function kindIfChanged(brick: string, handle: Entry, since: number): Change['kind'] | null {
   const { links, mode, ctimeMs } = handle.status;
+  if (isFile(handle) && isGfidOfList(handle.name)) return null;
   if (links > 1) return ctimeMs < since ? null : isFile(handle) ? 'file' : 'other';
   // Any other handle without a second link has no name.
   if ((mode & constants.S_IFMT) !== constants.S_IFLNK) return null;

@@ -30,6 +30,11 @@ export function gfidOfList(key: string, name: string): string {
   return bytes.toString('hex', 0, 16);
 }
 
+/** Those of GlusterFS have version 4. */
+export function isGfidOfList(uuid: string): boolean {
+  return uuid[14] === '5';
+}
+
 /**
  * Opens the database `name` in `directory`, or for null one that ends with this process. Only the transactions of a durable one survive
  * a kill or a crash. A long statement should call the SQL function `has_room()` for each row, which fails as `requireRoom` does.

@@ -5,8 +5,9 @@ import { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { Difference } from '../../../shared/model/report/scrub.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { ScrubTimes, scrubReasons } from '../../../shared/model/volume/scrub-record.ts';
-import { brickSpec, type ClusterVolume } from '../../core/cluster/cluster.ts';
+import { brickSpec, bricksOf, type ClusterVolume } from '../../core/cluster/cluster.ts';
 import { countUnjudged, differencesOf, never, scrubbedSets } from '../../core/cluster/scrubs.ts';
+import { describeCrashed } from '../../core/redundancy/crashed-bricks.ts';
 import {
   describeBlindSpots,
   describeUnjudged,
@@ -59,6 +60,7 @@ export const ScrubView = Type.Object({
   /** Of the scrubs that have ended. `equal` is only about what the sentence names. */
   verdict: OneOf(verdicts),
   sentence: Type.String(),
+  /** For `equal`, that of the subvolume with the oldest result. */
   endedAt: Nullable(Count),
   /** The names that were busy, had pending heals, or could not be read. */
   unjudged: Count,
@@ -100,14 +102,16 @@ export function viewScrubs(snapshot: Snapshot, whole: ClusterVolume): ScrubView 
   const obstacle = whyNoScrub(whole);
   const progress = scrubProgress(state, cluster, whole);
   const open = differencesOf(state, whole);
+  const judged = judgeScrubs(state, whole);
+  const endings = ended.map(({ endedAt }) => endedAt).sort((a, b) => a - b);
   const recent = sets.filter(({ blindSpot }) => blindSpot && now - blindSpot.noticedAt < blindSpotMs);
   return {
     volume: volume.name,
     ...(summarizeScrubs(snapshot, whole) ?? { proved: never, differing: 0, isRunning: false }),
     obstacle,
     running: progress && { ...progress, canCancel: 'record' in cancelScrub(state, whole, now) },
-    ...judgeScrubs(state, whole),
-    endedAt: ended.length === 0 ? null : Math.max(...ended.map(({ endedAt }) => endedAt)),
+    ...judged,
+    endedAt: (judged.verdict === 'equal' ? endings[0] : endings.at(-1)) ?? null,
     unjudged: sum(ended.map(({ result }) => (result ? countUnjudged(result) : 0))),
     differences: open
       .flatMap(({ subvolume, differences }) => differences.map((each) => ({ ...each, subvolume })))
@@ -126,9 +130,11 @@ export function viewScrubs(snapshot: Snapshot, whole: ClusterVolume): ScrubView 
       return server && path && differences.length > 0 ? { server, path } : [];
     }),
     // Without differences, the sentence has the names that were not judged.
-    unknowns: [open.length > 0 && describeUnjudged(ended), describeBlindSpots(volume, recent)].flatMap(
-      (sentence) => sentence || [],
-    ),
+    unknowns: [
+      describeCrashed(bricksOf(whole)),
+      open.length > 0 && describeUnjudged(ended),
+      describeBlindSpots(volume, recent),
+    ].flatMap((sentence) => sentence || []),
     canAccept: 'record' in acceptUnproved(state, whole, now),
     next: obstacle === null ? nextScrub(state, volume, now) : null,
     bytesPerSecond: rateOf(state, volume, progress?.reason),

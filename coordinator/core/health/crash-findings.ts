@@ -6,7 +6,13 @@ import { bricksOf, type Cluster, type ClusterServer, serverNamed, volumesNamed }
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { silenceMs } from '../pool/mesh/evidence.ts';
-import { type CrashedSet, crashedSets, isMarkingOver, markingOf } from '../redundancy/crashed-bricks.ts';
+import {
+  awaitsHeal,
+  type CrashedSet,
+  crashedSets,
+  isMarkingOver,
+  markingOf,
+} from '../redundancy/crashed-bricks.ts';
 import { judgeComparisons } from '../scrubs/describe-crash.ts';
 import { makeFinding } from './make-finding.ts';
 
@@ -104,7 +110,7 @@ function judgeCompared(state: State, sets: readonly CrashedSet[]): { as: string;
 }
 
 function judge(state: State, sets: readonly CrashedSet[]): { as?: string; note?: string | null } {
-  const healable = sets.filter((set) => set.survivors.length > 0 && !isMarkingOver(set));
+  const healable = sets.filter(awaitsHeal);
   const proposed = healable.find((set) => !mayHeal(state, set));
   if (proposed !== undefined) return { note: whyOnlyProposed(state, proposed) };
   const [note] = healable.flatMap((set) => whyNotMarkable(set) ?? []);

@@ -4,6 +4,7 @@ import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { scrubsOf } from '../cluster/scrubs.ts';
 import type { State } from '../cluster/state.ts';
+import { awaitsHeal, crashedSetsOf } from '../redundancy/crashed-bricks.ts';
 import { judgeScrubs } from '../scrubs/describe-scrub.ts';
 import { scrubTurns } from '../scrubs/scrub-turns.ts';
 import { makeFinding } from './make-finding.ts';
@@ -38,7 +39,7 @@ function findingOf(state: State, whole: ClusterVolume): Finding[] {
   if (!differs && !sets.some(({ last }) => last?.problem || last?.result?.unreadable.count)) return [];
   const { sentence } = judgeScrubs(state, whole);
   if (!differs) return [makeFinding('scrub-incomplete', name, sentence)];
-  return [
-    makeFinding('copies-differ', name, sentence, { as: kind === 'disperse' ? 'fragments' : undefined }),
-  ];
+  const usual = kind === 'disperse' ? 'fragments' : undefined;
+  const as = crashedSetsOf(whole).some(awaitsHeal) ? 'crashed' : usual;
+  return [makeFinding('copies-differ', name, sentence, { as })];
 }

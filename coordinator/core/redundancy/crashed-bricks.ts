@@ -71,6 +71,11 @@ export function isMarkingOver(crashed: CrashedSet): boolean {
   return status === 'marked' || status === 'failed';
 }
 
+/** Whether survivors can still heal it, which needs no choice among the copies. */
+export function awaitsHeal(crashed: CrashedSet): boolean {
+  return crashed.survivors.length > 0 && !isMarkingOver(crashed);
+}
+
 /** The chores that end the crashes of a set whose copies are proved. */
 export function settleSteps({ volume: { volume }, crashed }: CrashedSet): StepOf<'settle-crash'>[] {
   return crashed.map(({ member, server, crash }) => ({

@@ -109,7 +109,7 @@ export const Report = Type.Object({
   scrubsBricks: Type.Optional(Type.Boolean()),
   /** Whether it reports crashes, and knows the steps of plan/crash-steps.ts. Missing for older agents. */
   watchesCrashes: Type.Optional(Type.Boolean()),
-  /** The ID of the server’s boot. Missing for older agents. */
+  /** Changes with each boot of the server. Missing for older agents. */
   boot: Type.Optional(Type.String({ maxLength: 64 })),
   /** Whether it answers inquiries about pending heals. Missing in reports of older agents. */
   inspectsHeals: Type.Optional(Type.Boolean()),

@@ -120,8 +120,9 @@ for (const distribution of triedDistributions()) {
               : ['--keep', 'newest,largest,gluster1,gluster2', '--discard', '/'];
           const { preview, ending, isDone } = await tryRepair(mortar, volume, options);
           log.push(ending ?? preview);
-          // Only the repair without a choice may have nothing to do.
-          expect(isDone || (ending === null && options.length === 0), ending ?? preview).toBe(true);
+          // The comparison after the last repair may end the finding first.
+          const isNeedless = ending === null && (options.length === 0 || preview.includes('no finding'));
+          expect(isDone || isNeedless, ending ?? preview).toBe(true);
         }
         await expect
           .poll(async () => (await findings()).join(), { timeout: 180_000, interval: 2_000 })

@@ -90,6 +90,7 @@ const laws: Law[] = [
       ...[
         'access-roles',
         'command-nouns',
+        'findings/about-disks',
         'findings/root-causes',
         'configuration/describe-part',
         'findings/end-of-finding',

@@ -10,6 +10,12 @@ export const aboutScrubs = {
       'Clients can read either copy. Run no full heal, which can spread the wrong one. Repair the copies; the finding ends when Mortar has compared them again.',
     ...byRepair,
     cases: {
+      crashed: {
+        cause: 'A crash lost unsynced changes, and other bricks of the subvolume have not crashed.',
+        remedy:
+          'Clients can read old data. Follow the finding brick-crashed first: its heal takes the copies of the bricks that have not crashed. To choose the copies yourself, add --keep to mortar repair CODE SUBJECT.',
+        actions: ['repair'],
+      },
       fragments: {
         cause:
           'A crash lost unsynced changes, a disk has damaged a fragment, or a brick was written to directly. A scrub names a fragment with another size, version or owner. It detects wrong content, but names that fragment only with a redundancy of 2 or more.',

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { type ChangePage, listChanges } from '../../../../agent/privileged/reader/list-changes.ts';
+import { publishList } from '../../../../agent/privileged/reader/list-store.ts';
 
 const volumeId = '11111111-1111-1111-1111-111111111111';
 const gfidOf = (number: number): string => `${number}`.padStart(36, '00000000-0000-0000-0000-000000000000');
@@ -23,11 +24,14 @@ function makeBrick() {
   const since = statSync(join(brick, '.glusterfs/start')).ctimeMs;
   sh(String.raw`echo new >old/written; chmod 600 pipe; chown -h 1 link; touch $'\xfe/\xff' "$at"9
     ln $'\xfe/\xff' "$at"8; ln old/written .glusterfs/indices/${gfidOf(5)}`);
+  const store = { brick, directory: join(brick, '.glusterfs/indices'), key: 'a'.repeat(32) };
+  sh('touch .glusterfs/indices/partial');
+  publishList(store, 'partial', 'list-1');
   return { brick, sh, since };
 }
 
 test.skipIf(process.getuid?.() !== 0).each([1, 1_000])(
-  'finds each recent change once, in pages of %i, while names move',
+  'finds each recent change once, and no list of Mortar, in pages of %i, while names move',
   (most) => {
     const { brick, sh, since } = makeBrick();
     const found: string[] = [];

@@ -1,6 +1,7 @@
 // Chooses among the versions that the bricks have. A majority is only a count: after a power failure, two bricks may have lost a write that
-// the third has. So it is only proposed if no other version is newer or longer.
+// the third has. So it is only proposed if no other version is newer, longer, or alone without a crash.
 import type { ClusterBrick } from '../../../cluster/cluster.ts';
+import { hasCrashed } from '../../../redundancy/crashed-bricks.ts';
 import { isCalled } from '../../../redundancy/heals/choose-copy.ts';
 import type { CopySet } from './differing-files.ts';
 
@@ -41,6 +42,9 @@ export function chooseVersion<V extends Version>(
   if (first !== undefined && left.every(({ key }) => key === first.key)) return first;
   const winner = left.find((version) => isMajority(version, versions));
   if (winner === undefined) return 'no version has a majority';
+  const spared = left.filter(({ member }) => !hasCrashed(member));
+  if (spared.length > 0 && spared.every(({ key }) => key !== winner.key))
+    return 'the majority is of crashed bricks';
   const lead = (other: Version): number => other.writtenAt - winner.writtenAt;
   const others = left.filter(({ key }) => key !== winner.key);
   if (others.some((other) => lead(other) > set.timeErrorMs)) return 'the majority is older than another copy';

@@ -7,6 +7,7 @@ import { brickSpec, bricksOf, type ClusterVolume, type Subvolume } from '../../.
 import { differencesOf } from '../../../cluster/scrubs.ts';
 import { listBricks, listed } from '../../../cluster/wording.ts';
 import { closedFileGates } from '../../../gates/file-repair-gates.ts';
+import { awaitsHeal, crashedSetsOf } from '../../../redundancy/crashed-bricks.ts';
 import { typedPath } from '../copy-parts.ts';
 import type { Draft, NoDraft, Repair } from '../repair.ts';
 import { draftForVolume, type VolumeRepairContext } from '../volume-parts.ts';
@@ -45,6 +46,15 @@ function draft(context: VolumeRepairContext): Draft | NoDraft {
   if (old.length > 0) return { refusal: `no current agent reports ${listBricks(old)}` };
 
   const keep = choices.keep?.split(',') ?? [];
+  const unhealed = crashedSetsOf(volume)
+    .filter(awaitsHeal)
+    .flatMap(({ crashed }) => crashed.map(({ member }) => member));
+  const crash =
+    unhealed.length === 0
+      ? []
+      : [
+          `${listBricks(unhealed)} crashed, and can be healed from the other bricks: mortar repair brick-crashed ${name}`,
+        ];
   const unknown = keep.find((word) => !isPreference(word, bricksOf(volume)));
   if (unknown !== undefined)
     return {
@@ -79,6 +89,8 @@ function draft(context: VolumeRepairContext): Draft | NoDraft {
     discard: all.flatMap(({ path, copies }) => (copies.includes(null) ? path : [])).slice(0, mostOffers),
   };
   const hints = { offers, details: showDifferences(selection) };
+  if (crash.length > 0 && keep.length === 0)
+    return { offers, refusal: `${crash}; to choose copies yourself, add --keep` };
   const advice = adviceOn(selection, [...new Set(servers)]);
   if (selection.settled.length === 0) return { ...hints, refusal: advice.join('; ') };
   const count = selection.settled.flatMap(({ differences }) => differences).length;
@@ -86,6 +98,7 @@ function draft(context: VolumeRepairContext): Draft | NoDraft {
     ...hints,
     steps: levelSteps(selection.settled, context),
     reasons: [
+      ...crash,
       ...describeOnlyCopies(selection),
       ...(count < total
         ? [`this plan repairs ${count} of ${total} names; repeat the repair for the others`]
