@@ -43,6 +43,7 @@ const nvmeWarnings: readonly (readonly [bit: number, defect: string])[] = [
 
 /** In the name of an ATA attribute, or in a SCSI exception. */
 const aboutHeat = /temperature/i;
+const outOfRange = 'temperature out of range';
 
 export function parseSmart(text: string): Smart {
   return tryOrNull(() => judge(JSON.parse(text))) ?? smartOf('unknown', ['smartctl printed no result']);
@@ -50,6 +51,13 @@ export function parseSmart(text: string): Smart {
 
 export function smartOf(health: Smart['health'], details: readonly string[] = []): Smart {
   return { health, detail: details.join(', ').slice(0, 512) || null };
+}
+
+/** Returns what still holds of an earlier result: defects stay, but a temperature does not. */
+export function withoutHeat(smart: Smart): Smart {
+  if (smart.isHot !== true) return smart;
+  const defects = (smart.detail ?? '').split(', ').filter((each) => each !== outOfRange);
+  return smartOf(smart.health === 'warning' && defects.length === 0 ? 'passed' : smart.health, defects);
 }
 
 function judge(output: Output): Smart {
@@ -65,7 +73,7 @@ function judge(output: Output): Smart {
   const isFailing = (passed === false || (status & failingBits) !== 0) && !failsOnlyByHeat(output);
   if (isHot(output))
     return {
-      ...smartOf(isFailing ? 'failing' : 'warning', [...defects, 'temperature out of range']),
+      ...smartOf(isFailing ? 'failing' : 'warning', [...defects, outOfRange]),
       isHot: true,
     };
   if (isFailing) return smartOf('failing', defects);

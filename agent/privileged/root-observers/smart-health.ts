@@ -1,5 +1,5 @@
 // Adds the SMART health to the inventory, if smartctl is installed. The disks are asked once an hour in the background, and a sleeping one
-// keeps its last result. smartctl runs in a unit of its own, so this process needs no right to send raw commands to disks.
+// keeps its last result, except its heat. smartctl runs in a unit of its own, so this process needs no right to send raw commands to disks.
 import { basename } from 'node:path';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
@@ -8,7 +8,7 @@ import type { Smart } from '../../../shared/model/report/smart.ts';
 import { isThere } from '../../../shared/runtime/files.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
 import { textAt } from '../disks/find-block-device.ts';
-import { parseSmart, powerStatuses, smartOf } from '../disks/parse-smart.ts';
+import { parseSmart, powerStatuses, smartOf, withoutHeat } from '../disks/parse-smart.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { runInUnit } from '../run-in-unit.ts';
 import { inBackground } from './measure-quietly.ts';
@@ -43,7 +43,7 @@ export function createSmartHealth(edges: SmartEdges): (disks: SeenDisk[]) => Pro
       const now = await readSmart(disk.device, edges);
       // A failing disk that stops answering has not recovered.
       const isKept = now.health === 'asleep' || (now.health === 'unknown' && before?.health === 'failing');
-      known.set(keyOf(disk), isKept ? (before ?? now) : now);
+      known.set(keyOf(disk), isKept ? withoutHeat(before ?? now) : now);
     }
   }
 

@@ -34,10 +34,11 @@ function setUp(statuses: (number | object)[], { power = 'active', isInstalled = 
       return { code: 0, signal: null, stdout, stderr: '', isTimedOut: false, durationMs: 0 };
     },
   });
-  const health = async (serial = 'A') =>
-    (await withSmart([seenDisk('sda', { serials: [serial] }), seenDisk('dm-0'), seenDisk('loop0')]))[0]?.smart
-      ?.health;
-  return { clock, commands, health };
+  const smart = async (serial = 'A') =>
+    (await withSmart([seenDisk('sda', { serials: [serial] }), seenDisk('dm-0'), seenDisk('loop0')]))[0]
+      ?.smart;
+  const health = async (serial?: string) => (await smart(serial))?.health;
+  return { clock, commands, smart, health };
 }
 
 test('a disk is asked once an hour, and keeps failing while it sleeps or does not answer', async () => {
@@ -52,6 +53,19 @@ test('a disk is asked once an hour, and keeps failing while it sleeps or does no
   expect(commands[0]).toMatch(
     /CAP_SYS_RAWIO .*DeviceAllow=\/dev\/sda .*--nocheck=standby,3,5 --device=sat \/dev\/sda$/,
   );
+});
+
+const heat = { name: 'Airflow_Temperature_Cel', when_failed: 'now', raw: { string: '70' } };
+const pending = { name: 'Current_Pending_Sector', when_failed: '', raw: { string: '8' } };
+test.each([
+  [true, [heat], { health: 'passed', detail: null }],
+  [true, [pending, heat], { health: 'warning', detail: '8 pending sectors' }],
+  [false, [pending, heat], { health: 'failing', detail: '8 pending sectors' }],
+])('a hot disk that falls asleep keeps all but its heat, case %#', async (passed, table, expected) => {
+  const { clock, smart } = setUp([{ smart_status: { passed }, ata_smart_attributes: { table } }, 3]);
+  await expect.poll(() => smart()).toMatchObject({ isHot: true });
+  await clock.advance(hourMs);
+  await expect.poll(() => smart()).toEqual(expected);
 });
 
 test('smartctl 7.2 is asked again without the value that it lacks', async () => {
