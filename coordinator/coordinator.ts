@@ -239,6 +239,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
     setTargets: notifier.setTargets,
     /** Sets the operator's certificate for the API, whose expiry is a finding. */
     setCertificate: monitor.setCertificate,
+    noteOtherGroup: monitor.noteOtherGroup,
     async start(stack: ReleaseStack): Promise<void> {
       // First, so the lease is given up last.
       leadership?.start(stack, {

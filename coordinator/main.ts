@@ -8,11 +8,11 @@ import { endAtOnce, runDaemon } from '../shared/runtime/lifecycle.ts';
 import { createLogger } from '../shared/runtime/logger.ts';
 import { connectNatsBus } from '../shared/runtime/nats-bus.ts';
 import { createReload } from '../shared/runtime/reload.ts';
-import type { ApiPort } from './api/callers.ts';
 import { readDashboard } from './api/dashboard-files.ts';
 import { openApi } from './api/open-api.ts';
 import { type CoordinatorConfig, readCoordinatorConfig } from './config.ts';
 import { createCoordinator } from './coordinator.ts';
+import type { ApiPort } from './core/cluster/coordinator-group.ts';
 import { openDisks } from './disks/open-disks.ts';
 import { serveJoins } from './link/join-server.ts';
 import { listeningHost } from './link/known-place.ts';
@@ -21,7 +21,7 @@ import { createMeters } from './meters.ts';
 import { createTargets } from './notify/create-targets.ts';
 import { openGroup } from './standby/members/open-group.ts';
 import { openState } from './standby/members/open-state.ts';
-import { readOwnSettings, readSettings } from './standby/settings/adopted-settings.ts';
+import { readOwnSettings, readRunningConfig } from './standby/settings/adopted-settings.ts';
 
 const name = 'mortar-coordinator';
 const usage = `usage: mortar-coordinator [--config FILE] | --help | --version
@@ -38,7 +38,7 @@ await runDaemon({
   name,
   log: createLogger({ name, level: 'info' }),
   async start(stack, systemd) {
-    const read = () => readSettings(configPath);
+    const read = () => readRunningConfig(configPath);
     const written = await readCoordinatorConfig(configPath);
     const log = createLogger({ name, level: written.log_level });
     const { store, member } = await openState(written, log, stack);
@@ -65,6 +65,7 @@ await runDaemon({
       running: () => ({ ...config, notify }),
       readOwn: () => readOwnSettings(configPath),
       api: () => apiPort,
+      onOtherGroup: () => coordinator.noteOtherGroup(),
       stop: () => process.kill(process.pid, 'SIGTERM'),
       onDeposed(error) {
         log.fatal({ error }, 'this coordinator cannot continue, and returns as a follower');

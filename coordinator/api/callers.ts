@@ -5,8 +5,6 @@ import type { ApiPort } from '../core/cluster/coordinator-group.ts';
 import type { StoredToken, Tokens } from '../store/tokens.ts';
 import { findToken } from './bearer-tokens.ts';
 
-export type { ApiPort };
-
 export interface Caller {
   /** The name for the journal and the audit log. */
   readonly name: string;

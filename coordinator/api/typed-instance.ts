@@ -14,10 +14,10 @@ import type {
 } from 'fastify';
 import { assert } from '../../shared/lib/assert.ts';
 import type { AccessRole } from '../../shared/model/access-roles.ts';
-import type { CoordinatorGroup } from '../core/cluster/coordinator-group.ts';
+import type { ApiPort, CoordinatorGroup } from '../core/cluster/coordinator-group.ts';
 import type { GroupRequests } from '../standby/group-requests.ts';
 import type { Store } from '../store/open-store.ts';
-import { type ApiPort, type Caller, describeCaller } from './callers.ts';
+import { type Caller, describeCaller } from './callers.ts';
 
 export type Api = FastifyInstance<
   RawServerDefault,

@@ -35,6 +35,7 @@ export function createSelfMonitor(edges: {
   let beganAt: number | null = null;
   let unsaved: OwnCondition['unsaved'] = null;
   let certificate: OwnCondition['certificate'] = null;
+  let otherGroupAt: number | undefined;
 
   edges.bus.onStatus((isThere) => {
     if (isThere !== bus.isThere) bus = { isThere, since: clock.now() };
@@ -73,12 +74,17 @@ export function createSelfMonitor(edges: {
         unsaved,
         ...stored,
         certificate,
+        ...(otherGroupAt !== undefined && { otherGroupAt }),
         ...(standby && { group: standby.group(), groupHosts: standby.hosts() }),
       };
     },
     /** Sets the operator's certificate for the API, as PEM; null if it is not usable. */
     setCertificate(pem: string | null): void {
       certificate = pem === null ? 'unusable' : validityOf(pem);
+      edges.onChange();
+    },
+    noteOtherGroup(): void {
+      otherGroupAt = clock.now();
       edges.onChange();
     },
     /** Starts to check the disk; changes are reported to `onChange`. */

@@ -2,6 +2,7 @@
 import { MortarError } from '../../shared/lib/errors.ts';
 import { readWrittenText } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
+import { currentPath } from '../adopted-files.ts';
 
 const maxSecretBytes = 4096;
 
@@ -12,7 +13,7 @@ const maxSecretBytes = 4096;
 export async function readSecret(path: string): Promise<string> {
   let text: string;
   try {
-    text = await readWrittenText(systemFilesystem, path, { maxBytes: maxSecretBytes });
+    text = await readWrittenText(systemFilesystem, await currentPath(path), { maxBytes: maxSecretBytes });
   } catch (cause) {
     const advice = 'the user mortar-coordinator must be able to read it';
     throw new MortarError('bad-config', `${path} cannot be read; ${advice}`, { cause });

@@ -78,6 +78,7 @@ export async function trimEntries(call: CallEtcd, number: number, limitMs?: numb
   const { header } = await call<TransactionAnswer>(
     'kv/deleterange',
     keyRange(keys.entries, entryKey(number + 1)),
+    limitMs,
   );
   // Refused if nothing was written since the last one. After other failures, the next one makes up for it.
   await call('kv/compaction', { revision: header.revision, physical: limitMs !== undefined }, limitMs).catch(

@@ -4,7 +4,8 @@ import { errorCodeOf } from '../../shared/lib/errors.ts';
 import { minuteMs } from '../../shared/lib/time.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
-import type { ChangeLog } from './change-log.ts';
+import type { LogPosition } from '../store/writes.ts';
+import type { ChangeLog, LogState } from './change-log.ts';
 import type { CallEtcd } from './etcd-client.ts';
 import { keyRange, keys, put } from './etcd-keys.ts';
 import { trimEntries } from './etcd-log.ts';
@@ -31,6 +32,8 @@ interface SpaceEdges {
   readonly call: CallEtcd;
   readonly changeLog: Pick<ChangeLog, 'look'>;
   readonly names: () => readonly string[];
+  /** Asks a coordinator itself; null without an answer. */
+  readonly positionOf: (name: string) => Promise<LogPosition | null>;
   readonly clock: Pick<Clock, 'elapsed'>;
   readonly log: Log;
 }
@@ -39,16 +42,33 @@ const mostUnusedBytes = 64 * 1024 ** 2;
 /** etcd answers nothing while it copies what is in use. So much takes a fraction of a lease. */
 const mostCopiedBytes = 16 * 1024 ** 2;
 const workLimitMs = 2 * minuteMs;
-const restMs = { usual: 5 * minuteMs, full: 20_000 };
+/** Under the alarm, it doubles with each attempt, up to the usual one. */
+const firstRestMs = { usual: 5 * minuteMs, full: 10_000 };
 
-export function createEtcdSpace({ call, changeLog, names, clock, log }: SpaceEdges): EtcdSpace {
+export function createEtcdSpace({ call, changeLog, names, positionOf, clock, log }: SpaceEdges): EtcdSpace {
   let isFull = false;
+  const restMs = { ...firstRestMs };
   const triedAt = { usual: Number.NEGATIVE_INFINITY, full: Number.NEGATIVE_INFINITY };
 
   function takeTurn(kind: keyof typeof restMs): boolean {
     if (clock.elapsed() - triedAt[kind] < restMs[kind]) return false;
     triedAt[kind] = clock.elapsed();
+    restMs[kind] = Math.min(2 * restMs[kind], firstRestMs.usual);
     return true;
+  }
+
+  /** Under the alarm, members still apply entries, but cannot write that to etcd. */
+  async function lookAndAsk(): Promise<LogState> {
+    const positions = new Map(
+      await Promise.all(names().map(async (name) => [name, await positionOf(name)] as const)),
+    );
+    const state = await changeLog.look();
+    const members = [...state.members].map(([name, known]) => {
+      const own = positions.get(name);
+      const fits = own?.identity === state.identity && own.applied <= state.head;
+      return [name, fits ? { ...known, applied: own.applied } : known] as const;
+    });
+    return { ...state, members: new Map(members) };
   }
 
   async function defragment({ version }: Status): Promise<void> {
@@ -58,7 +78,7 @@ export function createEtcdSpace({ call, changeLog, names, clock, log }: SpaceEdg
   async function recover(status: Status): Promise<void> {
     log.warn({ bytes: Number(status.dbSize) }, 'etcd has raised the alarm NOSPACE; freeing its space');
     // A member that lags behind the majority will fetch a copy instead.
-    await trimEntries(call, lastUnneeded(await changeLog.look(), names(), 0), workLimitMs);
+    await trimEntries(call, lastUnneeded(await lookAndAsk(), names(), 0), workLimitMs);
     await defragment(status);
     // Also those of other members, which may be gone. One that is still full raises its alarm again.
     const { alarms = [] } = await call<{ alarms?: { alarm: string }[] }>('maintenance/alarm', {
@@ -78,6 +98,8 @@ export function createEtcdSpace({ call, changeLog, names, clock, log }: SpaceEdg
     isFull = status?.errors?.some((each) => each.includes('NOSPACE')) ?? false;
     if (status === null) return;
     const [size, used] = [Number(status.dbSize), Number(status.dbSizeInUse)];
+    // Not at once: the attempt of another member ends the alarm for a moment.
+    if (!isFull && clock.elapsed() - triedAt.full > 2 * restMs.full) restMs.full = firstRestMs.full;
     if (isFull) {
       if (takeTurn('full')) await recover(status);
     } else if (size - used > mostUnusedBytes && used <= mostCopiedBytes && takeTurn('usual'))

@@ -12,7 +12,7 @@ export interface EtcdVersion {
 
 /**
  * The first usable release of each series 3.N. 3.3 has no learners. Early releases of 3.4, and 3.5 before 3.5.6, can damage their data in a
- * defragmentation. 3.4.23, 3.5.16 and 3.5.30 were tried; of 3.6, only the flags were read.
+ * defragmentation. 3.4.23 and 3.5.16 were tried; of 3.6, only the flags were read.
  */
 const firstPatches: Readonly<Record<number, number>> = { 4: 23, 5: 6, 6: 0 };
 const usableRange = '3.4.23 to 3.6, except 3.5.0 to 3.5.5';

@@ -9,11 +9,18 @@ export interface Joined {
   readonly problems: string[];
 }
 
+export interface NewGroupToken {
+  readonly text: string;
+  readonly expiresAt: number;
+  /** Whether its use opens the API of this coordinator to other hosts. */
+  readonly opensApi: boolean;
+}
+
 export interface GroupRequests {
   /** Empty for a single coordinator. */
   list(): readonly Coordinator[];
   /** The text of the token is returned only once. */
-  createToken(ttlMs: number, who: string): Promise<{ text: string; expiresAt: number }>;
+  createToken(ttlMs: number, who: string): Promise<NewGroupToken>;
   /** Gives this host the state of the cluster that `token` is from, and restarts it. It is `joining` until the leader has reached it. */
   join(token: string): Promise<Joined>;
   /** Begins the removal, which the leader or its successor completes. */

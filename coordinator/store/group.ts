@@ -80,6 +80,9 @@ export function memberFilePath(stateDirectory: string, directoryIn = groupDirect
   return join(directoryIn(stateDirectory), 'member.json');
 }
 
+export const groupAdvice =
+  'To end the group and continue here, stop the others and restore with --alone. If they work, instead add this host to them (mortar coordinator)';
+
 /** The path units would start the two programs again as long as the directory is in place. */
 export function howToStartEmpty(stateDirectory: string): string {
   return `stop mortar-coordinator, move ${stateDirectory} away, stop mortar-etcd and mortar-nats, and start mortar-coordinator`;
@@ -122,6 +125,11 @@ export function groupIn(read: Read, write: Write) {
     /** When this state was restored from a backup that knows no group, although one may have begun since. 0 if it was not. */
     unsureSince: (): number => Number(read('group-unsure')),
     noteUnsure: (at: number): void => write('group-unsure', String(at)),
+    /** When `restore --alone` ended all earlier groups, also those that this state does not know. 0 if it never did. */
+    aloneSince: (): number => Number(read('group-alone')),
+    /** It grows even if the clock is wrong. */
+    noteAlone: (at: number): void =>
+      write('group-alone', String(Math.max(at, Number(read('group-alone')) + 1))),
     ended: (): readonly string[] => ended() ?? [],
     /** `id` is the identity of a group, or the fingerprint of a coordinator. Hosts that were offline at its end ask for it. */
     hasEnded: (id: string): boolean => ended()?.includes(id) ?? false,

@@ -18,6 +18,7 @@ const extents = {
     'nats',
     'group',
     'adopted',
+    'api-on-trial',
     'backups',
   ],
 };

@@ -9,13 +9,14 @@ import { hourMs } from '../../shared/lib/time.ts';
 import type { PlanRecord } from '../../shared/model/plan/plan.ts';
 import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
 import type { BusMember } from '../core/pool/admit-member.ts';
-import { endedGroupDirectory, type MemberFile, readMemberFile, storedGroupIn } from './group.ts';
+import { endedGroupDirectory, groupAdvice, type MemberFile, readMemberFile, storedGroupIn } from './group.ts';
 import { intentsIn } from './intents.ts';
 import { journalIn } from './journal.ts';
 import { endedIn, retiredIn } from './lasting-ends.ts';
 import { cacheMigrations, intentsMigrations } from './migrations.ts';
 import { closing, databaseFiles, isDamage, isInUse, openDatabase, syncNow } from './open-database.ts';
 import { discardPrepared } from './replace-state.ts';
+import { stageAdopted } from './restore-adopted.ts';
 import type { StoreChange } from './store.ts';
 import { forgetLog } from './writes.ts';
 
@@ -60,9 +61,10 @@ export function restoreBackup(
   refuseWhileInUse(intents);
   const isWhole = statSync(source, { throwIfNoEntry: false })?.isDirectory() === true;
   const staged = { intents: `${intents}.restoring`, cache: join(directory, 'cache.db.restoring') };
+  const stagedAdopted = join(directory, 'adopted.restoring');
   const removeStaged = () => {
-    for (const path of Object.values(staged))
-      for (const name of databaseFiles(path)) rmSync(name, { force: true });
+    for (const path of [...Object.values(staged).flatMap(databaseFiles), stagedAdopted])
+      rmSync(path, { recursive: true, force: true });
   };
   // SQLite would apply the write-ahead log of a killed restore to the new copy.
   removeStaged();
@@ -83,10 +85,7 @@ export function restoreBackup(
     });
     // On the reinstalled host of a member, this would make a working group set its newer state aside.
     if (restored.isOfGroup && !endsGroup)
-      throw new MortarError(
-        'conflict',
-        `${source} belongs to a group of coordinators. To end the group and continue here, stop the others and add --alone. If they work, instead add this host to them (mortar coordinator)`,
-      );
+      throw new MortarError('conflict', `${source} belongs to a group of coordinators. ${groupAdvice}`);
     const { uid, gid } = statSync(directory);
     const names = isRecent ? (['intents', 'cache'] as const) : (['intents'] as const);
     for (const name of names) {
@@ -98,15 +97,17 @@ export function restoreBackup(
     const replaced = existsSync(intents) ? `${intents}${ending}` : null;
     // The backup contains the certificate by which servers recognize the coordinator; the next start writes it from there.
     const others = [restored.hasCertificate ? ['tls'] : [], isRecent ? databaseFiles('cache.db') : []].flat();
+    const hasAdopted = isWhole && stageAdopted(source, stagedAdopted);
     // It would replace the restored state at the next start.
     discardPrepared(directory);
     // The old database is moved first, and the restored one is put in place last. A crash in between leaves no database, which prevents a
     // coordinator from starting, and never a database with the log of another.
-    for (const name of [...databaseFiles('intents.db'), ...others]) {
+    for (const name of [...databaseFiles('intents.db'), ...others, ...(hasAdopted ? ['adopted'] : [])]) {
       const path = join(directory, name);
       if (existsSync(path)) renameSync(path, path.replace(/(-wal|-shm)?$/, `${ending}$1`));
     }
     if (isRecent) renameSync(staged.cache, join(directory, 'cache.db'));
+    if (hasAdopted) renameSync(stagedAdopted, join(directory, 'adopted'));
     renameSync(staged.intents, intents);
     syncNow(directory);
     forgetOldest(directory);
@@ -119,7 +120,7 @@ export function restoreBackup(
 
 /** The names that `restoreBackup` uses, which sort by time. */
 const replacedName =
-  /^(intents\.db|cache\.db|tls)\.replaced-(\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d-\d{3}Z)(-wal|-shm)?$/;
+  /^(intents\.db|cache\.db|tls|adopted)\.replaced-(\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d-\d{3}Z)(-wal|-shm)?$/;
 
 function refuseWhileInUse(intents: string): void {
   if (!existsSync(intents)) return;
@@ -206,6 +207,7 @@ function stage(
       });
       ended.forEach(storedGroupIn(database).noteEnd);
       storedGroupIn(database).noteUnsure(endsGroup ? 0 : now);
+      if (endsGroup) storedGroupIn(database).noteAlone(now);
       // The log of its group has continued since.
       forgetLog(database, member ?? (isOfGroup ? former : null));
       const place = intents.knownSecret('place');

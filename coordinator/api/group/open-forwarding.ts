@@ -1,9 +1,9 @@
 // Wires the API of a coordinator in a group, and opens the port between coordinators.
 import type { Clock } from '../../../shared/runtime/clock.ts';
 import type { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
+import type { ApiPort } from '../../core/cluster/coordinator-group.ts';
 import type { PeerAnswers } from '../../standby/members/database-copies.ts';
 import { type ApiOptions, buildApi } from '../build-api.ts';
-import type { ApiPort } from '../callers.ts';
 import { listen } from '../listen.ts';
 import { exposeRole } from '../views/group-metrics.ts';
 import { type Entrance, recogniseForwarded } from './forwarded-callers.ts';

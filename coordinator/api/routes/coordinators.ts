@@ -45,13 +45,17 @@ export function addCoordinatorRoutes(api: Api, _: Coordination, { groupRequests,
         ),
       }),
       response: {
-        201: Strict({ token: Type.String(), expiresAt: Type.Number({ description: 'ms since 1970.' }) }),
+        201: Strict({
+          token: Type.String(),
+          expiresAt: Type.Number({ description: 'ms since 1970.' }),
+          opensApi: Type.Boolean({ description: 'Whether its use opens this API to other hosts.' }),
+        }),
       },
       async handler(request, reply) {
         const { ttlSeconds = usualTtlSeconds } = request.body;
-        const { text, expiresAt } = await group().createToken(ttlSeconds * 1_000, askerOf(request));
+        const { text, ...rest } = await group().createToken(ttlSeconds * 1_000, askerOf(request));
         void reply.code(201);
-        return { token: text, expiresAt };
+        return { token: text, ...rest };
       },
     }),
 

@@ -28,6 +28,11 @@ export function addCoordinatorCommands(program: MortarCommand): void {
     .apiAction(async (run, { ttl }: { ttl: string }) => {
       const body = { ttlSeconds: readLifetime(ttl, longestCoordinatorTtlSeconds) };
       const made = await run.client.send('POST', '/v1/coordinator-tokens', body);
+      if (made.opensApi)
+        warn(
+          run.terminal,
+          'the join opens the API of this coordinator to other hosts, with TLS and tokens. To prevent that, first set host = "127.0.0.1" under [http] in coordinator.toml',
+        );
       run.show(made, ({ token }) => `mortar coordinator join ${shellWord(token)}\n`);
     });
 

@@ -52,6 +52,8 @@ export interface OwnCondition {
   readonly cacheProblem: string | null;
   /** The validity of the operator's certificate for the API; null without one. */
   readonly certificate: { readonly from: number; readonly until: number } | 'unusable' | null;
+  /** When a working group of this cluster last called this single coordinator as one of its members. */
+  readonly otherGroupAt?: number;
   /** Missing for a single coordinator. */
   readonly group?: CoordinatorGroup;
   /** The names or addresses of its members. */

@@ -1,4 +1,5 @@
 // Findings about the standby coordinators.
+import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { CoordinatorGroup, GroupMember } from '../cluster/coordinator-group.ts';
 import { makeFinding } from './make-finding.ts';
@@ -8,6 +9,12 @@ const enoughMembers = 3;
 
 export function groupFindings(group: CoordinatorGroup): Finding[] {
   return [...findNoLeader(group), ...findTooFew(group), ...group.members.flatMap(findMissing)];
+}
+
+/** Such a group calls every few seconds while it has its majority. */
+export function findSecondLeader(calledAt: number | undefined, now: number): Finding[] {
+  if (calledAt === undefined || now - calledAt > minuteMs) return [];
+  return [makeFinding('second-leader', 'coordinator', 'a group of coordinators manages this cluster too')];
 }
 
 function findNoLeader({ self, leader, hasMajority, isFull }: CoordinatorGroup): Finding[] {

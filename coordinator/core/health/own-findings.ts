@@ -7,7 +7,7 @@ import type { Finding, FindingCode } from '../../../shared/model/findings/findin
 import type { LeftOut, OwnCondition } from '../cluster/own-condition.ts';
 import type { State } from '../cluster/state.ts';
 import { unreadOutUntil } from '../execution/orders-to-send.ts';
-import { groupFindings } from './group-findings.ts';
+import { findSecondLeader, groupFindings } from './group-findings.ts';
 import { makeFinding } from './make-finding.ts';
 
 const subject = 'coordinator';
@@ -24,6 +24,7 @@ export function coordinatorFindings(state: State, now: number): Finding[] {
   return [
     ...ownFindings(state, now),
     ...(state.own.group === undefined ? [] : groupFindings(state.own.group)),
+    ...findSecondLeader(state.own.otherGroupAt, now),
     ...findStuckTargets(state),
   ];
 }

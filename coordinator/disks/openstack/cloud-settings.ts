@@ -6,6 +6,7 @@ import { describeError, errorCodeOf, MortarError } from '../../../shared/lib/err
 import { isRecord, mergePatch } from '../../../shared/lib/merge-patch.ts';
 import { readInputText } from '../../../shared/runtime/input/read-input.ts';
 import { readYaml } from '../../../shared/runtime/input/read-yaml.ts';
+import { currentPath } from '../../adopted-files.ts';
 
 type Table = Readonly<Record<string, unknown>>;
 
@@ -43,7 +44,7 @@ export async function readCloudSettings(path: string, name: string): Promise<Clo
 /** Returns the text of clouds.yaml or of a file that it names. Throws MortarError('bad-config'). */
 export async function readCloudText(path: string): Promise<string> {
   try {
-    return await readInputText(path);
+    return await readInputText(await currentPath(path));
   } catch (cause) {
     // Only the content is wrong: its encoding, or its size.
     if (['bad-input', 'too-large'].includes(errorCodeOf(cause)))

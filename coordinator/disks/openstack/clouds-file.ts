@@ -1,6 +1,7 @@
 // Reads one cloud of clouds.yaml, the file in which all OpenStack tools find their credentials. Errors never quote its values.
 import { dirname, resolve } from 'node:path';
 import { createSecureContext } from 'node:tls';
+import { originalPath, pathNamedBy } from '../../adopted-files.ts';
 import type { TlsFiles } from '../../outbound/send-request.ts';
 import { type CloudSettings, readCloudSettings, readCloudText } from './cloud-settings.ts';
 import { type EndpointChoice, type Service, services } from './find-endpoint.ts';
@@ -24,7 +25,7 @@ export async function readCloud(path: string, name: string): Promise<Cloud> {
     ...writeLogin(settings),
     authUrl: authUrlOf(settings),
     endpoints: { Cinder: choiceOf(settings, 'Cinder'), Nova: choiceOf(settings, 'Nova') },
-    tls: await readTls(settings, dirname(path)),
+    tls: await readTls(settings, path),
     ignored: settings.ignored(),
   };
 }
@@ -59,16 +60,31 @@ function addressIn(text: string, settings: CloudSettings): URL | null {
   return url !== null && /^https?:$/.test(url.protocol) && url.username === '' ? url : null;
 }
 
-async function readTls(settings: CloudSettings, directory: string): Promise<TlsFiles> {
+/** Returns the paths of the certificates and the key of the cloud called `name`. Throws as `readCloud` does. */
+export async function findTlsFiles(path: string, name: string): Promise<string[]> {
+  const named = Object.values(tlsNames(await readCloudSettings(path, name)));
+  return named.flatMap((each) => (each === null ? [] : locate(each, path)));
+}
+
+function tlsNames(settings: CloudSettings): Record<'cacert' | 'cert' | 'key', string | null> {
   const verify = settings.text('verify') ?? '';
   if (/^(false|no|off)$/i.test(verify))
     throw settings.refuse('verify cannot be false: set cacert to the certificate of the CA');
-  const read = (path: string) => readRelative(path, directory);
   const cacert = settings.text('cacert') ?? (verify.includes('/') ? verify : null);
-  const trust = cacert === null ? {} : { ca: await read(cacert) };
   const cert = settings.text('cert');
+  return { cacert, cert, key: cert === null ? null : settings.text('key') };
+}
+
+function locate(named: string, cloudsFile: string): string {
+  return pathNamedBy(cloudsFile, resolve(dirname(originalPath(cloudsFile)), named));
+}
+
+async function readTls(settings: CloudSettings, cloudsFile: string): Promise<TlsFiles> {
+  const read = (path: string) => readRelative(path, cloudsFile);
+  const { cacert, cert, key } = tlsNames(settings);
+  const trust = cacert === null ? {} : { ca: await read(cacert) };
   if (cert === null) return trust;
-  const pair = { cert: await read(cert), key: await read(settings.text('key') ?? cert) };
+  const pair = { cert: await read(cert), key: await read(key ?? cert) };
   try {
     createSecureContext(pair);
   } catch {
@@ -77,9 +93,9 @@ async function readTls(settings: CloudSettings, directory: string): Promise<TlsF
   return { ...trust, ...pair };
 }
 
-/** Falls back to the working directory, where openstacksdk and earlier releases look. The error is that of `directory`. */
-function readRelative(path: string, directory: string): Promise<string> {
-  return readCloudText(resolve(directory, path)).catch((error: unknown) =>
+/** Falls back to the working directory, where openstacksdk and earlier releases look. The error is that of the path beside `cloudsFile`. */
+function readRelative(path: string, cloudsFile: string): Promise<string> {
+  return readCloudText(locate(path, cloudsFile)).catch((error: unknown) =>
     readCloudText(resolve(path)).catch(() => Promise.reject(error)),
   );
 }

@@ -12,8 +12,9 @@ import { commonSettings } from '../common-settings.ts';
 import { etcdAccess, etcdPeerUrl, runEtcd } from '../etcd-server.ts';
 import { requireEtcd } from '../etcd-version.ts';
 import { issueCertificate, makeAuthority } from '../group-certificates.ts';
+import type { NewGroupToken } from '../group-requests.ts';
 import { type MemberCredentials, writeMember } from '../own-member.ts';
-import { openOwnApi } from '../settings/hand-over.ts';
+import { openOwnApi, wouldOpenApi } from '../settings/own-api.ts';
 import { etcdMembers } from './etcd-members.ts';
 import { type GroupHost, groupEntry, ownPlace, requireFitHost } from './group-host.ts';
 import type { Candidate, JoinAnswer } from './group-questions.ts';
@@ -28,16 +29,17 @@ export async function createGroupToken(
   host: GroupHost,
   ttlMs: number,
   madeBy: string,
-): Promise<{ text: string; expiresAt: number }> {
+): Promise<NewGroupToken> {
   const { store, clock, authority } = host;
   await requireFitHost(host);
+  const opensApi = host.member === null && (await wouldOpenApi(await host.readOwn()));
   const secret = randomBytes(16).toString('base64url');
   const expiresAt = clock.now() + ttlMs;
   const kept = [...store.group.tokens(), { hash: sha256Hex(secret), expiresAt, madeBy, usedBy: null }]
     .filter((token) => token.expiresAt > clock.now())
     .filter(({ usedBy }, index, all) => usedBy !== null || index >= all.length - mostTokens);
   store.group.saveTokens(kept, groupEntry(host, `a token for a new coordinator was created by ${madeBy}`));
-  return { text: formatJoinToken(authority.door, secret), expiresAt };
+  return { text: formatJoinToken(authority.door, secret), expiresAt, opensApi };
 }
 
 /** Throws MortarError: `conflict` with the reason of a refusal, `no-leader` while etcd accepts no member. */

@@ -12,6 +12,7 @@ import { minuteMs } from '../../../shared/lib/time.ts';
 import { type Coordinator, groupDirectory } from '../../store/group.ts';
 import { acceptCopies, databaseNames } from '../../store/replace-state.ts';
 import { readerOf } from '../../store/stored-json.ts';
+import type { LogPosition } from '../../store/writes.ts';
 import type { MutualTls } from '../own-member.ts';
 import { requestPeer } from '../peer-request.ts';
 import { makeOffer, Offer } from '../settings/hand-over.ts';
@@ -43,6 +44,7 @@ export async function serveCopies({ store, config, running }: GroupHost): Promis
 
   return {
     '/peer/greeting': async () => '',
+    '/peer/position': async () => JSON.stringify(store.sharedLog.position()),
     '/peer/settings': async () => JSON.stringify(await makeOffer(running())),
     '/peer/intents.db': () => stream(store.copyIntents),
     '/peer/cache.db': () => stream(store.copyCache),
@@ -52,6 +54,10 @@ export async function serveCopies({ store, config, running }: GroupHost): Promis
 /** Resolves if `peer` runs with a database that has the holder of `tls` in its group. */
 export async function greetPeer(peer: Coordinator, tls: MutualTls): Promise<void> {
   (await get(peer, tls, 'greeting', greetingLimitMs)).resume();
+}
+
+export async function askPosition(peer: Coordinator, tls: MutualTls): Promise<LogPosition | null> {
+  return JSON.parse(await text(await get(peer, tls, 'position', greetingLimitMs)));
 }
 
 export async function downloadOffer(peer: Coordinator, tls: MutualTls): Promise<Offer> {

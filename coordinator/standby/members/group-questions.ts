@@ -42,6 +42,8 @@ export const removalQuestion = {
   body: Type.Object({
     identity: Type.String(),
     fingerprint: Type.String(),
+    /** That of the caller's state. */
+    aloneSince: Type.Optional(Type.Number()),
     /** From a member of a group that has its majority. */
     proof: Type.Optional(Type.String({ pattern: '^[0-9a-f]{64}$' })),
   }),
@@ -89,6 +91,7 @@ export async function isRemoved(
       askGroup({ host, port, fingerprint }, removalQuestion, () => ({
         identity,
         fingerprint: self.fingerprint,
+        aloneSince: store.group.aloneSince(),
         ...(hasMajority && { proof: proofOf(identity, store) }),
       })),
     ),

@@ -42,7 +42,7 @@ export function whyNotAdded(
     etcdSeries !== undefined &&
     ![0, 1].includes(candidate.etcdSeries - etcdSeries)
   )
-    return `${name} has etcd 3.${candidate.etcdSeries}, but the leader has 3.${etcdSeries}: install the same version`;
+    return `${name} has etcd 3.${candidate.etcdSeries}, but the leader has 3.${etcdSeries}: install that series or the next`;
   const differing = differingSettings(settings, candidate.settings).filter(
     (each) => !candidate.open?.includes(each),
   );

@@ -6,7 +6,7 @@ import type { Leadership } from '../../loop/leadership.ts';
 import type { GroupRequests } from '../group-requests.ts';
 import { admitCoordinator, createGroupToken } from './admit-coordinator.ts';
 import { type PeerAnswers, serveCopies } from './database-copies.ts';
-import { giveWay, isBesideGroup } from './give-way.ts';
+import { giveWay, hasEndedFor, isBesideGroup, mayGiveWay } from './give-way.ts';
 import type { GroupHost } from './group-host.ts';
 import {
   type Candidate,
@@ -31,9 +31,10 @@ export interface OpenGroup {
 const answerMs = 300;
 const mostWaiting = 20;
 
-/** `stop` ends this process in order. */
+/** `stop` ends this process in order. `onOtherGroup` is called every few seconds while a group leads beside this coordinator. */
 export async function openGroup(
-  edges: Omit<GroupHost, 'restart'> & Omit<MemberEdges, 'inTurn'> & { stop: () => void },
+  edges: Omit<GroupHost, 'restart'> &
+    Omit<MemberEdges, 'inTurn'> & { stop: () => void; onOtherGroup: () => void },
 ): Promise<OpenGroup> {
   const { member, store, clock, log } = edges;
   const host: GroupHost = { ...edges, restart };
@@ -87,8 +88,12 @@ export async function openGroup(
     groupQuestions: {
       [joinQuestion.path]: question(joinQuestion.body, admit),
       [removalQuestion.path]: question(removalQuestion.body, async (asked) => {
-        if (isBesideGroup(host, asked)) await inTurn(() => giveWay(host));
-        return { isRemoved: [asked.identity, asked.fingerprint].some(store.group.hasEnded) };
+        const isRemoved = hasEndedFor(host, asked);
+        if (!isRemoved && isBesideGroup(host, asked)) {
+          if (mayGiveWay(host)) await inTurn(() => giveWay(host));
+          else edges.onOtherGroup();
+        }
+        return { isRemoved };
       }),
       [groupQuestion.path]: question(groupQuestion.body, async () => ({ isMember: member !== null })),
     },

@@ -19,6 +19,7 @@ import { adoptState, preparedExtent, prepareState } from '../../store/replace-st
 import { runEtcd } from '../etcd-server.ts';
 import { endGroupPrograms } from '../group-programs.ts';
 import { type OwnMember, readMember } from '../own-member.ts';
+import { closeUnusedApi } from '../settings/own-api.ts';
 import { isRemoved } from './group-questions.ts';
 
 /** `member` is null for a single coordinator. Throws as `openStore` does. */
@@ -45,6 +46,8 @@ export async function openState(
   if (member === null || member.coordinators().length === 1) {
     if (member !== null) store.sharedLog.end();
     await closeGroupDirectory(directory);
+    if (await closeUnusedApi(directory))
+      log.info({}, 'no second coordinator has joined, so the API is closed to other hosts again');
     return { store, member: null };
   }
   if (store.sharedLog.position() === null) store.sharedLog.begin(member.identity);

@@ -4,11 +4,8 @@ import { existsSync } from 'node:fs';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { fingerprintOf } from '../../certificate.ts';
 import { hostsOfBackup } from '../../store/backup-hosts.ts';
-import { howToStartEmpty, memberFilePath } from '../../store/group.ts';
+import { groupAdvice, howToStartEmpty, memberFilePath } from '../../store/group.ts';
 import { askGroup, groupQuestion } from './group-questions.ts';
-
-export const groupAdvice =
-  'To end the group and continue here, stop the others and restore with --alone. If they work, instead add this host to them (mortar coordinator)';
 
 /** A restore ends the whole group, which is no remedy for one damaged member. Throws MortarError('conflict'). */
 export function refuseGroupMember(directory: string): void {

@@ -7,6 +7,7 @@ import type { GroupMember } from '../../core/cluster/coordinator-group.ts';
 import type { Coordinator } from '../../store/group.ts';
 import { etcdPeerUrl } from '../etcd-server.ts';
 import type { OwnMember } from '../own-member.ts';
+import { keepApiOpen } from '../settings/own-api.ts';
 import { greetPeer } from './database-copies.ts';
 import type { EtcdMembers } from './etcd-members.ts';
 import { type GroupHost, groupEntry } from './group-host.ts';
@@ -59,6 +60,7 @@ export async function settleMembers(host: GroupHost, member: OwnMember, etcd: Et
     await greetPeer(next, member.tls);
     await etcd.promote(inEtcd);
   }
+  await keepApiOpen(host.config.state_directory);
   setStatus(host, next, 'member', 'has joined');
 }
 

@@ -7,6 +7,7 @@ import type { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
 import type { ApiPort } from '../../core/cluster/coordinator-group.ts';
 import type { Leadership } from '../../loop/leadership.ts';
 import { carryNotifications, prepareState } from '../../store/replace-state.ts';
+import type { LogPosition } from '../../store/writes.ts';
 import { commonSettings } from '../common-settings.ts';
 import { connectEtcd } from '../etcd-client.ts';
 import { openEtcdLog } from '../etcd-log.ts';
@@ -14,7 +15,7 @@ import { etcdAccess } from '../etcd-server.ts';
 import { createEtcdSpace } from '../etcd-space.ts';
 import type { OwnMember } from '../own-member.ts';
 import { createReplica } from '../replica.ts';
-import { downloadDatabases } from './database-copies.ts';
+import { askPosition, downloadDatabases } from './database-copies.ts';
 import { etcdMembers } from './etcd-members.ts';
 import type { GroupHost } from './group-host.ts';
 import { isRemoved } from './group-questions.ts';
@@ -50,7 +51,7 @@ export async function startMember(
 
   const names = (): string[] => coordinators().map(({ name }) => name);
   const changeLog = await openEtcdLog(self.name, access);
-  const space = createEtcdSpace({ call: connectEtcd(access), changeLog, names, clock, log });
+  const space = createEtcdSpace({ call: connectEtcd(access), changeLog, names, positionOf, clock, log });
   const leadership = createReplica({
     ...{ store, clock, log, onDeposed, names, changeLog },
     isFull: space.isFull,
@@ -67,6 +68,12 @@ export async function startMember(
       });
     },
   });
+
+  async function positionOf(name: string): Promise<LogPosition | null> {
+    if (name === self.name) return store.sharedLog.position();
+    const peer = coordinators().find((each) => each.name === name);
+    return peer === undefined ? null : askPosition(peer, tls).catch(() => null);
+  }
 
   async function fetchCopy(leader: string): Promise<void> {
     // An outdated list may not have the leader yet. A follower that is up to date has the same database.

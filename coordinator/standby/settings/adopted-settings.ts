@@ -10,6 +10,7 @@ import { parseToml } from '../../../shared/runtime/config-file.ts';
 import { syncPath, unlessMissing, writeFileDurably } from '../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
 import { readInputText } from '../../../shared/runtime/input/read-input.ts';
+import { copyPath, originalPath } from '../../adopted-files.ts';
 import { CoordinatorConfig, readCoordinatorConfig } from '../../config.ts';
 import { DisksConfig } from '../../disks/disks-config.ts';
 import { NotifyConfig } from '../../notify/notify-config.ts';
@@ -49,7 +50,7 @@ export async function readOwnSettings(path: string): Promise<OwnSettings> {
 }
 
 /** Returns the settings in effect. Throws MortarError('bad-config'). */
-export async function readSettings(path: string): Promise<CoordinatorConfig> {
+export async function readRunningConfig(path: string): Promise<CoordinatorConfig> {
   const own = await readOwnSettings(path);
   return withAdopted(own, await readAdopted(own.config.state_directory), own.config.state_directory);
 }
@@ -62,7 +63,9 @@ export function withAdopted(
 ): CoordinatorConfig {
   const used: Adopted = Object.fromEntries(open.map((name) => [name, adopted[name]]));
   const { '[notify]': notify, '[disks]': disks } = withPaths(used, (path) => copyPath(directory, path));
-  const { 'nats.url': url, 'http.host': host } = used;
+  const { 'nats.url': url, 'http.host': opened } = used;
+  // The state may have been restored on a host with another address.
+  const host = opened === '::' && config.nats.host === '0.0.0.0' ? opened : opened && config.nats.host;
   return {
     ...config,
     ...(notify && { notify: { ...notify, ...(config.notify.page && { page: config.notify.page }) } }),
@@ -73,13 +76,13 @@ export function withAdopted(
 }
 
 /** The reverse: what `config` has in common with its group, wherever it keeps the files. */
-export function sharedSettings({ notify, disks, nats, state_directory }: CoordinatorConfig): SharedSettings {
+export function sharedSettings({ notify, disks, nats }: CoordinatorConfig): SharedSettings {
   const shared = {
     '[notify]': notify,
     ...(disks && { '[disks]': disks }),
     ...(nats.url && { 'nats.url': nats.url }),
   };
-  return withPaths(shared, (path) => originalPath(state_directory, path));
+  return withPaths(shared, originalPath);
 }
 
 /** Replaces the path of each file with a secret. */
@@ -93,15 +96,6 @@ export function withPaths(settings: SharedSettings, replace: (path: string) => s
   const openstack = copy['[disks]']?.openstack;
   if (openstack) openstack.clouds_file = replaced(openstack.clouds_file);
   return copy;
-}
-
-function copyPath(directory: string, original: string): string {
-  return join(directory, 'adopted/files', join('/', original));
-}
-
-export function originalPath(directory: string, path: string): string {
-  const root = copyPath(directory, '/');
-  return path.startsWith(root) ? path.slice(root.length - 1) : path;
 }
 
 function settingsPath(directory: string): string {

@@ -5,30 +5,30 @@ import { type Static, Type } from 'typebox';
 import { describeError, errorCodeOf } from '../../../shared/lib/errors.ts';
 import { readFileBytes } from '../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
+import { copyPath, currentPath, originalPath } from '../../adopted-files.ts';
 import type { CoordinatorConfig } from '../../config.ts';
-import { readCloud } from '../../disks/openstack/clouds-file.ts';
-import { isLoopbackHost } from '../../host-setting.ts';
+import { findTlsFiles, readCloud } from '../../disks/openstack/clouds-file.ts';
 import type { Joined } from '../group-requests.ts';
 import {
-  type Adopted,
   type OwnSettings,
-  originalPath,
-  readAdopted,
   SharedSettings,
   sharedSettings,
   withAdopted,
   withPaths,
   writeAdopted,
 } from './adopted-settings.ts';
+import { ApiSettings, apiSettings, findApiProblems } from './api-settings.ts';
+import { openedApi } from './own-api.ts';
 
 export const Offer = Type.Object({
   settings: SharedSettings,
-  /** Contents in base64, by the path in `settings`. */
+  /** The paths that clouds.yaml names. */
+  tlsFiles: Type.Array(Type.String()),
+  /** Contents in base64, by the original path. */
   files: Type.Record(Type.String(), Type.String()),
   /** Why the leader cannot read a file, by its path. */
   unread: Type.Record(Type.String(), Type.String()),
-  /** Whether other hosts can reach the leader's API. */
-  isApiOpen: Type.Boolean(),
+  api: ApiSettings,
 });
 export type Offer = Static<typeof Offer>;
 
@@ -39,7 +39,10 @@ const cloudFiles = ['secure', 'clouds-public'].flatMap((stem) =>
 );
 
 /** Returns the files that `settings` name, and those that may be beside them. */
-function filesOf(settings: SharedSettings): { named: string[]; beside: string[] } {
+function filesOf(
+  settings: SharedSettings,
+  tlsFiles: readonly string[],
+): { named: string[]; beside: string[] } {
   const named = new Set<string>();
   withPaths(settings, (path) => {
     named.add(path);
@@ -47,31 +50,39 @@ function filesOf(settings: SharedSettings): { named: string[]; beside: string[] 
   });
   const clouds = settings['[disks]']?.openstack?.clouds_file;
   return {
-    named: [...named],
+    named: [...named, ...(clouds === undefined ? [] : tlsFiles)],
     beside: clouds === undefined ? [] : cloudFiles.map((name) => join(dirname(clouds), name)),
   };
 }
 
 export async function makeOffer(config: CoordinatorConfig): Promise<Offer> {
-  const { notify, disks, http, state_directory } = config;
+  const { notify, disks } = config;
+  const cloud = disks?.openstack;
+  // The new coordinator reports a clouds.yaml that is unusable.
+  const tlsFiles = cloud ? await findTlsFiles(cloud.clouds_file, cloud.cloud).catch(() => []) : [];
   const offer: Offer = {
     settings: sharedSettings(config),
+    tlsFiles: tlsFiles.map(originalPath),
     files: {},
     unread: {},
-    isApiOpen: !isLoopbackHost(http.host),
+    api: await apiSettings(config),
   };
-  const { named, beside } = filesOf({ '[notify]': notify, ...(disks && { '[disks]': disks }) });
+  const { named, beside } = filesOf({ '[notify]': notify, ...(disks && { '[disks]': disks }) }, tlsFiles);
   for (const path of [...named, ...beside]) {
-    const original = originalPath(state_directory, path);
     try {
-      const bytes = await readFileBytes(systemFilesystem, path, { maxBytes: maxFileBytes });
-      offer.files[original] = Buffer.from(bytes).toString('base64');
+      offer.files[originalPath(path)] = await readCurrent(path);
     } catch (error) {
       if (named.includes(path) || errorCodeOf(error) !== 'not-found')
-        offer.unread[original] = describeError(error);
+        offer.unread[originalPath(path)] = describeError(error);
     }
   }
   return offer;
+}
+
+/** In base64. */
+async function readCurrent(path: string): Promise<string> {
+  const bytes = await readFileBytes(systemFilesystem, await currentPath(path), { maxBytes: maxFileBytes });
+  return Buffer.from(bytes).toString('base64');
 }
 
 /** Writes what `own` leaves open into the state directory `incoming`. `address` is that of this host in the group. */
@@ -81,13 +92,14 @@ export async function acceptOffer(
   { incoming, address }: { incoming: string; address: string },
 ): Promise<Omit<Joined, 'self'>> {
   const offered = Object.entries(offer.settings).filter(([name]) => own.open.some((each) => each === name));
-  const shared: SharedSettings = Object.fromEntries(offered);
-  const { webhooks = {}, email, page } = shared['[notify]'] ?? {};
-  if (Object.keys(webhooks).length === 0 && email === undefined && page === undefined)
-    delete shared['[notify]'];
-  const wanted = Object.values(filesOf(shared)).flat();
+  const shared: SharedSettings = structuredClone(Object.fromEntries(offered));
+  // It may be the address of the leader, which is down after a takeover.
+  delete shared['[notify]']?.page;
+  const { webhooks = {}, email } = shared['[notify]'] ?? {};
+  if (Object.keys(webhooks).length === 0 && email === undefined) delete shared['[notify]'];
+  const wanted = Object.values(filesOf(shared, offer.tlsFiles)).flat();
   const files = Object.fromEntries(Object.entries(offer.files).filter(([path]) => wanted.includes(path)));
-  const adopted = { ...shared, ...(offer.isApiOpen && openedApi(own, address)) };
+  const adopted = { ...shared, ...(offer.api.isOpen && openedApi(own, address)) };
   await writeAdopted(incoming, adopted, files);
 
   const config = withAdopted(own, adopted, incoming);
@@ -95,18 +107,26 @@ export async function acceptOffer(
   const problems = [
     ...unread.map(
       ([path, why]) =>
-        `${path} was not copied, because the leader cannot read it (${why}): put it at ${join(config.state_directory, 'adopted/files', path)} for the user mortar-coordinator`,
+        `${path} was not copied, because the leader cannot read it (${why}): put it on this host, for the user mortar-coordinator`,
     ),
-    ...(await findProviderProblems(config)),
+    // `incoming` is temporary, and the original path is the one to repair.
+    ...(await findProviderProblems(config)).map((each) => each.replaceAll(copyPath(incoming, '/'), '/')),
+    ...findApiProblems(offer.api, await apiSettings(config), address),
   ];
-  if (offer.isApiOpen && isLoopbackHost(config.http.host) && !isLoopbackHost(address))
+  for (const [path, content] of Object.entries(files))
+    if (content !== (await readCurrent(copyPath(incoming, path)).catch(() => null)))
+      problems.push(
+        `${path} differs from that of the leader, and is used instead of the copy: replace or delete it`,
+      );
+  const page = offer.settings['[notify]']?.page;
+  if (page !== undefined && config.notify.page === undefined)
     problems.push(
-      'other hosts cannot reach the API of this coordinator: set host under [http] in its coordinator.toml',
+      `notify.page was not copied, because ${page} may be down after a takeover: for links in notifications, set page under [notify] here`,
     );
   return { adopted: [...Object.keys(shared), ...Object.keys(files)], problems };
 }
 
-/** A program may need anything of its host, so it is not copied. Nor are certificates that clouds.yaml names. */
+/** A program may need anything of its host, so it is not copied. */
 async function findProviderProblems({ disks }: CoordinatorConfig): Promise<string[]> {
   const { command, openstack } = disks ?? {};
   try {
@@ -117,15 +137,4 @@ async function findProviderProblems({ disks }: CoordinatorConfig): Promise<strin
     const what = command === undefined ? describeError(error) : `install the program ${command} here`;
     return [`after a takeover, this coordinator could not create disks: ${what}`];
   }
-}
-
-/** Lets the API of the first member listen where its other ports do, since clients must reach whichever member survives. */
-export async function openOwnApi(own: OwnSettings, address: string): Promise<void> {
-  const directory = own.config.state_directory;
-  await writeAdopted(directory, { ...(await readAdopted(directory)), ...openedApi(own, address) });
-}
-
-function openedApi({ config: { nats }, open }: OwnSettings, address: string): Adopted {
-  if (!open.includes('http.host')) return {};
-  return { 'http.host': nats.host === '0.0.0.0' && address.includes(':') ? '::' : nats.host };
 }

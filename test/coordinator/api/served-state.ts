@@ -34,6 +34,7 @@ const groupRequests: GroupRequests = {
   createToken: async (ttlMs) => ({
     text: formatJoinToken(openAuthority.door, 'd'.repeat(22)),
     expiresAt: morning + ttlMs,
+    opensApi: true,
   }),
   join: async () => ({ self: { ...standby, status: 'joining' }, adopted: ['[notify]'], problems: [] }),
   remove: async (name) => ({ ...standby, name, status: 'leaving' }),

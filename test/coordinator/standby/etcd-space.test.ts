@@ -1,9 +1,11 @@
 // The space of a real etcd under a leader, in the oldest and a newer series.
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { type CallEtcd, connectEtcd } from '../../../coordinator/standby/etcd-client.ts';
 import { keyRange, put } from '../../../coordinator/standby/etcd-keys.ts';
 import { createEtcdSpace } from '../../../coordinator/standby/etcd-space.ts';
 import { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
-import { findEtcd } from '../../support/standby/etcd-process.ts';
+import { recordLog } from '../../support/runtime/log-recorder.ts';
+import { findEtcd, startEtcd } from '../../support/standby/etcd-process.ts';
 import { startLoneLeader } from '../../support/standby/lone-leader.ts';
 
 const mebibyte = 1024 ** 2;
@@ -53,4 +55,27 @@ describe.each([undefined, 'trixie'] as const)('etcd of %s', (release) => {
     }, patiently);
     await leader.change(1, 100);
   });
+});
+
+test('while the alarm keeps returning, defragmentations become rare', async () => {
+  const etcd = await startEtcd(1);
+  onTestFinished(etcd.stop);
+  const real = connectEtcd(etcd.members[0]!.access);
+  const { header } = await real<{ header: { member_id: string } }>('maintenance/status', {}, 60_000);
+  const seconds: number[] = [];
+  let second = 0;
+  const call: CallEtcd = (method, body) => {
+    if (method === 'maintenance/defragment') seconds.push(second);
+    return real(method, body, 60_000);
+  };
+  const space = createEtcdSpace({
+    ...{ call, names: () => [], positionOf: async () => null, log: recordLog().log },
+    changeLog: { look: async () => ({ identity: null, head: 0, leader: null, members: new Map() }) },
+    clock: { elapsed: () => second * 1_000 },
+  });
+  for (; second <= 900; second += 20) {
+    await call('maintenance/alarm', { action: 'ACTIVATE', alarm: 'NOSPACE', memberID: header.member_id });
+    await space.tend();
+  }
+  expect(seconds).toEqual([0, 20, 60, 140, 300, 600, 900]);
 });

@@ -49,6 +49,7 @@ export async function startLoneLeader(stack: ReleaseStack, binary: string) {
     call: connectEtcd(access),
     changeLog: await openEtcdLog('a', access),
     names: () => ['a'],
+    positionOf: async () => store.sharedLog.position(),
     clock,
     log,
   };

@@ -20,11 +20,11 @@ const coreFolders = [
 /** What each folder may import from the rest of the coordinator. The core, the store, the command and the page have stricter laws below. */
 const coordinatorFolders: Record<string, string[]> = {
   outbound: [],
-  disks: ['core', 'outbound'],
-  notify: ['core', 'store', 'outbound', 'host-setting.ts'],
+  disks: ['core', 'outbound', 'adopted-files.ts'],
+  notify: ['core', 'store', 'outbound', 'host-setting.ts', 'adopted-files.ts'],
   loop: ['core', 'store', 'notify'],
   standby: [
-    ...['types of core', 'types of loop', 'store', 'disks', 'notify'],
+    ...['types of core', 'types of loop', 'store', 'disks', 'notify', 'adopted-files.ts'],
     ...['config.ts', 'host-setting.ts', 'certificate.ts', 'kept-certificate.ts', 'join-questions.ts'],
   ],
   link: [

@@ -38,6 +38,12 @@ export const aboutCoordinator = {
       },
     },
   },
+  'second-leader': {
+    severity: 'critical',
+    cause: 'This host has returned to a state from before its group, and the other members are running.',
+    remedy:
+      'Stop one side now. To keep the group, start this host with an empty /var/lib/mortar-coordinator, remove it from the group, and add it again. To keep this host, run here: mortar coordinator restore /var/lib/mortar-coordinator --alone.',
+  },
   'standby-missing': {
     severity: 'warning',
     // An upgrade restarts each coordinator.

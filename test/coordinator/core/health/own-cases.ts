@@ -53,6 +53,12 @@ export const ownCases: typeof findingCases = [
     ],
   ],
   [
+    'a group that has just called a single coordinator',
+    () => foundWith({ otherGroupAt: morning - 3_000 }),
+    [['second-leader', 'coordinator', 'a group of coordinators manages this cluster too'], [...silent]],
+  ],
+  ['a group that no longer calls', () => foundWith({ otherGroupAt: morning - 61_000 }), [[...silent]]],
+  [
     'a bus that is away, and no silence',
     () => foundWith({ bus: { isThere: false, since: morning - 60_000 } }),
     [

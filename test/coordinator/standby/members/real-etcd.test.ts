@@ -1,6 +1,9 @@
 // Real coordinators with the etcd of three releases of Debian, and with a quota that a test can fill.
+import { randomBytes } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { keyRange, put } from '../../../../coordinator/standby/etcd-keys.ts';
+import type { RangeAnswer } from '../../../../coordinator/standby/etcd-client.ts';
+import { entryKey, keyRange, keys, put, valuesIn } from '../../../../coordinator/standby/etcd-keys.ts';
+import { encodeEntry } from '../../../../coordinator/standby/log-entries.ts';
 import { etcdOf } from '../../../bench/failover/bare-election.ts';
 import type { Answer } from '../../../support/runtime/coordinator-process.ts';
 import { mortar, tokenOf, useHosts } from '../../../support/standby/bundled-group.ts';
@@ -54,4 +57,38 @@ test('a full etcd is named while Mortar cannot shrink it, and then the group rec
   await call('kv/deleterange', keyRange('other/'), 60_000);
   await b.until('a change', () => mortar(b, 'token', 'create', 'after'));
   expect((await b.get('/v1/tokens')).items.map(({ name }: Answer) => name)).toEqual(['after', 'before']);
+  await Promise.all([a.powerOff(), b.powerOff()]);
+});
+
+test('a log that has filled etcd before a majority applied it is trimmed under the alarm', async () => {
+  const etcdEnvironment = { ETCD_QUOTA_BACKEND_BYTES: String(4 * 1024 ** 2) };
+  const [c, d] = await Promise.all([
+    startHost('c', { etcdEnvironment }),
+    startHost('d', { etcdEnvironment }),
+  ]);
+  await add(d, c);
+  await c.until('a change', () => mortar(c, 'token', 'create', 'before'));
+  const call = await etcdOf(c);
+  for (const host of [c, d]) host.process().kill('SIGSTOP');
+  await c.until(
+    'the end of the lease',
+    async () => !(await call<RangeAnswer>('kv/range', keyRange(keys.leader))).kvs,
+  );
+  // As a leader whose standbys are stopped would.
+  await c.until('the quota', async () => {
+    const next = 1 + Number(valuesIn(await call('kv/range', keyRange(keys.head))).get(keys.head));
+    const entry = encodeEntry({
+      kind: 'set',
+      name: 'filler',
+      value: randomBytes(400_000).toString('base64'),
+    });
+    return call('kv/txn', { success: [put(entryKey(next), entry), put(keys.head, String(next))] }).then(
+      () => false,
+      ({ cause }) => cause.message.includes('space exceeded'),
+    );
+  });
+  for (const host of [c, d]) host.process().kill('SIGKILL');
+
+  await d.until('a change', () => mortar(d, 'token', 'create', 'after'));
+  expect((await d.get('/v1/tokens')).items.map(({ name }: Answer) => name)).toEqual(['after', 'before']);
 });

@@ -1,12 +1,22 @@
 // What a new coordinator takes over, with real files.
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { ownCertificate } from '../../../../coordinator/certificate.ts';
 import { readCloud } from '../../../../coordinator/disks/openstack/clouds-file.ts';
+import { readSecret } from '../../../../coordinator/notify/read-secret.ts';
 import { commonSettings } from '../../../../coordinator/standby/common-settings.ts';
-import { readOwnSettings, readSettings } from '../../../../coordinator/standby/settings/adopted-settings.ts';
-import { acceptOffer, makeOffer, openOwnApi } from '../../../../coordinator/standby/settings/hand-over.ts';
+import {
+  readOwnSettings,
+  readRunningConfig,
+} from '../../../../coordinator/standby/settings/adopted-settings.ts';
+import { acceptOffer, makeOffer } from '../../../../coordinator/standby/settings/hand-over.ts';
+import { openOwnApi } from '../../../../coordinator/standby/settings/own-api.ts';
+import { openStore } from '../../../../coordinator/store/open-store.ts';
+import { restoreBackup } from '../../../../coordinator/store/restore-backup.ts';
+import { generateSigningKeys } from '../../../../shared/protocol/signing.ts';
+import { recordLog } from '../../../support/runtime/log-recorder.ts';
 
 function createHost(settings: (directory: string) => string = () => '') {
   const directory = mkdtempSync(join(tmpdir(), 'mortar-settings-'));
@@ -16,10 +26,10 @@ function createHost(settings: (directory: string) => string = () => '') {
   const write = (text: string): void => writeFileSync(path, `state_directory = "${state}"\n${text}`);
   write(settings(directory));
   return {
-    ...{ directory, path, write },
-    read: () => readSettings(path),
+    ...{ directory, path, state, write },
+    read: () => readRunningConfig(path),
     join: async (leader: { path: string }) =>
-      acceptOffer(await makeOffer(await readSettings(leader.path)), await readOwnSettings(path), {
+      acceptOffer(await makeOffer(await readRunningConfig(leader.path)), await readOwnSettings(path), {
         incoming: state,
         address: '10.0.0.2',
       }),
@@ -59,11 +69,93 @@ test('settings and secrets pass from standby to standby, and count as equal, unt
   expect((await third.read()).notify.email).toBeUndefined();
 });
 
-test('a certificate that clouds.yaml names is reported as missing', async () => {
-  const leader = createLeader('cacert: our-ca.pem');
-  expect((await createHost().join(leader)).problems).toEqual([
-    expect.stringMatching(/could not create disks: .*our-ca\.pem/),
+test('a secret that is replaced at its original path counts at once, also for the next join', async () => {
+  const [leader, standby, next] = [createLeader(), createHost(), createHost()];
+  await standby.join(leader);
+  const { notify, disks } = await standby.read();
+  writeFileSync(join(leader.directory, 'password'), 'rotated');
+  writeFileSync(join(leader.directory, 'secure.yaml'), 'clouds: { ours: { auth: { password: rotated } } }');
+  expect(await readSecret(notify.email!.password_file!)).toBe('rotated');
+  expect(JSON.stringify(await readCloud(disks!.openstack!.clouds_file, 'ours'))).toContain('rotated');
+  await next.join(standby);
+  rmSync(leader.directory, { recursive: true });
+  expect(await readSecret((await next.read()).notify.email!.password_file!)).toBe('rotated');
+});
+
+test('a join names a file of its own host that hides a copy', async () => {
+  const [leader, standby] = [createLeader(), createHost()];
+  const offer = await makeOffer(await leader.read());
+  writeFileSync(join(leader.directory, 'password'), 'another');
+  const place = { incoming: standby.state, address: '10.0.0.2' };
+  expect((await acceptOffer(offer, await readOwnSettings(standby.path), place)).problems).toEqual([
+    expect.stringContaining(`${leader.directory}/password differs from that of the leader`),
   ]);
+});
+
+test.each(['relative', 'absolute'])(
+  'a certificate that clouds.yaml names by its %s path is copied',
+  async (kind) => {
+    const [other, second, third] = [createHost(), createHost(), createHost()];
+    const leader = createLeader(`cacert: ${kind === 'absolute' ? other.directory : '.'}/our-ca.pem`);
+    const file = join((kind === 'absolute' ? other : leader).directory, 'our-ca.pem');
+    const { problems } = await createHost().join(leader);
+    expect(problems).toEqual([
+      expect.stringContaining(`${file} was not copied`),
+      expect.stringContaining(`could not create disks: ${file} cannot be read`),
+    ]);
+    expect(problems.join()).not.toContain('adopted');
+
+    writeFileSync(file, 'our authority');
+    expect((await second.join(leader)).problems).toEqual([]);
+    for (const { directory } of [other, leader]) rmSync(directory, { recursive: true });
+    expect((await third.join(second)).problems).toEqual([]);
+    const { tls } = await readCloud((await third.read()).disks!.openstack!.clouds_file, 'ours');
+    expect(tls.ca).toBe('our authority');
+  },
+);
+
+test('a join names each setting of the leader’s API that it lacks', async () => {
+  const { certificatePath, keyPath } = await ownCertificate(createHost().state, ['mortar.example']);
+  const open = 'http.host = "0.0.0.0"\n';
+  const tls = `${open}http.tls = { certificate = "${certificatePath}", key = "${keyPath}" }`;
+  const all = `${tls}\nhttp.anonymous = "viewer"\nhttp.names = ["mortar.example"]`;
+  const problemsOf = async (own: string, leader: string) =>
+    (await createHost(() => own).join(createHost(() => leader))).problems;
+  expect(await problemsOf('', all)).toEqual(
+    ['the certificate of the leader', 'http.anonymous', 'as mortar.example'].map((part) =>
+      expect.stringContaining(part),
+    ),
+  );
+  expect(await problemsOf(tls, open)).toEqual([expect.stringContaining('remove [http.tls] here')]);
+  expect(await problemsOf(all, all)).toEqual([]);
+});
+
+test('a standby does not link to the page of its leader, and says so', async () => {
+  const settings = 'notify = { page = "https://leader", webhooks.chat.url = "https://chat.example" }';
+  const [leader, standby] = [createHost(() => settings), createHost()];
+  expect((await standby.join(leader)).problems).toEqual([
+    expect.stringContaining('notify.page was not copied'),
+  ]);
+  expect((await standby.read()).notify.page).toBeUndefined();
+  expect(commonSettings(await standby.read())).toEqual(commonSettings(await leader.read()));
+});
+
+test('the restore of a standby’s directory keeps its settings, in place and on a host with another address', async () => {
+  const [leader, standby] = [createLeader(), createHost(() => 'nats.host = "10.0.0.2"')];
+  const other = createHost(() => 'nats.host = "10.0.0.3"');
+  await standby.join(leader);
+  await openOwnApi(await readOwnSettings(standby.path), '10.0.0.2');
+  rmSync(leader.directory, { recursive: true });
+  const store = openStore({ directory: standby.state, log: recordLog().log });
+  store.signingKeys(generateSigningKeys);
+  store.close();
+  for (const [index, { state, read }] of [standby, other, other].entries()) {
+    restoreBackup(standby.state, state, index, { endsGroup: true });
+    const { notify, http, nats } = await read();
+    expect(await readSecret(notify.email!.password_file!)).toBe('secret');
+    expect(statSync(notify.email!.password_file!).mode & 0o077).toBe(0);
+    expect(http.host).toBe(nats.host);
+  }
 });
 
 test.each([
