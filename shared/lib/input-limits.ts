@@ -10,10 +10,12 @@ export const inputLimits = {
   keys: 400_000,
   /** The same for all lists together. */
   entries: 1_050_000,
-  /** Keys of one table, or entries of one list. No schema takes more. */
+  /** Entries of one list. No schema takes more. */
   width: 10_000,
-  /** Of a key together with those of its tables. */
-  keyChars: 256,
+  /** Of one key. YAML itself takes no longer one before a colon. */
+  keyChars: 1_024,
+  /** Of all keys above a key together. They are repeated in the whole name of each option below them. */
+  prefixChars: 256,
   /** Of one value: a list of 2,000 hosts with the longest names. The patterns of schemas run out of stack in far longer ones. */
   textChars: 520_000,
   /** The search for mistakes ends here, because a suggestion costs far more than a valid value. */

@@ -27,8 +27,9 @@ const excesses = {
   depth: 'levels of tables and lists',
   keys: 'keys',
   entries: 'list entries',
-  width: 'entries in one table or list',
-  keyChars: 'characters in a key and the keys above it',
+  width: 'entries in one list',
+  keyChars: 'characters in a key',
+  prefixChars: 'characters in the keys above this one',
   textChars: 'characters in one value',
   bytes: 'characters that aliases repeat',
 } as const;
@@ -66,7 +67,6 @@ export class Outline implements Places {
     const known = table.keys.get(name);
     if (known !== undefined) return known;
     this.check('keys', ++this.#keys, offset);
-    this.check('width', table.keys.size + 1, offset);
     const key = this.#below(table, name, offset);
     table.keys.set(name, key);
     return key;
@@ -103,7 +103,8 @@ export class Outline implements Places {
     const depth = parent.depth + 1;
     const keyChars = parent.keyChars + name.length;
     this.check('depth', depth, offset);
-    this.check('keyChars', keyChars, offset);
+    this.check('keyChars', name.length, offset);
+    this.check('prefixChars', parent.keyChars, offset);
     const { line, column } = this.placeAt(offset);
     return { line, column, depth, keyChars, keys: null, entries: null };
   }

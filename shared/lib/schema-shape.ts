@@ -122,3 +122,10 @@ function rangeOf({ minimum, exclusiveMinimum, maximum }: Schema): string {
   if (minimum !== undefined) return `, ${minimum} or more`;
   return maximum === undefined ? '' : `, ${maximum} or less`;
 }
+
+/** Whether a value is a text or a list of texts, and no amount. */
+export function takesOnlyTexts(schema: Schema): boolean {
+  return variantsOf(schema).every(({ type, items, 'x-amount': isAmount }) =>
+    items === undefined ? type === 'null' || (type === 'string' && !isAmount) : takesOnlyTexts(items),
+  );
+}

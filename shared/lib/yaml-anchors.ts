@@ -30,7 +30,10 @@ export class Anchors {
     if (Array.isArray(value)) {
       for (const each of value) this.#count(each, outline.addEntry(branch, offset), offset);
     } else if (isRecord(value)) {
-      for (const name in value) this.#count(value[name], outline.addKey(branch, name, offset), offset);
+      for (const name in value) {
+        this.#count(name, branch, offset);
+        this.#count(value[name], outline.addKey(branch, name, offset), offset);
+      }
     } else if (typeof value === 'string') {
       this.#repeatedChars += value.length;
       outline.check('bytes', this.#repeatedChars, offset);

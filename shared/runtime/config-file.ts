@@ -5,9 +5,11 @@ import type { Static, TSchema } from 'typebox';
 import { Value } from 'typebox/value';
 import { MortarError } from '../lib/errors.ts';
 import { inputLimits } from '../lib/input-limits.ts';
+import { pathOf, valueAt } from '../lib/json-pointer.ts';
 import { keepLast } from '../lib/memoize.ts';
 import type { Place, Places } from '../lib/outline.ts';
 import { readValue } from '../lib/read-value.ts';
+import { schemaAt, takesOnlyTexts } from '../lib/schema-shape.ts';
 import { type ConfigProblem, configProblems, keyAt } from './config-problems.ts';
 import { readInputText } from './input/read-input.ts';
 import { howToWrite, whyTwice } from './toml-mistakes.ts';
@@ -85,7 +87,24 @@ export function checkConfig<T extends TSchema>(file: ParsedFile, schema: T): Sta
   const value = Value.Default(schema, readValue(schema, file.value, true));
   const problems = configProblems(schema, value);
   if (problems.length === 0) return value as Static<T>;
-  throw configError(file, problems);
+  const isYaml = file.typed !== undefined;
+  throw configError(file, isYaml ? problems.map((each) => withHintOnNull(each, schema, value)) : problems);
+}
+
+/** `null` is not taken for a text, because it is far more often meant as "none". */
+function withHintOnNull(
+  { pointer, sentence }: ConfigProblem,
+  schema: TSchema,
+  value: unknown,
+): ConfigProblem {
+  const path = pathOf(pointer);
+  const expected = schemaAt(schema, path);
+  const isNull =
+    expected !== undefined && takesOnlyTexts(expected) && [valueAt(value, path)].flat().includes(null);
+  return {
+    pointer,
+    sentence: isNull ? `${sentence}; in YAML, null and ~ are texts only in quotes` : sentence,
+  };
 }
 
 /** Returns one error with the place of each problem in the file. For problems that a schema cannot detect. */

@@ -1,7 +1,7 @@
 // The declared cluster: the current declaration, a preview of changes, and an export of the actual state. Clients that cannot read or
 // write TOML, such as the dashboard, get and send cluster.toml as a text.
 
-import type { FastifyRequest } from 'fastify';
+import type { FastifyReply, FastifyRequest } from 'fastify';
 import { type Static, Type } from 'typebox';
 import { Value } from 'typebox/value';
 import { MortarError } from '../../../shared/lib/errors.ts';
@@ -59,6 +59,7 @@ async function fillIn(request: FastifyRequest): Promise<void> {
 
 export function addDeclarationRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'cluster');
+  const signalOf = endOfRequests(api);
 
   function present(): DeclaredView {
     const { declaration } = coordination.snapshot().state;
@@ -156,10 +157,10 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
       // In JSON, each quote and line end of the text takes two bytes.
       bodyLimit: 2 * bodyLimit,
       preValidation: coordination.renewReports,
-      async handler(request) {
+      async handler(request, reply) {
         request.isQuestion = true;
         const { text, remove = [] } = request.body;
-        const { cluster, warning, locate } = await parse(text);
+        const { cluster, warning, locate } = await parse(text, signalOf(reply));
         const preview = viewDeclarationPreview(coordination.previewDeclaration({ cluster, remove }));
         const refusals = preview.refusals.map(({ pointer, sentence, ...rest }) => ({
           pointer,
@@ -179,10 +180,32 @@ function checked(body: Static<typeof Body>): Static<typeof Body> {
   throw new MortarError('bad-input', sentences.slice(0, 20).join('; '));
 }
 
+/** Returns a function that gives each request a signal, which aborts when its caller has left or the API closes. */
+function endOfRequests(api: Api): (reply: FastifyReply) => AbortSignal {
+  const closing = new AbortController();
+  api.addHook('preClose', async () => closing.abort());
+  return (reply) => {
+    const ended = new AbortController();
+    const end = (): void =>
+      ended.abort(new MortarError('rate-limited', 'the file was not read; try again later'));
+    const close = (): void => {
+      // An open connection would keep the API from closing.
+      void reply.header('connection', 'close');
+      end();
+    };
+    closing.signal.addEventListener('abort', close, { signal: ended.signal });
+    // `request.signal` already aborts when the body has been read.
+    reply.raw.once('close', end);
+    if (reply.raw.closed) end();
+    else if (closing.signal.aborted) close();
+    return ended.signal;
+  };
+}
+
 /** An invalid file is the caller's mistake, with a reason for each problem. */
-async function parse(text: string): Promise<ClusterToml> {
+async function parse(text: string, signal: AbortSignal): Promise<ClusterToml> {
   try {
-    return readClusterFile(await parseSettings('cluster.toml', text, howToBegin));
+    return readClusterFile(await parseSettings('cluster.toml', text, howToBegin, { signal }));
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     throw new RefusedError({ code: 'bad-input', reasons: error.problems });

@@ -1,13 +1,13 @@
 // Reads the files of settings that people write, in TOML, JSON or YAML. The first line decides the format, because pipes and requests have
 // no file name. The agent reads only TOML and does not import this file, which would add the YAML parser to it.
 import { describeError, MortarError } from '../../lib/errors.ts';
-import { describeTooLarge, inputLimits, type YamlLimits, yamlLimits } from '../../lib/input-limits.ts';
+import { describeTooLarge, inputLimits, yamlLimits } from '../../lib/input-limits.ts';
 import { jsonPlaces } from '../../lib/json-places.ts';
 import { parseJson } from '../../lib/parse-json.ts';
 import { Scanner } from '../../lib/scanner.ts';
 import { ConfigError, inFile, type ParsedFile, parseToml } from '../config-file.ts';
 import { readInputText, readStandardInput } from './read-input.ts';
-import { readYaml } from './read-yaml.ts';
+import { readYaml, type YamlOptions } from './read-yaml.ts';
 
 /** An object, or a list that cannot be the head of a TOML table. */
 const startOfJson = /\{|\[(?:\s*[{\]]|\r?\n|\[\[|(?:"[^"\n]*"|\d+),)/y;
@@ -21,7 +21,7 @@ export async function readSettings(file: string, remedy: string): Promise<Parsed
   const text = await (isInput ? readStandardInput() : readInputText(file)).catch((cause: unknown) => {
     throw new MortarError('bad-input', describeError(cause), { cause });
   });
-  return await parseSettings(isInput ? 'standard input' : file, text, remedy, yamlLimits.command);
+  return await parseSettings(isInput ? 'standard input' : file, text, remedy, { limits: yamlLimits.command });
 }
 
 /**
@@ -32,7 +32,7 @@ export async function parseSettings(
   path: string,
   written: string,
   remedy: string,
-  limits?: YamlLimits,
+  yamlOptions?: YamlOptions,
 ): Promise<ParsedFile> {
   if (written.length > inputLimits.bytes) throw new ConfigError(path, [describeTooLarge('the file')]);
   // The text in a request has not been decoded by Mortar.
@@ -47,5 +47,5 @@ export async function parseSettings(
   if (scanner.match(startOfJson) !== '')
     return { path, value: inFile(path, () => parseJson(text)), places: () => jsonPlaces(text) };
   if (scanner.match(startOfYaml) === '') return parseToml(path, text);
-  return await readYaml(path, text, { limits });
+  return await readYaml(path, text, yamlOptions);
 }

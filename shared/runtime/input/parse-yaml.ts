@@ -2,7 +2,7 @@
 // and it would collect any number of errors.
 import {
   Composer,
-  type CST,
+  CST,
   isAlias,
   isMap,
   isScalar,
@@ -28,6 +28,8 @@ export interface YamlContent {
 }
 
 interface Reading {
+  readonly written: string;
+  /** The same after `withPlainSpaces`. */
   readonly text: string;
   readonly outline: Outline;
   readonly isSecret: boolean;
@@ -47,7 +49,7 @@ const longestMessage = 200;
  */
 export function parseYaml(written: string, isSecret = false): YamlContent {
   const text = withPlainSpaces(written);
-  const start = (): Reading => ({ text, outline: new Outline(text), isSecret });
+  const start = (): Reading => ({ written, text, outline: new Outline(text), isSecret });
   const tree = treeOf(start());
   const typed = contentOf(tree, start(), typedIn);
   const reading = start();
@@ -82,11 +84,16 @@ function treeOf(reading: Reading): ParsedNode | null {
 }
 
 function* tokensOf(reading: Reading): Generator<CST.Token> {
-  const { text, outline } = reading;
+  const { written, text, outline } = reading;
   const parser = new Parser();
   let entries = 0;
+  let previous = '';
   for (const lexeme of new Lexer().lex(text)) {
-    for (const token of parser.next(lexeme)) {
+    // A line within a text may look like a key, and keeps its spaces.
+    const isText = previous === CST.SCALAR || /^["']/.test(lexeme);
+    previous = lexeme;
+    const source = isText ? written.slice(parser.offset, parser.offset + lexeme.length) : lexeme;
+    for (const token of parser.next(source)) {
       if (token.type === 'error') throw syntaxError(reading, token.offset, token.message);
       yield token;
     }
@@ -94,15 +101,19 @@ function* tokensOf(reading: Reading): Generator<CST.Token> {
     // unfinished item.
     const open = parser.stack.at(-1);
     outline.check('depth', parser.stack.length - 2, parser.offset);
-    if (open !== undefined && 'items' in open) outline.check('width', open.items.length - 1, parser.offset);
+    if (open !== undefined && 'items' in open)
+      outline.check(isList(open) ? 'width' : 'keys', open.items.length - 1, parser.offset);
     if (isMarkOfEntry(lexeme, open)) outline.check('entries', ++entries, parser.offset);
   }
   yield* parser.end();
 }
 
+function isList(token: CST.Token | undefined): boolean {
+  return token?.type === 'block-seq' || (token?.type === 'flow-collection' && token.start.source === '[');
+}
+
 function isMarkOfEntry(lexeme: string, open: CST.Token | undefined): boolean {
-  if (open?.type === 'block-seq') return lexeme === '-';
-  return open?.type === 'flow-collection' && open.start.source === '[' && lexeme === ',';
+  return isList(open) && lexeme === (open?.type === 'block-seq' ? '-' : ',');
 }
 
 function contentOf(

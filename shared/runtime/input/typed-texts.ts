@@ -1,7 +1,7 @@
 // YAML needs no quotes, so only the schema knows whether `0755` is a number or a text, PURE.
 import { valueAt } from '../../lib/json-pointer.ts';
 import { isRecord } from '../../lib/merge-patch.ts';
-import { type Schema, schemaAt, schemaOf, variantsOf } from '../../lib/schema-shape.ts';
+import { type Schema, schemaAt, schemaOf, takesOnlyTexts } from '../../lib/schema-shape.ts';
 import { Policy } from '../../model/policy/policy.ts';
 import type { ParsedFile } from '../config-file.ts';
 
@@ -25,10 +25,4 @@ function schemaBelow(schema: Schema, name: string): Schema | undefined {
   // The schemas of files leave this table open, because its keys may have dots.
   if (name === 'policy') return Policy as Schema;
   return schemaOf(schema, name) ?? schemaAt(schema, name.split('.'));
-}
-
-function takesOnlyTexts(schema: Schema): boolean {
-  return variantsOf(schema).every(({ type, items, 'x-amount': isAmount }) =>
-    items === undefined ? type === 'null' || (type === 'string' && !isAmount) : takesOnlyTexts(items),
-  );
 }

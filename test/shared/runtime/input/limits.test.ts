@@ -34,7 +34,8 @@ test.each(Object.entries(writers))(
     const shapes: [number, (count: number) => object][] = [
       [32, (count) => times(count - 1, String).reduce<object>((a) => ({ a }), { a: 1 })],
       [10_000, (count) => ({ a: times(count, Number) })],
-      [256, (count) => ({ a: { ['k'.repeat(count - 1)]: 1 } })],
+      [256, (count) => ({ a: { ['k'.repeat(count - 1)]: { b: 1 } } })],
+      [1024, (count) => ({ a: { ['k'.repeat(count)]: 1 } })],
     ];
     for (const [limit, make] of shapes) {
       expect((await parse(write(make(limit)))).value).toEqual(make(limit));

@@ -16,6 +16,11 @@ test.each<[string, unknown]>([
   ['--- {a: [b: 1], c}', { a: [{ b: 1 }], c: null }],
   ['a: &a {x: 1, y: 1}\nb: {y: 2, <<: [*a, {x: 3, z: 3}]}', { a: { x: 1, y: 1 }, b: { x: 1, y: 2, z: 3 } }],
   [`a: &a 1\nb: [${'*a,'.repeat(1000)}]`, { a: 1, b: Array(1000).fill(1) }],
+  // A no-break space is corrected after a key, and stays within a text.
+  ['a:\u00a0|\n  note:\u00a0x\nb:\u00a01', { a: 'note:\u00a0x\n', b: 1 }],
+  ['a: >-\n  - note:\u3000x', { a: '- note:\u3000x' }],
+  ['a: "b\n  note:\u00a0x"', { a: 'b note:\u00a0x' }],
+  ["a:\u00a0'b\n  note:\u00a0x'", { a: 'b note:\u00a0x' }],
   // These are TOML.
   ['"a: b" = "c: d"', { 'a: b': 'c: d' }],
   ['["a"] # b: c', { a: {} }],

@@ -115,6 +115,21 @@ test.each(['null', '~', ''])('"%s" is no text', async (none) => {
   );
 });
 
+test.each([
+  'servers: [{name: a, address: 10.0.0.1, disks: [{serial: NULL, mount: /bricks/b1}]}]',
+  withVolume('subvolumes: 1, options: {user.a: null}'),
+  withVolume('subvolumes: 1, options: {user: {a: ~}}'),
+  withVolume('subvolumes: 1, options: {user.a: [b, Null]}'),
+  withVolume('subvolumes: 1, tags: [null]'),
+])('the error for null as a text says to use quotes: %j', async (text) => {
+  await expect(declared(text)).rejects.toThrow(/; in YAML, null and ~ are texts only in quotes$/);
+});
+
+test.each([withVolume('subvolumes: null'), '{"servers": [{"name": null, "address": "10.0.0.1"}]}'])(
+  'quotes would not help in %j',
+  (text) => expect(declared(text)).rejects.toThrow(/^(?!.*quotes).* must be /),
+);
+
 test('a declaration that an earlier release has read differs only where its meaning does', async () => {
   const withOptions = (shard: string, mask: string) =>
     declared(withVolume(`subvolumes: 1, options: {features.shard: ${shard}, storage.create-mask: ${mask}}`));
