@@ -123,7 +123,9 @@ export function createClient(address: string, settings: Credentials = {}, limitM
     if (!isKnown) throw foreign(base, answered);
     if (answered.follower !== undefined)
       settings.warnOfNoLeader?.(`no leader answers; the data of ${answered.follower} may be out of date`);
-    else if (url.protocol === 'https:') await settings.learn?.(answered.members ?? []);
+    // The last coordinator of a group names no members, and may itself be a learned one.
+    else if (url.protocol === 'https:')
+      await settings.learn?.([...new Set([...(answered.members ?? []), url.href.replace(/\/$/, '')])].sort());
     return value as T;
   }
 

@@ -49,6 +49,8 @@ test('only a learned address with the same certificate is used, and none with --
   first.close();
   expect(await list('--url', first.url)).toBe(1);
   expect(await list()).toBe(0);
+  // The standby names no members, as the last coordinator of a group.
+  expect(await list()).toBe(0);
   expect(standby.requests).toContain('/v1/coordinators');
   expect([plain.requests, foreign.requests]).toEqual([[], []]);
 });
