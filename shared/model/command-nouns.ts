@@ -26,8 +26,8 @@ export const commandNouns: Readonly<Record<string, Noun>> = {
   volume: {
     summary: 'Create, inspect, expand, shrink or delete volumes',
     verbs: [
-      ...renamed('grow', 'shrink', 'rebalance', 'replace-brick', 'geo-replicate'),
-      ...usual('policy', 'scrub'),
+      ...renamed('grow', 'shrink', 'rebalance', 'replace-brick', 'geo-replicate', 'scrub'),
+      ...usual('policy'),
       {
         verb: 'show',
         short: 'volumes',

@@ -1,4 +1,4 @@
-// `mortar scrub VOLUME`: compares the copies. The coordinator keeps the state, so the command can be interrupted and run again.
+// `mortar volume scrub VOLUME`: compares the copies. The coordinator keeps the state, so the command can be interrupted and run again.
 
 import { counted } from '../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
@@ -113,8 +113,8 @@ function renderScrub(scrub: ScrubView, width: number | null, isWide: boolean): s
   const advice = [
     ...(shown.length < differing ? lists.map(({ server, path }) => `All paths, on ${server}: ${path}`) : []),
     shown.length > 0 && `To repair them: mortar repair copies-differ ${volume}`,
-    differing > 0 && shown.length === 0 && !running && `To compare them again: mortar scrub ${volume}`,
-    scrub.canAccept && `To end the finding without a proof: mortar scrub ${volume} --accept`,
+    differing > 0 && shown.length === 0 && !running && `To compare them again: mortar volume scrub ${volume}`,
+    scrub.canAccept && `To end the finding without a proof: mortar volume scrub ${volume} --accept`,
   ];
   return [lines(head), shown.length > 0 ? table : '', lines(advice)].filter((part) => part !== '').join('\n');
 }

@@ -119,7 +119,7 @@ function proofOf({ name, scrub }: VolumeView): string[] {
   if (scrub == null) return [];
   const news =
     scrub.differing > 0 ? `${counted(scrub.differing, 'name')} now different` : 'scrub in progress';
-  const more = scrub.differing > 0 || scrub.isRunning ? `; ${news}: mortar scrub ${name} --show` : '';
+  const more = scrub.differing > 0 || scrub.isRunning ? `; ${news}: mortar volume scrub ${name} --show` : '';
   return [`copies last proved equal: ${describeProof(scrub.proved, atTime)}${more}`];
 }
 

@@ -62,7 +62,7 @@ function blankDisksFor(cluster: Cluster, place: Place): string[] {
     mountPoint: `/~${disk.device}` as AbsolutePath,
   }));
   for (const offered of offersOf(disks, cluster)) {
-    const bricks = place(withDisks(cluster, offered));
+    const bricks = place(asEmpty(withDisks(cluster, offered), cluster));
     if (bricks.length === 0 || bricks.some(({ slot }) => isUsed(slot))) continue;
     const used = new Set(bricks.map(({ server, slot }) => `${server}:${slot.slot.mountPoint}`));
     return offered
@@ -70,4 +70,15 @@ function blankDisksFor(cluster: Cluster, place: Place): string[] {
       .map(({ server, device }) => `${server}:${device}`);
   }
   return [];
+}
+
+/** The cautious estimate of a new filesystem would lose against a used disk of the same size that is still almost empty. */
+function asEmpty(after: Cluster, before: Cluster): Cluster {
+  const known = new Set(before.slots);
+  const slots = after.slots.map((each) =>
+    known.has(each) || each.filesystem === null
+      ? each
+      : { ...each, filesystem: { ...each.filesystem, freeBytes: each.filesystem.sizeBytes } },
+  );
+  return { ...after, slots };
 }

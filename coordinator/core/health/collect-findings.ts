@@ -19,6 +19,7 @@ import { markExpected } from './expected-findings.ts';
 import { glusterFindings } from './gluster-findings.ts';
 import { hazardFindings } from './hazard-findings.ts';
 import { holdRemovals } from './hold-removals.ts';
+import { holdStarts } from './hold-starts.ts';
 import { makeFinding, sortFindings } from './make-finding.ts';
 import { memoryFindings } from './memory-findings.ts';
 import { clientFindings } from './mount-findings.ts';
@@ -85,7 +86,8 @@ export function collectFindings(
     ...planFindings(state, cluster, conclusions),
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),
   ];
-  const current = untilHeardAgain(withMesh(holdRemovals(findings, cluster), cluster), state, cluster);
+  const ripe = holdStarts(holdRemovals(findings, cluster), state, cluster);
+  const current = untilHeardAgain(withMesh(ripe, cluster), state, cluster);
   const certain = withoutEarlySilences(current, state, cluster);
   const traced = traceCauses([...certain, ...coordinatorFindings(state, cluster.now)], cluster);
   return sortFindings(markExpected(traced, state.intent.maintenance, cluster));

@@ -4,24 +4,18 @@ import { isWithin } from '../../../shared/lib/mount-table.ts';
 import { isAboutDisk } from '../../../shared/model/findings/about-disks.ts';
 import { aboutVolumes } from '../../../shared/model/findings/catalogue/volumes.ts';
 import type { ListedFinding } from '../../../shared/model/findings/finding.ts';
+import { seen } from '../../../shared/model/report/section.ts';
 import { brickBySpec } from '../cluster/brick-by-spec.ts';
-import { bricksOf, type Cluster } from '../cluster/cluster.ts';
+import { bricksOf, type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { serverIn } from './trouble-by-server.ts';
 
-/** For the name of each volume, the first critical finding about it, a subvolume, a brick or its disk. Muted ones do not count, as in the health. */
+/** For the name of each volume, the first critical finding about it, a subvolume, a brick, its disk or a mount. Muted ones do not count, as in the health. */
 export const criticalByVolume = memoize(
   (findings: readonly ListedFinding[], cluster: Cluster): ReadonlyMap<string, ListedFinding> => {
     const found = new Map<string, ListedFinding>();
     for (const finding of findings) {
-      const { code, subject, severity, mutedUntil } = finding;
-      if (severity !== 'critical' || mutedUntil !== null) continue;
-      const names = isAboutDisk(code)
-        ? volumesOnDisk(cluster, subject)
-        : [
-            brickBySpec(cluster, subject)?.volume.volume.name ??
-              (code in aboutVolumes || ofVolume.has(code) ? serverIn(subject) : undefined),
-          ];
-      for (const name of names) if (name !== undefined && !found.has(name)) found.set(name, finding);
+      if (finding.severity !== 'critical' || finding.mutedUntil !== null) continue;
+      for (const name of volumesOf(finding, cluster)) if (!found.has(name)) found.set(name, finding);
     }
     return found;
   },
@@ -33,6 +27,21 @@ const ofVolume: ReadonlySet<ListedFinding['code']> = new Set([
   'new-bricks-unreached',
   'replica-differs',
 ]);
+
+function volumesOf({ code, subject }: ListedFinding, cluster: Cluster): string[] {
+  if (isAboutDisk(code)) return volumesOnDisk(cluster, subject);
+  if (code === 'mount-not-answering') return mountedVolumes(cluster, subject);
+  if (code in aboutVolumes || ofVolume.has(code))
+    return [brickBySpec(cluster, subject)?.volume.volume.name ?? serverIn(subject)];
+  return [brickBySpec(cluster, subject)?.volume.volume.name ?? []].flat();
+}
+
+function mountedVolumes(cluster: Cluster, place: string): string[] {
+  const report = serverNamed(cluster, serverIn(place))?.state.report;
+  return ((report && seen(report.sections.mounts)) ?? []).flatMap(({ mountPoint, volume }) =>
+    `${report?.server}:${mountPoint}` === place ? (volume ?? []) : [],
+  );
+}
 
 function volumesOnDisk({ volumes }: Cluster, disk: string): string[] {
   return volumes

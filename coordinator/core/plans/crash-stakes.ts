@@ -13,7 +13,7 @@ export function crashStakes(step: StepOf<'approve-heal'>, { cluster }: StakeCont
     );
     if (own === undefined) return [];
     const subject = brickSpec(own.member.brick);
-    const sentence = `${doubt}, so ${subject} may have the only copy of recent changes, and the heal replaces them without saving them. To compare the copies instead: mortar scrub ${step.volume} --content`;
+    const sentence = `${doubt}, so ${subject} may have the only copy of recent changes, and the heal replaces them without saving them. To compare the copies instead: mortar volume scrub ${step.volume} --content`;
     return {
       subject,
       survivors: survivors.map(({ brick }) => brickSpec(brick)),

@@ -118,6 +118,18 @@ test('a critical finding about a disk belongs to the volumes that have a brick o
   expect(['gluster1:/bricks/b1', 'gluster1:/bricks/b'].map(volumesOf)).toEqual([['vol1'], []]);
 });
 
+test('so does one about a mount', () => {
+  const mount = sampleMount({ volume: 'vol1' } as never);
+  const state = withClient(buildState(cluster), 'web', { sections: { mounts: seenAt(morning)([mount]) } });
+  const findings = listFindings(
+    [makeFinding('mount-not-answering', `web:${mount.mountPoint}`, '')],
+    new Map(),
+    [],
+    0,
+  );
+  expect([...criticalByVolume(findings, viewCluster(state, morning)).keys()]).toEqual(['vol1']);
+});
+
 test('the shared storage of GlusterFS raises nothing and is not expanded, even on a well-filled root', () => {
   const servers = alikeServers(3, { root: { freePercent: 18 }, b1: {} });
   const state = buildState(

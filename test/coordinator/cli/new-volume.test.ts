@@ -48,6 +48,11 @@ test('the preview names the volume on the same disks, and the blank disks that a
   expect(text).toContain(': mortar disk add gluster1:/dev/sdx gluster2:/dev/sdx gluster3:/dev/sdx\n');
 });
 
+test('they are also named while the other volume is almost empty', async () => {
+  const text = await printed(create, withBlank(), alikeServers(3, { b1: { freePercent: 99 } }));
+  expect(text).toContain(': mortar disk add gluster1:/dev/sdx gluster2:/dev/sdx gluster3:/dev/sdx\n');
+});
+
 test('a server with a free slot needs no blank disk', async () => {
   const text = await printed(create, withBlank(), { ...full, gluster3: { b1, b2: {} } });
   expect(text).toContain('scratch shares 2 disks with films');

@@ -1,4 +1,4 @@
-// `mortar scrub`, its route, and what other commands and the metrics show of it.
+// `mortar volume scrub`, its route, and what other commands and the metrics show of it.
 import { expect, onTestFinished, test } from 'vitest';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import { buildState, morning } from '../../support/clusters/cluster-builder.ts';

@@ -1,4 +1,4 @@
-// `mortar scrub` on real servers while two clients write. It must find exactly the faults that are planted on the bricks.
+// `mortar volume scrub` on real servers while two clients write. It must find exactly the faults that are planted on the bricks.
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { ScrubView } from '../../../coordinator/api/views/scrub-view.ts';
 import { mountCommand } from '../machinery/cluster/volume.ts';

@@ -40,13 +40,13 @@ export const aboutCrashes = {
         cause,
         remedy:
           'Remove the cause, such as a program that keeps writing to these files. Mortar compares them again. Or accept the copies without a proof.',
-        command: 'mortar scrub VOLUME --accept',
+        command: 'mortar volume scrub VOLUME --accept',
       },
       'no-copies': {
         cause,
         remedy:
           'The volume has no second copy. Check the files that were written shortly before the crash, or restore them from a backup. The finding ends after an hour, or when you accept it.',
-        command: 'mortar scrub VOLUME --accept',
+        command: 'mortar volume scrub VOLUME --accept',
       },
     },
   },

@@ -31,13 +31,13 @@ export const aboutScrubs = {
       'A disk has read errors, a brick has no room for its list, or the servers cannot reach the bricks.',
     remedy:
       'Check dmesg and the free space on the servers of the volume. Then scrub it again, with --content if the last scrub read content.',
-    command: 'mortar scrub VOLUME',
+    command: 'mortar volume scrub VOLUME',
     cases: {
       paused: {
         cause:
           'A scrub waits for bricks, heals, moves and a freeze, so the copies are not compared meanwhile.',
         remedy: 'Remove the reason of the pause. The scrub then goes on automatically.',
-        command: 'mortar scrub VOLUME --show',
+        command: 'mortar volume scrub VOLUME --show',
       },
     },
   },

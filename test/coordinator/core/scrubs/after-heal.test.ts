@@ -56,7 +56,7 @@ test.each(['marked', 'failed'] as const)('a heal that never ends can be accepted
   const pool = mark(crashed(), status, 1);
   pool.finds = { healing: one };
   expect(pool.run(12, 10_000).crashed).toEqual(['gluster3']);
-  expect(findingOf(pool)?.command?.text).toBe('mortar scrub vol1 --accept');
+  expect(findingOf(pool)?.command?.text).toBe('mortar volume scrub vol1 --accept');
   expect(pool.ask(acceptUnproved)).toBeNull();
   expect(pool.run().crashed).toEqual([]);
 });

@@ -86,7 +86,7 @@ test('the finding says what is unknown, and what an operator has to do', () => {
   });
   pool.finds = { unreadable: { count: 1, examples: ['/a'] } };
   pool.run();
-  expect(finding()?.command?.text).toBe('mortar scrub vol1 --accept');
+  expect(finding()?.command?.text).toBe('mortar volume scrub vol1 --accept');
   pool.finds = { differences: [difference('/a')] };
   pool.run(6, 10_000);
   expect(finding()?.remedy).toContain('copies-differ');
