@@ -62,7 +62,7 @@ export const slowTests = {
     ['coordinator/standby/etcd-space', 90, 'turn', 'coordinator/standby/'],
     ['coordinator/standby/members/real-etcd', 150, 'turn', 'coordinator/standby/'],
     ['coordinator/standby/members/second-leader', 90, 'turn', 'coordinator/standby/ store/restore-backup'],
-    ['coordinator/standby/members/no-editor', 100, 'turn', 'coordinator/standby/ api/group/ learned-addresses'],
+    ['coordinator/standby/members/no-editor', 100, 'turn', 'coordinator/standby/ api/group/ learned-addresses adopted-files'],
     ['coordinator/standby/members/open-group', 150, 'turn', 'coordinator/standby/ api/group/ kept-certificate'],
     ['fleet/remedies', 150, 'turn', 'space-findings core/growth/'],
     ['packaging/demo/main', 120, 'turn', 'packaging/demo/ test/fleet/'],

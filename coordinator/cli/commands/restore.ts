@@ -11,6 +11,8 @@ import { jsonOption, type MortarCommand } from '../mortar-command.ts';
 import { lookAtUnit, tellSystemd } from '../own-unit.ts';
 
 const ownDirectory = '/var/lib/mortar-coordinator';
+const unseenGroup =
+  'No group of coordinators answered on the hosts that the backup names. If standbys were added on other hosts since, stop them before you thaw.';
 
 export function addRestoreCommand(program: MortarCommand): void {
   const { terminal } = program;
@@ -44,11 +46,11 @@ export function addRestoreCommand(program: MortarCommand): void {
       // Enable it too, because an earlier move to another host may have disabled it.
       if (unit !== null) await tellSystemd(['enable', '--now']);
       if (options.json === true) return terminal.write(`${JSON.stringify(restored, null, 2)}\n`);
-      terminal.write(`${describe(restored, unit !== null).join('\n')}\n`);
+      terminal.write(`${describe(restored, unit !== null, endsGroup).join('\n')}\n`);
     });
 }
 
-function describe(restored: Restored, isRunning: boolean): string[] {
+function describe(restored: Restored, isRunning: boolean, endsGroup: boolean): string[] {
   const { openPlans, policies, revokedTokens, isFrozen, replaced, address } = restored;
   const start = isRunning ? [] : ['systemctl start mortar-coordinator'];
   const look = isFrozen ? ['check mortar plans and mortar policy', 'then mortar thaw'] : [];
@@ -62,6 +64,7 @@ function describe(restored: Restored, isRunning: boolean): string[] {
         ]),
     ...(replaced === null ? [] : [`The previous state is kept in ${replaced}`]),
     ...adviseAddress(address),
+    ...(isFrozen && !endsGroup ? [unseenGroup] : []),
     ...(isFrozen ? [`The cluster is frozen. Next: ${next}`] : next === '' ? [] : [`Next: ${next}`]),
   ];
 }

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
+import { warnOfFailure } from '../../../shared/runtime/failures.ts';
 import type { Log } from '../../../shared/runtime/log.ts';
 import type { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
 import type { CoordinatorConfig } from '../../config.ts';
@@ -17,6 +18,7 @@ import {
 import { openStore, type Store } from '../../store/open-store.ts';
 import { adoptState, preparedExtent, prepareState } from '../../store/replace-state.ts';
 import { runEtcd } from '../etcd-server.ts';
+import { requireEtcd } from '../etcd-version.ts';
 import { endGroupPrograms } from '../group-programs.ts';
 import { type OwnMember, readMember } from '../own-member.ts';
 import { closeUnusedApi } from '../settings/own-api.ts';
@@ -51,6 +53,8 @@ export async function openState(
     return { store, member: null };
   }
   if (store.sharedLog.position() === null) store.sharedLog.begin(member.identity);
+  // Its version may have changed since the join. Without etcd, this coordinator still answers reads.
+  await requireEtcd(config, member.self.name).catch(warnOfFailure(log, 'etcd may not start'));
   await runEtcd(config, member);
   return { store, member };
 }
