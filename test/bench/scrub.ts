@@ -1,6 +1,7 @@
 // What a scrub costs: CPU and memory of the first brick of a subvolume, which also compares, and the throughput of a client.
 import { assert } from '../../shared/lib/assert.ts';
 import { bundleReader } from '../support/agent/reader-program.ts';
+import { installPrograms } from '../support/programs/install-programs.ts';
 import { type Bench, type BenchRow, medianOf, type Samples, withoutGoals } from './bench.ts';
 import { measureBricks } from './scrub/bricks.ts';
 import { measureClient } from './scrub/client.ts';
@@ -15,6 +16,7 @@ export const scrub: Bench = {
     assert(process.getuid?.() === 0, 'this bench needs root');
     const entries = Number(process.env.MORTAR_BENCH_ENTRIES ?? (isShort ? 20_000 : fullEntries));
     assert(entries % 1_000 === 0 && entries > 0, 'MORTAR_BENCH_ENTRIES must be a multiple of 1000');
+    await installPrograms(['unit'], say);
     const reader = await bundleReader();
     const measure = (count: number, fileBytes: number, redundancy = 0) => {
       say(`  ${count} entries of ${fileBytes} bytes`);
