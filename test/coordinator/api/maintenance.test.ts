@@ -139,7 +139,7 @@ test('the shell keeps following while a long command runs, and ends after it', a
   const shell = runMortar(['maintenance', 'gluster2', '--run', command], { url }).finally(() => {
     isOver = true;
   });
-  while (!existsSync(join(directory, 'began'))) await pass();
+  while (!existsSync(join(directory, 'began'))) await delay(10);
   await ask('PATCH', { server: 'gluster2', isDone: true });
   for (let turn = 0; turn < 20; turn += 1) await pass();
   await delay(2_500);
@@ -157,7 +157,8 @@ test('a command does the work once the server can go down, and the shell follows
   const shell = runMortar(args, { url }).finally(() => {
     isOver = true;
   });
-  while ((served.store.load().intent.maintenance?.doneAt ?? null) === null) await pass();
+  // The clock stands meanwhile, so that the reports stay fresh however long the command takes.
+  while ((served.store.load().intent.maintenance?.doneAt ?? null) === null) await delay(10);
   for (let turn = 0; turn < 20; turn += 1) await pass();
   // The shell asks once a second.
   await delay(2_500);
