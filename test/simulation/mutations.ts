@@ -19,7 +19,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (running.length === 0) return null;',
     replace: 'if (running.length >= 0) return null;',
     laws: ['2'],
-    foundBy: { seed: 4, focus: 'operators' },
+    foundBy: { seed: 5, focus: 'operators' },
   },
   {
     name: 'an order is given again before its time has passed',
@@ -27,7 +27,7 @@ export const mutations: readonly Mutation[] = [
     find: '.map((progress) => latestPossibleEnd(progressNow(progress, state, now).deadline ?? 0));',
     replace: '.map(({ orderedAt }) => (orderedAt ?? 0) + 10_000);',
     laws: ['2', '12'],
-    foundBy: { seed: 18, focus: 'changes-by-hand' },
+    foundBy: { seed: 29, focus: 'changes-by-hand' },
   },
   {
     name: 'a change is acknowledged before it is saved',
@@ -147,7 +147,7 @@ export const mutations: readonly Mutation[] = [
     find: 'const endsAt = window === null ? null : nextOpening(window, now);',
     replace: 'const endsAt = null as number | null;',
     laws: ['window'],
-    foundBy: { seed: 1, focus: 'closed-window' },
+    foundBy: { seed: 7, focus: 'closed-window' },
   },
   {
     name: 'a window that has opened stays open until midnight',
@@ -180,7 +180,7 @@ export const mutations: readonly Mutation[] = [
     replace: 'return epoch > own.epoch + 1000 && epoch > 0 &&',
     // Agents also ignore the roster of a lower epoch, so the cluster does not come to rest.
     laws: ['1', '8'],
-    foundBy: { seed: 1, focus: 'restores' },
+    foundBy: { seed: 5, focus: 'restores' },
   },
   {
     name: 'a server is out of the pool even if others list it as a peer',
@@ -188,7 +188,7 @@ export const mutations: readonly Mutation[] = [
     find: 'if (knowing.length === 0) return',
     replace: 'if (knowing.length >= 0) return',
     laws: ['7'],
-    foundBy: { seed: 18, focus: 'rearranging' },
+    foundBy: { seed: 1, focus: 'rearranging' },
   },
   {
     name: 'what Gluster keeps back counts as free',
@@ -229,7 +229,7 @@ export const mutations: readonly Mutation[] = [
     find: 'deadline: Math.max(0, Math.round(deadline - (server === null ? 0 : lateBy(server)))),\n    step,\n    ...(ticket === undefined ? {} : { ticket }),',
     replace: 'deadline,\n    step,',
     laws: ['clocks'],
-    foundBy: { seed: 2, focus: 'clocks' },
+    foundBy: { seed: 1, focus: 'clocks' },
   },
   {
     name: 'a plan waits for a time that lies a month ahead',
