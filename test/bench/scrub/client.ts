@@ -27,7 +27,8 @@ export async function measureClient(
     return (1000 * mebibytes) / durationMs;
   };
   const countScrubbing = async (): Promise<number> => {
-    const found = mortar.lab.servers.map((each) => each.run(['pgrep', '-f', 'reader.mjs scrub-list']));
+    // The brackets keep the pattern from matching the command that runs pgrep.
+    const found = mortar.lab.servers.map((each) => each.run(['pgrep', '-f', 'reader.mjs scrub-lis[t]']));
     return (await Promise.all(found)).filter(({ code }) => code === 0).length;
   };
   try {
