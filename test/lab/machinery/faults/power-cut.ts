@@ -1,6 +1,6 @@
 // Simulates a power failure for disks. The kernel is shared with this machine and keeps running, so its page cache would preserve data that
-// a real server loses. Every XFS of the server is therefore told to discard unsynced data. Files outside of the server's disks (its root,
-// including /var/lib) are on this machine's filesystem and are kept.
+// a real server loses. Every XFS of the server, and a small root, is therefore told to discard unsynced data. Any other root, including
+// /var/lib, is on this machine's filesystem and is kept.
 
 import type { ProcessIdentity } from '../host/process-identity.ts';
 import { mustRun } from '../host/run-command.ts';
@@ -14,7 +14,8 @@ const loseUnsynced = `
 kill -STOP -1
 while read -r device path type options; do
   [ "$type" != xfs ] || xfs_io -x -c shutdown "$path"
-done </proc/mounts`;
+done </proc/mounts
+[ "$(findmnt -no FSTYPE /)" != ext4 ] || xfs_io -x -c shutdown /`;
 
 /** A script that syncs the disks of a server. A plain `sync` would also sync those of all other servers and labs, which share the kernel. */
 export const syncDisks = 'findmnt -ln -t xfs -o TARGET | xargs -r sync --file-system';
