@@ -79,15 +79,13 @@ export const slowLabTests = {
     ['lab/repairs/replace-brick', 420, 'gate', 'replace-brick replacement heal-rule verbs/heal.ts trial-mount'],
     ['lab/repairs/retire', 362, 'turn', 'retire detach-'],
     ['lab/repairs/root-bricks', 300, 'turn', 'root-brick root-reserve check-root'],
-    ['lab/resilience/chaos', 194, 'turn', 'privileged/orders/ retry-and-timeout advance- machinery/chaos/'],
-    ['lab/resilience/histories', 206, 'turn', 'privileged/gluster/ volume-reports machinery/histories/'],
+    ['lab/resilience/endurance', 600, 'turn', 'privileged/orders/ retry-and-timeout advance- privileged/gluster/ volume-reports machinery/endurance/'],
+    ['lab/resilience/planted-bugs', 1500, 'long', 'machinery/endurance/'],
     ['lab/resilience/power-cuts', 600, 'long', 'crash list-changes'],
-    ['lab/self-tests/compare-views', 1, 'turn', 'histories/compare-views'],
+    ['lab/self-tests/endurance-judge', 1, 'turn', 'machinery/endurance/'],
     ['lab/self-tests/gluster-contract', 260, 'turn', 'test/simulation/gluster/'],
-    ['lab/self-tests/judge-refusal', 1, 'turn', 'histories/judge-refusal'],
     ['lab/self-tests/process-identity', 1, 'turn', 'machinery/host/'],
     ['lab/self-tests/requirements', 1, 'turn', 'machinery/host/requirements describe-lab'],
-    ['lab/self-tests/write-history', 1, 'turn', 'machinery/histories/'],
   ],
   // These mostly wait for timers, so they run in addition to the other labs.
   'lab-waiting': [

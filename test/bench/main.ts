@@ -10,7 +10,6 @@ import { balance } from './balance.ts';
 import { baselinePath, formatBaseline, parseBaseline, recordFigures, worseFigures } from './baseline.ts';
 import type { Bench } from './bench.ts';
 import { census } from './census.ts';
-import { chaos } from './chaos.ts';
 import { etcd } from './etcd.ts';
 import { failover } from './failover.ts';
 import { writeFiguresPage } from './figures-page.ts';
@@ -52,7 +51,6 @@ const benches: Bench[] = [
   start,
   packages,
   scale,
-  chaos,
   throughput,
 ];
 

@@ -6,9 +6,6 @@ export type ShownFigure = readonly [label: string, bench: string, what: string];
 export const shownFigures: readonly ShownFigure[] = [
   ['from a crossed threshold to new space', 'growth', 'from the crossed threshold to the new space in df'],
   ['relief by a rebalance', 'balance', 'below the threshold'],
-  ['expansion with a killed coordinator', 'chaos', 'growth, coordinator: until whole'],
-  ['expansion with a power cut', 'chaos', 'growth, power cut: until whole'],
-  ['replacement with a power cut', 'chaos', 'replace, power cut: until whole'],
   [
     'takeover by a standby',
     'failover',

@@ -1,0 +1,60 @@
+// Reads all files through new mounts while health is OK, and judges them by the record.
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ListedPlan } from '../../../../coordinator/api/views/plan-view.ts';
+import type { Random } from '../../../simulation/random.ts';
+import { readVolume } from './clients.ts';
+import { listPlans } from './cluster.ts';
+import { findExcuse, type StartedPlan } from './files/excuses.ts';
+import type { Problem } from './files/judge-files.ts';
+import type { Scene } from './scene.ts';
+import type { Watch } from './watch-health.ts';
+
+export type VolumeProblem = Problem & { readonly volume: string };
+
+/** The time that Mortar has to notice what a client already sees. */
+const noticeMs = 15_000;
+
+/** Returns the problems without an excuse; null if health has not stayed OK. `onExcuse` gets each of the others. */
+export async function checkFiles(
+  { cluster, records, cuts }: Scene,
+  watch: Watch,
+  random: Random,
+  onExcuse: (problem: VolumeProblem, excuse: string) => void,
+): Promise<VolumeProblem[] | null> {
+  const beganAt = Date.now();
+  const clients = random.shuffled(cluster.clients);
+  const found = await Promise.all(
+    [...records].map(async ([volume, record], at) => {
+      const listing = await readVolume(
+        clients[at] ?? random.pick(clients),
+        random.pick(cluster.servers),
+        volume,
+      );
+      return record.judge(listing, beganAt).map((problem) => ({ ...problem, volume }));
+    }),
+  );
+  const problems = found.flat();
+  if (problems.length > 0) await sleep(noticeMs);
+  await watch.next();
+  if ((watch.okSince() ?? Infinity) > beganAt) return null;
+  const plans = problems.length === 0 ? [] : await listPlans(cluster);
+  return problems.filter((problem) => {
+    const excuse = findExcuse(problem, {
+      cuts,
+      plans: plans.flatMap((plan) => startedFor(problem.volume, plan)),
+    });
+    if (excuse === null) return true;
+    records.get(problem.volume)?.exempt(problem.path, true);
+    onExcuse(problem, excuse);
+    return false;
+  });
+}
+
+function startedFor(
+  name: string,
+  { volume, startedAt, endedAt, risks = [], stakes = [] }: ListedPlan,
+): StartedPlan[] {
+  if (startedAt === null || (volume !== null && volume !== name)) return [];
+  const losses = stakes.flatMap((stake) => stake.losses.map((loss) => loss.name));
+  return [{ startedAt, endedAt: endedAt ?? Infinity, risks: risks.map(({ code }) => code), losses }];
+}

@@ -1,0 +1,91 @@
+// Two clients keep changing the files of each volume through their own mounts. Others read them through new mounts.
+import { spawn } from 'node:child_process';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Random } from '../../../simulation/random.ts';
+import { mountCommand } from '../cluster/volume.ts';
+import type { Bind } from '../host/lab-record.ts';
+import { toolPath } from '../host/run-command.ts';
+import type { Server } from '../servers/server.ts';
+import type { Cluster } from './cluster.ts';
+import type { Change, Listing } from './files/change.ts';
+import { largeBlocks } from './files/draw-change.ts';
+import { createVolumeRecord, type VolumeRecord } from './files/volume-record.ts';
+
+export const clientBind: Bind = {
+  host: join(import.meta.dirname, 'files'),
+  server: '/opt/client',
+  readOnly: true,
+};
+const program = ['/usr/lib/mortar/bin/node', '/opt/client/main.ts'];
+
+const betweenChangesMs = 400;
+/** Each client starts with so many, which brings a volume near its threshold. */
+const firstFiles = 7;
+/** Longer than a client waits for a lost server. */
+const hangMs = 90_000;
+const readMs = 300_000;
+
+export type Clients = Awaited<ReturnType<typeof startClients>>;
+
+/** `onFull` is called when a create fails for lack of space. */
+export async function startClients(
+  { site, clients, servers }: Cluster,
+  random: Random,
+  onFull: (volume: string) => void,
+) {
+  const records = new Map(site.volumes.map(({ name }) => [name, createVolumeRecord(Date.now)]));
+  const counts = { acknowledged: 0, failed: 0 };
+  let isStopped = false;
+
+  async function startWriter(
+    client: Server,
+    volume: string,
+    record: VolumeRecord,
+  ): Promise<{ ended: Promise<void> }> {
+    const own = random.stream(`${client.name} ${volume}`);
+    await client.sh(`mkdir -p /mnt/${volume}; ${mountCommand(own.pick(servers), volume, `/mnt/${volume}`)}`);
+    const [command = '', ...words] = client.enter([...program, 'change', `/mnt/${volume}`]);
+    const child = spawn(command, words, { env: { PATH: toolPath }, stdio: ['pipe', 'pipe', 'inherit'] });
+    // It ends with the lab.
+    child.stdin.on('error', () => undefined);
+    const answers = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+    const make = async (change: Change): Promise<boolean> => {
+      child.stdin.write(`${JSON.stringify(change)}\n`);
+      const { value: answer } = await answers.next();
+      counts[answer === 'ok' ? 'acknowledged' : 'failed'] += 1;
+      if (answer === 'ENOSPC' && change.kind === 'create') onFull(volume);
+      // Each failure takes a file out of use.
+      if (answer !== 'ok') await sleep(5 * betweenChangesMs);
+      return answer === 'ok';
+    };
+    for (let n = 0; n < firstFiles; n += 1) await record.create(client.name, own, largeBlocks, make);
+    const keepChanging = async (): Promise<void> => {
+      for (; !isStopped; await sleep(betweenChangesMs)) await record.change(client.name, own, make);
+      child.stdin.end();
+    };
+    return { ended: keepChanging() };
+  }
+
+  const writers = await Promise.all(
+    clients.flatMap((client) => [...records].map(([volume, record]) => startWriter(client, volume, record))),
+  );
+  return {
+    records: records as ReadonlyMap<string, VolumeRecord>,
+    counts,
+    /** Resolves with false if a change still hangs. */
+    stop(): Promise<boolean> {
+      isStopped = true;
+      const ended = Promise.all(writers.map((writer) => writer.ended)).then(() => true);
+      return Promise.race([ended, sleep(hangMs, false, { ref: false })]);
+    },
+  };
+}
+
+/** Reads all files through a new mount. If that fails, the listing has the error of its root. */
+export async function readVolume(client: Server, source: Server, volume: string): Promise<Listing> {
+  const script = `fresh=$(mktemp -d); ${mountCommand(source, volume, '$fresh')} >&2
+    trap 'umount --lazy $fresh' EXIT; ${program.join(' ')} read $fresh`;
+  return await client.sh(script, { timeoutMs: readMs }).then(JSON.parse, (error) => ({ '': `${error}` }));
+}

@@ -1,0 +1,70 @@
+// The record of a file: what its client has tried and what was acknowledged, and so what a mount must show. PURE.
+import type { Change } from './change.ts';
+
+export interface Attempt {
+  readonly change: Change;
+  /** In ms since 1970. */
+  readonly beganAt: number;
+  /** Infinity while it runs. */
+  readonly endedAt: number;
+  /** False if it failed, still runs, or may be lost without a fault of Mortar. It may then have any part of its effect. */
+  readonly isOwed: boolean;
+}
+
+export interface Expectation {
+  /** The names that must exist. */
+  readonly names: readonly string[];
+  readonly possibleNames: readonly string[];
+  /** False if the file must have one of its names. */
+  readonly mayBeGone: boolean;
+  /** Null where any content is right. The file has at most so many blocks. */
+  readonly stamps: readonly (number | null)[];
+  readonly leastBlocks: number;
+}
+
+const nothing: Expectation = { names: [], possibleNames: [], mayBeGone: true, stamps: [], leastBlocks: 0 };
+
+export function expectationOf(attempts: readonly Attempt[]): Expectation {
+  return attempts.reduce(after, nothing);
+}
+
+function after(before: Expectation, { change, isOwed }: Attempt): Expectation {
+  const { names, possibleNames, stamps } = before;
+  const others = names.filter((name) => name !== change.path);
+  const named = (kept: readonly string[], sure: readonly string[], possible: readonly string[]) =>
+    isOwed
+      ? { names: [...kept, ...sure] }
+      : { names: kept, possibleNames: [...new Set([...possibleNames, ...possible])] };
+  if (change.kind === 'delete')
+    return {
+      ...before,
+      ...named(others, [], [change.path]),
+      mayBeGone: before.mayBeGone || others.length === 0,
+    };
+  if ('to' in change) {
+    const isLink = change.kind === 'link';
+    const possible = isLink ? [change.to] : [change.path, change.to];
+    return { ...before, ...named(isLink ? names : others, [change.to], possible) };
+  }
+  const written = Array.from({ length: change.count }, (_, n) => (isOwed ? change.stamp + n : null));
+  if (change.kind === 'overwrite')
+    return { ...before, stamps: stamps.toSpliced(change.at, change.count, ...written) };
+  const longer = {
+    ...before,
+    stamps: [...stamps, ...written],
+    leastBlocks: before.leastBlocks + (isOwed ? change.count : 0),
+  };
+  if (change.kind === 'append') return longer;
+  return { ...longer, ...named([], [change.path], [change.path]), mayBeGone: !isOwed };
+}
+
+/** Linux and XFS write changes back within about 35 seconds, and later on a busy machine. */
+export const unsyncedMs = 90_000;
+
+/** Returns the attempts after a power cut at `cutAt` that no copy has survived. It may take all that follows the last sync before it. */
+export function afterLosingCache(attempts: readonly Attempt[], cutAt: number): readonly Attempt[] {
+  const isSafe = ({ change, endedAt }: Attempt) => endedAt < cutAt - (change.isSynced ? 0 : unsyncedMs);
+  const first = attempts.findLastIndex(isSafe) + 1;
+  if ((attempts[first]?.beganAt ?? Infinity) > cutAt) return attempts;
+  return attempts.map((attempt, at) => (at < first ? attempt : { ...attempt, isOwed: false }));
+}

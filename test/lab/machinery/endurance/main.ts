@@ -1,0 +1,76 @@
+// npm run endure: real servers under random faults, judged by the files of their clients. Exits with 1 if a promise is broken.
+import { once } from 'node:events';
+import { parseArgs } from 'node:util';
+import { describeError } from '../../../../shared/lib/errors.ts';
+import type { Lab } from '../lab.ts';
+import { endure, type Result } from './endure.ts';
+import { faultNames } from './faults.ts';
+import { plantedBugs } from './planted-bugs.ts';
+
+const bugNames = Object.keys(plantedBugs) as (keyof typeof plantedBugs)[];
+
+const usage = `npm run endure -- [OPTIONS]
+  --seed N       chooses the cluster, the changes and the faults (1)
+  --minutes M    how long faults strike; the recovery follows (20)
+  --fault NAME   only these faults; repeatable: ${faultNames.join(', ')}
+  --plant NAME   builds Mortar with a bug that the run must find: ${bugNames.join(', ')}
+  --keep         keeps the servers of a failed run until Ctrl-C`;
+
+const say = (text: string): void => void process.stdout.write(`${text}\n`);
+
+const values = readOptions();
+if (values.help) say(usage);
+else {
+  const [seed, minutes] = [wholeNumber('seed'), wholeNumber('minutes')];
+  const faults = values.fault?.map((name) => oneOf('fault', faultNames, name));
+  const bug = values.plant === undefined ? undefined : plantedBugs[oneOf('plant', bugNames, values.plant)];
+  const result = await endure({ seed, minutes, faults, bug, say, onFailure: values.keep ? keep : undefined });
+  say(`seed ${seed}: ${describeResult(result)}`);
+  if (result.failure !== null) process.exitCode = 1;
+}
+
+function readOptions() {
+  const options = {
+    seed: { type: 'string', default: '1' },
+    minutes: { type: 'string', default: '20' },
+    fault: { type: 'string', multiple: true },
+    plant: { type: 'string' },
+    keep: { type: 'boolean', default: false },
+    help: { type: 'boolean', default: false },
+  } as const;
+  try {
+    return parseArgs({ options }).values;
+  } catch (error) {
+    return refuse(describeError(error));
+  }
+}
+
+async function keep({ name }: Lab): Promise<void> {
+  say(`The servers stay until Ctrl-C: node test/lab/main.ts --lab ${name} on 1 bash`);
+  const alive = setInterval(() => undefined, 60_000);
+  await once(process, 'SIGINT');
+  clearInterval(alive);
+}
+
+function describeResult({ failure, excuses, ...counts }: Result): string {
+  const figures = Object.entries(counts).map(
+    ([what, count]) => `${count} ${what.replace(/[A-Z]/, ' $&').toLowerCase()}`,
+  );
+  const excused = `${excuses.length} excused${excuses.length === 0 ? '' : ` (${[...new Set(excuses)].join(', ')})`}`;
+  return `${failure === null ? 'passed' : `FAILED: ${failure}`}; ${[...figures, excused].join(', ')}`;
+}
+
+function wholeNumber(name: 'seed' | 'minutes'): number {
+  const number = Number(values[name]);
+  if (Number.isSafeInteger(number) && number > 0) return number;
+  return refuse(`--${name} must be a whole number above 0, and is "${values[name]}"`);
+}
+
+function oneOf<Name extends string>(option: string, names: readonly Name[], typed: string): Name {
+  return names.find((name) => name === typed) ?? refuse(`--${option} has no choice "${typed}"`);
+}
+
+function refuse(why: string): never {
+  process.stderr.write(`${why}\n\n${usage}\n`);
+  process.exit(2);
+}

@@ -1,0 +1,113 @@
+// An operator who trusts Mortar, and uses only `mortar`: follows the actions of findings, and approves each plan that names no loss.
+import type { ListedPlan, PreviewView } from '../../../../coordinator/api/views/plan-view.ts';
+import type { ActionKind, FindingAction } from '../../../../shared/model/findings/action.ts';
+import type { ListedFinding } from '../../../../shared/model/findings/finding.ts';
+import { ask, type Cluster, listPlans } from './cluster.ts';
+import type { Watch } from './watch-health.ts';
+
+/** The actions that change something and need no knowledge. */
+const followed: readonly ActionKind[] = [
+  'repair',
+  'add-disks',
+  'grow',
+  'rebalance',
+  'fix-layout',
+  'resume-plan',
+];
+/** The time until the operator reacts to a finding, or tries again. */
+const reactionMs = 20_000;
+
+export interface Operator {
+  /** The server on whose brick a file of a volume was changed, as long as its copies differ. */
+  readonly suspects: Map<string, string>;
+  /** From then on, plans are approved even if they name a loss. */
+  acceptLosses(): void;
+  /** Rejects if the operator cannot go on. */
+  readonly ended: Promise<void>;
+}
+
+export function startOperator(
+  cluster: Cluster,
+  watch: Watch,
+  note: (line: string) => void,
+  signal: AbortSignal,
+): Operator {
+  const suspects = new Map<string, string>();
+  const dueAt = new Map<string, number>();
+  const told = new Set<string>();
+  let acceptsLosses = false;
+
+  function noteOnce(line: string): void {
+    if (!told.has(line)) note(`operator: ${line}`);
+    told.add(line);
+  }
+
+  async function type(words: readonly string[]): Promise<boolean> {
+    const { code, stdout, stderr } = await cluster.mortar(words);
+    const refusal = `${stderr}${stdout}`.split('\n', 1)[0];
+    noteOnce(`mortar ${words.join(' ')}${code === 0 ? '' : ` is refused: ${refusal}`}`);
+    return code === 0;
+  }
+
+  /** The choices to try if a repair is not possible without one. */
+  function choose({ guidance }: PreviewView, subject: string): string[][] {
+    const trusted = cluster.servers.map(({ name }) => name).filter((name) => name !== suspects.get(subject));
+    const rules = suspects.has(subject) ? [] : ['newest', 'largest'];
+    return (guidance?.choices ?? []).flatMap(({ name, offers: [first] }) => {
+      if (name === 'device') return first === undefined ? [] : [['--device', first]];
+      if (name === 'keep')
+        return [[...rules, ...trusted], ['newest'], trusted.slice(0, 1)].map((keep) => [
+          '--keep',
+          keep.join(),
+        ]);
+      return name === 'discard' && acceptsLosses ? [['--discard', '/']] : [];
+    });
+  }
+
+  async function follow(action: FindingAction): Promise<boolean> {
+    const words = action.command.split(' ').slice(1);
+    if (await type(action.kind === 'add-disks' ? [...words, '--yes'] : words)) return true;
+    if (action.kind !== 'repair') return false;
+    const preview = await ask<PreviewView>(cluster, [...words, '--dry-run']);
+    // A plan that only has to wait needs no choice.
+    if (preview?.plan !== null) return false;
+    for (const choice of choose(preview, action.subject)) if (await type([...words, ...choice])) return true;
+    return false;
+  }
+
+  async function attend({ code, subject, actions = [] }: ListedFinding): Promise<void> {
+    const key = `${code} ${subject}`;
+    const isDue = Date.now() >= (dueAt.get(key) ?? Infinity);
+    if (isDue || !dueAt.has(key)) dueAt.set(key, Date.now() + reactionMs);
+    if (!isDue) return;
+    for (const action of actions) if (followed.includes(action.kind) && (await follow(action))) return;
+  }
+
+  async function decide({ id, hash, stakes = [] }: ListedPlan): Promise<void> {
+    // Only the operator knows that a vanished disk is dead.
+    const [loss] = stakes.flatMap(({ losses }) => losses).filter(({ code }) => code !== 'disk-released');
+    if (loss !== undefined) noteOnce(`${id} names a loss: ${loss.sentence}`);
+    if (loss === undefined || acceptsLosses) await type(['plan', 'approve', id, '--hash', hash]);
+  }
+
+  async function work(): Promise<void> {
+    while (!signal.aborted) {
+      const health = await watch.next();
+      if (health === null) continue;
+      const open = health.findings.filter(({ severity, isAutomatic }) => severity !== 'info' && !isAutomatic);
+      const keys = new Set(open.map(({ code, subject }) => `${code} ${subject}`));
+      for (const key of dueAt.keys()) if (!keys.has(key)) dueAt.delete(key);
+      if (health.counts.plans.proposed > 0)
+        for (const plan of await listPlans(cluster)) if (plan.status === 'proposed') await decide(plan);
+      for (const finding of open) await attend(finding);
+    }
+  }
+
+  return {
+    suspects,
+    acceptLosses() {
+      acceptsLosses = true;
+    },
+    ended: work(),
+  };
+}

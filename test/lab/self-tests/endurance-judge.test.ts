@@ -1,0 +1,141 @@
+// The judge of the endurance test, without a lab: what it demands, what it leaves open, and what it excuses.
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { createRandom } from '../../simulation/random.ts';
+import type { Change, Listing } from '../machinery/endurance/files/change.ts';
+import { findExcuse } from '../machinery/endurance/files/excuses.ts';
+import { type Attempt, afterLosingCache } from '../machinery/endurance/files/file-record.ts';
+import { judgeFiles, type Problem } from '../machinery/endurance/files/judge-files.ts';
+import { createVolumeRecord } from '../machinery/endurance/files/volume-record.ts';
+import { plantedBugs, sourceRoot } from '../machinery/endurance/planted-bugs.ts';
+import { drawSite } from '../machinery/endurance/site.ts';
+
+const folder = join(import.meta.dirname, '../machinery/endurance/files');
+
+/** A change of `d/a` at `second`. */
+function made(second: number, change: object, isOwed = true): Attempt {
+  const at = second * 1_000;
+  return {
+    change: { path: 'd/a', isSynced: false, ...change } as Change,
+    beganAt: at,
+    endedAt: at + 1,
+    isOwed,
+  };
+}
+
+const created = made(0, { kind: 'create', stamp: 1, count: 2, isSynced: true });
+const append = { kind: 'append', stamp: 3, count: 1 };
+const overwrite = { kind: 'overwrite', at: 1, stamp: 3, count: 1 };
+const rename = { kind: 'rename', to: 'd/b' };
+const link = { kind: 'link', to: 'd/b' };
+const remove = { kind: 'delete' };
+const kindsOf = (attempts: readonly Attempt[], listing: Listing) =>
+  judgeFiles([attempts], listing)
+    .map(({ kind }) => kind)
+    .join();
+
+test.each<[string, object, boolean, Listing, string]>([
+  ['an append', append, true, { 'd/a': [1, 2, 3] }, ''],
+  ['a lost append', append, true, { 'd/a': [1, 2] }, 'wrong'],
+  ['a repeated append', append, true, { 'd/a': [1, 2, 3, 3] }, 'wrong'],
+  ['a failed append without an effect', append, false, { 'd/a': [1, 2] }, ''],
+  ['a failed append with a hole', append, false, { 'd/a': [1, 2, 0] }, ''],
+  ['a failed append that shortens the file', append, false, { 'd/a': [1] }, 'wrong'],
+  ['a lost overwrite', overwrite, true, { 'd/a': [1, 2] }, 'wrong'],
+  ['a torn overwrite that has failed', overwrite, false, { 'd/a': [1, -1] }, ''],
+  ['damage beside a failed overwrite', overwrite, false, { 'd/a': [0, 3] }, 'wrong'],
+  ['a rename', rename, true, { 'd/b': [1, 2] }, ''],
+  ['a rename that leaves the old name', rename, true, { 'd/a': [1, 2], 'd/b': [1, 2] }, 'returned'],
+  ['a failed rename without an effect', rename, false, { 'd/a': [1, 2] }, ''],
+  ['a failed rename that loses the file', rename, false, {}, 'missing'],
+  ['a lost link', link, true, { 'd/a': [1, 2] }, 'missing'],
+  ['a failed link that loses the first name', link, false, { 'd/b': [1, 2] }, 'missing'],
+  ['a deleted file that returns', remove, true, { 'd/a': [1, 2] }, 'returned'],
+  ['a failed deletion with its effect', remove, false, {}, ''],
+  ['a failed deletion that damages the file', remove, false, { 'd/a': 'EIO' }, 'unreadable'],
+  ['a directory that cannot be listed', remove, true, { d: 'ESTALE' }, 'unreadable'],
+])('judges %s', (_, change, isOwed, listing, kind) => {
+  expect(kindsOf([created, made(1, change, isOwed)], listing)).toBe(kind);
+});
+
+test.each<[string, Attempt[], boolean[]]>([
+  ['a recent change', [made(150, append)], [true, false]],
+  ['no synced change', [made(150, append), made(160, { ...append, isSynced: true })], [true, true, true]],
+  ['no change that was written back', [made(100, append)], [true, true]],
+  ['no later change', [made(201, append)], [true, true]],
+  [
+    'what follows a lost change',
+    [made(150, append), made(201, { ...append, isSynced: true })],
+    [true, false, false],
+  ],
+])('a power cut without survivors takes %s', (_, attempts, owed) => {
+  expect(afterLosingCache([created, ...attempts], 200_000).map(({ isOwed }) => isOwed)).toEqual(owed);
+});
+
+const move = {
+  startedAt: 100_000,
+  endedAt: 200_000,
+  risks: ['files-lost-in-crash', 'appends-repeated'],
+  losses: [],
+};
+
+test.each<[string, Problem['kind'], number, object, number[], string | null]>([
+  ['a crash during a move', 'missing', 1, {}, [150_000], 'files-lost-in-crash'],
+  ['a crash before a move', 'missing', 1, {}, [50_000], null],
+  ['a crash during a plan without that risk', 'missing', 1, { risks: [] }, [150_000], null],
+  ['an append during a move', 'wrong', 150, {}, [], 'appends-repeated'],
+  ['an append after a move', 'wrong', 250, {}, [], null],
+  ['the loss of that file', 'wrong', 1, { losses: ['gluster1:/bricks/b1/d/a'] }, [], 'named loss'],
+  ['the loss of another file', 'wrong', 1, { losses: ['gluster1:/bricks/b1/dd/a'] }, [], null],
+])('the excuse for %s', (_, kind, second, plan, cuts, excuse) => {
+  const problem = { kind, path: 'd/a', sentence: '', attempts: [created, made(second, append)] };
+  expect(findExcuse(problem, { plans: [{ ...move, ...plan }], cuts })).toBe(excuse);
+});
+
+test('the record agrees with a local filesystem after random changes, until one byte differs', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'mortar-judge-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const run = (task: string, input = '') =>
+    execFileSync(process.execPath, [join(folder, 'main.ts'), task, directory], {
+      input,
+      encoding: 'utf8',
+    });
+  const record = createVolumeRecord(() => 0);
+  const random = createRandom(1);
+  const changes: Change[] = [];
+  for (let turn = 0; turn < 400; turn += 1)
+    await record.change('web1', random, async (change) => changes.push(change) > 0);
+  expect(new Set(changes.map(({ kind, isSynced }) => `${kind} ${isSynced}`)).size).toBe(11);
+  expect(run('change', changes.map((change) => JSON.stringify(change)).join('\n'))).toBe('ok\n'.repeat(400));
+  expect(record.judge(JSON.parse(run('read')), 1)).toEqual([]);
+
+  const [path = ''] = record.restingPaths();
+  writeFileSync(join(directory, path), 'x', { flag: 'r+' });
+  expect(record.judge(JSON.parse(run('read')), 1)).toMatchObject([
+    { path, sentence: expect.stringContaining('garbage') },
+  ]);
+});
+
+test('the judge and the clients import nothing of Mortar', () => {
+  const imports = readdirSync(folder).flatMap(
+    (name) => readFileSync(join(folder, name), 'utf8').match(/from '\.\.[^']+'/g) ?? [],
+  );
+  expect(new Set(imports)).toEqual(new Set(["from '../../../../simulation/random.ts'"]));
+});
+
+test('ten seeds in a row have each type with copies on each version, and both numbers of coordinators', () => {
+  const sites = Array.from({ length: 10 }, (_, at) => drawSite(at + 7));
+  expect(new Set(sites.map(({ distribution, volumes }) => `${distribution} ${volumes[0]?.name}`)).size).toBe(
+    10,
+  );
+  expect(new Set(sites.map(({ distribution, coordinators }) => `${distribution} ${coordinators}`)).size).toBe(
+    4,
+  );
+});
+
+test.each(Object.entries(plantedBugs))('the bug %s still fits its source', (_, { file, find }) => {
+  expect(readFileSync(join(sourceRoot, file), 'utf8').split(find)).toHaveLength(2);
+});
