@@ -8,14 +8,14 @@ import { killServers } from '../servers/running-servers.ts';
 
 /**
  * Stops every process first, so that none can react to failing filesystems. Then shuts the filesystems down without writing their logs
- * (XFS_IOC_GOINGDOWN, ioctl_xfs_goingdown(2), as filesystem tests simulate crashes).
+ * (XFS_IOC_GOINGDOWN, ioctl_xfs_goingdown(2), as filesystem tests simulate crashes). A mounted part of a filesystem is left alone,
+ * because it can be a directory of this machine.
  */
 const loseUnsynced = `
 kill -STOP -1
-while read -r device path type options; do
-  [ "$type" != xfs ] || xfs_io -x -c shutdown "$path"
-done </proc/mounts
-[ "$(findmnt -no FSTYPE /)" != ext4 ] || xfs_io -x -c shutdown /`;
+findmnt -rn -o FSROOT,FSTYPE,TARGET | while read -r part type path; do
+  case $part:$type:$path in /:xfs:* | /:ext4:/) xfs_io -x -c shutdown "$path" ;; esac
+done`;
 
 /** A script that syncs the disks of a server. A plain `sync` would also sync those of all other servers and labs, which share the kernel. */
 export const syncDisks = 'findmnt -ln -t xfs -o TARGET | xargs -r sync --file-system';
