@@ -8,6 +8,7 @@ import type { Watch } from './watch-health.ts';
 /** The actions that change something and need no knowledge. */
 const followed: readonly ActionKind[] = [
   'repair',
+  'replace-brick',
   'add-disks',
   'grow',
   'rebalance',
