@@ -18,6 +18,7 @@ import { filesHidden } from './files-hidden.ts';
 import { filesLostInCrash } from './files-lost-in-crash.ts';
 import { hardLinksLost } from './hard-links-lost.ts';
 import type { Hazard } from './hazard.ts';
+import { linksReturn } from './links-return.ts';
 import { locksLost } from './locks-lost.ts';
 import { lookupsHang } from './lookups-hang.ts';
 import { mixedVersions } from './mixed-versions.ts';
@@ -57,6 +58,7 @@ export const hazardTable: readonly Hazard[] = [
   deletedOpenFiles,
   locksLost,
   hardLinksLost,
+  linksReturn,
   rootAttributesLost,
   directoriesReset,
   filesHalfMoved,

@@ -95,6 +95,15 @@ test.each<[string, Problem['kind'], number, object, number[], string | null]>([
   expect(findExcuse(problem, { plans: [{ ...move, ...plan }], cuts })).toBe(excuse);
 });
 
+test('a name that returns is excused only if its file has lost two hard links', () => {
+  const [link, removal] = [made(2, { kind: 'link', to: 'd/b' }), made(3, { kind: 'delete' })];
+  const rename = made(4, { kind: 'rename', path: 'd/b', to: 'd/c' });
+  const excuseFor = (...attempts: Attempt[]) =>
+    findExcuse({ kind: 'returned', path: 'd/a', sentence: '', attempts }, { plans: [], cuts: [] });
+  expect(excuseFor(created, link, removal, rename)).toBe('links-return');
+  expect([excuseFor(created, link, removal), excuseFor(created, rename, removal)]).toEqual([null, null]);
+});
+
 test('the record agrees with a local filesystem after random changes, until one byte differs', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'mortar-judge-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));

@@ -88,5 +88,6 @@ export const passingCases: Record<string, HazardCase> = {
   'racing creates on a full subvolume': { of: 'new-files-unreadable', appears: {} },
   'a lookup that races with a chown': { of: 'owners-reverted', appears: {} },
   'a call during an add-brick': { of: 'calls-fail-briefly', appears: {} },
+  'hard links that are removed in an outage': { of: 'links-return', appears: {} },
   'a lookup that races with a create': { of: 'lookups-hang', appears: {} },
 };

@@ -98,7 +98,7 @@ async function judge(cluster: Cluster, alerts: Alerts, request: Request): Promis
     if (couldHaveGrown(volume))
       full.reject(new Broken(`a create on ${volume} fails for lack of space, although slots are free`));
   });
-  const operator = startOperator(cluster, watch, note, signal);
+  const operator = startOperator(cluster, clients.records, watch, note, signal);
   const scene = createScene({
     cluster,
     records: clients.records,

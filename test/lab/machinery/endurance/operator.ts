@@ -3,6 +3,7 @@ import type { ListedPlan, PreviewView } from '../../../../coordinator/api/views/
 import type { ActionKind, FindingAction } from '../../../../shared/model/findings/action.ts';
 import type { ListedFinding } from '../../../../shared/model/findings/finding.ts';
 import { ask, type Cluster, listPlans } from './cluster.ts';
+import type { VolumeRecord } from './files/volume-record.ts';
 import type { Watch } from './watch-health.ts';
 
 /** The actions that change something and need no knowledge. */
@@ -29,6 +30,7 @@ export interface Operator {
 
 export function startOperator(
   cluster: Cluster,
+  records: ReadonlyMap<string, VolumeRecord>,
   watch: Watch,
   note: (line: string) => void,
   signal: AbortSignal,
@@ -36,6 +38,8 @@ export function startOperator(
   const suspects = new Map<string, string>();
   const dueAt = new Map<string, number>();
   const told = new Set<string>();
+  /** The volumes whose next plan deletes names at the operator's request. */
+  const discarding = new Set<string>();
   let acceptsLosses = false;
 
   function noteOnce(line: string): void {
@@ -54,14 +58,19 @@ export function startOperator(
   function choose({ guidance }: PreviewView, subject: string): string[][] {
     const trusted = cluster.servers.map(({ name }) => name).filter((name) => name !== suspects.get(subject));
     const rules = suspects.has(subject) ? [] : ['newest', 'largest'];
-    return (guidance?.choices ?? []).flatMap(({ name, offers: [first] }) => {
-      if (name === 'device') return first === undefined ? [] : [['--device', first]];
+    return (guidance?.choices ?? []).flatMap(({ name, offers }) => {
+      if (name === 'device') return offers.slice(0, 1).map((device) => ['--device', device]);
       if (name === 'keep')
         return [[...rules, ...trusted], ['newest'], trusted.slice(0, 1)].map((keep) => [
           '--keep',
           keep.join(),
         ]);
-      return name === 'discard' && acceptsLosses ? [['--discard', '/']] : [];
+      if (name !== 'discard') return [];
+      // The users know which names they have deleted, or failed to create.
+      const paths = acceptsLosses
+        ? ['/']
+        : offers.filter((path) => records.get(subject)?.isUnwanted(path.slice(1)));
+      return paths.length === 0 ? [] : [paths.flatMap((path) => ['--discard', path])];
     });
   }
 
@@ -72,7 +81,11 @@ export function startOperator(
     const preview = await ask<PreviewView>(cluster, [...words, '--dry-run']);
     // A plan that only has to wait needs no choice.
     if (preview?.plan !== null) return false;
-    for (const choice of choose(preview, action.subject)) if (await type([...words, ...choice])) return true;
+    for (const choice of choose(preview, action.subject)) {
+      if (!(await type([...words, ...choice]))) continue;
+      if (choice.includes('--discard')) discarding.add(action.subject);
+      return true;
+    }
     return false;
   }
 
@@ -84,9 +97,10 @@ export function startOperator(
     for (const action of actions) if (followed.includes(action.kind) && (await follow(action))) return;
   }
 
-  async function decide({ id, hash, stakes = [] }: ListedPlan): Promise<void> {
+  async function decide({ id, hash, volume, stakes = [] }: ListedPlan): Promise<void> {
     // Only the operator knows that a vanished disk is dead.
-    const [loss] = stakes.flatMap(({ losses }) => losses).filter(({ code }) => code !== 'disk-released');
+    const meant = ['disk-released', ...(discarding.delete(volume ?? '') ? ['files-deleted'] : [])];
+    const [loss] = stakes.flatMap(({ losses }) => losses).filter(({ code }) => !meant.includes(code));
     if (loss !== undefined) noteOnce(`${id} names a loss: ${loss.sentence}`);
     if (loss === undefined || acceptsLosses) await type(['plan', 'approve', id, '--hash', hash]);
   }

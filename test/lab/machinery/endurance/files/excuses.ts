@@ -1,4 +1,4 @@
-// What the judge excuses: only the harm that an approved plan has named, as a loss or as a hazard of GlusterFS. PURE.
+// What the judge excuses: only a loss that an approved plan has named, and the harm of a hazard of GlusterFS. PURE.
 import { unsyncedMs } from './file-record.ts';
 import { type Problem, pathsOf } from './judge-files.ts';
 
@@ -18,21 +18,27 @@ export interface Circumstances {
   readonly cuts: readonly number[];
 }
 
-type Rule = (problem: Problem, plan: StartedPlan, cuts: readonly number[]) => boolean;
-
 const wasCut = ({ startedAt, endedAt }: StartedPlan, cuts: readonly number[]): boolean =>
   cuts.some((cutAt) => cutAt >= startedAt && cutAt <= endedAt + unsyncedMs);
 
-/** By the codes in the guide's table of hazards. */
-const hazards: Readonly<Record<string, Rule>> = {
-  'files-lost-in-crash': ({ kind }, plan, cuts) => kind !== 'returned' && wasCut(plan, cuts),
-  'files-duplicated-in-crash': ({ kind }, plan, cuts) => kind === 'returned' && wasCut(plan, cuts),
-  'appends-repeated': ({ kind, attempts }, plan) =>
+/** By the codes in the guide's table of hazards. A rule gets only the plans that have named its code. */
+const hazards: Readonly<Record<string, (problem: Problem, circumstances: Circumstances) => boolean>> = {
+  'files-lost-in-crash': ({ kind }, { plans, cuts }) =>
+    kind !== 'returned' && plans.some((plan) => wasCut(plan, cuts)),
+  'files-duplicated-in-crash': ({ kind }, { plans, cuts }) =>
+    kind === 'returned' && plans.some((plan) => wasCut(plan, cuts)),
+  'appends-repeated': ({ kind, attempts }, { plans }) =>
     kind === 'wrong' &&
     attempts.some(
       ({ change, beganAt, endedAt }) =>
-        change.kind === 'append' && endedAt >= plan.startedAt && beganAt <= plan.endedAt,
+        change.kind === 'append' &&
+        plans.some((plan) => endedAt >= plan.startedAt && beganAt <= plan.endedAt),
     ),
+  'links-return': ({ kind, attempts }) => {
+    const kinds = attempts.map(({ change }) => change.kind);
+    const removals = kinds.filter((each) => each === 'rename' || each === 'delete');
+    return kind === 'returned' && kinds.includes('link') && removals.length > 1;
+  },
 };
 
 /** Returns the hazard that excuses `problem`, `named loss`, or null. */
@@ -41,7 +47,7 @@ export function findExcuse(problem: Problem, { plans, cuts }: Circumstances): st
   if (plans.some(({ losses }) => losses.some((name) => paths.some((path) => name.endsWith(path)))))
     return 'named loss';
   const excuse = Object.entries(hazards).find(([code, applies]) =>
-    plans.some((plan) => plan.risks.includes(code) && applies(problem, plan, cuts)),
+    applies(problem, { plans: plans.filter(({ risks }) => risks.includes(code)), cuts }),
   );
   return excuse?.[0] ?? null;
 }

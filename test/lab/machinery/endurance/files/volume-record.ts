@@ -86,6 +86,14 @@ export function createVolumeRecord(now: () => number) {
         return names.length === 1 ? names : [];
       }),
 
+    /** Whether a client has created `path`, and no client relies on it any more. */
+    isUnwanted: (path: string): boolean =>
+      files.some(({ attempts }) => {
+        const { names, possibleNames, mayBeGone } = expectationOf(attempts);
+        const needed = mayBeGone || names.length > 0 ? names : possibleNames;
+        return pathsOf(attempts).includes(path) && !needed.includes(path);
+      }),
+
     /** An exempt file is neither changed nor judged. */
     exempt(path: string, isExempt: boolean): void {
       for (const file of files) if (pathsOf(file.attempts).includes(path)) file.isExempt = isExempt;
