@@ -8,6 +8,7 @@ import {
   brickSpec,
   bricksOf,
   type Cluster,
+  type ClusterBrick,
   type ClusterServer,
   type ClusterVolume,
   type Subvolume,
@@ -20,6 +21,7 @@ import {
   unusedPercent,
 } from '../cluster/root-reserve.ts';
 import { inPercent } from '../cluster/wording.ts';
+import { toleratedLosses } from '../redundancy/brick-in-set.ts';
 import { makeFinding } from './make-finding.ts';
 
 /** The warning comes this much before the kept space. GlusterFS diverts new files 10% before it, so an expanded volume causes none. */
@@ -79,14 +81,15 @@ function describeUsage({ usage, sizeBytes }: Filesystem): { words: string; as?: 
 function findUnreserved(whole: ClusterVolume, set: Subvolume): Finding[] {
   const { volume } = whole;
   if (isSharedStorage(volume.name)) return [];
-  return set.bricks.flatMap(({ brick, server, filesystem }) => {
+  return set.bricks.flatMap((member) => {
+    const { brick, server, filesystem } = member;
     if (filesystem?.isRoot !== true || brick.isArbiter || server?.isFresh !== true) return [];
     const percent = keptPercentOn(server);
     if (keepsFree(volume, filesystem, percent)) return [];
     const spec = brickSpec(brick);
     const sentence = `the brick ${spec} is on the root filesystem of its server, and ${reserveOption} of ${volume.name} keeps less than ${percent}% free`;
     const details = {
-      as: caseOf(whole, set, percent),
+      as: caseOf(whole, set, member, percent),
       VOLUME: volume.name,
       BRICK: spec,
       NUMBER: `${percent}`,
@@ -95,11 +98,21 @@ function findUnreserved(whole: ClusterVolume, set: Subvolume): Finding[] {
   });
 }
 
-function caseOf(whole: ClusterVolume, { bricks }: Subvolume, percent: number): string | undefined {
-  const hasCopies = bricks.length > 1;
+function caseOf(
+  whole: ClusterVolume,
+  { bricks }: Subvolume,
+  member: ClusterBrick,
+  percent: number,
+): string | undefined {
+  // A brick that is up is only replaced if its set could lose another one meanwhile.
+  const isReplaceable =
+    toleratedLosses(
+      whole.volume,
+      bricks.filter((other) => other !== member),
+    ) > 0;
   if (fullWithReserve(bricksOf(whole), percent) !== undefined)
-    return hasCopies ? 'full' : 'full-without-copies';
-  return hasCopies && bricks.filter(({ filesystem }) => filesystem?.isRoot).length === 1
+    return isReplaceable ? 'full' : 'full-and-needed';
+  return isReplaceable && bricks.filter(({ filesystem }) => filesystem?.isRoot).length === 1
     ? 'beside-disks'
     : undefined;
 }

@@ -33,7 +33,7 @@ export const aboutSystemDisk = {
         command: 'mortar volume replace-brick VOLUME BRICK',
         actions: ['replace-brick'],
       },
-      'full-without-copies': {
+      'full-and-needed': {
         cause: `${unreserved} ${tooFull}`,
         remedy:
           'Delete files, or expand the volume onto a disk or a root slot and rebalance it. Then set storage.reserve to NUMBER.',

@@ -95,3 +95,20 @@ test.each([
   const { bricks } = viewCluster(state, morning).volumes[0]!.subvolumes[0]!;
   expect(belongsOnRoot(bricks[0]!, bricks)).toBe(belongs);
 });
+
+test.each([
+  ['replicate', 3, 60, /mortar volume replace-brick/],
+  ['replicate', 2, 60, /mortar repair brick-on-root/],
+  ['arbiter', 3, 60, /mortar repair brick-on-root/],
+  ['disperse', 3, 60, /mortar repair brick-on-root/],
+  ['arbiter', 3, 9, /mortar volume grow/],
+] as const)(
+  'a replacement is advised only if the set can spare the brick: %s of %i with %i percent free',
+  (kind, members, freePercent, remedy) => {
+    const bricks = ['gluster1:root/v', 'gluster2:b1/v', 'gluster3:b1/v'].slice(0, members);
+    const servers = alikeServers(3, { root: { freePercent }, b1: { freePercent: 60 } });
+    const volumes = { vol1: { kind, members, bricks, reserve: null } };
+    const state = buildState({ servers, volumes }, { change: onRoots({}) });
+    expect(remedyOf('brick-on-root', reconcile(state, morning).findings)).toMatch(remedy);
+  },
+);
