@@ -33,6 +33,7 @@ import { restoreRevertsBricks } from './restore-reverts-bricks.ts';
 import { rootAttributesLost } from './root-attributes-lost.ts';
 import { shardsCorrupted } from './shards-corrupted.ts';
 import { shardsDiverted } from './shards-diverted.ts';
+import { sizesOutdated } from './sizes-outdated.ts';
 import { snapshotsFillPool } from './snapshots-fill-pool.ts';
 import { thinArbiter } from './thin-arbiter.ts';
 import { unsafeOptions } from './unsafe-options.ts';
@@ -59,6 +60,7 @@ export const hazardTable: readonly Hazard[] = [
   locksLost,
   hardLinksLost,
   linksReturn,
+  sizesOutdated,
   rootAttributesLost,
   directoriesReset,
   filesHalfMoved,

@@ -39,11 +39,11 @@ const kindsOf = (attempts: readonly Attempt[], listing: Listing) =>
 
 test.each<[string, object, boolean, Listing, string]>([
   ['an append', append, true, { 'd/a': [1, 2, 3] }, ''],
-  ['a lost append', append, true, { 'd/a': [1, 2] }, 'wrong'],
+  ['a lost append', append, true, { 'd/a': [1, 2] }, 'short'],
   ['a repeated append', append, true, { 'd/a': [1, 2, 3, 3] }, 'wrong'],
   ['a failed append without an effect', append, false, { 'd/a': [1, 2] }, ''],
   ['a failed append with a hole', append, false, { 'd/a': [1, 2, 0] }, ''],
-  ['a failed append that shortens the file', append, false, { 'd/a': [1] }, 'wrong'],
+  ['a failed append that shortens the file', append, false, { 'd/a': [1] }, 'short'],
   ['a lost overwrite', overwrite, true, { 'd/a': [1, 2] }, 'wrong'],
   ['a torn overwrite that has failed', overwrite, false, { 'd/a': [1, -1] }, ''],
   ['damage beside a failed overwrite', overwrite, false, { 'd/a': [0, 3] }, 'wrong'],
@@ -75,6 +75,7 @@ test.each<[string, Attempt[], boolean[]]>([
   expect(afterLosingCache([created, ...attempts], 200_000).map(({ isOwed }) => isOwed)).toEqual(owed);
 });
 
+const calm = { plans: [], cuts: [], isDispersed: false, hasPassed: false };
 const move = {
   startedAt: 100_000,
   endedAt: 200_000,
@@ -92,17 +93,30 @@ test.each<[string, Problem['kind'], number, object, number[], string | null]>([
   ['the loss of another file', 'wrong', 1, { losses: ['gluster1:/bricks/b1/dd/a'] }, [], null],
 ])('the excuse for %s', (_, kind, second, plan, cuts, excuse) => {
   const problem = { kind, path: 'd/a', sentence: '', attempts: [created, made(second, append)] };
-  expect(findExcuse(problem, { plans: [{ ...move, ...plan }], cuts })).toBe(excuse);
+  expect(findExcuse(problem, { ...calm, plans: [{ ...move, ...plan }], cuts })).toBe(excuse);
 });
 
 test('a name that returns is excused only if its file has lost two hard links', () => {
   const [link, removal] = [made(2, { kind: 'link', to: 'd/b' }), made(3, { kind: 'delete' })];
   const rename = made(4, { kind: 'rename', path: 'd/b', to: 'd/c' });
   const excuseFor = (...attempts: Attempt[]) =>
-    findExcuse({ kind: 'returned', path: 'd/a', sentence: '', attempts }, { plans: [], cuts: [] });
+    findExcuse({ kind: 'returned', path: 'd/a', sentence: '', attempts }, calm);
   expect(excuseFor(created, link, removal, rename)).toBe('links-return');
   expect([excuseFor(created, link, removal), excuseFor(created, rename, removal)]).toEqual([null, null]);
 });
+
+test.each([
+  ['short', true, true, 'sizes-outdated'],
+  ['short', true, false, null],
+  ['short', false, true, null],
+  ['wrong', true, true, null],
+] as const)(
+  'a %s file, dispersed %s, right again %s, has the excuse %s',
+  (kind, isDispersed, hasPassed, excuse) => {
+    const problem = { kind, path: 'd/a', sentence: '', attempts: [created] };
+    expect(findExcuse(problem, { ...calm, isDispersed, hasPassed })).toBe(excuse);
+  },
+);
 
 test('the record agrees with a local filesystem after random changes, until one byte differs', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'mortar-judge-'));

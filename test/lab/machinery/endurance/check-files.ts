@@ -22,29 +22,37 @@ export async function checkFiles(
   onExcuse: (problem: VolumeProblem, excuse: string) => void,
 ): Promise<VolumeProblem[] | null> {
   const beganAt = Date.now();
-  const clients = random.shuffled(cluster.clients);
-  const found = await Promise.all(
-    [...records].map(async ([volume, record], at) => {
+  async function findProblems(): Promise<VolumeProblem[]> {
+    const clients = random.shuffled(cluster.clients);
+    const found = [...records].map(async ([volume, record], at) => {
       const listing = await readVolume(
         clients[at] ?? random.pick(clients),
         random.pick(cluster.servers),
         volume,
       );
       return record.judge(listing, beganAt).map((problem) => ({ ...problem, volume }));
-    }),
-  );
-  const problems = found.flat();
+    });
+    return (await Promise.all(found)).flat();
+  }
+  const problems = await findProblems();
   if (problems.length > 0) await sleep(noticeMs);
   await watch.next();
   if ((watch.okSince() ?? Infinity) > beganAt) return null;
-  const plans = problems.length === 0 ? [] : await listPlans(cluster);
+  if (problems.length === 0) return [];
+  const [plans, lasting] = await Promise.all([listPlans(cluster), findProblems()]);
   return problems.filter((problem) => {
+    const { volume, path } = problem;
+    const hasPassed = !lasting.some((each) => each.volume === volume && each.path === path);
     const excuse = findExcuse(problem, {
       cuts,
-      plans: plans.flatMap((plan) => startedFor(problem.volume, plan)),
+      plans: plans.flatMap((plan) => startedFor(volume, plan)),
+      isDispersed: cluster.site.volumes.some(
+        ({ name, shape }) => name === volume && shape === 'disperse 2+1',
+      ),
+      hasPassed,
     });
     if (excuse === null) return true;
-    records.get(problem.volume)?.exempt(problem.path, true);
+    if (!hasPassed) records.get(volume)?.exempt(path, true);
     onExcuse(problem, excuse);
     return false;
   });

@@ -16,6 +16,9 @@ export interface Circumstances {
   readonly plans: readonly StartedPlan[];
   /** The times of power cuts. */
   readonly cuts: readonly number[];
+  readonly isDispersed: boolean;
+  /** Whether another new mount has shown no problem of the file, some seconds later. */
+  readonly hasPassed: boolean;
 }
 
 const wasCut = ({ startedAt, endedAt }: StartedPlan, cuts: readonly number[]): boolean =>
@@ -34,6 +37,7 @@ const hazards: Readonly<Record<string, (problem: Problem, circumstances: Circums
         change.kind === 'append' &&
         plans.some((plan) => endedAt >= plan.startedAt && beganAt <= plan.endedAt),
     ),
+  'sizes-outdated': ({ kind }, { isDispersed, hasPassed }) => kind === 'short' && isDispersed && hasPassed,
   'links-return': ({ kind, attempts }) => {
     const kinds = attempts.map(({ change }) => change.kind);
     const removals = kinds.filter((each) => each === 'rename' || each === 'delete');
@@ -42,12 +46,13 @@ const hazards: Readonly<Record<string, (problem: Problem, circumstances: Circums
 };
 
 /** Returns the hazard that excuses `problem`, `named loss`, or null. */
-export function findExcuse(problem: Problem, { plans, cuts }: Circumstances): string | null {
+export function findExcuse(problem: Problem, circumstances: Circumstances): string | null {
+  const { plans } = circumstances;
   const paths = pathsOf(problem.attempts).map((path) => `/${path}`);
   if (plans.some(({ losses }) => losses.some((name) => paths.some((path) => name.endsWith(path)))))
     return 'named loss';
   const excuse = Object.entries(hazards).find(([code, applies]) =>
-    applies(problem, { plans: plans.filter(({ risks }) => risks.includes(code)), cuts }),
+    applies(problem, { ...circumstances, plans: plans.filter(({ risks }) => risks.includes(code)) }),
   );
   return excuse?.[0] ?? null;
 }

@@ -3,8 +3,8 @@ import { garbled, type Listing } from './change.ts';
 import { type Attempt, type Expectation, expectationOf } from './file-record.ts';
 
 export interface Problem {
-  /** `returned`: a deleted or renamed name is back. */
-  readonly kind: 'missing' | 'returned' | 'unreadable' | 'wrong';
+  /** `returned`: a deleted or renamed name is back. `short`: only its end is missing. */
+  readonly kind: 'missing' | 'returned' | 'short' | 'unreadable' | 'wrong';
   readonly path: string;
   readonly sentence: string;
   /** Empty for a directory. */
@@ -44,7 +44,11 @@ function judgeFile(attempts: readonly Attempt[], listing: Listing): Problem[] {
       return problem('returned', path, 'was deleted or renamed, but exists');
     if (typeof seen === 'string') return problem('unreadable', path, `cannot be read: ${seen}`);
     const difference = findDifference(expected, seen);
-    return difference === null ? [] : problem('wrong', path, difference);
+    if (difference !== null) return problem('wrong', path, difference);
+    const { leastBlocks } = expected;
+    return seen.length < leastBlocks
+      ? problem('short', path, `has ${seen.length} blocks instead of ${leastBlocks}`)
+      : [];
   });
   const [anyName = ''] = possibleNames;
   const isGone = !mayBeGone && [...names, ...possibleNames].every((path) => !(path in listing));
@@ -53,8 +57,7 @@ function judgeFile(attempts: readonly Attempt[], listing: Listing): Problem[] {
     : found;
 }
 
-function findDifference({ stamps, leastBlocks }: Expectation, seen: readonly number[]): string | null {
-  if (seen.length < leastBlocks) return `has ${seen.length} blocks instead of ${leastBlocks}`;
+function findDifference({ stamps }: Expectation, seen: readonly number[]): string | null {
   if (seen.length > stamps.length) return `has ${seen.length} blocks instead of ${stamps.length}`;
   const wrong = seen.flatMap((stamp, at) => (stamps[at] === null || stamps[at] === stamp ? [] : at));
   const [first] = wrong;
