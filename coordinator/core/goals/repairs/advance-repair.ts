@@ -105,6 +105,8 @@ function awaitEnd(state: State, cluster: Cluster, record: RecordFor<'repair'>): 
   const since = onThisClock(record.steps.at(-1)?.endedAt ?? now, state, now);
   const why = whyNotEnded(state, cluster, record, since);
   if (why === null) return resting({ ...record, status: 'done', endedAt: now, message: null });
+  const vain = repairTable[code]?.whyInVain?.(record.plan, cluster, state) ?? null;
+  if (vain !== null) return resting({ ...record, status: 'failed', endedAt: now, message: vain });
   const limitMs = repairTable[code]?.endsWithinMs ?? usualLimitMs;
   if (now >= since + limitMs) {
     const message = `${code} has not ended within ${formatDuration(limitMs)} after the last step: ${why}`;

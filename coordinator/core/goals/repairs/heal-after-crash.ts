@@ -3,8 +3,9 @@
 import { dayMs } from '../../../../shared/lib/time.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
 import { mayHeal, whyNotMarkable } from '../../chores/heal-crashes.ts';
-import { bricksOf } from '../../cluster/cluster.ts';
-import { crashedSetsOf, describeCrashed, settleSteps } from '../../redundancy/crashed-bricks.ts';
+import { bricksOf, type ClusterBrick } from '../../cluster/cluster.ts';
+import { listBricks } from '../../cluster/wording.ts';
+import { crashedSets, crashedSetsOf, describeCrashed, settleSteps } from '../../redundancy/crashed-bricks.ts';
 import type { Repair } from './repair.ts';
 import { draftForVolume, proofInVolume, whyBricksUnseen } from './volume-parts.ts';
 
@@ -19,15 +20,33 @@ export const healAfterCrash: Repair = {
     return { steps, obstacles: sets.flatMap((set) => whyNotMarkable(set) ?? []) };
   }),
   whyNotEnded: proofInVolume((volume, { steps }) => {
-    const approved = bricksOf(volume).filter(({ server, brick }) =>
-      steps.some(
-        (step) => step.kind === 'approve-heal' && step.server === server?.name && step.path === brick.path,
-      ),
-    );
+    const approved = bricksOf(volume).filter((member) => approvalOf(member, steps) !== undefined);
     return whyBricksUnseen(approved) ?? describeCrashed(approved);
   }),
+  whyInVain({ steps }, cluster, state) {
+    const later = crashedSets(cluster)
+      .filter(
+        (set) =>
+          set.crashed.some(({ member }) => approvalOf(member, steps) !== undefined) && !mayHeal(state, set),
+      )
+      .flatMap(({ crashed }) =>
+        crashed.flatMap(({ member, crash }) => (approvalOf(member, steps) === crash.id ? [] : member)),
+      );
+    return later.length === 0
+      ? null
+      : `${listBricks(later)} crashed after the approval (to see what to do: mortar health)`;
+  },
   // Other subvolumes may have no survivor.
   isPartial: () => true,
   endsWithinMs: dayMs,
   unattended: () => 'propose',
 };
+
+/** The ID of the crash of this brick whose heal `steps` approve. */
+function approvalOf({ server, brick }: ClusterBrick, steps: readonly Step[]): string | undefined {
+  return steps.flatMap((step) =>
+    step.kind === 'approve-heal' && step.server === server?.name && step.path === brick.path
+      ? step.crash
+      : [],
+  )[0];
+}
