@@ -42,7 +42,8 @@ export async function awaitShutdown(edges: ShutdownEdges): Promise<void> {
     'After=local-fs.target',
     `RequiresMountsFor=${stateDirectory} ${storeDirectory}`,
     'TimeoutStopSec=300',
-    `ExecStop=/bin/sh -c \${script}`,
+    // Without a variable: systemd 257 escapes a dollar sign in the command, which takes effect at its next reload.
+    'ExecStop=/bin/sh -c "printenv script | /bin/sh"',
   ];
   const values = [`script=${shutdownScript}`, `store=${storeDirectory}`, `note=${notePath(edges)}`];
   const { code, stderr } = await runCommand({

@@ -211,6 +211,7 @@ for (const distribution of triedDistributions()) {
       );
       await second.sh('systemctl stop mortar-agent mortar-privileged');
       for (const server of [second, first]) {
+        await server.sh('systemctl daemon-reload');
         await server.reboot();
         await server.sh(
           `until grep -qs "$(cat /proc/sys/kernel/random/boot_id)" /var/lib/mortar/privileged/crashes.json; do sleep 0.2; done`,
