@@ -117,7 +117,7 @@ for (const distribution of triedDistributions()) {
           const options =
             count === 0 && name === 'three'
               ? []
-              : ['--keep', 'newest,largest,gluster1,gluster2', '--discard', '/'];
+              : ['--keep', 'newest,largest,majority,gluster1,gluster2', '--discard', '/'];
           const { preview, ending, isDone } = await tryRepair(mortar, volume, options);
           log.push(ending ?? preview);
           // The comparison after the last repair may end the finding first.

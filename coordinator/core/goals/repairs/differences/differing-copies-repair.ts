@@ -151,7 +151,8 @@ function adviceOn({ skipped }: Selection, servers: readonly string[]): string[] 
   if (first === undefined) return [];
   const [{ differences }, why] = first;
   const reasons = [...skipped.values()];
-  const rules = ['newest', 'largest', ...servers.slice(0, differences[0]?.set.needed)].join(',');
+  // A lost overwrite leaves the time and the size alone, so a server must not outrank the majority.
+  const rules = ['newest', 'largest', 'majority', ...servers.slice(0, differences[0]?.set.needed)].join(',');
   return [
     `${counted(skipped.size, 'file')} ${skipped.size > 1 ? 'are' : 'is'} skipped, such as ${differences.map(labelOf)[0]}: ${why}`,
     ...(reasons.some((each) => /majority|choose/.test(each))

@@ -29,7 +29,12 @@ describe('content', () => {
       {},
       ['2: overwrite a from 1,3', 'heal a'],
     ],
-    ['an older majority is not', lostWrite, {}, /older than another copy.*--keep newest,largest,gluster1/],
+    [
+      'an older majority is not',
+      lostWrite,
+      {},
+      /older than another copy.*--keep newest,largest,majority,gluster1/,
+    ],
     [
       'nor is an empty one',
       [at('/a', other({ size: 0 }), file(), other({ size: 0 }))],
@@ -49,12 +54,18 @@ describe('content', () => {
       { keep: 'newest' },
       ['1: save a', '3: overwrite a from 2', 'heal a'],
     ],
+    [
+      'the advised words do not prefer their server to the majority',
+      [at('/a', other(), file(), file())],
+      { keep: 'newest,largest,majority,gluster1' },
+      ['1: overwrite a from 2,3', 'heal a'],
+    ],
     ['three versions need a choice', three, {}, /no version has a majority/],
     ['a rule never guesses', three, { keep: 'newest' }, /no version has a majority/],
     [
       'the next word ends a tie',
       three,
-      { keep: 'newest,largest,gluster1' },
+      { keep: 'newest,largest,majority,gluster1' },
       ['1: save a', '3: overwrite a from 2', 'heal a'],
     ],
     ['an unknown word is refused', three, { keep: 'newest,best' }, /"best" is not a brick or server/],
