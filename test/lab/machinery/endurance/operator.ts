@@ -16,6 +16,8 @@ const followed: readonly ActionKind[] = [
   'fix-layout',
   'resume-plan',
 ];
+/** Only the operator knows that a vanished disk is dead. A repair saves the copies that lose, and must keep the right one. */
+const harmless = ['disk-released', 'copies-discarded'];
 /** The time until the operator reacts to a finding, or tries again. */
 const reactionMs = 20_000;
 
@@ -54,34 +56,32 @@ export function startOperator(
     return code === 0;
   }
 
-  /** The choices to try if a repair is not possible without one. */
-  function choose({ guidance }: PreviewView, subject: string): string[][] {
+  /** The options to try in turn, from the most cautious one. */
+  function choose({ plan, guidance }: PreviewView, subject: string): string[][] {
+    const offersFor = (name: string) => guidance?.choices.find((each) => each.name === name)?.offers;
     const trusted = cluster.servers.map(({ name }) => name).filter((name) => name !== suspects.get(subject));
-    const rules = suspects.has(subject) ? [] : ['newest', 'largest'];
-    return (guidance?.choices ?? []).flatMap(({ name, offers }) => {
-      if (name === 'device') return offers.slice(0, 1).map((device) => ['--device', device]);
-      if (name === 'keep')
-        return [[...rules, ...trusted], ['newest'], trusted.slice(0, 1)].map((keep) => [
-          '--keep',
-          keep.join(),
-        ]);
-      if (name !== 'discard') return [];
-      // The users know which names they have deleted, or failed to create.
-      const paths = acceptsLosses
-        ? ['/']
-        : offers.filter((path) => records.get(subject)?.isUnwanted(path.slice(1)));
-      return paths.length === 0 ? [] : [paths.flatMap((path) => ['--discard', path])];
-    });
+    const rules = suspects.has(subject) ? [] : ['newest', 'largest', 'majority'];
+    const keeps = offersFor('keep') ? [[...rules, ...trusted], ['newest'], trusted.slice(0, 1)] : [];
+    const choices = [
+      ...(offersFor('device') ?? []).slice(0, 1).map((device) => ['--device', device]),
+      ...keeps.map((keep) => ['--keep', keep.join()]),
+    ];
+    // The users know which names they have deleted, or failed to create.
+    const unwanted = offersFor('discard')?.filter((path) => records.get(subject)?.isUnwanted(path.slice(1)));
+    const discards = [...(unwanted ?? []), ...(unwanted && acceptsLosses ? ['/'] : [])];
+    // A plan that only has to wait needs no choice.
+    return [[], ...(plan === null ? choices : [])].map((choice) => [
+      ...choice,
+      ...discards.flatMap((path) => ['--discard', path]),
+    ]);
   }
 
   async function follow(action: FindingAction): Promise<boolean> {
     const words = action.command.split(' ').slice(1);
-    if (await type(action.kind === 'add-disks' ? [...words, '--yes'] : words)) return true;
-    if (action.kind !== 'repair') return false;
+    if (action.kind !== 'repair')
+      return await type(action.kind === 'add-disks' ? [...words, '--yes'] : words);
     const preview = await ask<PreviewView>(cluster, [...words, '--dry-run']);
-    // A plan that only has to wait needs no choice.
-    if (preview?.plan !== null) return false;
-    for (const choice of choose(preview, action.subject)) {
+    for (const choice of preview === null ? [] : choose(preview, action.subject)) {
       if (!(await type([...words, ...choice]))) continue;
       if (choice.includes('--discard')) discarding.add(action.subject);
       return true;
@@ -98,8 +98,7 @@ export function startOperator(
   }
 
   async function decide({ id, hash, volume, stakes = [] }: ListedPlan): Promise<void> {
-    // Only the operator knows that a vanished disk is dead.
-    const meant = ['disk-released', ...(discarding.delete(volume ?? '') ? ['files-deleted'] : [])];
+    const meant = [...harmless, ...(discarding.delete(volume ?? '') ? ['files-deleted'] : [])];
     const [loss] = stakes.flatMap(({ losses }) => losses).filter(({ code }) => !meant.includes(code));
     if (loss !== undefined) noteOnce(`${id} names a loss: ${loss.sentence}`);
     if (loss === undefined || acceptsLosses) await type(['plan', 'approve', id, '--hash', hash]);
