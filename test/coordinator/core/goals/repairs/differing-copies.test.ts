@@ -21,6 +21,8 @@ const dispersed: Partial<VolumeSpec> = { kind: 'disperse', redundancy: 1 };
 
 describe('content', () => {
   const three = [at('/a', file(), other({ size: 200 }), file({ digest: 'c' }))];
+  const advised = { keep: 'newest,largest,majority,gluster1' };
+  const outvoted = [at('/a', other(), file(), file())];
   const lostWrite = [at('/a', file(), newer(), file())];
   check([
     [
@@ -29,12 +31,7 @@ describe('content', () => {
       {},
       ['2: overwrite a from 1,3', 'heal a'],
     ],
-    [
-      'an older majority is not',
-      lostWrite,
-      {},
-      /older than another copy.*--keep newest,largest,majority,gluster1/,
-    ],
+    ['an older one is not', lostWrite, {}, new RegExp(`older than another copy.*--keep ${advised.keep}`)],
     [
       'nor is an empty one',
       [at('/a', other({ size: 0 }), file(), other({ size: 0 }))],
@@ -54,20 +51,10 @@ describe('content', () => {
       { keep: 'newest' },
       ['1: save a', '3: overwrite a from 2', 'heal a'],
     ],
-    [
-      'the advised words do not prefer their server to the majority',
-      [at('/a', other(), file(), file())],
-      { keep: 'newest,largest,majority,gluster1' },
-      ['1: overwrite a from 2,3', 'heal a'],
-    ],
+    ['the advice keeps a majority', outvoted, advised, ['1: overwrite a from 2,3', 'heal a']],
     ['three versions need a choice', three, {}, /no version has a majority/],
     ['a rule never guesses', three, { keep: 'newest' }, /no version has a majority/],
-    [
-      'the next word ends a tie',
-      three,
-      { keep: 'newest,largest,majority,gluster1' },
-      ['1: save a', '3: overwrite a from 2', 'heal a'],
-    ],
+    ['the next word ends a tie', three, advised, ['1: save a', '3: overwrite a from 2', 'heal a']],
     ['an unknown word is refused', three, { keep: 'newest,best' }, /"best" is not a brick or server/],
     ['an unknown path is refused', three, { paths: ['/b'] }, /no listed difference is at \/b/],
     [
