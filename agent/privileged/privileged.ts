@@ -145,7 +145,9 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     stack.defer('the work on directories', () => directories.stop());
     const censuses = await openCensusTaker(host);
     stack.defer('the verification of moves', () => censuses.stop());
-    const scrubs = await openScrubber(host);
+    const walker = await startWalker({ ...host, config: config.brickWalk });
+    stack.defer('the walk of the bricks', () => walker.stop());
+    const scrubs = await openScrubber({ ...host, suspect: walker.suspect });
     stack.defer('the scrubs', () => scrubs.stop());
     const waste = createWasteKeeper(host, config.brickWalk.entriesPerSecond > 0);
     stack.defer('the counts of waste', () => waste.stop());
@@ -186,8 +188,6 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const lateDisks = watchLateDisks(disks, createLateBrickStarter(step));
     lateDisks.start();
     stack.defer('the late disks', () => lateDisks.stop());
-    const walker = await startWalker({ ...host, config: config.brickWalk });
-    stack.defer('the walk of the bricks', () => walker.stop());
     const refresher = createUsageRefresher(host);
     stack.defer('the counts of usage', () => refresher.stop());
     const searcher = await startSearcher(host);

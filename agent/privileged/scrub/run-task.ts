@@ -6,11 +6,14 @@ import type { ScrubBrick } from '../../../shared/model/plan/scrub-steps.ts';
 import { type BrickScrub, mostDifferenceBytes } from '../../../shared/model/report/scrub.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { runReader } from '../reader/run-reader.ts';
+import type { Walker } from '../walk/start-walker.ts';
 
-export type TaskEdges = Pick<HostEdges, 'runCommand' | 'stateDirectory' | 'storeDirectory'>;
+export interface TaskEdges extends Pick<HostEdges, 'runCommand' | 'stateDirectory' | 'storeDirectory'> {
+  readonly suspect: Walker['suspect'];
+}
 
 /** Just below the longest timer of Node. The next attempt goes on from there. */
-const listing = { timeoutMs: 24 * dayMs };
+const listing = { timeoutMs: 24 * dayMs, maxOutputBytes: 4 * 1024 ** 2 };
 const visiting = { timeoutMs: dayMs, maxOutputBytes: 2 * mostDifferenceBytes, unit: [] };
 
 export function progressFileOf({ key }: BrickScrub, stateDirectory: string): string {
@@ -21,7 +24,7 @@ export function progressFileOf({ key }: BrickScrub, stateDirectory: string): str
 export async function runTask(
   step: ScrubBrick,
   part: BrickScrub,
-  { runCommand, stateDirectory, storeDirectory }: TaskEdges,
+  { runCommand, stateDirectory, storeDirectory, suspect }: TaskEdges,
 ): Promise<Partial<BrickScrub>> {
   const { path: brick, volume, volumeId } = step;
   if (step.task === 'close') {
@@ -39,6 +42,12 @@ export async function runTask(
     await runReader('scrub-look', task, listing, runCommand);
     return { listed: scope.round };
   }
-  const { entries = 0, bytes = 0 } = (await runReader('scrub-list', task, listing, runCommand)) ?? {};
+  const {
+    entries = 0,
+    bytes = 0,
+    foreign = [],
+  } = (await runReader('scrub-list', task, listing, runCommand)) ?? {};
+  // Only the repair of tampered files handles these, and the walk may need days to reach them.
+  suspect({ volumeId, path: brick }, foreign);
   return { listed: 1, progress: { entries, bytes, percent: 100, leftMs: 0 } };
 }

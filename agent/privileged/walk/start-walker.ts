@@ -43,6 +43,8 @@ export interface WalkerEdges
 export interface Walker {
   /** Returns the results for a brick; null until it is listed. */
   told(brick: BrickKey): BrickWalk | null;
+  /** Has the walk look at these paths of the brick in its next turn. */
+  suspect(brick: BrickKey, paths: readonly string[]): void;
   /** Resolves when no read is in progress. */
   stop(): Promise<void>;
 }
@@ -60,7 +62,7 @@ interface Turner extends BrickKey {
 /** Starts the walk; with a rate of 0 entries per second it does nothing. */
 export async function startWalker(edges: WalkerEdges): Promise<Walker> {
   const { config, clock, log } = edges;
-  if (config.entriesPerSecond === 0) return { told: () => null, stop: async () => {} };
+  if (config.entriesPerSecond === 0) return { told: () => null, suspect: () => {}, stop: async () => {} };
   const store = await openWalkStore(edges.filesystem, join(edges.stateDirectory, 'walk'));
   const stopping = new AbortController();
   let bricks: Turner[] = [];
@@ -164,6 +166,7 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
 
   return {
     told: (brick) => knownOf(brick)?.walk?.told() ?? null,
+    suspect: (brick, paths) => knownOf(brick)?.walk?.suspect(paths),
     async stop() {
       stopping.abort();
       timer.cancel();

@@ -42,6 +42,8 @@ export interface BrickWalkEdges {
 export interface OneBrickWalk {
   /** Checks some entries and returns the number of reads, or 0 if nothing is due. `hasTimes` as for judgeEntry. */
   turn(hasTimes: boolean): Promise<number>;
+  /** The next turn looks at these paths, wherever the pass is. */
+  suspect(paths: readonly string[]): void;
   told(): BrickWalk;
 }
 
@@ -59,6 +61,23 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
   };
   /** Suspects and the pass alternate. If every suspect were due again before all were checked, the pass would never end. */
   let isPassNext = false;
+  let suspected: readonly string[] = [];
+
+  async function lookAtSuspected(hasTimes: boolean): Promise<number> {
+    const paths = suspected;
+    await edges.mustBeThere();
+    watch(await edges.look(paths), hasTimes);
+    if (suspected === paths) suspected = [];
+    await save();
+    return paths.length;
+  }
+
+  function watch(entries: readonly Entry[], hasTimes: boolean): void {
+    for (const suspect of findSuspects(entries, hasTimes)) {
+      const { watched, wasFull } = addSuspect(state.watched, suspect, clock.now());
+      state = { ...state, watched: [...watched], hasMore: state.hasMore || wasFull };
+    }
+  }
 
   async function lookAgain(hasTimes: boolean): Promise<number> {
     const paths = dueForLook(state.watched, lookAgainMs, clock.now())
@@ -84,17 +103,10 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
     if (paths === null) return end();
     const entries = await edges.look(paths);
     await noteHardLinks(entries);
-    let { watched, hasMore } = state;
-    for (const suspect of findSuspects(entries, hasTimes)) {
-      const added = addSuspect(watched, suspect, clock.now());
-      watched = [...added.watched];
-      hasMore ||= added.wasFull;
-    }
+    watch(entries, hasTimes);
     const holeBytes = addHoles(state.holeBytes ?? 0, entries);
     state = {
       ...state,
-      watched,
-      hasMore,
       holeBytes,
       ...(state.tally && { tally: addToTally(state.tally, entries, edges.tallyRules()) }),
       entries: state.entries + paths.length,
@@ -156,6 +168,7 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
   return {
     async turn(hasTimes) {
       try {
+        if (suspected.length > 0) return await lookAtSuspected(hasTimes);
         const [first, second] = isPassNext ? [goOn, lookAgain] : [lookAgain, goOn];
         const count = await first(hasTimes);
         if (count === 0) return await second(hasTimes);
@@ -166,6 +179,9 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
         tree = null;
         throw error;
       }
+    },
+    suspect(paths) {
+      suspected = paths;
     },
     told() {
       const holeBytes = Math.max(state.passedHoleBytes ?? 0, state.holeBytes ?? 0);

@@ -126,11 +126,15 @@ function hasNews({ last }: SetScrubs, { crashed, plans, now }: Occasion): boolea
 }
 
 function wasRepairedSince(last: ScrubJob, plans: readonly PlanRecord[], now: number): boolean {
-  return plans.filter(repairsDifferences).some(({ status, steps, endedAt }) => {
+  return plans.filter(repairsFiles).some(({ status, steps, endedAt }) => {
     const wasBrokenOff = status !== 'done' && steps.some(({ attempts }) => attempts > 0);
     const ends = [...steps.map((step) => step.endedAt), wasBrokenOff ? endedAt : null];
     return ends.some((at) => at !== null && at > last.askedAt && at <= now);
   });
+}
+
+function repairsFiles(record: PlanRecord): boolean {
+  return repairsDifferences(record) || record.plan.steps.some(({ kind }) => kind === 'repair-files');
 }
 
 function restOf({ last, found }: SetScrubs, { crashed, plans }: Occasion): readonly [number, number] {

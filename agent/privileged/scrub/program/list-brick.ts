@@ -5,6 +5,7 @@ import { basename, dirname } from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
 import { systemCodeOf } from '../../../../shared/lib/errors.ts';
 import { scrubBytesPerEntry } from '../../../../shared/model/plan/scrub-steps.ts';
+import { mostDamagedFiles } from '../../../../shared/model/report/damaged-files.ts';
 import { bytesOf, type Entry, isFile, isLinkFile, pathOf } from '../../reader/entry.ts';
 import { limitRate } from '../../reader/limit-rate.ts';
 import { openDatabase, requireRoom } from '../../reader/list-store.ts';
@@ -25,8 +26,13 @@ const schema = `
   CREATE TABLE IF NOT EXISTS lines (lines BLOB);
   CREATE TABLE IF NOT EXISTS checkpoint (state TEXT);`;
 
+interface Listed extends Counts {
+  /** The first names that have no gfid, so GlusterFS may not have created them. */
+  readonly foreign: string[];
+}
+
 /** Returns what it has read, or null if the list was complete already. */
-export function listBrick(task: ScrubTask): Counts | null {
+export function listBrick(task: ScrubTask): Listed | null {
   const { brick, scope } = task;
   const store = openWorkspace(task);
   if (hasList(store, 'list-1')) return null;
@@ -34,7 +40,11 @@ export function listBrick(task: ScrubTask): Counts | null {
   const database = openDatabase(store.directory, partial, true);
   database.exec(`${schema} BEGIN`);
   const stored = database.prepare('SELECT state FROM checkpoint').get()?.state;
-  const { after, ...counts }: Counts & { after?: Position } = JSON.parse(
+  const {
+    after,
+    foreign = [],
+    ...counts
+  }: Counts & { after?: Position; foreign?: string[] } = JSON.parse(
     String(stored ?? '{"entries":0,"bytes":0}'),
   );
   const parts = createParts(database, scope.hasArbiter);
@@ -71,7 +81,9 @@ export function listBrick(task: ScrubTask): Counts | null {
     parts.flush();
     requireRoom(store.directory);
     database.exec('DELETE FROM checkpoint');
-    database.prepare('INSERT INTO checkpoint VALUES (?)').run(JSON.stringify({ ...counts, after: position }));
+    database
+      .prepare('INSERT INTO checkpoint VALUES (?)')
+      .run(JSON.stringify({ ...counts, foreign, after: position }));
     database.exec('COMMIT; BEGIN');
     [dueMs, isDue] = [performance.now() + checkpointMs, false];
   }
@@ -84,12 +96,14 @@ export function listBrick(task: ScrubTask): Counts | null {
   for (const entry of walk) {
     parts.add(entry.parent, describe(entry));
     counts.entries += 1;
+    if (entry.gfid === null && entry.parent !== null && foreign.length < mostDamagedFiles)
+      foreign.push(bytesOf(pathOf(entry)).toString());
     if (isDue) commit(walk.position());
   }
   commit([]);
   database.close();
   publishLooks(task, partial, 'list-1');
-  return counts;
+  return { ...counts, foreign };
 }
 
 interface Parts {

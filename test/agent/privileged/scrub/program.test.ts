@@ -199,6 +199,12 @@ describe.runIf(process.getuid?.() === 0)('a scrub', { timeout: 120_000 }, () => 
     expect(bricks.scrub().differing).toBe(60);
   });
 
+  test('names the entries without a gfid', () => {
+    const bricks = bricksWith('mkdir d; touch d/a');
+    bricks.sh('touch 0/d/grüß');
+    expect(tasks['scrub-list'](bricks.taskOf(0, 1))?.foreign).toEqual(['d/grüß']);
+  });
+
   test('refuses a brick whose disk is not mounted', () => {
     const task = bricksWith('true').taskOf(0, 1);
     expect(() => tasks['scrub-list']({ ...task, brick: directory })).toThrow('is not mounted');

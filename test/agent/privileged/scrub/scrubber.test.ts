@@ -2,7 +2,7 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ScrubTask } from '../../../../agent/privileged/scrub/program/workspace.ts';
 import { openScrubber } from '../../../../agent/privileged/scrub/scrubber.ts';
 import { scrubBrick } from '../../../../agent/privileged/verbs/scrub-brick.ts';
@@ -28,7 +28,8 @@ const runCommand: RunCommand = async ({ args, signal }) => {
     writeFileSync(progressFile, JSON.stringify(progress));
     await new Promise((_, reject) => signal?.addEventListener('abort', reject));
   }
-  const stdout = JSON.stringify(args.includes('scrub-compare') ? scrubResult({ differences }) : null);
+  const listed = isList && brick === '/b' ? { entries: 1, bytes: 0, foreign: ['stray'] } : null;
+  const stdout = JSON.stringify(args.includes('scrub-compare') ? scrubResult({ differences }) : listed);
   const code = isList && brick === '/full' ? 1 : 0;
   return { code, signal: null, stdout, stderr: 'no space\n', isTimedOut: false, durationMs: 0 };
 };
@@ -37,7 +38,8 @@ async function setUp() {
   const stateDirectory = mkdtempSync(join(tmpdir(), 'mortar-scrubber-'));
   const clock = createManualClock();
   const host = { clock, runCommand, stateDirectory, storeDirectory: '/', filesystem: systemFilesystem };
-  const open = () => openScrubber({ ...host, log: recordLog().log });
+  const suspect = vi.fn();
+  const open = () => openScrubber({ ...host, suspect, log: recordLog().log });
   const bricks = ['/a', '/b', '/slow', '/full'].map((path) => ({ path }));
   const gluster = { readVolume: async () => ({ id: volumeId, bricks }) };
   const edges = { gluster, scrubs: await open() } as unknown as StepEdges;
@@ -45,6 +47,7 @@ async function setUp() {
   const passTime = (isOver: () => boolean) =>
     expect.poll(() => clock.advance(60_000).then(isOver), { interval: 1, timeout: 20_000 }).toBe(true);
   return {
+    suspect,
     files: () => readdirSync(stateDirectory),
     reported: async () => (await edges.scrubs.withScrubs({} as Gluster)).scrubs ?? [],
     async restart() {
@@ -114,4 +117,10 @@ test.each([
   ['/a', 'compare', '/a has no list for round 1 of one'],
 ] as const)('%s: %s is refused', async (path, task, message) => {
   expect(await (await setUp()).order(path, task)).toEqual({ kind: 'refused', message });
+});
+
+test('the walk learns of the names without a gfid', async () => {
+  const { order, suspect } = await setUp();
+  await order('/b', 'list');
+  expect(suspect.mock.calls).toEqual([[{ volumeId, path: '/b' }, ['stray']]]);
 });

@@ -53,7 +53,7 @@ async function startWalk(entryAt: (path: string) => Entry) {
     expect(walk.told().passedFrom).not.toBe(passedFrom);
     return walk.told();
   }
-  return { nextPass };
+  return { nextPass, walk, clock };
 }
 
 test('a pass comes to its end although every suspect is due again at each turn', async () => {
@@ -77,4 +77,17 @@ test('neither a directory nor a file that is being renamed counts as a hard link
       : { ...foreign(path), type: 'directory', links: 5 },
   );
   expect((await nextPass()).hasHardLinks).toBeUndefined();
+});
+
+test('a suspected path is confirmed by two looks while the walk rests', async () => {
+  const { nextPass, walk, clock } = await startWalk((path) =>
+    path === 'stray' ? foreign(path) : { ...foreign(path), place: 'links', links: 2 },
+  );
+  await nextPass();
+  walk.suspect(['stray', 'f1']);
+  await walk.turn(true);
+  expect(walk.told().damaged).toBeUndefined();
+  await clock.advance(1_000);
+  await walk.turn(true);
+  expect(walk.told().damaged).toEqual([{ sign: 'foreign', path: 'stray' }]);
 });

@@ -191,19 +191,17 @@ describe('differences', () => {
     expect(pool.orders.findLast(({ scope }) => scope)?.scope?.readsContent).toBe(true);
   });
 
-  test('are compared again after each repair, until none is left', () => {
+  test.each([
+    ['copies-differ', 'level-copies'],
+    ['brick-tampered', 'repair-files'],
+  ])('are compared again after each repair of %s, until none is left', (code, kind) => {
     const pool = differing();
     const repair = (status: string, stepStatus: string): void => {
       const { id: volumeId, name: volume } = viewCluster(pool.state(), pool.now).volumes[0]!.volume;
-      const goal = {
-        kind: 'repair',
-        code: 'copies-differ',
-        subject: volume,
-        volumes: [{ volume, volumeId }],
-      };
+      const goal = { kind: 'repair', code, subject: volume, volumes: [{ volume, volumeId }] };
       const steps = [{ status: stepStatus, attempts: 1, endedAt: pool.now }];
       const record = {
-        plan: { id: 'plan', goal, steps: [] },
+        plan: { id: 'plan', goal, steps: [{ kind, changes: [], sharded: [], names: [], files: [] }] },
         status,
         steps,
         endedAt: pool.now,

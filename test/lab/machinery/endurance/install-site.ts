@@ -56,7 +56,8 @@ export async function installSite(lab: Lab, site: Site, webhook: string): Promis
     systemctl restart mortar-coordinator`);
   const join = (await first.sh('mortar join-token create --uses 3')).trim();
   const slots = site.volumes.map((_, at) => `--slot /bricks/b${at + 1}`).join(' ');
-  await Promise.all(servers.map((server) => server.sh(`${join} ${slots}`)));
+  const soon = `printf '[brick_walk]\\nlook_again_seconds = 20\\n' >>/etc/mortar/agent.toml; systemctl restart mortar-privileged`;
+  await Promise.all(servers.map((server) => server.sh(`${join} ${slots}; ${soon}`)));
   for (const standby of servers.slice(1, site.coordinators))
     await standby.sh(await first.sh('mortar coordinator token'), { timeoutMs: limitMs });
   const settings = Object.entries(policy).map(([key, value]) => `--set ${key}=${value}`);
