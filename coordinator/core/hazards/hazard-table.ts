@@ -18,6 +18,7 @@ import { filesHidden } from './files-hidden.ts';
 import { filesLostInCrash } from './files-lost-in-crash.ts';
 import { hardLinksLost } from './hard-links-lost.ts';
 import type { Hazard } from './hazard.ts';
+import { healsNeverEnd } from './heals-never-end.ts';
 import { linksReturn } from './links-return.ts';
 import { locksLost } from './locks-lost.ts';
 import { lookupsHang } from './lookups-hang.ts';
@@ -61,6 +62,7 @@ export const hazardTable: readonly Hazard[] = [
   hardLinksLost,
   linksReturn,
   sizesOutdated,
+  healsNeverEnd,
   rootAttributesLost,
   directoriesReset,
   filesHalfMoved,

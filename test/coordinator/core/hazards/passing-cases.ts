@@ -90,5 +90,6 @@ export const passingCases: Record<string, HazardCase> = {
   'a call during an add-brick': { of: 'calls-fail-briefly', appears: {} },
   'hard links that are removed in an outage': { of: 'links-return', appears: {} },
   'a listing before a heal': { of: 'sizes-outdated', appears: {} },
+  'a crash of several fragments': { of: 'heals-never-end', appears: {} },
   'a lookup that races with a create': { of: 'lookups-hang', appears: {} },
 };
