@@ -66,6 +66,7 @@ const brickWrites = {
 
 /** The file is not judged until the operator has had the volume scrubbed. */
 export async function writeToBrick(scene: Scene, victim: Server, random: Random): Promise<void> {
+  const [verb, script] = random.pick(Object.entries(brickWrites));
   const { volume, path: brick } = random.shuffled(await findBricks(victim))[0] ?? {};
   const record = scene.records.get(volume ?? '');
   const isCopy = scene.cluster.site.volumes.some((each) => each.name === volume && hasCopies(each));
@@ -73,7 +74,6 @@ export async function writeToBrick(scene: Scene, victim: Server, random: Random)
   const held = (await victim.sh(`cd ${brick}; find d* -type f -size +0 2>/dev/null || true`)).split('\n');
   const path = random.shuffled(record.restingPaths()).find((each) => held.includes(each));
   if (path === undefined) return;
-  const [verb, script] = random.pick(Object.entries(brickWrites));
   record.exempt(path, true);
   await victim.sh(`file=${brick}/${path}; ${script}`);
   await scene.last(`a script ${verb} ${victim.name}:${brick}/${path}`, 0);

@@ -5,7 +5,7 @@ import type { Random } from '../../../simulation/random.ts';
 import type { Alerts } from './alerts.ts';
 import { checkFiles, type VolumeProblem } from './check-files.ts';
 import { setClock } from './clock.ts';
-import { type Fault, type FaultName, faults } from './faults.ts';
+import { type Fault, type FaultName, faultNames, faults } from './faults.ts';
 import type { Operator } from './operator.ts';
 import { rebootAll } from './reboot-all.ts';
 import type { Scene } from './scene.ts';
@@ -44,7 +44,8 @@ export async function sufferFaults(
 ): Promise<void> {
   const { scene, random, note, tally, signal } = trial;
   const endAt = Date.now() + durationMs;
-  let rebootAt = durationMs < leastRunForRebootsMs ? Infinity : Date.now() + random.next() * (durationMs / 2);
+  const hasReboots = durationMs >= leastRunForRebootsMs && names.length === faultNames.length;
+  let rebootAt = hasReboots ? Date.now() + random.next() * (durationMs / 2) : Infinity;
   for (let turn = 0; Date.now() < endAt && !signal.aborted; turn += 1) {
     const draw = random.stream(`turn ${turn}`);
     const isPatient = turn === 0 || draw.chance(0.7);
