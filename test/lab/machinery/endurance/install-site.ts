@@ -1,4 +1,4 @@
-// Sets a site up as its owner would: a pool and volumes by hand, then Mortar from the packages, in mode `auto`.
+// Sets a site up as its owner would: a pool and volumes by hand, then Mortar from the packages, in mode `auto` and with one spare slot.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formPool, startGluster } from '../cluster/gluster-pool.ts';
 import { makeVolume } from '../cluster/volume.ts';
@@ -55,7 +55,9 @@ export async function installSite(lab: Lab, site: Site, webhook: string): Promis
   await first.sh(`printf '[http]\\nhost = "${first.address}"\\n[notify.webhooks.judge]\\nurl = "${webhook}"\\n' >>/etc/mortar/coordinator.toml
     systemctl restart mortar-coordinator`);
   const join = (await first.sh('mortar join-token create --uses 3')).trim();
-  const slots = site.volumes.map((_, at) => `--slot /bricks/b${at + 1}`).join(' ');
+  const spare = site.volumes.length + 1;
+  await Promise.all(servers.map((server) => server.formatDisk(spare, `/bricks/b${spare}`)));
+  const slots = Array.from({ length: spare }, (_, at) => `--slot /bricks/b${at + 1}`).join(' ');
   const soon = `printf '[brick_walk]\\nlook_again_seconds = 20\\n' >>/etc/mortar/agent.toml; systemctl restart mortar-privileged`;
   await Promise.all(servers.map((server) => server.sh(`${join} ${slots}; ${soon}`)));
   for (const standby of servers.slice(1, site.coordinators))
