@@ -108,7 +108,9 @@ export function startOperator(
     while (!signal.aborted) {
       const health = await watch.next();
       if (health === null) continue;
-      const open = health.findings.filter(({ severity, isAutomatic }) => severity !== 'info' && !isAutomatic);
+      const open = health.findings.filter(
+        ({ severity, isAutomatic, causedBy }) => severity !== 'info' && !isAutomatic && !causedBy,
+      );
       const keys = new Set(open.map(({ code, subject }) => `${code} ${subject}`));
       for (const key of dueAt.keys()) if (!keys.has(key)) dueAt.delete(key);
       if (health.counts.plans.proposed > 0)

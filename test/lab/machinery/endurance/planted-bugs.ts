@@ -27,11 +27,11 @@ export const plantedBugs = {
     replace: 'const bricks = step.bricks.slice(1).map(specOf);',
     faults: [],
   },
-  // Only the changes after a crash are healed and compared, not those before it.
+  // The marks for the heal change their files on all bricks alike, so no scrub notices it.
   'crash-heal': {
-    file: 'coordinator/core/redundancy/crashed-bricks.ts',
-    find: 'return Math.max(0, Math.floor(Math.min(...times)));',
-    replace: 'return Math.max(0, Math.floor(Math.min(...times))) + 20 * 60_000;',
+    file: 'agent/privileged/crash/blame-bricks.ts',
+    find: "await run('sync', [], marks.content);",
+    replace: "await run('truncate', ['--size=+1'], marks.content);",
     faults: ['power-cut'],
   },
 } as const satisfies Record<string, PlantedBug>;
