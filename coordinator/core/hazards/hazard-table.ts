@@ -19,12 +19,12 @@ import { filesLostInCrash } from './files-lost-in-crash.ts';
 import { hardLinksLost } from './hard-links-lost.ts';
 import type { Hazard } from './hazard.ts';
 import { healsNeverEnd } from './heals-never-end.ts';
-import { linksReturn } from './links-return.ts';
 import { locksLost } from './locks-lost.ts';
 import { lookupsHang } from './lookups-hang.ts';
 import { mixedVersions } from './mixed-versions.ts';
 import { modeForced } from './mode-forced.ts';
 import { movesLimited } from './moves-limited.ts';
+import { namesReturn } from './names-return.ts';
 import { newFilesUnreadable } from './new-files-unreadable.ts';
 import { originalDiskNeeded } from './original-disk-needed.ts';
 import { ownersReverted } from './owners-reverted.ts';
@@ -60,7 +60,7 @@ export const hazardTable: readonly Hazard[] = [
   deletedOpenFiles,
   locksLost,
   hardLinksLost,
-  linksReturn,
+  namesReturn,
   sizesOutdated,
   healsNeverEnd,
   rootAttributesLost,

@@ -75,7 +75,7 @@ test.each<[string, Attempt[], boolean[]]>([
   expect(afterLosingCache([created, ...attempts], 200_000).map(({ isOwed }) => isOwed)).toEqual(owed);
 });
 
-const calm = { plans: [], cuts: [], isDispersed: false, hasPassed: false };
+const calm = { plans: [], cuts: [], overlaps: [], isDispersed: false, hasPassed: false };
 const move = {
   startedAt: 100_000,
   endedAt: 200_000,
@@ -96,14 +96,30 @@ test.each<[string, Problem['kind'], number, object, number[], string | null]>([
   expect(findExcuse(problem, { ...calm, plans: [{ ...move, ...plan }], cuts })).toBe(excuse);
 });
 
-test('a name that returns is excused only if its file has lost two hard links', () => {
+test('a name that returns after a single fault is excused only if its file has lost two hard links', () => {
   const [link, removal] = [made(2, { kind: 'link', to: 'd/b' }), made(3, { kind: 'delete' })];
   const rename = made(4, { kind: 'rename', path: 'd/b', to: 'd/c' });
   const excuseFor = (...attempts: Attempt[]) =>
     findExcuse({ kind: 'returned', path: 'd/a', sentence: '', attempts }, calm);
-  expect(excuseFor(created, link, removal, rename)).toBe('links-return');
+  expect(excuseFor(created, link, removal, rename)).toBe('names-return');
   expect([excuseFor(created, link, removal), excuseFor(created, rename, removal)]).toEqual([null, null]);
 });
+
+test.each([
+  [2_000, 'names-return'],
+  [4_000, null],
+])(
+  'a name that was deleted at 3000 and returns, with several faults from %i, has the excuse %s',
+  (from, excuse) => {
+    const problem = {
+      kind: 'returned' as const,
+      path: 'd/a',
+      sentence: '',
+      attempts: [created, made(3, remove)],
+    };
+    expect(findExcuse(problem, { ...calm, overlaps: [{ from, to: Infinity }] })).toBe(excuse);
+  },
+);
 
 test.each([
   ['short', true, true, 'sizes-outdated'],

@@ -88,7 +88,7 @@ export const passingCases: Record<string, HazardCase> = {
   'racing creates on a full subvolume': { of: 'new-files-unreadable', appears: {} },
   'a lookup that races with a chown': { of: 'owners-reverted', appears: {} },
   'a call during an add-brick': { of: 'calls-fail-briefly', appears: {} },
-  'hard links that are removed in an outage': { of: 'links-return', appears: {} },
+  'hard links that are removed in an outage': { of: 'names-return', appears: {} },
   'a listing before a heal': { of: 'sizes-outdated', appears: {} },
   'a crash of several fragments': { of: 'heals-never-end', appears: {} },
   'a lookup that races with a create': { of: 'lookups-hang', appears: {} },

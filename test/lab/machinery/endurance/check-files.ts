@@ -16,7 +16,7 @@ const noticeMs = 15_000;
 
 /** Returns the problems without an excuse; null if health has not stayed OK. `onExcuse` gets each of the others. */
 export async function checkFiles(
-  { cluster, records, cuts }: Scene,
+  { cluster, records, cuts, overlaps }: Scene,
   watch: Watch,
   random: Random,
   onExcuse: (problem: VolumeProblem, excuse: string) => void,
@@ -45,6 +45,7 @@ export async function checkFiles(
     const hasPassed = !lasting.some((each) => each.volume === volume && each.path === path);
     const excuse = findExcuse(problem, {
       cuts,
+      overlaps: overlaps(),
       plans: plans.flatMap((plan) => startedFor(volume, plan)),
       isDispersed: cluster.site.volumes.some(
         ({ name, shape }) => name === volume && shape === 'disperse 2+1',

@@ -27,6 +27,9 @@ export function createScene(parts: {
   let isWhole = false;
   let wasWhole = false;
   let faultCount = 0;
+  /** From the first fault after a whole state until the next such state. */
+  let trouble = { from: 0, to: Infinity };
+  const overlaps = new Set<typeof trouble>();
   /** By volume: what to call when a scrub has passed the writes to its bricks. */
   const unscrubbed = new Map<string, (() => void)[]>();
 
@@ -63,18 +66,22 @@ export function createScene(parts: {
   return {
     ...{ cluster, records, last, scrub },
     cuts: cuts as readonly number[],
+    overlaps: () => [...overlaps],
     faultCount: (): number => faultCount,
     isWhole: (): boolean => isWhole && unscrubbed.size === 0,
 
     /** Called when health is OK and nothing is left to heal. */
     becomeWhole(): void {
       [isWhole, unhealedCut] = [true, null];
+      trouble.to = Math.min(trouble.to, Date.now());
       if (unscrubbed.size === 0) operator.suspects.clear();
     },
 
     /** Called before each fault. It may take away the copies that have survived a power cut. */
     beginFault(): void {
       if (unhealedCut !== null) loseCaches(unhealedCut);
+      if (isWhole) trouble = { from: Date.now(), to: Infinity };
+      else overlaps.add(trouble);
       [wasWhole, isWhole, unhealedCut] = [isWhole, false, null];
     },
 

@@ -16,6 +16,8 @@ export interface Circumstances {
   readonly plans: readonly StartedPlan[];
   /** The times of power cuts. */
   readonly cuts: readonly number[];
+  /** The periods between two whole states of the cluster that had several faults. */
+  readonly overlaps: readonly { readonly from: number; readonly to: number }[];
   readonly isDispersed: boolean;
   /** Whether another new mount has shown no problem of the file, some seconds later. */
   readonly hasPassed: boolean;
@@ -38,10 +40,13 @@ const hazards: Readonly<Record<string, (problem: Problem, circumstances: Circums
         plans.some((plan) => endedAt >= plan.startedAt && beganAt <= plan.endedAt),
     ),
   'sizes-outdated': ({ kind }, { isDispersed, hasPassed }) => kind === 'short' && isDispersed && hasPassed,
-  'links-return': ({ kind, attempts }) => {
-    const kinds = attempts.map(({ change }) => change.kind);
-    const removals = kinds.filter((each) => each === 'rename' || each === 'delete');
-    return kind === 'returned' && kinds.includes('link') && removals.length > 1;
+  'names-return': ({ kind, attempts }, { isDispersed, overlaps }) => {
+    const removals = attempts.filter(({ change }) => change.kind === 'rename' || change.kind === 'delete');
+    const areLinks = removals.length > 1 && attempts.some(({ change }) => change.kind === 'link');
+    const wasInOverlap = removals.some(({ beganAt }) =>
+      overlaps.some(({ from, to }) => beganAt >= from && beganAt <= to),
+    );
+    return kind === 'returned' && !isDispersed && (areLinks || wasInOverlap);
   },
 };
 
