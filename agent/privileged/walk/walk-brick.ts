@@ -181,7 +181,7 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
       }
     },
     suspect(paths) {
-      suspected = paths;
+      if (paths.length > 0) suspected = paths;
     },
     told() {
       const holeBytes = Math.max(state.passedHoleBytes ?? 0, state.holeBytes ?? 0);

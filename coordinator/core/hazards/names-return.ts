@@ -8,7 +8,7 @@ import type { Hazard } from './hazard.ts';
 export const namesReturn: Hazard = {
   id: 'names-return',
   appliesTo: ({ volume: { volume } }) => volume.kind === 'replicate' || volume.kind === 'arbiter',
-  trigger: 'A replica misses the removal of two hard links, or another fails before its heal.',
+  trigger: 'A replica misses the removal of two hard links, or two replicas fail in turn.',
   harm: 'Old names can return.',
   response: 'Scrubs report them while the copies differ.',
   advice: 'Delete them again.',

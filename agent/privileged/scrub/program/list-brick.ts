@@ -10,6 +10,7 @@ import { bytesOf, type Entry, isFile, isLinkFile, pathOf } from '../../reader/en
 import { limitRate } from '../../reader/limit-rate.ts';
 import { openDatabase, requireRoom } from '../../reader/list-store.ts';
 import { type Position, readBrick } from '../../reader/read-brick.ts';
+import { placeOf as roleOf } from '../../walk/walk-tree.ts';
 import { lineOf, listedAttributes, unlisted, unreadContent, withoutData } from './describe-copy.ts';
 import { holdsData } from './find-aspects.ts';
 import { type Counts, createProgress } from './progress.ts';
@@ -96,7 +97,7 @@ export function listBrick(task: ScrubTask): Listed | null {
   for (const entry of walk) {
     parts.add(entry.parent, describe(entry));
     counts.entries += 1;
-    if (entry.gfid === null && entry.parent !== null && foreign.length < mostDamagedFiles)
+    if (isForeign(entry) && foreign.length < mostDamagedFiles)
       foreign.push(bytesOf(pathOf(entry)).toString());
     if (isDue) commit(walk.position());
   }
@@ -104,6 +105,12 @@ export function listBrick(task: ScrubTask): Listed | null {
   database.close();
   publishLooks(task, partial, 'list-1');
   return { ...counts, foreign };
+}
+
+/** Not what lacks a gfid by design, such as lost+found. */
+function isForeign(entry: Entry): boolean {
+  if (entry.gfid !== null || entry.parent === null) return false;
+  return roleOf('', pathOf(entry).split('/', 1).join()) === 'entry';
 }
 
 interface Parts {

@@ -199,9 +199,9 @@ describe.runIf(process.getuid?.() === 0)('a scrub', { timeout: 120_000 }, () => 
     expect(bricks.scrub().differing).toBe(60);
   });
 
-  test('names the entries without a gfid', () => {
+  test('names the entries that lack a gfid, unless they do so by design', () => {
     const bricks = bricksWith('mkdir d; touch d/a');
-    bricks.sh('touch 0/d/grüß');
+    bricks.sh('touch 0/d/grüß; mkdir -p 0/lost+found 0/.trashcan; touch 0/lost+found/1 0/.trashcan/a');
     expect(tasks['scrub-list'](bricks.taskOf(0, 1))?.foreign).toEqual(['d/grüß']);
   });
 

@@ -7,7 +7,7 @@ import { brickSpec, bricksOf, type ClusterVolume, type Subvolume } from '../../.
 import { differencesOf } from '../../../cluster/scrubs.ts';
 import { listBricks, listed } from '../../../cluster/wording.ts';
 import { closedFileGates } from '../../../gates/file-repair-gates.ts';
-import { awaitsHeal, crashedSetsOf } from '../../../redundancy/crashed-bricks.ts';
+import { awaitsHeal, crashedSetsOf, hasCrashed } from '../../../redundancy/crashed-bricks.ts';
 import { typedPath } from '../copy-parts.ts';
 import type { Draft, NoDraft, Repair } from '../repair.ts';
 import { draftForVolume, type VolumeRepairContext } from '../volume-parts.ts';
@@ -146,13 +146,22 @@ function describeOnlyCopies({ settled }: Selection): string[] {
   });
 }
 
+/** A lost overwrite leaves the time and the size alone. A brick without a crash then decides, and otherwise the majority. */
+function adviseKeep(set: CopySet | undefined, servers: readonly string[]): string[] {
+  const spared = set?.bricks.some(hasCrashed)
+    ? set.bricks.flatMap((member) =>
+        hasCrashed(member) || member.brick.isArbiter ? [] : (member.server?.name ?? []),
+      )
+    : [];
+  return [...new Set(['newest', 'largest', ...spared, 'majority', ...servers.slice(0, set?.needed)])];
+}
+
 function adviceOn({ skipped }: Selection, servers: readonly string[]): string[] {
   const [first] = skipped;
   if (first === undefined) return [];
   const [{ differences }, why] = first;
   const reasons = [...skipped.values()];
-  // A lost overwrite leaves the time and the size alone, so a server must not outrank the majority.
-  const rules = ['newest', 'largest', 'majority', ...servers.slice(0, differences[0]?.set.needed)].join(',');
+  const rules = adviseKeep(differences[0]?.set, servers).join(',');
   return [
     `${counted(skipped.size, 'file')} ${skipped.size > 1 ? 'are' : 'is'} skipped, such as ${differences.map(labelOf)[0]}: ${why}`,
     ...(reasons.some((each) => /majority|choose/.test(each))

@@ -40,7 +40,7 @@ export function settleDifference(file: DifferingFile, choices: Choices): Settled
   const { differences } = file;
   const all = holdingsOf(file);
   if (all.length < differences.flatMap(({ copies }) => copies.filter((copy) => copy !== null)).length)
-    return 'a copy was written directly to a brick; follow the finding brick-tampered, which takes about ten minutes to appear';
+    return 'a copy was written directly to a brick; follow the finding brick-tampered, which the scan of the bricks raises later, usually in ten minutes';
   const readable = all.filter((each) => isReadable(each, all));
   // A link file says that its name belongs to a file on another subvolume, which may be equal on all bricks there.
   const links = all.filter(

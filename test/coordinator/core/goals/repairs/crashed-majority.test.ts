@@ -40,6 +40,7 @@ test('they do not outvote it after a failed heal', () => {
   const { plan, decision } = previewRepair(state, 'copies-differ', 'vol1', {});
   expect(plan).toBeNull();
   expect(decision.sentence).toContain('the majority is of crashed bricks');
+  expect(decision.sentence).toContain('--keep newest,largest,gluster3,majority,gluster1');
 });
 
 test('the last result of a scrub is shown with the crash', () => {
