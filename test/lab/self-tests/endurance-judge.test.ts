@@ -75,7 +75,7 @@ test.each<[string, Attempt[], boolean[]]>([
   expect(afterLosingCache([created, ...attempts], 200_000).map(({ isOwed }) => isOwed)).toEqual(owed);
 });
 
-const calm = { plans: [], cuts: [], overlaps: [], isDispersed: false, hasPassed: false };
+const calm = { plans: [], cuts: [], troubles: [], copies: 'replicas', hasPassed: false } as const;
 const move = {
   startedAt: 100_000,
   endedAt: 200_000,
@@ -96,43 +96,37 @@ test.each<[string, Problem['kind'], number, object, number[], string | null]>([
   expect(findExcuse(problem, { ...calm, plans: [{ ...move, ...plan }], cuts })).toBe(excuse);
 });
 
-test('a name that returns after a single fault is excused only if its file has lost two hard links', () => {
-  const [link, removal] = [made(2, { kind: 'link', to: 'd/b' }), made(3, { kind: 'delete' })];
-  const rename = made(4, { kind: 'rename', path: 'd/b', to: 'd/c' });
-  const excuseFor = (...attempts: Attempt[]) =>
-    findExcuse({ kind: 'returned', path: 'd/a', sentence: '', attempts }, calm);
-  expect(excuseFor(created, link, removal, rename)).toBe('names-return');
-  expect([excuseFor(created, link, removal), excuseFor(created, rename, removal)]).toEqual([null, null]);
+test('the loss of an old name does not excuse its file', () => {
+  const problem = {
+    kind: 'missing',
+    path: 'd/b',
+    sentence: '',
+    attempts: [created, made(1, rename)],
+  } as const;
+  expect(findExcuse(problem, { ...calm, plans: [{ ...move, losses: ['/d/a'] }] })).toBeNull();
 });
 
-test.each([
-  [2_000, 'names-return'],
-  [4_000, null],
-])(
-  'a name that was deleted at 3000 and returns, with several faults from %i, has the excuse %s',
-  (from, excuse) => {
-    const problem = {
-      kind: 'returned' as const,
-      path: 'd/a',
-      sentence: '',
-      attempts: [created, made(3, remove)],
-    };
-    expect(findExcuse(problem, { ...calm, overlaps: [{ from, to: Infinity }] })).toBe(excuse);
-  },
-);
+const links = [made(200, link), made(201, remove), made(202, { kind: 'rename', path: 'd/b', to: 'd/c' })];
+const outages = (count: number, from = 200_000) => [{ from, to: Infinity, outages: count }];
+const [deleted, appended] = [[made(201, remove)], [made(201, append)]];
+const fragments = { copies: 'fragments', troubles: outages(1), hasPassed: true };
 
-test.each([
-  ['short', true, true, 'sizes-outdated'],
-  ['short', true, false, null],
-  ['short', false, true, null],
-  ['wrong', true, true, null],
-] as const)(
-  'a %s file, dispersed %s, right again %s, has the excuse %s',
-  (kind, isDispersed, hasPassed, excuse) => {
-    const problem = { kind, path: 'd/a', sentence: '', attempts: [created] };
-    expect(findExcuse(problem, { ...calm, isDispersed, hasPassed })).toBe(excuse);
-  },
-);
+test.each<[string, Problem['kind'], Attempt[], object, string | null]>([
+  ['two links in an outage', 'returned', links, { troubles: outages(1) }, 'names-return'],
+  ['two links without an outage', 'returned', links, { troubles: outages(0) }, null],
+  ['two links without replicas', 'returned', links, { troubles: outages(1), copies: 'none' }, null],
+  ['a deletion in one outage', 'returned', deleted, { troubles: outages(1) }, null],
+  ['a deletion in two', 'returned', deleted, { troubles: outages(2) }, 'names-return'],
+  ['a deletion long before two', 'returned', deleted, { troubles: outages(2, 900_000) }, null],
+  ['short fragments', 'short', appended, fragments, 'sizes-outdated'],
+  ['fragments that stay short', 'short', appended, { ...fragments, hasPassed: false }, null],
+  ['short fragments without an outage', 'short', appended, { ...fragments, troubles: [] }, null],
+  ['short replicas', 'short', appended, { ...fragments, copies: 'replicas' }, null],
+  ['wrong fragments', 'wrong', appended, fragments, null],
+])('the excuse without a plan for %s', (_, kind, attempts, circumstances, excuse) => {
+  const problem = { kind, path: 'd/a', sentence: '', attempts: [created, ...attempts] };
+  expect(findExcuse(problem, { ...calm, ...circumstances })).toBe(excuse);
+});
 
 test('the record agrees with a local filesystem after random changes, until one byte differs', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'mortar-judge-'));

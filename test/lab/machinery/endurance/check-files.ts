@@ -2,9 +2,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ListedPlan } from '../../../../coordinator/api/views/plan-view.ts';
 import type { Random } from '../../../simulation/random.ts';
+import type { Shape } from '../cluster/volume.ts';
 import { readVolume } from './clients.ts';
 import { listPlans } from './cluster.ts';
-import { findExcuse, type StartedPlan } from './files/excuses.ts';
+import { type Circumstances, findExcuse, type StartedPlan } from './files/excuses.ts';
 import type { Problem } from './files/judge-files.ts';
 import type { Scene } from './scene.ts';
 import type { Watch } from './watch-health.ts';
@@ -16,7 +17,7 @@ const noticeMs = 15_000;
 
 /** Returns the problems without an excuse; null if health has not stayed OK. `onExcuse` gets each of the others. */
 export async function checkFiles(
-  { cluster, records, cuts, overlaps }: Scene,
+  { cluster, records, cuts, troubles }: Scene,
   watch: Watch,
   random: Random,
   onExcuse: (problem: VolumeProblem, excuse: string) => void,
@@ -45,11 +46,9 @@ export async function checkFiles(
     const hasPassed = !lasting.some((each) => each.volume === volume && each.path === path);
     const excuse = findExcuse(problem, {
       cuts,
-      overlaps: overlaps(),
+      troubles,
       plans: plans.flatMap((plan) => startedFor(volume, plan)),
-      isDispersed: cluster.site.volumes.some(
-        ({ name, shape }) => name === volume && shape === 'disperse 2+1',
-      ),
+      copies: copiesOf(cluster.site.volumes.find(({ name }) => name === volume)?.shape),
       hasPassed,
     });
     if (excuse === null) return true;
@@ -57,6 +56,11 @@ export async function checkFiles(
     onExcuse(problem, excuse);
     return false;
   });
+}
+
+function copiesOf(shape: Shape = 'distribute'): Circumstances['copies'] {
+  if (shape === 'distribute') return 'none';
+  return shape.startsWith('disperse') ? 'fragments' : 'replicas';
 }
 
 function startedFor(

@@ -9,6 +9,8 @@ export interface Fault {
   readonly weight: number;
   /** It destroys a copy, so it strikes only while the others are known to be complete. */
   readonly isDestructive?: true;
+  /** It always takes bricks away from clients. */
+  readonly isOutage?: true;
   /** Resolves when the cause is undone. `victim` is a random server. */
   strike(scene: Scene, victim: Server, random: Random): Promise<void>;
 }
@@ -27,10 +29,12 @@ const processes = {
 export const faults = {
   'killed-process': {
     weight: 5,
-    async strike({ last }, victim, random) {
+    async strike({ last, countOutage }, victim, random) {
       for (const [name, pattern] of random.shuffled(Object.entries(processes))) {
         const pids = (await victim.run(['pgrep', '--full', pattern])).stdout.match(/\d+/g);
         if (pids === null) continue;
+        // Debian's unit ends the bricks together with glusterd.
+        if (name === 'a brick' || name === 'glusterd') countOutage();
         // GlusterFS logs a SIGSEGV as a crash.
         const signal = random.pick(['KILL', 'SEGV']);
         await victim.run(['kill', '-s', signal, random.pick(pids)]);
@@ -38,10 +42,15 @@ export const faults = {
       }
     },
   },
-  'power-cut': { weight: 4, strike: (scene, victim) => scene.withoutPower([victim]) },
-  'power-cut-of-all': { weight: 1, strike: (scene) => scene.withoutPower(scene.cluster.servers) },
+  'power-cut': { weight: 4, isOutage: true, strike: (scene, victim) => scene.withoutPower([victim]) },
+  'power-cut-of-all': {
+    weight: 1,
+    isOutage: true,
+    strike: (scene) => scene.withoutPower(scene.cluster.servers),
+  },
   partition: {
     weight: 3,
+    isOutage: true,
     async strike({ cluster, last }, victim, random) {
       if (random.chance(0.3)) {
         const { name, address, storageAddress } = random.pick(
@@ -59,6 +68,7 @@ export const faults = {
   },
   'closed-firewall': {
     weight: 2,
+    isOutage: true,
     strike({ last }, victim, random) {
       const ports = random.pick(['24007', '49152-60999', '24007, 49152-60999']);
       // Answers to its own connections arrive at ports of the same range.
@@ -66,10 +76,11 @@ export const faults = {
       return dropping(victim, rule, () => last(`${victim.name} closes the ports ${ports}`));
     },
   },
-  'dead-disk': { weight: 2, isDestructive: true, strike: killDisk },
-  'late-disk': { weight: 1, strike: withLateDisk },
+  'dead-disk': { weight: 2, isOutage: true, isDestructive: true, strike: killDisk },
+  'late-disk': { weight: 1, isOutage: true, strike: withLateDisk },
   'full-root': {
     weight: 2,
+    isOutage: true,
     async strike({ last }, victim) {
       await victim.sh(`fallocate --length $(($(df --output=avail -B1 / | tail -n 1) + 1)) /full || true
         cat /dev/zero >>/full 2>/dev/null || true`);

@@ -57,11 +57,14 @@ export function startOperator(
   }
 
   /** The options to try in turn, from the most cautious one. */
-  function choose({ plan, guidance }: PreviewView, subject: string): string[][] {
+  function choose({ plan, guidance, decision }: PreviewView, subject: string): string[][] {
     const offersFor = (name: string) => guidance?.choices.find((each) => each.name === name)?.offers;
     const trusted = cluster.servers.map(({ name }) => name).filter((name) => name !== suspects.get(subject));
     const rules = suspects.has(subject) ? [] : ['newest', 'largest', 'majority'];
-    const keeps = offersFor('keep') ? [[...rules, ...trusted], ['newest'], trusted.slice(0, 1)] : [];
+    const advised = suspects.has(subject) ? null : /--keep (\S+,\w+)/.exec(decision.sentence)?.slice(1);
+    const keeps = offersFor('keep')
+      ? [...(advised ? [advised] : []), [...rules, ...trusted], ['newest'], trusted.slice(0, 1)]
+      : [];
     const choices = [
       ...(offersFor('device') ?? []).slice(0, 1).map((device) => ['--device', device]),
       ...keeps.map((keep) => ['--keep', keep.join()]),

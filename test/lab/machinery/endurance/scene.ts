@@ -4,6 +4,7 @@ import type { ScrubView } from '../../../../coordinator/api/views/scrub-view.ts'
 import type { Random } from '../../../simulation/random.ts';
 import type { Server } from '../servers/server.ts';
 import type { Cluster } from './cluster.ts';
+import type { Trouble } from './files/excuses.ts';
 import type { VolumeRecord } from './files/volume-record.ts';
 import type { Operator } from './operator.ts';
 import { hasCopies } from './site.ts';
@@ -27,9 +28,8 @@ export function createScene(parts: {
   let isWhole = false;
   let wasWhole = false;
   let faultCount = 0;
-  /** From the first fault after a whole state until the next such state. */
-  let trouble = { from: 0, to: Infinity };
-  const overlaps = new Set<typeof trouble>();
+  let trouble: Trouble = { from: 0, to: Infinity, outages: 0 };
+  const troubles = [trouble];
   /** By volume: what to call when a scrub has passed the writes to its bricks. */
   const unscrubbed = new Map<string, (() => void)[]>();
 
@@ -66,7 +66,10 @@ export function createScene(parts: {
   return {
     ...{ cluster, records, last, scrub },
     cuts: cuts as readonly number[],
-    overlaps: () => [...overlaps],
+    troubles: troubles as readonly Trouble[],
+    countOutage(): void {
+      trouble.outages += 1;
+    },
     faultCount: (): number => faultCount,
     isWhole: (): boolean => isWhole && unscrubbed.size === 0,
 
@@ -80,8 +83,10 @@ export function createScene(parts: {
     /** Called before each fault. It may take away the copies that have survived a power cut. */
     beginFault(): void {
       if (unhealedCut !== null) loseCaches(unhealedCut);
-      if (isWhole) trouble = { from: Date.now(), to: Infinity };
-      else overlaps.add(trouble);
+      if (isWhole) {
+        trouble = { from: Date.now(), to: Infinity, outages: 0 };
+        troubles.push(trouble);
+      }
       [wasWhole, isWhole, unhealedCut] = [isWhole, false, null];
     },
 

@@ -58,6 +58,8 @@ export async function sufferFaults(
     );
     if (scene.isWhole() && Date.now() >= rebootAt) {
       rebootAt = Infinity;
+      scene.beginFault();
+      scene.countOutage();
       await rebootAll(scene.cluster, note);
       continue;
     }
@@ -70,6 +72,7 @@ export async function sufferFaults(
     }
     const fault = draw.pick(possible.flatMap((each) => Array<Fault>(each.weight).fill(each)));
     scene.beginFault();
+    if (fault.isOutage) scene.countOutage();
     tally.isStriking = true;
     await fault.strike(scene, draw.pick(scene.cluster.servers), draw);
     tally.isStriking = false;

@@ -1,6 +1,7 @@
 // What the judge excuses: only a loss that an approved plan has named, and the harm of a hazard of GlusterFS. PURE.
-import { unsyncedMs } from './file-record.ts';
-import { type Problem, pathsOf } from './judge-files.ts';
+import type { Change } from './change.ts';
+import { type Attempt, expectationOf, unsyncedMs } from './file-record.ts';
+import type { Problem } from './judge-files.ts';
 
 /** A plan for the volume that has started. Times are in ms since 1970. */
 export interface StartedPlan {
@@ -12,13 +13,20 @@ export interface StartedPlan {
   readonly losses: readonly string[];
 }
 
+/** The time from a fault until the cluster is whole again. */
+export interface Trouble {
+  readonly from: number;
+  to: number;
+  /** How often bricks were down or cut off. */
+  outages: number;
+}
+
 export interface Circumstances {
   readonly plans: readonly StartedPlan[];
   /** The times of power cuts. */
   readonly cuts: readonly number[];
-  /** The periods between two whole states of the cluster that had several faults. */
-  readonly overlaps: readonly { readonly from: number; readonly to: number }[];
-  readonly isDispersed: boolean;
+  readonly troubles: readonly Trouble[];
+  readonly copies: 'replicas' | 'fragments' | 'none';
   /** Whether another new mount has shown no problem of the file, some seconds later. */
   readonly hasPassed: boolean;
 }
@@ -26,7 +34,14 @@ export interface Circumstances {
 const wasCut = ({ startedAt, endedAt }: StartedPlan, cuts: readonly number[]): boolean =>
   cuts.some((cutAt) => cutAt >= startedAt && cutAt <= endedAt + unsyncedMs);
 
-/** By the codes in the guide's table of hazards. A rule gets only the plans that have named its code. */
+/** The changes that a brick may have missed in it, or lost in a crash at its start. */
+function missedIn({ from, to, outages }: Trouble, attempts: readonly Attempt[]): Change['kind'][] {
+  return attempts.flatMap(({ change, beganAt, endedAt }) =>
+    outages > 0 && endedAt >= from - unsyncedMs && beganAt <= to ? change.kind : [],
+  );
+}
+
+/** By the codes in the guide's table of hazards. A rule gets only the plans that have named its code. The last two need an outage instead. */
 const hazards: Readonly<Record<string, (problem: Problem, circumstances: Circumstances) => boolean>> = {
   'files-lost-in-crash': ({ kind }, { plans, cuts }) =>
     kind !== 'returned' && plans.some((plan) => wasCut(plan, cuts)),
@@ -39,21 +54,27 @@ const hazards: Readonly<Record<string, (problem: Problem, circumstances: Circums
         change.kind === 'append' &&
         plans.some((plan) => endedAt >= plan.startedAt && beganAt <= plan.endedAt),
     ),
-  'sizes-outdated': ({ kind }, { isDispersed, hasPassed }) => kind === 'short' && isDispersed && hasPassed,
-  'names-return': ({ kind, attempts }, { isDispersed, overlaps }) => {
-    const removals = attempts.filter(({ change }) => change.kind === 'rename' || change.kind === 'delete');
-    const areLinks = removals.length > 1 && attempts.some(({ change }) => change.kind === 'link');
-    const wasInOverlap = removals.some(({ beganAt }) =>
-      overlaps.some(({ from, to }) => beganAt >= from && beganAt <= to),
-    );
-    return kind === 'returned' && !isDispersed && (areLinks || wasInOverlap);
+  'sizes-outdated': ({ kind, attempts }, { copies, troubles, hasPassed }) =>
+    kind === 'short' &&
+    copies === 'fragments' &&
+    hasPassed &&
+    troubles.some((trouble) => missedIn(trouble, attempts).length > 0),
+  'names-return': ({ kind, attempts }, { copies, troubles }) => {
+    const isLinked = attempts.some(({ change }) => change.kind === 'link');
+    const mayReturn = (trouble: Trouble): boolean => {
+      const removals = missedIn(trouble, attempts).filter((each) => each === 'rename' || each === 'delete');
+      return (isLinked && removals.length > 1) || (trouble.outages > 1 && removals.length > 0);
+    };
+    return kind === 'returned' && copies === 'replicas' && troubles.some(mayReturn);
   },
 };
 
 /** Returns the hazard that excuses `problem`, `named loss`, or null. */
 export function findExcuse(problem: Problem, circumstances: Circumstances): string | null {
   const { plans } = circumstances;
-  const paths = pathsOf(problem.attempts).map((path) => `/${path}`);
+  // The removal of an old name excuses nothing.
+  const { names, possibleNames } = expectationOf(problem.attempts);
+  const paths = (names.length > 0 ? names : possibleNames).map((path) => `/${path}`);
   if (plans.some(({ losses }) => losses.some((name) => paths.some((path) => name.endsWith(path)))))
     return 'named loss';
   const excuse = Object.entries(hazards).find(([code, applies]) =>
