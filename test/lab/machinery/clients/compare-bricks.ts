@@ -67,6 +67,8 @@ function valuesOf(aspect: string, copies: readonly Record<string, string>[], kin
   const values = copies.map((copy) => copy[aspect]);
   // A heal does not write the size of an empty file.
   if (aspect === 'trusted.ec.size') return values.map((value) => BigInt(value ?? 0));
+  // A link file has no content, and its next lookup heals it.
+  if (aspect === 'trusted.ec.version' && copies.every((copy) => copy.kind?.startsWith('f 1000 '))) return [];
   if (kind === 'arbiter' && (aspect === 'content' || aspect === 'size')) return values.slice(0, -1);
   return kind === 'disperse' && aspect === 'content' ? [] : values;
 }
