@@ -65,10 +65,10 @@ export async function compareBricks(bricks: readonly PlacedBrick[], kind: SetKin
 
 function valuesOf(aspect: string, copies: readonly Record<string, string>[], kind: SetKind): unknown[] {
   const values = copies.map((copy) => copy[aspect]);
-  // A heal does not write the size of an empty file.
-  if (aspect === 'trusted.ec.size') return values.map((value) => BigInt(value ?? 0));
   // A link file has no content, and its next lookup heals it.
   if (aspect === 'trusted.ec.version' && copies.every((copy) => copy.kind?.startsWith('f 1000 '))) return [];
+  // A heal does not write a size or a version of zero, and GlusterFS reads a missing one as zero.
+  if (aspect.startsWith('trusted.ec.')) return values.map((value) => BigInt(value ?? 0));
   if (kind === 'arbiter' && (aspect === 'content' || aspect === 'size')) return values.slice(0, -1);
   return kind === 'disperse' && aspect === 'content' ? [] : values;
 }
