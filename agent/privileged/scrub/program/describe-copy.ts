@@ -4,6 +4,7 @@ import { constants } from 'node:fs';
 import type { ScrubCopy } from '../../../../shared/model/report/scrub.ts';
 import { type Entry, isFile, isLinkFile } from '../../reader/entry.ts';
 import { asUuid } from '../../reader/handles.ts';
+import { isShort } from './find-aspects.ts';
 import type { Look } from './judge-name.ts';
 
 /** Each server has its own labels and seals. */
@@ -16,10 +17,12 @@ export const listedAttributes = new RegExp(
 /** In place of the fields of a line: its content, or the entry itself, could not be read. */
 export const [unreadContent, unlisted] = ['?', '!'];
 
-/** The last field is what an arbiter lacks. */
-export function lineOf(entry: Entry, whole: string): string {
-  const { mode, uid, gid, size } = entry.status;
-  const rest = `${attributesOf(entry)}/${versionOf(entry)}/${isFile(entry) ? size : 0}:${whole}`;
+/** The last field is what an arbiter lacks. A short fragment counts as unread, so that equal lines do not prove it. */
+export function lineOf(entry: Entry, whole: string, neededFragments: number): string {
+  const { mode, uid, gid } = entry.status;
+  const [version, size] = [versionOf(entry), isFile(entry) ? entry.status.size : 0];
+  const doubt = isShort({ size, version }, neededFragments) ? `/${unreadContent}` : '';
+  const rest = `${attributesOf(entry)}/${version}/${size}:${whole}${doubt}`;
   return `${entry.name}/${entry.gfid ?? ''}/${mode}/${uid}/${gid}/${rest}`;
 }
 

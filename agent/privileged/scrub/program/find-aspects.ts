@@ -34,14 +34,22 @@ export function holdsData(position: number, count: number, { hasArbiter }: Shape
   return !hasArbiter || position < count - 1;
 }
 
+/** Whether a fragment lacks bytes of the size in its version. Equal fragments are then no file, as after a power failure of all servers. */
+export function isShort({ size, version }: Pick<ScrubCopy, 'size' | 'version'>, needed: number): boolean {
+  return size * needed < Number.parseInt(version?.slice(32) || '0', 16);
+}
+
 function aspectsAmong(among: readonly number[], copies: Copies, digests: Digests, shape: Shape): Aspect[] {
   // GlusterFS creates and deletes link files at lookups.
   if (among.every((at) => copies[at]?.isLinkFile ?? !copies[at])) return [];
   const holders = among.filter((at) => copies[at]);
   const withData = holders.filter((at) => holdsData(at, copies.length, shape));
+  const isShortAt = (at: number): boolean =>
+    isShort(copies[at] as ScrubCopy, copies.length - shape.redundancy);
   return aspects.filter((aspect) => {
     if (aspect === 'name') return holders.length < among.length;
     if (aspect === 'content') return digests.some((block) => !isBlockEqual(block, withData, shape));
+    if (aspect === 'size' && holders.some(isShortAt)) return true;
     const voters = aspect === 'size' ? withData : holders;
     return new Set(voters.map((at) => comparedOf[aspect](copies[at] as ScrubCopy))).size > 1;
   });

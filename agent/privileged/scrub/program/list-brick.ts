@@ -65,13 +65,14 @@ export function listBrick(task: ScrubTask): Listed | null {
     },
   };
   const readsContent = scope.readsContent && holdsData(scope.position, scope.bricks.length, scope);
+  const neededFragments = scope.bricks.length - scope.redundancy;
 
   function describe(entry: Entry): string {
     if (!readsContent || !isFile(entry) || entry.status.ctimeMs < (scope.since ?? 0))
-      return lineOf(entry, '');
+      return lineOf(entry, '', neededFragments);
     try {
       const whole = readWhole(entry, reading);
-      if (whole !== null) return lineOf(entry, whole);
+      if (whole !== null) return lineOf(entry, whole, neededFragments);
     } catch (error) {
       if (systemCodeOf(error) === null) throw error;
     }

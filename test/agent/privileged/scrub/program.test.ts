@@ -128,6 +128,18 @@ describe.runIf(process.getuid?.() === 0)('a scrub', { timeout: 120_000 }, () => 
     expect(linesOf(bricks.scrub())).toEqual(['/one content [4]', '/version version [3]', '/two content []']);
   });
 
+  test('names equal fragments that are too short for their file, and takes no side with them', () => {
+    const bricks = bricksWith('truncate -s 512 fits longer short two', {
+      redundancy: 1,
+      readsContent: false,
+    });
+    bricks.sh('truncate -s 1024 2/two');
+    for (const [name, size] of Object.entries({ fits: '400', longer: '0', short: '401', two: '800' }))
+      for (const at of [0, 1, 2])
+        bricks.setAttribute(`${at}/${name}`, 'trusted.ec.size', size.padStart(16, '0'));
+    expect(linesOf(bricks.scrub())).toEqual(['/short size []', '/two size []']);
+  });
+
   test('names a shard by its file', () => {
     const gfid = asUuid(gfidOf('image'));
     const handle = `.glusterfs/${gfid.slice(0, 2)}/${gfid.slice(2, 4)}`;
