@@ -11,6 +11,7 @@ import { hasGfid, type MountWork, withMounted, withMounts } from '../file-repair
 import { proveFiles } from '../file-repair/prove-files.ts';
 import { uncoverShards } from '../file-repair/shards.ts';
 import { readGraph } from '../file-repair/volume-graph.ts';
+import type { ClientGraph } from '../gluster/parse-client-graph.ts';
 import { mendDirectoryTimes } from '../heals/directory-times.ts';
 import { problemOfChange, refused, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';
@@ -28,11 +29,14 @@ export const healEntries: Verb<'heal-entries'> = {
     const comparer = createComparer(edges.clock);
     const graph = await readGraph(step.volume, edges, found.volume);
     const mountable = { ...edges, runCommand: withinLimit(edges), graph };
-    const lookups = await withMounts(mountable, (work) =>
-      tryEach(
-        step.paths.map((path) => ({ path })),
-        (entry) => withMounted(shardAt(entry.path) ? graph.distribute : graph.top, entry, work, () => null),
-      ),
+    const lookups = await withMounts(
+      mountable,
+      (work) =>
+        tryEach(
+          step.paths.map((path) => ({ path })),
+          (entry) => withMounted(shardAt(entry.path) ? graph.distribute : graph.top, entry, work, () => null),
+        ),
+      healingArbiters(graph),
     );
     const uncovered = await withMounts(mountable, (work) =>
       tryEach(
@@ -68,6 +72,13 @@ export const healEntries: Verb<'heal-entries'> = {
     };
   },
 };
+
+/** With a quorum, a lookup does not create a name that only the arbiter lacks (afr_lookup_entry_heal). */
+function healingArbiters({ bricks }: ClientGraph): string[] {
+  return bricks.flatMap(({ isArbiter, subvolume }) =>
+    isArbiter ? `--xlator-option=${subvolume}.quorum-type=none` : [],
+  );
+}
 
 async function expectChosen(
   file: ChosenFile,

@@ -95,4 +95,22 @@ describeLab('pending heals', () => {
       expect(await on(1, `tar -xOf /var/backups/mortar/pair/${nameless}.*.tar`)).toBe('x\n');
     });
   }, 600_000);
+
+  test('a file that only the arbiter lacks is created', async () => {
+    const [data, arbiter] = ['/bricks/b1/judged', '/bricks/b1/judged-arbiter'];
+    await on(
+      1,
+      `gluster --mode=script volume create judged replica 3 arbiter 1 gluster1:${data} gluster2:${data} gluster1:${arbiter} force
+      gluster volume start judged; mkdir /mnt/judged; mount -t glusterfs localhost:/judged /mnt/judged
+      mkdir /mnt/judged/d; echo text >/mnt/judged/d/lonely; sleep 2; umount /mnt/judged
+      find ${arbiter}/.glusterfs -samefile ${arbiter}/d/lonely -delete; rm ${arbiter}/d/lonely`,
+    );
+    const mark = `cd ${data}; setfattr -n trusted.afr.judged-client-2 -v 0x000000010000000100000000 d/lonely
+      touch .glusterfs/indices/xattrop/$(find .glusterfs -samefile d/lonely -printf %f)`;
+    for (const server of [1, 2]) await on(server, mark);
+    await poll(() => ask('health')).toContain('judged has 1 entry that cannot heal: /d/lonely');
+    await runRepair(mortar, ['heals-stuck', 'judged']);
+    await poll(() => ask('heals', 'judged')).toBe('No pending heals.\n');
+    await on(1, `test -f ${arbiter}/d/lonely`);
+  }, 600_000);
 });
