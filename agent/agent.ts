@@ -189,6 +189,7 @@ export function createAgent(edges: AgentEdges): Agent {
       inspectsHeals: true,
       refreshesUsage: true,
       watchesCrashes: true,
+      resumesHeals: true,
       ...(edges.boot && { boot: edges.boot }),
       provesExpansions: true,
       ...(portChecks && { portChecks: portChecks.checks() }),

@@ -91,6 +91,7 @@ export const slowLabTests = {
   'lab-waiting': [
     ['lab/clients/slow-mount', 220, 'turn', 'probe-mount mount-connections'],
     ['lab/remedies/pending-heals', 300, 'turn', 'privileged/heals/ redundancy/heals/ stuck-heal heal-entries'],
+    ['lab/remedies/dispersed-heals', 240, 'turn', 'resume-heals level-times choose-times'],
     ['lab/remedies/damaged-disks', 140, 'turn', 'lost-disks disk-replacement release-disk new-disk'],
     ['lab/remedies/dead-disks', 700, 'turn', 'lost-disks dead-disk disk-replacement replace-disk release-disk remount-disk new-disk'],
     ['lab/remedies/glusterd', 240, 'turn', 'glusterd rejoin-pool restore-peers heal-daemon start-daemons verbs/upkeep'],

@@ -90,6 +90,7 @@ test('without bus and privileged process it goes on, and when the bus comes it r
     inspectsHeals: true,
     refreshesUsage: true,
     watchesCrashes: true,
+    resumesHeals: true,
     boot: expect.stringMatching(/^[0-9a-f-]{36} \d+$/),
     sections: {
       filesystems: { kind: 'seen' },

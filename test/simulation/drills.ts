@@ -200,6 +200,7 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'mark-changes': null,
   'approve-heal': null,
   'settle-crash': null,
+  'resume-heals': null,
   'stage-saved': null,
   'restore-saved': null,
   'clear-restore': null,

@@ -30,6 +30,7 @@ import { repairFiles } from './repair-files.ts';
 import { replaceBrick } from './replace-brick.ts';
 import { restartGlusterd } from './restart-glusterd.ts';
 import { restorePeers } from './restore-peers.ts';
+import { resumeHeals } from './resume-heals.ts';
 import { savedVerbs } from './saved.ts';
 import { scrubBrick } from './scrub-brick.ts';
 import { createSession, startSession } from './session.ts';
@@ -91,6 +92,7 @@ export const verbs: { [K in StepKind]: Verb<K> } = {
   'trim-thin-pool': trimThinPool,
   'extend-thin-pool': extendThinPool,
   'mark-directories': markDirectories,
+  'resume-heals': resumeHeals,
   'prove-expansion': proveExpansion,
   ...upkeepVerbs,
   ...savedVerbs,

@@ -23,6 +23,7 @@ import { dueCrashChores } from './heal-crashes.ts';
 import { dueMarks } from './mark-directories.ts';
 import { dueReclaims, withFreeSpace } from './reclaim-space.ts';
 import { duePoolChores } from './relieve-thin-pools.ts';
+import { dueResumptions } from './resume-heals.ts';
 import { dueSnapshots, isReprieved } from './schedule-snapshots.ts';
 import { dueScrubTasks, dueSettlements } from './scrub-bricks.ts';
 import { whyStopped } from './stops.ts';
@@ -39,6 +40,7 @@ const finders: readonly Finder[] = [
   { kinds: ['trim-thin-pool', 'extend-thin-pool'], due: duePoolChores },
   { kinds: ['mark-changes', 'settle-crash'], due: dueCrashChores },
   { kinds: ['reclaim-space'], due: dueReclaims },
+  { kinds: ['resume-heals'], due: dueResumptions },
   { kinds: ['count-waste'], due: dueCounts },
   { kinds: ['take-census'], due: dueCensusTasks },
   { kinds: ['mark-directories'], due: dueMarks },

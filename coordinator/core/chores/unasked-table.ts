@@ -64,6 +64,14 @@ const rows = {
     isGated: true,
     harmless: 'Changes no file',
   },
+  'resume-heals': {
+    by: 'chore',
+    what: 'Resume heals',
+    when: 'Dispersed heals wait',
+    rests: { usual: usualRestMs, unfinished: minuteMs },
+    stoppedBy: ['freeze', 'mode=off'],
+    harmless: 'Changes only times of directories',
+  },
   'reclaim-space': {
     by: 'chore',
     what: 'Free preallocated space',

@@ -11,6 +11,7 @@ type PoolChoreKind = 'trim-thin-pool' | 'extend-thin-pool';
 export type ChoreStep = StepOf<
   | 'mark-changes'
   | 'settle-crash'
+  | 'resume-heals'
   | 'reclaim-space'
   | 'mark-directories'
   | 'create-snapshot'
@@ -50,7 +51,7 @@ export function scrubSubject(server: string, path: string): string {
 }
 
 export function subjectOf(step: ChoreStep): string {
-  if (step.kind === 'mark-changes' || step.kind === 'settle-crash')
+  if (step.kind === 'mark-changes' || step.kind === 'settle-crash' || step.kind === 'resume-heals')
     return `${step.kind} ${step.server}:${step.path}`;
   if ('snapshot' in step) return `${step.kind} ${step.volumeId}`;
   if (step.kind === 'take-census') return `census ${step.server}:${step.path}`;

@@ -164,3 +164,4 @@ export const extendThinPoolRule = serverRule<'extend-thin-pool'>({ limitMs: 240_
 export const reclaimSpaceRule = serverRule<'reclaim-space'>({ limitMs: 30_000 });
 export const trimThinPoolRule = serverRule<'trim-thin-pool'>({ limitMs: 120_000 });
 export const markDirectoriesRule = serverRule<'mark-directories'>({ limitMs: 30_000 });
+export const resumeHealsRule = serverRule<'resume-heals'>({ limitMs: 120_000 });

@@ -62,6 +62,7 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   'take-census': harmless,
   'scrub-brick': harmless,
   'mark-directories': harmless,
+  'resume-heals': harmless,
   'prove-expansion': harmless,
 
   // Files

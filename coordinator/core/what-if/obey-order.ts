@@ -146,6 +146,7 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'trim-thin-pool':
     case 'extend-thin-pool':
     case 'mark-directories':
+    case 'resume-heals':
     case 'mark-changes':
     case 'approve-heal':
     case 'settle-crash':

@@ -30,6 +30,13 @@ export const ExtendThinPool = Type.Object({
   metadataBytes: Type.Integer({ minimum: 1 }),
 });
 
+/** Makes the times of the marked directories of a dispersed brick equal where their heal needs that, and starts an index heal. */
+export const ResumeHeals = Type.Object({
+  kind: Type.Literal('resume-heals'),
+  ...forVolume,
+  path: AbsolutePath,
+});
+
 /** Whether the step runs beside any other. */
 export function hasOwnLane({ kind }: { readonly kind: string }): boolean {
   return kind === 'extend-thin-pool' || kind === 'trim-thin-pool';

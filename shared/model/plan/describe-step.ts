@@ -100,6 +100,8 @@ export function describeStep(step: Step): string {
       return `reclaim the space that XFS has preallocated on ${step.server}:${step.mountPoint}`;
     case 'mark-directories':
       return `mark the directories of ${step.volume} for its first expansion`;
+    case 'resume-heals':
+      return `resume the pending heals of ${step.server}:${step.path}`;
     case 'prove-expansion':
       return `check ${step.volume} and its new bricks through a new mount`;
     case 'count-waste':

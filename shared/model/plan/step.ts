@@ -11,7 +11,7 @@ import { longestOptionValue, optionValue } from '../volume/volume-options.ts';
 import { volumeCounts } from '../volume/volume-type.ts';
 import { AddCopies } from './add-copies.ts';
 import { RecordFiles, TakeCensus, VerifyFiles } from './census-steps.ts';
-import { ExtendThinPool, MarkDirectories, ReclaimSpace, TrimThinPool } from './chore-steps.ts';
+import { ExtendThinPool, MarkDirectories, ReclaimSpace, ResumeHeals, TrimThinPool } from './chore-steps.ts';
 import { DiscardCopies, HealEntries, SaveCopies } from './copy-steps.ts';
 import { crashSteps } from './crash-steps.ts';
 import { FormatDisk, MountDisk, ReleaseDisk } from './disk-steps.ts';
@@ -253,6 +253,7 @@ export const Step = Type.Union([
   TrimThinPool,
   ExtendThinPool,
   MarkDirectories,
+  ResumeHeals,
   ...upkeepSteps,
   ProveExpansion,
   ...savedSteps,

@@ -109,6 +109,8 @@ export const Report = Type.Object({
   scrubsBricks: Type.Optional(Type.Boolean()),
   /** Whether it reports crashes, and knows the steps of plan/crash-steps.ts. Missing for older agents. */
   watchesCrashes: Type.Optional(Type.Boolean()),
+  /** Whether it knows the step `resume-heals`. Missing for older agents. */
+  resumesHeals: Type.Optional(Type.Boolean()),
   /** Changes with each boot of the server. Missing for older agents. */
   boot: Type.Optional(Type.String({ maxLength: 64 })),
   /** Whether it answers inquiries about pending heals. Missing in reports of older agents. */

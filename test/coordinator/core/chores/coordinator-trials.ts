@@ -24,7 +24,7 @@ import { type PoolSpec, withThinPools } from '../../../support/clusters/thin-poo
 import { onVolumes, snapshotFrom } from '../../../support/clusters/volume-snapshots.ts';
 import { cluster, uneven } from '../../../support/plans/decided-growth.ts';
 import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
-import { bricksOn } from '../../../support/plans/replacement-cases.ts';
+import { bricksOn, healthy } from '../../../support/plans/replacement-cases.ts';
 import { difference, scrubbed, scrubResult } from '../../../support/reports/scrub-results.ts';
 import { gluster } from '../../../support/reports/section-changes.ts';
 
@@ -118,6 +118,12 @@ function compared(...differences: ReturnType<typeof difference>[]): Scene {
   return (spec) => ({ ...marked(spec), scrubs: withScrubs(before.scrubs, ofCrash) });
 }
 
+function awaitingHeal(...changes: Change[]): Scene {
+  const marks = bricks('gluster1', { pendingHeals: 2, lingeringHeals: 2 });
+  const dispersed = withVolume(healthy, { kind: 'disperse', members: 3, redundancy: 1 });
+  return scene(dispersed, (report) => ({ ...report, resumesHeals: true }), marks, ...changes);
+}
+
 export const coordinatorTrials = {
   'mark-changes': {
     step: 'mark-changes',
@@ -134,6 +140,15 @@ export const coordinatorTrials = {
     harmful: {
       'no comparison': crashed(markedOn('gluster1', ['gluster2'])),
       'a difference': compared(difference('/a')),
+    },
+  },
+  'resume-heals': {
+    step: 'resume-heals',
+    due: awaitingHeal(),
+    harmful: {
+      'a brick that is down': awaitingHeal(bricks('gluster2', { isUp: false })),
+      'files that are only being written': awaitingHeal(bricks('gluster1', { lingeringHeals: 0 })),
+      'an older agent': awaitingHeal((report) => ({ ...report, resumesHeals: false })),
     },
   },
   'reclaim-space': {
