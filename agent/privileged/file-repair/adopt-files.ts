@@ -16,7 +16,7 @@ import { createComparer } from './compare-copies.ts';
 import { dropLinks } from './copied-links.ts';
 import { copyIn } from './copy-in.ts';
 import { conclude, isPending, leave, tryEach, type WholeWork, withCopy } from './file-work.ts';
-import { type MountWork, withMounted, withMounts } from './fresh-mounts.ts';
+import { type MountWork, withMounted, withMounts, withoutQuorum } from './fresh-mounts.ts';
 import { proveCopies } from './heal-copies.ts';
 import { proveFiles } from './prove-files.ts';
 import { partsAt } from './volume-graph.ts';
@@ -38,8 +38,7 @@ export async function adoptFiles(work: Work): Promise<Applied> {
   const comparer = createComparer(clock);
   const endsAt = clock.elapsed() + patienceMs;
   const spent = new Set<string>();
-  // With a quorum, a lookup does not create a name that most bricks have.
-  const options = step.holders ? [`--xlator-option=${own.subvolume}.quorum-type=none`] : [];
+  const options = step.holders ? [withoutQuorum(own.subvolume)] : [];
   const files = step.holders ? await leftByJoin(work) : step.files;
   const { results: tops, problems } = await withMounts(
     work,

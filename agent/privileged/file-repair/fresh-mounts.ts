@@ -83,6 +83,11 @@ export async function withMounts<Edges extends MountEdges, T>(
   }
 }
 
+/** The option of a mount whose lookups create each missing name. With a quorum they skip one that most bricks have (afr_lookup_entry_heal). */
+export function withoutQuorum(subvolume: string): string {
+  return `--xlator-option=${subvolume}.quorum-type=none`;
+}
+
 /** As `withEntry`, in a part of the volume. Without a path, the entry is found by its gfid. */
 export async function withMounted<T>(
   part: string,

@@ -21,7 +21,7 @@ import {
   type WholeWork,
   withCopy,
 } from './file-work.ts';
-import { type MountWork, withMounted, withMounts } from './fresh-mounts.ts';
+import { type MountWork, withMounted, withMounts, withoutQuorum } from './fresh-mounts.ts';
 import { findMislisted, proveFiles } from './prove-files.ts';
 import { partsAt, runOnPart } from './volume-graph.ts';
 
@@ -41,14 +41,13 @@ export async function healCopies(work: WholeWork & StepEdges): Promise<Applied> 
   const names = new Set<string>();
   for (const file of step.files)
     for (const name of (await withCopy(file, work, namesToHeal)) ?? []) names.add(name);
-  // With a quorum, a lookup does not create a name that only the arbiter lacks.
-  const withoutQuorum = healed.isArbiter ? [`--xlator-option=${subvolume}.quorum-type=none`] : [];
+  const options = healed.isArbiter ? [withoutQuorum(subvolume)] : [];
   let paths = [...names];
   const endsAt = clock.elapsed() + patienceMs;
   while (paths.length > 0) {
     // The directories may have been deleted with the files.
     const entries = await entriesAt([...new Set(paths.flatMap(withParents))], work);
-    await runOnPart(subvolume, lookUp, [[rootGfid], ...entries], work, withoutQuorum);
+    await runOnPart(subvolume, lookUp, [[rootGfid], ...entries], work, options);
     const problem = await problemOfChange(['volume', 'heal', step.volume], work);
     await wait(clock, pauseMs);
     paths = await findUnhealed(paths, client, work);

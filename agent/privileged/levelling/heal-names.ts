@@ -13,7 +13,7 @@ import { isLinkFile } from '../entries/entry-parts.ts';
 import { withEntry } from '../entries/open-entry.ts';
 import { type Comparer, createComparer } from '../file-repair/compare-copies.ts';
 import { leave, tryEach } from '../file-repair/file-work.ts';
-import { withMounted, withMounts } from '../file-repair/fresh-mounts.ts';
+import { withMounted, withMounts, withoutQuorum } from '../file-repair/fresh-mounts.ts';
 import { partsAt } from '../file-repair/volume-graph.ts';
 import type { GraphBrick } from '../gluster/parse-client-graph.ts';
 import { type Applied, problemOfChange } from '../verbs/verb.ts';
@@ -162,8 +162,7 @@ async function namesIn(
 /** Errors show in the comparison that follows. A dispersed set heals an entry when it is asked for the attribute. */
 async function lookUp(names: readonly KeptName[], work: LevelWork): Promise<void> {
   const { subvolume } = partsAt(work.graph, work.step.position);
-  // With a quorum, a lookup does not create a name that most bricks have.
-  const options = work.isDispersed ? [] : [`--xlator-option=${subvolume}.quorum-type=none`];
+  const options = work.isDispersed ? [] : [withoutQuorum(subvolume)];
   await withMounts(
     work.unmounted,
     async ({ rootOf }) => {

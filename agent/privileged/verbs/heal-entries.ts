@@ -7,11 +7,16 @@ import { describeEntry } from '../../../shared/model/report/heal-entries.ts';
 import { realSizeOf } from '../entries/entry-parts.ts';
 import { type Comparer, createComparer } from '../file-repair/compare-copies.ts';
 import { type BrickCopy, leave, tryEach, withinLimit } from '../file-repair/file-work.ts';
-import { hasGfid, type MountWork, withMounted, withMounts } from '../file-repair/fresh-mounts.ts';
+import {
+  hasGfid,
+  type MountWork,
+  withMounted,
+  withMounts,
+  withoutQuorum,
+} from '../file-repair/fresh-mounts.ts';
 import { proveFiles } from '../file-repair/prove-files.ts';
 import { uncoverShards } from '../file-repair/shards.ts';
 import { readGraph } from '../file-repair/volume-graph.ts';
-import type { ClientGraph } from '../gluster/parse-client-graph.ts';
 import { mendDirectoryTimes } from '../heals/directory-times.ts';
 import { problemOfChange, refused, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';
@@ -36,7 +41,7 @@ export const healEntries: Verb<'heal-entries'> = {
           step.paths.map((path) => ({ path })),
           (entry) => withMounted(shardAt(entry.path) ? graph.distribute : graph.top, entry, work, () => null),
         ),
-      healingArbiters(graph),
+      graph.bricks.flatMap(({ isArbiter, subvolume }) => (isArbiter ? withoutQuorum(subvolume) : [])),
     );
     const uncovered = await withMounts(mountable, (work) =>
       tryEach(
@@ -72,13 +77,6 @@ export const healEntries: Verb<'heal-entries'> = {
     };
   },
 };
-
-/** With a quorum, a lookup does not create a name that only the arbiter lacks (afr_lookup_entry_heal). */
-function healingArbiters({ bricks }: ClientGraph): string[] {
-  return bricks.flatMap(({ isArbiter, subvolume }) =>
-    isArbiter ? `--xlator-option=${subvolume}.quorum-type=none` : [],
-  );
-}
 
 async function expectChosen(
   file: ChosenFile,
