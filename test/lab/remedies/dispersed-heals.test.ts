@@ -80,10 +80,10 @@ for (const distribution of triedDistributions()) {
         '--keep',
         'gluster1,gluster2',
         '--discard',
-        '/short',
+        '/',
       ]);
       expect(isDone, `${preview}\n${ending}`).toBe(true);
-      expect(preview).toMatch(/loses .*\/short|\/short.* loses/);
+      expect(preview).toMatch(/Risks:.*\/short/s);
       expect(await awaitVerdict(mortar, volume)).toMatchObject({ verdict: 'equal' });
       await expectIntact(() => on(3, `${mountAgain(volume)}; fill text 8192 | cmp - short`));
     });
