@@ -1,20 +1,23 @@
-// Generates the table of the guide's page of figures from the baseline. The text outside of its markers is written by hand.
+// Generates the tables of the guide's page of figures from the baseline and the endurance runs. The text outside of their markers is written by hand.
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Figure } from './baseline.ts';
+import { baselinePath, type Figure, parseBaseline } from './baseline.ts';
+import { readRuns, runsTable } from './endurance-runs.ts';
 import { type ShownFigure, shownFigures } from './shown-figures.ts';
 
 export const figuresPagePath = join(import.meta.dirname, '../../packaging/documentation/guide/figures.md');
 
-const betweenMarkers = /(?<=<!-- figures -->\n).*(?=<!-- \/figures -->)/s;
+const betweenMarkers = (name: string): RegExp =>
+  new RegExp(`(?<=<!-- ${name} -->\n).*(?=<!-- /${name} -->)`, 's');
 const head = ['figure', 'Mortar', 'reference', 'command', 'hardware'];
 
-export async function writeFiguresPage(baseline: readonly Figure[]): Promise<void> {
-  const page = await readFile(figuresPagePath, 'utf8');
-  await writeFile(
-    figuresPagePath,
-    page.replace(betweenMarkers, () => figuresTable(baseline, shownFigures)),
-  );
+export async function writeFiguresPage(): Promise<void> {
+  const baseline = parseBaseline(await readFile(baselinePath, 'utf8'));
+  const runs = await readRuns();
+  const page = (await readFile(figuresPagePath, 'utf8'))
+    .replace(betweenMarkers('endurance'), () => runsTable(runs))
+    .replace(betweenMarkers('figures'), () => figuresTable(baseline, shownFigures));
+  await writeFile(figuresPagePath, page);
 }
 
 /** Returns the table with a legend of the hardware. Throws an Error if the baseline lacks a figure. */

@@ -79,7 +79,7 @@ if (isCheck && isRecording) {
 
 const baseline = parseBaseline(await readFile(baselinePath, 'utf8'));
 if (isGuideOnly) {
-  await writeFiguresPage(baseline);
+  await writeFiguresPage();
   process.exit(0);
 }
 
@@ -108,7 +108,7 @@ if (isRecording) {
   const hardware = `${availableParallelism()} × ${cpus()[0]?.model.trim()}`;
   const recorded = recordFigures(baseline, results, hardware);
   await writeFile(baselinePath, formatBaseline(recorded));
-  await writeFiguresPage(recorded);
+  await writeFiguresPage();
 }
 const worse = isCheck ? worseFigures(baseline, results) : [];
 for (const sentence of [...worse, ...unmeasured]) process.stdout.write(`${sentence}\n`);

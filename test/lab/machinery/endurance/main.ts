@@ -2,6 +2,8 @@
 import { once } from 'node:events';
 import { parseArgs } from 'node:util';
 import { describeError } from '../../../../shared/lib/errors.ts';
+import { passed, recordRun } from '../../../bench/endurance-runs.ts';
+import { writeFiguresPage } from '../../../bench/figures-page.ts';
 import type { Lab } from '../lab.ts';
 import { endure, type Result } from './endure.ts';
 import { faultNames } from './faults.ts';
@@ -14,7 +16,8 @@ const usage = `npm run endure -- [OPTIONS]
   --minutes M    how long faults strike; the recovery follows (20)
   --fault NAME   only these faults; repeatable: ${faultNames.join(', ')}
   --plant NAME   builds Mortar with a bug that the run must find: ${bugNames.join(', ')}
-  --keep         keeps the servers of a failed run until Ctrl-C`;
+  --keep         keeps the servers of a failed run until Ctrl-C
+  --record       writes the result into test/bench/endurance.tsv and the guide`;
 
 const say = (text: string): void => void process.stdout.write(`${text}\n`);
 
@@ -24,8 +27,10 @@ else {
   const [seed, minutes] = [wholeNumber('seed'), wholeNumber('minutes')];
   const faults = values.fault?.map((name) => oneOf('fault', faultNames, name));
   const bug = values.plant === undefined ? undefined : plantedBugs[oneOf('plant', bugNames, values.plant)];
+  if (values.record && (faults || bug)) refuse('--record needs a run with all faults, and without --plant');
   const result = await endure({ seed, minutes, faults, bug, say, onFailure: values.keep ? keep : undefined });
   say(`seed ${seed}: ${describeResult(result)}`);
+  if (values.record) await record(seed, result);
   if (result.failure !== null) process.exitCode = 1;
 }
 
@@ -36,6 +41,7 @@ function readOptions() {
     fault: { type: 'string', multiple: true },
     plant: { type: 'string' },
     keep: { type: 'boolean', default: false },
+    record: { type: 'boolean', default: false },
     help: { type: 'boolean', default: false },
   } as const;
   try {
@@ -50,6 +56,11 @@ async function keep({ name }: Lab): Promise<void> {
   const alive = setInterval(() => undefined, 60_000);
   await once(process, 'SIGINT');
   clearInterval(alive);
+}
+
+async function record(seed: number, { failure, excuses, ...counts }: Result): Promise<void> {
+  await recordRun({ seed, ...counts, excused: excuses.length, result: failure ?? passed });
+  await writeFiguresPage();
 }
 
 function describeResult({ failure, excuses, ...counts }: Result): string {
