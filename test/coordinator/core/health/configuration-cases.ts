@@ -3,6 +3,7 @@
 
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { contentFor } from '../../../../coordinator/core/configuration/compile-bundles.ts';
+import { version as agentVersion } from '../../../../shared/lib/version.ts';
 import type {
   ConfigurationState,
   FirewallState,
@@ -186,7 +187,7 @@ export const configurationCases: [string, () => [string, string, string][], [str
     names.map((name) => [
       'configuration-refused',
       name,
-      `Mortar’s table of nftables on ${name} cannot be written: its agent, 0.2.0, does not support this part`,
+      `Mortar’s table of nftables on ${name} cannot be written: its agent, ${agentVersion}, does not support this part`,
     ]),
   ],
   [
