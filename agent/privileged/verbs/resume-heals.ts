@@ -1,10 +1,12 @@
-// Removes what keeps the directories of a dispersed set from healing, and starts an index heal.
+// Starts an index heal. On a dispersed brick, it first removes what keeps directories from healing.
 import { counted } from '../../../shared/lib/counted.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
 import { readGraph } from '../file-repair/volume-graph.ts';
 import { partnersOf } from '../gluster/parse-client-graph.ts';
+import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { levelTimes } from '../heals/level-times.ts';
 import { readStore } from '../read-store.ts';
-import { problemOfChange, refused, type Verb } from './verb.ts';
+import { problemOfChange, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';
 
 export const resumeHeals: Verb<'resume-heals'> = {
@@ -13,21 +15,21 @@ export const resumeHeals: Verb<'resume-heals'> = {
   async apply(step, edges) {
     const found = await volumeOfStep(step, edges);
     if (!found.ok) return refused(found.sentence);
-    const { volume } = found;
-    const { name, status, bricks, disperseCount, redundancyCount } = volume;
-    const { uuid } = await readStore(edges, edges.storeDirectory);
-    const graph = await readGraph(name, edges, volume);
-    const own =
-      graph.bricks[bricks.findIndex(({ hostUuid, path }) => hostUuid === uuid && path === step.path)];
-    if (own === undefined || disperseCount === 0 || status !== 'started')
-      return refused(`${step.path} is no brick of a started dispersed volume ${name}`);
-    const set = {
-      path: step.path,
-      bricks: [own, ...partnersOf(graph, own)],
-      needed: disperseCount - redundancyCount,
-    };
-    const levelled = await levelTimes(set, { ...edges, graph });
-    const message = `corrected the times of ${counted(levelled, 'copy', 'copies')}, and started an index heal of ${name}`;
-    return (await problemOfChange(['volume', 'heal', name], edges)) ?? { kind: 'applied', message };
+    const { name, status, disperseCount } = found.volume;
+    if (status !== 'started') return refused(`${name} is not started`);
+    const levelled = disperseCount > 0 ? await levelBrick(step.path, found.volume, edges) : 0;
+    const times = levelled > 0 ? `corrected the times of ${counted(levelled, 'copy', 'copies')}, and ` : '';
+    const message = `${times}started an index heal of ${name}`;
+    return (await problemOfChange(['volume', 'heal', name], edges)) ?? { kind: 'begun', message };
   },
 };
+
+async function levelBrick(path: string, volume: VolumeInfo, edges: StepEdges): Promise<number> {
+  const { name, bricks, disperseCount, redundancyCount } = volume;
+  const { uuid } = await readStore(edges, edges.storeDirectory);
+  const graph = await readGraph(name, edges, volume);
+  const own = graph.bricks[bricks.findIndex((each) => each.hostUuid === uuid && each.path === path)];
+  if (own === undefined) throw new MortarError('order-refused', `${path} is no brick of ${name}`);
+  const set = { path, bricks: [own, ...partnersOf(graph, own)], needed: disperseCount - redundancyCount };
+  return levelTimes(set, { ...edges, graph });
+}

@@ -67,7 +67,7 @@ const rows = {
   'resume-heals': {
     by: 'chore',
     what: 'Resume heals',
-    when: 'Dispersed heals wait',
+    when: 'Dispersed or requested heals wait',
     rests: { usual: usualRestMs, unfinished: minuteMs },
     stoppedBy: ['freeze', 'mode=off'],
     harmless: 'Changes only times of directories',

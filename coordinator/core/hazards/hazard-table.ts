@@ -16,6 +16,7 @@ import { filesDuplicatedInCrash } from './files-duplicated-in-crash.ts';
 import { filesHalfMoved } from './files-half-moved.ts';
 import { filesHidden } from './files-hidden.ts';
 import { filesLostInCrash } from './files-lost-in-crash.ts';
+import { fragmentsTorn } from './fragments-torn.ts';
 import { hardLinksLost } from './hard-links-lost.ts';
 import type { Hazard } from './hazard.ts';
 import { healsNeverEnd } from './heals-never-end.ts';
@@ -63,6 +64,7 @@ export const hazardTable: readonly Hazard[] = [
   namesReturn,
   sizesOutdated,
   healsNeverEnd,
+  fragmentsTorn,
   rootAttributesLost,
   directoriesReset,
   filesHalfMoved,

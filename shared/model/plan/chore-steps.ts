@@ -30,7 +30,7 @@ export const ExtendThinPool = Type.Object({
   metadataBytes: Type.Integer({ minimum: 1 }),
 });
 
-/** Makes the times of the marked directories of a dispersed brick equal where their heal needs that, and starts an index heal. */
+/** Starts an index heal. On a dispersed brick, it first makes the times of marked directories equal where their heal needs that. */
 export const ResumeHeals = Type.Object({
   kind: Type.Literal('resume-heals'),
   ...forVolume,

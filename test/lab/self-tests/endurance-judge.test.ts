@@ -110,6 +110,7 @@ const links = [made(200, link), made(201, remove), made(202, { kind: 'rename', p
 const outages = (count: number, from = 200_000) => [{ from, to: Infinity, outages: count }];
 const [deleted, appended] = [[made(201, remove)], [made(201, append)]];
 const fragments = { copies: 'fragments', troubles: outages(1), hasPassed: true };
+const filled = { ...fragments, troubles: [{ ...outages(1)[0], hasFullDisk: true }] };
 
 test.each<[string, Problem['kind'], Attempt[], object, string | null]>([
   ['two links in an outage', 'returned', links, { troubles: outages(1) }, 'names-return'],
@@ -123,6 +124,9 @@ test.each<[string, Problem['kind'], Attempt[], object, string | null]>([
   ['short fragments without an outage', 'short', appended, { ...fragments, troubles: [] }, null],
   ['short replicas', 'short', appended, { ...fragments, copies: 'replicas' }, null],
   ['wrong fragments', 'wrong', appended, fragments, null],
+  ['wrong fragments on a full disk', 'wrong', appended, filled, 'fragments-torn'],
+  ['older fragments on a full disk', 'wrong', [], filled, null],
+  ['wrong replicas on a full disk', 'wrong', appended, { ...filled, copies: 'replicas' }, null],
 ])('the excuse without a plan for %s', (_, kind, attempts, circumstances, excuse) => {
   const problem = { kind, path: 'd/a', sentence: '', attempts: [created, ...attempts] };
   expect(findExcuse(problem, { ...calm, ...circumstances })).toBe(excuse);

@@ -91,5 +91,6 @@ export const passingCases: Record<string, HazardCase> = {
   'hard links that are removed in an outage': { of: 'names-return', appears: {} },
   'a listing before a heal': { of: 'sizes-outdated', appears: {} },
   'a crash of several fragments': { of: 'heals-never-end', appears: {} },
+  'a heal onto a full disk': { of: 'fragments-torn', appears: {} },
   'a lookup that races with a create': { of: 'lookups-hang', appears: {} },
 };

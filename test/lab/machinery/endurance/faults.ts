@@ -81,7 +81,8 @@ export const faults = {
   'full-root': {
     weight: 2,
     isOutage: true,
-    async strike({ last }, victim) {
+    async strike({ last, noteFullRoot }, victim) {
+      noteFullRoot();
       await victim.sh(`fallocate --length $(($(df --output=avail -B1 / | tail -n 1) + 1)) /full || true
         cat /dev/zero >>/full 2>/dev/null || true`);
       await last(`the root of ${victim.name} is full`);

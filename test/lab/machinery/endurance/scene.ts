@@ -70,6 +70,9 @@ export function createScene(parts: {
     countOutage(): void {
       trouble.outages += 1;
     },
+    noteFullRoot(): void {
+      trouble.hasFullDisk ||= cluster.site.layout.bricks !== 'disks';
+    },
     faultCount: (): number => faultCount,
     isWhole: (): boolean => isWhole && unscrubbed.size === 0,
 

@@ -19,6 +19,8 @@ export interface Trouble {
   to: number;
   /** How often bricks were down or cut off. */
   outages: number;
+  /** Whether a disk with bricks was filled. */
+  hasFullDisk?: boolean;
 }
 
 export interface Circumstances {
@@ -41,7 +43,7 @@ function missedIn({ from, to, outages }: Trouble, attempts: readonly Attempt[]):
   );
 }
 
-/** By the codes in the guide's table of hazards. A rule gets only the plans that have named its code. The last two need an outage instead. */
+/** By the codes in the guide's table of hazards. A rule gets only the plans that have named its code. The last three need an outage instead. */
 const hazards: Readonly<Record<string, (problem: Problem, circumstances: Circumstances) => boolean>> = {
   'files-lost-in-crash': ({ kind }, { plans, cuts }) =>
     kind !== 'returned' && plans.some((plan) => wasCut(plan, cuts)),
@@ -59,6 +61,10 @@ const hazards: Readonly<Record<string, (problem: Problem, circumstances: Circums
     copies === 'fragments' &&
     hasPassed &&
     troubles.some((trouble) => missedIn(trouble, attempts).length > 0),
+  'fragments-torn': ({ kind, attempts }, { copies, troubles }) =>
+    kind === 'wrong' &&
+    copies === 'fragments' &&
+    troubles.some((trouble) => trouble.hasFullDisk && missedIn(trouble, attempts).length > 0),
   'names-return': ({ kind, attempts }, { copies, troubles }) => {
     const isLinked = attempts.some(({ change }) => change.kind === 'link');
     const mayReturn = (trouble: Trouble): boolean => {

@@ -1,0 +1,48 @@
+// When a heal is requested again. law-15.test.ts has the stops.
+import { expect, test } from 'vitest';
+import { dueResumptions } from '../../../../coordinator/core/chores/resume-heals.ts';
+import { subjectOf } from '../../../../coordinator/core/cluster/chore.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
+import { bricksOn, data, replica } from '../../../support/plans/replacement-cases.ts';
+
+const { change: marked } = bricksOn('gluster1', { pendingHeals: 2, lingeringHeals: 2 });
+
+function waiting(shape = {}, third = data) {
+  const { servers, volumes } = replica({ ...alikeServers(2, data), gluster3: third });
+  return buildState(
+    { servers, volumes: { vol1: { ...volumes.vol1, ...shape } } },
+    { change: (report) => ({ ...marked(report), resumesHeals: true }) },
+  );
+}
+
+const dispersed = { kind: 'disperse', redundancy: 1 };
+const due = (state, chores = new Map()) => dueResumptions(state, viewCluster(state, morning), chores);
+
+test('a dispersed brick with old marks gets the order, unless a disk of the volume is full', () => {
+  expect(due(waiting(dispersed))).toMatchObject([{ server: 'gluster1', path: '/bricks/b1/vol1-1' }]);
+  expect(due(waiting(dispersed, { b1: { freePercent: 0 } }))).toEqual([]);
+});
+
+test('replicas get it only while a repair awaits its end', () => {
+  const state = waiting();
+  const record = approveRepair(state, previewRepair(state, 'heals-waiting', 'vol1'));
+  const withSteps = (status) => {
+    const steps = record.steps.map((step) => ({ ...step, status }));
+    return { ...state, plans: new Map([[record.plan.id, { ...record, steps }]]) };
+  };
+  expect([state, withSteps('pending'), withSteps('done')].map((each) => due(each).length)).toEqual([0, 0, 1]);
+});
+
+test.each([
+  [0, 59, 0],
+  [2, 60, 1],
+  [3, 299, 0],
+  [3, 300, 1],
+])('after %i repetitions and %i s, %i orders are due', (streak, seconds, count) => {
+  const state = waiting(dispersed);
+  const [step] = due(state);
+  const last = { order: { step, issuedAt: morning - seconds * 1000 }, outcome: { kind: 'done' }, streak };
+  expect(due(state, new Map([[subjectOf(step), last]]))).toHaveLength(count);
+});
