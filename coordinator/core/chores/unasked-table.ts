@@ -67,10 +67,10 @@ const rows = {
   'resume-heals': {
     by: 'chore',
     what: 'Resume heals',
-    when: 'Dispersed or requested heals wait',
+    when: 'Dispersed or requested ones wait',
     rests: { usual: usualRestMs, unfinished: minuteMs },
     stoppedBy: ['freeze', 'mode=off'],
-    harmless: 'Changes only times of directories',
+    harmless: 'Sets only directory times',
   },
   'reclaim-space': {
     by: 'chore',
@@ -101,11 +101,11 @@ const rows = {
   'mark-directories': {
     by: 'chore',
     what: 'Mark directories',
-    when: 'A volume has one subvolume',
+    when: 'There is one subvolume',
     rests: { usual: dayMs, unfinished: usualRestMs, failed: hourMs },
     stoppedBy: unlessAuto,
     isGated: true,
-    harmless: 'Sets only an internal attribute',
+    harmless: 'Sets only internal attributes',
   },
   'create-snapshot': {
     by: 'chore',
@@ -181,8 +181,8 @@ const rows = {
   },
   'restart-crashed': {
     by: 'plan',
-    what: 'Restart a brick or self-heal daemon',
-    when: 'It has crashed',
+    what: 'Restart bricks, self-heal daemons',
+    when: 'They crashed',
     rests: '3 a day',
     stoppedBy: unlessAuto,
     harmless: 'Never a stopped brick',
@@ -190,7 +190,7 @@ const rows = {
   'renew-task': {
     by: 'plan',
     what: 'Fix the layout',
-    when: 'That has caused `get-state-fails`',
+    when: 'That caused `get-state-fails`',
     rests: { failed: dayMs },
     stoppedBy: ['freeze', 'maintenance'],
     harmless: 'Only without risks',
@@ -198,7 +198,7 @@ const rows = {
   'restore-option': {
     by: 'plan',
     what: 'Restore an option',
-    when: 'A failed plan has left it',
+    when: 'A failed plan left it',
     rests: { failed: dayMs },
     stoppedBy: ['freeze', 'maintenance'],
     harmless: 'That plan had the step',
@@ -206,7 +206,7 @@ const rows = {
   'keep-declared': {
     by: 'plan',
     what: 'Restore what is declared',
-    when: 'The cluster differs, unless `drift` allows it',
+    when: 'It differs, unless `drift` allows it',
     rests: 'until `mortar apply` if failed',
     stoppedBy: ['freeze', 'maintenance'],
     harmless: 'Asks before clients lose access or space',
@@ -234,7 +234,7 @@ const rows = {
     when: 'It has ended, or lacks a layout',
     rests: '5s or more',
     stoppedBy: [],
-    harmless: 'Its clients get errors already',
+    harmless: 'Clients get errors already',
   },
   'mount-late-disk': {
     by: 'agent',
@@ -247,7 +247,7 @@ const rows = {
   'restore-directories': {
     by: 'agent',
     what: 'Restore permissions',
-    when: 'An expansion has reset them',
+    when: 'An expansion reset them',
     rests: '10s',
     stoppedBy: [],
     harmless: '[Keeps the changes of clients](risks.md#permissions)',

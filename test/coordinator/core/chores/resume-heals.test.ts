@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { dueResumptions } from '../../../../coordinator/core/chores/resume-heals.ts';
 import { subjectOf } from '../../../../coordinator/core/cluster/chore.ts';
+import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
@@ -13,12 +14,12 @@ function waiting(shape = {}, third = data) {
   const { servers, volumes } = replica({ ...alikeServers(2, data), gluster3: third });
   return buildState(
     { servers, volumes: { vol1: { ...volumes.vol1, ...shape } } },
-    { change: (report) => ({ ...marked(report), resumesHeals: true }) },
+    { change: (report) => ({ ...marked!(report), resumesHeals: true }) },
   );
 }
 
 const dispersed = { kind: 'disperse', redundancy: 1 };
-const due = (state, chores = new Map()) => dueResumptions(state, viewCluster(state, morning), chores);
+const due = (state: State, chores = new Map()) => dueResumptions(state, viewCluster(state, morning), chores);
 
 test('a dispersed brick with old marks gets the order, unless a disk of the volume is full', () => {
   expect(due(waiting(dispersed))).toMatchObject([{ server: 'gluster1', path: '/bricks/b1/vol1-1' }]);
@@ -28,7 +29,7 @@ test('a dispersed brick with old marks gets the order, unless a disk of the volu
 test('replicas get it only while a repair awaits its end', () => {
   const state = waiting();
   const record = approveRepair(state, previewRepair(state, 'heals-waiting', 'vol1'));
-  const withSteps = (status) => {
+  const withSteps = (status: 'pending' | 'done') => {
     const steps = record.steps.map((step) => ({ ...step, status }));
     return { ...state, plans: new Map([[record.plan.id, { ...record, steps }]]) };
   };
@@ -42,7 +43,7 @@ test.each([
   [3, 300, 1],
 ])('after %i repetitions and %i s, %i orders are due', (streak, seconds, count) => {
   const state = waiting(dispersed);
-  const [step] = due(state);
+  const step = due(state)[0]!;
   const last = { order: { step, issuedAt: morning - seconds * 1000 }, outcome: { kind: 'done' }, streak };
   expect(due(state, new Map([[subjectOf(step), last]]))).toHaveLength(count);
 });
