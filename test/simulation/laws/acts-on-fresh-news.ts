@@ -92,6 +92,7 @@ const localKinds: ReadonlySet<StepKind> = new Set([
   'heal',
   'force-start',
   'request-heal',
+  'resume-heals',
   'check-emptied',
   'take-census',
   'scrub-brick',

@@ -29,11 +29,11 @@ test('a dispersed brick with old marks gets the order, unless a disk of the volu
 test('replicas get it only while a repair awaits its end', () => {
   const state = waiting();
   const record = approveRepair(state, previewRepair(state, 'heals-waiting', 'vol1'));
-  const withSteps = (status: 'pending' | 'done') => {
+  const withSteps = (status: 'waiting' | 'done') => {
     const steps = record.steps.map((step) => ({ ...step, status }));
     return { ...state, plans: new Map([[record.plan.id, { ...record, steps }]]) };
   };
-  expect([state, withSteps('pending'), withSteps('done')].map((each) => due(each).length)).toEqual([0, 0, 1]);
+  expect([state, withSteps('waiting'), withSteps('done')].map((each) => due(each).length)).toEqual([0, 0, 1]);
 });
 
 test.each([
