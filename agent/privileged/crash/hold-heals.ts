@@ -20,7 +20,7 @@ export async function holdHeals(brick: string, filesystem: Filesystem): Promise<
 }
 
 /** They begin with the next index heal. Without any, it only reads, so a frozen filesystem does not block it. */
-export async function resumeHeals(brick: string, filesystem: Filesystem): Promise<void> {
+export async function releaseHeals(brick: string, filesystem: Filesystem): Promise<void> {
   if (await moveEntries(join(brick, held), join(brick, flagged), filesystem))
     await filesystem.rmdir(join(brick, held));
 }
@@ -41,7 +41,7 @@ export function createHealHolder({
     for (const { path, crash, isUp, hasVolumeId, isDiskHanging, lostDisk } of bricks) {
       if (hasVolumeId !== true || isDiskHanging || lostDisk !== undefined) continue;
       if (crash !== undefined && isUp === false) await attempt(holdHeals, path);
-      if (crash === undefined && (before.has(path) || (await attempt(resumeHeals, path)))) resumed.add(path);
+      if (crash === undefined && (before.has(path) || (await attempt(releaseHeals, path)))) resumed.add(path);
     }
     return bricks;
   };

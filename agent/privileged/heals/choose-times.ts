@@ -1,31 +1,37 @@
-// Chooses the copies of a dispersed directory that get the times of another. PURE.
+// Chooses the copies of a dispersed directory that get other times. PURE.
 import { compareText } from '../../../shared/lib/compare-text.ts';
-
-/** A version and flags, then seconds and nanoseconds of ctime, mtime and atime. */
-export const timesAttribute = 'trusted.glusterfs.mdata';
 
 /** Its values are hexadecimal digits. */
 export interface TimedCopy {
   readonly path: string;
+  /** trusted.glusterfs.mdata: a version and flags, then ctime, mtime and atime. */
   readonly times: string | null;
   /** Of its metadata. */
   readonly version: string;
 }
 
-/** Only the `needed` newest copies are made equal. Outdated ones with equal times could outvote the owner and mode of the newest. */
-export function chooseTimes(copies: readonly TimedCopy[], needed: number): { path: string; times: string }[] {
-  const [newest, ...others] = copies.toSorted(
-    (a, b) => compareText(b.version, a.version) || compareText(b.times ?? '', a.times ?? ''),
-  );
-  const times = newest?.times;
-  if (times == null || copies.filter((copy) => copy.times === times).length >= needed) return [];
-  return others
-    .slice(0, needed - 1)
-    .flatMap(({ path, times: own }) => (own === times ? [] : { path, times }));
-}
+const fields = [
+  [0, 18],
+  [18, 50],
+  [50, 82],
+  [82, 114],
+] as const;
 
-/** In seconds since 1970, with nine decimals. */
-export function accessTimeIn(times: string): string {
-  const [seconds, nanoseconds] = [times.slice(-32, -16), times.slice(-16)];
-  return `${BigInt.asIntN(64, BigInt(`0x${seconds}`))}.${`${BigInt(`0x${nanoseconds}`)}`.padStart(9, '0')}`;
+/**
+ * Only the `needed` newest copies are made equal, because outdated ones with equal times could outvote their owner and mode. They get the
+ * latest of each time, because a brick accepts no earlier one.
+ */
+export function chooseTimes(copies: readonly TimedCopy[], needed: number): { path: string; times: string }[] {
+  const newest = copies.toSorted((a, b) => compareText(b.version, a.version)).slice(0, needed);
+  const equal = copies.filter(({ times }) => times === newest[0]?.times);
+  if (newest.length < needed || equal.length >= needed) return [];
+  const times = fields
+    .map(([from, to]) =>
+      newest
+        .map((copy) => copy.times?.slice(from, to) ?? '')
+        .sort()
+        .at(-1),
+    )
+    .join('');
+  return newest.flatMap((copy) => (copy.times === times ? [] : { path: copy.path, times }));
 }

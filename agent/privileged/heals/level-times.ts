@@ -6,13 +6,14 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { unlessMissing } from '../../../shared/runtime/files.ts';
 import { onOneLine } from '../../../shared/runtime/run-command.ts';
+import { tryEach } from '../file-repair/file-work.ts';
 import { type MountWork, withMounts } from '../file-repair/fresh-mounts.ts';
 import type { MountEdges } from '../file-repair/volume-graph.ts';
 import type { GraphBrick } from '../gluster/parse-client-graph.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { readHealIndex } from '../root-observers/read-heal-index.ts';
 import { splitByPath } from '../walk/parse-entries.ts';
-import { accessTimeIn, chooseTimes, type TimedCopy, timesAttribute } from './choose-times.ts';
+import { chooseTimes, type TimedCopy } from './choose-times.ts';
 
 export interface DispersedSet {
   /** The one on this server, whose index names the directories. */
@@ -22,25 +23,26 @@ export interface DispersedSet {
   readonly needed: number;
 }
 
+export interface Levelled {
+  readonly results: readonly string[];
+  readonly problems: readonly string[];
+}
+
 type LevelEdges = MountEdges & Pick<HostEdges, 'filesystem'>;
 
-/** The next order takes the rest. */
+const timesKey = 'trusted.glusterfs.mdata';
+/** Those that heal make room for the rest in the next order. */
 const mostDirectories = 500;
 const limits = { timeoutMs: minuteMs, maxOutputBytes: 1024 * 1024 };
-const readOptions = [
-  '-h',
-  '-d',
-  '-e',
-  'hex',
-  '--absolute-names',
-  '-m',
-  `^(${timesAttribute}|trusted.ec.version)$`,
-];
+const readOptions = ['-h', '-d', '-e', 'hex', '--absolute-names', '-m', `^(${timesKey}|trusted.ec.version)$`];
 
-/** Returns the number of copies that got other times. Throws MortarError if a brick does not respond. */
-export async function levelTimes({ path, bricks, needed }: DispersedSet, edges: LevelEdges): Promise<number> {
+/** Returns the copies that got other times, and a sentence for each that did not. Throws MortarError if a brick cannot be read. */
+export async function levelTimes(
+  { path, bricks, needed }: DispersedSet,
+  edges: LevelEdges,
+): Promise<Levelled> {
   const gfids = await markedDirectories(path, edges);
-  if (gfids.length === 0) return 0;
+  if (gfids.length === 0) return { results: [], problems: [] };
   return withMounts(edges, async (work) => {
     const found = await Promise.all(bricks.map((brick) => readCopies(brick, gfids, work)));
     const changes = gfids.flatMap((gfid) =>
@@ -49,11 +51,14 @@ export async function levelTimes({ path, bricks, needed }: DispersedSet, edges: 
         needed,
       ),
     );
-    for (const change of changes) await writeTimes(change, work);
-    return changes.length;
+    return tryEach(changes, async ({ path, times }) => {
+      await run('setfattr', ['-h', '-n', timesKey, '-v', `0x${times}`, path], work);
+      return path;
+    });
   });
 }
 
+/** None while the index is too long to list. */
 async function markedDirectories(path: string, edges: LevelEdges): Promise<string[]> {
   const directories: string[] = [];
   for (const gfid of (await readHealIndex(path, edges))?.marks ?? []) {
@@ -70,15 +75,11 @@ async function markedDirectories(path: string, edges: LevelEdges): Promise<strin
 async function readCopies(
   { client }: GraphBrick,
   gfids: readonly string[],
-  { rootOf, runCommand }: MountWork,
+  work: MountWork,
 ): Promise<Map<string, TimedCopy>> {
-  const root = await rootOf(client);
+  const root = await work.rootOf(client);
   const paths = new Map(gfids.map((gfid) => [`${root}/.gfid/${gfid}`, gfid]));
-  const { stdout } = await runCommand({
-    file: 'getfattr',
-    args: [...readOptions, ...paths.keys()],
-    ...limits,
-  });
+  const stdout = await run('getfattr', [...readOptions, ...paths.keys()], work);
   return new Map(
     [...splitByPath(stdout)].map(([path, text]) => {
       const [, times = null] = /\.mdata=0x(\w+)/.exec(text) ?? [];
@@ -88,18 +89,12 @@ async function readCopies(
   );
 }
 
-/** A brick keeps the times in memory, and would write its own access time again with the next change. Only `touch` reaches that one. */
-async function writeTimes(
-  { path, times }: { readonly path: string; readonly times: string },
-  { runCommand }: MountWork,
-): Promise<void> {
-  const commands = [
-    { file: 'touch', args: ['-h', '-a', '-d', `@${accessTimeIn(times)}`, path] },
-    { file: 'setfattr', args: ['-h', '-n', timesAttribute, '-v', `0x${times}`, path] },
-  ];
-  for (const command of commands) {
-    const { code, stderr } = await runCommand({ ...command, ...limits });
-    if (code !== 0 && !/No such file|Stale file/.test(stderr))
-      throw new MortarError('command-failed', `cannot set times: ${onOneLine(stderr, 300) || 'no response'}`);
-  }
+/** Throws MortarError for any error but a missing entry. An unread copy may be the newest. */
+async function run(file: string, args: readonly string[], { runCommand }: MountWork): Promise<string> {
+  const { code, stdout, stderr } = await runCommand({ file, args, ...limits });
+  const error = stderr
+    .split('\n')
+    .find((line) => !/^$|: (No such file or directory|Stale file handle)$/.test(line));
+  if (code !== null && error === undefined) return stdout;
+  throw new MortarError('command-failed', onOneLine(error ?? 'a brick does not respond', 300));
 }

@@ -4,7 +4,7 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { readGraph } from '../file-repair/volume-graph.ts';
 import { partnersOf } from '../gluster/parse-client-graph.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
-import { levelTimes } from '../heals/level-times.ts';
+import { type Levelled, levelTimes } from '../heals/level-times.ts';
 import { readStore } from '../read-store.ts';
 import { problemOfChange, refused, type StepEdges, type Verb } from './verb.ts';
 import { volumeOfStep } from './volume-of-step.ts';
@@ -17,14 +17,16 @@ export const resumeHeals: Verb<'resume-heals'> = {
     if (!found.ok) return refused(found.sentence);
     const { name, status, disperseCount } = found.volume;
     if (status !== 'started') return refused(`${name} is not started`);
-    const levelled = disperseCount > 0 ? await levelBrick(step.path, found.volume, edges) : 0;
-    const times = levelled > 0 ? `corrected the times of ${counted(levelled, 'copy', 'copies')}, and ` : '';
-    const message = `${times}started an index heal of ${name}`;
+    const { results = [], problems = [] } =
+      disperseCount > 0 ? await levelBrick(step.path, found.volume, edges) : {};
+    const times =
+      results.length > 0 ? [`corrected the times of ${counted(results.length, 'copy', 'copies')}`] : [];
+    const message = [`started an index heal of ${name}`, ...times, ...problems.slice(0, 1)].join('; ');
     return (await problemOfChange(['volume', 'heal', name], edges)) ?? { kind: 'begun', message };
   },
 };
 
-async function levelBrick(path: string, volume: VolumeInfo, edges: StepEdges): Promise<number> {
+async function levelBrick(path: string, volume: VolumeInfo, edges: StepEdges): Promise<Levelled> {
   const { name, bricks, disperseCount, redundancyCount } = volume;
   const { uuid } = await readStore(edges, edges.storeDirectory);
   const graph = await readGraph(name, edges, volume);

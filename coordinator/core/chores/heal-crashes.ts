@@ -2,7 +2,7 @@
 // Marks prove nothing, so a comparison then settles the crashes (scrub-bricks.ts).
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
-import { type ChoreStep, type Chores, isPending, subjectOf } from '../cluster/chore.ts';
+import { type ChoreStep, type Chores, isRested } from '../cluster/chore.ts';
 import type { Cluster, ClusterBrick } from '../cluster/cluster.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
 import { differencesOf, scrubsOf } from '../cluster/scrubs.ts';
@@ -39,17 +39,6 @@ function isBeingCompared(state: State, { volume, set }: CrashedSet, now: number)
   const { job, last } = scrubsOf(state, volume.volume).sets[set.index] ?? {};
   if (job?.crashes.length) return true;
   return last != null && last.crashes.length > 0 && Math.abs(now - last.endedAt) < afterComparisonMs;
-}
-
-/** Whether the last chore of the same subject is old enough. */
-export function isRested(
-  step: ChoreStep,
-  chores: Chores,
-  now: number,
-  restMs: number = rests.unfinished,
-): boolean {
-  const last = chores.get(subjectOf(step));
-  return last === undefined || (!isPending(last, now) && now - last.order.issuedAt >= restMs);
 }
 
 /** Whether the heal of the set needs no further approval. */

@@ -40,13 +40,13 @@ const finders: readonly Finder[] = [
   { kinds: ['trim-thin-pool', 'extend-thin-pool'], due: duePoolChores },
   { kinds: ['mark-changes', 'settle-crash'], due: dueCrashChores },
   { kinds: ['reclaim-space'], due: dueReclaims },
-  { kinds: ['resume-heals'], due: dueResumptions },
   { kinds: ['count-waste'], due: dueCounts },
   { kinds: ['take-census'], due: dueCensusTasks },
   { kinds: ['mark-directories'], due: dueMarks },
   { kinds: ['create-snapshot', 'delete-snapshot'], due: dueSnapshots },
   { kinds: ['settle-crash'], due: dueSettlements },
   { kinds: ['scrub-brick'], due: dueScrubTasks },
+  { kinds: ['resume-heals'], due: dueResumptions },
 ];
 const gated = finders.filter(({ kinds }) => kinds.some((kind) => unaskedTable[kind].isGated));
 const ungated = finders.filter((finder) => !gated.includes(finder));

@@ -4,7 +4,7 @@ import { hourMs } from '../../../shared/lib/time.ts';
 import { type ScrubBrick, scrubStage } from '../../../shared/model/plan/scrub-steps.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { EndedJob } from '../../../shared/model/volume/scrub-record.ts';
-import { type Chores, isPending, scrubSubject, subjectOf } from '../cluster/chore.ts';
+import { type Chores, isPending, isRested, scrubSubject, subjectOf } from '../cluster/chore.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { membersAmong } from '../cluster/members.ts';
 import { countUnjudged, isProof, partsOf, scrubsOf } from '../cluster/scrubs.ts';
@@ -18,7 +18,7 @@ import {
 } from '../redundancy/crashed-bricks.ts';
 import { hasAll } from '../scrubs/next-job.ts';
 import { rateOf, scrubTurns, type Turn } from '../scrubs/scrub-turns.ts';
-import { isHealed, isRested } from './heal-crashes.ts';
+import { isHealed } from './heal-crashes.ts';
 import { unaskedTable } from './unasked-table.ts';
 
 const { rests } = unaskedTable['scrub-brick'];
@@ -102,7 +102,7 @@ export function dueSettlements(state: State, cluster: Cluster, chores: Chores): 
   return crashedSets(cluster)
     .filter((crashed) => mayEnd(state, crashed, now))
     .flatMap(settleSteps)
-    .filter((step) => isRested(step, chores, now));
+    .filter((step) => isRested(step, chores, now, unaskedTable['settle-crash'].rests.unfinished));
 }
 
 /** A growing log is never judged. Its heal is trusted if it came from undoubted survivors, and all other names are equal. */

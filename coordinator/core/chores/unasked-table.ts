@@ -68,7 +68,8 @@ const rows = {
     by: 'chore',
     what: 'Resume heals',
     when: 'Dispersed or requested ones wait',
-    rests: { usual: usualRestMs, unfinished: minuteMs },
+    // After `usualRestMs`, the quick repetitions would begin again.
+    rests: { usual: 4 * minuteMs, unfinished: minuteMs },
     stoppedBy: ['freeze', 'mode=off'],
     harmless: 'Sets only directory times',
   },

@@ -51,9 +51,9 @@ export function scrubSubject(server: string, path: string): string {
 }
 
 export function subjectOf(step: ChoreStep): string {
-  if (step.kind === 'mark-changes' || step.kind === 'settle-crash' || step.kind === 'resume-heals')
+  if (step.kind === 'mark-changes' || step.kind === 'settle-crash')
     return `${step.kind} ${step.server}:${step.path}`;
-  if ('snapshot' in step) return `${step.kind} ${step.volumeId}`;
+  if ('snapshot' in step || step.kind === 'resume-heals') return `${step.kind} ${step.volumeId}`;
   if (step.kind === 'take-census') return `census ${step.server}:${step.path}`;
   if (step.kind === 'scrub-brick') return scrubSubject(step.server, step.path);
   if (step.kind === 'count-waste') return `waste ${step.server}:${step.path}`;
@@ -64,6 +64,12 @@ export function subjectOf(step: ChoreStep): string {
 /** Whether its server may still begin it, or has not answered yet. */
 export function isPending({ order, outcome }: Chore, now: number): boolean {
   return outcome === null && now - order.issuedAt < ticketLifeMs;
+}
+
+/** Whether the last chore of the same subject is old enough. */
+export function isRested(step: ChoreStep, chores: Chores, now: number, restMs: number): boolean {
+  const last = chores.get(subjectOf(step));
+  return last === undefined || (!isPending(last, now) && now - last.order.issuedAt >= restMs);
 }
 
 /** The chore that waits for this outcome from this server. */

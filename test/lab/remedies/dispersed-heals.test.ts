@@ -45,7 +45,7 @@ for (const distribution of triedDistributions()) {
       await on(3, stopBrick);
       await on(
         2,
-        `${mountAgain(volume)}; for each in *; do fill $each 9000 >$each/file; chmod 751 $each; done; sleep 2`,
+        `${mountAgain(volume)}; for each in *; do fill $each 9000 >$each/file; chmod 751 $each; done; touch -m -d 2020-01-01 idle; sleep 2`,
       );
       // As if gluster1 had missed the end of the last change.
       await on(2, `cd /; umount /mnt/coded; change trusted.ec.version ${brick}/torn 's/.{3}$/100/'`);

@@ -3,7 +3,7 @@ import { linkSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { createHealHolder, holdHeals, resumeHeals } from '../../../../agent/privileged/crash/hold-heals.ts';
+import { createHealHolder, holdHeals, releaseHeals } from '../../../../agent/privileged/crash/hold-heals.ts';
 import type { Brick } from '../../../../shared/model/report/brick.ts';
 import { systemFilesystem as filesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
@@ -29,7 +29,7 @@ test('no entry is lost if a held file is flagged again, or the server crashes ag
   await holdHeals(path, filesystem);
   expect(flagged()).toEqual(['dirty-base']);
   flag('b');
-  await resumeHeals(path, filesystem);
+  await releaseHeals(path, filesystem);
   expect(flagged()).toEqual(['a', 'b', 'dirty-base']);
   expect(readdirSync(join(path, '.glusterfs/indices'))).toEqual(['dirty']);
 });
@@ -37,7 +37,7 @@ test('no entry is lost if a held file is flagged again, or the server crashes ag
 test('nothing is created where the disk is not mounted', async () => {
   const { path } = createBrick();
   await holdHeals(join(path, 'missing'), filesystem);
-  await resumeHeals(join(path, 'missing'), filesystem);
+  await releaseHeals(join(path, 'missing'), filesystem);
   expect(readdirSync(path)).toEqual(['.glusterfs']);
 });
 

@@ -1,20 +1,23 @@
 // When a heal is requested again. law-15.test.ts has the stops.
 import { expect, test } from 'vitest';
 import { dueResumptions } from '../../../../coordinator/core/chores/resume-heals.ts';
-import { subjectOf } from '../../../../coordinator/core/cluster/chore.ts';
+import { type ChoreStep, subjectOf } from '../../../../coordinator/core/cluster/chore.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { crashOn } from '../../../support/clusters/crashes.ts';
 import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
 import { bricksOn, data, replica } from '../../../support/plans/replacement-cases.ts';
+import { difference, scrubbed, scrubResult } from '../../../support/reports/scrub-results.ts';
 
 const { change: marked } = bricksOn('gluster1', { pendingHeals: 2, lingeringHeals: 2 });
 
-function waiting(shape = {}, third = data) {
+function waiting(shape = {}, third = data, change = (report: Report) => report) {
   const { servers, volumes } = replica({ ...alikeServers(2, data), gluster3: third });
   return buildState(
     { servers, volumes: { vol1: { ...volumes.vol1, ...shape } } },
-    { change: (report) => ({ ...marked!(report), resumesHeals: true }) },
+    { change: (report) => ({ ...change(marked!(report)), resumesHeals: true }) },
   );
 }
 
@@ -24,6 +27,23 @@ const due = (state: State, chores = new Map()) => dueResumptions(state, viewClus
 test('a dispersed brick with old marks gets the order, unless a disk of the volume is full', () => {
   expect(due(waiting(dispersed))).toMatchObject([{ server: 'gluster1', path: '/bricks/b1/vol1-1' }]);
   expect(due(waiting(dispersed, { b1: { freePercent: 0 } }))).toEqual([]);
+});
+
+test('the bricks of a volume take turns', () => {
+  const state = waiting(dispersed, data, bricksOn('gluster2', { pendingHeals: 2, lingeringHeals: 2 }).change);
+  const after = (step: ChoreStep) =>
+    due(state, new Map([[subjectOf(step), { order: { step, issuedAt: 0 }, outcome: {}, streak: 0 }]]));
+  const turns = [due(state), after(due(state)[0]!), after(after(due(state)[0]!)[0]!)];
+  expect(turns.flat().map(({ server }) => server)).toEqual(['gluster1', 'gluster2', 'gluster1']);
+});
+
+test('no times change while an operator may have to choose among the copies', () => {
+  const crashedTwice = (report: Report) => crashOn('gluster2')(crashOn('gluster3')(report));
+  expect(due(waiting(dispersed, data, crashOn('gluster3')))).toHaveLength(1);
+  expect(due(waiting(dispersed, data, crashedTwice))).toEqual([]);
+  expect(
+    due(scrubbed(waiting(dispersed), { result: scrubResult({ differences: [difference('/a')] }) })),
+  ).toEqual([]);
 });
 
 test('replicas get it only while a repair awaits its end', () => {
@@ -38,9 +58,9 @@ test('replicas get it only while a repair awaits its end', () => {
 
 test.each([
   [0, 59, 0],
-  [2, 60, 1],
-  [3, 299, 0],
-  [3, 300, 1],
+  [9, 60, 1],
+  [10, 239, 0],
+  [10, 240, 1],
 ])('after %i repetitions and %i s, %i orders are due', (streak, seconds, count) => {
   const state = waiting(dispersed);
   const step = due(state)[0]!;

@@ -82,7 +82,7 @@ export const faults = {
     weight: 2,
     isOutage: true,
     async strike({ last, noteFullRoot }, victim) {
-      noteFullRoot();
+      noteFullRoot(victim);
       await victim.sh(`fallocate --length $(($(df --output=avail -B1 / | tail -n 1) + 1)) /full || true
         cat /dev/zero >>/full 2>/dev/null || true`);
       await last(`the root of ${victim.name} is full`);

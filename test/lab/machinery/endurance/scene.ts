@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ScrubView } from '../../../../coordinator/api/views/scrub-view.ts';
 import type { Random } from '../../../simulation/random.ts';
+import { hasBricksOnRoot } from '../layout.ts';
 import type { Server } from '../servers/server.ts';
 import type { Cluster } from './cluster.ts';
 import type { Trouble } from './files/excuses.ts';
@@ -70,8 +71,8 @@ export function createScene(parts: {
     countOutage(): void {
       trouble.outages += 1;
     },
-    noteFullRoot(): void {
-      trouble.hasFullDisk ||= cluster.site.layout.bricks !== 'disks';
+    noteFullRoot(server: Server): void {
+      trouble.hasFullDisk ||= hasBricksOnRoot(cluster.site.layout, cluster.servers.indexOf(server) + 1);
     },
     faultCount: (): number => faultCount,
     isWhole: (): boolean => isWhole && unscrubbed.size === 0,
