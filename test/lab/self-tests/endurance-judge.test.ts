@@ -72,7 +72,9 @@ test.each<[string, Attempt[], boolean[]]>([
     [true, false, false],
   ],
 ])('a power cut without survivors takes %s', (_, attempts, owed) => {
-  expect(afterLosingCache([created, ...attempts], 200_000).map(({ isOwed }) => isOwed)).toEqual(owed);
+  expect(
+    afterLosingCache([created, ...attempts], { at: 200_000, unsyncedMs: 90_000 }).map(({ isOwed }) => isOwed),
+  ).toEqual(owed);
 });
 
 const calm = { plans: [], cuts: [], troubles: [], copies: 'replicas', hasPassed: false } as const;

@@ -1,4 +1,5 @@
 // What faults act on, and what the judge must know about them.
+import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ScrubView } from '../../../../coordinator/api/views/scrub-view.ts';
 import type { Random } from '../../../simulation/random.ts';
@@ -11,6 +12,8 @@ import type { Operator } from './operator.ts';
 import { hasCopies } from './site.ts';
 
 const scrubMs = 240_000;
+/** The servers share this machine's kernel. It writes a change back when that has expired, and later if it is busy. */
+const unsyncedMs = Number(readFileSync('/proc/sys/vm/dirty_expire_centisecs', 'utf8')) * 10 + 60_000;
 
 export type Scene = ReturnType<typeof createScene>;
 
@@ -45,7 +48,8 @@ export function createScene(parts: {
     cutAt: number,
     isMeant: (volume: (typeof cluster.site.volumes)[number]) => boolean = () => true,
   ): void {
-    for (const volume of cluster.site.volumes.filter(isMeant)) records.get(volume.name)?.loseCache(cutAt);
+    for (const volume of cluster.site.volumes.filter(isMeant))
+      records.get(volume.name)?.loseCache({ at: cutAt, unsyncedMs });
   }
 
   /** Returns the verdict of a scrub of content, or null if none has ended. */

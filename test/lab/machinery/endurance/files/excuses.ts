@@ -1,6 +1,6 @@
 // What the judge excuses: only a loss that an approved plan has named, and the harm of a hazard of GlusterFS. PURE.
 import type { Change } from './change.ts';
-import { type Attempt, expectationOf, unsyncedMs } from './file-record.ts';
+import { type Attempt, expectationOf } from './file-record.ts';
 import type { Problem } from './judge-files.ts';
 
 /** A plan for the volume that has started. Times are in ms since 1970. */
@@ -33,13 +33,16 @@ export interface Circumstances {
   readonly hasPassed: boolean;
 }
 
+/** How long before a crash a hazard may have been triggered. */
+const recentMs = 90_000;
+
 const wasCut = ({ startedAt, endedAt }: StartedPlan, cuts: readonly number[]): boolean =>
-  cuts.some((cutAt) => cutAt >= startedAt && cutAt <= endedAt + unsyncedMs);
+  cuts.some((cutAt) => cutAt >= startedAt && cutAt <= endedAt + recentMs);
 
 /** The changes that a brick may have missed in it, or lost in a crash at its start. */
 function missedIn({ from, to, outages }: Trouble, attempts: readonly Attempt[]): Change['kind'][] {
   return attempts.flatMap(({ change, beganAt, endedAt }) =>
-    outages > 0 && endedAt >= from - unsyncedMs && beganAt <= to ? change.kind : [],
+    outages > 0 && endedAt >= from - recentMs && beganAt <= to ? change.kind : [],
   );
 }
 

@@ -58,11 +58,18 @@ function after(before: Expectation, { change, isOwed }: Attempt): Expectation {
   return { ...longer, ...named([], [change.path], [change.path]), mayBeGone: !isOwed };
 }
 
-/** Linux and XFS write changes back within about 35 seconds, and later on a busy machine. */
-export const unsyncedMs = 90_000;
+export interface Cut {
+  /** In ms since 1970. */
+  readonly at: number;
+  /** How long the kernel may have kept a change in its memory. */
+  readonly unsyncedMs: number;
+}
 
-/** Returns the attempts after a power cut at `cutAt` that no copy has survived. It may take all that follows the last sync before it. */
-export function afterLosingCache(attempts: readonly Attempt[], cutAt: number): readonly Attempt[] {
+/** Returns the attempts after a power cut that no copy has survived. It may take all that follows the last sync before it. */
+export function afterLosingCache(
+  attempts: readonly Attempt[],
+  { at: cutAt, unsyncedMs }: Cut,
+): readonly Attempt[] {
   const isSafe = ({ change, endedAt }: Attempt) => endedAt < cutAt - (change.isSynced ? 0 : unsyncedMs);
   const first = attempts.findLastIndex(isSafe) + 1;
   if ((attempts[first]?.beganAt ?? Infinity) > cutAt) return attempts;

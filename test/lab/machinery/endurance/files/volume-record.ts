@@ -2,7 +2,7 @@
 import type { Random } from '../../../../simulation/random.ts';
 import type { Change, Listing } from './change.ts';
 import { drawChange, type Fresh } from './draw-change.ts';
-import { type Attempt, afterLosingCache, expectationOf } from './file-record.ts';
+import { type Attempt, afterLosingCache, type Cut, expectationOf } from './file-record.ts';
 import { judgeFiles, type Problem, pathsOf } from './judge-files.ts';
 
 interface RecordedFile {
@@ -21,7 +21,7 @@ export type VolumeRecord = ReturnType<typeof createVolumeRecord>;
 
 export function createVolumeRecord(now: () => number) {
   const files: RecordedFile[] = [];
-  const cuts: number[] = [];
+  const cuts: Cut[] = [];
   let names = 0;
   let stamp = 1;
 
@@ -74,9 +74,9 @@ export function createVolumeRecord(now: () => number) {
     },
 
     /** Says that no copy has survived the power cut at `cutAt`. */
-    loseCache(cutAt: number): void {
-      cuts.push(cutAt);
-      for (const file of files) file.attempts = afterLosingCache(file.attempts, cutAt);
+    loseCache(cut: Cut): void {
+      cuts.push(cut);
+      for (const file of files) file.attempts = afterLosingCache(file.attempts, cut);
     },
 
     /** The paths of the files that have one name and no change in progress. */
