@@ -9,6 +9,7 @@ import { bricksNeedNames } from './bricks-need-names.ts';
 import { callsFailBriefly } from './calls-fail-briefly.ts';
 import { clientsStranded } from './clients-stranded.ts';
 import { deletedOpenFiles } from './deleted-open-files.ts';
+import { deletionsHang } from './deletions-hang.ts';
 import { directoriesMissing } from './directories-missing.ts';
 import { directoriesReset } from './directories-reset.ts';
 import { directoriesUnlisted } from './directories-unlisted.ts';
@@ -76,6 +77,7 @@ export const hazardTable: readonly Hazard[] = [
   directoriesUnlisted,
   newFilesUnreadable,
   lookupsHang,
+  deletionsHang,
   ownersReverted,
   callsFailBriefly,
   snapshotsFillPool,

@@ -92,5 +92,6 @@ export const passingCases: Record<string, HazardCase> = {
   'a listing before a heal': { of: 'sizes-outdated', appears: {} },
   'a crash of several fragments': { of: 'heals-never-end', appears: {} },
   'a heal onto a full disk': { of: 'fragments-torn', appears: {} },
+  'a deletion that waits for a lost client': { of: 'deletions-hang', appears: {} },
   'a lookup that races with a create': { of: 'lookups-hang', appears: {} },
 };

@@ -25,15 +25,23 @@ const betweenChangesMs = 400;
 const firstFiles = 7;
 /** Longer than a client waits for a lost server. */
 const hangMs = 90_000;
+/** A deletion or rename that takes longer is the hazard `deletions-hang`. */
+const remountMs = 150_000;
 const readMs = 300_000;
 
 export type Clients = Awaited<ReturnType<typeof startClients>>;
 
-/** `onFull` is called when a create fails for lack of space. */
+export interface ClientEvents {
+  /** A create has failed for lack of space. */
+  onFull(volume: string): void;
+  /** The removal of `path` has hung, and its mount is replaced. */
+  onRemount(volume: string, path: string): void;
+}
+
 export async function startClients(
   { site, clients, servers }: Cluster,
   random: Random,
-  onFull: (volume: string) => void,
+  { onFull, onRemount }: ClientEvents,
 ) {
   const records = new Map(site.volumes.map(({ name }) => [name, createVolumeRecord(Date.now)]));
   const counts = { acknowledged: 0, failed: 0 };
@@ -45,7 +53,8 @@ export async function startClients(
     record: VolumeRecord,
   ): Promise<{ ended: Promise<void> }> {
     const own = random.stream(`${client.name} ${volume}`);
-    await client.sh(`mkdir -p /mnt/${volume}; ${mountCommand(own.pick(servers), volume, `/mnt/${volume}`)}`);
+    const mount = mountCommand(own.pick(servers), volume, `/mnt/${volume}`);
+    await client.sh(`mkdir -p /mnt/${volume}; ${mount}`);
     const [command = '', ...words] = client.enter([...program, 'change', `/mnt/${volume}`]);
     const child = spawn(command, words, { env: { PATH: toolPath }, stdio: ['pipe', 'pipe', 'inherit'] });
     // It ends with the lab.
@@ -53,7 +62,17 @@ export async function startClients(
     const answers = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
     const make = async (change: Change): Promise<boolean> => {
       child.stdin.write(`${JSON.stringify(change)}\n`);
-      const { value: answer } = await answers.next();
+      const answered = answers.next();
+      if (
+        (change.kind === 'delete' || change.kind === 'rename') &&
+        !(await endsWithin(remountMs, answered))
+      ) {
+        onRemount(volume, change.path);
+        await client.sh(
+          `pkill -KILL -f '^[^ ]*/glusterfs .* /mnt/${volume}$'; umount --lazy /mnt/${volume}; ${mount}`,
+        );
+      }
+      const { value: answer } = await answered;
       counts[answer === 'ok' ? 'acknowledged' : 'failed'] += 1;
       if (answer === 'ENOSPC' && change.kind === 'create') onFull(volume);
       // Each failure takes a file out of use.
@@ -77,10 +96,13 @@ export async function startClients(
     /** Resolves with false if a change still hangs. */
     stop(): Promise<boolean> {
       isStopped = true;
-      const ended = Promise.all(writers.map((writer) => writer.ended)).then(() => true);
-      return Promise.race([ended, sleep(hangMs, false, { ref: false })]);
+      return endsWithin(hangMs, Promise.all(writers.map((writer) => writer.ended)));
     },
   };
+}
+
+function endsWithin(limitMs: number, work: Promise<unknown>): Promise<boolean> {
+  return Promise.race([work.then(() => true), sleep(limitMs, false, { ref: false })]);
 }
 
 /** Reads all files through a new mount. If that fails, the listing has the error of its root. */

@@ -94,9 +94,15 @@ async function judge(cluster: Cluster, alerts: Alerts, request: Request): Promis
   const watch = watchHealth(cluster, note, signal);
   const couldHaveGrown = watchSpace(cluster, watch, () => tally.isStriking, signal);
   const full = Promise.withResolvers<never>();
-  const clients = await startClients(cluster, random.stream('clients'), (volume) => {
-    if (couldHaveGrown(volume))
-      full.reject(new Broken(`a create on ${volume} fails for lack of space, although slots are free`));
+  const clients = await startClients(cluster, random.stream('clients'), {
+    onFull(volume) {
+      if (couldHaveGrown(volume))
+        full.reject(new Broken(`a create on ${volume} fails for lack of space, although slots are free`));
+    },
+    onRemount(volume, path) {
+      tally.excuses.push('deletions-hang');
+      note(`excused by deletions-hang: the removal of ${volume}/${path} hangs, so its client is remounted`);
+    },
   });
   const operator = startOperator(cluster, clients.records, watch, note, signal);
   const scene = createScene({
