@@ -61,6 +61,16 @@ export function openReportCache(path: string, log: Log) {
   const notifications = notificationsIn(database);
   let isFailing = false;
 
+  /** An alert that is forgotten in a power failure never gets its all-clear. */
+  function saveNotifications(change: NotificationChange): void {
+    if (change.told !== undefined) database.pragma('synchronous = FULL');
+    try {
+      notifications.save(change);
+    } finally {
+      database.pragma('synchronous = NORMAL');
+    }
+  }
+
   /** Logs only the first of consecutive failures, because every write is repeated after a few seconds. */
   function attempt(write: () => void): void {
     try {
@@ -107,7 +117,7 @@ export function openReportCache(path: string, log: Log) {
     saveFindings: (known: readonly KnownFinding[]): void => attempt(() => putFindings.immediate(known)),
     loadFindings: (): KnownFinding[] => selectFindings.all(),
     /** A failure is logged; affected notifications may be sent again. */
-    saveNotifications: (change: NotificationChange): void => attempt(() => notifications.save(change)),
+    saveNotifications: (change: NotificationChange): void => attempt(() => saveNotifications(change)),
     loadNotifications: notifications.load,
     copyCache: (file: string): Promise<unknown> => database.backup(file),
     close: (): void => void database.close(),
