@@ -1,33 +1,22 @@
 // An alert that a power failure removes from cache.db never gets its all-clear.
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import Database from 'better-sqlite3';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { openReportCache } from '../../../coordinator/store/report-cache.ts';
 
-const source = join(import.meta.dirname, '../../../coordinator/store/report-cache.ts');
+test('what was told is committed with a sync, and nothing else is', () => {
+  const prepare = vi.spyOn(Database.prototype, 'prepare');
+  onTestFinished(() => prepare.mockRestore());
+  const cache = openReportCache(':memory:', console as never);
+  const database = prepare.mock.contexts[0] as Database.Database;
+  const levels: unknown[] = [];
+  database.function('note', (level) => levels.push(level));
+  for (const table of ['told', 'deliveries'])
+    database.exec(
+      `CREATE TEMP TRIGGER on_${table} AFTER INSERT ON ${table} BEGIN SELECT note(synchronous) FROM pragma_synchronous; END`,
+    );
 
-/** The writes and syncs of the log of cache.db that each change causes, as strace shows them. */
-function callsOf(...changes: object[]): string[] {
-  const directory = mkdtempSync(join(tmpdir(), 'mortar-alerts-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  const script = `
-    const cache = (await import('${source}')).openReportCache('${directory}/cache.db', console);
-    for (const change of ${JSON.stringify(changes)}) {
-      process.chdir('/');
-      cache.saveNotifications(change);
-    }
-    process.chdir('/');`;
-  const traced = ['-e', 'trace=chdir,pwrite64,fsync,fdatasync', '-s', '0'];
-  const { stderr } = spawnSync('strace', [...traced, process.execPath, '--input-type=module', '-e', script]);
-  return `${stderr}`.split('chdir(').slice(1, -1);
-}
-
-test.runIf(spawnSync('strace', ['true']).status === 0)('what was told is synced, and nothing else', () => {
-  const told = [{ id: 'a', news: {}, goneAt: null }];
-  const put = [{ target: 'chat', notification: { id: 'b' }, attempts: 1 }];
-  const [ofTold, ofDelivery] = callsOf({ told }, { put });
-  expect(ofTold).toMatch(/pwrite64.*sync/s);
-  expect(ofDelivery).toContain('pwrite64');
-  expect(ofDelivery).not.toContain('sync');
+  cache.saveNotifications({ told: [{ id: 'a', news: {} as never, goneAt: null }] });
+  cache.saveNotifications({ put: [{ target: 'chat', notification: { id: 'b' } as never, attempts: 1 }] });
+  const [full, normal] = [2, 1];
+  expect(levels).toEqual([full, normal]);
 });
