@@ -10,6 +10,7 @@ import { type GrowthConclusion, whyHeldBack } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
 import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
 import { describeDiskWaste, describeWaste, hasMuchWaste, mostWasteful, wasteOf } from '../cluster/waste.ts';
+import { checkPlan } from '../decisions/approve-plan.ts';
 import { isHeldUp } from '../execution/concurrent-plans.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
 import { areInodesEven } from '../gates/spread-evenly.ts';
@@ -20,7 +21,7 @@ import { isLowByWaste } from '../growth/weigh-waste.ts';
 import { assess } from '../hazards/assess.ts';
 import { describeDeletedFiles } from '../hazards/deleted-open-files.ts';
 import { recordedRisks } from '../plans/find-risks.ts';
-import { policyOf } from '../plans/policy-of.ts';
+import { policiesOf, policyOf } from '../plans/policy-of.ts';
 import { whyPortsClosed } from '../reach/port-gate.ts';
 import { withAutomaticGrowth } from './automatic-growth.ts';
 import { makeFinding } from './make-finding.ts';
@@ -144,15 +145,16 @@ function findWaste(volume: ClusterVolume): Finding[] {
   return [makeFinding('space-wasted', name, `the bricks of ${name} have ${describeWaste(waste)}`)];
 }
 
-/** The advice for a volume whose current plan `id` gives it space, or null. */
+/** The advice for a volume whose current plan `id` gives it space, or null. A proposal whose slots are no longer usable gives none. */
 function detailsOfPlan(
-  { plans }: State,
+  state: State,
   cluster: Cluster,
   id: PlanId | null = null,
 ): { as: string; PLAN: PlanId } | null {
-  const record = id === null ? undefined : plans.get(id);
+  const record = id === null ? undefined : state.plans.get(id);
   if (record === undefined) return null;
   const { status, plan, steps } = record;
+  if (status === 'proposed' && checkPlan(plan, cluster, policiesOf(state)).length > 0) return null;
   const isOpen = status === 'proposed' || status === 'running' || status === 'paused';
   const givesSpace = ['grow', 'add-disks', 'rebalance'].includes(plan.goal.kind);
   if (status === 'proposed' && givesSpace && recordedRisks(plan).length > 0) {

@@ -1,36 +1,9 @@
 // The faults of disks and bricks.
 import type { Random } from '../../../simulation/random.ts';
 import type { Server } from '../servers/server.ts';
+import { type Brick, findBricks, findDisks, resizeDisk } from './brick-disks.ts';
 import type { Scene } from './scene.ts';
 import { hasCopies } from './site.ts';
-
-interface Brick {
-  readonly volume: string;
-  readonly path: string;
-  /** `/dev/vda` is the root. */
-  readonly device: string;
-}
-
-/** The bricks that run on `server`, according to their command lines. */
-async function findBricks(server: Server): Promise<Brick[]> {
-  const { stdout } = await server.run(['pgrep', '--list-full', '--exact', 'glusterfsd']);
-  const running = [...stdout.matchAll(/--volfile-id (\w+)\..* --brick-name (\S+)/g)];
-  const bricks = running.map(async ([, volume = '', path = '']) => {
-    const { stdout: number } = await server.run(['findmnt', '-rno', 'MAJ:MIN', '--target', path]);
-    const { stdout: nodes } = await server.run(['sh', '-c', "stat --format '%Hr:%Lr %n' /dev/vd?"]);
-    return {
-      volume,
-      path,
-      device: new RegExp(`^${number.trim()} (.+)$`, 'm').exec(nodes)?.[1] ?? '/dev/vda',
-    };
-  });
-  return (await Promise.all(bricks)).sort((a, b) => a.path.localeCompare(b.path));
-}
-
-async function findDisks(server: Server): Promise<[device: string, bricks: Brick[]][]> {
-  const bricks = await findBricks(server);
-  return [...Map.groupBy(bricks, ({ device }) => device)].filter(([device]) => device !== '/dev/vda');
-}
 
 /** The disk answers with errors for good. No disk with an only copy dies. */
 export async function killDisk({ cluster, last }: Scene, victim: Server, random: Random): Promise<void> {
@@ -38,7 +11,7 @@ export async function killDisk({ cluster, last }: Scene, victim: Server, random:
     cluster.site.volumes.some((each) => each.name === volume && hasCopies(each));
   const [device] = random.shuffled(await findDisks(victim)).find(([, bricks]) => bricks.every(isCopy)) ?? [];
   if (device === undefined) return;
-  victim.growDisk(device.charCodeAt(device.length - 1) - 'a'.charCodeAt(0), 0);
+  resizeDisk(victim, device, 0);
   await last(`${device} of ${victim.name} dies`, 45);
 }
 

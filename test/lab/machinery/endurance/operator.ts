@@ -2,6 +2,7 @@
 import type { ListedPlan, PreviewView } from '../../../../coordinator/api/views/plan-view.ts';
 import type { ActionKind, FindingAction } from '../../../../shared/model/findings/action.ts';
 import type { ListedFinding } from '../../../../shared/model/findings/finding.ts';
+import { enlargeDisks } from './brick-disks.ts';
 import { ask, type Cluster, listPlans } from './cluster.ts';
 import type { VolumeRecord } from './files/volume-record.ts';
 import type { Watch } from './watch-health.ts';
@@ -92,11 +93,19 @@ export function startOperator(
     return false;
   }
 
-  async function attend({ code, subject, actions = [] }: ListedFinding): Promise<void> {
+  async function enlarge(volume: string): Promise<void> {
+    for (const server of cluster.servers)
+      for (const device of await enlargeDisks(server, volume).catch(() => []))
+        note(`operator: enlarges ${device} of ${server.name}`);
+  }
+
+  async function attend({ code, subject, sentence, actions = [] }: ListedFinding): Promise<void> {
     const key = `${code} ${subject}`;
     const isDue = Date.now() >= (dueAt.get(key) ?? Infinity);
     if (isDue || !dueAt.has(key)) dueAt.set(key, Date.now() + reactionMs);
     if (!isDue) return;
+    // The remedy then asks for larger disks first.
+    if (sentence.includes('its files cannot be moved')) await enlarge(subject);
     for (const action of actions) if (followed.includes(action.kind) && (await follow(action))) return;
   }
 
