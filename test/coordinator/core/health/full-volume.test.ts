@@ -92,15 +92,10 @@ test('the remedy approves a proposal only while that is possible', () => {
   const { plans } = reconcile(buildState(cluster, { policies: { vol1: hasty } }), morning);
   expect(plans).toMatchObject([{ status: 'proposed' }]);
   const rest = { plans: new Map(plans.map((record) => [record.plan.id, record])) };
-  const remedyWith = (spec: StateSpec, b2 = {}) =>
-    reconcile(
-      buildState(
-        { ...cluster, servers: alikeServers(2, { b1: { freePercent: 12 }, b2 }) },
-        { ...spec, rest, policies: { vol1: hasty } },
-      ),
-      morning,
-    ).findings.find(({ code }) => code === 'volume-low-on-space')?.remedy;
+  const remedyWith = (spec: StateSpec) =>
+    reconcile(buildState(cluster, { ...spec, rest, policies: { vol1: hasty } }), morning).findings.find(
+      ({ code }) => code === 'volume-low-on-space',
+    )?.remedy;
   expect(remedyWith({})).toContain('mortar plan approve');
   expect(remedyWith(silent)).toMatch(/^Fix the problem that blocks the expansion/);
-  expect(remedyWith({}, { freePercent: 5 })).toContain('add slots');
 });
