@@ -14,7 +14,7 @@ import {
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import type { Brick } from '../../../../shared/model/report/brick.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
-import { canMakeLoopDisks, type LoopDisk, makeLoopDisk, run } from './loop-disk.ts';
+import { canMakeLoopDisks, type LoopDisk, makeLoopDisk, run, unmountDisk } from './loop-disk.ts';
 import { noDisks } from './no-disks.ts';
 
 describe.skipIf(!canMakeLoopDisks())('a disk of a brick', () => {
@@ -66,7 +66,7 @@ describe.skipIf(!canMakeLoopDisks())('a disk of a brick', () => {
   });
 
   test('is known to have had only bricks', async () => {
-    run('umount', mountPoint);
+    await unmountDisk(disk, mountPoint);
     expect((await look())?.lastKnown).toEqual({ pendingHeals: 0, files: null, otherData: [] });
   });
 
@@ -74,12 +74,12 @@ describe.skipIf(!canMakeLoopDisks())('a disk of a brick', () => {
     const otherData = [`${mountPoint}/deep/photo`, `${mountPoint}/notes`];
     for (const path of otherData) writeFileSync(path, '');
     expect((await look(7))?.lastKnown).toBeUndefined();
-    run('umount', mountPoint);
+    await unmountDisk(disk, mountPoint);
     expect((await look())?.lastKnown).toEqual({ pendingHeals: 7, files: null, otherData });
   });
 
   test('is not blank for any slot while the brick belongs on it, but another disk is', async () => {
-    run('umount', mountPoint);
+    await unmountDisk(disk, mountPoint);
     zero();
     expect(await judge()).toMatchObject(refusal('xfs_repair'));
     expect(await judge(disk.device, join(root, 'other') as AbsolutePath)).toMatchObject(
@@ -90,7 +90,7 @@ describe.skipIf(!canMakeLoopDisks())('a disk of a brick', () => {
   });
 
   test('is known by its content after the brick is replaced, until that is overwritten', async () => {
-    run('umount', mountPoint);
+    await unmountDisk(disk, mountPoint);
     run('wipefs', '--all', '--force', disk.device);
     expect((await look())?.lostDisk?.state).toBe('missing');
     await watchLostDisks(edges)([]);

@@ -1,9 +1,10 @@
 // A disk for a test: a sparse file behind a loop device. It is detached as soon as it is attached, which the kernel then
 // does when the last who has it open is gone: this process, however it ends.
 import { spawnSync } from 'node:child_process';
-import { closeSync, mkdtempSync, openSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { closeSync, constants, mkdtempSync, openSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { vi } from 'vitest';
 
 export interface LoopDisk {
   /** /dev/loopN */
@@ -39,6 +40,12 @@ export function makeLoopDisk(sizeBytes: number, isBroken = false): LoopDisk {
   } finally {
     rmSync(directory, { recursive: true });
   }
+}
+
+/** Waits until the disk is free: the mount namespace of another test can keep its filesystem for a moment. */
+export async function unmountDisk({ device }: LoopDisk, mountPoint: string): Promise<void> {
+  run('umount', mountPoint);
+  await vi.waitFor(() => closeSync(openSync(device, constants.O_EXCL)), { timeout: 20_000 });
 }
 
 /** What a program of the machine says; throws with its words when it fails. */
