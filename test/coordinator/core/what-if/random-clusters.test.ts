@@ -108,11 +108,15 @@ test('every answer keeps law 3, holds no more than fits, and is the same for the
       for (const { bricks } of answer.subvolumes) {
         expect(new Set(bricks.map(({ server }) => server)).size).toBe(bricks.length);
       }
-      for (const { name } of answer.volumes) {
+      for (const { name, kind } of described.volumes) {
+        // Arbiters may share a filesystem.
+        const dataBricks = kind === 'arbiter' ? 2 : undefined;
         const disks = answer.subvolumes
           .filter((subvolume) => subvolume.volume === name)
           .flatMap(({ bricks }) =>
-            bricks.map(({ server, path }) => `${server}${path.slice(0, path.lastIndexOf('/'))}`),
+            bricks
+              .slice(0, dataBricks)
+              .map(({ server, path }) => `${server}${path.slice(0, path.lastIndexOf('/'))}`),
           );
         expect(new Set(disks).size).toBe(disks.length);
       }
