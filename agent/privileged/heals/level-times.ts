@@ -6,6 +6,7 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { unlessMissing } from '../../../shared/runtime/files.ts';
 import { onOneLine } from '../../../shared/runtime/run-command.ts';
+import { gfidLink } from '../entries/gfid-paths.ts';
 import { tryEach } from '../file-repair/file-work.ts';
 import { type MountWork, withMounts } from '../file-repair/fresh-mounts.ts';
 import type { MountEdges } from '../file-repair/volume-graph.ts';
@@ -63,7 +64,7 @@ async function markedDirectories(path: string, edges: LevelEdges): Promise<strin
   const directories: string[] = [];
   for (const gfid of (await readHealIndex(path, edges))?.marks ?? []) {
     if (directories.length === mostDirectories) break;
-    const handle = join(path, '.glusterfs', gfid.slice(0, 2), gfid.slice(2, 4), gfid);
+    const handle = join(path, gfidLink(gfid));
     const status = await unlessMissing(edges.filesystem.lstat(handle));
     // The handle of a user's symbolic link is its second name.
     if (status?.isSymbolicLink() && status.nlink === 1) directories.push(gfid);

@@ -5,6 +5,7 @@ import { hash } from 'node:crypto';
 import { basename, join } from 'node:path';
 import { type Brick, lingeringMs } from '../../../shared/model/report/brick.ts';
 import { unlessMissing } from '../../../shared/runtime/files.ts';
+import { gfidLink } from '../entries/gfid-paths.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { splitByPath } from '../walk/parse-entries.ts';
 
@@ -30,7 +31,7 @@ export async function inspectMarks(
   const files: string[] = [];
   const unwritten = new Set<string>();
   for (const gfid of marks.toSorted()) {
-    const file = join(path, '.glusterfs', gfid.slice(0, 2), gfid.slice(2, 4), gfid);
+    const file = join(path, gfidLink(gfid));
     const link = await unlessMissing(filesystem.lstat(file));
     if (link === null) continue;
     // A directory has a symbolic link here.
