@@ -76,7 +76,7 @@ export function createScene(parts: {
       trouble.outages += 1;
     },
     noteFullRoot(server: Server): void {
-      trouble.hasFullDisk ||= hasBricksOnRoot(cluster.site.layout, cluster.servers.indexOf(server) + 1);
+      trouble.hasFullDisk ||= hasBricksOnRoot(cluster.site.layout, server.index);
     },
     faultCount: (): number => faultCount,
     isWhole: (): boolean => isWhole && unscrubbed.size === 0,

@@ -73,7 +73,7 @@ export function createVolumeRecord(now: () => number) {
       return attempt(change.kind === 'create' || !file ? add(client) : file, change, make);
     },
 
-    /** Says that no copy has survived the power cut at `cutAt`. */
+    /** Says that no copy has survived the power cut. */
     loseCache(cut: Cut): void {
       cuts.push(cut);
       for (const file of files) file.attempts = afterLosingCache(file.attempts, cut);
