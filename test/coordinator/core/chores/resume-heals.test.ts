@@ -29,6 +29,24 @@ test('a dispersed brick with old marks gets the order, unless a disk of the volu
   expect(due(waiting(dispersed, { b1: { freePercent: 0 } }))).toEqual([]);
 });
 
+test.each([
+  ['fits', 70, 1],
+  ['would fill its disk', 20, 0],
+])('a heal that %s', (_, partnersFreePercent, count) => {
+  const disk = (sizeGiB: number, freePercent: number) => ({
+    b1: { sizeGiB, freePercent },
+  });
+  const { servers, volumes } = replica({
+    ...alikeServers(3, disk(100, partnersFreePercent)),
+    gluster1: disk(50, 90),
+  });
+  const state = buildState(
+    { servers, volumes: { vol1: { ...volumes.vol1, ...dispersed } } },
+    { change: (report) => ({ ...marked!(report), resumesHeals: true }) },
+  );
+  expect(due(state)).toHaveLength(count);
+});
+
 test('the bricks of a volume take turns', () => {
   const state = waiting(dispersed, data, bricksOn('gluster2', { pendingHeals: 2, lingeringHeals: 2 }).change);
   const after = (step: ChoreStep) =>
