@@ -124,6 +124,8 @@ test.each<[string, Problem['kind'], Attempt[], object, string | null]>([
   ['short fragments', 'short', appended, fragments, 'sizes-outdated'],
   ['fragments that stay short', 'short', appended, { ...fragments, hasPassed: false }, null],
   ['short fragments without an outage', 'short', appended, { ...fragments, troubles: [] }, null],
+  ['fragments that a listing lacks', 'missing', appended, fragments, 'sizes-outdated'],
+  ['fragments that stay missing', 'missing', appended, { ...fragments, hasPassed: false }, null],
   ['short replicas', 'short', appended, { ...fragments, copies: 'replicas' }, null],
   ['wrong fragments', 'wrong', appended, fragments, null],
   ['wrong fragments on a full disk', 'wrong', appended, filled, 'fragments-torn'],

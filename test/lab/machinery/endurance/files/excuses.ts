@@ -60,7 +60,7 @@ const hazards: Readonly<Record<string, (problem: Problem, circumstances: Circums
         plans.some((plan) => endedAt >= plan.startedAt && beganAt <= plan.endedAt),
     ),
   'sizes-outdated': ({ kind, attempts }, { copies, troubles, hasPassed }) =>
-    kind === 'short' &&
+    (kind === 'short' || kind === 'missing') &&
     copies === 'fragments' &&
     hasPassed &&
     troubles.some((trouble) => missedIn(trouble, attempts).length > 0),
