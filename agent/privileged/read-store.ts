@@ -77,6 +77,8 @@ export interface StoredVolume {
   /** Its geo-replication sessions. */
   sessions: Session[];
   bricks: StoredBrick[];
+  /** How many bricks glusterd would load at its start; 0 if that is unknown. */
+  brickCount: number;
   /** The bricks that its clients get, as `HOST:PATH`. Empty if they are unknown. */
   served: string[];
 }
@@ -212,6 +214,7 @@ async function readVolume(edges: StoreEdges, directory: string, uuid: string): P
     unsupported: unsupportedParts(info),
     sessions: parseSessions(info),
     bricks,
+    brickCount: Number(valueIn('count', info)) || 0,
     served,
   };
 }

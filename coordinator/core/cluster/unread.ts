@@ -42,13 +42,26 @@ export function whyHalfAdded(servers: readonly ClusterServer[], volumeId: string
   return found === undefined ? null : describeUnread(found.server.name, found.entry);
 }
 
+/** Whether its bricks are half-added only because that server could not save a change. Like any missed change, it can be copied from peers. */
+export function isSavedByPeers(
+  { server, entry }: UnreadEntry,
+  { volumes }: Pick<Cluster, 'volumes'>,
+): boolean {
+  const own = server.gluster?.volumes.find(({ id }) => id === entry.id);
+  const newest = volumes.find(({ volume }) => volume.id === entry.id)?.volume;
+  if (own === undefined || newest === undefined) return false;
+  return newest.bricks.length === entry.listedBrickCount && (newest.version ?? 0) > (own.version ?? Infinity);
+}
+
 /** The volumes on these servers that no server could read, or with half-added bricks: the location of some bricks is unknown. */
 export function hiddenVolumes(servers: readonly ClusterServer[], { volumes }: Cluster): UnreadEntry[] {
   const unread = unreadOn(servers, 'volume');
   if (unread.length === 0) return [];
   const known = new Set<string>(volumes.flatMap(({ volume }) => [volume.id, volume.name]));
-  return unread.filter(
-    ({ entry }) => entry.listedBrickCount !== undefined || !known.has(entry.id ?? entry.name ?? ''),
+  return unread.filter(({ server, entry }) =>
+    entry.listedBrickCount === undefined
+      ? !known.has(entry.id ?? entry.name ?? '')
+      : !isSavedByPeers({ server, entry }, { volumes }),
   );
 }
 

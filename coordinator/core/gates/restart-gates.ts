@@ -2,7 +2,7 @@
 // the whole pool must be known, and differ in nothing but the volumes that this server copies.
 import type { RestartGlusterd } from '../../../shared/model/plan/glusterd-steps.ts';
 import { type Cluster, type ClusterServer, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
-import { describeUnread } from '../cluster/unread.ts';
+import { describeUnread, isSavedByPeers } from '../cluster/unread.ts';
 import { describeDisconnected } from '../pool/disconnected.ts';
 import { configurationFor, configurationsIn, groupAlike } from '../pool/divergence.ts';
 import { type PoolMember, poolWith } from '../pool/pool.ts';
@@ -15,7 +15,7 @@ import { closedOutageGates, whyRebalancing } from './outage-gates.ts';
 export function closedRestartGates(step: RestartGlusterd, cluster: Cluster): string[] {
   const pool = poolWith(cluster, step.uuid);
   const server = serverNamed(cluster, step.server);
-  const unknown = whyPoolUnknown(pool);
+  const unknown = whyPoolUnknown(cluster, pool);
   if (server === undefined || unknown !== null) return [unknown ?? `no recent data from ${step.server}`];
   const volumes = volumesIn(cluster, pool);
   const sentences = [
@@ -34,7 +34,7 @@ export function closedRestartGates(step: RestartGlusterd, cluster: Cluster): str
 export function closedRetryGates(step: RestartGlusterd, cluster: Cluster): string[] {
   const others = poolWith(cluster, step.uuid).filter(({ uuid }) => uuid !== step.uuid);
   const server = serverNamed(cluster, step.server);
-  const unknown = whyPoolUnknown(others);
+  const unknown = whyPoolUnknown(cluster, others);
   if (server === undefined || unknown !== null) return [unknown ?? `no recent data from ${step.server}`];
   if (others.length === 0 && step.copied.length > 0)
     return [`no running glusterd has ${step.server} as a peer`];
@@ -51,11 +51,11 @@ export function closedRetryGates(step: RestartGlusterd, cluster: Cluster): strin
 }
 
 /** Why the members cannot be compared, in one sentence; null if they can. */
-export function whyPoolUnknown(pool: readonly PoolMember[]): string | null {
+export function whyPoolUnknown(cluster: Cluster, pool: readonly PoolMember[]): string | null {
   for (const { name, server } of pool) {
     if (server?.isFresh !== true || server.gluster === null)
       return `the state of glusterd on ${name} is unknown`;
-    const [unread] = server.gluster.unread ?? [];
+    const unread = server.gluster.unread?.find((entry) => !isSavedByPeers({ server, entry }, cluster));
     if (unread !== undefined) return describeUnread(server.name, unread);
     const changing = server.gluster.volumes.find(
       ({ version, checksum }) => version === null || checksum === null,

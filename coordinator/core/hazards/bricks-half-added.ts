@@ -2,7 +2,13 @@
 // unread (cluster/unread.ts), which holds back all other changes.
 import type { Cluster } from '../cluster/cluster.ts';
 import { membersAmong } from '../cluster/members.ts';
-import { describeUnread, halfAddedOn, type UnreadEntry, whyHalfAdded } from '../cluster/unread.ts';
+import {
+  describeUnread,
+  halfAddedOn,
+  isSavedByPeers,
+  type UnreadEntry,
+  whyHalfAdded,
+} from '../cluster/unread.ts';
 import { listed } from '../cluster/wording.ts';
 import { type Hazard, type Symptom, wait } from './hazard.ts';
 
@@ -34,6 +40,8 @@ function findHalfAdded(entries: readonly UnreadEntry[], { servers, volumes }: Cl
   const most = Math.max(...entries.map(({ entry }) => entry.listedBrickCount ?? 0));
   const first = entries.find(({ entry }) => entry.listedBrickCount === most);
   if (first === undefined) return [];
+  // The finding is then `volume-diverged`, which has a repair.
+  if (entries.length === 1 && isSavedByPeers(first, { volumes })) return [];
   const { server, entry } = first;
   const counts = new Map(entries.map(({ server, entry }) => [server.name, entry.listedBrickCount]));
   const byUuid = new Map(

@@ -29,6 +29,7 @@ test('the volumes, whose bricks they are, and their generation are read', async 
         shape: { subvolumes: 1, dataBricks: 1 },
         unsupported: [],
         sessions: [],
+        brickCount: 3,
         served: [],
         bricks: peers.map((peer, at) => ({ host: `fx${at + 1}`, path: '/b/b/rep', peer, isLeaving: false })),
       },

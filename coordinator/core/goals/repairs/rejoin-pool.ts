@@ -34,7 +34,8 @@ export const rejoinPool: Repair = {
   draft(context) {
     const { cluster, finding } = context;
     const pool = poolOfFinding(context);
-    const unknown = pool.length === 0 ? `the pool of ${finding.subject} is unknown` : whyPoolUnknown(pool);
+    const unknown =
+      pool.length === 0 ? `the pool of ${finding.subject} is unknown` : whyPoolUnknown(cluster, pool);
     if (unknown !== null) return { refusal: unknown };
     const diverged = divergedIn(cluster, pool);
     const loser = chooseLoser(context, pool, diverged);
@@ -54,7 +55,7 @@ export const rejoinPool: Repair = {
     const [diverged] = divergedIn(cluster, pool);
     const difference = diverged && `the servers have different configurations of ${diverged.volume.name}`;
     return (
-      whyPoolUnknown(pool) ??
+      whyPoolUnknown(cluster, pool) ??
       describeDisconnected(pool)[0] ??
       difference ??
       whyNotHealing(volumesIn(cluster, pool), step.server)

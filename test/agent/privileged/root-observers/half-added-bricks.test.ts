@@ -31,3 +31,15 @@ test.each([
   expect(withoutHalfAdded(volume, stored).bricks.map(({ host }) => host)).toEqual([...reported]);
   expect(lookForHalfAdded(volume, stored)?.listedBrickCount).toBe(listedBrickCount);
 });
+
+test.each([
+  ['the old', 'ab', 'gives 2 to clients'],
+  ['the new', 'abcd', 'has saved 2'],
+  ['an empty', '', 'has saved 2'],
+])('bricks that a full disk has kept from the store, with %s volfile', (_, hosts, lack) => {
+  const bricks = [...'abcd'].map((host) => ({ host, path: '/b/films' }));
+  const volume = { replicaCount: 2, disperseCount: 0, bricks } as StateVolume;
+  const stored = { served: [...hosts].map((host) => `${host}:/b/films`), brickCount: 2 } as StoredVolume;
+  expect(withoutHalfAdded(volume, stored).bricks).toEqual(bricks.slice(0, 2));
+  expect(lookForHalfAdded(volume, stored)?.problem).toBe(`glusterd lists 4 bricks, but ${lack}`);
+});

@@ -20,6 +20,7 @@ import {
 } from '../../../../support/clusters/cluster-builder.ts';
 import { approveRepair, previewRepair } from '../../../../support/plans/repairs.ts';
 import { data, quiet, replica } from '../../../../support/plans/replacement-cases.ts';
+import { listsBricks } from '../../../../support/reports/section-changes.ts';
 
 type Change = (report: Report) => Report;
 
@@ -103,6 +104,10 @@ describe('volume-diverged', () => {
   }));
   const lacks = (server: string) => glusterd(server, () => ({ volumes: [] }));
   const reordered = volumes('gluster2', (volume) => ({ bricks: volume.bricks.toReversed() }));
+  const unsaved = (version: number): Change[] => [
+    volumes('gluster2', (volume) => ({ bricks: volume.bricks.slice(0, 1), version })),
+    listsBricks('gluster2', 3),
+  ];
   const preview = (cluster: ClusterSpec, changes: Change[], keep?: string) =>
     previewRepair(stateOf(cluster, ...changes), 'volume-diverged', 'vol1', keep ? { keep } : {});
 
@@ -110,6 +115,7 @@ describe('volume-diverged', () => {
     ['has another option', three, [differs]],
     ['lacks the volume', three, [lacks('gluster2')]],
     ['has missed a change of bricks', three, [reordered, volumes('gluster2', () => ({ version: 0 }))]],
+    ['could not save new bricks', three, unsaved(0)],
     ['is not the one of two to keep', two, [differs], 'gluster1'],
   ])('restarts the server that %s', (_, cluster, changes, keep) => {
     const { plan, decision } = preview(cluster, changes, keep);
@@ -142,6 +148,7 @@ describe('volume-diverged', () => {
     ['all other servers differ from gluster2', three, [differs], 'gluster2'],
     ['no repair for this case', three, [differs, volumes('gluster3', () => ({ checksum: 2 }))]],
     ['could hide files', three, [reordered]],
+    ['has half-added bricks on gluster2', three, unsaved(99)],
     [
       'could hide files',
       three,
