@@ -22,7 +22,7 @@ for (const distribution of triedDistributions()) {
     test.for([
       ['films', 'info'],
       ['music', 'trusted-music.tcp-fuse.vol'],
-    ])(
+    ] as const)(
       '%s is repaired and expanded after a failed write of %s',
       { timeout: 600_000 },
       async ([volume, file]) => {

@@ -21,7 +21,7 @@ function waiting(shape = {}, third = data, change = (report: Report) => report) 
   );
 }
 
-const dispersed = { kind: 'disperse', redundancy: 1 };
+const dispersed = { kind: 'disperse', redundancy: 1 } as const;
 const due = (state: State, chores = new Map()) => dueResumptions(state, viewCluster(state, morning), chores);
 
 test('a dispersed brick with old marks gets the order, unless a disk of the volume is full', () => {
