@@ -3,7 +3,7 @@
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Unread } from '../../../shared/model/report/gluster.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
-import type { Cluster, ClusterServer } from './cluster.ts';
+import type { Cluster, ClusterServer, ClusterVolume } from './cluster.ts';
 
 export interface UnreadEntry {
   readonly server: ClusterServer;
@@ -45,7 +45,7 @@ export function whyHalfAdded(servers: readonly ClusterServer[], volumeId: string
 /** Whether its bricks are half-added only because that server could not save a change. Like any missed change, it can be copied from peers. */
 export function isSavedByPeers(
   { server, entry }: UnreadEntry,
-  { volumes }: Pick<Cluster, 'volumes'>,
+  volumes: readonly Pick<ClusterVolume, 'volume'>[],
 ): boolean {
   const own = server.gluster?.volumes.find(({ id }) => id === entry.id);
   const newest = volumes.find(({ volume }) => volume.id === entry.id)?.volume;
@@ -61,7 +61,7 @@ export function hiddenVolumes(servers: readonly ClusterServer[], { volumes }: Cl
   return unread.filter(({ server, entry }) =>
     entry.listedBrickCount === undefined
       ? !known.has(entry.id ?? entry.name ?? '')
-      : !isSavedByPeers({ server, entry }, { volumes }),
+      : !isSavedByPeers({ server, entry }, volumes),
   );
 }
 

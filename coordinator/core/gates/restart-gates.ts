@@ -51,11 +51,11 @@ export function closedRetryGates(step: RestartGlusterd, cluster: Cluster): strin
 }
 
 /** Why the members cannot be compared, in one sentence; null if they can. */
-export function whyPoolUnknown(cluster: Cluster, pool: readonly PoolMember[]): string | null {
+export function whyPoolUnknown({ volumes }: Cluster, pool: readonly PoolMember[]): string | null {
   for (const { name, server } of pool) {
     if (server?.isFresh !== true || server.gluster === null)
       return `the state of glusterd on ${name} is unknown`;
-    const unread = server.gluster.unread?.find((entry) => !isSavedByPeers({ server, entry }, cluster));
+    const unread = server.gluster.unread?.find((entry) => !isSavedByPeers({ server, entry }, volumes));
     if (unread !== undefined) return describeUnread(server.name, unread);
     const changing = server.gluster.volumes.find(
       ({ version, checksum }) => version === null || checksum === null,

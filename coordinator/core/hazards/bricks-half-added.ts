@@ -41,7 +41,7 @@ function findHalfAdded(entries: readonly UnreadEntry[], { servers, volumes }: Cl
   const first = entries.find(({ entry }) => entry.listedBrickCount === most);
   if (first === undefined) return [];
   // The finding is then `volume-diverged`, which has a repair.
-  if (entries.length === 1 && isSavedByPeers(first, { volumes })) return [];
+  if (entries.length === 1 && isSavedByPeers(first, volumes)) return [];
   const { server, entry } = first;
   const counts = new Map(entries.map(({ server, entry }) => [server.name, entry.listedBrickCount]));
   const byUuid = new Map(

@@ -7,7 +7,7 @@ import { seen as seenIn } from '../../../shared/model/report/section.ts';
 import { missingDiskOf, type Slot } from '../../../shared/model/report/slot.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import { type ClusterBrick, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
-import { findUnread } from '../cluster/unread.ts';
+import { findUnread, isSavedByPeers } from '../cluster/unread.ts';
 import { unclaimedPeers } from '../pool/unclaimed-peers.ts';
 
 export interface Inventory {
@@ -76,8 +76,13 @@ export function placeOf(
     reported?.kind === 'seen' &&
     // If the report is full, the brick may exist without being listed.
     reported.value.length < mostBricks &&
-    findUnread(server.gluster?.unread ?? [], volume) === undefined;
+    isReadOn(server, volume);
   return { brick, server, seen, isMissing, filesystem };
+}
+
+function isReadOn(server: ClusterServer, volume: Volume): boolean {
+  const entry = findUnread(server.gluster?.unread ?? [], volume);
+  return entry === undefined || isSavedByPeers({ server, entry }, [{ volume }]);
 }
 
 /** The filesystem of a brick of `volume` on the server with this inventory; null if it is unknown or not mounted. */
