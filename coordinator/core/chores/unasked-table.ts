@@ -71,7 +71,7 @@ const rows = {
     // After `usualRestMs`, the quick repetitions would begin again.
     rests: { usual: 4 * minuteMs, unfinished: minuteMs },
     stoppedBy: ['freeze', 'mode=off'],
-    harmless: 'Sets only directory times',
+    harmless: 'Only if they fit; sets directory times',
   },
   'reclaim-space': {
     by: 'chore',

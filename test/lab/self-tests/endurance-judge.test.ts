@@ -40,7 +40,7 @@ const kindsOf = (attempts: readonly Attempt[], listing: Listing) =>
 test.each<[string, object, boolean, Listing, string]>([
   ['an append', append, true, { 'd/a': [1, 2, 3] }, ''],
   ['a lost append', append, true, { 'd/a': [1, 2] }, 'short'],
-  ['a repeated append', append, true, { 'd/a': [1, 2, 3, 3] }, 'wrong'],
+  ['a repeated append', append, true, { 'd/a': [1, 2, 3, 3] }, 'long'],
   ['a failed append without an effect', append, false, { 'd/a': [1, 2] }, ''],
   ['a failed append with a hole', append, false, { 'd/a': [1, 2, 0] }, ''],
   ['a failed append that shortens the file', append, false, { 'd/a': [1] }, 'short'],
@@ -49,6 +49,7 @@ test.each<[string, object, boolean, Listing, string]>([
   ['damage beside a failed overwrite', overwrite, false, { 'd/a': [0, 3] }, 'wrong'],
   ['a rename', rename, true, { 'd/b': [1, 2] }, ''],
   ['a rename that leaves the old name', rename, true, { 'd/a': [1, 2], 'd/b': [1, 2] }, 'returned'],
+  ['an old name instead of the new one', rename, true, { 'd/a': [1, 2] }, 'returned,missing'],
   ['a failed rename without an effect', rename, false, { 'd/a': [1, 2] }, ''],
   ['a failed rename that loses the file', rename, false, {}, 'missing'],
   ['a lost link', link, true, { 'd/a': [1, 2] }, 'missing'],
@@ -77,6 +78,15 @@ test.each<[string, Attempt[], boolean[]]>([
   ).toEqual(owed);
 });
 
+test.each([
+  [210, [true, true, true]],
+  [300, [true, false, false]],
+])('a sync at %i s saves a file only while copies survive the cut', (second, owed) => {
+  const attempts = [created, made(150, append), made(second, { ...append, isSynced: true })];
+  const cut = { at: 200_000, unsyncedMs: 90_000, survivedUntil: 250_000 };
+  expect(afterLosingCache(attempts, cut).map(({ isOwed }) => isOwed)).toEqual(owed);
+});
+
 const calm = { plans: [], cuts: [], troubles: [], copies: 'replicas', hasPassed: false } as const;
 const move = {
   startedAt: 100_000,
@@ -89,8 +99,10 @@ test.each<[string, Problem['kind'], number, object, number[], string | null]>([
   ['a crash during a move', 'missing', 1, {}, [150_000], 'files-lost-in-crash'],
   ['a crash before a move', 'missing', 1, {}, [50_000], null],
   ['a crash during a plan without that risk', 'missing', 1, { risks: [] }, [150_000], null],
-  ['an append during a move', 'wrong', 150, {}, [], 'appends-repeated'],
-  ['an append after a move', 'wrong', 250, {}, [], null],
+  ['a crash before the creation', 'missing', 1, { startedAt: -9_000 }, [-5_000], null],
+  ['an append during a move', 'long', 150, {}, [], 'appends-repeated'],
+  ['other damage beside an append during a move', 'wrong', 150, {}, [], null],
+  ['an append after a move', 'long', 250, {}, [], null],
   ['the loss of that file', 'wrong', 1, { losses: ['gluster1:/bricks/b1/d/a'] }, [], 'named loss'],
   ['the loss of another file', 'wrong', 1, { losses: ['gluster1:/bricks/b1/dd/a'] }, [], null],
 ])('the excuse for %s', (_, kind, second, plan, cuts, excuse) => {

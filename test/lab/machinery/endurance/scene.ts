@@ -7,6 +7,7 @@ import { hasBricksOnRoot } from '../layout.ts';
 import type { Server } from '../servers/server.ts';
 import type { Cluster } from './cluster.ts';
 import type { Trouble } from './files/excuses.ts';
+import type { Cut } from './files/file-record.ts';
 import type { VolumeRecord } from './files/volume-record.ts';
 import type { Operator } from './operator.ts';
 import { hasCopies } from './site.ts';
@@ -45,11 +46,11 @@ export function createScene(parts: {
   }
 
   function loseCaches(
-    cutAt: number,
+    cut: Omit<Cut, 'unsyncedMs'>,
     isMeant: (volume: (typeof cluster.site.volumes)[number]) => boolean = () => true,
   ): void {
     for (const volume of cluster.site.volumes.filter(isMeant))
-      records.get(volume.name)?.loseCache({ at: cutAt, unsyncedMs });
+      records.get(volume.name)?.loseCache({ ...cut, unsyncedMs });
   }
 
   /** Returns the verdict of a scrub of content, or null if none has ended. */
@@ -90,7 +91,7 @@ export function createScene(parts: {
 
     /** Called before each fault. It may take away the copies that have survived a power cut. */
     beginFault(): void {
-      if (unhealedCut !== null) loseCaches(unhealedCut);
+      if (unhealedCut !== null) loseCaches({ at: unhealedCut, survivedUntil: Date.now() });
       if (isWhole) {
         trouble = { from: Date.now(), to: Infinity, outages: 0 };
         troubles.push(trouble);
@@ -105,7 +106,7 @@ export function createScene(parts: {
       cuts.push(beganAt);
       unhealedCut = hasSurvivors ? Date.now() : null;
       for (const cutAt of [beganAt, Date.now()])
-        loseCaches(cutAt, (volume) => !hasSurvivors || !hasCopies(volume));
+        loseCaches({ at: cutAt }, (volume) => !hasSurvivors || !hasCopies(volume));
       await last(`power cut of ${victims.map(({ name }) => name).join(', ')}`);
       await Promise.all(victims.map((server) => server.boot()));
     },

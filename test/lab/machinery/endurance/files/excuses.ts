@@ -36,8 +36,14 @@ export interface Circumstances {
 /** How long before a crash a hazard may have been triggered. */
 const recentMs = 90_000;
 
-const wasCut = ({ startedAt, endedAt }: StartedPlan, cuts: readonly number[]): boolean =>
-  cuts.some((cutAt) => cutAt >= startedAt && cutAt <= endedAt + recentMs);
+/** Whether a power cut has struck one of the plans after the file was created. */
+function wasCut({ attempts: [creation] }: Problem, { plans, cuts }: Circumstances): boolean {
+  return cuts.some(
+    (cutAt) =>
+      cutAt >= (creation?.beganAt ?? 0) &&
+      plans.some(({ startedAt, endedAt }) => cutAt >= startedAt && cutAt <= endedAt + recentMs),
+  );
+}
 
 /** The changes that a brick may have missed in it, or lost in a crash at its start. */
 function missedIn({ from, to, outages }: Trouble, attempts: readonly Attempt[]): Change['kind'][] {
@@ -48,12 +54,12 @@ function missedIn({ from, to, outages }: Trouble, attempts: readonly Attempt[]):
 
 /** By the codes in the guide's table of hazards. A rule gets only the plans that have named its code. The last three need an outage instead. */
 const hazards: Readonly<Record<string, (problem: Problem, circumstances: Circumstances) => boolean>> = {
-  'files-lost-in-crash': ({ kind }, { plans, cuts }) =>
-    kind !== 'returned' && plans.some((plan) => wasCut(plan, cuts)),
-  'files-duplicated-in-crash': ({ kind }, { plans, cuts }) =>
-    kind === 'returned' && plans.some((plan) => wasCut(plan, cuts)),
+  'files-lost-in-crash': (problem, circumstances) =>
+    problem.kind !== 'returned' && wasCut(problem, circumstances),
+  'files-duplicated-in-crash': (problem, circumstances) =>
+    problem.kind === 'returned' && wasCut(problem, circumstances),
   'appends-repeated': ({ kind, attempts }, { plans }) =>
-    kind === 'wrong' &&
+    kind === 'long' &&
     attempts.some(
       ({ change, beganAt, endedAt }) =>
         change.kind === 'append' &&

@@ -63,14 +63,17 @@ export interface Cut {
   readonly at: number;
   /** How long the kernel may have kept a change in its memory. */
   readonly unsyncedMs: number;
+  /** Until when complete copies stayed up, so that a sync still saved a file. Default: `at`. */
+  readonly survivedUntil?: number;
 }
 
-/** Returns the attempts after a power cut that no copy has survived. It may take all that follows the last sync before it. */
+/** Returns the attempts after a power cut that has left no complete copy. It may take all that follows the last sync. */
 export function afterLosingCache(
   attempts: readonly Attempt[],
-  { at: cutAt, unsyncedMs }: Cut,
+  { at: cutAt, unsyncedMs, survivedUntil = cutAt }: Cut,
 ): readonly Attempt[] {
-  const isSafe = ({ change, endedAt }: Attempt) => endedAt < cutAt - (change.isSynced ? 0 : unsyncedMs);
+  const isSafe = ({ change, endedAt, isOwed }: Attempt) =>
+    endedAt < (change.isSynced && isOwed ? survivedUntil : cutAt - unsyncedMs);
   const first = attempts.findLastIndex(isSafe) + 1;
   if ((attempts[first]?.beganAt ?? Infinity) > cutAt) return attempts;
   return attempts.map((attempt, at) => (at < first ? attempt : { ...attempt, isOwed: false }));

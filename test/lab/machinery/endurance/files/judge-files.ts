@@ -3,15 +3,15 @@ import { garbled, type Listing } from './change.ts';
 import { type Attempt, type Expectation, expectationOf } from './file-record.ts';
 
 export interface Problem {
-  /** `returned`: a deleted or renamed name is back. `short`: only its end is missing. */
-  readonly kind: 'missing' | 'returned' | 'short' | 'unreadable' | 'wrong';
+  /** `returned`: a deleted or renamed name is back. `short`: only its end is missing. `long`: it has too many blocks. */
+  readonly kind: 'missing' | 'returned' | 'short' | 'long' | 'unreadable' | 'wrong';
   readonly path: string;
   readonly sentence: string;
   /** Empty for a directory. */
   readonly attempts: readonly Attempt[];
 }
 
-/** Returns the first problem of each file and directory. Names that no record has are not judged. */
+/** Returns a problem for each wrong name of a file or directory. Names that no record has are not judged. */
 export function judgeFiles(records: readonly (readonly Attempt[])[], listing: Listing): Problem[] {
   const unlisted = Object.entries(listing).flatMap(([path, error]): Problem[] =>
     path.includes('/')
@@ -19,7 +19,7 @@ export function judgeFiles(records: readonly (readonly Attempt[])[], listing: Li
       : [{ kind: 'unreadable', path, sentence: `cannot be listed: ${error}`, attempts: [] }],
   );
   if (unlisted.length > 0) return unlisted;
-  return records.flatMap((attempts) => judgeFile(attempts, listing).slice(0, 1));
+  return records.flatMap((attempts) => judgeFile(attempts, listing));
 }
 
 export function pathsOf(attempts: readonly Attempt[]): string[] {
@@ -30,7 +30,7 @@ export function pathsOf(attempts: readonly Attempt[]): string[] {
 
 function judgeFile(attempts: readonly Attempt[], listing: Listing): Problem[] {
   const expected = expectationOf(attempts);
-  const { names, possibleNames, mayBeGone } = expected;
+  const { names, possibleNames, mayBeGone, stamps, leastBlocks } = expected;
   const problem = (kind: Problem['kind'], path: string, sentence: string) => ({
     kind,
     path,
@@ -43,22 +43,20 @@ function judgeFile(attempts: readonly Attempt[], listing: Listing): Problem[] {
     if (!names.includes(path) && !possibleNames.includes(path))
       return problem('returned', path, 'was deleted or renamed, but exists');
     if (typeof seen === 'string') return problem('unreadable', path, `cannot be read: ${seen}`);
+    if (seen.length > stamps.length)
+      return problem('long', path, `has ${seen.length} blocks instead of ${stamps.length}`);
     const difference = findDifference(expected, seen);
     if (difference !== null) return problem('wrong', path, difference);
-    const { leastBlocks } = expected;
     return seen.length < leastBlocks
       ? problem('short', path, `has ${seen.length} blocks instead of ${leastBlocks}`)
       : [];
   });
   const [anyName = ''] = possibleNames;
-  const isGone = !mayBeGone && [...names, ...possibleNames].every((path) => !(path in listing));
-  return found.length === 0 && isGone
-    ? [problem('missing', anyName, 'is missing under all its names')]
-    : found;
+  const isGone = !mayBeGone && names.length === 0 && possibleNames.every((path) => !(path in listing));
+  return isGone ? [...found, problem('missing', anyName, 'is missing under all its names')] : found;
 }
 
 function findDifference({ stamps }: Expectation, seen: readonly number[]): string | null {
-  if (seen.length > stamps.length) return `has ${seen.length} blocks instead of ${stamps.length}`;
   const wrong = seen.flatMap((stamp, at) => (stamps[at] === null || stamps[at] === stamp ? [] : at));
   const [first] = wrong;
   if (first === undefined) return null;
