@@ -71,7 +71,7 @@ const rows = {
     // After `usualRestMs`, the quick repetitions would begin again.
     rests: { usual: 4 * minuteMs, unfinished: minuteMs },
     stoppedBy: ['freeze', 'mode=off'],
-    harmless: 'Only if they fit; sets directory times',
+    harmless: 'Only with room; sets times',
   },
   'reclaim-space': {
     by: 'chore',

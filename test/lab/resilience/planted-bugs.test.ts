@@ -13,7 +13,7 @@ describeLab('the endurance test', () => {
     const lines: string[] = [];
     const result = await endure({
       seed: 20,
-      minutes: 20,
+      minutes: 30,
       bug: plantedBugs[name],
       say: (line) => lines.push(line),
     });
