@@ -149,12 +149,13 @@ function whyNotOrdered<K extends StepKind>({
   plan,
   rule,
   step,
+  progress,
 }: ObservedStep<K>): string | null {
   if (serverNamed(cluster, step.server)?.isFresh !== true) return `${step.server} is offline`;
   const hazards = assessSteps([step], { state, cluster, isOrdering: true });
   return (
     hazards.refusals()[0] ??
-    rule.whyNotYet(step, cluster) ??
+    rule.whyNotYet(step, cluster, progress) ??
     hazards.waits()[0] ??
     (plan === undefined ? null : whyCheckFails(step, plan, cluster, state))
   );

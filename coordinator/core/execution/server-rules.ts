@@ -54,11 +54,13 @@ export const restartGlusterdRule = serverRule<'restart-glusterd'>({
   /** The stop and the start may take 100 s each, and the work between them a minute. */
   limitMs: 300_000,
   isWholeAtAnyTime: false,
-  whyNotYet(step, cluster) {
+  whyNotYet(step, cluster, progress) {
     const section = serverNamed(cluster, step.server)?.state.report.sections.gluster;
-    // An interrupted order can leave glusterd stopped, and only the next one starts it.
+    // An interrupted order can leave glusterd stopped, and only the next one starts it. Before the first order, the report may still show
+    // the restart of the step before, whose copy has not begun.
     const isStopped = section?.kind === 'failed' && section.code === 'command-failed';
-    return (isStopped ? closedRetryGates : closedRestartGates)(step, cluster)[0] ?? null;
+    const isRetry = isStopped && (progress?.attempts ?? 0) > 0;
+    return (isRetry ? closedRetryGates : closedRestartGates)(step, cluster)[0] ?? null;
   },
 });
 

@@ -70,7 +70,7 @@ export interface StepRule<K extends StepKind> {
   /** Servers whose reports show whether a lost order had an effect, once they are newer than the order. */
   witnesses(step: StepOf<K>, cluster: Cluster): readonly ClusterServer[];
   /** Why the step must not be ordered yet, in one sentence; null if it may be. Asks the same gates as the approval, which can be days old. */
-  whyNotYet(step: StepOf<K>, cluster: Cluster): string | null;
+  whyNotYet(step: StepOf<K>, cluster: Cluster, progress?: StepProgress): string | null;
   /** Why the plan fails instead of waiting, because its approval no longer holds; null if it does. */
   whyAbandoned?(step: StepOf<K>, cluster: Cluster, state: State): string | null;
   /**

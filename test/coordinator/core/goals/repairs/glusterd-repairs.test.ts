@@ -184,6 +184,17 @@ describe('volume-diverged', () => {
       reconcile({ ...stateOf(three, down('gluster2'), ...changes), plans }, morning).orders;
     expect([orders().length, orders(change).length]).toEqual([1, 0]);
   });
+
+  test('restarts glusterd again only when it is back and has copied the volume', () => {
+    const record = approveRepair(stateOf(three, differs), preview(three, [differs]));
+    const steps = record.steps.map((step, index) =>
+      index === 0 ? { ...step, status: 'done' as const } : step,
+    );
+    const plans = new Map([[record.plan.id, { ...record, steps }]]);
+    const count = (...changes: Change[]) =>
+      reconcile({ ...stateOf(three, ...changes), plans }, morning).orders.length;
+    expect([count(down('gluster2')), count(differs), count()]).toEqual([0, 0, 1]);
+  });
 });
 
 test('a rejection restarts the server that all others reject, whichever finding is named', () => {
