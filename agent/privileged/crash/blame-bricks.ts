@@ -33,7 +33,8 @@ export interface BlameEdges extends MountEdges {
 export const mostMarks = 1_000;
 
 const limits = { timeoutMs: 4 * minuteMs, maxOutputBytes: 1024 * 1024 };
-const attribute = 'trusted.mortar.heal';
+/** Bricks accept it and store nothing. A real attribute could be healed before its removal, and would then keep dispersed copies from agreeing. */
+const ignoredAttribute = 'glusterfs.internal-ctx';
 /** Only the mount of an add-brick may set `trusted.replace-brick`. It also passes quotas and read-only volumes. */
 const internalClient = '--client-pid=-12';
 
@@ -69,8 +70,7 @@ export function blameBricks(blame: Blame, marks: Marks, edges: BlameEdges): Prom
     if (isDispersed) for (const gfid of marks.content) await run('fallocate', ['-n', '-l', '1'], [gfid]);
     else await run('sync', [], marks.content);
     const metadata = isDispersed ? [...new Set([...marks.names, ...marks.metadata])] : marks.metadata;
-    await run('setfattr', ['-h', '-n', attribute, '-v', '1'], metadata);
-    await run('setfattr', ['-h', '-x', attribute], metadata);
+    await run('setfattr', ['-h', '-n', ignoredAttribute, '-v', '1'], metadata);
     return failed;
   });
 }
