@@ -33,7 +33,7 @@ export const slowLabTests = {
     ['lab/expansion/permissions', 126, 'turn', 'root-attributes acls-inherited mode-forced mark-directories'],
     ['lab/expansion/small-arbiter', 120, 'turn', 'shared-disks arbiter-slots used-inodes'],
     ['lab/expansion/special-files', 203, 'turn', 'restore-directories directories-reset mode-forced'],
-    ['lab/expansion/unsaved-bricks', 330, 'turn', 'half-added rejoin-pool'],
+    ['lab/expansion/unsaved-bricks', 235, 'turn', 'half-added rejoin-pool'],
     ['lab/expansion/waste', 240, 'turn', 'waste'],
     ['lab/expansion/zones', 112, 'turn', 'core/placement/'],
     ['lab/health/hanging-volumes', 89, 'turn', 'hanging-disks lookups-hang process-activity'],
