@@ -7,7 +7,14 @@ import { describeLab } from '../machinery/describe-lab.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { type MortarLab, startMortarLab } from '../mortar.ts';
 import { createVolume, dispersedVolume, type FileVolume, filePrelude, mountAgain } from './file-volumes.ts';
-import { awaitVerdict, expectEqualBricks, mortarSays, triedVolumes, tryRepair } from './level-volume.ts';
+import {
+  awaitVerdict,
+  expectEqualBricks,
+  expectProvedEqual,
+  mortarSays,
+  triedVolumes,
+  tryRepair,
+} from './level-volume.ts';
 
 const volumes = triedVolumes();
 
@@ -137,7 +144,7 @@ for (const distribution of triedDistributions()) {
         const keep = ['--keep', isDispersed ? 'gluster1,gluster3' : 'gluster1'];
         if (name === 'pair') await repairBesideWriter(volume, keep);
         await repair(volume, ...keep);
-        expect(await awaitVerdict(mortar, volume)).toMatchObject({ verdict: 'equal' });
+        await expectProvedEqual(mortar, volume);
 
         await expectEqualBricks(mortar, volume);
         await on(1, volume, mountAgain(volume));

@@ -5,7 +5,7 @@ import { describeLab } from '../machinery/describe-lab.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { type MortarLab, startMortarLab } from '../mortar.ts';
 import { filePrelude, mountAgain } from './file-volumes.ts';
-import { awaitVerdict, mortarSays, tryRepair } from './level-volume.ts';
+import { expectProvedEqual, mortarSays, tryRepair } from './level-volume.ts';
 
 const volume = { name: 'coded', shape: 'disperse 3 redundancy 1', servers: [1, 2, 3] };
 const brick = '/bricks/b1/coded';
@@ -84,7 +84,7 @@ for (const distribution of triedDistributions()) {
       ]);
       expect(isDone, `${preview}\n${ending}`).toBe(true);
       expect(preview).toMatch(/Risks:.*\/short/s);
-      expect(await awaitVerdict(mortar, volume)).toMatchObject({ verdict: 'equal' });
+      await expectProvedEqual(mortar, volume);
       await expectIntact(() => on(3, `${mountAgain(volume)}; fill text 8192 | cmp - short`));
     });
   });

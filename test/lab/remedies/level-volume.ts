@@ -41,6 +41,21 @@ export function awaitVerdict(mortar: MortarLab, { name }: FileVolume): Promise<S
   );
 }
 
+/** The comparison after a repair finds no difference. It cannot judge a name that is still being healed, so further scrubs give the proof. */
+export async function expectProvedEqual(mortar: MortarLab, volume: FileVolume): Promise<void> {
+  const { differing, sentence } = await awaitVerdict(mortar, volume);
+  expect(differing, sentence).toBe(0);
+  await mortar.until(
+    `the proof for ${volume.name}`,
+    async () => {
+      const { code, text } = await mortarSays(mortar, 'scrub', volume.name, '--content');
+      expect(code, text).toBe(0);
+      return true;
+    },
+    300_000,
+  );
+}
+
 /** Plans a repair with `options`, approves it if there is one, and waits for its end. */
 export async function tryRepair(
   mortar: MortarLab,
