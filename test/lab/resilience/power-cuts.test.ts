@@ -115,7 +115,12 @@ for (const distribution of triedDistributions()) {
           await server.powerCut();
           say(`cut ${server.name}`);
           if (twist === 'the coordinator is down') return server.boot();
-          await mortar.until('a problem', async () => (await mortar.get('/v1/health')).status !== 'ok');
+          // Unlike a real server, a container can answer probes again while its last beat still counts as recent.
+          await mortar.until(
+            'its silence',
+            async () => !(await mortar.get(`/v1/servers/${server.name}`)).isFresh,
+          );
+          expect((await mortar.get('/v1/health')).status).not.toBe('ok');
         };
 
         const cutAt = Math.floor(Date.now() / 1_000);
