@@ -6,7 +6,7 @@ export const healsNeverEnd: Hazard = {
   id: 'heals-never-end',
   appliesTo: ({ volume }) => volume.volume.kind === 'disperse',
   trigger: 'Bricks of a dispersed volume fail in turn, or all crash.',
-  harm: 'Some entries never heal, and can give I/O errors.',
+  harm: 'Some entries never heal, and can give I/O errors or incomplete listings.',
   response: 'Resumes the heals of directories. A scrub finds the files.',
   advice: 'Repair `copies-differ`.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },

@@ -5,7 +5,7 @@ export const sizesOutdated: Hazard = {
   id: 'sizes-outdated',
   appliesTo: ({ volume }) => volume.volume.kind === 'disperse',
   trigger: 'A dispersed volume is listed while a brick awaits its heal.',
-  harm: 'Files can seem shorter or missing, so tar copies only a part.',
+  harm: 'Files can seem shorter, so tar copies only a part.',
   response: 'Reports heals that last.',
   advice: 'Make no backup until they have ended.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },

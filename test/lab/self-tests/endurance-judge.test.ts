@@ -124,6 +124,7 @@ const links = [made(200, link), made(201, remove), made(202, { kind: 'rename', p
 const outages = (count: number, from = 200_000) => [{ from, to: Infinity, outages: count }];
 const [deleted, appended] = [[made(201, remove)], [made(201, append)]];
 const fragments = { copies: 'fragments', troubles: outages(1), hasPassed: true };
+const inTurn = { ...fragments, troubles: outages(2) };
 const filled = { ...fragments, troubles: [{ ...outages(1)[0], hasFullDisk: true }] };
 
 test.each<[string, Problem['kind'], Attempt[], object, string | null]>([
@@ -136,8 +137,10 @@ test.each<[string, Problem['kind'], Attempt[], object, string | null]>([
   ['short fragments', 'short', appended, fragments, 'sizes-outdated'],
   ['fragments that stay short', 'short', appended, { ...fragments, hasPassed: false }, null],
   ['short fragments without an outage', 'short', appended, { ...fragments, troubles: [] }, null],
-  ['fragments that a listing lacks', 'missing', appended, fragments, 'sizes-outdated'],
-  ['fragments that stay missing', 'missing', appended, { ...fragments, hasPassed: false }, null],
+  ['unlisted fragments after one outage', 'missing', [], fragments, null],
+  ['unlisted fragments after two', 'missing', [], inTurn, 'heals-never-end'],
+  ['fragments that stay missing', 'missing', [], { ...inTurn, hasPassed: false }, null],
+  ['unreadable fragments', 'unreadable', [], inTurn, null],
   ['short replicas', 'short', appended, { ...fragments, copies: 'replicas' }, null],
   ['wrong fragments', 'wrong', appended, fragments, null],
   ['wrong fragments on a full disk', 'wrong', appended, filled, 'fragments-torn'],
@@ -146,6 +149,15 @@ test.each<[string, Problem['kind'], Attempt[], object, string | null]>([
 ])('the excuse without a plan for %s', (_, kind, attempts, circumstances, excuse) => {
   const problem = { kind, path: 'd/a', sentence: '', attempts: [created, ...attempts] };
   expect(findExcuse(problem, { ...calm, ...circumstances })).toBe(excuse);
+});
+
+test.each([
+  [Infinity, 'heals-never-end'],
+  [300_000, null],
+])('a directory may be unreadable only until two outages are healed', (to, excuse) => {
+  const problem = { kind: 'unreadable', path: 'd', sentence: '', attempts: [] } as const;
+  const troubles = [{ from: 0, to, outages: 2 }];
+  expect(findExcuse(problem, { ...calm, copies: 'fragments', troubles })).toBe(excuse);
 });
 
 test('the record agrees with a local filesystem after random changes, until one byte differs', async () => {

@@ -15,7 +15,7 @@ export type VolumeProblem = Problem & { readonly volume: string };
 /** The time that Mortar has to notice what a client already sees. */
 const noticeMs = 15_000;
 
-/** Returns the problems without an excuse; null if health has not stayed OK. `onExcuse` gets each of the others. */
+/** Returns the problems without an excuse; null if health has not stayed OK, or the check must be repeated. `onExcuse` gets each of the others. */
 export async function checkFiles(
   { cluster, records, cuts, troubles }: Scene,
   watch: Watch,
@@ -41,7 +41,7 @@ export async function checkFiles(
   if ((watch.okSince() ?? Infinity) > beganAt) return null;
   if (problems.length === 0) return [];
   const [plans, lasting] = await Promise.all([listPlans(cluster), findProblems()]);
-  return problems.filter((problem) => {
+  const unexcused = problems.filter((problem) => {
     const { volume, path } = problem;
     const hasPassed = !lasting.some((each) => each.volume === volume && each.path === path);
     const excuse = findExcuse(problem, {
@@ -56,6 +56,9 @@ export async function checkFiles(
     onExcuse(problem, excuse);
     return false;
   });
+  // A directory that cannot be listed keeps the files of its volume from being judged.
+  const isIncomplete = problems.some(({ attempts }) => attempts.length === 0);
+  return unexcused.length === 0 && isIncomplete ? null : unexcused;
 }
 
 function copiesOf(shape: Shape = 'distribute'): Circumstances['copies'] {

@@ -52,7 +52,7 @@ function missedIn({ from, to, outages }: Trouble, attempts: readonly Attempt[]):
   );
 }
 
-/** By the codes in the guide's table of hazards. A rule gets only the plans that have named its code. The last three need an outage instead. */
+/** By the codes in the guide's table of hazards. A rule gets only the plans that have named its code. The last four need an outage instead. */
 const hazards: Readonly<Record<string, (problem: Problem, circumstances: Circumstances) => boolean>> = {
   'files-lost-in-crash': (problem, circumstances) =>
     problem.kind !== 'returned' && wasCut(problem, circumstances),
@@ -66,10 +66,15 @@ const hazards: Readonly<Record<string, (problem: Problem, circumstances: Circums
         plans.some((plan) => endedAt >= plan.startedAt && beganAt <= plan.endedAt),
     ),
   'sizes-outdated': ({ kind, attempts }, { copies, troubles, hasPassed }) =>
-    (kind === 'short' || kind === 'missing') &&
+    kind === 'short' &&
     copies === 'fragments' &&
     hasPassed &&
     troubles.some((trouble) => missedIn(trouble, attempts).length > 0),
+  // With several subvolumes, a listing leaves out the one that fails.
+  'heals-never-end': ({ kind, attempts }, { copies, troubles, hasPassed }) =>
+    (attempts.length === 0 || (kind === 'missing' && hasPassed)) &&
+    copies === 'fragments' &&
+    troubles.some(({ to, outages }) => to === Infinity && outages > 1),
   'fragments-torn': ({ kind, attempts }, { copies, troubles }) =>
     kind === 'wrong' &&
     copies === 'fragments' &&
