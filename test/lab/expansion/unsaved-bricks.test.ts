@@ -1,4 +1,4 @@
-// The disk of one glusterd fills up during an expansion, so only its peers save the new bricks. A directory in the place of a temporary
+// The disk of one glusterd fills up during an expansion, so only its peers save the new bricks. A directory with the name of a temporary
 // file makes the same write fail, without the warning that would hold the plan back.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';

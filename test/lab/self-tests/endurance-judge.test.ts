@@ -152,11 +152,15 @@ test.each<[string, Problem['kind'], Attempt[], object, string | null]>([
 });
 
 test.each([
-  [Infinity, 'heals-never-end'],
-  [300_000, null],
-])('a directory may be unreadable only until two outages are healed', (to, excuse) => {
+  ['during the second of two outages', 500_000, Infinity, 'heals-never-end'],
+  ['when both are healed', 500_000, 600_000, null],
+  ['long after the first', 900_000, Infinity, null],
+])('the excuse for an unreadable directory %s', (_, from, to, excuse) => {
   const problem = { kind: 'unreadable', path: 'd', sentence: '', attempts: [] } as const;
-  const troubles = [{ from: 0, to, outages: 2 }];
+  const troubles = [
+    { from: 0, to: 100_000, outages: 1 },
+    { from, to, outages: 1 },
+  ];
   expect(findExcuse(problem, { ...calm, copies: 'fragments', troubles })).toBe(excuse);
 });
 

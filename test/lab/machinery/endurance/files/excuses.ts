@@ -52,6 +52,17 @@ function missedIn({ from, to, outages }: Trouble, attempts: readonly Attempt[]):
   );
 }
 
+/** GlusterFS looks for pending heals at this interval. */
+const healIntervalMs = 600_000;
+
+/** Whether the present trouble had two outages, or one while the heals of an earlier one could be pending. */
+function haveFailedInTurn(troubles: readonly Trouble[]): boolean {
+  const present = troubles.find(({ to, outages }) => to === Infinity && outages > 0);
+  if (present === undefined) return false;
+  const recent = troubles.filter(({ to }) => to >= present.from - healIntervalMs);
+  return recent.reduce((sum, { outages }) => sum + outages, 0) > 1;
+}
+
 /** By the codes in the guide's table of hazards. A rule gets only the plans that have named its code. The last four need an outage instead. */
 const hazards: Readonly<Record<string, (problem: Problem, circumstances: Circumstances) => boolean>> = {
   'files-lost-in-crash': (problem, circumstances) =>
@@ -74,7 +85,7 @@ const hazards: Readonly<Record<string, (problem: Problem, circumstances: Circums
   'heals-never-end': ({ kind, attempts }, { copies, troubles, hasPassed }) =>
     (attempts.length === 0 || (kind === 'missing' && hasPassed)) &&
     copies === 'fragments' &&
-    troubles.some(({ to, outages }) => to === Infinity && outages > 1),
+    haveFailedInTurn(troubles),
   'fragments-torn': ({ kind, attempts }, { copies, troubles }) =>
     kind === 'wrong' &&
     copies === 'fragments' &&
