@@ -1,5 +1,6 @@
 // The heal of a dispersed set needs enough bricks that agree on all attributes, including the times of a directory, and enough fragments
-// of the recorded size. Outages can leave neither. The daemon then fails at each attempt, and says so only in its debug log.
+// of the recorded size. Outages can leave neither. The daemon then fails at each attempt, and says so only in its debug log. A directory
+// can also be left with three versions and no mark, so that nothing tries to heal it.
 import type { Hazard } from './hazard.ts';
 
 export const healsNeverEnd: Hazard = {
@@ -7,7 +8,7 @@ export const healsNeverEnd: Hazard = {
   appliesTo: ({ volume }) => volume.volume.kind === 'disperse',
   trigger: 'Bricks of a dispersed volume fail in turn, or all crash.',
   harm: 'Some entries never heal, and can give I/O errors or incomplete listings.',
-  response: 'Resumes the heals of directories. A scrub finds the files.',
-  advice: 'Repair `copies-differ`.',
+  response: 'Resumes the heals of directories. Only a scrub finds the rest.',
+  advice: 'Scrub, and repair `copies-differ`.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },
 };

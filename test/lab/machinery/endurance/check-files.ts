@@ -17,7 +17,7 @@ const noticeMs = 15_000;
 
 /** Returns the problems without an excuse; null if health has not stayed OK, or the check must be repeated. `onExcuse` gets each of the others. */
 export async function checkFiles(
-  { cluster, records, cuts, troubles }: Scene,
+  { cluster, records, cuts, troubles, scrub }: Scene,
   watch: Watch,
   random: Random,
   onExcuse: (problem: VolumeProblem, excuse: string) => void,
@@ -56,9 +56,11 @@ export async function checkFiles(
     onExcuse(problem, excuse);
     return false;
   });
-  // A directory that cannot be listed keeps the files of its volume from being judged.
-  const isIncomplete = problems.some(({ attempts }) => attempts.length === 0);
-  return unexcused.length === 0 && isIncomplete ? null : unexcused;
+  // A directory that cannot be listed keeps the files of its volume from being judged. The advice of its hazard is a scrub.
+  const unlisted = new Set(problems.flatMap(({ volume, attempts }) => (attempts.length === 0 ? volume : [])));
+  if (unexcused.length > 0 || unlisted.size === 0) return unexcused;
+  for (const volume of unlisted) await scrub(volume);
+  return null;
 }
 
 function copiesOf(shape: Shape = 'distribute'): Circumstances['copies'] {
