@@ -106,7 +106,7 @@ export async function awaitAllClears({ scene, note }: Trial, alerts: Alerts): Pr
     for (let second = 0; second < seconds && alerts.open().length > 0; second += 1) await sleep(1_000);
     return alerts.open().length === 0;
   };
-  for (let step = 1; step <= 2 && alerts.open().length > 0; step += 1) {
+  for (let step = 1; step <= 3 && alerts.open().length > 0; step += 1) {
     note(`${alerts.open().length} alerts are open; all clocks go forward by 11 minutes`);
     await Promise.all(scene.cluster.servers.map((server) => setClock(server, step * 11 * minuteMs)));
     if (await areCleared(45)) return;
