@@ -102,18 +102,20 @@ export async function recover(trial: Trial): Promise<void> {
 
 /** An all-clear comes ten minutes after the end of its finding, so all clocks are put forward. */
 export async function awaitAllClears({ scene, note }: Trial, alerts: Alerts): Promise<void> {
+  // The steps of the clocks raise alerts of their own.
+  const raised = alerts.open();
+  const open = (): string[] => alerts.open().filter((alert) => raised.includes(alert));
   const areCleared = async (seconds: number): Promise<boolean> => {
-    for (let second = 0; second < seconds && alerts.open().length > 0; second += 1) await sleep(1_000);
-    return alerts.open().length === 0;
+    for (let second = 0; second < seconds && open().length > 0; second += 1) await sleep(1_000);
+    return open().length === 0;
   };
-  for (let step = 1; step <= 3 && alerts.open().length > 0; step += 1) {
-    note(`${alerts.open().length} alerts are open; all clocks go forward by 11 minutes`);
+  for (let step = 1; step <= 3 && open().length > 0; step += 1) {
+    note(`${open().length} alerts are open; all clocks go forward by 11 minutes`);
     await Promise.all(scene.cluster.servers.map((server) => setClock(server, step * 11 * minuteMs)));
     if (await areCleared(45)) return;
   }
   // A step makes all reports old for a moment. That can bring a finding back, whose ten minutes then begin again.
-  if (!(await areCleared(11 * 60)))
-    throw new Broken(`these alerts are never resolved: ${alerts.open().join(', ')}`);
+  if (!(await areCleared(11 * 60))) throw new Broken(`these alerts are never resolved: ${open().join(', ')}`);
 }
 
 /** Waits until health is OK and the files were checked, and returns true; false after `limitMs`, or once `endsEarly`. */
