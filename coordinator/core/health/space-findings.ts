@@ -61,7 +61,7 @@ function findFull(
   const decision = conclusion?.decision;
   const headroom = conclusion?.headroom;
   const appends = headroom?.appends == null ? '' : `; ${headroom.appends}`;
-  const planned = detailsOfPlan(state, cluster, decision?.plan);
+  const planned = detailsOfPlan(state, cluster, decision);
   const obstacle = conclusion && whyHeldBack(conclusion);
   // The version of an offline server is unknown, which is no lasting obstacle.
   const whyStaying = () =>
@@ -145,16 +145,18 @@ function findWaste(volume: ClusterVolume): Finding[] {
   return [makeFinding('space-wasted', name, `the bricks of ${name} have ${describeWaste(waste)}`)];
 }
 
-/** The advice for a volume whose current plan `id` gives it space, or null. A proposal whose slots are no longer usable gives none. */
+/** The advice for a volume whose current plan gives it space, or null. A proposal whose slots are no longer usable gives none. */
 function detailsOfPlan(
   state: State,
   cluster: Cluster,
-  id: PlanId | null = null,
+  decision: GrowthConclusion['decision'] | undefined,
 ): { as: string; PLAN: PlanId } | null {
-  const record = id === null ? undefined : state.plans.get(id);
+  const record = decision?.plan == null ? undefined : state.plans.get(decision.plan);
   if (record === undefined) return null;
   const { status, plan, steps } = record;
-  if (status === 'proposed' && checkPlan(plan, cluster, policiesOf(state)).length > 0) return null;
+  // The check is slow, and a decision that still proposes the plan has found its slots usable.
+  const isDoubtful = status === 'proposed' && decision?.kind !== 'proposed';
+  if (isDoubtful && checkPlan(plan, cluster, policiesOf(state)).length > 0) return null;
   const isOpen = status === 'proposed' || status === 'running' || status === 'paused';
   const givesSpace = ['grow', 'add-disks', 'rebalance'].includes(plan.goal.kind);
   if (status === 'proposed' && givesSpace && recordedRisks(plan).length > 0) {
