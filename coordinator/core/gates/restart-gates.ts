@@ -15,7 +15,7 @@ import { closedOutageGates, whyRebalancing } from './outage-gates.ts';
 export function closedRestartGates(step: RestartGlusterd, cluster: Cluster): string[] {
   const pool = poolWith(cluster, step.uuid);
   const server = serverNamed(cluster, step.server);
-  const unknown = whyPoolUnknown(cluster, pool);
+  const unknown = whyPoolUnknown(pool, cluster.volumes);
   if (server === undefined || unknown !== null) return [unknown ?? `no recent data from ${step.server}`];
   const volumes = volumesIn(cluster, pool);
   const sentences = [
@@ -34,7 +34,7 @@ export function closedRestartGates(step: RestartGlusterd, cluster: Cluster): str
 export function closedRetryGates(step: RestartGlusterd, cluster: Cluster): string[] {
   const others = poolWith(cluster, step.uuid).filter(({ uuid }) => uuid !== step.uuid);
   const server = serverNamed(cluster, step.server);
-  const unknown = whyPoolUnknown(cluster, others);
+  const unknown = whyPoolUnknown(others, cluster.volumes);
   if (server === undefined || unknown !== null) return [unknown ?? `no recent data from ${step.server}`];
   if (others.length === 0 && step.copied.length > 0)
     return [`no running glusterd has ${step.server} as a peer`];
@@ -51,7 +51,10 @@ export function closedRetryGates(step: RestartGlusterd, cluster: Cluster): strin
 }
 
 /** Why the members cannot be compared, in one sentence; null if they can. */
-export function whyPoolUnknown({ volumes }: Cluster, pool: readonly PoolMember[]): string | null {
+export function whyPoolUnknown(
+  pool: readonly PoolMember[],
+  volumes: readonly ClusterVolume[] = [],
+): string | null {
   for (const { name, server } of pool) {
     if (server?.isFresh !== true || server.gluster === null)
       return `the state of glusterd on ${name} is unknown`;

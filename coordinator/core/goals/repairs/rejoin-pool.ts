@@ -35,7 +35,7 @@ export const rejoinPool: Repair = {
     const { cluster, finding } = context;
     const pool = poolOfFinding(context);
     const unknown =
-      pool.length === 0 ? `the pool of ${finding.subject} is unknown` : whyPoolUnknown(cluster, pool);
+      pool.length === 0 ? `the pool of ${finding.subject} is unknown` : whyPoolUnknown(pool, cluster.volumes);
     if (unknown !== null) return { refusal: unknown };
     const diverged = divergedIn(cluster, pool);
     const loser = chooseLoser(context, pool, diverged);
@@ -55,7 +55,7 @@ export const rejoinPool: Repair = {
     const [diverged] = divergedIn(cluster, pool);
     const difference = diverged && `the servers have different configurations of ${diverged.volume.name}`;
     return (
-      whyPoolUnknown(cluster, pool) ??
+      whyPoolUnknown(pool, cluster.volumes) ??
       describeDisconnected(pool)[0] ??
       difference ??
       whyNotHealing(volumesIn(cluster, pool), step.server)
