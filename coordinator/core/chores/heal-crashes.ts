@@ -9,6 +9,7 @@ import { differencesOf, scrubsOf } from '../cluster/scrubs.ts';
 import type { State } from '../cluster/state.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { unhealed, unknownBacklog } from '../gates/heal-backlog.ts';
+import { bricksWithoutRoom } from '../gates/heal-room.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { type CrashedSet, crashedSets, markingOf, windowStart } from '../redundancy/crashed-bricks.ts';
@@ -55,6 +56,10 @@ export function whyOnlyProposed(state: State, crashed: CrashedSet): string | nul
   const { kind, redundancyCount } = volume.volume;
   if (kind === 'disperse' ? redundancyCount > 1 : set.bricks.length > 3)
     return 'the heal is untested for this type of volume';
+  // A server that has just booted may not have reported its space yet.
+  const full = bricksWithoutRoom(volume.volume, set).filter(({ freeBytes }) => freeBytes !== null);
+  if (kind === 'disperse' && full.length > 0)
+    return `a heal that fills a disk can damage files, so first free up space on ${listBricks(full)}`;
   // A survivor may have the wrong copy. What is found after the marking has begun does not stop it.
   const differed =
     markingOf(crashed) === undefined &&

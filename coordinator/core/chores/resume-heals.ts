@@ -2,14 +2,14 @@
 // too many bricks. Until then, a dispersed set survives no further outage. Replicas can wait, unless a repair has requested their heal.
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
-import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { type ChoreStep, type Chores, isRested, subjectOf } from '../cluster/chore.ts';
-import { bricksOf, type Cluster, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
+import { bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
 import { differencesOf } from '../cluster/scrubs.ts';
 import type { State } from '../cluster/state.ts';
 import { onlyAwaitsEnd } from '../execution/concurrent-plans.ts';
 import { healBacklog } from '../gates/heal-backlog.ts';
+import { bricksWithoutRoom } from '../gates/heal-room.ts';
 import { crashedSetsOf } from '../redundancy/crashed-bricks.ts';
 import { isHealingOff } from '../redundancy/heal-daemons.ts';
 import { unaskedTable } from './unasked-table.ts';
@@ -55,17 +55,7 @@ function canRequestHeal(whole: ClusterVolume): boolean {
   return (
     !isHealingOff(whole.volume) &&
     bricksOf(whole).every(({ isUp, server }) => isUp === true && server?.isFresh === true) &&
-    whole.subvolumes.every((set) => hasRoomToHeal(whole.volume, set))
-  );
-}
-
-/** A heal ignores the reserve, and one that fills a dispersed brick is the hazard `fragments-torn`. */
-function hasRoomToHeal({ redundancyCount }: Volume, { bricks }: Subvolume): boolean {
-  // At most `redundancyCount` bricks lack data, so the next one holds all of it. Replicas need only some free space.
-  const completeBytes =
-    bricks.map(({ heldBytes }) => heldBytes ?? 0).sort((a, b) => a - b)[redundancyCount] ?? 0;
-  return bricks.every(
-    ({ freeBytes, heldBytes }) => (freeBytes ?? 0) > Math.max(0, completeBytes - (heldBytes ?? 0)),
+    whole.subvolumes.every((set) => bricksWithoutRoom(whole.volume, set).length === 0)
   );
 }
 

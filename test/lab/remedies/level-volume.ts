@@ -45,15 +45,17 @@ export function awaitVerdict(mortar: MortarLab, { name }: FileVolume): Promise<S
 export async function expectProvedEqual(mortar: MortarLab, volume: FileVolume): Promise<void> {
   const { differing, sentence } = await awaitVerdict(mortar, volume);
   expect(differing, sentence).toBe(0);
-  await mortar.until(
+  const proof = await mortar.until(
     `the proof for ${volume.name}`,
     async () => {
-      const { code, text } = await mortarSays(mortar, 'scrub', volume.name, '--content');
-      expect(code, text).toBe(0);
-      return true;
+      const scrub = await mortarSays(mortar, 'scrub', volume.name, '--content');
+      const view = await awaitVerdict(mortar, volume);
+      expect(scrub.code === 0 || view.differing > 0, scrub.text).toBe(true);
+      return scrub;
     },
     300_000,
   );
+  expect(proof.code, proof.text).toBe(0);
 }
 
 /** Plans a repair with `options`, approves it if there is one, and waits for its end. */
