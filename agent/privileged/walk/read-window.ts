@@ -10,7 +10,7 @@ import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { runQuietly } from './run-quietly.ts';
 import type { Listed, ReadWindow } from './walk-tree.ts';
 
-const answerLimitMs = 30_000;
+export const answerLimitMs = 30_000;
 
 /** A directory of gfid links has one of 65,536 parts of the brick's files, so it can be read at once, which takes a quarter of the calls. */
 const linkDirectory = /\/\.glusterfs\/[0-9a-f]{2}(\/[0-9a-f]{2})?$/;

@@ -112,7 +112,9 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
       entries: state.entries + paths.length,
       cursor: tree.cursor(),
     };
-    if (isOver(savedAt, saveEveryMs, clock.now())) await save();
+    // Another turn for the end would start further programs.
+    if (tree.cursor().length === 0) await end();
+    else if (isOver(savedAt, saveEveryMs, clock.now())) await save();
     return Math.max(1, paths.length + windows - windowsBefore);
   }
 
