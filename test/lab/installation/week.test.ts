@@ -89,6 +89,8 @@ describeLab('a week without gluster commands', () => {
   test('mount on a client', async () => {
     const mount = '[[mounts]]\nvolume = "films"\non = ["gluster5"]\nat = "/mnt/films"';
     await addHost(client, 'clients', mount);
+    // The mount can be there before systemd has heard that the agent is ready.
+    await on(client, 'timeout 60 sh -c "until systemctl is-active -q mortar-agent; do sleep 1; done"');
     await on(client, 'mountpoint /mnt/films; mortar-agent doctor');
   });
 

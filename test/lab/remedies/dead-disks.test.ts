@@ -75,6 +75,10 @@ describeLab('a dead disk', () => {
     await expect
       .poll(() => typeMortar(mortar, 'findings'), { timeout: 120_000, interval: 2_000 })
       .not.toMatch(/^\S+ +(disk-|slot-|brick-|plan-|get-state|not-as-declared)/m);
+    // The next dead disk would break get-state again before its repair has seen the end.
+    await expect
+      .poll(async () => (await mortar.get('/v1/plans?status=running')).items, { timeout: 120_000 })
+      .toEqual([]);
   }
 
   async function expectOneFinding(subject: string, device: string): Promise<void> {

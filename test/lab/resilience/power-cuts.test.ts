@@ -68,6 +68,20 @@ for (const distribution of triedDistributions()) {
       return seen;
     }
 
+    /** A second crash can strike during a heal. The next heal then needs an approval. */
+    function approveInterruptedHeals(): Promise<unknown> {
+      return mortar.until(
+        'the end of the crashes',
+        async () => {
+          for (const { subject, sentence } of (await mortar.get('/v1/health')).findings)
+            if (sentence.includes('had pending heals before the crash'))
+              await followCommand(mortar, subject, `mortar repair brick-crashed ${subject}`);
+          return (await crashedVolumes(mortar)).length === 0;
+        },
+        limitMs,
+      );
+    }
+
     async function setMode(mode: string): Promise<void> {
       for (const { name } of crashVolumes)
         expect((await command(`policy ${name} --set=mode=${mode}`)).code).toBe(0);
@@ -154,6 +168,7 @@ for (const distribution of triedDistributions()) {
           await mortar.startCoordinator();
           healthy = untilHealthy(hit.length);
         }
+        if (twist === 'it crashes again') await approveInterruptedHeals();
         if (isOff) {
           await expect.poll(() => crashedVolumes(mortar), { timeout: 60_000 }).toEqual(names);
           await expect
