@@ -217,6 +217,8 @@ for (const distribution of triedDistributions()) {
           .run(['timeout', '2', 'bash', '-c', `exec 3<>/dev/tcp/${first.address}/2049`])
           .then(({ code }) => code);
       const second = mortar.lab.server(2);
+      // Ganesha 6 can crash after the deletion of a share. Mortar then starts it again.
+      await exported(first);
       expect(await knock(second)).toBe(0);
       await declare(`[firewall]\n${nfs()}`);
       await mortar.until('the port to be closed', async () => (await knock(second)) !== 0);
