@@ -12,7 +12,7 @@ export const slowUnitTests = [
   ['agent/mesh/tcp-probe', 3, 'main'],
   ['agent/privileged/disks/judge-disk', 3, 'main'],
   ['agent/privileged/disks/new-disks', 1, 'main'],
-  ['agent/privileged/entries/', 6, 'main'],
+  ['agent/privileged/entries/', 1, 'main'],
   ['agent/privileged/entries/entries', 20, 'gate', 'agent/privileged/entries/'],
   ['agent/privileged/file-repair/bad-copies', 11, 'gate', 'agent/privileged/file-repair/'],
   ['agent/privileged/gluster-cli', 3, 'main'],
