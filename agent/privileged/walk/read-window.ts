@@ -10,7 +10,7 @@ import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { runQuietly } from './run-quietly.ts';
 import type { Listed, ReadWindow } from './walk-tree.ts';
 
-export const answerLimitMs = 30_000;
+const answerLimitMs = 30_000;
 
 /** A directory of gfid links has one of 65,536 parts of the brick's files, so it can be read at once, which takes a quarter of the calls. */
 const linkDirectory = /\/\.glusterfs\/[0-9a-f]{2}(\/[0-9a-f]{2})?$/;
@@ -57,8 +57,13 @@ export function readWindowsBelow(root: string, oneAtATime: OneAtATime, runComman
   return (directory, from, count) => {
     const path = directory === '' ? root : `${root}/${directory}`;
     if (from > 0) return readLater(path, from, count);
-    return oneAtATime.run(`the walk of ${root}`, answerLimitMs, () => readFirst(path, count));
+    return askBrick(root, oneAtATime, () => readFirst(path, count));
   };
+}
+
+/** Makes a call that blocks a thread if the disk of the brick at `root` hangs. Each brick blocks at most one. */
+export function askBrick<T>(root: string, oneAtATime: OneAtATime, call: () => Promise<T>): Promise<T> {
+  return oneAtATime.run(`the walk of ${root}`, answerLimitMs, call);
 }
 
 async function readFirst(path: string, count: number): Promise<Listed[]> {

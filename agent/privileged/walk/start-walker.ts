@@ -6,16 +6,17 @@ import { describeError } from '../../../shared/lib/errors.ts';
 import type { BrickWalk } from '../../../shared/model/report/brick-walk.ts';
 import type { BrickWalkConfig } from '../../../shared/protocol/agent-config.ts';
 import type { Timer } from '../../../shared/runtime/clock.ts';
-import { stat, statfs } from '../../../shared/runtime/file-calls.ts';
+import { statfs } from '../../../shared/runtime/file-calls.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { readStore, type VolumeShape } from '../read-store.ts';
 import { expectBrick } from '../root-observers/read-brick-attributes.ts';
 import { lookAtEntries, mostEntries } from './look-at-entries.ts';
-import { answerLimitMs, readWindowsBelow } from './read-window.ts';
+import { askBrick, readWindowsBelow } from './read-window.ts';
 import { rowsPerBrick } from './tally-usage.ts';
 import { type OneBrickWalk, walkBrick } from './walk-brick.ts';
 import { type BrickKey, openWalkStore } from './walk-store.ts';
+import { isOver } from './watch-list.ts';
 
 /** Long enough for one entry per second. */
 const maxPauseMs = 1_200_000;
@@ -24,6 +25,8 @@ const firstTurnMs = 1_000;
 const idleMs = 5_000;
 /** Interval of updates of the list of bricks. */
 const listEveryMs = 30_000;
+/** How long a brick counts as present without another check. If it disappears within this time, its entries are only not found. */
+const thereMs = 30_000;
 /** Pause after an error of a brick. */
 const retryMs = 600_000;
 /** A small brick costs little, so it rests only this long. Otherwise a new volume would seem empty for a day. */
@@ -52,8 +55,8 @@ interface Turner extends BrickKey {
   walk: OneBrickWalk | null;
   /** A time of `clock.elapsed`. */
   retryAt: number;
-  /** The inode of its root and the time of its last change, when it was confirmed to be the brick of its volume. */
-  confirmedRoot: string | null;
+  /** Time when it was last confirmed to be the brick of its volume. */
+  thereAt: number;
 }
 
 /** Starts the walk; with a rate of 0 entries per second it does nothing. */
@@ -103,7 +106,7 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
     const fresh = found.filter((brick) => knownOf(brick) === undefined);
     // The walk of a known brick refers to its object.
     bricks = [...known, ...fresh].map((brick) =>
-      Object.assign(knownOf(brick) ?? { walk: null, retryAt: 0, confirmedRoot: null }, brick),
+      Object.assign(knownOf(brick) ?? { walk: null, retryAt: 0, thereAt: 0 }, brick),
     );
     // Gates need the stored results, and the last of many bricks gets its turn only after minutes.
     for (const brick of bricks.filter(({ retryAt }) => retryAt === 0))
@@ -144,21 +147,16 @@ export async function startWalker(edges: WalkerEdges): Promise<Walker> {
 
   const runStoppable: RunCommand = (command) => edges.runCommand({ ...command, signal: stopping.signal });
 
-  function ask<T>({ path }: Turner, call: (path: string) => Promise<T>): Promise<T> {
-    return edges.oneAtATime.run(`the walk of ${path}`, answerLimitMs, () => call(path));
-  }
-
-  async function readUsedBytes(brick: Turner): Promise<number> {
-    const { blocks, bfree, bsize } = await ask(brick, statfs);
+  async function readUsedBytes({ path }: Turner): Promise<number> {
+    const { blocks, bfree, bsize } = await askBrick(path, edges.oneAtATime, () => statfs(path));
     return (blocks - bfree) * bsize;
   }
 
-  /** Reading the volume ID needs a program. It cannot change without a change of the inode. */
+  /** A program meets a hanging disk before a thread does, and can be ended. */
   async function mustBeThere(brick: Turner): Promise<void> {
-    const { dev, ino, ctimeMs } = await ask(brick, stat);
-    const root = `${dev} ${ino} ${ctimeMs}`;
-    if (root !== brick.confirmedRoot) await expectBrick(brick, runStoppable);
-    brick.confirmedRoot = root;
+    if (!isOver(brick.thereAt, thereMs, clock.now())) return;
+    await expectBrick(brick, runStoppable);
+    brick.thereAt = clock.now();
   }
 
   const pause = (brick: Turner) => quiet(`the walk of ${brick.path} pauses`, brick);

@@ -182,22 +182,6 @@ test('what is not the brick of its volume is not looked at', async () => {
   await until(() => expect(told()?.passedFrom).toEqual(expect.any(Number)));
 });
 
-test('the volume ID is read again only after the root has changed', async () => {
-  makeFile('a');
-  const { told, records } = await start();
-  const passOnce = async () => {
-    const last = told()?.passedFrom ?? 0;
-    await until(() => expect(told()?.passedFrom ?? 0).toBeGreaterThan(last));
-    return programs.splice(0);
-  };
-  expect(await passOnce()).toEqual(['getfattr', 'getfattr', 'stat']);
-  expect(await passOnce()).toEqual(['getfattr', 'stat']);
-  renameSync(brick, `${brick}.old`);
-  mkdirSync(brick);
-  mounted = '00000000-0000-4000-8000-000000000000';
-  await until(() => expect(records).toMatchObject([{ message: `the walk of ${brick} pauses` }]));
-});
-
 test('a program that hangs on a disk is ended when the walk stops', async () => {
   makeFile('a');
   let isHanging = false;
