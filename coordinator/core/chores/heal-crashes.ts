@@ -56,15 +56,23 @@ export function whyOnlyProposed(state: State, crashed: CrashedSet): string | nul
   const { kind, redundancyCount } = volume.volume;
   if (kind === 'disperse' ? redundancyCount > 1 : set.bricks.length > 3)
     return 'the heal is untested for this type of volume';
-  // A server that has just booted may not have reported its space yet.
-  const full = bricksWithoutRoom(volume.volume, set).filter(({ freeBytes }) => freeBytes !== null);
-  if (kind === 'disperse' && full.length > 0)
-    return `a heal that fills a disk can damage files, so first free up space on ${listBricks(full)}`;
+  const overflow = whyMayOverflow(crashed);
+  if (overflow !== null) return overflow;
   // A survivor may have the wrong copy. What is found after the marking has begun does not stop it.
   const differed =
     markingOf(crashed) === undefined &&
     differencesOf(state, volume).some(({ subvolume }) => subvolume === set);
   return differed ? 'the copies differed before' : null;
+}
+
+/** Why the heal may tear fragments on a full disk, in one sentence; null if it fits. */
+export function whyMayOverflow({ volume: { volume }, set }: CrashedSet): string | null {
+  if (volume.kind !== 'disperse') return null;
+  // The heal waits for a brick that is not up, whose space is known only then.
+  const bricks = bricksWithoutRoom(volume, set).filter(({ isUp }) => isUp === true);
+  if (bricks.length === 0) return null;
+  const remedy = bricks.some(({ freeBytes }) => freeBytes === null) ? 'check the space' : 'free up space';
+  return `a heal that fills a disk can damage files, so first ${remedy} on ${listBricks(bricks)}`;
 }
 
 export function isApproved({ crashed }: CrashedSet): boolean {

@@ -7,7 +7,7 @@ export const fragmentsTorn: Hazard = {
   appliesTo: ({ volume }) => volume.volume.kind === 'disperse',
   trigger: 'A dispersed brick is healed while its disk fills up.',
   harm: 'Files can read wrong without an error.',
-  response: 'Starts only heals that fit. Only a scrub of content finds this.',
+  response: 'Starts only heals that fit, unless approved. Only a scrub of content finds this.',
   advice: 'Scrub with `--content`, and keep the other bricks.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },
 };

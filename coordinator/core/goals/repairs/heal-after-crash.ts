@@ -1,8 +1,9 @@
 // The repair of crashed bricks whose heal does not start automatically. Its steps only store the approval with each crash, and the chores of
 // chores/heal-crashes.ts do the work.
 import { dayMs } from '../../../../shared/lib/time.ts';
+import { riskOf } from '../../../../shared/model/plan/risk.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
-import { mayHeal, whyNotMarkable } from '../../chores/heal-crashes.ts';
+import { mayHeal, whyMayOverflow, whyNotMarkable } from '../../chores/heal-crashes.ts';
 import { bricksOf, type ClusterBrick } from '../../cluster/cluster.ts';
 import { listBricks } from '../../cluster/wording.ts';
 import { crashedSets, crashedSetsOf, describeCrashed, settleSteps } from '../../redundancy/crashed-bricks.ts';
@@ -17,7 +18,8 @@ export const healAfterCrash: Repair = {
     const sets = crashedSetsOf(volume).filter((set) => set.survivors.length > 0 && !mayHeal(state, set));
     if (sets.length === 0) return { refusal: 'no heal waits for an approval' };
     const steps = sets.flatMap(settleSteps).map((step): Step => ({ ...step, kind: 'approve-heal' }));
-    return { steps, obstacles: sets.flatMap((set) => whyNotMarkable(set) ?? []) };
+    const risks = sets.flatMap((set) => riskOf('heal-fills-disk', whyMayOverflow(set)));
+    return { steps, risks, obstacles: sets.flatMap((set) => whyNotMarkable(set) ?? []) };
   }),
   whyNotEnded: proofInVolume((volume, { steps }) => {
     const approved = bricksOf(volume).filter((member) => approvalOf(member, steps) !== undefined);

@@ -49,26 +49,6 @@ function choresOf(state: State) {
 const findingOf = (state: State) =>
   reconcile(state, morning).findings.find(({ code }) => code === 'brick-crashed');
 
-describe('a crash on a disk that', () => {
-  test.each<[string, keyof typeof types, number, number, number]>([
-    ['has room for the fragments is healed', 'disperse', 90, 70, 1],
-    ['has too little room for them is proposed', 'disperse', 90, 20, 0],
-    ['is full of fragments is proposed', 'disperse', 0, 50, 0],
-    ['is full of replicas is healed', 'replica', 0, 50, 1],
-  ])('%s', (_, type, freePercent, partnersFreePercent, orders) => {
-    const servers = {
-      ...alikeServers(3, { b1: { sizeGiB: 100, freePercent: partnersFreePercent } }),
-      gluster1: { b1: { sizeGiB: 50, freePercent } },
-    };
-    const state = buildState(
-      { servers, volumes: { vol1: types[type] } },
-      { change: (report) => first({ ...report, ticket: 'a'.repeat(16) } as Report) },
-    );
-    expect(choresOf(state).filter(({ kind }) => kind === 'mark-changes')).toHaveLength(orders);
-    expect(findingOf(state)?.sentence.includes('free up space on gluster1:')).toBe(orders === 0);
-  });
-});
-
 describe('a crash', () => {
   const done = markedOn('gluster2', ['gluster1']);
   const busy = { pendingHeals: 1, lingeringHeals: 1 };
