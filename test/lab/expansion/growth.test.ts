@@ -142,7 +142,8 @@ for (const distribution of distributions) {
           const { kind, candidates } = answer.decision;
           // Until the last server has reported its full disks, they are listed as usable, but too few.
           const areFull = candidates.every(({ verdict }: { verdict: string }) => verdict === 'refused');
-          return kind === 'no-room' && areFull && answer;
+          // No slot is listed while the next decision, of another kind, is due.
+          return kind === 'no-room' && candidates.length > 0 && areFull && answer;
         });
         const everySlot = slots.map(([server, path]) => `${server.name}:${path}`).sort();
         expect(refusedSlots(volume.decision.candidates)).toEqual(everySlot);
