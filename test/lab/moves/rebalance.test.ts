@@ -2,6 +2,7 @@
 // automatically. Afterwards both bricks must be equally full, and every file must be unchanged. A third volume has no brick with enough
 // space for a plain rebalance.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
 import { expectIntact, expectVerified } from '../machinery/clients/expect-intact.ts';
@@ -94,6 +95,8 @@ for (const distribution of distributions) {
         const [free = 0] = await freePercents('crowded');
         return free > 1;
       });
+      // A brick compares its free space with storage.reserve only every 5 s.
+      await sleep(6000);
       await volume.verify();
     });
 

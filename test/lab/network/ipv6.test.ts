@@ -56,6 +56,10 @@ describeLab('a declared pool on IPv6', () => {
       await server.formatDisk(1, '/bricks/b1');
       await server.sh("sed -i '/address-family/s/^/#/' /etc/glusterfs/glusterd.vol");
     }
+    await mortar.until('the disks to be seen', async () => {
+      const { items } = await mortar.get('/v1/slots');
+      return items.filter(({ problem }: Answer) => problem === null).length === servers.length;
+    });
   });
   afterAll(() => mortar?.stop());
 
