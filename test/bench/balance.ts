@@ -127,5 +127,5 @@ async function awaitRebalance(mortar: MortarLab, name: string): Promise<number> 
     planLimitMs,
   );
   const { steps } = await mortar.get(`/v1/plans/${id}`);
-  return steps.at(-1).progress.movedBytes;
+  return steps.findLast(({ progress }: { progress: object }) => 'movedBytes' in progress).progress.movedBytes;
 }
