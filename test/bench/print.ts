@@ -66,7 +66,7 @@ export function ratio(row: BenchRow): string {
 export function figure(samples: Samples): string {
   const { least, median, most, runs } = spreadOf(samples);
   const spread = runs === 1 ? '' : ` (${number(least)} – ${number(most)}, ${runs})`;
-  return `${number(median)} ${samples.unit}${spread}`;
+  return `${number(median)} ${samples.unit}`.trimEnd() + spread;
 }
 
 /** Three digits, and no more than two after the point. */
