@@ -2,6 +2,7 @@
 // the changing speed of the machine affects both sides alike. Stopping it distorts its work in both directions: the reads of every 30 seconds
 // all fall into the half in which it runs, and a brick walk that was interrupted rests longer.
 
+import { MortarError } from '../../shared/lib/errors.ts';
 import type { Server } from '../lab/machinery/servers/server.ts';
 import type { MortarLab } from '../lab/mortar.ts';
 import { type Bench, type BenchRow, withoutGoals } from './bench.ts';
@@ -24,7 +25,7 @@ export const throughput: Bench = {
   question: 'How much throughput does the agent cost a server under full load?',
   isOnlyByName: true,
   async run(say, isShort) {
-    const { blocks, roundsPerBlock } = isShort ? short : full;
+    const { blocks, roundsPerBlock } = isShort ? short : { ...full, blocks: blockCount() };
     const { mortar, server } = await startFullServer(say);
     const rates: Record<Side, number[]> = { with: [], without: [] };
     try {
@@ -45,6 +46,13 @@ export const throughput: Bench = {
     return isShort ? withoutGoals(rows) : rows;
   },
 };
+
+/** A standard error needs two blocks. */
+function blockCount(): number {
+  const count = Number(process.env.MORTAR_BENCH_BLOCKS ?? full.blocks);
+  if (Number.isInteger(count) && count >= 2) return count;
+  throw new MortarError('bad-input', 'MORTAR_BENCH_BLOCKS must be a whole number of at least 2');
+}
 
 /** The coordinator and the other agents share the cores of this machine, but would not share those of a real server. The bus keeps running. */
 async function stopOthers(mortar: MortarLab, measured: Server): Promise<void> {
