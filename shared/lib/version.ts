@@ -3,4 +3,4 @@
 /** Defined in bundled programs. In the Debian packages, it names their commit. */
 declare const buildSuffix: string | undefined;
 
-export const version: string = `0.3.0${typeof buildSuffix === 'undefined' ? '' : buildSuffix}`;
+export const version: string = `0.4.0${typeof buildSuffix === 'undefined' ? '' : buildSuffix}`;
