@@ -2,7 +2,7 @@
 import { statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { wantsAllCases } from './test/lab/machinery/shortcuts.ts';
 import type { Project } from './test/slow-tests.ts';
@@ -76,11 +76,18 @@ const labSettings = {
   setupFiles: 'test/support/runner/guard-data.ts',
 };
 
+/** Each project installs its programs before its own setup. Projects do not inherit the `globalSetup` of the root. */
+const withPrograms = (projects: TestProjectInlineConfiguration[]): TestProjectInlineConfiguration[] =>
+  projects.map(({ test }) => ({
+    test: {
+      ...test,
+      globalSetup: ['test/support/programs/provide-programs.ts', test?.globalSetup ?? []].flat(),
+    },
+  }));
+
 export default defineConfig({
   test: {
     env,
-    // Each project inherits this, and adds its own.
-    globalSetup: ['test/support/programs/provide-programs.ts'],
     // Node loads the sources itself, as for users. Vite's runner would transform them, and call a getter at each use of an import.
     experimental: { viteModuleRunner: false, nodeLoader: false },
     sequence: { sequencer: LongestFirst },
@@ -95,7 +102,7 @@ export default defineConfig({
             createJsonReporter(reportFile),
           ],
     // Projects of one group need the same number of workers. Each sets its own, because the default depends on the cores.
-    projects: [
+    projects: withPrograms([
       {
         test: {
           name: 'unit',
@@ -248,6 +255,6 @@ export default defineConfig({
           sequence: { groupOrder: 6 },
         },
       },
-    ],
+    ]),
   },
 });

@@ -43,8 +43,7 @@ export async function providePrograms(files: readonly TestFile[]): Promise<Provi
 
 /** Called by vitest for each project that has tests to run. With a filter, or if it was started by hand, only vitest knows them. */
 export async function setup({ name }: TestProject): Promise<void> {
-  // The root project has no tests and no name.
-  if (process.env[doneVariable] !== undefined || !Object.hasOwn(usesOf, name)) return;
+  if (process.env[doneVariable] !== undefined) return;
   const uses = usesOf[name as Project];
   const installError = await install(uses);
   const missing = missingPackages(withoutImpossible(uses));
