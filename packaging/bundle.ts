@@ -70,6 +70,8 @@ async function bundle(
     target: 'node24',
     format: 'esm',
     define: { buildSuffix: JSON.stringify(suffix) },
+    // The main file of this package hides its imports from a bundler.
+    alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
     external: ['better-sqlite3', 'koffi'],
     // pino and nats load parts of themselves with require.
     banner: {

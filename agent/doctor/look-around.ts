@@ -1,7 +1,9 @@
 // Collects the facts for `mortar-agent doctor`: the sections of a report, from the same observers, and the state of the connection to the
 // coordinator. It changes and judges nothing.
+
 import { access, constants, readdir } from 'node:fs/promises';
 import { type Sight, sightOf } from '../../shared/lib/diagnosis.ts';
+import { createInTurn } from '../../shared/lib/in-turn.ts';
 import { glusterdPort } from '../../shared/model/mesh/roster.ts';
 import type { ProbeResult } from '../../shared/model/mesh/view.ts';
 import { glusterdStore } from '../../shared/model/report/gluster.ts';
@@ -118,12 +120,8 @@ async function observe(config: AgentConfig): Promise<Sections> {
 
 /** The privileged process serves few looks at a time, and the running agent needs them. */
 function oneAfterAnother(look: Look): Look {
-  let last: Promise<unknown> = Promise.resolve();
-  return (name) => {
-    const next = last.then(() => look(name));
-    last = next.catch(() => {});
-    return next;
-  };
+  const inTurn = createInTurn();
+  return (name) => inTurn(() => look(name));
 }
 
 async function knock(config: AgentConfig, sections: Sections): Promise<Facts['ownPorts']> {

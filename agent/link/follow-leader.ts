@@ -1,6 +1,8 @@
 // Follows the pulse of the leader of a group of coordinators. It has their addresses, and it proves that this agent's nats-server works and
 // reaches the leader: without it, the agent tries the next one. With a single coordinator nothing runs here.
+
 import { describeError } from '../../shared/lib/errors.ts';
+import { createInTurn } from '../../shared/lib/in-turn.ts';
 import { isSameJson } from '../../shared/lib/same-json.ts';
 import { minuteMs } from '../../shared/lib/time.ts';
 import type { CoordinatorAddress } from '../../shared/protocol/joining.ts';
@@ -42,7 +44,7 @@ export function followLeader(edges: LeaderEdges): LeaderFollowing {
   let givenUp = 0;
   let compared: { coordinators: readonly CoordinatorAddress[]; at: number } | null = null;
   let silence: Timer | null = null;
-  let updating = Promise.resolve();
+  const inTurn = createInTurn();
   let isStopped = false;
 
   function awaitPulse(): void {
@@ -57,14 +59,13 @@ export function followLeader(edges: LeaderEdges): LeaderFollowing {
   }
 
   function update(change: (identity: Identity) => Identity): void {
-    updating = updating
-      .then(async () => {
-        const stored = await edges.read();
-        if (stored === null) return;
-        const next = change(stored);
-        if (!isSameJson(next, stored)) await edges.write(next);
-        choices = next.coordinators === undefined ? null : (edges.natsServers ?? next.natsServers).length;
-      })
+    void inTurn(async () => {
+      const stored = await edges.read();
+      if (stored === null) return;
+      const next = change(stored);
+      if (!isSameJson(next, stored)) await edges.write(next);
+      choices = next.coordinators === undefined ? null : (edges.natsServers ?? next.natsServers).length;
+    })
       .catch((error: unknown) =>
         log.warn({ error: describeError(error) }, 'cannot update the addresses of the coordinators'),
       )
@@ -96,7 +97,7 @@ export function followLeader(edges: LeaderEdges): LeaderFollowing {
       isStopped = true;
       unsubscribe();
       silence?.cancel();
-      return updating;
+      return inTurn(() => {});
     },
   };
 }

@@ -1,7 +1,9 @@
 // Runs long tasks in the background, one at a time for each brick, and keeps a record of each brick in a file. A task that a stop or a
 // restart has interrupted is neither running nor done, so the coordinator orders it again.
+
 import { MortarError } from '../../shared/lib/errors.ts';
 import { sha256Hex } from '../../shared/lib/hash.ts';
+import { createInTurn } from '../../shared/lib/in-turn.ts';
 import { type CheckerOf, parseOrExplain } from '../../shared/protocol/valid-json.ts';
 import { waitAtMost } from '../../shared/runtime/clock.ts';
 import { describeFailure, warnOfFailure } from '../../shared/runtime/failures.ts';
@@ -58,13 +60,12 @@ export async function openBrickJobs<R extends BrickRecord>(
     .catch(warnOfFailure(log, `cannot read ${file}`));
   const records = new Map<string, R>((stored ?? []).map((each) => [each.path, { ...each, running: null }]));
   const stoppers = new Map<string, () => Promise<void>>();
-  let saved: Promise<unknown> = Promise.resolve();
+  const inTurn = createInTurn();
 
   function save(): Promise<unknown> {
-    saved = saved
-      .then(() => writeFileDurably(filesystem, file, JSON.stringify([...records.values()]), { mode: 0o600 }))
-      .catch(warnOfFailure(log, `cannot write ${file}`));
-    return saved;
+    return inTurn(() =>
+      writeFileDurably(filesystem, file, JSON.stringify([...records.values()]), { mode: 0o600 }),
+    ).catch(warnOfFailure(log, `cannot write ${file}`));
   }
 
   /** Null if it was stopped. */

@@ -7,9 +7,8 @@ import { type TypeBoxTypeProvider, TypeBoxValidatorCompiler } from '@fastify/typ
 import { type FastifyError, type FastifyServerOptions, fastify } from 'fastify';
 import { decodeText } from '../../shared/lib/decode-text.ts';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
-import { jsonPlaces } from '../../shared/lib/json-places.ts';
 import { keepLast } from '../../shared/lib/memoize.ts';
-import { parseJson } from '../../shared/lib/parse-json.ts';
+import { jsonPlaces } from '../../shared/lib/parse-json.ts';
 import { readValue } from '../../shared/lib/read-value.ts';
 import { keepPortFree } from '../../shared/runtime/keep-port-free.ts';
 import type { Log } from '../../shared/runtime/log.ts';
@@ -155,25 +154,13 @@ function parseBodies(api: Api): void {
       let text: string;
       try {
         text = decodeText(body);
-        // For its limits.
-        jsonPlaces(text);
+        jsonPlaces(text, { isRequest: true });
       } catch (error) {
         return done(new MortarError('bad-input', `cannot read the body: ${describeError(error)}`));
       }
-      parse(request, text, (error, value) => done(error && whyInvalid(text, error), value));
+      parse(request, text, done);
     },
   );
-}
-
-/** Returns the error with the place in `text`, or `error` for valid JSON that is refused, such as one with `__proto__`. */
-function whyInvalid(text: string, error: Error): Error {
-  try {
-    // The error is also written to the audit log.
-    parseJson(text, { isSecret: true });
-  } catch (placed) {
-    if (placed instanceof MortarError) return placed;
-  }
-  return error;
 }
 
 function answerUnknownPaths(scope: Api, log: Log): void {

@@ -1,4 +1,5 @@
 // Wraps text for a terminal, PURE. Continuation lines are indented, so the start of the next sentence is easy to find.
+import widthOf from 'fast-string-width';
 import { unbreakableParts } from '../../shared/lib/printed-commands.ts';
 
 /** Looks like a space, but does not allow a line break. */
@@ -21,14 +22,8 @@ export function fold(text: string, width: number | null): string {
   return lines.join('\n').replaceAll(unbreakable, ' ');
 }
 
-/** Returns the number of visible characters: an emoji counts as one, a colour code as zero. */
-export function lengthOf(text: string): number {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: that is how a colour begins
-  return [...text.replace(/\u001b\[\d*m/g, '')].length;
-}
-
 function foldLine(line: string, width: number): string[] {
-  if (lengthOf(line) <= width) return [line];
+  if (widthOf(line) <= width) return [line];
   // Continuation lines of a list item align with its text, not with its bullet.
   const begin = /^ *(?:(?:[-*+~]|\d+\.) )?/.exec(line)?.[0] ?? '';
   const indent = ' '.repeat(Math.max(2, begin.length));
@@ -37,7 +32,7 @@ function foldLine(line: string, width: number): string[] {
   let isEmpty = true;
   for (const word of line.slice(begin.length).split(' ')) {
     const longer = isEmpty ? current + word : `${current} ${word}`;
-    if (isEmpty || lengthOf(longer) <= width) current = longer;
+    if (isEmpty || widthOf(longer) <= width) current = longer;
     else {
       lines.push(current.trimEnd());
       current = indent + word;

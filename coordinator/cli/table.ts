@@ -1,6 +1,7 @@
 // Plain text tables, PURE. If a table is too wide, it first drops empty columns, then moves sentences below their row, then drops optional
 // columns, and finally shortens names in the middle. Without a terminal, each row is one complete line, for other programs.
-import { fold, lengthOf } from './fold.ts';
+import widthOf from 'fast-string-width';
+import { fold } from './fold.ts';
 
 export interface Column {
   readonly title: string;
@@ -36,7 +37,7 @@ export function renderTable(
   const filled = columns.flatMap((column, index): Filled[] => {
     if (column.isWide === true && width !== null) return [];
     const cells = rows.map((row) => printable(row[index] ?? ''));
-    const longest = cells.reduce((most, cell) => Math.max(most, lengthOf(cell)), column.title.length);
+    const longest = cells.reduce((most, cell) => Math.max(most, widthOf(cell)), column.title.length);
     return [{ ...column, cells, width: longest }];
   });
   const fitting = width === null ? filled : fitInto(filled, width);
@@ -90,7 +91,7 @@ function leastOf({ title }: Column): number {
 }
 
 function isBelow({ isText, cells, width }: Filled, row: number): boolean {
-  return isText === true && lengthOf(cells[row] ?? '') > width;
+  return isText === true && widthOf(cells[row] ?? '') > width;
 }
 
 function totalOf(columns: readonly Filled[]): number {
@@ -100,7 +101,7 @@ function totalOf(columns: readonly Filled[]): number {
 function renderRow(columns: readonly Filled[], textOf: (column: Filled) => string): string {
   const cells = columns.map((column) => {
     const text = cut(textOf(column), column.width);
-    const blank = ' '.repeat(column.width - lengthOf(text));
+    const blank = ' '.repeat(column.width - widthOf(text));
     return column.align === 'right' ? blank + text : text + blank;
   });
   return `${cells.join(gap).trimEnd()}\n`;
@@ -108,8 +109,18 @@ function renderRow(columns: readonly Filled[], textOf: (column: Filled) => strin
 
 /** Keeps the beginning and the end, which distinguish most names. */
 function cut(text: string, width: number): string {
+  if (widthOf(text) <= width) return text;
   const letters = [...text];
-  if (letters.length <= width) return text;
-  const end = Math.floor((width - 1) / 2);
-  return `${letters.slice(0, width - 1 - end).join('')}…${letters.slice(letters.length - end).join('')}`;
+  const end = leading(letters.toReversed(), Math.floor((width - 1) / 2))
+    .reverse()
+    .join('');
+  return `${leading(letters, width - 1 - widthOf(end)).join('')}…${end}`;
+}
+
+function leading(letters: readonly string[], width: number): string[] {
+  let used = 0;
+  return letters.filter((letter) => {
+    used += widthOf(letter);
+    return used <= width;
+  });
 }

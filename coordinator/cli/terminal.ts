@@ -1,6 +1,7 @@
 // The output of the command. Colours are used only on a terminal, and not if NO_COLOR is set.
 
 import { isatty } from 'node:tty';
+import { styleText } from 'node:util';
 import { printable } from './table.ts';
 
 export type Colour = 'red' | 'yellow' | 'green';
@@ -24,8 +25,6 @@ export interface Terminal {
 /** For terminals that do not report their size. A serial console reports 0. */
 const usualSize = { columns: 80, rows: 24 };
 
-const codes: Record<Colour, number> = { red: 31, yellow: 33, green: 32 };
-
 export function ownTerminal(): Terminal {
   const isTty = process.stdout.isTTY === true;
   // A shell in an editor has a user, but supports neither repainting nor colours.
@@ -42,7 +41,7 @@ export function ownTerminal(): Terminal {
     get height() {
       return canPaint ? process.stdout.rows || usualSize.rows : null;
     },
-    paint: (text, colour) => (hasColour ? `\u001b[${codes[colour]}m${text}\u001b[0m` : text),
+    paint: (text, colour) => (hasColour ? styleText(colour, text, { validateStream: false }) : text),
     exitWith(code) {
       process.exitCode = code;
     },

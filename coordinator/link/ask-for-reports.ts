@@ -1,5 +1,6 @@
 // Asks all agents for a report: at the start, when the bus reconnects, and when a server without a report sends beats. The interval of the
 // last case grows, because an agent with unreadable reports never stops sending beats.
+import { backoffMs } from '../../shared/lib/backoff.ts';
 import { minuteMs } from '../../shared/lib/time.ts';
 import type { CoordinatorAddress } from '../../shared/protocol/joining.ts';
 import { encodeMessage } from '../../shared/protocol/messages.ts';
@@ -28,7 +29,7 @@ export function createReportAsker({
 }) {
   let askedAt = Number.NEGATIVE_INFINITY;
   let missedAt = Number.NEGATIVE_INFINITY;
-  let restMs = firstRestMs;
+  let repeats = 0;
 
   function ask(): void {
     askedAt = clock.elapsed();
@@ -41,10 +42,10 @@ export function createReportAsker({
     /** Called for each beat of an unknown server. Asks unless the last request was sent too recently. */
     noteUnknownServer(): void {
       const now = clock.elapsed();
-      if (now - missedAt >= settledMs) restMs = firstRestMs;
+      if (now - missedAt >= settledMs) repeats = 0;
       missedAt = now;
-      if (now - askedAt < restMs) return;
-      restMs = Math.min(longestRestMs, restMs * 2);
+      if (now - askedAt < backoffMs(repeats, firstRestMs, longestRestMs)) return;
+      repeats += 1;
       ask();
     },
   };

@@ -6,6 +6,7 @@ import { constants } from 'node:fs';
 import { access, mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
+import { backoffMs } from '../../shared/lib/backoff.ts';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { hostInUrl } from '../../shared/lib/ip-address.ts';
 import { maxMessageBytes } from '../../shared/protocol/messages.ts';
@@ -188,7 +189,7 @@ async function supervise(
         running = null;
         log.error({ lastWords }, 'nats-server died, starting it again');
       }
-      await delay(Math.min(longestDelayMs, firstDelayMs * 2 ** Math.min(failures, 16)), stopping.signal);
+      await delay(backoffMs(failures, firstDelayMs, longestDelayMs), stopping.signal);
       if (stopping.signal.aborted) return;
       failures += 1;
       try {

@@ -1,5 +1,6 @@
 // Repeats messages to servers, because the bus may lose messages and agents may be offline. Each activation passes all messages that are
 // still needed, so no timer is required: a message that is missing from the list is not sent again.
+import { backoffMs } from '../../shared/lib/backoff.ts';
 import { describeError } from '../../shared/lib/errors.ts';
 import type { Bus } from '../../shared/runtime/bus.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
@@ -62,7 +63,7 @@ export function createRepeater<T>(
       if (count >= mostAtOnce) return;
       count += 1;
       send(message);
-      const waitMs = isSame ? Math.min(type.longestWaitMs, last.waitMs * 2) : type.firstWaitMs;
+      const waitMs = isSame ? backoffMs(1, last.waitMs, type.longestWaitMs) : type.firstWaitMs;
       sent.set(key, { version, at: now, waitMs });
     }
   };

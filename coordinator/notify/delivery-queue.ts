@@ -1,7 +1,9 @@
 // The queue of notifications for one target. Each is retried with increasing pauses and dropped after a day. A successful delivery shows
 // that the target is back, and the others follow at once, oldest first. A target that asks for a pause gets nothing but tests during it.
 // News that is no longer true stays in the queue without being sent.
+
 import { randomUUID } from 'node:crypto';
+import { backoffMs } from '../../shared/lib/backoff.ts';
 import { describeError, errorCodeOf } from '../../shared/lib/errors.ts';
 import { dayMs, hourMs } from '../../shared/lib/time.ts';
 import type { News, Notification, Notified } from '../../shared/model/findings/notification.ts';
@@ -36,11 +38,6 @@ const firstPauseMs = 5_000;
 const longestPauseMs = hourMs;
 /** After a day a notification is outdated; the findings are still on the dashboard. */
 const givenUpAfterMs = dayMs;
-
-/** The pause after failed attempt number `attempts`, in ms. */
-function pauseAfter(attempts: number): number {
-  return Math.min(firstPauseMs * 2 ** (attempts - 1), longestPauseMs);
-}
 
 /** A queue for `target`, starting with the deliveries that an earlier coordinator left `waiting`. `save` stores changes. */
 export function createDeliveryQueue(edges: {
@@ -113,7 +110,8 @@ export function createDeliveryQueue(edges: {
     else {
       const attempts = delivery.attempts + 1;
       // After a pause of the whole target, it is still the first.
-      const dueAt = retry.pauseMs === undefined ? now + pauseAfter(attempts) : 0;
+      const dueAt =
+        retry.pauseMs === undefined ? now + backoffMs(delivery.attempts, firstPauseMs, longestPauseMs) : 0;
       const mayHaveArrived = delivery.mayHaveArrived === true || retry.mayHaveArrived === true;
       const tried = {
         ...delivery,
@@ -142,7 +140,8 @@ export function createDeliveryQueue(edges: {
         error instanceof Refusal
           ? error.retry
           : { mayHaveArrived: errorCodeOf(error) === 'command-timed-out' };
-      if (retry.pauseMs !== undefined) startPause(retry.pauseMs ?? pauseAfter(attempts + 1));
+      if (retry.pauseMs !== undefined)
+        startPause(retry.pauseMs ?? backoffMs(attempts, firstPauseMs, longestPauseMs));
       return retry;
     }
     endPause();

@@ -1,5 +1,6 @@
 // Keeps the database of this host's etcd small. Its file only shrinks in a defragmentation, and at its quota etcd raises the alarm NOSPACE, under which no
 // member grants a lease or accepts a write. Every coordinator does this for its own etcd, because there may be no leader.
+import { backoffMs } from '../../shared/lib/backoff.ts';
 import { errorCodeOf } from '../../shared/lib/errors.ts';
 import { minuteMs } from '../../shared/lib/time.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
@@ -53,7 +54,7 @@ export function createEtcdSpace({ call, changeLog, names, positionOf, clock, log
   function takeTurn(kind: keyof typeof restMs): boolean {
     if (clock.elapsed() - triedAt[kind] < restMs[kind]) return false;
     triedAt[kind] = clock.elapsed();
-    restMs[kind] = Math.min(2 * restMs[kind], firstRestMs.usual);
+    restMs[kind] = backoffMs(1, restMs[kind], firstRestMs.usual);
     return true;
   }
 

@@ -1,41 +1,51 @@
 // Parses JSON that people wrote or copied, PURE: errors name the place and how to correct it.
+import { visit } from 'jsonc-parser';
 import { MortarError } from './errors.ts';
-import { jsonPlaces } from './json-places.ts';
-import { Outline } from './outline.ts';
+import { type Branch, Outline, type Places } from './outline.ts';
 
-/** Returns the value of `text`. Throws MortarError('bad-input') with the line of a mistake or limit. With `isSecret`, it quotes nothing. */
-export function parseJson(text: string, { isSecret = false } = {}): unknown {
-  jsonPlaces(text, { isFile: true });
-  try {
-    return JSON.parse(text);
-  } catch (cause) {
-    throw new MortarError('bad-input', `invalid JSON: ${describe(text, String(cause), isSecret)}`);
-  }
+/** Returns the value of `text`. Throws as `jsonPlaces` does. */
+export function parseJson(text: string): unknown {
+  jsonPlaces(text);
+  return JSON.parse(text);
 }
 
-const token =
-  /\s+|"[^"\\\p{Cc}]*(?:\\.[^"\\\p{Cc}]*)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?\b|(?:true|false|null)\b|[{}[\],:]/uy;
+/**
+ * Returns the place of every key and list entry. Throws MortarError('bad-input') with the line of a mistake or limit. A field of a request
+ * may be a whole file, which is checked when it is parsed. Nothing of a request is quoted, because its error is written to the audit log.
+ */
+export function jsonPlaces(text: string, { isRequest = false } = {}): Places {
+  const outline = new Outline(text);
+  const open: { branch: Branch; isList: boolean }[] = [];
+  let current = outline.root;
 
-function describe(text: string, message: string, isSecret: boolean): string {
-  if (text.trim() === '') return 'the text is empty';
-  const at = placeOf(text, message);
-  const { line, column } = new Outline(text).placeAt(at);
-  return `line ${line}, column ${column}: ${correct(text.slice(0, at), text.slice(at), isSecret)}`;
-}
-
-/** The engine names the place of most errors, but not of unknown words and missing values. */
-function placeOf(text: string, message: string): number {
-  let at = 0;
-  let before = '';
-  token.lastIndex = 0;
-  for (let found = token.exec(text); found !== null; found = token.exec(text)) {
-    const [word] = found;
-    const isMissing = /^[:,[]?$/.test(before) && /^[:,}\]]$/.test(word);
-    if (isMissing && before + word !== '[]') return at;
-    before = word.trim() || before;
-    at = token.lastIndex;
+  function beginValue(offset: number): Branch {
+    const parent = open.at(-1);
+    return parent?.isList ? outline.addEntry(parent.branch, offset) : current;
   }
-  return at < text.length ? at : Number(/at position (\d+)/.exec(message)?.[1] ?? text.length);
+
+  const visitor: Parameters<typeof visit>[1] = {
+    onObjectBegin: (offset) => void open.push({ branch: beginValue(offset), isList: false }),
+    onArrayBegin: (offset) => void open.push({ branch: beginValue(offset), isList: true }),
+    onObjectEnd: () => open.pop(),
+    onArrayEnd: () => open.pop(),
+    onObjectProperty(name, offset) {
+      current = outline.addKey(open.at(-1)?.branch ?? outline.root, name, offset);
+    },
+    onLiteralValue(value, offset, length) {
+      if (beginValue(offset).depth > 1 || !isRequest)
+        outline.check('textChars', typeof value === 'string' ? length - 2 : length, offset);
+    },
+    onError(_, offset) {
+      const { line, column } = outline.placeAt(offset);
+      const mistake = `line ${line}, column ${column}: ${correct(text.slice(0, offset), text.slice(offset), isRequest)}`;
+      throw new MortarError(
+        'bad-input',
+        `invalid JSON: ${text.trim() === '' ? 'the text is empty' : mistake}`,
+      );
+    },
+  };
+  visit(text, visitor, { disallowComments: true });
+  return outline;
 }
 
 /** Words in which a text goes on that is no JSON, and what to do about them. */
@@ -50,7 +60,7 @@ const corrections: readonly [start: RegExp, correction: string][] = [
 
 function correct(before: string, rest: string, isSecret: boolean): string {
   const known = corrections.find(([start]) => start.test(rest));
-  if (/,\s*$/.test(before) && /^[}\]]/.test(rest)) return `remove the comma before ${rest[0]}`;
+  if (before.trimEnd().endsWith(',') && /^[}\]]/.test(rest)) return `remove the comma before ${rest[0]}`;
   if (rest.trim() === '') return 'the end is missing';
   const [word = ''] = isSecret ? ['text'] : (/^\S{1,20}/.exec(rest) ?? []);
   return known === undefined || /^"[^"\n]*"/.test(rest) ? `unexpected ${word}` : known[1];

@@ -1,4 +1,4 @@
-// Steps through TOML or JSON that may be invalid, PURE. It uses no expression with a repeated group, because such an expression runs
+// Steps through TOML that may be invalid, PURE. It uses no expression with a repeated group, because such an expression runs
 // out of stack in a long text.
 
 const blank = /\s+/y;

@@ -1,6 +1,8 @@
 // Connects to NATS, with retry delays and logging. A refused login is treated like an unreachable address, because the next attempt may
 // succeed.
+
 import { connect, type NatsConnection, type ReconnectToServerHandler, type Server } from 'nats';
+import { backoffMs } from '../lib/backoff.ts';
 import { sortedByText } from '../lib/compare-text.ts';
 import { describeError, MortarError } from '../lib/errors.ts';
 import { hourMs } from '../lib/time.ts';
@@ -79,8 +81,7 @@ export class NatsDialler {
    */
   delayMs(): number {
     if (this.#failures === 0) return 0;
-    const fullMs = Math.min(longestDelayMs, firstDelayMs * 2 ** Math.min(this.#failedRounds(), 16));
-    return fullMs * (0.5 + Math.random() / 2);
+    return backoffMs(this.#failedRounds(), firstDelayMs, longestDelayMs) * (0.5 + Math.random() / 2);
   }
 
   /** How often all addresses have failed since the first failure. */

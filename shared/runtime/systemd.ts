@@ -1,7 +1,9 @@
 // Notifications to systemd. The npm package supports READY and STATUS; WATCHDOG, RELOADING and STOPPING use the same `systemd-notify`
 // program directly. Each message is a child process, so the unit needs NotifyAccess=all. At most one child runs at a time.
+
 import notify from 'systemd-notify';
 import { describeError, MortarError } from '../lib/errors.ts';
+import { createInTurn } from '../lib/in-turn.ts';
 import { type Clock, systemClock, type Timer } from './clock.ts';
 import type { Log } from './log.ts';
 import { runCommand } from './run-command.ts';
@@ -38,13 +40,13 @@ const longestStatus = 200;
 export function createSystemdNotifier(options: { log: Log; clock?: Clock }): SystemdNotifier {
   const { log, clock = systemClock } = options;
   const socket = process.env.NOTIFY_SOCKET;
-  let last: Promise<void> = Promise.resolve();
+  const inTurn = createInTurn();
   let hasWarned = false;
 
   /** Runs `send` after all earlier messages. The queue cannot grow, because each kind of message waits for its own response. */
   function enqueue(what: string, send: () => Promise<unknown>): Promise<void> {
     if (!socket) return Promise.resolve();
-    last = last.then(send).then(
+    return inTurn(send).then(
       () => {},
       (error: unknown) => {
         const level = hasWarned ? 'debug' : 'warn';
@@ -52,7 +54,6 @@ export function createSystemdNotifier(options: { log: Log; clock?: Clock }): Sys
         log[level]({ error: asMortarError(error) }, `systemd was not told ${what}`);
       },
     );
-    return last;
   }
 
   const say = (assignments: string[]) => () =>

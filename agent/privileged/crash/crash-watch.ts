@@ -1,7 +1,9 @@
 // Notices the crashes of this server's bricks, and keeps each on disk until the coordinator settles it. A new boot without a note of an
 // orderly shutdown is a crash. A container gets a new boot ID at each start, although it shares the kernel.
+
 import { join } from 'node:path';
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { createInTurn } from '../../../shared/lib/in-turn.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import type { BrickCrash } from '../../../shared/model/report/crash.ts';
@@ -57,20 +59,18 @@ export async function openCrashWatch(
   let stored = last ?? null;
   let crashed: CrashRecord | undefined;
   let isAwaiting = false;
-  let saved: Promise<unknown> = Promise.resolve();
+  const inTurn = createInTurn();
   // An earlier agent would not have noticed if they crashed at this boot.
   let bootedAt = last
     ? null
     : clock.now() - Math.floor(1_000 * Number.parseFloat(await readKernel('uptime')));
 
   function save(): Promise<void> {
-    const saving = saved.then(async () => {
+    return inTurn(async () => {
       const current = record;
       await writeFileDurably(filesystem, file, JSON.stringify(current), { mode: 0o600 });
       stored = current;
     });
-    saved = saving.catch(() => undefined);
-    return saving;
   }
 
   async function keep(): Promise<void> {

@@ -1,6 +1,7 @@
 // Decides whether to remount one of Mortar's mounts. PURE. A running client process reconnects automatically when its bricks return, and an
 // unmounted mount point would look like an empty volume. A mount is therefore only replaced if its process has ended, or has hung for
 // longer than Gluster itself waits for an offline server.
+import { backoffMs } from '../../../shared/lib/backoff.ts';
 
 /** network.ping-timeout is 42 s, and another server may fail during that wait. */
 const hangingMs = 150_000;
@@ -55,5 +56,5 @@ export function decideMending(
 
 /** Returns the delay after `count` attempts, in ms. */
 export function delayBefore(count: number): number {
-  return Math.min(longestDelayMs, firstDelayMs * 2 ** Math.min(Math.max(0, count - 1), 10));
+  return backoffMs(count - 1, firstDelayMs, longestDelayMs);
 }

@@ -1,7 +1,9 @@
 // Stores the highest epoch obeyed so far. It is written before the order is obeyed, so a replaced coordinator is still refused after a
 // crash. If the file does not contain a number, the process stops instead of assuming 0.
+
 import { join } from 'node:path';
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { createInTurn } from '../../../shared/lib/in-turn.ts';
 import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 
@@ -17,7 +19,7 @@ export async function openEpochStore(filesystem: Filesystem, directory: string):
   const path = join(directory, 'epoch');
   let highest = await readEpoch(filesystem, path);
   /** Orders and bundles arrive in parallel, and the file must end up with the highest value. */
-  let last: Promise<void> = Promise.resolve();
+  const inTurn = createInTurn();
 
   async function write(epoch: number): Promise<void> {
     if (epoch <= highest) return;
@@ -27,12 +29,7 @@ export async function openEpochStore(filesystem: Filesystem, directory: string):
 
   return {
     highest: () => highest,
-    raise(epoch) {
-      const turn = last.then(() => write(epoch));
-      // A failure does not affect later callers.
-      last = turn.catch(() => undefined);
-      return turn;
-    },
+    raise: (epoch) => inTurn(() => write(epoch)),
   };
 }
 

@@ -1,9 +1,11 @@
 // The journal of orders, an append-only file. One line is written before an order starts, and one after it has ended; each is stored
 // durably before the next action. A crash in between leaves an order without an end, whose result is checked when the order is repeated. An
 // incomplete last line is dropped.
+
 import { dirname, join } from 'node:path';
 import { type Static, Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { createInTurn } from '../../../shared/lib/in-turn.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import { Outcome } from '../../../shared/model/plan/order.ts';
 import { parseIfValid } from '../../../shared/protocol/valid-json.ts';
@@ -63,14 +65,8 @@ export async function openJournal(filesystem: Filesystem, directory: string): Pr
   let lineCount = begun.size + ended.size;
 
   /** Orders of different lanes run at the same time. */
-  let last: Promise<void> = Promise.resolve();
-
-  function append(line: Line): Promise<void> {
-    const turn = last.then(() => write(line));
-    // A failure does not affect later callers.
-    last = turn.catch(() => undefined);
-    return turn;
-  }
+  const inTurn = createInTurn();
+  const append = (line: Line): Promise<void> => inTurn(() => write(line));
 
   async function write(line: Line): Promise<void> {
     if (lineCount >= maxLines) {

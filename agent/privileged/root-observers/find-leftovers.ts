@@ -1,5 +1,7 @@
 // Finds former bricks on the disks of the present ones. GlusterFS keeps the files of a deleted volume, and of a removed or replaced brick.
+
 import { dirname } from 'node:path';
+import { createInTurn } from '../../../shared/lib/in-turn.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
@@ -31,14 +33,11 @@ export function createLeftoverFinder(
   const run: RunCommand = (command) => edges.runCommand({ ...command, signal: stopping.signal });
   /** By mount point. A disk keeps its result while its bricks are down. */
   const results = new Map<string, ReturnType<typeof inBackground<Leftover[] | null>>>();
-  let lastSearch: Promise<unknown> = Promise.resolve();
+  const inTurn = createInTurn();
 
   /** One disk at a time. */
   function search(mountPoint: string, bricks: readonly Brick[]): Promise<Leftover[] | null> {
-    const find = () => findLeftovers(mountPoint, bricks, run);
-    const found = lastSearch.then(find, find);
-    lastSearch = found;
-    return found;
+    return inTurn(() => findLeftovers(mountPoint, bricks, run));
   }
 
   return {

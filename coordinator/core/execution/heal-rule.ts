@@ -2,6 +2,7 @@
 // brick of the set is up, none has pending heals (gates/heal-backlog.ts), the brick's root directory is healed, and the brick holds as much
 // as the others.
 
+import { backoffMs } from '../../../shared/lib/backoff.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { includesBrick } from '../../../shared/model/plan/goal.ts';
 import type { StepProgress } from '../../../shared/model/plan/plan.ts';
@@ -98,7 +99,7 @@ export const healRule: StepRule<'heal'> = {
 function remindAfterMs(step: Heal, cluster: Cluster, progress: StepProgress): number {
   const { reminders = 0 } = progress;
   const isRestart = restartsHeal(step, cluster, progress);
-  const afterFullHealMs = reminders < mostFullReminders ? minuteMs * 2 ** reminders : Infinity;
+  const afterFullHealMs = reminders < mostFullReminders ? backoffMs(reminders, minuteMs) : Infinity;
   if (findSet(step, cluster)?.volume.kind === 'disperse') return afterFullHealMs;
   // A paused heal continues without a reminder. Only a forgotten one is worth the risk of another full heal.
   if (startsFullHeal(cluster, step.server)) return isRestart ? afterFullHealMs : Infinity;

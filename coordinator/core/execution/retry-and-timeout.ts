@@ -1,5 +1,6 @@
 // The delays before a step is retried, and how long it waits for other servers.
 
+import { backoffMs } from '../../../shared/lib/backoff.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Outcome } from '../../../shared/model/plan/order.ts';
@@ -43,10 +44,9 @@ export function afterRefusal(outcome: Outcome, progress: StepProgress, now: numb
   if (isLastRefusal(progress)) {
     return { kind: 'fail', sentence: `given up after ${attempts} attempts: ${outcome.message}` };
   }
-  const backOffMs = Math.min(longestBackOffMs, 1000 * 2 ** refusals);
   return {
     kind: 'retry',
-    at: now + restAfter(outcome.orderId, backOffMs),
+    at: now + restAfter(outcome.orderId, backoffMs(refusals, 1000, longestBackOffMs)),
     message: outcome.message,
     refusalCode: outcome.code,
   };

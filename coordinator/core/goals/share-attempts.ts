@@ -1,5 +1,6 @@
 // When Mortar tries a change to the shares of a volume again, concluded from its plans. Each share counts separately, so one that cannot be set
 // up does not hold back the others.
+import { backoffMs } from '../../../shared/lib/backoff.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
@@ -36,7 +37,7 @@ export function shareAttempts(state: State, volume: VolumeName, now: number): At
       const isDone = at !== end;
       if (!isDone && status !== 'failed') break;
       const failures = isDone ? 0 : (attempts.get(keyOf(step))?.failures ?? 0) + 1;
-      const pauseMs = isDone ? restMs : minuteMs * 2 ** (failures - 1);
+      const pauseMs = isDone ? restMs : backoffMs(failures - 1, minuteMs);
       // The clock was set back since.
       const isAhead = endedAt === null || endedAt > now;
       const nextAt = failures >= mostAttempts ? null : isAhead ? now : endedAt + pauseMs;

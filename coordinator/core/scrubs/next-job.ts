@@ -1,4 +1,5 @@
 // Decides when a subvolume is compared without a request or a schedule: after a crash, and again as long as something is open.
+import { backoffMs } from '../../../shared/lib/backoff.ts';
 import { dayMs, hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Extent, ScrubJob, SetScrubs } from '../../../shared/model/volume/scrub-record.ts';
@@ -72,8 +73,7 @@ export function nextJob(set: SetScrubs, occasion: Occasion): ScrubJob | null {
   if (crashed !== undefined && !mustCompare) return null;
   if (occasion.plans.some(isRepairing)) return null;
   if (last === null || hasNews(set, occasion)) return lookAgain(set, occasion);
-  const [firstMs, mostMs] = restOf(set, occasion);
-  const isDue = Math.abs(now - last.endedAt) >= Math.min(mostMs, firstMs * 2 ** last.repeats);
+  const isDue = Math.abs(now - last.endedAt) >= backoffMs(last.repeats, ...restOf(set, occasion));
   const next = isDue ? lookAgain(set, occasion) : null;
   return next && { ...next, repeats: Math.min(last.repeats + 1, 20) };
 }

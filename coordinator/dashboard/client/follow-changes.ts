@@ -1,7 +1,9 @@
 // Receives change events while the page is visible, and tracks lost connections. Hidden tabs disconnect, because a browser opens only six
 // connections to one host for all tabs.
+
 import { createContext } from 'preact';
 import { useContext, useEffect, useState } from 'preact/hooks';
+import { backoffMs } from '../../../shared/lib/backoff.ts';
 import type { ChangeTopic } from '../../../shared/model/change.ts';
 import { Refusal, send } from './client.ts';
 import { readEvents } from './read-events.ts';
@@ -28,7 +30,7 @@ export interface Changes {
 export function followChanges(): Changes {
   const listeners = new Set<(topics: readonly ChangeTopic[]) => void>();
   let loss: Loss | null = null;
-  let pauseMs = firstPauseMs;
+  let failures = 0;
 
   function tell(topics: readonly ChangeTopic[]): void {
     for (const listener of [...listeners]) listener(topics);
@@ -41,12 +43,12 @@ export function followChanges(): Changes {
     let timer = setTimeout(() => quiet.abort(), silenceMs);
     try {
       const { body } = await send('/v1/events', { signal: quiet.signal });
-      for await (const events of body === null ? [] : readEvents(body)) {
+      for await (const { event, data } of body === null ? [] : readEvents(body)) {
         clearTimeout(timer);
         timer = setTimeout(() => quiet.abort(), silenceMs);
         loss = null;
-        pauseMs = firstPauseMs;
-        for (const { event, data } of events) if (event === 'changed') tell(JSON.parse(data).topics);
+        failures = 0;
+        if (event === 'changed') tell(JSON.parse(data).topics);
       }
     } finally {
       clearTimeout(timer);
@@ -69,8 +71,9 @@ export function followChanges(): Changes {
       if (document.hidden) continue;
       loss = { since: loss?.since ?? Date.now(), refusal };
       tell([]);
-      await new Promise((resolve) => setTimeout(resolve, pauseMs));
-      pauseMs = Math.min(2 * pauseMs, longestPauseMs);
+      await new Promise((resolve) =>
+        setTimeout(resolve, backoffMs(failures++, firstPauseMs, longestPauseMs)),
+      );
     }
   }
   void goOn();

@@ -1,5 +1,7 @@
 // Wires everything about standby coordinators. For a single coordinator nothing runs: it only answers the requests that begin a group.
+
 import { describeError, errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
+import { createInTurn } from '../../../shared/lib/in-turn.ts';
 import type { GroupMember } from '../../core/cluster/coordinator-group.ts';
 import { type Questions, question } from '../../join-questions.ts';
 import type { Leadership } from '../../loop/leadership.ts';
@@ -40,7 +42,7 @@ export async function openGroup(
   const host: GroupHost = { ...edges, restart };
   let isRestarting = false;
   let waiting = 0;
-  let last: Promise<unknown> = Promise.resolve();
+  const enqueue = createInTurn();
   const leadership = member === null ? undefined : await startMember(host, member, { ...edges, inTurn });
   const seen = (): readonly GroupMember[] => leadership?.group().members ?? [];
 
@@ -55,13 +57,11 @@ export async function openGroup(
     if (waiting >= mostWaiting)
       throw new MortarError('no-leader', 'too many changes of the coordinators are waiting');
     waiting += 1;
-    const result = last.then(() => {
+    return enqueue(() => {
       waiting -= 1;
       if (isRestarting) throw new MortarError('no-leader', 'the coordinator is restarting; try again');
       return change();
     });
-    last = Promise.allSettled([result]);
-    return result;
   }
 
   async function admit(candidate: Candidate): Promise<JoinAnswer> {

@@ -2,8 +2,7 @@
 // no file name. The agent reads only TOML and does not import this file, which would add the YAML parser to it.
 import { describeError, MortarError } from '../../lib/errors.ts';
 import { describeTooLarge, inputLimits, yamlLimits } from '../../lib/input-limits.ts';
-import { jsonPlaces } from '../../lib/json-places.ts';
-import { parseJson } from '../../lib/parse-json.ts';
+import { jsonPlaces, parseJson } from '../../lib/parse-json.ts';
 import { Scanner } from '../../lib/scanner.ts';
 import { ConfigError, inFile, type ParsedFile, parseToml } from '../config-file.ts';
 import { readInputText, readStandardInput } from './read-input.ts';

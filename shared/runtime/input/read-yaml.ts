@@ -1,5 +1,6 @@
 // Reads YAML without blocking the caller. The parser needs seconds and hundreds of MiB for a large text, so it gets a process of its own
 // with limits. A thread would not do: when one allocation far exceeds its heap, Node ends the whole process.
+
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { extname, join } from 'node:path';
@@ -8,6 +9,7 @@ import { deserialize, serialize } from 'node:v8';
 import { formatBytes } from '../../lib/bytes.ts';
 import { formatDuration } from '../../lib/duration.ts';
 import { MortarError } from '../../lib/errors.ts';
+import { createInTurn } from '../../lib/in-turn.ts';
 import { type YamlLimits, yamlLimits } from '../../lib/input-limits.ts';
 import { placesBelow } from '../../lib/outline.ts';
 import { ConfigError, inFile, type ParsedFile } from '../config-file.ts';
@@ -30,7 +32,7 @@ const program = join(import.meta.dirname, `yaml-reader${extname(import.meta.file
 
 /** Texts that wait, and the one that is being read. */
 const mostQueued = 4;
-const queue = { length: 0, end: Promise.resolve() };
+const queue = { length: 0, inTurn: createInTurn() };
 
 /**
  * Returns the content of `text`. `path` is only used in errors. Throws ConfigError, the reason of `signal`, or MortarError: `rate-limited`
@@ -77,9 +79,9 @@ async function inTurn<T>(work: () => Promise<T>, signal: AbortSignal): Promise<T
   if (queue.length >= mostQueued)
     throw new MortarError('rate-limited', `${queue.length} other YAML files are being read; try again later`);
   signal.throwIfAborted();
-  const before = queue.end;
+  const before = queue.inTurn(() => {});
   const done = Promise.withResolvers<void>();
-  queue.end = before.then(() => done.promise);
+  void queue.inTurn(() => done.promise);
   queue.length += 1;
   try {
     await Promise.race([before, once(signal, 'abort')]);

@@ -24,7 +24,7 @@ test('a body in Latin-1 is refused with the line, and changes nothing', async ()
 
 test('a body with a mistake is refused with its place', async () => {
   expect(await patch(Buffer.from('{ "isFrozen": True }'))).toMatchObject({
-    detail: 'invalid JSON: line 1, column 15: write true, false or null, in lower case',
+    detail: 'cannot read the body: invalid JSON: line 1, column 15: write true, false or null, in lower case',
   });
 });
 

@@ -1,6 +1,6 @@
 // Sentences at a terminal: broken between words, standing in where they go on, and whole where people copy them.
 import { expect, test } from 'vitest';
-import { fold, lengthOf, unbroken } from '../../../coordinator/cli/fold.ts';
+import { fold, unbroken } from '../../../coordinator/cli/fold.ts';
 
 test.each([
   ['a sentence', 'films has no room to grow', ['films has no', '  room to grow']],
@@ -36,6 +36,5 @@ test.each([
 
 test('a colour takes no room', () => {
   const red = '\u001b[31mCRITICAL\u001b[0m';
-  expect(lengthOf(red)).toBe(8);
   expect(fold(`${red}  no room`, 17)).toBe(`${red}  no room`);
 });

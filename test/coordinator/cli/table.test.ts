@@ -77,3 +77,18 @@ test('what can be neither cut nor left out is printed anyway', () => {
 test('no control character reaches the terminal', () => {
   expect(renderTable([{ title: 'NAME' }], [['a\u001b[2Jb\n\u009bc']], null)).toBe('NAME\na?[2Jb??c\n');
 });
+
+test('wide letters take two columns, and accents none', () => {
+  const files = [{ title: 'PATH', canShrink: true }, { title: 'SIZE' }];
+  const names = [
+    ['/写真/東京の夏休みの写真.jpg', '1'],
+    ['/cafe\u0301', '2'],
+  ];
+  expect(renderTable(files, names, null).split('\n')).toEqual([
+    `PATH${' '.repeat(26)}SIZE`,
+    '/写真/東京の夏休みの写真.jpg  1',
+    `/cafe\u0301${' '.repeat(25)}2`,
+    '',
+  ]);
+  expect(renderTable(files, names, 22).split('\n')[1]).toBe('/写真/東…真.jpg   1');
+});

@@ -23,7 +23,7 @@ test.each([
 });
 
 test.each([
-  ['xterm', '', '\u001b[31mdown\u001b[0m', 50],
+  ['xterm', '', '\u001b[31mdown\u001b[39m', 50],
   ['xterm', '1', 'down', 50],
   ['dumb', '', 'down', null],
 ])('TERM=%s NO_COLOR=%s', (TERM, NO_COLOR, painted, height) => {

@@ -13,22 +13,22 @@ test.each([
   ['UTF-8 from an old Mac', Buffer.from(text.replaceAll('\n', '\r'))],
   ['UTF-16, as PowerShell writes it', utf16],
   ['big-endian UTF-16', swapped(utf16)],
-  ['UTF-16 without a mark', utf16.subarray(2)],
-  ['big-endian UTF-16 without a mark', swapped(utf16).subarray(2)],
 ])('%s is read', (_, bytes) => {
   expect(decodeText(bytes)).toBe(text);
 });
 
 test.each([
-  [
-    'Latin-1',
-    Buffer.from('a = 1\r\nname = "Büro"', 'latin1'),
-    /^line 2 is not UTF-8, but in another encoding such as Windows-1252/,
-  ],
-  ['a cut UTF-16', utf16.subarray(0, 7), /^line 1 is not valid UTF-16/],
-  ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0]), /UTF-32/],
-])('%s is refused by name, and not guessed', (_, bytes, reason) => {
-  expect(() => decodeText(bytes)).toThrow(reason);
+  ['Latin-1', Buffer.from('a = 1\r\nname = "Büro"', 'latin1'), 2],
+  ['a cut UTF-16', utf16.subarray(0, -1), 2],
+  ['UTF-16 without a mark', utf16.subarray(2), 1],
+  ['ASCII as UTF-16 without a mark', Buffer.from('a = 1', 'utf16le'), 1],
+  ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0]), 1],
+])('%s is refused with its line, and not guessed', (_, bytes, line) => {
+  expect(() => decodeText(bytes)).toThrow(`line ${line} is not UTF-8`);
+});
+
+test('a replacement character that is written in the text stays, as in the name of a file', () => {
+  expect(decodeText(Buffer.from('/B\ufffdro'))).toBe('/B\ufffdro');
 });
 
 test('an empty text is empty', () => {

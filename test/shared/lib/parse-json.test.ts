@@ -1,6 +1,6 @@
 // JSON with the mistakes that people and programs make in it.
 import { expect, test } from 'vitest';
-import { parseJson } from '../../../shared/lib/parse-json.ts';
+import { jsonPlaces, parseJson } from '../../../shared/lib/parse-json.ts';
 
 test.each([
   ['', 'the text is empty'],
@@ -17,17 +17,32 @@ test.each([
   ['{ "a": 1 "b": 2 }', 'line 1, column 10: unexpected "b":'],
   ['{ "a": "b }', 'line 1, column 8: the text has no closing quote, or a line break in it'],
   ['{ "a": yes }', 'line 1, column 8: unexpected yes'],
+  ['[01]', 'line 1, column 3: unexpected 1]'],
+  ['{} {}', 'line 1, column 4: unexpected {}'],
   ['{ "a": 1', 'line 1, column 9: the end is missing'],
 ])('%j', (text, sentence) => {
   expect(() => parseJson(text)).toThrow(`invalid JSON: ${sentence}`);
 });
 
-test('nothing of a text with secrets is quoted', () => {
-  const secret = { isSecret: true };
-  expect(() => parseJson('{ "password": "hun"ter2"}', secret)).toThrow('line 1, column 20: unexpected text');
-  expect(() => parseJson('{ "url": https://a/s3cret }', secret)).toThrow(
+test('nothing of a request is quoted', () => {
+  const secret = { isRequest: true };
+  expect(() => jsonPlaces('{ "password": "hun"ter2"}', secret)).toThrow('line 1, column 20: unexpected text');
+  expect(() => jsonPlaces('{ "url": https://a/s3cret }', secret)).toThrow(
     'line 1, column 10: unexpected text',
   );
+});
+
+test('keys and list entries have their places', () => {
+  const places = jsonPlaces('{"a": [1,\n {"b\\u00fc": []}, 2],\n"c": 3}');
+  const at = (pointer: string) => `${places.get(pointer)?.line}:${places.get(pointer)?.column}`;
+  expect(['/a', '/a/0', '/a/1', '/a/1/bü', '/a/2', '/c'].map(at)).toEqual([
+    '1:2',
+    '1:8',
+    '2:2',
+    '2:3',
+    '2:19',
+    '3:1',
+  ]);
 });
 
 test('valid JSON is read', () => {

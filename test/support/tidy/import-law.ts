@@ -39,7 +39,7 @@ const coordinatorFolders: Record<string, string[]> = {
 
 const laws: Law[] = [
   ...coreFolders.map((folder, at) => ({ folder, only: [...coreFolders.slice(0, at), 'shared'] })),
-  { folder: 'shared/lib', only: ['node:crypto'] },
+  { folder: 'shared/lib', only: ['node:crypto', '@exodus/bytes', 'jsonc-parser'] },
   { folder: 'shared/model', only: ['shared/lib', 'typebox'] },
   { folder: 'shared/protocol', only: ['shared/model', 'shared/lib', 'typebox', 'node:crypto', 'node:zlib'] },
   { folder: 'shared/runtime', only: ['shared', 'node:', 'npm:'] },
@@ -86,7 +86,14 @@ const laws: Law[] = [
   {
     folder: 'coordinator/dashboard',
     only: [
-      ...['types of coordinator/api', 'types of shared/model', 'shared/lib', 'preact', 'uplot'],
+      ...[
+        'types of coordinator/api',
+        'types of shared/model',
+        'shared/lib',
+        'preact',
+        'uplot',
+        'eventsource-parser',
+      ],
       ...[
         'access-roles',
         'command-nouns',
@@ -135,14 +142,18 @@ const laws: Law[] = [
 
 /** Packages that only one module may import; all others use that module. */
 const packageHomes: Record<string, string[]> = {
+  '@exodus/bytes': ['shared/lib/decode-text.ts'],
   '@fastify/swagger': ['coordinator/api'],
   '@fastify/type-provider-typebox': ['coordinator/api'],
   '@nats-io/jwt': ['coordinator/link'],
   'better-sqlite3': ['coordinator/store'],
   commander: ['coordinator/cli'],
   esbuild: ['packaging'],
+  'eventsource-parser': ['coordinator/dashboard/client/read-events.ts'],
+  'fast-string-width': ['coordinator/cli'],
   fastify: ['coordinator/api'],
   helmet: ['coordinator/api'],
+  'jsonc-parser': ['shared/lib/parse-json.ts'],
   koffi: ['agent/privileged/reader/system-calls.ts'],
   nats: ['shared/runtime'],
   nodemailer: ['coordinator/notify'],
