@@ -1,5 +1,5 @@
-// Asks before a change cuts off clients, raises a reserve or deletes a snapshot. A script cannot answer, so its command is the consent. The
-// exception is a policy that expires snapshots, which its command does not name: the API refuses that without `--yes`.
+// Asks before a change cuts off clients, raises a reserve or deletes a snapshot. A script cannot answer, so its command is the consent. It
+// needs `--yes` for harm that its command does not name: clients that are cut off, and snapshots that a policy expires (the API refuses those).
 
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { Risk, RiskCode } from '../../shared/model/plan/risk.ts';
@@ -15,9 +15,11 @@ interface Preview {
   readonly hash: string;
 }
 
+/** Clients that are unknown may be connected. */
+const clientRisks: readonly RiskCode[] = ['clients-cut-off', 'clients-unknown'];
+
 const askedRisks: readonly RiskCode[] = [
-  'clients-cut-off',
-  'clients-unknown',
+  ...clientRisks,
   'reserve-raised',
   'snapshot-deleted',
   'snapshots-expired',
@@ -30,11 +32,11 @@ export function expiryQuery(risks: readonly Risk[] = []): Query {
 
 const notConfirmed = 'not confirmed: nothing was changed';
 
-export const yesHelp = 'Do not ask before connected clients are cut off';
+export const yesHelp = 'Cut off connected clients without asking; scripts need this';
 
 /**
  * Returns the hash of the preview that the user has confirmed, now or with `--shown`; undefined if there was no question. Throws
- * MortarError('conflict') if the answer is no.
+ * MortarError('conflict') if the answer is no, or if a script would cut off clients.
  */
 export async function confirmRisks(
   { command, terminal }: Run,
@@ -42,10 +44,13 @@ export async function confirmRisks(
   asked: readonly RiskCode[] = askedRisks,
 ): Promise<string | undefined> {
   const { yes, shown } = command.opts<{ yes?: true; shown?: string }>();
-  if (yes === true || shown !== undefined || terminal.ask === undefined) return shown;
-  const preview = await look();
-  if (!preview?.risks?.some(({ code }) => asked.includes(code))) return undefined;
+  if (yes === true || shown !== undefined) return shown;
+  const isScript = terminal.ask === undefined;
+  const needed = isScript ? asked.filter((code) => clientRisks.includes(code)) : asked;
+  const preview = needed.length === 0 ? null : await look();
+  if (!preview?.risks?.some(({ code }) => needed.includes(code))) return undefined;
   terminal.complain(renderRisks(preview.risks));
+  if (isScript) throw new MortarError('conflict', `${notConfirmed}\nTo cut off these clients, add --yes`);
   if (await isConfirmed(terminal)) return preview.hash;
   throw new MortarError('conflict', notConfirmed);
 }

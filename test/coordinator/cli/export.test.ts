@@ -96,7 +96,7 @@ afterAll(async () => {
 async function apply(text: string): Promise<string> {
   const path = join(folder, 'cluster.toml');
   await writeFile(path, text);
-  const { stdout, stderr } = await runMortar(['apply', '-f', path], { url });
+  const { stdout, stderr } = await runMortar(['apply', '-f', path, '--yes'], { url });
   expect(stderr).toBe('');
   return stdout;
 }

@@ -1,4 +1,4 @@
-// `mortar apply` and `mortar share` name their harm, against a listening API over the real loop. A terminal asks first; a script is warned.
+// `mortar apply` and `mortar share` name their harm, against a listening API over the real loop. A terminal asks first; a script needs --yes.
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -52,9 +52,9 @@ describe('a declaration', () => {
     expect(stdout).toContain(`${risks}To apply exactly this`);
   });
 
-  test('is not applied on a terminal without a yes', async () => {
+  test.each(['', undefined])('is not applied with the answer %j', async (answer) => {
     const { apply, stored } = await serve(used);
-    expect(await apply(films({ allow: [] }), '', '')).toMatchObject({
+    expect(await apply(films({ allow: [] }), '', answer)).toMatchObject({
       code: 1,
       stderr: expect.stringContaining(risks),
     });
@@ -64,7 +64,7 @@ describe('a declaration', () => {
   test.each([
     ['', 'y'],
     ['--yes', 'n'],
-    ['', undefined],
+    ['--yes', undefined],
   ])('is carried out with the options "%s" and the answer %s', async (options, answer) => {
     const { apply, served } = await serve(used);
     expect(await apply(films({ allow: [] }), options, answer)).toMatchObject({
@@ -143,6 +143,16 @@ describe('a declaration', () => {
   });
 });
 
+test.each([
+  'volume set films auth.allow=10.0.0.*',
+  'volume set films auth.reject=10.0.6.7',
+  'volume stop films',
+])('a script cannot cut off a client with %s', async (words) => {
+  const { run, stored } = await serve(withConnected(stateWith([]), ['10.0.6.7'], 'gluster1:/films'));
+  expect(await run(words)).toMatchObject({ code: 1, stderr: expect.stringContaining('add --yes') });
+  expect(stored().plans.size).toBe(0);
+});
+
 describe('a share', () => {
   const settings = {
     seen: [{ name: 'photos', limitBytes: photos.size, usedBytes: GiB }],
@@ -155,7 +165,7 @@ describe('a share', () => {
   const narrow = 'share allow photos 10.0.6.7 --only --no-wait';
 
   test.each([narrow, 'share delete photos'])(
-    '%s names its clients, asks on a terminal, and warns a script',
+    '%s names its clients, asks on a terminal, and refuses a script without --yes',
     async (words) => {
       const { run, served, stored } = await serve(usedBy());
       const before = stored().sharing;
@@ -163,8 +173,12 @@ describe('a share', () => {
       expect(stdout).toContain(risk);
       expect(stdout).toContain('set auth.allow of films to ');
       expect(await run(words, 'n')).toMatchObject({ code: 1, stderr: expect.stringContaining(risk) });
+      expect(await run(words)).toMatchObject({
+        code: 1,
+        stderr: `Risks:\n  - ${risk}\nmortar: not confirmed: nothing was changed\nmortar: To cut off these clients, add --yes\n`,
+      });
       expect(stored().sharing).toEqual(before);
-      expect(await run(words)).toMatchObject({ code: 0, stderr: `mortar: warning: ${risk}\n` });
+      expect(await run(`${words} --yes`)).toMatchObject({ code: 0, stderr: `mortar: warning: ${risk}\n` });
       await served.settle();
       await served.settle();
       expect(served.orders).toMatchObject([{ step: { option: 'auth.allow' } }]);
@@ -176,9 +190,9 @@ describe('a share', () => {
     const { run, stored } = await serve(
       withConnected(stateWith([photos], byHand), ['10.0.9.9'], 'gluster1:/films/shares/photos'),
     );
-    await run('share resize photos 11GiB --no-wait');
+    await run('share resize photos 11GiB --no-wait --yes');
     expect(stored().sharing?.changes.cutOff).toEqual([]);
-    await run('share allow photos --no-wait');
+    await run('share allow photos --no-wait --yes');
     expect(stored().sharing?.changes.cutOff).toEqual(['films 10.0.9.9 /shares/photos']);
   });
 
@@ -194,7 +208,7 @@ describe('a share', () => {
     const [before, after] = [await serve(usedBy()), await serve(usedBy('10.0.5.9'))];
     const { hash } = JSON.parse((await before.run(`${narrow} --dry-run --json`)).stdout);
     expect((await after.run(`${narrow} --shown ${hash}`)).stderr).toContain('no longer those of the preview');
-    expect(await before.run(`${narrow} --shown ${hash}`, 'n')).toMatchObject({ code: 0 });
+    expect(await before.run(`${narrow} --shown ${hash}`)).toMatchObject({ code: 0 });
   });
 
   test.each([{}, { change: {}, delete: {} }])('a preview of %j is refused', async (body) => {
