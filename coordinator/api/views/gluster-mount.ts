@@ -2,6 +2,7 @@
 import { hostInUrl } from '../../../shared/lib/ip-address.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { familyOptions } from '../../../shared/model/volume/ipv6.ts';
+import { lockMountPoint } from '../../../shared/model/volume/lock-mount-point.ts';
 import { bricksOf, type ClusterVolume } from '../../core/cluster/cluster.ts';
 
 /** Servers that a client asks for the volume if the first one is offline. */
@@ -25,7 +26,7 @@ export function glusterMount(
   return {
     protocol: 'glusterfs',
     // mount may succeed without a message although the bricks refuse the client.
-    command: `mkdir -p ${place} && mount -t glusterfs${words} ${source} ${place} && mountpoint ${place}`,
+    command: `mkdir -p ${place} && ${lockMountPoint(place)} && mount -t glusterfs${words} ${source} ${place} && mountpoint ${place}`,
     fstab: `${source} ${place} glusterfs ${['defaults', '_netdev', 'X-mount.mkdir', ...options].join(',')} 0 0`,
   };
 }

@@ -4,6 +4,7 @@ import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { Policy } from '../../../shared/model/policy/policy.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
+import { lockMountPoint } from '../../../shared/model/volume/lock-mount-point.ts';
 import { VolumeSnapshot } from '../../../shared/model/volume/volume-snapshot.ts';
 import { mountOptions } from '../../core/clients/mount-options.ts';
 import { bricksOf, type ClusterVolume } from '../../core/cluster/cluster.ts';
@@ -65,8 +66,13 @@ function readingOf(
     open: [
       ...(isActive ? [] : [`gluster snapshot activate ${name}`]),
       `mkdir -p ${directory}`,
+      lockMountPoint(directory),
       `mount -t glusterfs -o ${options} ${shellWord(source)} ${directory}`,
     ],
-    close: [`umount ${directory}`, `rmdir ${directory}`, `gluster --mode=script snapshot deactivate ${name}`],
+    close: [
+      `umount ${directory}`,
+      `chattr -fi ${directory}; rmdir ${directory}`,
+      `gluster --mode=script snapshot deactivate ${name}`,
+    ],
   };
 }

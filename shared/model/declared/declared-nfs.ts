@@ -7,6 +7,7 @@ import { type PlacedProblem, problemAt } from '../../lib/json-pointer.ts';
 import { shellWord } from '../../lib/shell-word.ts';
 import type { ServerName } from '../names.ts';
 import type { Share } from '../share/share.ts';
+import { lockMountPoint } from '../volume/lock-mount-point.ts';
 import type { DeclaredCluster } from './declared-cluster.ts';
 import type { DeclaredNfs } from './declared-gateways.ts';
 
@@ -83,7 +84,7 @@ export function nfsMount(
   const [source, place] = [`${hostInUrl(address)}:/${name}`, `/mnt/${name}`];
   return {
     protocol: 'nfs',
-    command: `mkdir -p ${place} && mount -t nfs4 ${shellWord(source)} ${place}`,
+    command: `mkdir -p ${place} && ${lockMountPoint(place)} && mount -t nfs4 ${shellWord(source)} ${place}`,
     fstab: `${source} ${place} nfs4 defaults,_netdev,X-mount.mkdir 0 0`,
   };
 }

@@ -24,7 +24,7 @@ test('a new share is pending, and names the commands for its clients', async () 
     {
       protocol: 'glusterfs',
       command:
-        'mkdir -p /mnt/photos && mount -t glusterfs -o backup-volfile-servers=gluster2:gluster3 gluster1:/films/shares/photos /mnt/photos && mountpoint /mnt/photos',
+        'mkdir -p /mnt/photos && (mountpoint -q /mnt/photos || find -H /mnt/photos -maxdepth 0 -empty -exec chattr +i {}/ \\;) && mount -t glusterfs -o backup-volfile-servers=gluster2:gluster3 gluster1:/films/shares/photos /mnt/photos && mountpoint /mnt/photos',
       fstab:
         'gluster1:/films/shares/photos /mnt/photos glusterfs defaults,_netdev,X-mount.mkdir,backup-volfile-servers=gluster2:gluster3 0 0',
     },

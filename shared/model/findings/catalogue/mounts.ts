@@ -1,4 +1,5 @@
 // Findings about mounts of volumes.
+import { lockMountPoint } from '../../volume/lock-mount-point.ts';
 import type { FindingKind } from './finding-kind.ts';
 
 export const aboutMounts = {
@@ -13,7 +14,7 @@ export const aboutMounts = {
         remedy:
           'Check its log under /var/log/glusterfs (named after the mount point), then mount it again. Programs that use it have to open their files again, and containers must be restarted. If the mount has a line in fstab or a unit, use that: this command lacks options such as the backup servers.',
         on: 'SERVER',
-        command: 'umount -l MOUNT && mount -t glusterfs -o OPTIONS SOURCE MOUNT',
+        command: `umount -l MOUNT && ${lockMountPoint('MOUNT')} && mount -t glusterfs -o OPTIONS SOURCE MOUNT`,
       },
       container: {
         cause:
@@ -68,7 +69,7 @@ export const aboutMounts = {
     remedy:
       'To let Mortar retry after each boot, replace the line with [[mounts]] in cluster.toml. If the mount is not needed, add noauto. To mount it now, first move local files out of the directory, and restart its programs afterwards.',
     on: 'SERVER',
-    command: 'mkdir -p MOUNT && mount MOUNT && mountpoint MOUNT',
+    command: `mkdir -p MOUNT && ${lockMountPoint('MOUNT')} && mount MOUNT && mountpoint MOUNT`,
   },
   'mount-hides-files': {
     severity: 'warning',

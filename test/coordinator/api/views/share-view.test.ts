@@ -17,7 +17,7 @@ test('a share has a command for each protocol that it can be mounted with', () =
     const shares = [{ name: 'photos', volume: 'films', size: 1, allow: [], nfs } as unknown as Share];
     const snapshot = { state: { ...state, shares, declaration: { cluster } }, findings: [] };
     const all = { ...snapshot, cluster: viewCluster(state, morning) } as unknown as Snapshot;
-    return viewShares(all)[0]?.mounts.map(({ command }) => command.split(' && ')[1]);
+    return viewShares(all)[0]?.mounts.map(({ command }) => command.split(' && ')[2]);
   };
   const native =
     'mount -t glusterfs -o backup-volfile-servers=gluster2 gluster1:/films/shares/photos /mnt/photos';

@@ -78,7 +78,8 @@ describe('a client mounts', () => {
   test('from the common address', () => {
     expect(nfsMount(withNfs(['alpha', 'beta'], '10.0.5.100/24'), photos)).toEqual({
       protocol: 'nfs',
-      command: 'mkdir -p /mnt/photos && mount -t nfs4 10.0.5.100:/photos /mnt/photos',
+      command:
+        'mkdir -p /mnt/photos && (mountpoint -q /mnt/photos || find -H /mnt/photos -maxdepth 0 -empty -exec chattr +i {}/ \\;) && mount -t nfs4 10.0.5.100:/photos /mnt/photos',
       fstab: '10.0.5.100:/photos /mnt/photos nfs4 defaults,_netdev,X-mount.mkdir 0 0',
     });
   });
