@@ -171,12 +171,18 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
     await page.getByLabel('Size').fill('1 TiB');
     await page.getByLabel('Clients').fill('10.0.5.0/24, 10.0.6.7');
     await page.getByLabel('NFS').selectOption('yes');
+    await page.getByLabel('Owner').fill('1000:100');
     await press(page, 'Create share');
     const created = () => passTime().then(() => state().shares.find(({ name }) => name === 'music'));
-    await expect
-      .poll(created, { timeout: 30_000 })
-      .toMatchObject({ volume: 'archive', nfs: true, allow: ['10.0.5.0/24', '10.0.6.7'] });
+    await expect.poll(created, { timeout: 30_000 }).toMatchObject({
+      volume: 'archive',
+      nfs: true,
+      allow: ['10.0.5.0/24', '10.0.6.7'],
+      rootSquash: true,
+      owner: '1000:100',
+    });
     await page.goto(`${served.url}/#/shares/music`);
+    await page.getByText('root on an NFS client is the user 65534').waitFor();
     await page.getByText('NFS does not work yet: there is no NFS gateway').waitFor();
   });
 

@@ -1,7 +1,7 @@
 // Generates the exports of NFS-Ganesha, and the lines in its configuration file that include them. PURE. All exports are in one file that is
 // replaced as a whole: Ganesha reads every file of a directory, including unfinished ones, and one syntax error ends all exports.
 import type { NfsContent, NfsExport } from '../../../shared/model/configuration/nfs-content.ts';
-import { pathOfShare } from '../../../shared/model/share/share.ts';
+import { pathOfShare, squashedId } from '../../../shared/model/share/share.ts';
 import { clientsForGanesha } from '../../../shared/model/share/share-clients.ts';
 
 export const exportsPath = '/etc/ganesha/mortar.conf';
@@ -30,9 +30,13 @@ export function renderExport(one: NfsExport): string {
   const { id, share, volume, directory = pathOfShare({ name: share }) } = one;
   const allow = clientsForGanesha(one.allow);
   const clients = allow.length === 0 ? '' : `  CLIENT { Clients = ${allow.join(', ')}; Access_Type = RW; }\n`;
+  // The default is 4294967294, which has no name on clients.
+  const squash = one.rootSquash
+    ? `Root_Squash; Anonymous_Uid = ${squashedId}; Anonymous_Gid = ${squashedId}`
+    : 'No_Root_Squash';
   return `EXPORT {
   Export_Id = ${id}; Path = "${pathOfExport(one)}"; Pseudo = "/${share}";
-  Access_Type = None; Squash = No_Root_Squash; SecType = sys; Protocols = 4; Transports = TCP;
+  Access_Type = None; Squash = ${squash}; SecType = sys; Protocols = 4; Transports = TCP;
 ${clients}  FSAL { Name = GLUSTER; Hostname = "localhost"; Volume = "${volume}"; volpath = "${directory}"; }
 }
 `;

@@ -42,6 +42,9 @@ export const setShare: Verb<'set-share'> = {
       return { kind: 'failed', message: `the directory ${path} of ${volume.name} ${whyNot}` };
     const split = step.s3 ? await changeShareDirectory('split', step, edges) : made;
     if (!split.ok) return split;
+    // Before the limit, by which the step counts as done.
+    const owned = step.owner === undefined ? split : await changeShareDirectory('own', step, edges);
+    if (!owned.ok) return owned;
     const problem =
       (hasQuota(volume) ? null : await quota(volume, ['enable'], edges)) ??
       (await quota(volume, ['limit-usage', path, `${step.sizeBytes}`], edges));

@@ -12,8 +12,8 @@ const place = '/run/mortar-share';
 /** Ends the output of a script that has met a symbolic link. */
 const linked = '/linked';
 /**
- * Mounts the volume and enters the directory of all shares. The arguments are the volume, the name of the share and the mount point. `mount`
- * also succeeds if the bricks refuse the client.
+ * Mounts the volume and enters the directory of all shares. The arguments are the volume, the name of the share, the mount point and the owner.
+ * `mount` also succeeds if the bricks refuse the client.
  *
  * Clients of the volume can replace a directory by a link to one of this server at any time. So `enter` checks where it is after it has
  * entered a directory, and other commands only get `.` or names in that directory, whose links they do not follow.
@@ -42,6 +42,8 @@ const scripts = {
     `${entered}; (enter .s3; mkdir -p "$2"); enter "$2"; mkdir -p files; enter objects; mkdir -p swift`,
     `chmod 700 .; chown ${objectOwner}:${objectOwner} .; chown -h ${objectOwner}:${objectOwner} swift`,
   ].join('; '),
+  /** Gives the directory that clients mount its owner. */
+  own: `${entered}; if [ -d ".s3/$2" ]; then enter "$2"; enter files; else enter "$2"; fi; chown "$4" .`,
   remove: `${entered}; rm -rf --one-file-system "$2"; if [ -d .s3 ]; then enter .s3; rm -rf "$2"; fi`,
 } as const;
 /** Most volumes are mounted in a second. */
@@ -54,17 +56,17 @@ export type DirectoryAnswer =
   /** `failed`: another attempt fails for the same reason. */
   | { readonly ok: false; readonly kind: 'failed' | 'busy'; readonly message: string };
 
-/** Creates the directory and returns the name of one entry if it is not empty, or deletes it with its files. */
+/** Creates the directory and returns the name of one entry if it is not empty, sets it up, or deletes it with its files. */
 export async function changeShareDirectory(
   action: keyof typeof scripts,
-  { volume, share }: Pick<SetShare, 'volume' | 'share'>,
+  { volume, share, owner }: Pick<SetShare, 'volume' | 'share' | 'owner'>,
   { runCommand }: Pick<StepEdges, 'runCommand'>,
 ): Promise<DirectoryAnswer> {
   const timeoutMs = action === 'make' ? makeTimeoutMs : removeTimeoutMs;
   const { ok, stdout, said } = await runInUnit(
     {
       script: `${scripts[action]}; printf ${finished}`,
-      args: [volume, share, place],
+      args: [volume, share, place, ...(owner === undefined ? [] : [owner])],
       timeoutMs,
       maxOutputBytes: 64 * 1024,
     },

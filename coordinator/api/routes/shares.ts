@@ -35,6 +35,9 @@ const allow = Type.Array(Type.String({ minLength: 1, maxLength: 64, 'x-kind': 'n
   description: 'Addresses and networks that may mount it, such as 10.0.5.0/24.',
 });
 const nfs = Type.Boolean({ description: 'Whether it is exported with NFS, too.' });
+const rootSquash = Type.Boolean({
+  description: 'Whether root on an NFS client is the user 65534. True by default in a new share.',
+});
 const s3 = Type.Boolean({
   description: 'Whether it also has objects for S3 and Swift. Cannot change later.',
 });
@@ -54,6 +57,8 @@ const Creation = Strict({
   sizeBytes,
   allow: Type.Optional(allow),
   nfs: Type.Optional(nfs),
+  rootSquash: Type.Optional(rootSquash),
+  owner: Share.properties.owner,
   s3: Type.Optional(s3),
   useFiles: Type.Optional(
     Type.Boolean({ description: 'Whether its directory may already have files, which it then contains.' }),
@@ -64,12 +69,18 @@ const Change = Strict({
   allow: Type.Optional(allow),
   addedClients: Type.Optional(allow),
   nfs: Type.Optional(nfs),
+  rootSquash: Type.Optional(rootSquash),
 });
 const Deletion = Strict({ deleteFiles: Type.Optional(Type.Boolean()) });
 
 function creationOf(name: ShareName, body: Static<typeof Creation>): ShareChange {
-  const { volume, sizeBytes, allow = [], nfs = false, s3 = false, useFiles = false } = body;
-  const share = { name, volume, size: sizeBytes, allow, nfs, ...(s3 && { keys: [] }) };
+  const { volume, sizeBytes, allow = [], nfs = false, s3 = false, useFiles = false, ...ofUsers } = body;
+  if (useFiles && ofUsers.owner !== undefined)
+    throw new MortarError(
+      'bad-input',
+      'existing files keep their owners: leave out the owner, and run chown on a GlusterFS mount',
+    );
+  const share = { name, volume, size: sizeBytes, allow, nfs, ...ofUsers, ...(s3 && { keys: [] }) };
   return { kind: 'create', share, mayHaveFiles: useFiles };
 }
 

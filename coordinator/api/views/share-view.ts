@@ -8,7 +8,7 @@ import { describeStep } from '../../../shared/model/plan/describe-step.ts';
 import { Risk } from '../../../shared/model/plan/risk.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
-import { filesOfShare, Share, type ShareName } from '../../../shared/model/share/share.ts';
+import { filesOfShare, Share, type ShareName, squashedId } from '../../../shared/model/share/share.ts';
 import { admits } from '../../core/clients/share-access.ts';
 import { serverNamed } from '../../core/cluster/cluster.ts';
 import { shareUseOf } from '../../core/cluster/share-use.ts';
@@ -31,6 +31,8 @@ export const ShareView = Type.Object({
   volume,
   allow,
   nfs,
+  rootSquash: Type.Boolean({ description: 'Whether root on an NFS client is the user 65534.' }),
+  owner: Nullable(Type.String({ description: 'The owner that was set at its creation, as UID or UID:GID.' })),
   sizeBytes: Type.Integer(),
   /** Null while it is unknown. */
   usedBytes: Nullable(Type.Integer()),
@@ -55,6 +57,8 @@ export const ShareView = Type.Object({
   glusterProblem: Nullable(Type.String()),
   /** Why clients cannot mount it with NFS, although it is to be exported. Null if they can, and for other shares. */
   nfsProblem: Nullable(Type.String()),
+  /** What root on an NFS client can do, and how to change that. Null without NFS. */
+  nfsRoot: Nullable(Type.String()),
   /** Its objects, which are not among its files. Null if it has none. */
   s3: Nullable(S3View),
 });
@@ -90,10 +94,12 @@ export function viewShares(snapshot: Snapshot): ShareView[] {
     const real = volumes.get(share.volume);
     const use = real === undefined ? null : shareUseOf(real, share.name);
     const isReady = real !== undefined && use?.limitBytes === share.size && admits(real, share);
-    const { size, keys, ...settings } = share;
+    const { size, keys, rootSquash = false, owner = null, ...settings } = share;
     const nfs = share.nfs && state.declaration !== null ? nfsMount(state.declaration.cluster, share) : null;
     return {
       ...settings,
+      rootSquash,
+      owner,
       sizeBytes: size,
       usedBytes: use?.usedBytes ?? null,
       fullAt: real === undefined ? null : shareFullAt(snapshot, real, share),
@@ -105,9 +111,19 @@ export function viewShares(snapshot: Snapshot): ShareView[] {
       hostsLines: real === undefined ? [] : hostsLinesOf(snapshot, real),
       glusterProblem: whyBlocked(snapshot, share),
       nfsProblem: share.nfs ? whyNoNfs(snapshot, share.name) : null,
+      nfsRoot: share.nfs ? describeRoot(share) : null,
       s3: keys === undefined ? null : viewS3(snapshot, share, keys),
     };
   });
+}
+
+function describeRoot({ name, rootSquash, owner = '0' }: Share): string {
+  if (!rootSquash)
+    return `root on an NFS client is root; to end that: mortar share allow ${name} --root-squash`;
+  const hint = /^0\b/.test(owner)
+    ? ', and cannot write to a directory of root: run chown on a GlusterFS mount'
+    : '';
+  return `root on an NFS client is the user ${squashedId}${hint}; to let it be root: mortar share allow ${name} --no-root-squash`;
 }
 
 const failuresIn = memoize(({ state, cluster }: Snapshot) => {

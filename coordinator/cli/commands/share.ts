@@ -20,10 +20,20 @@ interface CreateOptions {
   size: string;
   allow: string[];
   nfs?: true;
+  rootSquash: boolean;
+  owner?: string;
   s3?: true;
   useFiles?: true;
   wait: boolean;
 }
+
+interface AllowOptions {
+  only?: true;
+  nfs?: true;
+  rootSquash?: boolean;
+}
+
+const keepRootHelp = 'Let root on an NFS client be root in the share';
 
 interface DeleteOptions {
   deleteFiles?: boolean;
@@ -41,6 +51,8 @@ export function addShareCommand(program: MortarCommand): void {
     .requiredOption('--size <size>', 'How much clients can write, such as 200GiB')
     .option('--allow <client...>', 'Addresses or networks that may mount it, separated by commas', [])
     .option('--nfs', 'Export it with NFS, too')
+    .option('--no-root-squash', keepRootHelp)
+    .option('--owner <uid[:gid]>', 'Owner of its directory (default root; 65534 with NFS)')
     .option('--s3', 'Let S3 and Swift clients store objects in it')
     .option('--use-files', 'Use /shares/NAME of the volume even if it exists, and keep its files')
     .apiAction(async (run, name: string, options: CreateOptions) => {
@@ -53,6 +65,8 @@ export function addShareCommand(program: MortarCommand): void {
         nfs,
         s3,
         useFiles,
+        owner: options.owner,
+        ...(!options.rootSquash && { rootSquash: false }),
       };
       // Only with this option, the share may exist: a declared one whose directory has files.
       const before = useFiles ? await run.client.list('/v1/shares') : [];
@@ -75,11 +89,14 @@ export function addShareCommand(program: MortarCommand): void {
   withWait(group.apiCommand('allow <share> [clients...]', 'Allow more clients to mount a share'))
     .option('--only', 'Replace the list of clients')
     .option('--nfs', 'Export it with NFS, too')
-    .apiAction(async (run, name: string, clients: string[], options: { only?: true; nfs?: true }) => {
+    .option('--root-squash', 'Treat root on an NFS client as the user 65534')
+    .option('--no-root-squash', keepRootHelp)
+    .apiAction(async (run, name: string, clients: string[], options: AllowOptions) => {
       const wanted = [...new Set(clients.flatMap((text) => readListOf('network', text)))];
       await change(run, name, {
         ...(options.only === true ? { allow: wanted } : { addedClients: wanted }),
         nfs: options.nfs,
+        rootSquash: options.rootSquash,
       });
     });
 

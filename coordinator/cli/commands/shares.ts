@@ -62,6 +62,8 @@ export function renderShare(share: ShareView, _width?: number | null, isWide?: b
     `${name}: ${size(sizeBytes)} on ${volume}, ${state}${reason === null ? '' : `: ${reason}`}`,
     `used: ${size(usedBytes)}${fullAt == null ? '' : `, full on ${atTime(fullAt.likely)} at its present growth`}`,
     `clients: ${allow.join(', ') || `none; to allow one: mortar share allow ${name} ADDRESS`}`,
+    ...(share.owner == null ? [] : [`owner at its creation: ${share.owner}`]),
+    ...(share.nfsRoot == null ? [] : [share.nfsRoot]),
     ...(glusterProblem == null ? [] : [glusterProblem]),
     ...(nfsProblem == null ? [] : [`NFS does not work yet: ${nfsProblem}`]),
   ];

@@ -46,7 +46,8 @@ function exportsOf(shares: readonly Share[], volumes: MountableVolumes): NfsExpo
     const { name, volume, allow, keys } = share;
     const { waits } = volumeForGateway(volume, volumes);
     const directory = keys === undefined ? {} : { directory: filesOfShare(share) };
-    return { id: exportIdOf(share), share: name, volume, allow, waits, ...directory };
+    const squash = share.rootSquash === true ? { rootSquash: true as const } : {};
+    return { id: exportIdOf(share), share: name, volume, allow, waits, ...directory, ...squash };
   });
   return fittingIn(mostNfsChars, exports);
 }

@@ -15,6 +15,7 @@ import {
   type Share,
   type ShareKey,
   type ShareName,
+  withShareDefaults,
 } from '../../../shared/model/share/share.ts';
 import { clientProblems, isUnspecified, sortedClients } from '../../../shared/model/share/share-clients.ts';
 import { noShares, type ShareIntents } from '../../../shared/model/share/share-intents.ts';
@@ -45,7 +46,7 @@ export type ShareChange =
       readonly kind: 'change';
       readonly name: ShareName;
       readonly addedClients?: readonly string[];
-    } & Partial<Pick<Share, 'size' | 'allow' | 'nfs'>>)
+    } & Partial<Pick<Share, 'size' | 'allow' | 'nfs' | 'rootSquash'>>)
   | { readonly kind: 'delete'; readonly name: ShareName; readonly deletesFiles: boolean }
   | KeyChange;
 
@@ -210,23 +211,25 @@ function create(
     adopted: mayHaveFiles ? [...kept, name] : kept,
     deleted: deleted.filter((each) => each !== before),
   };
-  const created = known === undefined ? withFreeId(share, others) : withSettings(known, share);
+  const created = known
+    ? withSettings(known, share)
+    : withFreeId(withShareDefaults(share, mayHaveFiles || limitBytes !== null), others);
   return replace(state, cluster, others, created, changes, 0);
 }
 
-/** The share `known` with what was requested. It keeps its clients if none are named, and its export. */
-function withSettings(known: Share, { size, allow, nfs }: Share): Share {
-  return { ...known, size, allow: allow.length === 0 ? known.allow : allow, nfs: nfs || known.nfs };
+/** The share `known` with what was requested. It keeps its clients if none are named, and its export. Its files keep their owner. */
+function withSettings({ owner: _owner, ...known }: Share, { allow, nfs, keys: _, ...rest }: Share): Share {
+  return { ...known, ...rest, allow: allow.length === 0 ? known.allow : allow, nfs: nfs || known.nfs };
 }
 
 function isSamePlace(known: Share | undefined, { volume, keys }: Share): boolean {
   return known?.volume === volume && (known.keys === undefined) === (keys === undefined);
 }
 
-function commandFor({ name, volume, size, allow, nfs, keys }: Share): string {
+function commandFor({ name, volume, size, allow, nfs, keys, rootSquash }: Share): string {
   const clients = allow.length === 0 ? '' : ` --allow ${allow.join(',')}`;
   const protocols = `${nfs ? ' --nfs' : ''}${keys === undefined ? '' : ' --s3'}`;
-  return `mortar share create ${name} --volume ${volume} --size ${formatExactBytes(size)}${clients}${protocols}`;
+  return `mortar share create ${name} --volume ${volume} --size ${formatExactBytes(size)}${clients}${protocols}${rootSquash === false ? ' --no-root-squash' : ''}`;
 }
 
 /** Whether the directory of the share was limited or shared by hand. A restored share has its own limit. */

@@ -33,7 +33,7 @@ export function declaredShares(
   const changes: DeclarationChange[] = [];
   const problems: PlacedProblem[] = [];
   for (const [index, share] of shares.map(shareOf).entries()) {
-    const { name, volume, keys, exportId, ...settings } = share;
+    const { name, volume, keys, exportId, owner, ...settings } = share;
     const now = after === undefined ? state : { ...state, shares: after.shares, shareChanges: after.changes };
     const known = now.shares.find((each) => each.name === name);
     const pointer = `/shares/${index}`;
@@ -48,7 +48,12 @@ export function declaredShares(
       problems.push({ pointer: `${pointer}/export_id`, sentence: takenId });
       continue;
     }
-    if (known !== undefined && isSameJson(comparable(known), comparable(share))) continue;
+    if (known !== undefined && owner !== undefined && owner !== known.owner) {
+      const sentence = `the share ${name} exists, and only a new one takes an owner: remove owner, and run chown on a GlusterFS mount`;
+      problems.push({ pointer: `${pointer}/owner`, sentence });
+      continue;
+    }
+    if (known !== undefined && isSameJson(comparable(known), comparable({ ...known, ...share }))) continue;
     if (known !== undefined && known.volume !== volume) {
       const sentence = `the share ${name} is in ${known.volume}, and cannot move to ${volume}`;
       problems.push({ pointer: `${pointer}/volume`, sentence });
@@ -68,8 +73,8 @@ export function declaredShares(
     after = changed.sharing;
     const what =
       known === undefined
-        ? `the share ${name} of ${volume} is added, for ${share.allow.join(', ') || 'no clients'}`
-        : `the share ${name}: ${changedSettings(...shown(known, share)).join(', ')}`;
+        ? `the share ${name} of ${volume} is added, for ${share.allow.join(', ') || 'no clients'}${squashNote(share)}`
+        : `the share ${name}: ${changedSettings(...shown(known, { ...known, ...share })).join(', ')}`;
     changes.push({ kind: known === undefined ? 'add' : 'change', subject: name, sentence: what });
   }
   return { ...(after !== undefined && { sharing: after }), changes, problems };
@@ -88,16 +93,23 @@ function whyNotThisId(share: Share, shares: readonly Share[]): string | null {
   return other === undefined ? null : `${id} is the ID of the export of ${other.name}: remove export_id`;
 }
 
-function comparable({ exportId: _, ...share }: Share): Omit<Share, 'exportId'> {
-  return { ...share, keys: [] };
+/** A file of an earlier version does not have the key, and may restore a share whose clients rely on root. */
+function squashNote({ nfs, rootSquash }: Share): string {
+  return nfs && rootSquash === undefined
+    ? '; root on NFS clients is squashed, unless root_squash = false'
+    : '';
+}
+
+function comparable({ exportId: _, rootSquash = false, ...share }: Share): Omit<Share, 'exportId'> {
+  return { ...share, rootSquash, keys: [] };
 }
 
 /** The settings of both shares, with sizes that can be told apart. */
 function shown(known: Share, share: Share) {
   const [before, after] = formatSizes(known.size, share.size);
   return [
-    { size: before, allow: known.allow, nfs: known.nfs },
-    { size: after, allow: share.allow, nfs: share.nfs },
+    { size: before, allow: known.allow, nfs: known.nfs, root_squash: known.rootSquash === true },
+    { size: after, allow: share.allow, nfs: share.nfs, root_squash: share.rootSquash === true },
   ] as const;
 }
 
@@ -111,9 +123,11 @@ export function withShares(cluster: DeclaredCluster, shares: readonly Share[]): 
   if (shares.length === 0) return cluster;
   return {
     ...cluster,
-    shares: shares.map(({ keys, size, exportId, ...share }) => ({
+    shares: shares.map(({ keys, size, exportId, rootSquash = false, owner, ...share }) => ({
       ...share,
       size: formatExactBytes(size),
+      root_squash: rootSquash,
+      ...(owner !== undefined && { owner }),
       s3: keys !== undefined,
       ...(exportId !== undefined && { export_id: exportId }),
     })),

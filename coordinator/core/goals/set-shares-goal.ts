@@ -85,7 +85,16 @@ function stepsFor(
     // A new share has no limit.
     const files = mayHaveFiles.has(share.name) || limitOf(share) !== null ? 'keep' : 'none';
     const objects = share.keys === undefined ? {} : { s3: true as const };
-    return { kind: 'set-share', ...of, share: share.name, sizeBytes: share.size, files, ...objects };
+    const owner = files === 'none' && share.owner !== undefined ? { owner: share.owner } : {};
+    return {
+      kind: 'set-share',
+      ...of,
+      share: share.name,
+      sizeBytes: share.size,
+      files,
+      ...objects,
+      ...owner,
+    };
   };
   const unlimited = shares.filter((share) => limitOf(share) !== share.size);
   const unmerging = stepsToStopMerging(state, volume.volume, server);

@@ -34,10 +34,12 @@ export function ShareScreen({ name }: { name: string }) {
                 </span>
               )}
               <span>clients: {share.allow.join(', ') || 'none'}</span>
+              {share.owner !== null && <span>owner at its creation: {share.owner}</span>}
               <a href={linkTo('volumes', share.volume)}>volume: {share.volume}</a>
             </p>
           </Title>
           <Sentence text={share.reason} />
+          <Sentence text={share.nfsRoot} />
           <Sentence text={share.glusterProblem} />
           <Sentence text={share.nfsProblem && `NFS does not work yet: ${share.nfsProblem}`} />
           {share.mounts.map(({ protocol, command, fstab }) => (

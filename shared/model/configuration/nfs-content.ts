@@ -16,6 +16,8 @@ export const NfsExport = Type.Object({
   directory: Type.Optional(Type.String({ maxLength: 128, pattern: '^/shares/[a-z0-9-]+/files$' })),
   /** Addresses and networks with access, in canonical notation, sorted. */
   allow: Type.Array(NetworkText, { maxItems: mostShareClients }),
+  /** Missing if root on a client is root in the share. */
+  rootSquash: Type.Optional(Type.Literal(true)),
   /** Why the volume cannot be exported yet, as a part of a sentence. An existing export stays. Null if it can. */
   waits: Nullable(Type.String({ maxLength: 512 })),
 });

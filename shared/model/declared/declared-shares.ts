@@ -3,7 +3,14 @@ import { type Static, Type } from 'typebox';
 import { parseBytes } from '../../lib/bytes.ts';
 import { type PlacedProblem, problemAt } from '../../lib/json-pointer.ts';
 import { Strict } from '../schema.ts';
-import { firstExportId, lastExportId, mostShareClients, mostShares, Share } from '../share/share.ts';
+import {
+  firstExportId,
+  lastExportId,
+  mostShareClients,
+  mostShares,
+  Share,
+  ShareOwner,
+} from '../share/share.ts';
 import { clientProblems, sortedClients } from '../share/share-clients.ts';
 import { whyNoSize } from './declared-volumes.ts';
 
@@ -21,6 +28,17 @@ export const DeclaredShare = Strict({
     description: `the addresses and networks that may mount it, such as ["10.0.5.0/24"], at most ${mostShareClients}`,
   }),
   nfs: Type.Boolean({ default: false, description: 'true if it is exported with NFS, too' }),
+  root_squash: Type.Optional(
+    Type.Boolean({
+      description:
+        'false if root on an NFS client is root in the share; without it, a new share has true, and an existing one keeps its value',
+    }),
+  ),
+  owner: Type.Optional(
+    Type.Union([ShareOwner, Type.Integer({ minimum: 0, maximum: 3_999_999_999 })], {
+      description: 'the owner of the directory of a new share, such as 1000 or "1000:100"',
+    }),
+  ),
   export_id: Type.Optional(
     Type.Integer({
       minimum: firstExportId,
@@ -39,11 +57,14 @@ export const DeclaredShares = Type.Array(DeclaredShare, {
 });
 
 /** Returns the share that a valid declaration describes. */
-export function shareOf({ size, allow, s3, export_id: exportId, ...share }: DeclaredShare): Share {
+export function shareOf(declared: DeclaredShare): Share {
+  const { size, allow, s3, export_id: exportId, root_squash: rootSquash, owner, ...share } = declared;
   return {
     ...share,
     size: parseBytes(size),
     allow: sortedClients(allow),
+    ...(rootSquash !== undefined && { rootSquash }),
+    ...(owner !== undefined && { owner: `${owner}` }),
     ...(exportId !== undefined && { exportId }),
     ...(s3 && { keys: [] }),
   };

@@ -38,6 +38,17 @@ export const ShareKey = Type.Object({
 });
 export type ShareKey = Static<typeof ShareKey>;
 
+/** The user and the group that root on an NFS client becomes. Linux reserves this ID for an account without rights. */
+export const squashedId = 65_534;
+
+const idPattern = '(0|[1-9][0-9]{0,8}|[1-3][0-9]{9})';
+/** Numbers, because the names of clients are unknown on the servers. */
+export const ShareOwner = Type.String({
+  pattern: `^${idPattern}(:${idPattern})?$`,
+  maxLength: 21,
+  description: 'the ID of a user, and optionally that of a group, such as "1000" or "1000:100"',
+});
+
 export const Share = Strict({
   name: ShareName,
   volume: Described(VolumeName, 'the volume that has its files, such as "films"'),
@@ -47,12 +58,23 @@ export const Share = Strict({
   allow: Type.Array(NetworkText, { maxItems: mostShareClients }),
   /** Whether the gateways export it with NFSv4, beside the mount with GlusterFS. */
   nfs: Type.Boolean(),
+  /** Whether root on an NFS client is `squashedId`. Missing in shares of earlier versions, where it is root. */
+  rootSquash: Type.Optional(Type.Boolean()),
+  /** The owner that its new directory gets. Clients may have changed that since. */
+  owner: Type.Optional(ShareOwner),
   /** The ID of its NFS export, which never changes. Missing if it is the usual one (`exportIdOf`). */
   exportId: Type.Optional(Type.Integer({ minimum: firstExportId, maximum: lastExportId })),
   /** The keys of its S3 and Swift clients. Missing if it has no objects, which cannot change later. */
   keys: Type.Optional(Type.Array(ShareKey, { maxItems: mostShareKeys })),
 });
 export type Share = Static<typeof Share>;
+
+/** `share` with the defaults of a new one. Its NFS clients could not write to a directory of root, so squashed root becomes the owner. */
+export function withShareDefaults(share: Share, mayHaveFiles: boolean): Share {
+  const { rootSquash = true, nfs } = share;
+  const needsOwner = nfs && rootSquash && !mayHaveFiles && share.owner === undefined;
+  return { ...share, rootSquash, ...(needsOwner && { owner: `${squashedId}:${squashedId}` }) };
+}
 
 /** The directory of a share in its volume. */
 export function pathOfShare({ name }: Pick<Share, 'name'>): string {

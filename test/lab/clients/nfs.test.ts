@@ -141,7 +141,7 @@ for (const distribution of triedDistributions()) {
 
     test('0.0.0.0/0 admits all clients, and a stored 0.0.0.0 or :: admits none', async () => {
       const allow = (...words: string[]) =>
-        runMortar(['share', 'allow', 'mail', '--only', ...words], { url: mortar.url });
+        runMortar(['share', 'allow', 'mail', '--only', '--yes', ...words], { url: mortar.url });
       const refuses = (from: Server) =>
         mortar.until(`${from.name} to be refused`, async () =>
           /NFS4ERR_(NOENT|ACCESS)/.test((await copy(from, 'mail', `no-${Date.now()}`)).stderr),
@@ -171,7 +171,9 @@ for (const distribution of triedDistributions()) {
       const { stdout } = await runMortar(['shares', 'photos'], { url: mortar.url });
       const { command, fstab } = printedMount(stdout, type);
       const read = 'mountpoint /mnt/photos && cat /mnt/photos/hello';
-      await client.sh(`${command}; ${read}; ${unmount('/mnt/photos')}; rmdir /mnt/photos`);
+      await client.sh(
+        `${command}; ${read}; ${unmount('/mnt/photos')}; chattr -i /mnt/photos; rmdir /mnt/photos`,
+      );
       await client.sh(`echo '${fstab}' >>/etc/fstab; mount -a; ${read}`);
       await client.powerCut();
       await client.boot();
@@ -207,7 +209,7 @@ for (const distribution of triedDistributions()) {
       const { bytes, error } = await writeOverNfs(client, address, 'scans', 'large', 4 * MiB);
       expect(error).toBe('');
       expect(bytes).toBeGreaterThanOrEqual(4 * MiB);
-      await share('delete', 'scans', '--delete-files', '--wait');
+      await share('delete', 'scans', '--delete-files', '--wait', '--yes');
     });
 
     test('the firewall opens the port for clients of shares alone', async () => {
@@ -280,7 +282,7 @@ for (const distribution of triedDistributions()) {
     });
 
     test('without gateways, nothing of Mortar is left', async () => {
-      await declare('', '--remove', 'nfs', 'firewall');
+      await declare('', '--remove', 'nfs', 'firewall', '--yes');
       await mortar.until('the exports to be gone', async () => {
         const found = await Promise.all(
           gateways.map((server) =>

@@ -44,7 +44,7 @@ export async function quotaVolume(world: World, origin: Daemon, words: readonly 
 
 /** The script of a share, whose last words are the volume, the share and the mount point. */
 export function changeDirectory(world: World, args: readonly string[]): Answer {
-  const [script = '', , volume = '', share = ''] = args.slice(-5);
+  const [script = '', , volume = '', share = ''] = args.slice(args.indexOf('-c') + 1);
   for (const daemon of world.daemons.values()) {
     for (const at of directoriesOf(daemon, volume, `/shares/${share}`)) {
       if (script.includes('rm -rf')) removeWhole(daemon.machine, at);

@@ -10,6 +10,7 @@ import { ChoiceField, TextField } from '../forms/field.tsx';
 import { ShareAction } from './share-action.tsx';
 
 const yesNo = { no: 'No', yes: 'Yes' } as const;
+const rootUsers = { squashed: 'Is the user 65534', root: 'Is root' } as const;
 
 interface Props {
   /** The share to change. Null to create one. */
@@ -25,26 +26,34 @@ export function ShareForm({ existing, onClose }: Props) {
     size: existing === null ? '' : formatBytes(existing.sizeBytes),
     clients: existing?.allow.join(', ') ?? '',
     nfs: existing?.nfs === true ? ('yes' as const) : ('no' as const),
+    root: existing?.rootSquash === false ? ('root' as const) : ('squashed' as const),
   });
   const [size, setSize] = useState(before.size);
   const [clients, setClients] = useState(before.clients);
   const [objects, setObjects] = useState<'no' | 'yes'>('no');
   const [nfs, setNfs] = useState<'no' | 'yes'>(before.nfs);
+  const [root, setRoot] = useState<'squashed' | 'root'>(before.root);
+  const [owner, setOwner] = useState('');
   const volume = chosen ?? volumes[0] ?? '';
   const settings = {
     sizeBytes: size.trim(),
     allow: readListOf('network', clients),
     nfs: nfs === 'yes',
+    rootSquash: nfs === 'no' || root === 'squashed',
   };
   // Others may have changed the rest meanwhile.
   const changes = {
     ...(size !== before.size && { sizeBytes: settings.sizeBytes }),
     ...(clients !== before.clients && { allow: settings.allow }),
     ...(nfs !== before.nfs && { nfs: settings.nfs }),
+    ...(root !== before.root && { rootSquash: settings.rootSquash }),
   };
   const wanted =
     existing === null
-      ? { name: name.trim(), create: { ...settings, volume, s3: objects === 'yes' } }
+      ? {
+          name: name.trim(),
+          create: { ...settings, volume, s3: objects === 'yes', owner: owner.trim() || undefined },
+        }
       : { name: existing.name, change: changes };
   return (
     <form class="entries" onSubmit={(event) => event.preventDefault()}>
@@ -54,6 +63,13 @@ export function ShareForm({ existing, onClose }: Props) {
           <TextField label="Name" hint="Lower-case letters, digits and “-”" value={name} onInput={setName} />
           <ChoiceField label="Volume" value={volume} choices={volumes} onChange={choose} />
           <ChoiceField label="S3 and Swift" value={objects} choices={yesNo} onChange={setObjects} />
+          <TextField
+            label="Owner"
+            hint="UID or UID:GID. If empty: root, or 65534 with NFS"
+            placeholder="1000:1000"
+            value={owner}
+            onInput={setOwner}
+          />
         </>
       )}
       <TextField label="Size" placeholder="200 GiB" value={size} onInput={setSize} />
@@ -65,6 +81,9 @@ export function ShareForm({ existing, onClose }: Props) {
         onInput={setClients}
       />
       <ChoiceField label="NFS" value={nfs} choices={yesNo} onChange={setNfs} />
+      {nfs === 'yes' && (
+        <ChoiceField label="Root on a client" value={root} choices={rootUsers} onChange={setRoot} />
+      )}
       <div class="actions">
         <ShareAction wanted={wanted} onDone={onClose}>
           {existing === null ? 'Create share' : 'Save share'}

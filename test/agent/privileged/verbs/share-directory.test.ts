@@ -32,7 +32,11 @@ beforeEach(() => {
   writeFileSync(join(elsewhere, 'photos', 'file'), '');
   mkdirSync(join(directory, 'bin'));
   const log = `echo "$*" >>${join(directory, 'owned')}`;
-  for (const [name, script] of Object.entries({ mount: '', mountpoint: '', chown: log }))
+  for (const [name, script] of Object.entries({
+    mount: '',
+    mountpoint: '',
+    chown: `${log}; pwd >${join(directory, 'place')}`,
+  }))
     writeFileSync(join(directory, 'bin', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   writeFileSync(join(directory, 'owned'), '');
 });
@@ -42,16 +46,16 @@ const owned = () => readFileSync(join(directory, 'owned'), 'utf8');
 
 /** Runs the script of the unit with `volume` as its mount point. */
 const runCommand: RunCommand = async ({ args = [] }) => {
-  const script = args.slice(args.indexOf('-c'), -1);
+  const script = args.slice(args.indexOf('-c')).map((arg) => (arg === '/run/mortar-share' ? volume : arg));
   const env = { PATH: `${join(directory, 'bin')}:/usr/bin:/bin` };
-  const { status, stdout, stderr } = spawnSync('/bin/sh', [...script, volume], { env, encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync('/bin/sh', script, { env, encoding: 'utf8' });
   return { code: status, signal: null, stdout, stderr, isTimedOut: false, durationMs: 1 };
 };
 
-const change = (action: 'make' | 'split' | 'remove') =>
+const change = (action: 'make' | 'split' | 'own' | 'remove') =>
   changeShareDirectory(
     action,
-    { volume: 'films' as VolumeName, share: 'photos' as ShareName },
+    { volume: 'films' as VolumeName, share: 'photos' as ShareName, owner: '1000:100' },
     { runCommand },
   );
 
@@ -75,10 +79,21 @@ test('one with objects is told from one in which a client has made such director
 });
 
 test.each([
+  ['make', 'shares/photos'],
+  ['split', 'shares/photos/files'],
+] as const)('after %s, the owner gets /%s', async (action, path) => {
+  await change(action);
+  expect(await change('own')).toEqual({ ok: true, output: '' });
+  expect(owned()).toMatch(/^1000:100 \.\n$/m);
+  expect(readFileSync(join(directory, 'place'), 'utf8')).toBe(`${join(volume, path)}\n`);
+});
+
+test.each([
   ['shares', 'make'],
   ['shares', 'remove'],
   ['shares/photos', 'make'],
   ['shares/photos', 'split'],
+  ['shares/photos', 'own'],
   ['shares/.s3', 'split'],
   ['shares/.s3', 'remove'],
   ['shares/photos/objects', 'split'],
