@@ -9,7 +9,6 @@ import type { Query } from './client.ts';
 import { renderRisks } from './render-risks.ts';
 import type { Run } from './run.ts';
 
-/** Older coordinators send no risks. */
 interface Preview {
   readonly risks?: readonly Risk[];
   readonly hash: string;
@@ -25,7 +24,7 @@ const askedRisks: readonly RiskCode[] = [
   'snapshots-expired',
 ];
 
-/** The query that confirms expired snapshots if `risks` name some. Older coordinators know neither. */
+/** The query that confirms expired snapshots if `risks` name some. */
 export function expiryQuery(risks: readonly Risk[] = []): Query {
   return risks.some(({ code }) => code === 'snapshots-expired') ? { expireSnapshots: 'true' } : {};
 }

@@ -8,8 +8,7 @@ import type {
 } from '../../../shared/model/configuration/nfs-content.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import { exportIdOf } from '../../../shared/model/share/export-ids.ts';
-import { filesOfShare, mostShareClients, type Share } from '../../../shared/model/share/share.ts';
-import { clientsForGanesha } from '../../../shared/model/share/share-clients.ts';
+import { filesOfShare, type Share } from '../../../shared/model/share/share.ts';
 import { type MountableVolumes, unknownVolumes, volumeForGateway, volumeNamed } from './compile-mounts.ts';
 import { outermost } from './firewall-allow-list.ts';
 
@@ -30,14 +29,9 @@ export function compileNfs(
 ): Pick<BundleContent, 'nfs' | 'firewall'> {
   if (!cluster.nfs?.gateways.some((name) => name === server)) return {};
   const exports = exportsOf(shares, volumes);
-  const nfs: NfsContent = { exports: exports.map(forGanesha), floating: floatingOf(cluster, server) };
+  const nfs: NfsContent = { exports, floating: floatingOf(cluster, server) };
   if (firewall === undefined) return { nfs };
   return { nfs, firewall: { ...firewall, nfs: outermost(exports.flatMap(({ allow }) => allow)) } };
-}
-
-/** Older agents pass the clients on unchanged. */
-function forGanesha(one: NfsExport): NfsExport {
-  return { ...one, allow: clientsForGanesha(one.allow).slice(0, mostShareClients) };
 }
 
 function exportsOf(shares: readonly Share[], volumes: MountableVolumes): NfsExport[] {

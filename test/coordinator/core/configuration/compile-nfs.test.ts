@@ -108,11 +108,3 @@ test('changes of the gateways are described, and their removal needs a confirmat
   ]);
   expect([leftOutNfs(cluster, machines), leftOutNfs(cluster, one)]).toEqual([['nfs'], []]);
 });
-
-test.each([
-  [['0.0.0.0/0'], ['0.0.0.0/1', '128.0.0.0/1']],
-  [['0.0.0.0', '10.0.5.7', '::'], ['10.0.5.7']],
-])('the clients %j are sent as %j, which older agents pass on to Ganesha', (allow, sent) => {
-  const { content } = contentFor(cluster, 'alpha', volumes, [share('photos', { allow })]);
-  expect(content.nfs?.exports[0]?.allow).toEqual(sent);
-});
