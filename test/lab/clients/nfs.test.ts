@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
 import type { Answer } from '../../support/runtime/coordinator-process.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
+import { exportManager, watchGateways } from '../machinery/clients/nfs-gateways.ts';
 import { writeOverNfs, writeSteadily } from '../machinery/clients/write-over-nfs.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { untilHealed } from '../machinery/operator/missing-copies.ts';
@@ -20,7 +21,6 @@ import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { carryOut, type MortarLab, planLimitMs, startMortarLab, untilReported } from '../mortar.ts';
 
 const MiB = 1024 ** 2;
-const exportManager = ['org.ganesha.nfsd', '/org/ganesha/nfsd/ExportMgr', 'org.ganesha.nfsd.exportmgr'];
 /** The servers have the kernel of this machine, which may lack an NFS client. */
 const mountTypes = (['glusterfs', 'nfs4'] as const).filter(
   (type) => type === 'glusterfs' || /\tnfs4$/m.test(readFileSync('/proc/filesystems', 'utf8')),
@@ -63,9 +63,12 @@ for (const distribution of triedDistributions()) {
       ];
       const path = join(mortar.directory, 'cluster.toml');
       await writeFile(path, [...text, tables].join(''));
-      expect(await runMortar(['apply', '-f', path, ...options], { url: mortar.url })).toMatchObject({
-        code: 0,
-      });
+      const applied = await runMortar(['apply', '-f', path, ...options], { url: mortar.url });
+      expect(applied, applied.stderr).toMatchObject({ code: 0 });
+    }
+    async function share(...words: string[]) {
+      const done = await runMortar(['share', ...words], { url: mortar.url });
+      expect(done, done.stderr).toMatchObject({ code: 0 });
     }
     const nfs = () => `[nfs]\ngateways = ["gluster1", "gluster2"]\naddress = "${address}/24"\n`;
     const copy = (from: Server, share: string, file: string, to = address) =>
@@ -86,27 +89,13 @@ for (const distribution of triedDistributions()) {
       process.stderr.write(`${distribution}: ${what} took ${passed.toFixed(1)} s\n`);
       return passed;
     };
-    const exported = (server: Server) =>
-      mortar.until(`the exports of ${server.name}`, async () => {
-        const { stdout } = await server.run(['busctl', 'call', ...exportManager, 'ShowExports']);
-        return ['mail', 'photos'].every((share) => stdout.includes(`"/mortar/films/${share}"`));
-      });
-    const holders = async () => {
-      const running = gateways.filter((server) => server.isRunning());
-      const texts = await Promise.all(running.map((server) => server.sh('ip -brief address')));
-      return running.filter((_, index) => texts[index]?.includes(` ${address}/`));
-    };
-    const holder = () =>
-      mortar.until('one gateway to have the address', async () => {
-        const [one, ...others] = await holders();
-        return others.length === 0 && (one ?? null);
-      });
+    const watch = () => watchGateways(mortar, gateways, address, ['mail', 'photos']);
+    const exported = (server: Server) => watch().exported(server);
 
     test('a gateway without the packages names the command that installs them', async () => {
       for (const [name, server] of Object.entries({ mail: other, photos: client })) {
         const options = ['--volume', 'films', '--size', '64MiB', '--allow', server.address, '--nfs'];
-        const created = await runMortar(['share', 'create', name, ...options], { url: mortar.url });
-        expect(created, created.stderr).toMatchObject({ code: 0 });
+        await share('create', name, ...options);
       }
       await declare(nfs());
       await mortar.until('the finding', async () => {
@@ -127,9 +116,8 @@ for (const distribution of triedDistributions()) {
       await expectIntact(async () =>
         expect(await client.sh(`nfs-cat 'nfs://${address}/photos/hello?version=4'`)).toBe('hello\n'),
       );
-      await expectIntact(async () =>
-        expect(await other.sh('cat /bricks/b1/films/shares/photos/hello')).toBe('hello\n'),
-      );
+      const onBrick = 'cd /bricks/b1/films/shares/photos; cat hello; stat -c %u:%g hello';
+      await expectIntact(async () => expect(await other.sh(onBrick)).toBe('hello\n65534:65534\n'));
       expect((await copy(client, 'mail', 'no')).stderr).toContain('NFS4ERR_NOENT');
       expect((await copy(other, 'photos', 'no')).stderr).toContain('NFS4ERR_NOENT');
       await mortar.until('no differences', async () => {
@@ -137,6 +125,24 @@ for (const distribution of triedDistributions()) {
         if (stdout !== 'No differences.\n') throw new Error(stdout);
         return true;
       });
+    });
+
+    test('root cannot read or write the files of the owner, unless an operator allows it', async () => {
+      const options = `--volume films --size 8MiB --allow ${client.address} --nfs --owner 1000:100`;
+      await share('create', 'home', ...options.split(' '));
+      const url = `'nfs://${address}/home/key?version=4'`;
+      const asOwner = `setpriv --reuid 1000 --regid 100 --clear-groups nfs-cp /tmp/hello ${url}`;
+      await mortar.until('the owner to write', () => client.sh(asOwner));
+      await expect(client.sh(`nfs-cat ${url}`)).rejects.toThrow('NFS4ERR_ACCESS');
+      expect((await copy(client, 'home', 'no')).stderr).toContain('NFS4ERR_ACCESS');
+      await share('allow', 'home', '--no-root-squash');
+      expect(await mortar.until('root to read', () => client.sh(`nfs-cat ${url}`))).toBe('hello\n');
+      await share('allow', 'home', '--root-squash');
+      await mortar.until(
+        'root to be refused',
+        async () => (await copy(client, 'home', `${Date.now()}`)).code !== 0,
+      );
+      await share('delete', 'home', '--wait', '--yes');
     });
 
     test('0.0.0.0/0 admits all clients, and a stored 0.0.0.0 or :: admits none', async () => {
@@ -184,10 +190,6 @@ for (const distribution of triedDistributions()) {
     test('a share is full at its size, and has more room when it is larger', async () => {
       for (const option of ['features.hard-timeout', 'features.soft-timeout'])
         await other.sh(`gluster --mode=script volume set films ${option} 0`);
-      const share = async (...words: string[]) => {
-        const done = await runMortar(['share', ...words], { url: mortar.url });
-        expect(done, done.stderr).toMatchObject({ code: 0 });
-      };
       const options = ['--volume', 'films', '--size', '8MiB', '--allow', client.address, '--nfs'];
       await share('create', 'scans', ...options);
       await writes(client, 'scans');
@@ -243,7 +245,7 @@ for (const distribution of triedDistributions()) {
     });
 
     test('a client continues while the volume expands and every server loses power, one after the other', async () => {
-      const held = await holder();
+      const held = await watch().holder();
       await writes(client, 'photos');
       const stopWriting = await writeSteadily(client, address, 'photos');
       const expansion = carryOut(mortar, '/v1/volumes/films/plans', { goal: 'grow' }, 2 * planLimitMs);
@@ -252,7 +254,7 @@ for (const distribution of triedDistributions()) {
         await untilHealed(mortar, 'films', 6);
         await server.powerCut();
         // The other gateway takes over while this one is off.
-        if (server === held) expect((await holder()).name).not.toBe(held.name);
+        if (server === held) expect((await watch().holder()).name).not.toBe(held.name);
         await server.boot();
         if (server !== other)
           expect(await seconds(`exporting after the boot of ${server.name}`, exported(server))).toBeLessThan(
@@ -289,7 +291,7 @@ for (const distribution of triedDistributions()) {
             server.sh('cat /etc/ganesha/* /etc/keepalived/*.conf 2>/dev/null | grep -c Mortar || true'),
           ),
         );
-        return found.every((count) => count === '0\n') && (await holders()).length === 0;
+        return found.every((count) => count === '0\n') && (await watch().holders()).length === 0;
       });
     });
   });

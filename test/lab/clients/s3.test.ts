@@ -258,7 +258,7 @@ for (const distribution of triedDistributions()) {
         return answers.map(({ code }) => code === 0);
       };
       await mortar.until('all ways to be open', async () => (await ways()).every(Boolean));
-      await run('share', 'delete', 'backups', '--wait');
+      await run('share', 'delete', 'backups', '--wait', '--yes');
       await mortar.until('all ways to be closed', async () => !(await ways()).some(Boolean));
 
       const again = ['--volume', 'films', '--size', '240MiB', '--allow', client.address, '--use-files'];
@@ -284,7 +284,7 @@ for (const distribution of triedDistributions()) {
     });
 
     test('without a gateway, nothing of it is left', async () => {
-      await declare('', '--remove', 'nfs', 's3', 'firewall');
+      await declare('', '--remove', 'nfs', 's3', 'firewall', '--yes');
       await mortar.until('the service to end', async () => {
         const left = await gateway.sh(
           'systemctl is-active mortar-s3 || true; ls -d /var/lib/mortar/s3 /run/mortar-s3 2>/dev/null || true',

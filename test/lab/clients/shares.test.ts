@@ -83,6 +83,15 @@ for (const distribution of triedDistributions()) {
       expect(await web.sh('df --output=size --block-size=1M /mnt/photos | tail -n 1')).toMatch(/^ *64\n$/);
     });
 
+    test('it can be pasted twice, and leaves a directory with files unlocked', async () => {
+      await web.sh(`mv /mnt/photos/hello /run; ${command} || true; mv /run/hello /mnt/photos`);
+      expect(await web.sh('grep -c /mnt/photos /proc/mounts')).toBe('1\n');
+      await expect(other.sh('touch /mnt/photos/lost')).rejects.toThrow('not permitted');
+      await other.sh('chattr -i /mnt/photos; touch /mnt/photos/local');
+      expect(await isMounted(other, command)).toBe(false);
+      await other.sh('rm /mnt/photos/local');
+    });
+
     test('the fstab line mounts it, too', async () => {
       const { stdout } = await run('shares', 'photos');
       const line = /^ {2}(gluster\S+ \/mnt\/photos .*)$/m.exec(stdout)?.[1] ?? '';
@@ -130,7 +139,9 @@ for (const distribution of triedDistributions()) {
         code: 0,
         stderr: '',
       });
-      expect(await run('share', 'delete', 'small', '--delete-files', '--wait')).toMatchObject({ code: 0 });
+      expect(await run('share', 'delete', 'small', '--delete-files', '--wait', '--yes')).toMatchObject({
+        code: 0,
+      });
     });
 
     test('more clients can be allowed', async () => {
@@ -139,7 +150,7 @@ for (const distribution of triedDistributions()) {
       await other.sh(unmount('/mnt/photos'));
     });
 
-    test('the preview names exactly the client that then loses its mount', async () => {
+    test('the preview names exactly the client that then loses its mount, and whose writes fail', async () => {
       expect(await isMounted(other, command)).toBe(true);
       const words = ['share', 'allow', 'photos', web.address, '--only'];
       const sentence = `${other.name} (${other.address}) is cut off from films/shares/photos: unmount /mnt/photos there first`;
@@ -148,6 +159,7 @@ for (const distribution of triedDistributions()) {
         return stdout.includes(sentence) && JSON.parse(stdout);
       });
       expect(risks).toEqual([{ code: 'clients-cut-off', sentence }]);
+      expect(await run(...words)).toMatchObject({ code: 1, stderr: expect.stringContaining('add --yes') });
       expect(await run(...words, '--shown', hash)).toMatchObject({ code: 0 });
       const value = /^auth.allow: (.*)$/m.exec(await first.sh('gluster volume info films'))?.[1];
       expect(steps).toEqual([`set auth.allow of films to ${value}`]);
@@ -155,12 +167,13 @@ for (const distribution of triedDistributions()) {
         'the mount to end',
         async () => !(await other.sh('cat /proc/mounts')).includes('/mnt/photos'),
       );
+      await expect(other.sh('touch /mnt/photos/lost')).rejects.toThrow('not permitted');
       await expectIntact(async () => expect(await web.sh('cat /mnt/photos/hello')).toBe('hello\n'));
     });
 
     test('a deleted share keeps its files, which a new share does not take by accident', async () => {
       await web.sh(unmount('/mnt/photos'));
-      expect(await run('share', 'delete', 'photos')).toMatchObject({ code: 0 });
+      expect(await run('share', 'delete', 'photos', '--yes')).toMatchObject({ code: 0 });
       await mortar.until('its clients to be removed', async () => {
         return !(await first.sh('gluster volume get films auth.allow')).includes('/shares/photos');
       });

@@ -43,7 +43,7 @@ for (const distribution of triedDistributions()) {
         );
       await untilOn('/bricks/b1/f2', 'limit-set');
       await untilReported(mortar, 'films', 4);
-      expect(await share('delete', 'photos', '--wait')).toMatchObject({ code: 0 });
+      expect(await share('delete', 'photos', '--wait', '--yes')).toMatchObject({ code: 0 });
       await sh('gluster volume quota films remove /old');
       for (const slot of ['/bricks/b1', '/bricks/b2']) {
         await sh(`gluster volume replace-brick films gluster1:${slot}/f2 gluster1:${slot}/f3 commit force`);

@@ -233,7 +233,7 @@ describeLab('a week without gluster commands', () => {
     await write('/mnt/old', 4);
     expect(await attempt(remove)).toMatch(/in use.*exit 2/s);
     await leave();
-    expect(await mortar('volume stop old; mortar export')).toContain('stopped = true');
+    expect(await mortar('volume stop old --yes; mortar export')).toContain('stopped = true');
     await mortar('volume start old');
     await mount();
     await verify('/mnt/old');
