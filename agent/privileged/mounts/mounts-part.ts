@@ -1,5 +1,5 @@
 // The volume mounts as a part of the configuration. The reconciler writes and enables the units. In addition, the mounts are probed and
-// repaired.
+// repaired, and the directories under all of them are locked.
 import type { BundleMount } from '../../../shared/model/configuration/bundle.ts';
 import type { MountsState } from '../../../shared/model/configuration/configuration-state.ts';
 import type { GlusterMount } from '../../../shared/model/report/gluster-mount.ts';
@@ -11,6 +11,7 @@ import type { HostEdges } from '../host-edges.ts';
 import { createTurns } from '../orders/turns.ts';
 import { delayBefore } from './decide-mending.ts';
 import { findOwnUnits } from './find-units.ts';
+import { createOtherLocks } from './lock-other-mounts.ts';
 import { createMender } from './mend-mounts.ts';
 import { createMountPointLocks } from './mount-point-locks.ts';
 import { type LeavingMount, type Survey, type SurveyedMount, surveyMounts } from './survey-mounts.ts';
@@ -22,7 +23,9 @@ const mendEveryMs = { usual: 5_000, idle: 60_000 };
 /** The reconciler's write, a repair, and requests in the meantime. */
 const maxWaiting = 4;
 
-export interface MountsEdges extends WriteEdges, Pick<HostEdges, 'clock' | 'log' | 'procDirectory'> {
+export interface MountsEdges
+  extends WriteEdges,
+    Pick<HostEdges, 'clock' | 'log' | 'procDirectory' | 'stateDirectory'> {
   watch: MountWatch;
 }
 
@@ -37,6 +40,7 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
   const { clock, log, systemctl, watch } = edges;
   const mender = createMender(edges);
   const locks = createMountPointLocks(edges);
+  const otherLocks = createOtherLocks(edges);
   const turns = createTurns(maxWaiting);
   /** `nextAt` is a time of `clock.elapsed`. */
   const refusedRemovals = new Map<string, { count: number; nextAt: number; problem: string }>();
@@ -62,7 +66,9 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
     if (isIdle) return;
     const { declared } = await surveyMounts(wantedNow.mounts, edges);
     await mender.mend(declared, watched);
-    await locks.lock(declared);
+    // Without a unit, nothing would remove the lock.
+    for (const { mount, facts } of declared) if (facts.unit.kind !== 'own') locks.skip(mount.at);
+    await locks.lock(declared.map(({ mount }) => mount.at));
   }
 
   function note({ content, generation }: Wanted<'mounts'>): readonly BundleMount[] {
@@ -158,16 +164,19 @@ export function createMountsPart(edges: MountsEdges): MountsPart {
       periodic.trigger();
       const places = new Set<string>(watched.map(({ mountPoint }) => mountPoint));
       const own = new Set((await findOwnUnits(edges, places)).map(({ at }) => at));
+      otherLocks.follow(watched.some(({ mountPoint }) => !own.has(mountPoint)));
       return watched.map((each) => ({
         ...each,
         isOwn: own.has(each.mountPoint),
         mended: mender.mendedAt(each.mountPoint),
-        ...(locks.hasFiles(each.mountPoint) && { hidesFiles: true }),
+        ...((own.has(each.mountPoint) ? locks : otherLocks).hasFiles(each.mountPoint) && {
+          hidesFiles: true,
+        }),
       }));
     },
     tend,
     async stop() {
-      await periodic.stop();
+      await Promise.all([periodic.stop(), otherLocks.stop()]);
       await turns.idle();
     },
   };

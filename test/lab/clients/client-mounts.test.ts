@@ -174,6 +174,23 @@ describeLab('declared mounts', () => {
     await expectLocked();
   });
 
+  test('a mount that was made by hand is locked too, unless it is temporary or hides files', async () => {
+    const lasting = `"/srv/my \\\${films}"`;
+    const places = ['/tmp/tmp.a1B2c3D4e5', '/srv/with-files', lasting];
+    await second.sh('mkdir /srv/with-files; touch /srv/with-files/local');
+    for (const place of places)
+      await second.sh(`mkdir -p ${place}; mount -t glusterfs gluster1:/films ${place}`);
+    const code = `mount-hides-files ${second.name}:/srv/with-files`;
+    await mortar.until(code, async () => (await readHealth(mortar)).findings.has(code));
+    await mortar.until('the lock', () =>
+      second.sh(`unshare -m sh -c 'umount -nl "$0"; lsattr -d "$0" | grep -q ^-*i' ${lasting}`),
+    );
+    await second.sh(`touch ${lasting}/new`);
+    for (const place of places) await second.sh(unmount(place));
+    await expect(second.sh(`touch ${lasting}/lost`)).rejects.toThrow('not permitted');
+    await second.sh(`rm -r ${places[0]} ${places[1]}; chattr -i ${lasting}; rmdir ${lasting}`);
+  });
+
   test('new options are missed until the remedy, which also starts a service that the mount wants', async () => {
     await second.sh(`printf '[Unit]\\nRequiresMountsFor=${at}\\n[Service]\\nExecStart=sleep 600\\n' >/etc/systemd/system/app.service
       systemctl add-wants '${unit}' app.service`);

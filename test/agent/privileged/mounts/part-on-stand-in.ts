@@ -44,6 +44,7 @@ export function createMachine() {
       const { readMounts, unitDirectory, fstabPath } = systemd;
       const part = createMountsPart({
         ...{ filesystem, runCommand, clock, log, readMounts, unitDirectory, fstabPath },
+        stateDirectory: systemd.directory,
         procDirectory: systemd.place('proc'),
         oneAtATime: createOneAtATime(clock),
         systemctl: createSystemctl(runCommand),

@@ -94,7 +94,7 @@ export function createSystemd() {
       const words = args.filter((word) => !['--quiet', '--no-ask-password'].includes(word));
       commands.push([basename(file), ...words].join(' '));
       const problem = file.endsWith('/systemd-run')
-        ? runUnit(args.join(' '), args.at(-1) ?? '')
+        ? runUnit(args.join(' '), args.at(args.includes('sh') ? args.indexOf('sh') + 1 : -1) ?? '')
         : systemctl(words);
       const isText = typeof problem === 'object' && problem !== null;
       return {
