@@ -18,7 +18,8 @@ const units = {
   'mortar-nats.service': 'mortar-coordinator.mortar-nats.service',
 };
 
-const dropIns = 'glusterd.service.d';
+/** Settings for the units of other packages. */
+const forOthers = ['glusterd.service.d', '50-mortar-agent.preset', '50-mortar-coordinator.preset'];
 
 /** The user commands and their programs. */
 const commands = { 'bin/mortar': 'mortar', 'sbin/mortar-agent': 'agent' };
@@ -38,7 +39,9 @@ export async function stagePrograms(tree: string, suffix: string): Promise<void>
   for (const [unit, name] of Object.entries(units)) {
     await cp(join(import.meta.dirname, '../systemd', unit), join(tree, 'debian', name));
   }
-  await cp(join(import.meta.dirname, '../systemd', dropIns), join(tree, dropIns), { recursive: true });
+  for (const name of forOthers) {
+    await cp(join(import.meta.dirname, '../systemd', name), join(tree, name), { recursive: true });
+  }
   await cp(join(import.meta.dirname, '../../agent/s3'), tree, { recursive: true });
   for (const [path, program] of Object.entries(commands)) {
     await mkdir(join(tree, path, '..'), { recursive: true });

@@ -9,12 +9,16 @@ import { describeLab } from '../machinery/describe-lab.ts';
 import { distributions } from '../machinery/host/lab-record.ts';
 import { mustRun, runCommand } from '../machinery/host/run-command.ts';
 import { createLab, type Lab } from '../machinery/lab.ts';
+import { provideImage } from '../machinery/servers/image.ts';
+import { downloadPackages } from '../machinery/servers/optional-packages.ts';
 import type { Server } from '../machinery/servers/server.ts';
+import { unmount } from '../machinery/servers/unmount.ts';
 import { waitFor } from '../machinery/wait.ts';
 
 /** Operations that take a second on an idle machine may take tens of seconds on a busy one. */
 const limitMs = 60_000;
 const programs = ['mortar-agent', 'mortar-coordinator', 'mortar-cli'];
+const byHand = ['/mnt/unmounted', '/mnt/in-use'] as const;
 const units = ['mortar-coordinator', 'mortar-agent', 'mortar-privileged'];
 /** Maximum scores of systemd-analyze per unit, in tenths: 0 is completely isolated, 100 is unrestricted root. */
 const mostExposed = { 'mortar-coordinator': 15, 'mortar-agent': 15, 'mortar-privileged': 41 };
@@ -72,6 +76,10 @@ describeLab('the packages', () => {
     let server: Server;
     let filesBefore: string;
     beforeAll(async () => {
+      const debian = join(packages, distribution);
+      const brought = ['nats-server', 'etcd-server', 'glusterfs-server', 'nfs-common'];
+      await downloadPackages(await provideImage(distribution, () => undefined), debian, brought);
+      await writeAptIndex(join(debian, 'archives'));
       const binds = [{ host: packages, server: '/packages', readOnly: true }];
       lab = createLab({ name: `packages-${distribution}`, distribution, servers: 1, disks: 0, binds });
       await lab.start();
@@ -103,7 +111,12 @@ describeLab('the packages', () => {
       });
 
     test('the coordinator runs once it is installed, and the agent waits for the server to join', async () => {
+      await server.sh('systemctl enable --now nats-server');
       await install('old');
+      expect(await server.sh('systemctl is-enabled nats-server; systemctl is-active nats-server')).toBe(
+        'enabled\nactive\n',
+      );
+      await server.sh('systemctl disable --now nats-server');
       expect(await Promise.all(units.map(state))).toEqual(['active', 'inactive', 'inactive']);
       expect(await server.sh('systemctl --failed --no-legend')).toBe('');
       expect(await server.sh('mortar servers --json')).toContain('"items": []');
@@ -124,6 +137,18 @@ describeLab('the packages', () => {
           (await server.sh(`journalctl -u ${unit}`)).includes('logLevel taken over'),
         );
       }
+    });
+
+    test('the directory under a mount that was made by hand is locked', async () => {
+      await server.sh(`systemctl start glusterd; mkdir ${byHand.join(' ')}
+        gluster volume create films gluster1:/tmp/brick force; gluster volume start films`);
+      for (const at of byHand) await server.sh(`mount -t glusterfs gluster1:/films '${at}'`);
+      for (const at of byHand) {
+        const below = `unshare -m sh -c 'umount -nl "$0"; lsattr -d "$0"' '${at}'`;
+        await waitFor(`the lock of ${at}`, limitMs, async () => /^-*i/.test(await server.sh(below)));
+      }
+      await server.sh(unmount(byHand[0]));
+      await expect(server.sh(`touch ${byHand[0]}/lost`)).rejects.toThrow('not permitted');
     });
 
     test('the services are exposed no more than necessary', async () => {
@@ -157,15 +182,17 @@ describeLab('the packages', () => {
       await isHeard('again');
     });
 
-    test('a purge leaves no file and no firewall rule behind', async () => {
+    test('a purge leaves no file, lock or firewall rule behind', async () => {
       await server.sh('nft add table inet mortar');
       await server.sh(`dpkg --purge ${programs.join(' ')} mortar-runtime`);
+      await server.sh(`touch ${byHand[1]}/file; ${unmount(byHand[1])}; rmdir ${byHand.join(' ')}`);
+      await server.sh('gluster --mode=script volume stop films; gluster --mode=script volume delete films');
       expect(await files()).toBe(filesBefore);
       expect(await server.sh('nft list tables')).not.toContain('inet mortar');
     });
 
     test('apt installs the newest build from a web server, and only with the key of the index', async () => {
-      await server.sh(`rm -f /etc/apt/sources.list.d/*; systemd-run --quiet python3 -m http.server -b 127.0.0.1 -d /packages 8000
+      await server.sh(`rm -f /etc/apt/sources.list.d/*; systemd-run --quiet --unit=index python3 -m http.server -b 127.0.0.1 -d /packages 8000
         curl -sf --retry 60 --retry-delay 1 --retry-connrefused -o /etc/apt/keyrings/mortar.asc 127.0.0.1:8000/mortar.asc`);
       const update = (options: string) =>
         server.sh(`echo 'deb ${options} http://127.0.0.1:8000 ./' >/etc/apt/sources.list; apt-get update`);
@@ -173,6 +200,29 @@ describeLab('the packages', () => {
       await update('[signed-by=/etc/apt/keyrings/mortar.asc]');
       await server.sh('apt-get install -y mortar-agent');
       expect(await server.sh('mortar-agent --version')).toContain('+next');
+    });
+
+    test('the packages that the quick start and a standby bring open no ports, also after a reboot', async () => {
+      await server.sh(`dpkg --purge mortar-agent nats-server glusterfs-server
+        echo 'deb [trusted=yes] file:/packages/${distribution}/archives ./' >>/etc/apt/sources.list; apt-get update`);
+      for (const names of ['mortar-agent glusterfs-server', 'mortar-coordinator', 'etcd-server'])
+        await server.sh(`DEBIAN_FRONTEND=noninteractive apt-get install -y ${names}`);
+      await server.sh(`test -x /usr/sbin/nats-server; test -x /sbin/rpcbind
+        systemctl enable --now glusterd; $(mortar join-token create)`);
+      await server.sh('systemctl stop index');
+      async function expectDocumentedPorts() {
+        await isHeard('after the quick start');
+        const listening = await server.sh('ss -Hltun');
+        expect(new Set(listening.match(/(?<=:)\d+(?= )/g)), listening).toEqual(
+          new Set(['7480', '7481', '7482', '24007']),
+        );
+      }
+      await expectDocumentedPorts();
+      await server.powerCut();
+      await server.boot();
+      await expectDocumentedPorts();
+      // A mount with NFSv3 starts this service, which needs rpcbind.
+      expect(await server.sh('systemctl start rpc-statd; ss -Hltn')).toContain(':111 ');
     });
   });
 });
