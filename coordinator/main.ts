@@ -4,10 +4,12 @@ import { join } from 'node:path';
 import { systemClock } from '../shared/runtime/clock.ts';
 import { configPathOf } from '../shared/runtime/daemon-arguments.ts';
 import { createDroppedMessages } from '../shared/runtime/dropped-messages.ts';
+import { systemFilesystem } from '../shared/runtime/filesystem.ts';
 import { endAtOnce, runDaemon } from '../shared/runtime/lifecycle.ts';
 import { createLogger } from '../shared/runtime/logger.ts';
 import { connectNatsBus } from '../shared/runtime/nats-bus.ts';
 import { createReload } from '../shared/runtime/reload.ts';
+import { openFirstFormat } from '../shared/runtime/stored-format.ts';
 import { readDashboard } from './api/dashboard-files.ts';
 import { openApi } from './api/open-api.ts';
 import { type CoordinatorConfig, readCoordinatorConfig } from './config.ts';
@@ -41,6 +43,8 @@ await runDaemon({
     const read = () => readRunningConfig(configPath);
     const written = await readCoordinatorConfig(configPath);
     const log = createLogger({ name, level: written.log_level });
+    for (const folder of ['group', 'adopted'])
+      await openFirstFormat(systemFilesystem, join(written.state_directory, folder));
     const { store, member } = await openState(written, log, stack);
     // Only now, because a new state brings its settings.
     const config = await read();

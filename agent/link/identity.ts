@@ -1,5 +1,6 @@
 // The identity of this server on the bus, stored on disk when it joins: its private key, its credential, and the coordinator's address. It
 // is read again before each connection, so joining and renewing need no restart.
+
 import { join } from 'node:path';
 import { type Static, Type } from 'typebox';
 import { MortarError } from '../../shared/lib/errors.ts';
@@ -14,6 +15,7 @@ import { readTextOrNull, writeFileDurably } from '../../shared/runtime/files.ts'
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { FindAccess } from '../../shared/runtime/nats-dialler.ts';
+import { refuseNewer } from '../../shared/runtime/stored-format.ts';
 
 export const Identity = Type.Object({
   server: ServerName,
@@ -35,6 +37,7 @@ export const Identity = Type.Object({
 export type Identity = Static<typeof Identity>;
 
 const validIdentity = Compile(Identity);
+const format = 1;
 const maxBytes = 256 * 1024;
 /** An operator who has just joined this server is waiting for it to appear. */
 const lookEveryMs = 500;
@@ -43,10 +46,11 @@ export function identityPathOf({ stateDirectory }: Pick<AgentConfig, 'stateDirec
   return join(stateDirectory, 'agent/identity.json');
 }
 
-/** Reads the identity at `path`; null before the server has joined. Throws MortarError('bad-config') if the file is invalid. */
+/** Reads the identity at `path`; null before the server has joined. Throws MortarError('bad-config') if the file is invalid, and as `refuseNewer` does. */
 export async function readIdentity(path: string): Promise<Identity | null> {
   const text = await readTextOrNull(systemFilesystem, path, maxBytes);
   if (text === null) return null;
+  refuseNewer(path, text, format);
   const identity = parseIfValid(validIdentity, text);
   if (identity !== null) return identity;
   throw new MortarError(
@@ -57,7 +61,9 @@ export async function readIdentity(path: string): Promise<Identity | null> {
 
 /** Replaces the identity at `path`. Only the owner of the directory may read it. */
 export async function writeIdentity(path: string, identity: Identity): Promise<void> {
-  await writeFileDurably(systemFilesystem, path, `${JSON.stringify(identity, null, 2)}\n`, { mode: 0o600 });
+  await writeFileDurably(systemFilesystem, path, `${JSON.stringify({ ...identity, format }, null, 2)}\n`, {
+    mode: 0o600,
+  });
 }
 
 /** Creates the identity from an `admission` issued at `now`. The credential is renewed after half of its lifetime. */

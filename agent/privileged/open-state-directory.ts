@@ -1,13 +1,15 @@
 // The directory of this process with epoch, journal and the temporary files for get-state. Write access by others could delete the record
 // of obeyed orders, so the permissions are checked each time.
+
 import { dirname, join } from 'node:path';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { sweepUnfinished } from '../../shared/runtime/files.ts';
 import type { Filesystem } from '../../shared/runtime/filesystem.ts';
+import { openFirstFormat } from '../../shared/runtime/stored-format.ts';
 
 /**
  * Creates `directory` and its parents, and an empty directory for temporary files in it. Returns the path of the latter. Throws
- * MortarError('bad-config') if other users can change the directory or its parent.
+ * MortarError('bad-config') if other users can change the directory or its parent, and as `openFirstFormat` does.
  */
 export async function openStateDirectory(filesystem: Filesystem, directory: string): Promise<string> {
   await filesystem.mkdir(directory, { recursive: true, mode: 0o755 });
@@ -23,6 +25,7 @@ export async function openStateDirectory(filesystem: Filesystem, directory: stri
       );
     }
   }
+  await openFirstFormat(filesystem, directory);
   await sweepUnfinished(filesystem, directory);
   const scratch = join(directory, 'scratch');
   // Temporary files of a killed process are useless.

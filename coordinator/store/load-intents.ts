@@ -12,7 +12,6 @@ import { ProvidedDisk } from '../../shared/model/plan/provided-disk.ts';
 import { ClusterIntent, defaultClusterIntent } from '../../shared/model/policy/cluster-intent.ts';
 import { completePolicy, Policy } from '../../shared/model/policy/policy.ts';
 import { Partially } from '../../shared/model/schema.ts';
-import { withKnownIds } from '../../shared/model/share/export-ids.ts';
 import { noShares, ShareIntents } from '../../shared/model/share/share-intents.ts';
 import { VolumeScrubs } from '../../shared/model/volume/scrub-record.ts';
 import type { LeftOut } from '../core/cluster/own-condition.ts';
@@ -23,7 +22,7 @@ import { type Row, rowReaderOf } from './stored-json.ts';
 export const readPlan = rowReaderOf(PlanRecord);
 const readPolicy = rowReaderOf(Policy, completePolicy);
 const readIntent = rowReaderOf(ClusterIntent, completeIntent);
-/** Declarations from an earlier version lack settings that did not exist then. */
+/** Here and in policies, a setting that is not stored has its default, so a new one needs no migration. */
 const readDeclaration = rowReaderOf(Declaration, (stored) => Value.Default(Declaration, stored));
 const readConfiguration = rowReaderOf(ServerConfiguration);
 const readDisk = rowReaderOf(ProvidedDisk);
@@ -95,7 +94,7 @@ export function loadIntents(sql: Statements): StoredIntents {
     sharing:
       sharing === undefined
         ? noShares
-        : (take(readSharing(sharing), { kind: 'shares', name: 'shares' }, nothing) ?? noShares),
+        : (take(readShareIntents(sharing), { kind: 'shares', name: 'shares' }, nothing) ?? noShares),
     scrubs: new Map(scrubs),
     mutes,
     policies: new Map(policies),
@@ -122,12 +121,6 @@ function loadOrders(sql: Statements, plans: ReadonlySet<string>): Pick<StoredInt
   return { outbox, outcomes };
 }
 
-function readSharing(text: string): Row<ShareIntents> {
-  const row = readShareIntents(text);
-  return 'value' in row ? { value: { ...row.value, shares: withKnownIds(row.value.shares) } } : row;
-}
-
-/** Adds the settings that are missing in data from an earlier version. */
 function completeIntent(stored: unknown): unknown {
   const complete = mergePatch(defaultClusterIntent, stored);
   const defaults = isRecord(stored) ? stored.defaults : undefined;

@@ -1,7 +1,10 @@
 // The migrations of the databases: entry n upgrades a database from user_version n to n + 1. Released entries must never be changed; a new
 // entry corrects them.
+import type { Database } from 'better-sqlite3';
+import { upgradeDeclaration, upgradeMute, upgradePlan, upgradeSharing } from './older-forms.ts';
+import type { Migration } from './open-database.ts';
 
-export const intentsMigrations: readonly string[] = [
+export const intentsMigrations: readonly Migration[] = [
   `
   CREATE TABLE meta (key TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT, WITHOUT ROWID;
 
@@ -122,6 +125,16 @@ export const intentsMigrations: readonly string[] = [
     attempts INTEGER NOT NULL
   ) STRICT;
   `,
+  (database) => {
+    convertRows(database, 'plans', 'id', 'record', upgradePlan);
+    convertRows(database, 'declaration', 'id', 'declaration', upgradeDeclaration);
+    convertRows(database, 'mutes', 'id', 'mute', upgradeMute);
+    convertRows(database, 'meta', 'key', 'value', upgradeSharing, "key = 'shares'");
+    database.exec(`
+    UPDATE plans SET is_open = 0 WHERE is_open AND json_valid(record) AND record ->> 'status' IN ('cancelled', 'failed');
+    DELETE FROM orders WHERE plan IN (SELECT id FROM plans WHERE NOT is_open);
+    `);
+  },
 ];
 
 export const cacheMigrations: readonly string[] = [
@@ -173,3 +186,26 @@ export const cacheMigrations: readonly string[] = [
   ) STRICT;
   `,
 ];
+
+/** Converts the JSON in `column`, one row at a time, because the plans alone can have 100 MB. */
+function convertRows<T>(
+  database: Database,
+  table: string,
+  key: string,
+  column: string,
+  convert: (stored: T) => T,
+  where = 'TRUE',
+): void {
+  const get = database.prepare<[unknown], string>(`SELECT ${column} FROM ${table} WHERE ${key} = ?`).pluck();
+  const put = database.prepare(`UPDATE ${table} SET ${column} = ? WHERE ${key} = ?`);
+  for (const id of database.prepare(`SELECT ${key} FROM ${table} WHERE ${where}`).pluck().all()) {
+    const before = get.get(id) ?? '';
+    let after = before;
+    try {
+      after = JSON.stringify(convert(JSON.parse(before)));
+    } catch {
+      // A damaged row stays, and is reported when it is loaded.
+    }
+    if (after !== before) put.run(after, id);
+  }
+}

@@ -4,12 +4,15 @@ import { closeSync, fchmodSync, fstatSync, fsyncSync, openSync } from 'node:fs';
 import Database from 'better-sqlite3';
 import { MortarError } from '../../shared/lib/errors.ts';
 
+/** SQL, or a function for what SQL cannot express. */
+export type Migration = string | ((database: Database.Database) => void);
+
 export interface DatabaseShape {
   /** A file, or ':memory:'. */
   readonly path: string;
   /** FULL: a finished commit survives a power failure. NORMAL: it survives a crash of the process. */
   readonly synchronous: 'FULL' | 'NORMAL';
-  readonly migrations: readonly string[];
+  readonly migrations: readonly Migration[];
   /** The other way, besides installing a newer Mortar, if that has written the file. */
   readonly whenNewer?: string;
   /** Called before an older database is upgraded; if it throws, the database stays unchanged. */
@@ -147,13 +150,14 @@ function migrate(database: Database.Database, shape: DatabaseShape): void {
   }
   if (version > newest) {
     throw new UnknownShapeError(
-      `${shape.path} was written by a newer Mortar (its shape is ${version}, and this one knows ${newest}): install that version or a newer one, or ${shape.whenNewer ?? 'restore the backup that was written before the update'}`,
+      `${shape.path} was written by a newer Mortar (its format is ${version}, and this one knows ${newest}): install that version or a newer one, or ${shape.whenNewer ?? 'restore the backup that was written before the update'}`,
     );
   }
   if (version > 0 && version < newest) shape.beforeMigrating?.(database);
-  for (let from = version; from < newest; from += 1) {
+  for (const [from, migration] of [...shape.migrations.entries()].slice(version)) {
     database.transaction(() => {
-      database.exec(shape.migrations[from] ?? '');
+      if (typeof migration === 'string') database.exec(migration);
+      else migration(database);
       database.pragma(`user_version = ${from + 1}`);
     })();
   }

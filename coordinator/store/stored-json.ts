@@ -8,7 +8,7 @@ import { invalidPlaces } from '../../shared/lib/invalid-places.ts';
 /** The value of a row. If this version cannot read it: the reason in a few words, and the parsed JSON if possible. */
 export type Row<T> = { readonly value: T } | { readonly problem: string; readonly stored: unknown };
 
-/** Creates a reader for rows of one schema; `complete` may add properties that an older version did not write. */
+/** Creates a reader for rows of one schema; `complete` may add defaults. */
 export function rowReaderOf<T extends TSchema>(
   schema: T,
   complete: (stored: unknown) => unknown = (stored) => stored,

@@ -1,6 +1,6 @@
 // The process itself, as it is installed: its port requires a token and speaks TLS, and its socket is for the people of this
 // machine.
-import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -86,4 +86,17 @@ test('notification targets can change while it runs, and a test reaches them', a
   expect(JSON.parse(tried.text)).toEqual({ items: [{ name: 'chat', problem: null }] });
   expect(told).toEqual([expect.stringMatching(/^\{"text":"this is a test: /)]);
   chat.close();
+});
+
+test.each(['group', 'adopted'])('it does not start with %s/ of a newer Mortar', async (name) => {
+  const state = join(directory, `newer-${name}`);
+  mkdirSync(join(state, name), { recursive: true });
+  writeFileSync(join(state, name, 'format'), '2\n');
+  writeFileSync(`${state}.toml`, `state_directory = "${state}"`);
+  const newer = runScript(
+    `process.argv.push('--config', '${state}.toml'); await import('./coordinator/main.ts');`,
+  );
+  await newer.says(`${name} was written by a newer Mortar`);
+  await newer.ended;
+  expect(readdirSync(state)).toEqual([name]);
 });

@@ -12,6 +12,7 @@ import {
   keptFreeBytes,
   mostSavedBytes,
   mostSavedEntries,
+  noteFormat,
   type SavedGroup,
   type SavedNote,
   type SavedShards,
@@ -214,6 +215,7 @@ async function writeNote(
   const isOnlyName =
     origin?.isArbiter && 'trusted.gfid' in attributes && (!stats.isFile() || stats.size === 0n);
   const note: SavedNote = {
+    format: noteFormat,
     path: join(root, entry.path),
     owner: `${stats.uid}:${stats.gid}`,
     mode: (stats.mode & 0o7777n).toString(8),
@@ -233,11 +235,7 @@ async function writeNote(
   return path;
 }
 
-function partIn(
-  stats: BigIntStats,
-  attributes: EntryAttributes,
-  path: string | null,
-): NonNullable<SavedNote['holds']> {
+function partIn(stats: BigIntStats, attributes: EntryAttributes, path: string | null): SavedNote['holds'] {
   if (isLinkFile({ stats, attributes })) return 'nothing';
   if (isFragment({ stats, attributes })) return 'fragment';
   if (shardAt(path) !== null) return 'shard';

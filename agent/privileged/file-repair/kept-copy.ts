@@ -14,29 +14,20 @@ export class ChangedSincePreview extends MortarError {
   }
 }
 
-/** `own` is the losing brick. Plans of earlier versions name neither it nor the winner of a name. Throws `ChangedSincePreview`. */
-export async function expectKept(copy: LosingCopy, own: GraphBrick | null, work: MountWork): Promise<void> {
+/** `own` is the losing brick. Throws `ChangedSincePreview`. */
+export async function expectKept(copy: LosingCopy, own: GraphBrick, work: MountWork): Promise<void> {
   const { gfid, path, loses, kept } = copy;
-  const spec = kept?.brick ?? (loses.kind === 'content' ? loses.winner : null);
-
-  function isKept(found: BrickCopy): boolean {
-    if (isLinkFile(found)) return false;
-    if (kept === undefined) return loses.kind === 'content' || !hasGfid(found, gfid);
-    if (kept.sizeBytes !== null && kept.sizeBytes !== Number(found.stats.size)) return false;
-    if (kept.blamesLoser && !isPending(found, `trusted.afr.${own?.client}`)) return false;
-    return hasGfid(found, kept.gfid);
-  }
-
+  if (kept === undefined)
+    throw new MortarError('order-refused', 'the step does not name the copy that is to be kept');
+  const isKept = (found: BrickCopy): boolean =>
+    !isLinkFile(found) &&
+    (kept.sizeBytes === null || kept.sizeBytes === Number(found.stats.size)) &&
+    (!kept.blamesLoser || isPending(found, `trusted.afr.${own.client}`)) &&
+    hasGfid(found, kept.gfid);
   const place = loses.kind === 'content' ? { path: null, gfid } : { path };
-  for (const brick of work.graph.bricks)
-    if (
-      !brick.isArbiter &&
-      brick.spec === (spec ?? brick.spec) &&
-      (await withMounted(brick.client, place, work, isKept))
-    )
-      return;
-  const where = spec === null ? '' : ` on ${spec}`;
+  const keeper = work.graph.bricks.find(({ spec, isArbiter }) => spec === kept.brick && !isArbiter);
+  if (keeper !== undefined && (await withMounted(keeper.client, place, work, isKept))) return;
   throw new ChangedSincePreview(
-    `the copy of ${describeEntry(copy)} that was to be kept${where} is gone or has changed`,
+    `the copy of ${describeEntry(copy)} that was to be kept on ${kept.brick} is gone or has changed`,
   );
 }

@@ -1,16 +1,12 @@
 // Reads the saved parts in the folder of one volume.
-import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Compile } from '../../../shared/model/compile.ts';
 import { SavedName, type SavedPart } from '../../../shared/model/report/saved-part.ts';
 import { readFirstNames, readTextOrNull, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { gfidIn } from '../entries/entry-attributes.ts';
-import { isFragment, isLinkFile, realSizeOf, shardedSizeOf } from '../entries/entry-parts.ts';
-import { pathsOfFile } from '../entries/gfid-paths.ts';
-import { asEntry, wholeSizeOf } from './brick-attributes.ts';
-import { type Member, readArchive } from './read-archive.ts';
-import { metadataIn, mostNoteBytes, type Note, parseNote, shardsIn } from './read-note.ts';
+import { mostNoteBytes, parseNote, shardsIn } from './read-note.ts';
+import { upgradeNote } from './upgrade-note.ts';
 
 export interface StoredPart {
   readonly part: SavedPart;
@@ -58,55 +54,23 @@ async function readPart(
     ['json', 'tar'].map((ending) => unlessMissing(filesystem.lstat(`${stem}.${ending}`))),
   );
   // A damaged part is listed too, so that it can be deleted.
-  const note = parseNote(
+  const stored = parseNote(
     (await readTextOrNull(filesystem, `${stem}.json`, mostNoteBytes).catch(() => null)) ?? '',
   );
   const storedBytes = 512 * ((ofNote?.blocks ?? 0) + (ofArchive?.blocks ?? 0));
+  const note = stored && (await upgradeNote(stem, stored, ofArchive ? storedBytes : null));
   const part: SavedPart = {
     folder,
     name,
     source: note?.path ?? null,
     ...(note?.volumePath !== undefined && { volumePath: note.volumePath }),
     type: note?.type ?? null,
-    holds: note?.holds ?? (ofArchive || note === null ? 'nothing' : 'attributes'),
+    holds: note?.holds ?? 'nothing',
     gfid: note?.shards?.gfid ?? gfidIn(note?.attributes ?? {}),
     ...(note?.group && { group: note.group }),
     sizeBytes: note?.sizeBytes ?? 0,
     storedBytes,
     savedAt: Math.round((ofArchive ?? ofNote)?.mtimeMs ?? 0),
   };
-  if (note === null || note.holds !== undefined) return { part, shards: shardsIn(note) };
-  const content = ofArchive ? await describeArchive(`${stem}.tar`, note, storedBytes) : {};
-  return { part: { ...part, ...content, ...(await nameByGfid(note)) }, shards: [] };
-}
-
-/** Notes of earlier versions do not say what their archive has. */
-async function describeArchive(
-  archive: string,
-  note: Note,
-  storedBytes: number,
-): Promise<Partial<SavedPart>> {
-  const top = await firstMember(archive).catch(() => null);
-  if (top === null) return {};
-  if (top.kind === 'directory') return { type: 'directory', holds: 'content', sizeBytes: storedBytes };
-  if (top.kind !== 'file') return { type: top.kind === 'symlink' ? 'symlink' : 'special', holds: 'content' };
-  const entry = asEntry(top);
-  const file = { type: 'file', sizeBytes: wholeSizeOf(top) } as const;
-  if (isLinkFile(entry)) return { ...file, holds: 'nothing' };
-  if (isFragment(entry) && realSizeOf(entry) > 0) return { ...file, holds: 'fragment' };
-  if (/\/\.shard\/[^/]+$/.test(note.path)) return { ...file, holds: 'shard' };
-  return { ...file, holds: shardedSizeOf(entry) === null ? 'content' : 'first-shard' };
-}
-
-async function firstMember(archive: string): Promise<Member | null> {
-  for await (const member of readArchive(() => open(archive), archive)) return member;
-  return null;
-}
-
-/** They saved some files by their links in .glusterfs. */
-async function nameByGfid(note: Note): Promise<Partial<SavedPart>> {
-  const [, brick] = /^(.+)\/\.glusterfs\/..\/..\/[^/]+$/.exec(note.path) ?? [];
-  if (brick === undefined) return {};
-  const [volumePath = null] = await pathsOfFile(brick, metadataIn(note).attributes).catch(() => []);
-  return { volumePath };
+  return { part, shards: shardsIn(note) };
 }

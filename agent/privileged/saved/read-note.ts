@@ -1,15 +1,19 @@
-// The note beside a saved archive, as far as a list or a restore needs it. Earlier versions wrote only its required fields.
+// The note beside a saved archive, as far as a list or a restore needs it.
+
 import { type Static, Type } from 'typebox';
 import { Compile } from '../../../shared/model/compile.ts';
 import { EntryPath, Gfid } from '../../../shared/model/entry-names.ts';
+import { noteFormat } from '../../../shared/model/plan/saved-copies.ts';
 import { SavedGroup, SavedName, savedContents, savedTypes } from '../../../shared/model/report/saved-part.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { parseIfValid } from '../../../shared/protocol/valid-json.ts';
+import { refuseNewer } from '../../../shared/runtime/stored-format.ts';
 import type { Metadata } from './read-archive.ts';
 
 const Count = Type.Integer({ minimum: 0 });
 
 const Note = Type.Object({
+  format: Type.Optional(Count),
   path: Type.String({ maxLength: 20_480 }),
   owner: Type.Optional(Type.String({ pattern: '^\\d+:\\d+$' })),
   mode: Type.Optional(Type.String({ pattern: '^[0-7]{1,4}$' })),
@@ -30,8 +34,9 @@ const validNote = Compile(Note);
 
 export const mostNoteBytes = 4 * 1024 ** 2;
 
-/** Null if it is damaged. */
+/** Null if it is damaged. Throws MortarError('unsupported') for a newer format. */
 export function parseNote(text: string): Note | null {
+  refuseNewer('a saved copy', text, noteFormat);
   return parseIfValid(validNote, text);
 }
 

@@ -29,8 +29,7 @@ type CopyStep = StepOf<'save-copies' | 'discard-copies'>;
 
 interface CopyWork extends Pick<StepEdges, 'filesystem'>, SaveEdges, MountWork {
   readonly step: CopyStep;
-  /** Null in plans of earlier versions. */
-  readonly own: GraphBrick | null;
+  readonly own: GraphBrick;
 }
 
 export const saveCopies: Verb<'save-copies'> = copyVerb(async (work) => {
@@ -59,14 +58,15 @@ export const discardCopies: Verb<'discard-copies'> = copyVerb(async (work) => {
 /** `act` begins when no client has one of the copies open, and returns the message of the outcome. */
 function copyVerb<K extends CopyStep['kind']>(act: (work: CopyWork) => Promise<string>): Verb<K> {
   async function apply(step: CopyStep, edges: StepEdges): Promise<Applied> {
+    if (step.position === undefined) return refused('the step does not name the position of its brick');
     const found = await volumeOfStep(step, edges);
     if (!found.ok) return refused(found.sentence);
     await expectBrick(step, edges.runCommand);
     const graph = await readGraph(step.volume, edges, found.volume);
-    const own = step.position === undefined ? null : partsAt(graph, step.position);
+    const own = partsAt(graph, step.position);
     const reserve = found.volume.options['storage.reserve'];
     try {
-      if (own?.spec.endsWith(`:${step.path}`) === false)
+      if (!own.spec.endsWith(`:${step.path}`))
         throw new ChangedSincePreview(`the bricks of ${step.volume} have changed`);
       return await withMounts(
         { ...edges, runCommand: withinLimit(edges), step, graph, own, reserve },
@@ -111,7 +111,7 @@ async function withCopy<T>(
 }
 
 function edgesFor({ group: id }: LosingCopy, work: CopyWork): CopyWork & RemoveEdges {
-  return work.own === null ? work : { ...work, origin: originOf(work.own, id, work) };
+  return { ...work, origin: originOf(work.own, id, work) };
 }
 
 async function save(copy: LosingCopy, work: CopyWork): Promise<string | null> {
@@ -124,7 +124,7 @@ async function save(copy: LosingCopy, work: CopyWork): Promise<string | null> {
     const path = isOfMetadata(loses)
       ? await saveAttributes(entry, volume, edges)
       : (await saveCopy(entry, volume, edges)).archive;
-    if (loses.kind === 'content' && work.own?.isArbiter === false && !looksUnlikeKept(copy))
+    if (loses.kind === 'content' && !work.own.isArbiter && !looksUnlikeKept(copy))
       await recordWitness(entry, copy, isOfMetadata(loses), work);
     return path;
   });
@@ -152,7 +152,7 @@ async function discard(entry: OpenEntry, copy: LosingCopy, work: CopyWork): Prom
   // It has not been healed, and blames no more: an earlier attempt has cleared the mark, or a heal has overwritten the chosen copy.
   if (rest === blame) {
     const isUnhealed = looksUnlikeKept(copy) || (await hasLosingState(entry, copy, work));
-    return own?.isArbiter === false && isUnhealed ? proving.expectKept() : undefined;
+    return !own.isArbiter && isUnhealed ? proving.expectKept() : undefined;
   }
   if (isOfMetadata(loses)) {
     await saveAttributes(entry, step.volume, edges);

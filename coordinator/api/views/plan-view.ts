@@ -11,7 +11,7 @@ import { Verdict } from '../../../shared/model/policy/decision.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { whyNotStarted } from '../../core/decisions/approve-plan.ts';
 import { progressOf } from '../../core/execution/job-progress.ts';
-import { currentRisks, recordedRisks, withCurrentRisks } from '../../core/plans/find-risks.ts';
+import { currentRisks, withCurrentRisks } from '../../core/plans/find-risks.ts';
 import type { Preview } from '../../core/plans/goal-rule.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import type { JournalPage } from '../../store/store.ts';
@@ -42,7 +42,7 @@ const summary = {
   stoppingSince: Amount,
   message,
   reasons,
-  /** The harm that the plan can do: as of now for a proposal, else as of its approval. Older coordinators do not send it. */
+  /** The harm that the plan can do: as of now for a proposal, else as of its approval. */
   risks,
   /** What its steps destroy, the copies that remain, and the losses. */
   stakes,
@@ -132,7 +132,7 @@ export function summarizePlan({ plan, steps, ...record }: PlanRecord, { state, c
     hash: plan.hash,
     writtenAt: plan.writtenAt,
     reasons: plan.reasons,
-    risks: record.status === 'proposed' ? currentRisks(plan, cluster, state) : recordedRisks(plan),
+    risks: record.status === 'proposed' ? currentRisks(plan, cluster, state) : plan.risks,
     ...(plan.stakes && { stakes: plan.stakes }),
     before: plan.before,
     after: plan.after,

@@ -11,7 +11,7 @@ import { endedSince } from '../goals/ended-since.ts';
 const consentMs = dayMs;
 
 export function reserveRiskOf({ risks }: Plan): Risk | undefined {
-  return risks?.find(({ code }) => code === 'reserve-raised');
+  return risks.find(({ code }) => code === 'reserve-raised');
 }
 
 /** Why `plan` needs a new consent; null if it does not. */

@@ -63,7 +63,7 @@ export function sparingOpenFiles(
   return { ...step, sparesOpenFiles: !(isUrgent || (isByOperator && namesOpenFiles(plan))) };
 }
 
-export function namesOpenFiles({ risks = [] }: Plan): boolean {
+export function namesOpenFiles({ risks }: Plan): boolean {
   return risks.some(({ code }) => code === 'deleted-open-files');
 }
 

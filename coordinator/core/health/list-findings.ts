@@ -72,9 +72,7 @@ function mutedWith({ severity }: ListedFinding, causes: readonly ListedFinding[]
   return causes.length === 0 || ends.length < causes.length ? null : Math.min(...ends);
 }
 
-function mutedUntil({ code, subject }: Finding, mutes: readonly Mute[] = []): number | null {
-  // One finding stands for all names, but mutes stored by earlier versions have a name as their subject.
-  const isForAll = code === 'name-on-loopback';
-  const ends = mutes.filter((mute) => isForAll || mute.subject === null || mute.subject === subject);
+function mutedUntil({ subject }: Finding, mutes: readonly Mute[] = []): number | null {
+  const ends = mutes.filter((mute) => mute.subject === null || mute.subject === subject);
   return ends.length === 0 ? null : Math.max(...ends.map(({ until }) => until));
 }

@@ -20,7 +20,6 @@ import { lastRefusedRebalance, whyUseless } from '../growth/past-rebalances.ts';
 import { isLowByWaste } from '../growth/weigh-waste.ts';
 import { assess } from '../hazards/assess.ts';
 import { describeDeletedFiles } from '../hazards/deleted-open-files.ts';
-import { recordedRisks } from '../plans/find-risks.ts';
 import { policiesOf, policyOf } from '../plans/policy-of.ts';
 import { whyPortsClosed } from '../reach/port-gate.ts';
 import { withAutomaticGrowth } from './automatic-growth.ts';
@@ -159,7 +158,7 @@ function detailsOfPlan(
   if (isDoubtful && checkPlan(plan, cluster, policiesOf(state)).length > 0) return null;
   const isOpen = status === 'proposed' || status === 'running' || status === 'paused';
   const givesSpace = ['grow', 'add-disks', 'rebalance'].includes(plan.goal.kind);
-  if (status === 'proposed' && givesSpace && recordedRisks(plan).length > 0) {
+  if (status === 'proposed' && givesSpace && plan.risks.length > 0) {
     const isMove = plan.goal.kind === 'rebalance' && !plan.goal.isLayoutOnly;
     return { as: isMove ? 'move-proposed' : 'risk-proposed', PLAN: plan.id };
   }

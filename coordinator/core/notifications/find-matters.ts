@@ -8,7 +8,6 @@ import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { describeExpansion, expansionOf } from '../growth/expansions.ts';
 import { findingId, hasLasted } from '../health/follow-findings.ts';
 import { isRestartEffect } from '../health/restart-effects.ts';
-import { recordedRisks } from '../plans/find-risks.ts';
 import { type Conclusions, isSilenceOpen, type NewFilesOf } from './conclusions.ts';
 
 export interface Matter {
@@ -85,7 +84,7 @@ function matterOfPlan(record: PlanRecord, now: number, newFilesOf: NewFilesOf): 
     if (now - at < waitingMs) return [];
     const because = plan.reasons.length === 0 ? '' : `, because ${plan.reasons[0]}`;
     const sentence = `a plan is pending approval: ${purpose}${because}`;
-    const risks = recordedRisks(plan);
+    const { risks } = plan;
     const what = risks.length > mostRisks ? `all its ${risks.length} risks` : 'it';
     const remedy = `See ${what} with: mortar plan show ${id}. Then: mortar plan approve ${id}, or mortar plan cancel ${id}.`;
     const news: News = {

@@ -5,10 +5,7 @@ import type { Risk } from '../../../shared/model/plan/risk.ts';
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { effectsIn } from '../hazards/assess.ts';
-import { hazardTable } from '../hazards/hazard-table.ts';
 import { portRisks } from '../reach/port-gate.ts';
-import { movesFiles } from './check-move.ts';
 import { findStakes } from './find-stakes.ts';
 import { harmTable } from './harm-table.ts';
 import { assessSteps } from './step-hazards.ts';
@@ -37,19 +34,10 @@ function risksOfKind<K extends StepKind>(
 }
 
 /** The risks that `plan`, which has not started, has now. Only its placement knew whether the heal fits, so that risk is kept. */
-export function currentRisks({ steps, risks = [] }: Plan, cluster: Cluster, state: State): Risk[] {
+export function currentRisks({ steps, risks }: Plan, cluster: Cluster, state: State): Risk[] {
   return [...risks.filter(({ code }) => code === 'heal-fills-disk'), ...findRisks(steps, cluster, state)];
 }
 
 export function withCurrentRisks<P extends Plan>(plan: P, cluster: Cluster, state: State): P {
   return { ...plan, risks: currentRisks(plan, cluster, state) };
 }
-
-/** The risks when `plan` was written or approved. Older versions recorded none, but their moves have the same. */
-export function recordedRisks({ steps, risks }: Plan): Risk[] {
-  return risks ?? (steps.some(movesFiles) ? [...risksOfEveryMove] : []);
-}
-
-const risksOfEveryMove: readonly Risk[] = effectsIn(hazardTable, 'warn', ['move']).flatMap(
-  ({ effect: { code, detect } }) => (typeof detect === 'string' ? { code, sentence: detect } : []),
-);

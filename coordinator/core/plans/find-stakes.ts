@@ -4,7 +4,6 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
 import type { Loss, Stake } from '../../../shared/model/plan/stake.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
-import { unrequestedLosses } from '../../../shared/model/plan/unrequested-losses.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
@@ -26,12 +25,7 @@ export interface StakeChange {
 
 /** In what `stakes` are worse than those that `plan` has shown. */
 export function differencesFrom(plan: Plan, stakes: readonly Stake[]): StakeChange[] {
-  // The releases before recorded only risks.
-  if (plan.stakes === undefined)
-    return unrequestedLosses(plan.goal.kind, stakes)
-      .filter((loss) => !plan.risks?.some(({ code }) => code === loss.code))
-      .map((loss) => ({ sentence: loss.sentence, loss }));
-  const shown = bySubject(plan.stakes);
+  const shown = bySubject(plan.stakes ?? []);
   return [...bySubject(stakes).values()].flatMap((stake) => compare(stake, shown.get(stake.subject)));
 }
 

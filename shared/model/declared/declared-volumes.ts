@@ -1,6 +1,6 @@
 // Volumes in cluster.toml: their type, size and options. PURE.
 import { type Static, Type } from 'typebox';
-import { parseByteCount, parseBytes } from '../../lib/bytes.ts';
+import { parseByteCount } from '../../lib/bytes.ts';
 import { MortarError } from '../../lib/errors.ts';
 import { firstProblems } from '../../lib/input-limits.ts';
 import { normalizeAddress } from '../../lib/ip-address.ts';
@@ -86,12 +86,9 @@ export function typeOf({ type }: DeclaredVolume): VolumeType {
   return found;
 }
 
-/**
- * Returns the declared size in bytes. Null if only the number of subvolumes is declared. Earlier versions accepted any number without a unit,
- * as bytes.
- */
+/** Returns the declared size in bytes. Null if only the number of subvolumes is declared. */
 export function sizeOf({ size }: DeclaredVolume): number | null {
-  return size === undefined ? null : parseBytes(/^\s*[\d.]+\s*$/.test(size) ? `${size}B` : size);
+  return size === undefined ? null : parseByteCount(size);
 }
 
 /** Returns the problems of the declared volumes, each with its JSON pointer. `names` are the declared hosts. */

@@ -49,7 +49,7 @@ const LosingCopy = Type.Object({
   /** What the operator has seen. Null for a directory, whose names a heal can still merge, and for a mark without a file. */
   shown: Nullable(Type.Object({ sizeBytes: Type.Number(), modifiedAt: Type.Number() })),
   loses: WayToLose,
-  /** Plans of earlier versions have none of the following. */
+  /** For a copy that loses its content or its name. */
   kept: Type.Optional(KeptCopy),
   /** What leaves the volume with a directory. */
   tree: Type.Optional(Tree),
@@ -62,7 +62,7 @@ const forVolume = { server: ServerName, volume: VolumeName, volumeId: VolumeId }
 const onBrick = {
   ...forVolume,
   path: AbsolutePath,
-  /** Counts the bricks of the volume from 0. Missing in plans of earlier versions. */
+  /** Counts the bricks of the volume from 0. An agent refuses a step without it, which only ended plans have. */
   position: Type.Optional(Type.Integer({ minimum: 0 })),
   copies: Type.Array(LosingCopy, { minItems: 1, maxItems: mostEntriesPerPlan }),
 };
@@ -86,7 +86,6 @@ export const HealEntries = Type.Object({
   kind: Type.Literal('heal-entries'),
   ...forVolume,
   paths: Type.Array(EntryPath, { maxItems: mostEntriesPerPlan }),
-  /** Older agents ignore it. */
   chosen: Type.Optional(Type.Array(ChosenFile, { maxItems: mostEntriesPerPlan })),
 });
 

@@ -69,9 +69,9 @@ export const Plan = Type.Object({
   steps: Type.Array(Step, { minItems: 1, maxItems: mostSteps }),
   /** The trigger, the size and the choice, one sentence each. */
   reasons: Type.Array(Type.String()),
-  /** The harm that the plan can do. Not part of the hash. Missing in plans of older versions. */
-  risks: Type.Optional(Type.Array(Risk)),
-  /** What its steps destroy, as shown when it was written. Missing without such steps, and in plans of older versions. */
+  /** The harm that the plan can do. Not part of the hash. */
+  risks: Type.Array(Risk),
+  /** What its steps destroy, as shown when it was written. Missing if it has shown nothing. */
   stakes: Type.Optional(Type.Array(Stake)),
   /** All slots in a preview. A stored plan has the chosen ones and the first hundred others. */
   candidates: Type.Array(Candidate),

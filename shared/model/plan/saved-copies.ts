@@ -37,8 +37,11 @@ export interface SavedShards {
   readonly archives: readonly { readonly index: number; readonly archive: string }[];
 }
 
-/** The JSON file beside an archive. Earlier versions wrote only the required fields. */
+export const noteFormat = 2;
+
+/** The JSON file beside an archive. */
 export interface SavedNote {
+  readonly format: number;
   /** On the brick. */
   readonly path: string;
   readonly owner: string;
@@ -46,14 +49,14 @@ export interface SavedNote {
   readonly modified: string;
   /** In hexadecimal digits. */
   readonly attributes: Readonly<Record<string, string>>;
-  readonly savedAt?: string;
+  readonly savedAt: string;
   /** Null if it has no name. */
-  readonly volumePath?: string | null;
-  readonly type?: 'file' | 'directory' | 'symlink' | 'special';
+  readonly volumePath: string | null;
+  readonly type: 'file' | 'directory' | 'symlink' | 'special';
   /** As clients see it. For a directory, the bytes in its archive. */
-  readonly sizeBytes?: number;
+  readonly sizeBytes: number;
   /** `nothing`: a link file, or the copy of an arbiter. `attributes` and `shard-list` have no archive. */
-  readonly holds?: 'content' | 'first-shard' | 'shard' | 'shard-list' | 'fragment' | 'attributes' | 'nothing';
+  readonly holds: 'content' | 'first-shard' | 'shard' | 'shard-list' | 'fragment' | 'attributes' | 'nothing';
   readonly group?: SavedGroup;
   readonly shards?: SavedShards;
 }

@@ -1,8 +1,7 @@
 // The IDs of NFS exports. Clients keep file handles that contain them, so the ID of a share never changes, and no other share has it.
-import { sortedByText } from '../../lib/compare-text.ts';
 import { sha256Hex } from '../../lib/hash.ts';
 import { memoize } from '../../lib/memoize.ts';
-import { firstExportId, lastExportId, type Share, type ShareName } from './share.ts';
+import { firstExportId, lastExportId, type Share } from './share.ts';
 
 type Identified = Pick<Share, 'name' | 'exportId'>;
 
@@ -16,28 +15,9 @@ export const exportIdOf = memoize(
 
 /** `share` with the next free ID if one of `others` has its own. */
 export function withFreeId<T extends Identified>(share: T, others: readonly Identified[]): T {
-  return identify(share, new Set(others.map((other) => exportIdOf(other))));
-}
-
-function identify<T extends Identified>(share: T, taken: ReadonlySet<number>): T {
+  const taken = new Set(others.map((other) => exportIdOf(other)));
   let exportId = exportIdOf(share);
   if (!taken.has(exportId)) return share;
   while (taken.has(exportId)) exportId = exportId === lastExportId ? firstExportId : exportId + 1;
   return { ...share, exportId };
-}
-
-/**
- * The shares with the IDs that they have had so far. Earlier versions did not store them: in the order of their names, each exported share
- * had the next free ID.
- */
-export function withKnownIds<T extends Identified & Pick<Share, 'nfs'>>(shares: readonly T[]): T[] {
-  const taken = new Set<number>();
-  const known = new Map<ShareName, T>();
-  const byName = sortedByText(shares, ({ name }) => name);
-  for (const share of [...byName.filter(({ nfs }) => nfs), ...byName.filter(({ nfs }) => !nfs)]) {
-    const identified = identify(share, taken);
-    taken.add(exportIdOf(identified));
-    known.set(share.name, identified);
-  }
-  return shares.map((share) => known.get(share.name) ?? share);
 }

@@ -25,7 +25,7 @@ const codesOf = ({ risks }: Pick<Plan, 'risks'>) => risks?.map(({ code }) => cod
 const above = (approval: string) => new RegExp(`Risks:\\n  - .*chmod.*\\n(  .*\\n)+\\n?${approval}`);
 
 const plan = preview().plan!;
-const { risks: _, ...older } = { ...plan, reasons: ['as an older version wrote it'] };
+const older = { ...plan, risks: [], reasons: ['as it was written'] };
 const holding = (stored: Plan) => ({
   ...quiet,
   rest: { plans: new Map([[plan.id, proposePlan(stored, 'ann')]]) },
@@ -48,7 +48,7 @@ test('a preview has them apart from its reasons', async () => {
   expect((await mortar('rebalance', 'vol1', '--layout-only')).stdout).not.toContain('Risks');
 });
 
-test('a proposal of an older version gets them, and keeps its texts and its hash', async () => {
+test('a proposal that was stored without them gets them, and keeps its texts and its hash', async () => {
   const { mortar, json } = await serve(buildState(uneven, holding(older)));
   expect((await json('plans')).items).toMatchObject([
     { reasons: older.reasons, hash: plan.hash, risks: plan.risks },
@@ -81,7 +81,6 @@ test('a volume names each disk that its proposal formats', async () => {
 
 test.each<[string, Plan, RegExp]>([
   ['has them', plan, /\nRisk: .*chmod.*\n(Risk: .*\n){5}Remedy: See it/],
-  ['has those of an older plan', older, /\n(Risk: .*\n){4}Remedy: See it/],
   [
     'says if there are more',
     { ...plan, risks: Array(12).fill(plan.risks?.[0]) },

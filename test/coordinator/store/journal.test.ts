@@ -12,7 +12,7 @@ let journal: Journal;
 
 beforeEach(() => {
   database = new Database(':memory:');
-  for (const sql of intentsMigrations) database.exec(sql);
+  database.exec(intentsMigrations.filter((each) => typeof each === 'string').join(''));
   journal = journalIn(database);
 });
 

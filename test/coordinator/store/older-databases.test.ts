@@ -7,10 +7,7 @@ import { intentsMigrations } from '../../../coordinator/store/migrations.ts';
 import { openDatabase } from '../../../coordinator/store/open-database.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
 import { version } from '../../../shared/lib/version.ts';
-import { exportIdOf } from '../../../shared/model/share/export-ids.ts';
-import type { Share, ShareName } from '../../../shared/model/share/share.ts';
 import { generateSigningKeys } from '../../../shared/protocol/signing.ts';
-import { photos } from '../../support/clusters/shared-volume.ts';
 import { inStateDirectory, planId, policy, recordingLog, sampleOrder, volume } from './samples.ts';
 
 test('an intents.db from before policies said where bricks may go opens with all that it has', () => {
@@ -29,30 +26,6 @@ test('an intents.db from before policies said where bricks may go opens with all
     expect(outbox).toEqual([sampleOrder(3, 1)]);
     expect(store.takeEpoch(0)).toBe(8);
     store.close();
-  });
-});
-
-test('shares that were stored without the IDs of their exports keep them when another share is deleted', () => {
-  inStateDirectory((directory) => {
-    const { log } = recordingLog();
-    const changes = { deleted: [], adopted: [], changedAt: 0 };
-    // The names have the same hash.
-    const stored = ['team-19', 'team-319'].map((name) => ({ ...photos, name: name as ShareName, nfs: true }));
-    const save = (shares: Share[]) => {
-      const store = openStore({ directory, log });
-      store.save({ sharing: { shares, changes } });
-      store.close();
-    };
-    const load = () => {
-      const store = openStore({ directory, log });
-      const { shares } = store.load().sharing;
-      store.close();
-      return shares;
-    };
-    save(stored);
-    expect(load().map(exportIdOf)).toEqual([64_014, 64_015]);
-    save(load().slice(1));
-    expect(load().map(exportIdOf)).toEqual([64_015]);
   });
 });
 

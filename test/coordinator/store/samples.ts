@@ -36,6 +36,7 @@ export function samplePlan(number: number, status: PlanStatus): PlanRecord {
         },
       ],
       reasons: ['the fullest subvolume has 10% free'],
+      risks: [],
       candidates: [],
       before: space,
       after: { ...space, subvolumes: 2, bricks: 2 },

@@ -53,12 +53,12 @@ describeWithAttributes('a losing copy', () => {
       'getfattr -e hex -n trusted.afr.vol1-client-5 "./$odd" | grep -o "0x.*"',
       '0x000000000000000400000000',
     ],
-    ['a name', rival, name, 'ls; ls .glusterfs/00/00', gfidOf(1)],
+    ['a name', rival, { ...name, kept }, 'ls; ls .glusterfs/00/00', gfidOf(1)],
     ['remains', `${file}; rm "./$odd"`, remains, 'find . -type f', ''],
     [
       'a directory',
       'mkdir d; adopt d 2; echo mine >d/a; adopt d/a 3 2; ln -s ../../outside d/out; kept d 9',
-      { ...name, path: 'd', shown: null },
+      { ...name, path: 'd', shown: null, kept: { ...kept, sizeBytes: null } },
       'ls; cat ../outside/secret',
       'confidential',
     ],
@@ -97,11 +97,11 @@ describeWithAttributes('a losing copy', () => {
 
   test.each<[string, string, LosingCopy]>([
     ['is gone', file, { ...name, kept }],
-    ['is gone, in a plan of an earlier version', file, name],
-    ['is the same file, in a plan of an earlier version', twin, name],
+    ['is gone', file, { ...name, kept }],
+    ['is the same file', twin, { ...name, kept }],
     ['is another file', `${file}; kept "$odd" 8`, { ...name, kept }],
     ['was emptied', rival + partnerDoes(': >"./$odd"'), { ...name, kept }],
-    ['has lost its content', file, content],
+    ['has lost its content', file, { ...content, kept: keptTwin }],
     [
       'has given way',
       twin + partnerDoes('setfattr -x trusted.afr.vol1-client-0 "./$odd"'),
@@ -145,6 +145,13 @@ describeWithAttributes('a losing copy', () => {
       expect(await run('discard-copies')).toMatchObject({ kind });
       expect(sh('find ../saved -name "*.witness" | wc -l')).toBe(kind === 'done' ? '0' : '1');
     });
+  });
+
+  test('stays if the step names no copy that is to be kept', async () => {
+    const { run, sh } = brickWith(rival, name);
+    const before = sh(everything);
+    expect(await run('discard-copies')).toMatchObject({ kind: 'refused' });
+    expect(sh(everything)).toBe(before);
   });
 
   test('keeps its content while a brick has it open', async () => {

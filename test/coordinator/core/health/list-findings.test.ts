@@ -83,8 +83,3 @@ test('what follows from two causes goes on to count while one of them does', () 
     'critical subvolume-down: ',
   );
 });
-
-test('a stored mute of one name on the loopback covers the finding for all names', () => {
-  const finding = makeFinding('name-on-loopback', 'servers', 'gluster1 is on the loopback');
-  expect(told([finding], [muteOf('gluster1', 90_000, 'name-on-loopback')])[0]).toContain('(muted)');
-});

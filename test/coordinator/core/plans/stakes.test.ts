@@ -132,14 +132,11 @@ describe('a replacement', () => {
     expect(replacements(pool)).toHaveLength(orders);
   });
 
-  test.each([
-    [[], 0],
-    [[{ code: 'unhealed-data-lost', sentence: 'as released' } as const], 1],
-  ])('of an earlier release with the risks %j gets %i orders', (risks, orders) => {
-    const { stakes: _, ...plan } = planWith({});
-    const pool = running({ ...plan, risks }, 'ann');
+  test('that has shown no stakes accepts no loss, whatever its risks', () => {
+    const { stakes: _, ...plan } = planWith(lastHad(7));
+    const pool = running(plan, 'ann');
     run(pool, 3, lastHad(7));
-    expect(replacements(pool)).toHaveLength(orders);
+    expect(replacements(pool)).toEqual([]);
   });
 
   test('waits with a doubt about the other bricks, and ends only if that lasts', () => {

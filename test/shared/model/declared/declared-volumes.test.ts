@@ -19,9 +19,7 @@ test('a good one has no problems, and says its type and size', () => {
   expect(volumeProblems([good], names)).toEqual([]);
   expect(typeOf(good).replicaCount).toBe(3);
   expect(sizeOf(good)).toBe(1024 ** 4);
-  // Stored by earlier versions.
-  expect(sizeOf({ ...good, size: '4096' })).toBe(4096);
-  expect(sizeOf({ ...good, size: '1.5' })).toBe(2);
+  expect(sizeOf({ ...good, size: '2097152' })).toBe(2 * 1024 ** 2);
 });
 
 test.each<[string, DeclaredVolume[], string, RegExp]>([

@@ -1,6 +1,6 @@
 // The IDs of NFS exports stay the same, whatever happens to other shares.
 import { expect, test } from 'vitest';
-import { exportIdOf, withFreeId, withKnownIds } from '../../../../shared/model/share/export-ids.ts';
+import { exportIdOf, withFreeId } from '../../../../shared/model/share/export-ids.ts';
 import { lastExportId, type ShareName } from '../../../../shared/model/share/share.ts';
 
 const named = (name: string, nfs = true) => ({ name: name as ShareName, nfs });
@@ -17,7 +17,6 @@ test('a thousand shares have different IDs, and none changes when others are cre
   }
   expect(new Set(ids.values()).size).toBe(1_000);
   expect(Math.max(...ids.values())).toBeLessThanOrEqual(lastExportId);
-  expect(withKnownIds(shares)).toEqual(shares);
   expect(new Map(shares.map((share) => [share.name, exportIdOf(share)]))).toEqual(ids);
 });
 
@@ -29,10 +28,4 @@ test('a new share does not take the ID of an existing one that sorts after it', 
 test('the next ID after the last one is the first', () => {
   const last = { ...named('a'), exportId: lastExportId };
   expect(exportIdOf(withFreeId({ ...named('b'), exportId: lastExportId }, [last]))).toBe(20_000);
-});
-
-test('shares that were stored without IDs keep those that gateways use', () => {
-  const local = { ...first, nfs: false };
-  expect(withKnownIds([second, first]).map(exportIdOf)).toEqual([64_015, 64_014]);
-  expect(withKnownIds([second, local]).map(exportIdOf)).toEqual([64_014, 64_015]);
 });
