@@ -1,13 +1,17 @@
 // The etcd of this host. It has its own ports and data directory, so the service of Debian's package can run beside it.
+
 import { lookup } from 'node:dns/promises';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { hostInUrl } from '../../shared/lib/ip-address.ts';
+import { writeFileDurably } from '../../shared/runtime/files.ts';
+import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
 import type { CoordinatorConfig } from '../config.ts';
-import { type CoordinatorPlace, groupDirectory, type MemberFile } from '../store/group.ts';
-import type { EtcdAccess } from './etcd-client.ts';
-import { flagsOf, readEtcdVersion } from './etcd-version.ts';
+import { type CoordinatorPlace, groupDirectory } from '../store/group.ts';
+import { connectEtcd, type EtcdAccess } from './etcd-client.ts';
+import { flagsOf, readEtcdVersion, writeUpgradeCheck } from './etcd-version.ts';
 import { runGroupProgram } from './group-programs.ts';
-import { type MutualTls, tlsFilesIn } from './own-member.ts';
+import { type MemberCredentials, type MutualTls, tlsFilesIn } from './own-member.ts';
 
 const tuning = {
   // A member that returns from a partition does not cause an election.
@@ -33,17 +37,17 @@ export function etcdAccess(config: CoordinatorConfig, tls: MutualTls): EtcdAcces
   return { url: clientUrl(config), ...tls };
 }
 
-export async function runEtcd(
-  config: CoordinatorConfig,
-  { identity, self, others }: MemberFile,
-): Promise<void> {
+export async function runEtcd(config: CoordinatorConfig, member: MemberCredentials): Promise<void> {
+  const { identity, self, others } = member;
   const { ca, cert, key } = tlsFilesIn(config.state_directory);
   // etcd listens on no name, and takes 0.0.0.0 for both families.
   const { address } = await lookup(config.nats.host);
   const tls = { 'trusted-ca-file': ca, 'cert-file': cert, 'key-file': key, 'client-cert-auth': true };
+  const data = join(groupDirectory(config.state_directory), 'etcd');
+  await recordRunningVersion(data, etcdAccess(config, member.tls));
   const options = {
     name: self.name,
-    'data-dir': join(groupDirectory(config.state_directory), 'etcd'),
+    'data-dir': data,
     'listen-client-urls': clientUrl(config),
     'advertise-client-urls': clientUrl(config),
     'listen-peer-urls': etcdPeerUrl({ ...self, host: address }),
@@ -60,5 +64,14 @@ export async function runEtcd(
     ...logging,
   };
   const args = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
-  await runGroupProgram(config.state_directory, 'etcd', [config.group.etcd_binary, ...args]);
+  const check = await writeUpgradeCheck(groupDirectory(config.state_directory));
+  await runGroupProgram(config.state_directory, 'etcd', [...check, config.group.etcd_binary, ...args]);
+}
+
+/** Migrates group/ of Mortar 0.3.0, which has no record of the version. The etcd that it has started still runs. */
+async function recordRunningVersion(data: string, access: EtcdAccess): Promise<void> {
+  if (!existsSync(data) || existsSync(`${data}.version`)) return;
+  const status = await connectEtcd(access)<{ version: string }>('maintenance/status', {}).catch(() => null);
+  if (status !== null)
+    await writeFileDurably(systemFilesystem, `${data}.version`, status.version, { mode: 0o600 });
 }

@@ -1,6 +1,10 @@
 // The versions of etcd that a group can use, and their flags.
-import { access, constants } from 'node:fs/promises';
+
+import { access, constants, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
+import { unlessMissing, writeFileDurably } from '../../shared/runtime/files.ts';
+import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../shared/runtime/run-command.ts';
 import type { CoordinatorConfig } from '../config.ts';
 
@@ -19,6 +23,34 @@ const usableRange = '3.4.23 to 3.6, except 3.5.0 to 3.5.5';
 
 export function isUsable({ major, minor, patch }: EtcdVersion): boolean {
   return major === 3 && patch >= (firstPatches[minor] ?? Number.POSITIVE_INFINITY);
+}
+
+/**
+ * etcd 3.6 reads its members from a store that versions before 3.5.26 leave outdated: promoted standbys are learners again, and the group
+ * fails (github.com/etcd-io/etcd/issues/19557 and 20793). A script checks this, because systemd starts a new etcd without the coordinator.
+ */
+const upgradeCheck = `# Written by mortar-coordinator; changes are lost. Runs etcd, and records its version beside this file.
+version=$("$1" --version | sed -n 's/^etcd Version: //p')
+record=\${0%/*}/etcd.version
+last=$(cat "$record" 2>/dev/null)
+case $version in '' | 3.[0-5].*) ;; *)
+  case $last in 3.4.* | 3.5.? | 3.5.1? | 3.5.2[0-5])
+    echo "etcd $version is not started, because it would break a group that has last run $last." \\
+      "Install $last again, and restart mortar-coordinator. Then run 3.5.26 or a later 3.5 on every host first," \\
+      "or remove the standbys and add them again after the upgrade." >&2
+    exit 1
+  esac
+esac
+[ "\${version:-$last}" = "$last" ] || { echo "$version" >"$record.new" && sync "$record.new" && mv "$record.new" "$record"; }
+exec "$@"
+`;
+
+/** Writes that check into `directory`, and returns the words to put before the command of etcd. */
+export async function writeUpgradeCheck(directory: string): Promise<string[]> {
+  const path = join(directory, 'check-etcd.sh');
+  if ((await unlessMissing(readFile(path, 'utf8'))) !== upgradeCheck)
+    await writeFileDurably(systemFilesystem, path, upgradeCheck, { mode: 0o600 });
+  return ['sh', path];
 }
 
 /** The flags that depend on the version. The next series still accepts them, so etcd can be upgraded beside a running coordinator. */

@@ -37,12 +37,14 @@ export function whyNotAdded(
     return `${name} at ${host} and the others cannot reach each other: check nats.host and join.address in coordinator.toml`;
   if (candidate.version !== version)
     return `${name} has Mortar ${candidate.version}, but the leader has ${version}: install the same version`;
+  // A group that has run 3.5 may not be fit for 3.6 (etcd-version.ts).
+  const fitting = etcdSeries === 4 ? [4, 5] : [etcdSeries];
   if (
     candidate.etcdSeries !== undefined &&
     etcdSeries !== undefined &&
-    ![0, 1].includes(candidate.etcdSeries - etcdSeries)
+    !fitting.includes(candidate.etcdSeries)
   )
-    return `${name} has etcd 3.${candidate.etcdSeries}, but the leader has 3.${etcdSeries}: install that series or the next`;
+    return `${name} has etcd 3.${candidate.etcdSeries}, but the leader has 3.${etcdSeries}: install that series`;
   const differing = differingSettings(settings, candidate.settings).filter(
     (each) => !candidate.open?.includes(each),
   );

@@ -51,6 +51,18 @@ test.each([
   ).toContain(expected);
 });
 
+test('a host needs the series of etcd that the leader has, or 3.5 beside 3.4', () => {
+  const allowedBy = (leader: number) =>
+    [4, 5, 6].filter(
+      (etcdSeries) =>
+        whyNotAdded(
+          { place: member('z'), version, settings, etcdSeries },
+          { ...groupOf('AB'), etcdSeries: leader },
+        ) === null,
+    );
+  expect([4, 5, 6].map(allowedBy)).toEqual([[4, 5], [5], [6]]);
+});
+
 test.each([
   ['AB', 'member', 'now'],
   ['Ab', 'member', 'b is offline'],

@@ -1,5 +1,7 @@
 // Real coordinators with the etcd of three releases of Debian, and with a quota that a test can fill.
 import { randomBytes } from 'node:crypto';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { RangeAnswer } from '../../../../coordinator/standby/etcd-client.ts';
 import { entryKey, keyRange, keys, put, valuesIn } from '../../../../coordinator/standby/etcd-keys.ts';
@@ -10,7 +12,7 @@ import { mortar, tokenOf, useHosts } from '../../../support/standby/bundled-grou
 import { type GroupHost, leaderOf } from '../../../support/standby/coordinator-group.ts';
 import { findEtcd } from '../../../support/standby/etcd-process.ts';
 
-const { startHost } = useHosts();
+const { directory, startHost } = useHosts();
 const add = async (host: GroupHost, by: GroupHost) => mortar(host, 'coordinator', 'join', await tokenOf(by));
 
 test('an etcd that cannot work is named with the range, before a token is granted or used', async () => {
@@ -27,6 +29,32 @@ test('an etcd that cannot work is named with the range, before a token is grante
     expect(await mortar(host, 'coordinator', 'list')).toContain('single coordinator');
     await host.powerOff();
   }
+});
+
+test('3.6 is not started on the data of an older etcd, even in a group of Mortar 0.3.0, which then continues', async () => {
+  const etcd = join(directory, 'upgraded-etcd');
+  const real = await findEtcd('trixie');
+  const install = (line: string) =>
+    writeFileSync(etcd, `#!/bin/sh\n${line}\nexec ${real} "$@"`, { mode: 0o755 });
+  install('');
+  const [e, f] = await Promise.all([startHost('e', { etcd: real }), startHost('f', { etcd })]);
+  await add(f, e);
+  await e.until('a change', () => mortar(e, 'token', 'create', 'before'));
+
+  rmSync(join(f.stateDirectory, 'group/etcd.version'));
+  install('[ "$1" != --version ] || exec echo etcd Version: 3.6.4');
+  await expect(add(await startHost('g', { etcd }), e)).rejects.toThrow(
+    'g has etcd 3.6, but the leader has 3.5',
+  );
+  f.process().kill('SIGKILL');
+  const log = () => readFileSync(join(directory, 'f/etcd.log'), 'utf8');
+  await e.until('the refusal', async () => /3\.6\.4 is not started.*Install 3\.5\.\d+ again/.test(log()));
+
+  install('');
+  f.process().kill('SIGKILL');
+  await e.until('a change', () => mortar(e, 'token', 'create', 'after'));
+  expect((await e.get('/v1/tokens')).items.map(({ name }: Answer) => name)).toEqual(['after', 'before']);
+  await Promise.all([e.powerOff(), f.powerOff()]);
 });
 
 test('a full etcd is named while Mortar cannot shrink it, and then the group recovers with every change', async () => {
