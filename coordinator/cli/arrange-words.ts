@@ -4,7 +4,10 @@ import { didYouMean, nearest } from '../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { commandAt, nounOf } from './command-at.ts';
 
-/** Returns `args` with the options before the command moved behind its arguments (`mortar --json status`). Options of `program` itself stay. */
+/**
+ * Returns `args` with the options before the command moved behind its arguments (`mortar --json status`), and the plural before a verb as
+ * the singular (`mortar plans approve ID`). Options of `program` itself stay.
+ */
 export function arrangeWords(program: Command, args: readonly string[]): readonly string[] {
   let at = 0;
   while (args[at]?.startsWith('-') === true) {
@@ -16,10 +19,10 @@ export function arrangeWords(program: Command, args: readonly string[]): readonl
   if (name === undefined) return args;
   const end = rest.includes('--') ? rest.indexOf('--') : rest.length;
   const noun = nounOf(program, name);
-  const isPlace = takesPlace(
-    noun === undefined ? commandAt(program, [name]) : commandAt(noun, rest.slice(0, 1)),
-  );
-  return [name, ...rest.toSpliced(end, 0, ...options).flatMap((word) => (isPlace ? splitPlace(word) : word))];
+  const words = rest.toSpliced(end, 0, ...options);
+  const verb = noun && commandAt(noun, words.slice(0, 1));
+  const isPlace = takesPlace(noun === undefined ? commandAt(program, [name]) : verb);
+  return [noun && verb ? noun.name() : name, ...words.flatMap((word) => (isPlace ? splitPlace(word) : word))];
 }
 
 /** Whether the command has the arguments SERVER and MOUNT. */

@@ -12,7 +12,7 @@ export interface Candidate {
 }
 
 /** Options that name the coordinator, whose names are offered. */
-export const connecting = ['--url', '--fingerprint', '--context'];
+const connecting = ['--url', '--fingerprint', '--context'];
 
 /** The values of options that are not checked here, because a newer coordinator may have more. */
 const wordsOf: Readonly<Record<string, readonly string[]>> = { event: journalEvents, status: planStatuses };

@@ -4,7 +4,6 @@ import { MortarError } from '../../shared/lib/errors.ts';
 import { arrangeWords, refuseUnknownCommand } from './arrange-words.ts';
 import { type Ask, completeLine } from './complete-line.ts';
 import { runAsCheck } from './nagios.ts';
-import { chooseNameOrVerb, readVerb } from './name-or-verb.ts';
 import { createProgram } from './program.ts';
 import { printable } from './table.ts';
 import type { Terminal } from './terminal.ts';
@@ -20,9 +19,7 @@ async function run(args: readonly string[], terminal: Terminal): Promise<void> {
     const program = createProgram(terminal, args[0]);
     // Only for the scripts of `mortar completion`, so it is no command.
     if (args[0] === 'complete' && args[1] !== undefined) return await complete(program, args[1], terminal);
-    const arranged = arrangeWords(program, args);
-    const choice = chooseNameOrVerb(program, arranged, askOn(terminal));
-    const words = choice === null ? readVerb(program, arranged) : await choice;
+    const words = arrangeWords(program, args);
     refuseUnknownCommand(program, words);
     await program.parseAsync(words, { from: 'user' });
   } catch (error) {

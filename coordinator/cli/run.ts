@@ -154,13 +154,7 @@ export async function openRun(
           throw new MortarError('not-found', `the list has no ${name}${place}${didYouMean(name, known)}`);
       }
       if (output === 'name') return writeExact(writeNames(list, items));
-      if (output === 'csv') {
-        const rankOf = ({ isLastInCsv }: (typeof fields)[number]) =>
-          Number(isLastInCsv === true && options.columns === undefined);
-        return writeExact(
-          writeCsv({ fields: fields.toSorted((a, b) => rankOf(a) - rankOf(b)) }, items, headers),
-        );
-      }
+      if (output === 'csv') return writeExact(writeCsv({ fields }, items, headers));
       const exact = serialise({ ...answer, items });
       if (exact !== null) return writeExact(exact);
       const isInDoubt = answer.items.length === 0 && list.needsVolumes === true;

@@ -90,7 +90,7 @@ export function manPage(program: Program): string {
     ]),
     '.SH SHORT SPELLINGS',
     troff(
-      'If a volume or server is named like a verb, the noun and that word alone show it. The short spelling then runs the verb.',
+      'Each of these runs the command below it. To see a volume or server that is named like a verb, use mortar volume show NAME or mortar server show NAME.',
     ),
     ...lines(spellings.map(({ short, long }) => [`${name} ${short}`, `${name} ${long}`])),
     ending,

@@ -98,8 +98,3 @@ export const spellings = Object.entries(commandNouns).flatMap(([noun, { verbs }]
 export function replacementOf(short: string): string | undefined {
   return spellings.find((each) => each.short === short && !each.isShortUsual)?.long;
 }
-
-/** Returns `text` with each `mortar` command in its usual spelling. */
-export function respell(text: string): string {
-  return text.replaceAll(/(?<=\bmortar )[a-z][a-z-]*/g, (word) => replacementOf(word) ?? word);
-}

@@ -10,7 +10,7 @@ test.skipIf(missingForBrowser() !== null)('tables, charts and their period', asy
   onTestFinished(() => served.close());
   const browser = await openBrowser();
   onTestFinished(() => browser.close());
-  const { page } = await visit(browser, served, '#/volumes/films?load=hour', {
+  const { page } = await visit(browser, served, '#/volumes/films?tab=performance', {
     width: 1400,
     scheme: 'light',
   });

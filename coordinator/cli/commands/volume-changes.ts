@@ -67,7 +67,7 @@ function indexIn(text: string): number {
   if (/^[1-9][0-9]{0,5}$/.test(text)) return Number(text) - 1;
   throw new MortarError(
     'bad-input',
-    `invalid subvolume "${text}": expected its number; see 'mortar volumes VOLUME'`,
+    `invalid subvolume "${text}": expected its number; see 'mortar volume show VOLUME'`,
   );
 }
 

@@ -47,7 +47,7 @@ export const volumeList: List<VolumeSummary> = {
       words: [...volumeKinds, 'created', 'stopped'],
       value: kindOf,
     },
-    { ...usageField('USED', freePercentOf), isLastInCsv: true },
+    usageField('USED', freePercentOf),
     {
       ...usageField<VolumeSummary>('MOST USED SUBVOLUME', ({ fullest }) => fullest?.freePercent ?? null),
       key: 'fullest-subvolume',
@@ -78,7 +78,6 @@ export const volumeList: List<VolumeSummary> = {
       title: 'PROVED EQUAL',
       kind: 'time',
       canDrop: true,
-      isLastInCsv: true,
       value: ({ scrub }) => scrub?.proved.metadataAt ?? null,
       text: describeProved,
     },
@@ -98,7 +97,7 @@ export function renderExpansions(volumes: readonly VolumeSummary[]): string {
   const all = volumes.flatMap(({ lastExpansion }) => lastExpansion ?? []).sort((a, b) => b.at - a.at);
   const lines = all.slice(0, mostExpansions).map(({ sentence }) => `${printable(sentence)}\n`);
   const rest = all.length - lines.length;
-  return `${lines.join('')}${rest > 0 ? `${counted(rest, 'other volume')} grew earlier: mortar volumes NAME\n` : ''}`;
+  return `${lines.join('')}${rest > 0 ? `${counted(rest, 'other volume')} grew earlier: mortar volume show NAME\n` : ''}`;
 }
 
 function freePercentOf({ space }: VolumeSummary): number | null {

@@ -10,8 +10,6 @@ export interface Field<Item> extends Omit<Column, 'align'> {
   readonly key?: string;
   /** On a terminal, the column is left out if all items have this value. */
   readonly usual?: string;
-  /** Whether CSV has the column last, so that older ones keep their places. */
-  readonly isLastInCsv?: true;
   /** The exact value: for sorting, filters and programs. */
   readonly value: (item: Item) => Value;
   /** The kind of a number; without it the value is text. */

@@ -1,6 +1,5 @@
 // The buttons and links for the actions of a finding, PURE.
 
-import { respell } from '../../../shared/model/command-nouns.ts';
 import type { FindingAction } from '../../../shared/model/findings/action.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import type { BodyOf, PlanningPath } from '../../api/contract.ts';
@@ -71,7 +70,7 @@ export function repairsOf({ actions = [] }: Finding): Repairs {
 
 /** Whether a button or link does the same as the command at the end of the remedy. */
 export function isCommandOffered({ command, actions = [] }: Finding): boolean {
-  return actions.some((action) => respell(action.command) === command?.text && offerFor(action) !== null);
+  return actions.some((action) => action.command === command?.text && offerFor(action) !== null);
 }
 
 /** Null for what is neither a plan nor a screen. */

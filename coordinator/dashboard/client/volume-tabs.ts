@@ -17,7 +17,6 @@ export function linkToTab(volume: string, tab: VolumeTab): string {
   return linkTo('volumes', volume, tab === 'summary' ? {} : { tab });
 }
 
-/** Links of earlier versions have no tab, but may have the period of the load charts. */
-export function tabIn({ tab, load }: Route['filters']): VolumeTab {
-  return volumeTabNames.find((name) => name === tab) ?? (load === undefined ? 'summary' : 'performance');
+export function tabIn({ tab }: Route['filters']): VolumeTab {
+  return volumeTabNames.find((name) => name === tab) ?? 'summary';
 }

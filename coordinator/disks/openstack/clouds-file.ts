@@ -80,7 +80,7 @@ function locate(named: string, cloudsFile: string): string {
 }
 
 async function readTls(settings: CloudSettings, cloudsFile: string): Promise<TlsFiles> {
-  const read = (path: string) => readRelative(path, cloudsFile);
+  const read = (path: string) => readCloudText(locate(path, cloudsFile));
   const { cacert, cert, key } = tlsNames(settings);
   const trust = cacert === null ? {} : { ca: await read(cacert) };
   if (cert === null) return trust;
@@ -91,11 +91,4 @@ async function readTls(settings: CloudSettings, cloudsFile: string): Promise<Tls
     throw settings.refuse('cert and key must be a certificate and its key in PEM, without a passphrase');
   }
   return { ...trust, ...pair };
-}
-
-/** Falls back to the working directory, where openstacksdk and earlier releases look. The error is that of the path beside `cloudsFile`. */
-function readRelative(path: string, cloudsFile: string): Promise<string> {
-  return readCloudText(locate(path, cloudsFile)).catch((error: unknown) =>
-    readCloudText(resolve(path)).catch(() => Promise.reject(error)),
-  );
 }

@@ -17,33 +17,33 @@ const fields = {
 interface ActionRule {
   /** Each gets the value of the placeholder with the same name. */
   readonly fields: readonly (keyof typeof fields)[];
-  /** In its released spelling, which every version of `mortar` runs. A remedy names it, in the usual spelling, if and only if it has the action. */
+  /** A remedy names it if and only if it has the action. */
   readonly command: string;
 }
 
 export const actionRules = {
   repair: { fields: ['code', 'subject'], command: 'mortar repair CODE SUBJECT' },
-  grow: { fields: ['volume'], command: 'mortar grow VOLUME' },
-  rebalance: { fields: ['volume'], command: 'mortar rebalance VOLUME' },
-  'fix-layout': { fields: ['volume'], command: 'mortar rebalance VOLUME --layout-only' },
-  'replace-brick': { fields: ['volume', 'brick'], command: 'mortar replace-brick VOLUME BRICK' },
-  'geo-replicate': { fields: ['volume', 'target'], command: 'mortar geo-replicate VOLUME TARGET' },
-  retire: { fields: ['server'], command: 'mortar retire SERVER' },
+  grow: { fields: ['volume'], command: 'mortar volume grow VOLUME' },
+  rebalance: { fields: ['volume'], command: 'mortar volume rebalance VOLUME' },
+  'fix-layout': { fields: ['volume'], command: 'mortar volume rebalance VOLUME --layout-only' },
+  'replace-brick': { fields: ['volume', 'brick'], command: 'mortar volume replace-brick VOLUME BRICK' },
+  'geo-replicate': { fields: ['volume', 'target'], command: 'mortar volume geo-replicate VOLUME TARGET' },
+  retire: { fields: ['server'], command: 'mortar server retire SERVER' },
   'add-disks': { fields: ['disks'], command: 'mortar disk add DISKS' },
-  'remove-disk': { fields: ['server', 'mount'], command: 'mortar remove-disk SERVER MOUNT' },
+  'remove-disk': { fields: ['server', 'mount'], command: 'mortar disk remove SERVER MOUNT' },
   'show-plan': { fields: ['plan'], command: 'mortar plan show PLAN' },
   'approve-plan': { fields: ['plan'], command: 'mortar plan approve PLAN' },
   'resume-plan': { fields: ['plan'], command: 'mortar plan resume PLAN' },
   'cancel-plan': { fields: ['plan'], command: 'mortar plan cancel PLAN' },
   'edit-policy': { fields: ['volume'], command: 'mortar policy VOLUME' },
-  'show-volume': { fields: ['volume'], command: 'mortar volumes VOLUME' },
-  'show-heals': { fields: ['volume'], command: 'mortar heals VOLUME' },
+  'show-volume': { fields: ['volume'], command: 'mortar volume show VOLUME' },
+  'show-heals': { fields: ['volume'], command: 'mortar volume heals VOLUME' },
   'show-server': { fields: ['server'], command: 'mortar servers SERVER' },
   'show-disks': { fields: [], command: 'mortar disks' },
-  'show-configuration': { fields: ['server'], command: 'mortar config SERVER' },
+  'show-configuration': { fields: ['server'], command: 'mortar server config SERVER' },
   'show-differences': { fields: [], command: 'mortar diff' },
   'apply-declaration': { fields: [], command: 'mortar apply -f cluster.toml' },
-  'show-mesh': { fields: [], command: 'mortar mesh' },
+  'show-mesh': { fields: [], command: 'mortar server mesh' },
   'create-join-token': { fields: [], command: 'mortar join-token create' },
 } as const satisfies Record<string, ActionRule>;
 

@@ -3,10 +3,9 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { arrangeWords, refuseUnknownCommand } from '../../../coordinator/cli/arrange-words.ts';
-import { readVerb } from '../../../coordinator/cli/name-or-verb.ts';
 import { createProgram } from '../../../coordinator/cli/program.ts';
 import { ownTerminal } from '../../../coordinator/cli/terminal.ts';
-import { respell } from '../../../shared/model/command-nouns.ts';
+import { respell } from '../../support/tidy/respell.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const pages = globSync(['README.md', 'packaging/documentation/guide/*.md'], { cwd: root });
@@ -39,7 +38,7 @@ function whyRefused(args: readonly string[]): string | null {
     throw accepted;
   });
   try {
-    const words = readVerb(program, arrangeWords(program, args));
+    const words = arrangeWords(program, args);
     refuseUnknownCommand(program, words);
     program.parse(words, { from: 'user' });
     return 'it has no action';
@@ -60,8 +59,8 @@ test.each(pages)('%s spells commands as noun and verb', (path) => {
 });
 
 test('hints and remedies spell commands as noun and verb', () => {
-  // These have released texts that programs read: the marks in written files, and the field `command` of an action.
-  const released = /privileged\/(configuration\/hosts-block|nfs\/\w+-config)|findings\/action/;
+  // These have the marks by which Mortar finds its part of a file.
+  const released = /privileged\/(configuration\/hosts-block|nfs\/\w+-config)/;
   const sources = globSync('{agent,coordinator,shared}/**/*.{ts,tsx}', { cwd: root });
   const lines = sources
     .filter((path) => !released.test(path))

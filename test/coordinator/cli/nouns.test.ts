@@ -110,7 +110,6 @@ describe.each(spellings)('mortar $long', ({ long, short }) => {
 });
 
 describe('a name that is also a verb', () => {
-  const releasedVerbs = ['list', 'create', 'set', 'start', 'stop', 'delete', 'deleted', 'purge'];
   const servers = [...verbsOf('server'), 'help', 'prepare'];
   let named: { served: ServedState; url: string };
   let plain: { served: ServedState; url: string };
@@ -121,26 +120,12 @@ describe('a name that is also a verb', () => {
   afterAll(() => Promise.all([named.served.api.close(), plain.served.api.close()]));
   const nameIn = async (...words: string[]) => JSON.parse((await runMortar(words, named)).stdout).name;
 
-  test.each([...verbsOf('volume'), 'policies'])('the volume %s is still shown', async (name) => {
-    expect(await nameIn('volumes', name, '--json')).toBe(name);
+  test.each([...verbsOf('volume'), 'policies'])('the volume %s is shown by the verb show', async (name) => {
     expect(await nameIn('volume', 'show', name, '--json')).toBe(name);
-    if (releasedVerbs.includes(name)) return;
-    expect(await nameIn('-o', 'json', 'volume', name)).toBe(name);
-    expect(await runMortar(['volume', name], named)).toEqual(await runMortar(['volumes', name], named));
   });
 
-  test.each(servers)('the server %s is still shown', async (name) => {
-    for (const noun of ['server', 'servers']) expect(await nameIn(noun, name, '-ojson')).toBe(name);
-  });
-
-  test('the disks of such a server are still listed', async () => {
-    const listed = await runMortar(['disk', 'list', 'prepare'], named);
-    for (const noun of ['disk', 'disks']) expect(await runMortar([noun, 'prepare'], named)).toEqual(listed);
-  });
-
-  test('the name is looked up on the coordinator that the options name', async () => {
-    const { stdout } = await runMortar(['volume', 'top', '--url', named.url, '--json'], plain);
-    expect(JSON.parse(stdout).name).toBe('top');
+  test.each(servers)('the server %s is shown by the verb show', async (name) => {
+    expect(await nameIn('-ojson', 'server', 'show', name)).toBe(name);
   });
 
   test.each([
@@ -148,7 +133,9 @@ describe('a name that is also a verb', () => {
     ['volumes heals heals', 'heals heals'],
     ['volume policy --explain', 'policy --explain'],
     ['volume list', 'volumes'],
-  ])('mortar %s can only be the verb', async (line, same) => {
+    ['volume top', 'top'],
+    ['servers mesh', 'mesh'],
+  ])('mortar %s is the verb', async (line, same) => {
     expect(await runMortar(line.split(' '), named)).toEqual(await runMortar(same.split(' '), named));
   });
 

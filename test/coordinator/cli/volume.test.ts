@@ -138,17 +138,11 @@ test.each([
     );
 });
 
-test.each([
-  ['start', /^start\b/],
-  ['list --json', /"name": ?"list"/],
-  ['deleted', /^deleted\b/],
-  ['stop stop --dry-run', /stop stop/],
-])('mortar volumes %s finds the volume with the name of a command', async (line, words) => {
-  const [name = '', ...rest] = line.split(' ');
-  const volumes = { [name]: { kind: 'distribute' as const, members: 1, bricks: ['gluster1:b1/data'] } };
+test('mortar volumes stop stop finds the volume with the name of the verb', async () => {
+  const volumes = { stop: { kind: 'distribute' as const, members: 1, bricks: ['gluster1:b1/data'] } };
   const { served, url } = await serveOnPort(buildState({ servers: alikeServers(1, { b1: {} }), volumes }));
   onTestFinished(() => served.api.close());
-  expect((await runMortar(['volumes', name, ...rest], { url })).stdout).toMatch(words);
+  expect((await runMortar(['volumes', 'stop', 'stop', '--dry-run'], { url })).stdout).toMatch(/stop stop/);
 });
 
 test('the disk of a deleted volume is not reported as unused', () => {

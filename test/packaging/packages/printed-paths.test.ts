@@ -60,10 +60,6 @@ describe.skipIf(missingForBuild() !== null)('in the installed packages', () => {
     expect(findBrokenLinks({ texts })).toEqual([]);
   });
 
-  test.each(['left-files', 'permissions', 'quotas'])('%s.md exists, which released agents name', (page) => {
-    expect(texts.has(`${guide}/${page}.md`)).toBe(true);
-  });
-
   test.each([
     `${guide}/none.md`,
     `${guide}/risks.md#none`,

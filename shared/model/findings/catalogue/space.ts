@@ -15,7 +15,7 @@ const unbalanced: Advice = {
 const cancelled: Advice = {
   cause: 'Some subvolumes are fuller than others, and an operator has cancelled the rebalance of the volume.',
   remedy:
-    'Create a new plan to rebalance the volume, then approve it. To see when Mortar plans it without a request: mortar volumes VOLUME.',
+    'Create a new plan to rebalance the volume, then approve it. To see when Mortar plans it without a request: mortar volume show VOLUME.',
   command: 'mortar volume rebalance VOLUME',
   actions: ['rebalance', 'show-volume'],
 };
@@ -98,7 +98,7 @@ const automatic = {
     cause:
       'Clients have filled the volume. Its plan starts after the hold time of the policy, or within minutes.',
     remedy:
-      'No action required. Mortar reports it if the expansion is not possible. To see what it waits for: mortar volumes VOLUME.',
+      'No action required. Mortar reports it if the expansion is not possible. To see what it waits for: mortar volume show VOLUME.',
     actions: ['show-volume'],
   },
   'after-plan': {
@@ -120,7 +120,7 @@ const heldBack: Advice = {
   cause: 'The volume needs space, but GlusterFS could damage files if it was expanded or rebalanced now.',
   remedy:
     'Fix the problem that blocks the expansion. Mortar then starts or proposes the expansion automatically. If it does not, list the remaining problems.',
-  command: 'mortar volumes VOLUME',
+  command: 'mortar volume show VOLUME',
   actions: ['show-volume'],
 };
 
@@ -168,7 +168,7 @@ const casesOfLowSpace: Readonly<Record<string, Advice>> = {
     cause: 'The volume needs space, but new bricks would destroy deleted files that programs still use.',
     remedy:
       'Restart the programs that keep deleted files open: lsof +L1 on the clients lists them. An automatic expansion waits for that, except in an emergency.',
-    command: 'mortar volumes VOLUME',
+    command: 'mortar volume show VOLUME',
     actions: ['show-volume'],
   },
 };
@@ -229,7 +229,7 @@ export const aboutSpace = {
     cause:
       'An expansion leaves existing files where they are. Below cluster.min-free-disk (10% by default), GlusterFS places new files on the other subvolumes.',
     remedy:
-      'No action required. If the files of the subvolume are about to fill it, the finding volume-low-on-space follows. To see all subvolumes: mortar volumes VOLUME.',
+      'No action required. If the files of the subvolume are about to fill it, the finding volume-low-on-space follows. To see all subvolumes: mortar volume show VOLUME.',
     actions: ['show-volume'],
   },
   'space-wasted': { severity: 'info', ...wasted },

@@ -53,7 +53,7 @@ export const aboutSystemDisk = {
       bricks: {
         cause: 'Bricks take more of the root filesystem than anything else.',
         remedy: 'Delete files through a mount, enlarge the disk, or expand and rebalance the volume.',
-        command: 'mortar volumes VOLUME',
+        command: 'mortar volume show VOLUME',
         actions: ['show-volume'],
       },
       inodes: {

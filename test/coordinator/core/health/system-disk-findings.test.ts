@@ -36,7 +36,7 @@ test.each([
 
 test.each([
   [30, 40, /\/var\/log/],
-  [1, 70, /mortar volumes vol1/],
+  [1, 70, /mortar volume show vol1/],
   [1, 5, /largest directories/],
 ])('a full root with %i GiB of logs and %i GiB of bricks has the remedy %s', (logs, bricks, remedy) => {
   const usage = { logBytes: logs * GiB, bricks: { bytes: bricks * GiB, otherBytes: (88 - bricks) * GiB } };

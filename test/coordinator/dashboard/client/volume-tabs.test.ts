@@ -6,7 +6,7 @@ import { linkToTab, tabIn, volumeTabNames } from '../../../../coordinator/dashbo
 test.each([
   ...volumeTabNames.map((tab) => [linkToTab('films', tab), tab]),
   ['#/volumes/films?range=hour', 'summary'],
-  ['#/volumes/films?load=day', 'performance'],
+  ['#/volumes/films?tab=performance&load=day', 'performance'],
   ['#/volumes/films?tab=constructor', 'summary'],
 ])('%s opens the tab %s', (address = '', tab) => {
   expect(tabIn(readRoute(address).filters)).toBe(tab);

@@ -32,10 +32,10 @@ clouds:
     cacert: CACERT
 `;
 
-test('a relative cacert is looked for beside clouds.yaml, then in the working directory', async () => {
+test('a relative cacert is looked for beside clouds.yaml, and nowhere else', async () => {
   const withPath = (path: string) => password.replace('CACERT', path);
   const own = relative('.', import.meta.filename);
-  expect((await read(withPath(own))).tls.ca).toContain('// clouds.yaml as Horizon');
+  await expect(read(withPath(own))).rejects.toThrow('cannot be read');
   expect((await read(withPath('package.json'), { 'package.json': 'beside' })).tls.ca).toBe('beside');
   await expect(read(withPath('missing.pem'))).rejects.toThrow(
     /mortar-clouds-\w+\/missing.pem cannot be read/,

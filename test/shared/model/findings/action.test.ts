@@ -1,9 +1,10 @@
 // The texts and the actions of the whole catalogue say the same.
+
 import { describe, expect, test } from 'vitest';
-import { respell } from '../../../../shared/model/command-nouns.ts';
 import { type ActionKind, actionKinds, actionRules } from '../../../../shared/model/findings/action.ts';
 import type { FindingKind } from '../../../../shared/model/findings/catalogue/finding-kind.ts';
 import { findingCatalogue } from '../../../../shared/model/findings/finding.ts';
+import { respell } from '../../../support/tidy/respell.ts';
 
 const catalogue = Object.entries<FindingKind>(findingCatalogue).flatMap(([code, kind]) => [
   [code, kind] as const,
@@ -17,9 +18,7 @@ const longestFirst = actionKinds.toSorted(
 function kindsNamedIn(text: string): ActionKind[] {
   return text
     .split(/(?=mortar )/)
-    .flatMap(
-      (rest) => longestFirst.find((kind) => rest.startsWith(respell(actionRules[kind].command))) ?? [],
-    );
+    .flatMap((rest) => longestFirst.find((kind) => rest.startsWith(actionRules[kind].command)) ?? []);
 }
 
 describe.each(catalogue)('%s', (_, { remedy, command = '', on, actions = [] }) => {
