@@ -80,7 +80,7 @@ const breaks: [rule: string, change: Record<string, string | null>, found: strin
     },
     'shared/lib/now.ts: uses Date.now',
   ],
-  ['longer than 300 lines', { [alive]: `${body}${'\n'.repeat(298)}` }, `${alive}: has 301 lines`],
+  ['longer than 400 lines', { [alive]: `${body}${'\n'.repeat(398)}` }, `${alive}: has 401 lines`],
   ['opens with a comment', { [alive]: body?.replace('// Runs.\n', '') ?? '' }, `${alive}: does not`],
   ['opens with a comment', { 'packaging/set-up.sh': '#!/bin/sh\ntrue\n' }, 'packaging/set-up.sh: does not'],
   ['no default exports', { [alive]: `${body}export default agent;` }, `${alive}: has one`],

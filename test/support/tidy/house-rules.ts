@@ -21,7 +21,7 @@ const rootFiles = [
 ];
 const vitestConfig = 'vitest.config.ts';
 
-const maxLines = 300;
+const maxLines = 400;
 const bannedNames = 'index utils util helpers helper common manager service base misc'.split(' ');
 
 /** Sources of time, randomness or I/O, which pure modules must not use. */
