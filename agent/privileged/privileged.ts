@@ -58,6 +58,7 @@ import { createInventory } from './root-observers/look-at-inventory.ts';
 import { lookAtThinPools, lookAtVolumeGroups } from './root-observers/look-at-thin-pools.ts';
 import { watchLostDisks } from './root-observers/lost-disks.ts';
 import { createHealIndexReader } from './root-observers/read-heal-index.ts';
+import { createRefusalReader } from './root-observers/refused-hosts.ts';
 import { createRootMeter } from './root-observers/root-usage.ts';
 import { shareLook } from './root-observers/share-look.ts';
 import { createSmartHealth } from './root-observers/smart-health.ts';
@@ -199,6 +200,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       walkOf: walker.told,
       comparer,
       healMarks: createHealMarks(),
+      withRefusals: createRefusalReader(host),
       readHealIndex: createHealIndexReader(host),
       countHeld: createHeldCounter(edges, edges.countInodes),
       countDirectories: createDirectoryCounter(edges.runCommand),

@@ -26,6 +26,11 @@ export function fatalSignalIn(log: string, startedAt: number): number | undefine
   return isOwn && !wasEnding.test(life) ? Number(signal) : undefined;
 }
 
+/** Relative to the directory of logs. */
+export function brickLogFile(path: string): string {
+  return `bricks/${path.slice(1).replaceAll('/', '-')}.log`;
+}
+
 export interface SignalEdges extends ProcessEdges {
   /** /var/log/glusterfs */
   logDirectory?: string;
@@ -56,8 +61,7 @@ export async function withFatalSignals(
 
   const pids: string[] = [];
   for (const { place, seen } of bricks) {
-    const ownLog = `bricks/${place.path.slice(1).replaceAll('/', '-')}.log`;
-    if (seen.isUp === false) pids.push(await inspect(brickPidFile(place), ownLog));
+    if (seen.isUp === false) pids.push(await inspect(brickPidFile(place), brickLogFile(place.path)));
     else
       pids.push(
         seen.isHealDaemonDown ? await inspect(healDaemonPidFile(place.volume), 'glustershd.log') : '',

@@ -44,6 +44,7 @@ export interface BrickEdges
     Pick<HostEdges, 'oneAtATime' | 'readMounts' | 'runCommand'> {
   /** Entries of the heal indices at earlier looks. */
   healMarks: HealMarks;
+  withRefusals?(bricks: readonly Brick[]): Promise<Brick[]>;
   /** The current result of the slow walk of a brick; null before it has started. */
   walkOf(brick: { volumeId: string; path: string }): BrickWalk | null;
 }
@@ -78,7 +79,9 @@ export async function lookAtBricks(edges: BrickEdges): Promise<Brick[]> {
     return { place: { ...brick, volume: name }, seen: await lookAtBrick(volume, brick, known, edges) };
   });
   const marked = await answered(edges, 'the logs of ended processes', () => withFatalSignals(looks, edges));
-  return (marked?.value ?? looks.map(({ seen }) => seen)).filter((brick) => validBrick.Check(brick));
+  const seen = marked?.value ?? looks.map((look) => look.seen);
+  const refusing = await answered(edges, 'the logs of bricks', async () => edges.withRefusals?.(seen));
+  return (refusing?.value ?? seen).filter((brick) => validBrick.Check(brick));
 }
 
 /** Data that one read gives for several bricks. */

@@ -66,6 +66,17 @@ export const LastKnown = Type.Object({
 });
 export type LastKnown = Static<typeof LastKnown>;
 
+/** The newest of each brick are reported. */
+export const mostRefusals = 16;
+
+/** A host that was not allowed to mount a directory of the volume, and the minute of its last attempt in ms since 1970. */
+export const Refusal = Type.Object({
+  address: Type.String({ maxLength: 45 }),
+  directory: Type.String({ maxLength: 256 }),
+  at: Type.Integer({ minimum: 0 }),
+});
+export type Refusal = Static<typeof Refusal>;
+
 export const Brick = Type.Object({
   volume: VolumeName,
   volumeId: VolumeId,
@@ -134,6 +145,8 @@ export const Brick = Type.Object({
   /** Whether the bit rot detection of GlusterFS has marked files on the brick as corrupt. Missing as above. */
   hasCorruptFiles: Type.Optional(Type.Boolean()),
   corruptFiles: Type.Optional(DamagedFiles),
+  /** Of the last day, newest first. Missing if there are none. */
+  refused: Type.Optional(Type.Array(Refusal, { maxItems: mostRefusals })),
   /** Null if unknown. Missing if there are none, and in reports of older agents. */
   deletedFiles: Type.Optional(Nullable(DeletedFiles)),
   /** The number by which the brick divides its space in `df` (shared-brick-count). Missing if it is 1. */
