@@ -9,6 +9,7 @@ export const slowLabTests = {
   lab: [
     ['lab/clients/aws-clients', 80, 'turn', 'agent/s3/'],
     ['lab/clients/client-mounts', 260, 'turn', 'privileged/mounts/ observe/mounts mount-findings'],
+    ['lab/clients/closed-volumes', 300, 'turn', 'kept-access seen-clients access-repairs change-access refused-hosts'],
     ['lab/clients/gateway-firewall', 150, 'turn', 'configuration/firewall/ gateway-needs keepalived'],
     ['lab/clients/nfs', 380, 'turn', 'nfs gateway-findings'],
     ['lab/clients/s3', 380, 'turn', 'agent/s3/ privileged/s3/ compare-s3 share-key'],

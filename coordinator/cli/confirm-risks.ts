@@ -19,6 +19,7 @@ const clientRisks: readonly RiskCode[] = ['clients-cut-off', 'clients-unknown'];
 
 const askedRisks: readonly RiskCode[] = [
   ...clientRisks,
+  'volume-closed',
   'reserve-raised',
   'snapshot-deleted',
   'snapshots-expired',

@@ -120,7 +120,7 @@ export function decide(state: State, cluster: Cluster, mostTurns?: number): Deci
       adopt(next.record);
       current = {
         ...current,
-        declaration: current.declaration && followSteps(current.declaration, record, next.record),
+        declaration: current.declaration && followSteps(current.declaration, record, next.record, cluster),
       };
       orders.push(...next.orders);
       for (const order of next.orders) known.set(order.id, order);

@@ -1,5 +1,6 @@
 // Accepts a declared cluster. It is compared with the previous one, refused if it would remove something without confirmation, saved with
 // its journal entry, and only then acknowledged. Declaring the same cluster again changes nothing.
+
 import { canonicalJson } from '../../shared/lib/canonical-json.ts';
 import { sha256Hex } from '../../shared/lib/hash.ts';
 import {
@@ -14,6 +15,7 @@ import { refusedMounts } from '../core/clients/refused-mounts.ts';
 import type { State } from '../core/cluster/state.ts';
 import { whyTooLarge } from '../core/configuration/compile-bundles.ts';
 import { undeclaredAddresses } from '../core/configuration/undeclared-addresses.ts';
+import { type Consent, whyClosingUnconfirmed } from '../core/declared/close-for-shares.ts';
 import {
   compareDeclarations,
   leftOut,
@@ -67,12 +69,10 @@ export interface DeclarationPreview
   readonly refusals: readonly DeclarationRefusal[];
 }
 
-/** A cluster to declare, and the previously declared names that may be missing from it. */
-interface DeclarationRequest {
+/** A cluster to declare, and the previously declared names that may be missing from it. Without `shown`, the current preview is approved. */
+interface DeclarationRequest extends Consent {
   readonly cluster: DeclaredCluster;
   readonly remove: readonly string[];
-  /** The hash of the preview that the operator has reviewed; if omitted, the current preview is approved. */
-  readonly shown?: string;
   /** For an edit of the stored declaration: the subjects of its pieces. Other pending work is neither shown, approved nor retried. */
   readonly only?: readonly string[];
 }
@@ -145,6 +145,8 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
         const sentence = 'the changes are no longer those of the dry run. Check them again with --dry-run';
         return { ...preview, refusals: [{ pointer: null, sentence }] };
       }
+      const unconfirmed = whyClosingUnconfirmed(live.view(), preview, request);
+      if (unconfirmed !== null) return { ...preview, refusals: [{ pointer: null, sentence: unconfirmed }] };
       const now = clock.now();
       // Declaring again retries pending pieces that failed.
       const isNew =

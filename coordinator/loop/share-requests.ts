@@ -3,6 +3,7 @@
 import type { VolumeName } from '../../shared/model/names.ts';
 import type { Share } from '../../shared/model/share/share.ts';
 import type { Refusal, ShareChange } from '../core/declared/change-shares.ts';
+import { type Consent, whyClosingUnconfirmed } from '../core/declared/close-for-shares.ts';
 import { previewShare, type SharePreview } from '../core/declared/preview-share.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
 import type { RequestEdges } from './request-edges.ts';
@@ -14,16 +15,18 @@ export function createShareRequests({ live, clock, commit }: RequestEdges) {
       const state = live.view();
       return previewShare(state, viewCluster(state, clock.now()), change);
     },
-    /** Creates, changes or deletes a share, unless it is refused. `shown` is the hash of the preview that the operator has reviewed. */
-    changeShare(change: ShareChange, who: string, shown?: string): SharePreview | Refusal {
+    /** Creates, changes or deletes a share, unless it is refused. */
+    changeShare(change: ShareChange, who: string, consent: Consent = {}): SharePreview | Refusal {
       const state = live.view();
       const now = clock.now();
       const changed = previewShare(state, viewCluster(state, now), change);
       if (!changed.ok) return changed;
-      if (shown !== undefined && shown !== changed.hash) {
+      if (consent.shown !== undefined && consent.shown !== changed.hash) {
         const sentence = 'the change or its risks are no longer those of the preview: check them again';
         return { ok: false, code: 'conflict', sentence };
       }
+      const unconfirmed = whyClosingUnconfirmed(state, changed, consent);
+      if (unconfirmed !== null) return { ok: false, code: 'conflict', sentence: unconfirmed };
       const { sharing } = changed;
       const message = `the share ${describe(change)} by ${who}`;
       const volume = volumeOf(change, state.shares);

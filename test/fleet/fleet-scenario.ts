@@ -59,6 +59,12 @@ export function scenarioOf({ servers, disks, blankDisks, diskSizeBytes }: FleetS
         return { server: names[place % servers] as string, disk: `d${Math.floor(place / servers) + 1}` };
       }),
     })),
+    // Closed, like the volumes that Mortar creates.
+    byHand: volumes.flatMap(({ name }) =>
+      ['auth.allow', 'user.mortar-hosts'].map(
+        (option) => `set ${name} ${option} 127.0.0.1,${names.toSorted()}`,
+      ),
+    ),
     glusterVersion: '11.1',
     faults: [],
     faultEveryMs: 0,

@@ -154,6 +154,7 @@ export function createWorld(
       if (hasOtherNames(scenario)) nameAgain(pool);
       for (const volume of scenario.volumes) {
         await gluster(['volume', 'create', volume.name, ...createWords(volume)]);
+        await gluster(['volume', 'set', volume.name, 'user.mortar-hosts', '*']);
         await gluster(['volume', 'start', volume.name]);
         if (volume.reserve !== undefined)
           await gluster(['volume', 'set', volume.name, 'storage.reserve', `${volume.reserve}`]);

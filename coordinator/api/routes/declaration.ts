@@ -26,6 +26,7 @@ import { ExpiryQuery, requireExpiryConfirmed } from '../confirm-expiry.ts';
 import { RefusedError } from '../errors.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
+import { CloseVolume } from '../views/access-view.ts';
 import {
   ClusterFileView,
   DeclarationPreviewView,
@@ -50,6 +51,7 @@ const Body = Strict({
   remove: Removals,
   /** The `hash` of a preview. The request is refused if its result would differ by now. */
   shown: Type.Optional(Type.String({ maxLength: 64, 'x-kind': 'hash' })),
+  closeVolume: CloseVolume,
 });
 
 /** Missing values get their defaults, as in cluster.toml. */

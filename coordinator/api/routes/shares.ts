@@ -8,11 +8,13 @@ import { VolumeName } from '../../../shared/model/names.ts';
 import { Strict } from '../../../shared/model/schema.ts';
 import { mostShareClients, Share, ShareKey, ShareName } from '../../../shared/model/share/share.ts';
 import type { Refusal, ShareChange } from '../../core/declared/change-shares.ts';
+import type { Consent } from '../../core/declared/close-for-shares.ts';
 import type { SharePreview } from '../../core/declared/preview-share.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { RefusedError } from '../errors.ts';
 import { foundBy } from '../known-names.ts';
 import { type Access, type Api, askerOf, routesOf } from '../typed-instance.ts';
+import { CloseVolume } from '../views/access-view.ts';
 import { Page, pageQuery, paginate, passes } from '../views/page.ts';
 import { NewShareKeyView, viewNewKey } from '../views/s3-view.ts';
 import {
@@ -51,6 +53,8 @@ const shown = Type.Optional(
     description: 'The `hash` of a preview. The request is refused if its result would differ by now.',
   }),
 );
+
+const consent = { shown, closeVolume: CloseVolume };
 
 const Creation = Strict({
   volume: Share.properties.volume,
@@ -109,8 +113,8 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
   }
 
   /** Changes a share, or throws why that is refused. */
-  function change(wanted: ShareChange, who: string, hash?: string): Pick<ChangedShareView, 'risks'> {
-    const { risks } = accepted(coordination.changeShare(wanted, who, hash));
+  function change(wanted: ShareChange, who: string, given?: Consent): Pick<ChangedShareView, 'risks'> {
+    const { risks } = accepted(coordination.changeShare(wanted, who, given));
     return risks.length === 0 ? {} : { risks: [...risks] };
   }
 
@@ -144,12 +148,12 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
       operationId: 'createShare',
       role: 'operator',
       summary: 'Create a share. Its `state` is `ready` as soon as clients can mount it',
-      body: Strict({ name: ShareName, ...Creation.properties, shown }),
+      body: Strict({ name: ShareName, ...Creation.properties, ...consent }),
       response: { 201: ChangedShareView },
       preValidation: coordination.renewReports,
       handler(request, reply) {
-        const { name, shown, ...settings } = request.body;
-        const harm = change(creationOf(name, settings), askerOf(request), shown);
+        const { name, shown, closeVolume, ...settings } = request.body;
+        const harm = change(creationOf(name, settings), askerOf(request), { shown, closeVolume });
         void reply.code(201).header('location', `/v1/shares/${name}`);
         return { ...find(name), ...harm };
       },
@@ -188,13 +192,13 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
       summary:
         'Change the size or the clients of a share. `allow` replaces all clients, `addedClients` are allowed in addition',
       params,
-      body: Strict({ ...Change.properties, shown }),
+      body: Strict({ ...Change.properties, ...consent }),
       response: { 200: ChangedShareView },
       preValidation: coordination.renewReports,
       handler(request) {
         const { name } = request.params;
-        const { shown, ...settings } = request.body;
-        const harm = change(changeOf(name, settings), askerOf(request), shown);
+        const { shown, closeVolume, ...settings } = request.body;
+        const harm = change(changeOf(name, settings), askerOf(request), { shown, closeVolume });
         return { ...find(name), ...harm };
       },
     }),
@@ -211,7 +215,7 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
         const share = find(request.params.name);
         return {
           ...share,
-          ...change(deletionOf(share.name, request.body), askerOf(request), request.body.shown),
+          ...change(deletionOf(share.name, request.body), askerOf(request), request.body),
         };
       },
     }),

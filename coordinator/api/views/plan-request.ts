@@ -6,7 +6,6 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import {
   DeclaredVolume,
-  longestValue,
   optionProblems,
   volumeProblems,
 } from '../../../shared/model/declared/declared-volumes.ts';
@@ -14,7 +13,9 @@ import { AbsolutePath, ServerName, VolumeId, type VolumeName } from '../../../sh
 import { BrickName } from '../../../shared/model/plan/goal.ts';
 import { ReplicaTarget } from '../../../shared/model/report/replication.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
+import { AllowedClient, mostAllowedClients } from '../../../shared/model/volume/allowed-clients.ts';
 import { throttles } from '../../../shared/model/volume/throttles.ts';
+import { longestOptionValue } from '../../../shared/model/volume/volume-options.ts';
 import { whyNoSnapshotName } from '../../../shared/model/volume/volume-snapshot.ts';
 import type { PlanRequest } from '../../core/plans/plan-request.ts';
 
@@ -22,10 +23,13 @@ const propose = Type.Optional(Type.Boolean({ description: 'Create the plan, pend
 const confirm = Type.Optional(
   Type.String({ maxLength: 1_000, description: 'The name of the volume again; required with `propose`' }),
 );
-const Options = Type.Record(Type.String(), Type.String({ maxLength: longestValue }), {
+const Options = Type.Record(Type.String(), Type.String({ maxLength: longestOptionValue }), {
   maxProperties: 100,
   description: 'Options of `gluster volume set`, with their values',
 });
+
+const Clients = (description: string) =>
+  Type.Optional(Type.Array(AllowedClient, { maxItems: mostAllowedClients, description }));
 
 export const PlanRequestBody = Strict({
   goal: OneOf(
@@ -38,13 +42,14 @@ export const PlanRequestBody = Strict({
       'create-snapshot',
       'delete-snapshot',
       'change-options',
+      'change-access',
       'start-volume',
       'stop-volume',
       'delete-volume',
     ] as const,
     {
       description:
-        '`replace-brick` requires `brick` and accepts `onto`, the place for the new brick; `shrink` accepts `subvolume`; `rebalance` accepts `layoutOnly` or `throttle`; `geo-replicate` requires `target` and accepts `from`; `create-snapshot` accepts `snapshot`, and `delete-snapshot` requires it; `change-options` requires `options`; `delete-volume` requires `confirm` and the role admin',
+        '`replace-brick` requires `brick` and accepts `onto`, the place for the new brick; `shrink` accepts `subvolume`; `rebalance` accepts `layoutOnly` or `throttle`; `geo-replicate` requires `target` and accepts `from`; `create-snapshot` accepts `snapshot`, and `delete-snapshot` requires it; `change-options` requires `options`; `change-access` requires one of `allow`, `addedClients` and `removedClients`; `delete-volume` requires `confirm` and the role admin',
     },
   ),
   brick: Type.Optional(BrickName),
@@ -60,6 +65,11 @@ export const PlanRequestBody = Strict({
   from: Type.Optional(ServerName),
   snapshot: Type.Optional(Type.String({ maxLength: 255, description: 'Name of the snapshot' })),
   options: Type.Optional(Options),
+  allow: Clients(
+    'All clients of the volume besides its servers and the hosts of its declared mounts; `*` opens it to all hosts',
+  ),
+  addedClients: Clients('Clients to allow in addition'),
+  removedClients: Clients('Clients to remove'),
   confirm,
   propose,
 });
@@ -81,6 +91,17 @@ export function planRequestIn(
         throw new MortarError('bad-input', 'the goal change-options requires options');
       refuseProblems(optionProblems({ name: volume, options }, ''));
       return { kind: goal, volume, options };
+    case 'change-access': {
+      const { allow, addedClients, removedClients, ...others } = fields;
+      refuse(goal, others);
+      const [clients, ...more] = [allow, addedClients, removedClients].filter((each) => each !== undefined);
+      if (clients === undefined || more.length > 0)
+        throw new MortarError(
+          'bad-input',
+          'the goal change-access requires one of allow, addedClients, removedClients',
+        );
+      return { kind: goal, volume, change: allow ? 'only' : addedClients ? 'add' : 'remove', clients };
+    }
     case 'start-volume':
     case 'stop-volume':
     case 'grow':
@@ -129,6 +150,7 @@ export const CreationBody = Strict({
   size: declared.size,
   subvolumes: declared.subvolumes,
   tags: Type.Optional(declared.tags),
+  allow: declared.allow,
   options: Type.Optional(Options),
   propose,
 });
@@ -136,7 +158,8 @@ export const CreationBody = Strict({
 /** Returns the request for a new volume. Throws MortarError('bad-input') if it could not be declared. */
 export function creationIn({ propose: _, ...fields }: Static<typeof CreationBody>): PlanRequest {
   const requested = { tags: [], options: {}, ...(fields.size === undefined && { subvolumes: 1 }), ...fields };
-  refuseProblems(volumeProblems([requested], new Set()));
+  // The preview checks the clients, because it knows the declared names.
+  refuseProblems(volumeProblems([{ ...requested, ...(requested.allow && { allow: [] }) }], new Set()));
   return { kind: 'create-volume', volume: requested.name, requested };
 }
 

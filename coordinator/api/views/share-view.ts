@@ -19,6 +19,7 @@ import { blockedClients } from '../../core/configuration/firewall-allow-list.ts'
 import type { SharePreview } from '../../core/declared/preview-share.ts';
 import { describeFailure, shareFailures } from '../../core/declared/why-shares-wait.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
+import { AccessView, viewAccess } from './access-view.ts';
 import { FullAt, shareFullAt } from './forecast-view.ts';
 import { glusterMount } from './gluster-mount.ts';
 import { HostsLines, hostsLinesOf } from './hosts-lines.ts';
@@ -53,6 +54,8 @@ export const ShareView = Type.Object({
     }),
   ),
   hostsLines: HostsLines,
+  /** Who else reaches its files, through the whole volume. Null while the volume is unknown. */
+  volumeAccess: Nullable(AccessView),
   /** What some clients need to mount it with GlusterFS, although they are allowed. Null if nothing. */
   glusterProblem: Nullable(Type.String()),
   /** Why clients cannot mount it with NFS, although it is to be exported. Null if they can, and for other shares. */
@@ -109,6 +112,7 @@ export function viewShares(snapshot: Snapshot): ShareView[] {
           ? []
           : [glusterMount(real, share.name, filesOfShare(share)), ...(nfs === null ? [] : [nfs])],
       hostsLines: real === undefined ? [] : hostsLinesOf(snapshot, real),
+      volumeAccess: real === undefined ? null : viewAccess(snapshot, real),
       glusterProblem: whyBlocked(snapshot, share),
       nfsProblem: share.nfs ? whyNoNfs(snapshot, share.name) : null,
       nfsRoot: share.nfs ? describeRoot(share) : null,

@@ -18,6 +18,7 @@ import { conditionOf, conditions } from '../../core/health/volume-condition.ts';
 import { currentRisks } from '../../core/plans/find-risks.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
+import { AccessView, RefusedHostView, viewAccess, viewRefusedHosts } from './access-view.ts';
 import { BrickView, countStates, viewBricksOf } from './brick-view.ts';
 import { DirectoryQuotaView, viewDirectoryQuotas } from './directory-quota-view.ts';
 import { ExpansionView, LastExpansionView, viewExpansions, viewLastExpansion } from './expansion-view.ts';
@@ -126,6 +127,9 @@ export const VolumeView = Type.Object({
   clients: Type.Optional(Type.Array(Type.Object({ name: Type.String(), mounts: Type.Array(Type.String()) }))),
   /** False if no brick reports all its connections. */
   areClientsKnown: Type.Optional(Type.Boolean()),
+  access: AccessView,
+  /** Of the last day, newest first. */
+  refusedHosts: Type.Array(RefusedHostView),
   rebalance: Volume.properties.rebalance,
   /** The newest 100, oldest first. Older coordinators do not send them. */
   expansions: Type.Optional(Type.Array(ExpansionView)),
@@ -206,6 +210,8 @@ export function viewVolume(snapshot: Snapshot, cluster: ClusterVolume): VolumeVi
     hasFirewall: snapshot.state.declaration?.cluster.firewall?.manage === true,
     clients: usersOf(snapshot.cluster, cluster),
     areClientsKnown: areClientsKnown(cluster),
+    access: viewAccess(snapshot, cluster),
+    refusedHosts: viewRefusedHosts(snapshot, cluster),
     rebalance: cluster.volume.rebalance,
     expansions: viewExpansions(snapshot.state, cluster),
     replicas: viewReplicas(snapshot, cluster),

@@ -88,7 +88,7 @@ async function apply(run: Run, { file, dryRun, remove, wait, yes }: ApplyOptions
   });
   if (dryRun !== true) {
     // The preview above binds only if the user has confirmed it, because any running plan can outdate it. The API repeats its checks.
-    const wanted = { ...body, shown: await confirmRisks(run, async () => preview) };
+    const wanted = { ...body, shown: await confirmRisks(run, async () => preview), closeVolume: yes };
     const query = yes === true ? expiryQuery(preview.risks) : {};
     const before = wait === true ? await newestFailures(run) : [];
     const applied = await run.client.send('PUT', '/v1/cluster/declared', wanted, query);

@@ -155,10 +155,11 @@ async function request(run: Run, wanted: ShareRequest): Promise<ShareView | null
     return null;
   }
   const shown = await confirmRisks(run, () => look().catch(ignoreInvalid));
+  const consent = { shown, closeVolume: command.opts<{ yes?: true }>().yes };
   const changed = await (create !== undefined
-    ? client.send('POST', '/v1/shares', { name, ...create, shown })
+    ? client.send('POST', '/v1/shares', { name, ...create, ...consent })
     : wanted.delete === undefined
-      ? client.send('PATCH', sharePath(name), { ...wanted.change, shown })
+      ? client.send('PATCH', sharePath(name), { ...wanted.change, ...consent })
       : client.send('DELETE', sharePath(name), { ...wanted.delete, shown }));
   const unseen = shown === undefined ? (changed.risks ?? []) : [];
   // The result says that files are deleted.

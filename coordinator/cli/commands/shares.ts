@@ -64,6 +64,9 @@ export function renderShare(share: ShareView, _width?: number | null, isWide?: b
     `clients: ${allow.join(', ') || `none; to allow one: mortar share allow ${name} ADDRESS`}`,
     ...(share.owner == null ? [] : [`owner at its creation: ${share.owner}`]),
     ...(share.nfsRoot == null ? [] : [share.nfsRoot]),
+    ...(share.volumeAccess === null
+      ? []
+      : [`other access: ${share.volumeAccess.sentence}, with the files of all its shares`]),
     ...(glusterProblem == null ? [] : [glusterProblem]),
     ...(nfsProblem == null ? [] : [`NFS does not work yet: ${nfsProblem}`]),
   ];

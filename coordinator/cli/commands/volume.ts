@@ -1,7 +1,8 @@
-// `mortar volume create|set|start|stop|delete|purge`. Without one of these words, it is `mortar volumes`.
+// `mortar volume create|allow|set|start|stop|delete|purge`. Without one of these words, it is `mortar volumes`.
 
+import { Option } from 'commander';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { readList } from '../../../shared/lib/read-value.ts';
+import { readList, readListOf } from '../../../shared/lib/read-value.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import type { DeletedVolumeView } from '../../api/views/deleted-volume-view.ts';
 import type { PreviewView } from '../../api/views/plan-view.ts';
@@ -18,7 +19,14 @@ interface CreateOptions {
   readonly size?: string;
   readonly subvolumes?: number;
   readonly tags?: string[];
+  readonly allow?: string[];
   readonly option?: readonly string[];
+}
+
+interface AllowOptions {
+  readonly remove?: true;
+  readonly only?: true;
+  readonly all?: true;
 }
 
 const confirmOption = ['--confirm <volume>', 'The name of the volume again, instead of a question'] as const;
@@ -34,15 +42,42 @@ export function addVolumeCommand(program: MortarCommand): void {
     .option('--size <size>', 'Minimum space (default: that of the largest disks)')
     .option('--subvolumes <number>', 'Number of subvolumes (default: as few as possible)', countIn)
     .option('--tags <tags>', 'Only slots with one of these tags', readList)
+    .option('--allow <client...>', 'Hosts that may mount it besides the servers; "*" for all')
     .option('--option <option=value>', 'Option of GlusterFS; repeatable', collect)
     .action(
-      (name: string, { type, size, subvolumes, tags, option = [] }: CreateOptions, command: MortarCommand) =>
+      (
+        name: string,
+        { type, size, subvolumes, tags, allow, option = [] }: CreateOptions,
+        command: MortarCommand,
+      ) =>
         carryOut(
           command,
           '/v1/volumes',
-          { name, type, size, subvolumes, tags, options: optionsIn(option) },
+          {
+            name,
+            type,
+            size,
+            subvolumes,
+            tags,
+            allow: allow && clientsIn(allow),
+            options: optionsIn(option),
+          },
           announce,
         ),
+    );
+
+  add('allow <volume> [clients...]', 'Allow hosts to mount a volume, or remove them')
+    .addOption(new Option('--remove', 'Remove these clients').conflicts(['only', 'all']))
+    .addOption(new Option('--only', 'Replace the list of clients').conflicts('all'))
+    .option('--all', 'Open the volume to all hosts')
+    .option('--yes', yesHelp)
+    .action((volume: string, words: string[], options: AllowOptions, command: MortarCommand) =>
+      carryOut(
+        command,
+        pathOf(volume),
+        { goal: 'change-access', ...accessChangeIn(words, options) },
+        announce,
+      ),
     );
 
   add('set <volume> <option=value...>', 'Set options of a volume')
@@ -105,6 +140,22 @@ function pathOf(name: string): `/v1/volumes/${string}/plans` {
 function countIn(text: string): number {
   if (/^\d{1,6}$/.test(text)) return Number(text);
   throw new MortarError('bad-input', `invalid --subvolumes "${text}": expected a number`);
+}
+
+function clientsIn(words: readonly string[]): string[] {
+  return [...new Set(words.flatMap((text) => readListOf('network', text)))];
+}
+
+function accessChangeIn(words: readonly string[], { remove, only, all }: AllowOptions) {
+  const clients = clientsIn(words);
+  if (all && clients.length > 0) throw new MortarError('bad-input', '--all takes no clients');
+  if (all || only) return { allow: all ? ['*'] : clients };
+  if (clients.length === 0)
+    throw new MortarError(
+      'bad-input',
+      'no clients: name addresses, networks or declared hosts, or add --only or --all',
+    );
+  return remove ? { removedClients: clients } : { addedClients: clients };
 }
 
 /** Also accepts one option and its value as two words, as `gluster volume set` does. */

@@ -174,15 +174,29 @@ function section(title: string, lines: readonly string[]): string {
 }
 
 function renderAccess(volume: VolumeView, isWide: boolean): string {
-  const { mountCommand, hostsLines, hasFirewall, options, clients = [], areClientsKnown } = volume;
-  const allowed = options?.['auth.allow'] ?? '*';
+  const {
+    mountCommand,
+    hostsLines,
+    hasFirewall,
+    access,
+    refusedHosts,
+    clients = [],
+    areClientsKnown,
+  } = volume;
+  const more = access.hosts.includes('*')
+    ? []
+    : [`To admit another host: mortar volume allow ${volume.name} ADDRESS`];
+  const refused = refusedHosts.map(
+    ({ name, address, at, command }) => `${name ?? address} at ${atTime(at)}; to admit it: ${command}`,
+  );
   return [
     mountCommand === undefined ? '' : renderClientSetup(hostsLines, isWide),
     hasFirewall === true
       ? 'Its address must be declared, or in allow under [firewall] in cluster.toml.\n'
       : '',
-    allowed === '*' ? '' : 'Its address must be in the option auth.allow.\n',
     mountCommand === undefined ? '' : unbroken(section('To mount it', [mountCommand])),
+    section('Access', [access.sentence, ...more]),
+    refused.length === 0 ? '' : unbroken(section('Recently refused', refused)),
     section(
       areClientsKnown ? 'Clients' : 'Known clients',
       clients.map(({ name, mounts }) => [name, ...mounts].join('  ')),

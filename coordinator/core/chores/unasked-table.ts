@@ -212,6 +212,14 @@ const rows = {
     stoppedBy: ['freeze', 'maintenance'],
     harmless: 'Asks before clients lose access or space',
   },
+  'keep-access': {
+    by: 'plan',
+    what: 'Update `auth.allow`',
+    when: 'A server or a declared mount comes or goes',
+    rests: { failed: dayMs },
+    stoppedBy: ['freeze', 'maintenance'],
+    harmless: 'A host leaves the list only after it has unmounted',
+  },
 
   'keep-configuration': {
     by: 'agent',

@@ -22,7 +22,7 @@ export function withPeerNames(cluster: Cluster, volume: ClusterVolume, value: st
   return missing.length === 0 ? value : joinAllowLists([value, missing.join(',')]);
 }
 
-const peerNamesAmong = memoize((members: readonly ReportingMember[]): readonly string[] => {
+export const peerNamesAmong = memoize((members: readonly ReportingMember[]): readonly string[] => {
   const names = new Set<string>();
   for (const { gluster } of members) {
     for (const { hostNames, writtenAs } of gluster.peers) {

@@ -20,11 +20,9 @@ export function refusedMounts(declared: DeclaredCluster, cluster: Cluster): Plac
       const client = clients.get(name);
       const option = client === undefined ? null : refusingOption(options, client, cluster, known);
       if (client === undefined || option === null) return [];
-      const isKey = option === allowOption && declared.volumes[index]?.allow !== undefined;
-      const fix =
-        option === allowOption ? `add ${isKey ? name : storageAddressOf(client)} to` : 'remove it from';
+      const fix = option === allowOption ? `add ${storageAddressOf(client)} to` : 'remove it from';
       return {
-        pointer: `/volumes/${index}${pointerOf(isKey ? ['allow'] : ['options', option])}`,
+        pointer: `/volumes/${index}${pointerOf(['options', option])}`,
         sentence: `${name} (${storageAddressOf(client)}) is shut out of ${volume}, but is declared to mount it on ${at}: ${fix} this list, or remove the mount`,
       };
     });

@@ -7,16 +7,16 @@ import { allowOption, joinAllowLists, readAllowList, withPeerNames, writeAllowLi
 
 /**
  * The value of auth.allow with exactly the clients of `shares` for their directories, and none for those of `deleted`. Who may mount the
- * whole volume does not change: without a value, these are all hosts. Null if that is the current value.
+ * whole volume is taken from `base`. Null if that is the current value.
  */
 export function accessToSet(
   cluster: Cluster,
   volume: ClusterVolume,
   shares: readonly Share[],
   deleted: readonly Pick<Share, 'name'>[],
+  base = presentIn(volume),
 ): string | null {
-  const before = presentIn(volume);
-  const directories = readAllowList(before);
+  const directories = readAllowList(base);
   const wanted = new Map(
     shares
       .filter(({ allow }) => allow.length > 0)
@@ -29,7 +29,7 @@ export function accessToSet(
   // Existing directories keep their place, so another order of the shares is no difference.
   for (const [directory, clients] of wanted) directories.set(directory, clients);
   const after = write(cluster, volume, directories);
-  return after === before ? null : after;
+  return after === presentIn(volume) ? null : after;
 }
 
 /** `planned` for the shares, and everything else as it is now, because it may have changed since the plan was written. */

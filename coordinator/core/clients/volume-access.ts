@@ -1,12 +1,15 @@
 // Who may mount a directory of a volume, as its bricks decide by auth.allow and auth.reject. A plain list applies to every directory. A list
 // with directories applies only to exactly those, so its entry for `/` admits no client to any other directory.
+
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { isWithinNetwork, networkAround, parseNetwork } from '../../../shared/lib/ip-network.ts';
 import { type DeclaredCluster, machinesOf } from '../../../shared/model/declared/declared-cluster.ts';
 import { hostsEntriesOf } from '../../../shared/model/declared/storage-network.ts';
+import { isOptionOn, type Volume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { resolvedNames } from '../pool/resolved-names.ts';
 import { allowOption, readAllowList } from './allow-list.ts';
+import { hostsAmong } from './client-connections.ts';
 
 export const rejectOption = 'auth.reject';
 
@@ -26,6 +29,17 @@ export function accessOf(options: Readonly<Record<string, string>>): Access {
     directories: readAllowList(value),
   });
   return { allow: read(options[allowOption] || '*'), reject: read(options[rejectOption] ?? '') };
+}
+
+/** Whether this value of auth.allow lets any host mount the whole volume. `!web` admits all but one. */
+export function admitsAll(value: string | undefined): boolean {
+  const entries = readAllowList(value ?? '*').get('/') ?? new Set<string>();
+  return entries.values().some((entry) => /^([.*]+$|!)|\/0$/.test(entry.trim()));
+}
+
+/** Whether any host can mount the volume. With TLS, bricks demand a certificate. */
+export function isOpen(volume: Volume): boolean {
+  return admitsAll(volume.options[allowOption]) && !isOptionOn(volume, 'server.ssl', false);
 }
 
 export function entriesFor({ isPlain, directories }: HostList, directory: string): ReadonlySet<string> {
@@ -83,9 +97,10 @@ export function isInNetwork(network: string, address: string): boolean {
 /** The addresses of each host name. */
 export type KnownNames = ReadonlyMap<string, readonly string[]>;
 
-/** The names that are declared, or that the servers resolve. */
+/** The names that are declared, that the servers resolve, or that have an agent. */
 export function knownNames(declared: DeclaredCluster | undefined, cluster: Cluster): KnownNames {
   const known = new Map<string, readonly string[]>([['localhost', []]]);
+  for (const { name, addresses } of hostsAmong(cluster.servers)) known.set(name, addresses);
   for (const [name, answers] of resolvedNames(cluster).distinct)
     known.set(
       name,

@@ -24,5 +24,5 @@ export function whyUnsafeForObjects(
     .flatMap(([, hosts]) => [...hosts].filter((host) => !known.has(host)));
   if (others.length === 0) return null;
   const who = others.includes('*') ? 'all hosts' : listed(others);
-  return `${who} can mount the whole volume ${volume}, so they could read the keys of S3 clients and run programs on the gateway. To let only the servers mount the whole volume, set allow = [] for it in cluster.toml, and apply the file. Clients can still mount their shares`;
+  return `${who} can mount the whole volume ${volume}, so they could read the keys of S3 clients and run programs on the gateway. To let only the servers mount the whole volume, remove its declared mounts on clients, and run: mortar volume allow ${volume} --only. Clients can still mount their shares`;
 }

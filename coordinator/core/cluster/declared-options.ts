@@ -1,18 +1,13 @@
-// The options of a declared volume: those of its table, sharding if its type requires it, and the list of allowed clients as one value. The
-// servers themselves are always allowed, by address and by name (allow-list.ts), because glusterd, the self-heal daemons and quota mount
-// volumes too.
+// The options of a declared volume: those of its table, sharding if its type requires it, and the hosts that may mount it as one value.
 
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
-import {
-  type DeclaredCluster,
-  machinesOf,
-  namesOf,
-} from '../../../shared/model/declared/declared-cluster.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import { type DeclaredVolume, typeOf } from '../../../shared/model/declared/declared-volumes.ts';
-import { declaredAddressesOf } from '../../../shared/model/declared/storage-network.ts';
 import { whyNeverSet } from '../../../shared/model/volume/unsettable-options.ts';
 import { storedValue } from '../../../shared/model/volume/volume-options.ts';
+import { entriesOfClients, entriesOfServers, mountHostsOf } from './declared-access.ts';
+import type { State } from './state.ts';
 
 export interface WantedOption {
   readonly option: string;
@@ -29,22 +24,37 @@ export function declaredOptions(cluster: DeclaredCluster, volume: DeclaredVolume
 const optionsOf = memoize((volume: DeclaredVolume, cluster: DeclaredCluster): readonly WantedOption[] => {
   const options = new Map(Object.entries(volume.options));
   if (typeOf(volume).isSharded && !options.has('features.shard')) options.set('features.shard', 'on');
-  if (volume.allow !== undefined) options.set('auth.allow', authAllow(cluster, volume.allow));
+  if (volume.allow !== undefined) options.set('auth.allow', authAllow(cluster, volume.name, volume.allow));
   return sortedByText(options, ([option]) => option)
     .filter(([option, value]) => whyNeverSet(volume.name, option, value) === null)
     .map(([option, value]) => ({ option, value: storedValue(option, value) }));
 });
 
-function authAllow(cluster: DeclaredCluster, allow: readonly string[]): string {
-  const addresses = new Map<string, string[]>(
-    machinesOf(cluster).flatMap((machine) =>
-      namesOf(machine).map((name) => [name, declaredAddressesOf(machine)]),
-    ),
-  );
-  const servers = cluster.servers.flatMap((server) => [...declaredAddressesOf(server), ...namesOf(server)]);
-  const others = allow.flatMap((each) => addresses.get(each) ?? each);
-  return [...new Set([...servers, ...others])].sort(compareText).join(',');
+function authAllow(cluster: DeclaredCluster, volume: string, allow: readonly string[]): string {
+  const others = entriesOfClients(cluster, [...mountHostsOf(cluster, volume), ...allow]);
+  return [...new Set([...entriesOfServers(cluster.servers), ...others])].sort(compareText).join(',');
 }
+
+/** The clients that the declaration names for `volume`, in the form of auth.allow; undefined if it leaves them alone. */
+export function declaredClients(
+  cluster: DeclaredCluster,
+  { allow, options }: DeclaredVolume,
+): string | undefined {
+  return allow === undefined ? options['auth.allow'] : entriesOfClients(cluster, allow).join(',');
+}
+
+/** The declared volume of that name. */
+export function declaredVolume(
+  { declaration }: Pick<State, 'declaration'>,
+  name: string,
+): DeclaredVolume | undefined {
+  return declaration === null ? undefined : byName(declaration.cluster.volumes).get(name);
+}
+
+const byName = memoize(
+  (volumes: readonly DeclaredVolume[]) =>
+    new Map<string, DeclaredVolume>(volumes.map((each) => [each.name, each])),
+);
 
 /** The options that the declaration gives the volume of that name; none if it is not declared. */
 export function asDeclared(

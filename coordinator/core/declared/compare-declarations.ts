@@ -126,7 +126,7 @@ function partsOf(before: DeclaredVolume, after: DeclaredVolume): string[] {
 /** An empty list shuts out all clients, and a missing one changes nothing. */
 function compareAllow(old?: readonly string[], now?: readonly string[]): string[] {
   if (old?.join() === now?.join()) return [];
-  if (now === undefined) return ['allow is no longer declared, and auth.allow keeps its value'];
+  if (now === undefined) return ['allow is no longer declared, and the volume keeps its clients'];
   const words = (allow: readonly string[]): string => allow.join() || 'only the servers';
   return [`allow ${old === undefined ? 'undeclared' : words(old)} becomes ${words(now)}`];
 }

@@ -30,6 +30,7 @@ export interface RealDifference {
 
 const codes: ReadonlySet<FindingCode> = new Set([
   'address-not-own',
+  'allow-list-behind',
   'configuration-drift',
   'configuration-refused',
   'firewall-reverted',

@@ -1,5 +1,6 @@
 // The shares that a declaration sets. Like policies, they are stored in one place only: applying a declaration creates and changes them, and
 // does not keep them in the declaration. Shares that are not in the file are left alone.
+
 import { formatExactBytes, formatSizes } from '../../../shared/lib/bytes.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import { isSameJson } from '../../../shared/lib/same-json.ts';
@@ -12,6 +13,7 @@ import type { ShareIntents } from '../../../shared/model/share/share-intents.ts'
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { changeShares } from './change-shares.ts';
+import { closeForShares } from './close-for-shares.ts';
 import type { DeclarationChange } from './declaration-change.ts';
 
 export interface DeclaredSharing {
@@ -77,7 +79,10 @@ export function declaredShares(
         : `the share ${name}: ${changedSettings(...shown(known, { ...known, ...share })).join(', ')}`;
     changes.push({ kind: known === undefined ? 'add' : 'change', subject: name, sentence: what });
   }
-  return { ...(after !== undefined && { sharing: after }), changes, problems };
+  const sharing = after && closeForShares(state, cluster, after, true);
+  if (typeof sharing === 'string')
+    return { changes, problems: [...problems, { pointer: '/shares', sentence: sharing }] };
+  return { ...(sharing && { sharing }), changes, problems };
 }
 
 /** Why the share cannot have the ID that is declared for its export; null if it can. */

@@ -3,6 +3,8 @@
 
 import { pointerOf } from '../../../shared/lib/json-pointer.ts';
 import type { Declaration } from '../../../shared/model/declared/declared-cluster.ts';
+import { ownHostsOption } from '../../../shared/model/volume/unsettable-options.ts';
+import { allowOption } from '../clients/allow-list.ts';
 import { type Cluster, volumesNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { compareVolume } from '../goals/compare-volume.ts';
@@ -55,11 +57,15 @@ function volumeWork(state: State, cluster: Cluster, { cluster: whole }: Declarat
       return [piece(sentence, { kind: 'create-volume', volume: name })];
     }
     if (others.length > 0) return [piece(`more than one pool has a volume ${name}`)];
-    const { options, needsStart, told, refused } = compareVolume(whole, declared, cluster, real);
-    const parts = options.map(({ option, value }) => {
-      const now = real.volume.options[option];
-      return `${option} of ${name} is ${now ?? 'not set'}, and declared as ${value}`;
-    });
+    const { options, needsStart, told, refused } = compareVolume({ state, cluster, volume: real }, declared);
+    // The record follows the list.
+    const hasList = options.some(({ option }) => option === allowOption);
+    const parts = options
+      .filter(({ option }) => !hasList || option !== ownHostsOption)
+      .map(({ option, value }) => {
+        const now = real.volume.options[option];
+        return `${option} of ${name} is ${now ?? 'not set'}, and declared as ${value}`;
+      });
     if (needsStart) parts.push(`${name} was created but never started`);
     return [
       ...(parts.length === 0 ? [] : [piece(parts.join('; '), { kind: 'set-options', volume: name })]),

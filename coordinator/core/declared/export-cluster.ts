@@ -45,7 +45,10 @@ export function exportCluster(declared: DeclaredCluster | null, cluster: Cluster
     servers.push(withSlots.server);
     leftOutSlots.push(...withSlots.omissions);
   }
-  const { volumes, omissions: leftOutVolumes } = exportVolumes(declared?.volumes ?? [], cluster);
+  const { volumes, omissions: leftOutVolumes } = exportVolumes(
+    { declaration: declared && { cluster: declared, changedAt: 0 } },
+    cluster,
+  );
   const exported: DeclaredCluster = {
     servers: sortedByText(servers, ({ name }) => name),
     clients: sortedByText(clients, ({ name }) => name),

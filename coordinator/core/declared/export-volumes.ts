@@ -2,17 +2,19 @@
 // subvolumes and the options that were set manually.
 
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import {
-  type DeclaredVolume,
-  longestValue,
-  mostSubvolumes,
-} from '../../../shared/model/declared/declared-volumes.ts';
+import { type DeclaredVolume, mostSubvolumes } from '../../../shared/model/declared/declared-volumes.ts';
 import { longestNewName } from '../../../shared/model/names.ts';
 import { changelogOption, hasOwnChangelog } from '../../../shared/model/volume/changelog.ts';
 import { whyNeverSet } from '../../../shared/model/volume/unsettable-options.ts';
-import { isVolumeOption, whyNoValue } from '../../../shared/model/volume/volume-options.ts';
+import {
+  isVolumeOption,
+  longestOptionValue,
+  whyNoValue,
+} from '../../../shared/model/volume/volume-options.ts';
 import { describeVolumeType, parseVolumeType } from '../../../shared/model/volume/volume-type.ts';
 import { allowOption } from '../clients/allow-list.ts';
+import { withNamedClients } from '../clients/describe-access.ts';
+import { type AccessSituation, declaredIn, isListKept, isOpenOnPurpose } from '../clients/kept-access.ts';
 import { withoutShareAccess } from '../clients/share-access.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
@@ -28,9 +30,10 @@ const ownOptions: ReadonlySet<string> = new Set([
 
 /** The declared and the other volumes of `cluster`, sorted by name, and a sentence for each that is left out. */
 export function exportVolumes(
-  known: DeclaredVolume[],
+  state: AccessSituation['state'],
   cluster: Cluster,
 ): { volumes: DeclaredVolume[]; omissions: string[] } {
+  const known = declaredIn(state).volumes;
   const names = new Set<string>(known.map(({ name }) => name));
   const volumes = [...known];
   const omissions: string[] = [];
@@ -38,7 +41,7 @@ export function exportVolumes(
     const { name } = real.volume;
     if (names.has(name)) continue;
     const why = whyNotDeclared(real, cluster);
-    if (why === null) volumes.push(declarationOf(real));
+    if (why === null) volumes.push(withAccess(declarationOf(real), { state, cluster, volume: real }));
     else omissions.push(`the volume ${name} is left out: ${why}`);
   }
   return { volumes: sortedByText(volumes, ({ name }) => name), omissions };
@@ -53,6 +56,14 @@ function whyNotDeclared({ volume, subvolumes }: ClusterVolume, { volumes }: Clus
   return why ?? (subvolumes.length === 0 ? 'it is not known which of its bricks belong together' : null);
 }
 
+/** A list that Mortar keeps is exported without its own hosts. A volume that was opened by hand is not declared as open. */
+function withAccess(declared: DeclaredVolume, situation: AccessSituation): DeclaredVolume {
+  if (!isListKept(situation)) return declared;
+  const { allow, ...exported } = withNamedClients(declared, situation);
+  const isWanted = !allow?.includes('*') || isOpenOnPurpose(situation.volume.volume.options);
+  return { ...exported, ...(allow && isWanted && { allow }) };
+}
+
 function declarationOf({ volume, subvolumes }: ClusterVolume): DeclaredVolume {
   const options = Object.entries(volume.options)
     // Shares are declared on their own.
@@ -62,7 +73,7 @@ function declarationOf({ volume, subvolumes }: ClusterVolume): DeclaredVolume {
         !ownOptions.has(option) &&
         !(option === changelogOption && hasOwnChangelog(volume)) &&
         isVolumeOption(option) &&
-        value.length <= longestValue &&
+        value.length <= longestOptionValue &&
         (whyNoValue(value) ?? whyNeverSet(volume.name, option, value)) === null,
     );
   return {

@@ -1,11 +1,16 @@
 // Keeps the declaration in step with the plans that operators request for volumes. It changes when a step is done, and is saved together
 // with that step. So it never gets a value that GlusterFS has refused. Its time stays, because no other work is approved again.
+
 import type { Declaration } from '../../../shared/model/declared/declared-cluster.ts';
 import type { DeclaredVolume } from '../../../shared/model/declared/declared-volumes.ts';
-import type { Goal } from '../../../shared/model/plan/goal.ts';
-import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import { type Goal, volumeOf } from '../../../shared/model/plan/goal.ts';
+import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
+import { ownHostsOption } from '../../../shared/model/volume/unsettable-options.ts';
 import { allowOption } from '../clients/allow-list.ts';
+import { withNamedClients } from '../clients/describe-access.ts';
+import { optionsSetBy, setsAccess, withOptions } from '../clients/kept-access.ts';
+import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { requestedBy } from '../goals/plan-creation.ts';
 
 /** `declaration` after the steps that a plan has finished between two of its records. The same object if they do not concern it. */
@@ -13,28 +18,56 @@ export function followSteps(
   declaration: Declaration,
   before: PlanRecord,
   { plan, steps }: PlanRecord,
+  cluster: Cluster,
 ): Declaration {
   return plan.steps
     .filter((_, index) => steps[index]?.status === 'done' && before.steps[index]?.status !== 'done')
-    .reduce((current, step) => followStep(current, plan.goal, step), declaration);
+    .reduce((current, step) => followStep(current, plan, step, cluster), declaration);
 }
 
-function followStep(declaration: Declaration, goal: Goal, step: Step): Declaration {
-  if (!('volume' in goal)) return declaration;
+function followStep(declaration: Declaration, plan: Plan, step: Step, real: Cluster): Declaration {
+  const { goal } = plan;
+  const subject = volumeOf(goal);
   const { cluster, consents } = declaration;
-  const old = cluster.volumes.find(({ name }) => name === goal.volume);
-  const changed = old === undefined ? createdBy(goal, step) : changedBy(old, goal, step);
+  const old = cluster.volumes.find(({ name }) => name === subject);
+  const changed =
+    old === undefined
+      ? createdBy(goal, step)
+      : (withClients(old, plan, step, declaration, real) ?? changedBy(old, goal, step));
   if (changed === old) return declaration;
   const at = old === undefined ? cluster.volumes.length : cluster.volumes.indexOf(old);
   return {
     ...declaration,
     cluster: { ...cluster, volumes: cluster.volumes.toSpliced(at, 1, ...(changed ? [changed] : [])) },
-    ...(consents && !changed && { consents: consents.filter(({ subject }) => subject !== goal.volume) }),
+    ...(consents && !changed && { consents: consents.filter((each) => each.subject !== subject) }),
   };
 }
 
 function createdBy(goal: Goal, step: Step): DeclaredVolume | undefined {
   return goal.kind === 'create-volume' && step.kind === 'start-volume' ? requestedBy(goal) : undefined;
+}
+
+/** `volume` with the clients that `plan` gives it; undefined unless `step` is part of an operator's choice of them. */
+function withClients(
+  volume: DeclaredVolume,
+  { goal, steps }: Plan,
+  step: Step,
+  declaration: Declaration,
+  cluster: Cluster,
+): DeclaredVolume | undefined {
+  const options = optionsSetBy(steps);
+  const isChoice =
+    goal.kind === 'repair'
+      ? goal.code === 'volume-open'
+      : goal.kind === 'change-access' || goal.kind === 'set-shares';
+  const real = setsAccess(step) && step.volumeId !== null ? volumeById(cluster, step.volumeId) : undefined;
+  if (!isChoice || !(ownHostsOption in options) || real === undefined) return undefined;
+  const typed = goal.kind === 'change-access' ? goal.clients : [];
+  return withNamedClients(
+    volume,
+    withOptions({ state: { declaration }, cluster, volume: real }, options),
+    typed,
+  );
 }
 
 function changedBy(volume: DeclaredVolume, goal: Goal, step: Step): DeclaredVolume | undefined {
@@ -44,7 +77,8 @@ function changedBy(volume: DeclaredVolume, goal: Goal, step: Step): DeclaredVolu
     const { stopped: _, ...started } = volume;
     return started;
   }
-  if (goal.kind !== 'change-options' || step.kind !== 'set-option') return volume;
+  if (goal.kind !== 'change-options' || step.kind !== 'set-option' || step.option === ownHostsOption)
+    return volume;
   // A declaration cannot have both lists.
   const { allow: _, ...withoutAllow } = volume;
   const options = { ...volume.options, [step.option]: goal.options[step.option] ?? step.value };

@@ -10,11 +10,13 @@ import type { Plan } from '../../../shared/model/plan/plan.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { hasFailed } from '../../../shared/model/report/section.ts';
 import { allowOption } from '../clients/allow-list.ts';
+import { describeNewAccess } from '../clients/describe-access.ts';
+import { declaredIn } from '../clients/kept-access.ts';
 import { withPresentAccess } from '../clients/share-access.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
+import { declaredVolume } from '../cluster/declared-options.ts';
 import type { State } from '../cluster/state.ts';
-import { declaredVolume } from '../goals/create-volume-goal.ts';
 import { describeSharedBy } from '../goals/disk-sharing.ts';
 import { describeUnknownSlots } from '../goals/disks-to-prepare.ts';
 import { previewIn } from '../goals/goal-rules.ts';
@@ -74,7 +76,7 @@ export function previewDeclared(state: State, now: number, only?: readonly strin
     const piece = isLater
       ? { ...found, plan: null, waitsFor: [`the disks of ${awaitsDisks} come first`] }
       : withEarlierAccess(found, pieces, cluster);
-    pieces.push(piece);
+    pieces.push(withNewAccess(piece, work, state));
     const { disks } = piece;
     outlook =
       disks === undefined ? withPlan(outlook, piece.plan) : withFirstDisks(outlook, work.subject, disks);
@@ -95,6 +97,13 @@ export function consentsIn({ pieces }: DeclaredPreview): NonNullable<Declaration
     if (disks === undefined) return { subject, hash };
     return { subject, hash: null, disks: { bytes: bytesOf(disks), hash } };
   });
+}
+
+function withNewAccess(piece: DeclaredPiece, { request }: DeclaredWork, state: State): DeclaredPiece {
+  const volume = request?.kind === 'create-volume' ? declaredVolume(state, request.volume) : undefined;
+  return volume === undefined
+    ? piece
+    : { ...piece, sentence: `${piece.sentence}; ${describeNewAccess(declaredIn(state), volume)}` };
 }
 
 /** A plan for shares is written after the options of its volume are set, and keeps their list for the whole volume. */

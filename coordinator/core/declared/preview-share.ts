@@ -13,6 +13,7 @@ import { shareSteps } from '../goals/set-shares-goal.ts';
 import { accessRisks, cutOffBy } from '../plans/access-risks.ts';
 import { describeShareDeletion } from '../plans/ending-stakes.ts';
 import { changeShares, type Refusal, type ShareChange } from './change-shares.ts';
+import { closeForShares } from './close-for-shares.ts';
 import { gatewayRisks } from './gateway-risks.ts';
 import { whyMayExist } from './why-may-exist.ts';
 
@@ -32,7 +33,9 @@ export interface SharePreview {
 export function previewShare(state: State, cluster: Cluster, change: ShareChange): SharePreview | Refusal {
   const changed = changeShares(state, cluster, change);
   if (!changed.ok) return changed;
-  const { shares, changes } = changed.sharing;
+  const closed = closeForShares(state, cluster, changed.sharing);
+  if (typeof closed === 'string') return { ok: false, code: 'conflict', sentence: closed };
+  const { shares, changes } = closed;
   const name = change.kind === 'create' ? change.share.name : change.name;
   const [old, next] = [state.shares, shares].map((all) => all.find((share) => share.name === name));
   const { volume } = present(next ?? old, 'the share');

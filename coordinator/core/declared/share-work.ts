@@ -3,6 +3,9 @@
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { DeletedShare, ShareIntents } from '../../../shared/model/share/share-intents.ts';
+import { ownHostsOption } from '../../../shared/model/volume/unsettable-options.ts';
+import { allowOption } from '../clients/allow-list.ts';
+import { admitsAll } from '../clients/volume-access.ts';
 import {
   type Cluster,
   type ClusterServer,
@@ -59,10 +62,18 @@ export function settleShares(state: State, cluster: Cluster): ShareIntents | und
     );
   const isSame =
     deleted.length === changes.deleted.length && deleted.every((share, at) => share === changes.deleted[at]);
-  if (seen.length === 0 && isSame) return undefined;
+  const closing = changes.closing?.filter(({ volume }) => mustClose(state, cluster, volume));
+  if (seen.length === 0 && isSame && closing?.length === changes.closing?.length) return undefined;
   const names = new Set([...shares, ...deleted].map(({ name }) => name));
   const adopted = [...changes.adopted, ...seen.map(({ name }) => name)].filter((name) => names.has(name));
-  return { shares: [...shares], changes: { ...changes, deleted, adopted } };
+  return { shares: [...shares], changes: { ...changes, deleted, adopted, ...(closing && { closing }) } };
+}
+
+/** Whether the consent to close the volume is still needed. It must not outlast that, or it would undo later changes of its clients. */
+function mustClose(state: State, cluster: Cluster, name: VolumeName): boolean {
+  const options = volumeByName(cluster, name)?.volume.options ?? {};
+  const isClosed = !admitsAll(options[allowOption]) && !admitsAll(options[ownHostsOption]);
+  return !isClosed && sharesIn(state.shares, name).some(({ allow }) => allow.length > 0);
 }
 
 function whyNoVolume(state: State, cluster: Cluster, volume: VolumeName): string {

@@ -67,5 +67,10 @@ function whyExposed(
   const options = declaration && declared ? declaredOptions(declaration.cluster, declared) : [];
   const value = options.find(({ option }) => option === allowOption)?.value;
   const servers = declaration?.cluster.servers ?? [];
-  return whyUnsafeForObjects(name, value ?? real?.volume.options[allowOption], servers);
+  // A new volume admits only the servers.
+  return whyUnsafeForObjects(
+    name,
+    value ?? (real === undefined ? '' : real.volume.options[allowOption]),
+    servers,
+  );
 }

@@ -5,7 +5,7 @@ import { atTime } from '../../../shared/lib/time.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { ShareName } from '../../../shared/model/share/share.ts';
-import { allowOption } from '../clients/allow-list.ts';
+import { setsAccess } from '../clients/kept-access.ts';
 import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { dueShareSteps, shareSteps } from '../goals/set-shares-goal.ts';
@@ -110,8 +110,4 @@ function failureOf(step: Step, attempts: Attempts | undefined): ShareFailure | n
       : `Attempt ${failures + 1} of ${mostAttempts} follows at ${atTime(nextAt)}`;
   if (step.kind !== 'set-option') return { why: message, next };
   return { why: `${setsAccess(step) ? 'the clients of all shares' : step.option}: ${message}`, next };
-}
-
-function setsAccess(step: Step): boolean {
-  return step.kind === 'set-option' && step.option === allowOption;
 }

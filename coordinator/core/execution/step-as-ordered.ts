@@ -2,7 +2,9 @@
 
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
 import { probedServer, type Step, type StepOf } from '../../../shared/model/plan/step.ts';
+import { ownHostsOption } from '../../../shared/model/volume/unsettable-options.ts';
 import { allowOption } from '../clients/allow-list.ts';
+import { optionsSetBy } from '../clients/kept-access.ts';
 import { withPresentAccess } from '../clients/share-access.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
@@ -63,7 +65,8 @@ function withAccess(step: Step, sent: Step | undefined, { plan }: PlanRecord, cl
   if (step.kind !== 'set-option' || step.option !== allowOption || plan.goal.kind !== 'set-shares')
     return step;
   const volume = volumeById(cluster, plan.goal.volumeId);
-  if (volume === undefined) return step;
+  // A plan that closes the volume replaces the others.
+  if (volume === undefined || ownHostsOption in optionsSetBy(plan.steps)) return step;
   // A server that has joined since the order is added by the next plan.
   if (sent?.kind === 'set-option' && sent.value === volume.volume.options[allowOption]) return sent;
   return { ...step, value: withPresentAccess(cluster, volume, step.value) };

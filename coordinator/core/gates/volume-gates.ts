@@ -22,7 +22,7 @@ import { slotAt } from '../cluster/cluster-index.ts';
 import { describeUnread, findUnread } from '../cluster/unread.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
-import { type PoolMember, poolOf } from '../pool/pool.ts';
+import { deadMembers, type PoolMember, poolOf } from '../pool/pool.ts';
 import { canRepairTls, whyTlsFails } from '../pool/tls.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
@@ -196,6 +196,17 @@ export function gatesWithoutOptions(
   if (differInAllowListAlone(cluster, volume)) skipped.push('volume-consistent');
   if (options.some(canRepairTls)) skipped.push('tls-usable');
   return skipped;
+}
+
+/**
+ * The closed gates for changing who may mount the volume. Dead servers do not prevent that, because their successors must be admitted
+ * first. A server that returns takes the newer configuration from its peers.
+ */
+export function closedAccessGates(input: GateInput): string[] {
+  const { cluster, volume } = input;
+  const members = deadMembers(poolOf(cluster, volume));
+  const bricks = bricksOf(volume).filter(({ brick }) => members.some(({ uuid }) => uuid === brick.peer));
+  return closedGates({ ...input, givenUp: { bricks, members } }, gatesWithoutOptions(cluster, volume));
 }
 
 /**

@@ -4,6 +4,7 @@
 import type { VolumeName } from '../../../shared/model/names.ts';
 import { bricksOf, type Cluster, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
+import { declaredVolume } from '../cluster/declared-options.ts';
 import type { State } from '../cluster/state.ts';
 import { noSuchVolume } from '../cluster/unknown-names.ts';
 import { planDisks, planEnlargement } from '../growth/plan-disks.ts';
@@ -14,7 +15,6 @@ import { checkSteps } from '../plans/check-steps.ts';
 import type { GoalRule, NotFound, PlanFor, Preview } from '../plans/goal-rule.ts';
 import { broken, brokenIf, type Violation } from '../plans/violation.ts';
 import { poolOf } from '../pool/pool.ts';
-import { declaredVolume } from './create-volume-goal.ts';
 import { whyWithdrawn } from './grow-goal.ts';
 import { notOnePool, planFirstDisks } from './plan-first-disks.ts';
 import { gatesOfDisks, obstacleOfVolume } from './rule-parts.ts';

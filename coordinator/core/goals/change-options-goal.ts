@@ -1,8 +1,10 @@
 // Sets options of a volume at an operator's request, whether it is declared or not, with the guards of a declaration.
+
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { describeGoal } from '../../../shared/model/plan/goal.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { storedValue } from '../../../shared/model/volume/volume-options.ts';
+import { allowOption } from '../clients/allow-list.ts';
 import { refusingOption } from '../clients/refused-mounts.ts';
 import { knownNames } from '../clients/volume-access.ts';
 import type { WantedOption } from '../cluster/declared-options.ts';
@@ -68,18 +70,17 @@ function judgeOptions(
   const wanted = sortedByText(Object.entries(options), ([option]) => option)
     .toSorted(([a], [b]) => Number(canRepairTls(b)) - Number(canRepairTls(a)))
     .map(([option, value]) => ({ option, value: storedValue(option, value) }));
-  const { options: differing, told, refused } = compareOptions(wanted, {}, cluster, volume);
+  const { options: differing, told, refused } = compareOptions(context, wanted, options[allowOption]);
   const skipped = gatesWithoutOptions(cluster, volume, Object.keys(options)).filter(
     (gate) => gate !== 'no-task-running' || !areUnsafe(context, options),
   );
   return {
-    values: wanted.map(
-      ({ option, value }) =>
-        differing.find((each) => each.option === option) ?? {
-          option,
-          value: volume.volume.options[option] ?? value,
-        },
-    ),
+    values: [
+      ...differing,
+      ...wanted
+        .filter(({ option }) => !differing.some((each) => each.option === option))
+        .map(({ option, value }) => ({ option, value: volume.volume.options[option] ?? value })),
+    ],
     obstacles: [
       ...told,
       ...refused.map(({ sentence }) => sentence),

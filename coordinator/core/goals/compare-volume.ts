@@ -2,7 +2,6 @@
 // if it never was. Differences in type or size, and a manual stop, are only reported.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared/declared-volumes.ts';
 import {
   whyNeverSet,
@@ -13,9 +12,15 @@ import { hasQuota } from '../../../shared/model/volume/volume.ts';
 import { isSameValue } from '../../../shared/model/volume/volume-options.ts';
 import { describeVolumeType } from '../../../shared/model/volume/volume-type.ts';
 import { allowOption, isSameAllowList, withPeerNames } from '../clients/allow-list.ts';
+import {
+  type AccessSituation,
+  accessOptions,
+  declaredIn,
+  isListKept,
+  isNamedAs,
+} from '../clients/kept-access.ts';
 import { withShareAccess } from '../clients/share-access.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import { declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
+import { declaredClients, declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
 import { variantsOf } from '../cluster/volume-reports.ts';
 import { whyBrickVersionsDiffer } from '../hazards/mixed-versions.ts';
 
@@ -29,13 +34,9 @@ export interface VolumeDifferences {
   readonly refused: readonly { readonly option: string; readonly sentence: string }[];
 }
 
-/** The differences between `real`, a volume of `cluster`, and `declared`, which is part of `whole`. */
-export function compareVolume(
-  whole: DeclaredCluster,
-  declared: DeclaredVolume,
-  cluster: Cluster,
-  real: ClusterVolume,
-): VolumeDifferences {
+/** The differences between the existing volume and `declared`. */
+export function compareVolume(situation: AccessSituation, declared: DeclaredVolume): VolumeDifferences {
+  const { state, volume: real } = situation;
   const { volume, subvolumes, space } = real;
   const { name } = declared;
   const [type, size] = [typeOf(declared), sizeOf(declared)];
@@ -67,7 +68,12 @@ export function compareVolume(
     const why = whyNeverSet(name, option, value);
     if (why !== null) told.push(why);
   }
-  const ofOptions = compareOptions(declaredOptions(whole, declared), declared, cluster, real);
+  const whole = declaredIn(state);
+  const ofOptions = compareOptions(
+    situation,
+    declaredOptions(whole, declared),
+    declaredClients(whole, declared),
+  );
   return {
     ...ofOptions,
     needsStart: volume.status === 'created' && !declared.stopped,
@@ -75,22 +81,19 @@ export function compareVolume(
   };
 }
 
-/** The differences between the options of `real` and the `wanted` ones. */
+/** The differences between the options of the volume and the `wanted` ones. `clients` is what an operator has named for auth.allow. */
 export function compareOptions(
+  situation: AccessSituation,
   wanted: readonly WantedOption[],
-  declared: Pick<DeclaredVolume, 'allow'>,
-  cluster: Cluster,
-  real: ClusterVolume,
+  clients: string | undefined,
 ): Omit<VolumeDifferences, 'needsStart'> {
+  const { cluster, volume: real } = situation;
   const { volume } = real;
   const { name } = volume;
   const told: string[] = [];
   const variants = real.isConsistent === false ? variantsOf(cluster.servers, volume) : [volume];
   const differing = wanted
-    .map(({ option, value }) => ({
-      option,
-      value: option === allowOption ? accessAsDeclared(cluster, real, declared, value) : value,
-    }))
+    .flatMap((each) => (each.option === allowOption ? optionsFor(situation, clients ?? each.value) : each))
     .filter(({ option, value }) =>
       variants.some(({ options }) => !isSameValue(option, options[option] ?? '', value)),
     );
@@ -116,16 +119,15 @@ export function compareOptions(
   };
 }
 
-/** The value of auth.allow for the declared one. An exported value stays as it is, even if it does not list all servers. */
-function accessAsDeclared(
-  cluster: Cluster,
-  real: ClusterVolume,
-  { allow }: Pick<DeclaredVolume, 'allow'>,
-  value: string,
-): string {
-  const current = real.volume.options[allowOption];
-  const wanted = withShareAccess(value, current);
+/** Own hosts that come and go are no difference (repairs/access-repairs.ts). An exported value of a list that is not kept stays as it is. */
+function optionsFor(situation: AccessSituation, clients: string): WantedOption[] {
+  const { cluster, volume } = situation;
+  const isUniform = volume.isConsistent !== false;
+  if (isListKept(situation))
+    return isUniform && isNamedAs(situation, clients) ? [] : accessOptions(situation, clients);
+  const current = volume.volume.options[allowOption];
+  const wanted = withShareAccess(clients, current);
   // Without a value, all hosts may mount the volume.
-  const isAsNow = real.isConsistent !== false && isSameAllowList(wanted, current ?? '*');
-  return allow === undefined && isAsNow ? (current ?? '') : withPeerNames(cluster, real, wanted);
+  if (isUniform && isSameAllowList(wanted, current ?? '*')) return [];
+  return [{ option: allowOption, value: withPeerNames(cluster, volume, wanted) }];
 }

@@ -1,10 +1,12 @@
 // Creates a volume that is declared or requested, but does not exist yet. Before the servers form a pool, it is placed as if they did, so the result of a
 // declaration can be previewed as a whole.
 
-import { type DeclaredVolume, mostVolumes } from '../../../shared/model/declared/declared-volumes.ts';
+import { mostVolumes } from '../../../shared/model/declared/declared-volumes.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { type GoalOf, placeOf } from '../../../shared/model/plan/goal.ts';
+import { whyNoClients } from '../clients/describe-access.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { declaredVolume } from '../cluster/declared-options.ts';
 import { reserveOption } from '../cluster/root-reserve.ts';
 import type { State } from '../cluster/state.ts';
 import { unreadOn } from '../cluster/unread.ts';
@@ -41,7 +43,7 @@ export const createVolumeGoal: GoalRule<'create-volume'> = {
       const kind = requested ? 'blocked' : 'nothing-to-do';
       return answerWithoutPlan({ volume: name, kind, what: `there is a volume ${name} already` });
     }
-    const refusal = requested && whyNotRequestable(state, name);
+    const refusal = requested && (whyNotRequestable(state, name) ?? whyNoClients(state, requested.allow));
     if (refusal) return answerWithoutPlan({ volume: name, kind: 'blocked', what: refusal });
     const pool = poolFor(state, cluster);
     const names = pool.servers.map((server) => server.name);
@@ -92,11 +94,6 @@ export const createVolumeGoal: GoalRule<'create-volume'> = {
     return exists(cluster, volume) ? `there is a volume ${volume} by now` : whyOutdated(state, cluster, plan);
   },
 };
-
-/** The declared volume of that name. */
-export function declaredVolume({ declaration }: State, name: VolumeName): DeclaredVolume | undefined {
-  return declaration?.cluster.volumes.find((volume) => volume.name === name);
-}
 
 /** A requested volume is added to the declaration afterwards. */
 function whyNotRequestable(state: State, name: VolumeName): string | null {

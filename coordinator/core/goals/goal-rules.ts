@@ -14,6 +14,7 @@ import type { PlanRequest } from '../plans/plan-request.ts';
 import { newestProposal } from '../plans/stored-plans.ts';
 import { viewCluster } from '../view/view-cluster.ts';
 import { addDisksGoal } from './add-disks-goal.ts';
+import { changeAccessGoal } from './change-access-goal.ts';
 import { changeDiskGoal } from './change-disk-goal.ts';
 import { changeOptionsGoal } from './change-options-goal.ts';
 import { createVolumeGoal } from './create-volume-goal.ts';
@@ -47,6 +48,7 @@ const goalRules: { readonly [K in GoalKind]: GoalRule<K> } = {
   'create-volume': createVolumeGoal,
   'set-options': setOptionsGoal,
   'change-options': changeOptionsGoal,
+  'change-access': changeAccessGoal,
   'start-volume': volumeStatusGoal,
   'stop-volume': volumeStatusGoal,
   'delete-volume': volumeStatusGoal,

@@ -3,7 +3,6 @@
 
 import { formatBytes, formatExactBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
-import { emptyCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared/declared-volumes.ts';
 import { storageHosts } from '../../../shared/model/declared/storage-network.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
@@ -13,9 +12,17 @@ import type { Step } from '../../../shared/model/plan/step.ts';
 import { isRootSlot } from '../../../shared/model/report/slot.ts';
 import { whyNotWithoutQuota } from '../../../shared/model/volume/unsettable-options.ts';
 import { describeVolumeType } from '../../../shared/model/volume/volume-type.ts';
-import { allowOption, joinAllowLists, withPeerNames } from '../clients/allow-list.ts';
+import { allowOption } from '../clients/allow-list.ts';
+import { describeNewAccess } from '../clients/describe-access.ts';
+import { accessOptions, declaredIn, entriesOfPool } from '../clients/kept-access.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
+import { entriesOfServers } from '../cluster/declared-access.ts';
+import {
+  declaredClients,
+  declaredOptions,
+  declaredVolume,
+  type WantedOption,
+} from '../cluster/declared-options.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import { reserveOption } from '../cluster/root-reserve.ts';
 import type { State } from '../cluster/state.ts';
@@ -37,7 +44,7 @@ type NoRoom = { readonly missing: string; readonly candidates: Candidate[] };
 /** The goal of a declared volume, or of one that an operator requests without a declaration. */
 export function creationOf(declared: DeclaredVolume, isRequested = false): GoalOf<'create-volume'> {
   const { replicaCount, arbiterCount, disperseCount, redundancyCount } = typeOf(declared);
-  const { type, tags, options } = declared;
+  const { type, tags, options, allow } = declared;
   return {
     kind: 'create-volume',
     volume: declared.name,
@@ -47,7 +54,7 @@ export function creationOf(declared: DeclaredVolume, isRequested = false): GoalO
     redundancyCount,
     sizeBytes: sizeOf(declared),
     subvolumes: declared.subvolumes ?? null,
-    ...(isRequested && { requested: { type, tags, options } }),
+    ...(isRequested && { requested: { type, tags, options, ...(allow && { allow }) } }),
   };
 }
 
@@ -92,6 +99,7 @@ export function planCreation(
     `${goal.volume} is ${goal.requested ? 'requested' : 'declared'} as ${describeDeclared(goal)}`,
     `${counted(sets.length, 'subvolume')} of ${describeVolumeType(goal)} will have ${formatBytes(after.freeBytes)} for files`,
     ...describeDiskSharing(cluster, goal.volume, bricks, placeIn),
+    describeNewAccess(declaredIn(state), declared),
   ];
   const { reservePercent } = reserveFor(volume.volume, bricks);
   const reserve = reservePercent === undefined ? [] : [{ option: reserveOption, value: `${reservePercent}` }];
@@ -200,22 +208,22 @@ function stepsOf(
   ];
 }
 
-/** The declared options that a new volume in the pool of `server` accepts. */
+/** The declared options that a new volume in the pool of `server` accepts, and those that close it to all hosts that are not named. */
 export function optionsOf(
-  { declaration }: State,
+  state: State,
   cluster: Cluster,
   server: ServerName,
   declared: DeclaredVolume,
 ): WantedOption[] {
-  const whole = declaration?.cluster ?? emptyCluster;
-  const servers = [...storageHosts(whole).values()];
-  // Otherwise no brick could be replaced. A requested volume may be in a pool whose servers are not declared.
-  const withServers = (value: string): string => {
-    const list = joinAllowLists([value, ...servers]);
-    if (whole.volumes.some(({ name }) => name === declared.name)) return list;
-    return withPeerNames(cluster, volumeToBe(declared.name, typeOf(declared), server), list);
-  };
-  return declaredOptions(whole, declared)
-    .filter(({ option }) => whyNotWithoutQuota(declared.name, option) === null)
-    .map(({ option, value }) => ({ option, value: option === allowOption ? withServers(value) : value }));
+  const whole = declaredIn(state);
+  const situation = { state, cluster, volume: volumeToBe(declared.name, typeOf(declared), server) };
+  // A declared volume is previewed before its pool is formed. The servers of a requested one need not be declared.
+  const isDeclared = declaredVolume(state, declared.name) !== undefined;
+  const pool = isDeclared ? new Set(entriesOfServers(whole.servers)) : entriesOfPool(situation);
+  return [
+    ...accessOptions(situation, declaredClients(whole, declared) ?? '', { pool }),
+    ...declaredOptions(whole, declared).filter(
+      ({ option }) => option !== allowOption && whyNotWithoutQuota(declared.name, option) === null,
+    ),
+  ];
 }

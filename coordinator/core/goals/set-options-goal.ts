@@ -4,6 +4,7 @@ import type { VolumeName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { isVolumeOption } from '../../../shared/model/volume/volume-options.ts';
 import { type Cluster, type ClusterVolume, volumesNamed } from '../cluster/cluster.ts';
+import { declaredVolume } from '../cluster/declared-options.ts';
 import type { State } from '../cluster/state.ts';
 import { closedGates, gatesWithoutOptions } from '../gates/volume-gates.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
@@ -15,7 +16,6 @@ import { broken, brokenIf, type Violation } from '../plans/violation.ts';
 import { serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
 import { canRepairTls } from '../pool/tls.ts';
 import { compareVolume } from './compare-volume.ts';
-import { declaredVolume } from './create-volume-goal.ts';
 import { gateInputOf, obstacleOfVolume } from './rule-parts.ts';
 
 export const setOptionsGoal: GoalRule<'set-options'> = {
@@ -56,9 +56,8 @@ function findSteps(
 ): { volume: ClusterVolume; steps: Step[] } | null {
   const declared = declaredVolume(state, name);
   const [volume, ...others] = volumesNamed(cluster, name);
-  if (state.declaration === null || declared === undefined || volume === undefined || others.length > 0)
-    return null;
-  const { options, needsStart } = compareVolume(state.declaration.cluster, declared, cluster, volume);
+  if (declared === undefined || volume === undefined || others.length > 0) return null;
+  const { options, needsStart } = compareVolume({ state, cluster, volume }, declared);
   const server = serverFor(volume);
   if (server === undefined) return { volume, steps: [] };
   const of = { server, volume: name, volumeId: volume.volume.id };
@@ -75,7 +74,10 @@ function changeBy({ server: _, ...change }: Step): string {
 }
 
 /** Only known options may be set, each once, and a start must come last. */
-export function checkOptions(plan: PlanFor<'set-options' | 'change-options'>, cluster: Cluster): Violation[] {
+export function checkOptions(
+  plan: PlanFor<'set-options' | 'change-options' | 'change-access'>,
+  cluster: Cluster,
+): Violation[] {
   const options = optionsIn(plan.steps);
   const strange = options.filter((option) => !isVolumeOption(option));
   const start = plan.steps.findIndex(({ kind }) => kind === 'start-volume');

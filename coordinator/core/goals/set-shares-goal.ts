@@ -4,8 +4,10 @@
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
 import { allowOption } from '../clients/allow-list.ts';
+import { type AccessSituation, optionsForClients, setsAccess } from '../clients/kept-access.ts';
 import { accessToSet } from '../clients/share-access.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import type { WantedOption } from '../cluster/declared-options.ts';
 import { sharesIn, shareUseOf } from '../cluster/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { gatesWithoutShares } from '../execution/set-share-rule.ts';
@@ -102,8 +104,9 @@ function stepsFor(
   const isHeldBack = (share: Share) => limitOf(share) === null && !unmerging.every(isPossible);
   const sized = unlimited.filter((share) => isPossible(sizeStep(share)) && !isHeldBack(share));
   const limited = shares.filter((share) => limitOf(share) !== null || sized.includes(share));
-  const value = accessToSet(cluster, volume, limited, deleted);
-  const access: Step[] = value === null ? [] : [{ kind: 'set-option', ...of, option: allowOption, value }];
+  const access = accessOfShares({ state, cluster, volume }, limited, deleted).map(
+    (option): Step => ({ kind: 'set-option', ...of, ...option }),
+  );
   const limits = [...(limited.length > 0 ? unmerging.filter(isPossible) : []), ...sized.map(sizeStep)];
   if (!access.every(isPossible)) return limits;
   const ends = deleted.map((share): Step => {
@@ -114,12 +117,27 @@ function stepsFor(
   return [...limits, ...access, ...[...ends, ...lookups].filter(isPossible)];
 }
 
+/** An open volume is closed by the same value that admits the clients of its new share. */
+function accessOfShares(
+  situation: AccessSituation & { readonly state: State },
+  shares: readonly Share[],
+  deleted: readonly Pick<Share, 'name'>[],
+): WantedOption[] {
+  const { state, cluster, volume } = situation;
+  const closing = state.shareChanges?.closing?.find((each) => each.volume === volume.volume.name);
+  const isDue = closing !== undefined && shares.some(({ allow }) => allow.length > 0);
+  const [list, ...record] = isDue ? optionsForClients(situation, closing.clients) : [];
+  const value = accessToSet(cluster, volume, shares, deleted, list?.value);
+  return [...(value === null ? [] : [{ option: allowOption, value }]), ...record];
+}
+
 /** Clients are admitted once, and only to shares. */
 function checkShares(plan: PlanFor<'set-shares'>, cluster: Cluster): Violation[] {
   const options = plan.steps.flatMap((step) =>
     step.kind === 'set-option' && !turnsLookupOptimizeOff(step) && !stopsMerging(step) ? [step.option] : [],
   );
-  const isOther = options.some((option) => option !== allowOption) || options.length > 1;
+  const isOther =
+    options.length > plan.steps.filter(setsAccess).length || new Set(options).size < options.length;
   const sentence = `shares only set ${allowOption} once, turn ${lookupOption} off, and stop the merging of writes`;
   return [...checkSteps(plan, cluster), ...brokenIf(isOther, 'form', sentence)];
 }

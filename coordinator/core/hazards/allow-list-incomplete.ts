@@ -2,8 +2,9 @@
 // after `/dir(…)`. After a replacement the names stay, and differ between the servers.
 
 import { allowCommand, allowListToSet, allowOption, withPeerNames } from '../clients/allow-list.ts';
+import { isListKept } from '../clients/kept-access.ts';
 import { whyHalfAdded } from '../cluster/unread.ts';
-import { type Hazard, refuse, type Situation, type Symptom } from './hazard.ts';
+import { type Hazard, refuse, type Situation, type Symptom, wait } from './hazard.ts';
 
 const noAdd = refuse(whyAddCrashes);
 const noReplacement = refuse((situation) =>
@@ -13,14 +14,35 @@ const noReplacement = refuse((situation) =>
   ),
 );
 
+/** Mortar completes a list that it keeps within seconds, so only the step waits. */
+const update = wait((situation) => {
+  const { name, options } = situation.volume.volume;
+  const value = options[allowOption] ?? '';
+  const isBehind =
+    situation.isOrdering &&
+    isListKept(situation) &&
+    withPeerNames(situation.cluster, situation.volume, value) !== value;
+  return isBehind
+    ? `${allowOption} of ${name} must list all servers first: mortar repair allow-list-behind ${name}`
+    : null;
+});
+
 export const allowListIncomplete: Hazard = {
   id: 'allow-list-incomplete',
   appliesTo: ({ volume }) => volume.volume.options[allowOption] !== undefined,
   trigger: 'Bricks change while auth.allow lacks a server.',
   harm: 'Bricks can crash, or peers reject each other.',
-  response: 'Refuses replacements, and expansions if the list has directories.',
+  response:
+    'Updates the lists that it keeps first. With other lists, refuses replacements, and expansions if they have directories.',
   advice: 'Run the command in the refusal.',
-  effects: { add: [noAdd], layout: [], move: [], remove: [], commit: [], replace: [noReplacement] },
+  effects: {
+    add: [noAdd, update],
+    layout: [],
+    move: [],
+    remove: [],
+    commit: [],
+    replace: [noReplacement, update],
+  },
   findings: findAllowLists,
 };
 
@@ -32,7 +54,9 @@ function whyAddCrashes(situation: Situation): string | null {
   );
 }
 
-function whyIncomplete({ cluster, volume }: Situation, problem: string): string | null {
+function whyIncomplete(situation: Situation, problem: string): string | null {
+  if (isListKept(situation)) return null;
+  const { cluster, volume } = situation;
   const { name, options } = volume.volume;
   const value = options[allowOption] ?? '';
   const complete = withPeerNames(cluster, volume, value);

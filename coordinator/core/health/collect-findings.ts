@@ -6,6 +6,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
 import type { AppliedDeclaration } from '../declared/apply-declaration.ts';
+import { accessFindings } from './access-findings.ts';
 import { accountFindings } from './account-findings.ts';
 import { withoutEarlySilences } from './awaited-servers.ts';
 import { subvolumeFindings } from './brick-findings.ts';
@@ -69,6 +70,7 @@ export function collectFindings(
     ...diskSupplyFindings(state, cluster),
     ...cluster.volumes.flatMap((volume) => subvolumeFindings(state, cluster, volume)),
     ...cluster.volumes.flatMap(optionFindings),
+    ...accessFindings(state, cluster),
     ...hazardFindings(state, cluster),
     ...redundancyFindings(state, cluster),
     ...crashFindings(state, cluster),

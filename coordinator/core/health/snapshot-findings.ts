@@ -4,9 +4,9 @@ import { counted } from '../../../shared/lib/counted.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { keptActive, whyScheduleBehind } from '../chores/schedule-snapshots.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import { declaredVolume } from '../cluster/declared-options.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
-import { declaredVolume } from '../goals/create-volume-goal.ts';
 import { makeFinding } from './make-finding.ts';
 
 export function snapshotFindings(state: State, cluster: Cluster): Finding[] {

@@ -6,8 +6,17 @@ import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { filesOfShare, pathOfShare } from '../../../shared/model/share/share.ts';
 import { allowOption } from '../clients/allow-list.ts';
+import { describeHosts, otherHostsOf } from '../clients/describe-access.ts';
+import { type AccessSituation, optionsSetBy, setsAccess, withOptions } from '../clients/kept-access.ts';
 import { areClientsKnown, clientsOf, type LostClient, lostClients } from '../clients/lost-clients.ts';
-import { type Access, accessOf, entriesFor, knownNames, rejectOption } from '../clients/volume-access.ts';
+import {
+  type Access,
+  accessOf,
+  entriesFor,
+  isOpen,
+  knownNames,
+  rejectOption,
+} from '../clients/volume-access.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listed, listNames } from '../cluster/wording.ts';
@@ -21,6 +30,7 @@ interface AccessChange {
 
 export function accessRisks(steps: readonly Step[], cluster: Cluster, state: State): Risk[] {
   return changesBy(steps, cluster, state).flatMap((change) => [
+    ...riskOf('volume-closed', warnOfClosing({ state, cluster, volume: change.volume }, steps)),
     ...change.lost.flatMap((client) => riskOf('clients-cut-off', describeLoss(change.volume, client))),
     ...riskOf('clients-unknown', warnOfUnknownClients(change)),
     ...riskOf('clients-unknown', warnOfUnknownDirectories(change, cluster)),
@@ -44,8 +54,10 @@ export function whyNotConsented(
   goal?: Goal,
 ): string | null {
   const { declaration, shareChanges } = state;
+  // A repair looks at the connected clients again before its first order, and keeps them.
+  if (goal?.kind === 'repair') return null;
   const given =
-    goal?.kind === 'change-options'
+    goal !== undefined && 'cutOff' in goal
       ? goal.cutOff
       : [...(declaration?.cutOff ?? []), ...(shareChanges?.cutOff ?? [])];
   for (const { volume, lost } of changesBy(steps, cluster, state)) {
@@ -98,6 +110,16 @@ function describeLoss({ volume }: ClusterVolume, client: LostClient): string {
   return isCertain
     ? `${who} is connected, and is cut off from ${what}: unmount it there first`
     : `${who} is connected, and is cut off if it has mounted ${what}: check its mounts first`;
+}
+
+function warnOfClosing(before: AccessSituation, steps: readonly Step[]): string | null {
+  const { volume } = before.volume;
+  const after = withOptions(
+    before,
+    optionsSetBy(steps.filter((step) => setsAccess(step) && step.volumeId === volume.id)),
+  );
+  if (!isOpen(volume) || isOpen(after.volume.volume)) return null;
+  return `${volume.name} is open to all hosts now. Afterwards, ${describeHosts(otherHostsOf(after))} may mount all of it. Any other client is refused, such as one that is switched off now; to admit it: mortar volume allow ${volume.name} ADDRESS`;
 }
 
 function warnOfUnknownClients({ volume, stages }: AccessChange): string | null {

@@ -8,6 +8,7 @@ import { mostSteps, type Plan } from '../../../shared/model/plan/plan.ts';
 import { hasPlanForm } from '../../../shared/model/plan/plan-form.ts';
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
+import { longestOptionValue } from '../../../shared/model/volume/volume-options.ts';
 import { brickSpec, type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { poolOf } from '../pool/pool.ts';
@@ -48,6 +49,7 @@ const stepsFor: { readonly [K in GoalKind]: readonly StepKind[] } = {
   'create-volume': [...placing, 'create-volume', 'set-option', 'start-volume'],
   'set-options': ['set-option', 'start-volume'],
   'change-options': ['set-option'],
+  'change-access': ['set-option'],
   'start-volume': ['start-volume'],
   'stop-volume': ['stop-volume'],
   'delete-volume': ['stop-volume', 'delete-volume'],
@@ -77,10 +79,17 @@ export function checkSteps(plan: Plan, cluster: Cluster, allowed = stepsFor[plan
     ...brokenIf(plan.hash !== hashPlan(plan), 5, 'the hash is not that of the goal and the steps'),
     ...offline.map((name) => broken(6, `no recent data from ${name}`)),
     ...strays.map(({ kind }) => broken('form', `${kind} is not a step towards the goal ${plan.goal.kind}`)),
+    ...plan.steps.flatMap(checkLength),
     ...checkCensus(plan),
     ...checkVolumes(plan, cluster),
     ...checkDirectories(plan, cluster),
   ];
+}
+
+function checkLength(step: Step): Violation[] {
+  if (step.kind !== 'set-option' || step.value.length <= longestOptionValue) return [];
+  const sentence = `${step.option} of ${step.volume} would have ${step.value.length} characters, and GlusterFS takes ${longestOptionValue}: allow networks such as 10.0.5.0/24 instead of single hosts`;
+  return [broken('limits', sentence)];
 }
 
 function checkVolumes({ goal, steps }: Plan, cluster: Cluster): Violation[] {

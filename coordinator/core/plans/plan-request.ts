@@ -3,7 +3,7 @@
 import type { DeclaredVolume } from '../../../shared/model/declared/declared-volumes.ts';
 import type { FindingName } from '../../../shared/model/findings/finding.ts';
 import type { AbsolutePath, ServerName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
-import type { BrickName, GoalKind } from '../../../shared/model/plan/goal.ts';
+import type { BrickName, GoalKind, GoalOf } from '../../../shared/model/plan/goal.ts';
 import type { RepairChoices } from '../../../shared/model/plan/repair.ts';
 import type { ReplicaTarget } from '../../../shared/model/report/replication.ts';
 import type { Throttle } from '../../../shared/model/volume/throttles.ts';
@@ -56,6 +56,7 @@ export type PlanRequest =
       readonly volume: VolumeName;
       readonly options: Readonly<Record<string, string>>;
     }
+  | Omit<GoalOf<'change-access'>, 'volumeId' | 'cutOff'>
   | { readonly kind: 'start-volume'; readonly volume: VolumeName }
   | { readonly kind: 'stop-volume'; readonly volume: VolumeName }
   | { readonly kind: 'delete-volume'; readonly volume: VolumeName }

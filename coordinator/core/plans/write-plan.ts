@@ -58,6 +58,7 @@ const prefixes: { readonly [K in GoalKind]: string } = {
   'create-volume': 'create',
   'set-options': 'options',
   'change-options': 'options',
+  'change-access': 'access',
   'start-volume': 'start',
   'stop-volume': 'stop',
   'delete-volume': 'delete',

@@ -1,5 +1,7 @@
 // Converts a described volume to Gluster's format, as `gluster volume info` would show it.
+
 import type { VolumeId } from '../../../shared/model/names.ts';
+import { ownHostsOption } from '../../../shared/model/volume/unsettable-options.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import { type Shape, shapeOf } from '../placement/brick-set.ts';
 import type { DescribedVolume } from './described-cluster.ts';
@@ -29,6 +31,8 @@ export function glusterVolume(
     options: {
       // The value after every plan that moves files (plans/move-steps.ts).
       'cluster.lookup-optimize': 'off',
+      // Who may mount it has no effect on its growth.
+      [ownHostsOption]: '*',
       ...(shares.length === 0 ? {} : { 'features.quota': 'on', 'performance.aggregate-size': '0' }),
       ...options,
     },

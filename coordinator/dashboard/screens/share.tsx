@@ -40,6 +40,12 @@ export function ShareScreen({ name }: { name: string }) {
           </Title>
           <Sentence text={share.reason} />
           <Sentence text={share.nfsRoot} />
+          <Sentence
+            text={
+              share.volumeAccess &&
+              `Other access: ${share.volumeAccess.sentence}, with the files of all its shares`
+            }
+          />
           <Sentence text={share.glusterProblem} />
           <Sentence text={share.nfsProblem && `NFS does not work yet: ${share.nfsProblem}`} />
           {share.mounts.map(({ protocol, command, fstab }) => (

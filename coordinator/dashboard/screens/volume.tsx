@@ -27,6 +27,7 @@ import { Replicas } from '../components/volumes/replicas.tsx';
 import { Scrub } from '../components/volumes/scrub.tsx';
 import { Snapshots } from '../components/volumes/snapshots.tsx';
 import { SubvolumeTable } from '../components/volumes/subvolume-table.tsx';
+import { VolumeAccess } from '../components/volumes/volume-access.tsx';
 import { BrickReplacement, VolumeChanges } from '../components/volumes/volume-changes.tsx';
 import { VolumeHealth } from '../components/volumes/volume-health.tsx';
 import {
@@ -48,6 +49,7 @@ const contents: Readonly<Record<VolumeTab, (volume: VolumeView) => ComponentChil
       <Section title="Usage and forecast">
         <UseChart volume={volume} />
       </Section>
+      <VolumeAccess volume={volume} />
       <VolumeClients volume={volume} />
     </>
   ),

@@ -1,9 +1,9 @@
 // Volumes in cluster.toml: their type, size and options. PURE.
+
 import { type Static, Type } from 'typebox';
 import { parseByteCount } from '../../lib/bytes.ts';
 import { MortarError } from '../../lib/errors.ts';
 import { firstProblems } from '../../lib/input-limits.ts';
-import { normalizeAddress } from '../../lib/ip-address.ts';
 import { type PlacedProblem, pointerOf, problemAt } from '../../lib/json-pointer.ts';
 import { NewVolumeName } from '../names.ts';
 import { defaultPolicy } from '../policy/policy.ts';
@@ -11,16 +11,15 @@ import { readPolicyTable } from '../policy/policy-table.ts';
 import { mostEntries } from '../report/gluster.ts';
 import { mostTags, Tag } from '../report/slot.ts';
 import { Described, Strict } from '../schema.ts';
+import { AllowedClient, mostAllowedClients, whyNoClient } from '../volume/allowed-clients.ts';
 import { whyNeverSet } from '../volume/unsettable-options.ts';
-import { nearestOption, whyNoValue } from '../volume/volume-options.ts';
+import { longestOptionValue, nearestOption, whyNoValue } from '../volume/volume-options.ts';
 import { parseVolumeType, typeWords, type VolumeType } from '../volume/volume-type.ts';
 
 /** As many as an agent reports, so the export of a pool can be applied. */
 export const mostVolumes = mostEntries;
 /** More subvolumes than one plan can create. */
 export const mostSubvolumes = 300;
-/** The maximum length of an option's value, in characters. */
-export const longestValue = 4_000;
 
 export const DeclaredVolume = Strict({
   name: Described(NewVolumeName, 'the volume’s name, such as "vol1": letters, digits, "_" and "-"'),
@@ -47,14 +46,11 @@ export const DeclaredVolume = Strict({
     description: 'only slots and servers with one of these tags take its first bricks, such as ["ssd"]',
   }),
   allow: Type.Optional(
-    Type.Array(
-      Type.String({ minLength: 1, maxLength: 253, pattern: '^[A-Za-z0-9.:*?_-]+$', 'x-kind': 'client' }),
-      {
-        maxItems: 1_000,
-        description:
-          'who may mount it: declared hosts by name, and addresses or patterns such as "10.0.0.*"; the declared servers always may. It becomes auth.allow, as one value',
-      },
-    ),
+    Type.Array(AllowedClient, {
+      maxItems: mostAllowedClients,
+      description:
+        'who may mount it besides the servers and the hosts of its mounts: declared hosts by name, addresses, networks, patterns such as "10.0.0.*", or "*" for all; without it a new volume admits no others, and an existing one is left alone',
+    }),
   ),
   stopped: Type.Optional(
     Type.Boolean({ description: 'true if the volume is stopped on purpose, as mortar volume stop notes it' }),
@@ -65,7 +61,7 @@ export const DeclaredVolume = Strict({
         'a table [volumes.policy] with settings as `mortar policy --set` takes them, such as mode = "auto"; settings that are not in it are left alone',
     }),
   ),
-  options: Type.Record(Type.String(), Type.String({ maxLength: longestValue }), {
+  options: Type.Record(Type.String(), Type.String({ maxLength: longestOptionValue }), {
     default: {},
     description:
       'a table [volumes.options] of what gluster volume set takes, such as "performance.cache-size" = "512MB"; options that are not in it are left alone',
@@ -113,13 +109,8 @@ export function volumeProblems(
   });
 }
 
-/** glusterd accepts any text here, so a misspelt entry would lock out a host. */
 function allowProblems({ allow = [] }: DeclaredVolume, names: ReadonlySet<string>, at: string) {
-  return allow.flatMap((each, index) => {
-    if (names.has(each) || normalizeAddress(each) !== null || /[*?]/.test(each)) return [];
-    const sentence = `${each} is not a declared host, an address, or a pattern with * or ?`;
-    return [{ pointer: `${at}/allow/${index}`, sentence }];
-  });
+  return allow.flatMap((each, index) => problemAt(`${at}/allow/${index}`, whyNoClient(each, names)));
 }
 
 function sizeProblems({ size, subvolumes }: DeclaredVolume, at: string) {

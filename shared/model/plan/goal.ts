@@ -61,6 +61,7 @@ export function slotPathOf(path: string): AbsolutePath {
 
 const OfVolume = { volume: VolumeName, volumeId: VolumeId };
 const Options = Type.Record(Type.String(), Type.String());
+const Texts = Type.Array(Type.String());
 
 export const Goal = Type.Union([
   Type.Object({ kind: Type.Literal('grow'), ...OfVolume }),
@@ -120,15 +121,18 @@ export const Goal = Type.Union([
     subvolumes: Nullable(Type.Integer({ minimum: 1 })),
     /** The rest of the declaration of a volume that is not declared yet. */
     requested: Type.Optional(
-      Type.Object({ type: Type.String(), tags: Type.Array(Type.String()), options: Options }),
+      Type.Object({ type: Type.String(), tags: Texts, options: Options, allow: Type.Optional(Texts) }),
     ),
   }),
   /** Sets options at an operator's request. `cutOff` is the consent for the clients that lose their access. */
+  Type.Object({ kind: Type.Literal('change-options'), ...OfVolume, options: Options, cutOff: Texts }),
+  /** Changes who may mount the whole volume. `only` replaces its clients. */
   Type.Object({
-    kind: Type.Literal('change-options'),
+    kind: Type.Literal('change-access'),
     ...OfVolume,
-    options: Options,
-    cutOff: Type.Array(Type.String()),
+    change: OneOf(['add', 'remove', 'only'] as const),
+    clients: Texts,
+    cutOff: Texts,
   }),
   Type.Object({ kind: Type.Literal('start-volume'), ...OfVolume }),
   Type.Object({ kind: Type.Literal('stop-volume'), ...OfVolume }),
@@ -179,6 +183,7 @@ export const goalKinds = [
   'delete-snapshot',
   'repair',
   'change-options',
+  'change-access',
   'start-volume',
   'stop-volume',
   'delete-volume',
@@ -195,6 +200,7 @@ export function volumesOf(goal: Goal): { readonly volume: VolumeName; readonly v
     case 'shrink':
     case 'rebalance':
     case 'change-options':
+    case 'change-access':
     case 'start-volume':
     case 'stop-volume':
     case 'delete-volume':
@@ -261,6 +267,8 @@ export function describeGoal(goal: Goal): string {
     case 'change-options':
     case 'set-options':
       return `set options of ${goal.volume}`;
+    case 'change-access':
+      return `change the clients of ${goal.volume}`;
     case 'set-shares':
       return `update the shares of ${goal.volume}`;
     case 'create-snapshot':

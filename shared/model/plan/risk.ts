@@ -33,6 +33,7 @@ export const riskCodes = [
   'clients-stranded',
   'clients-cut-off',
   'clients-unknown',
+  'volume-closed',
   'ports-unproved',
   'mounts-unwatched',
   'disk-formatted',

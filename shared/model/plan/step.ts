@@ -7,7 +7,7 @@ import { KeepFreePercent } from '../report/slot.ts';
 import { ThinPoolName } from '../report/thin-pool.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { throttles } from '../volume/throttles.ts';
-import { longestOptionValue, optionValue } from '../volume/volume-options.ts';
+import { optionValue } from '../volume/volume-options.ts';
 import { volumeCounts } from '../volume/volume-type.ts';
 import { AddCopies } from './add-copies.ts';
 import { RecordFiles, TakeCensus, VerifyFiles } from './census-steps.ts';
@@ -205,7 +205,7 @@ export const SetOption = Type.Object({
   kind: Type.Literal('set-option'),
   ...onNewVolume,
   option: Type.String({ maxLength: 128, pattern: '^[a-z][A-Za-z0-9_-]*(\\.[A-Za-z0-9_-]+)+$' }),
-  value: Type.String({ minLength: 1, maxLength: longestOptionValue, pattern: optionValue }),
+  value: Type.String({ minLength: 1, maxLength: 65_536, pattern: optionValue }),
 });
 
 export const Step = Type.Union([

@@ -27,6 +27,12 @@ export const ShareChanges = Type.Object({
   changedAt: Type.Integer({ minimum: 0 }),
   /** The connected clients that the last change to the shares of each volume showed as cut off. */
   cutOff: Type.Optional(CutOff),
+  /** The open volumes that are still to be closed for a new share, with the addresses that they keep. */
+  closing: Type.Optional(
+    Type.Array(Type.Object({ volume: Share.properties.volume, clients: Type.Array(Type.String()) }), {
+      maxItems: mostShares,
+    }),
+  ),
 });
 export type ShareChanges = Static<typeof ShareChanges>;
 

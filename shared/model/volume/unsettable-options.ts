@@ -2,6 +2,9 @@
 // that was never started or has a quota. Source: glusterd-op-sm.c of versions 6.0 to 11.1.
 import { shellWord } from '../../lib/shell-word.ts';
 
+/** Mortar's record of the hosts that it has added to auth.allow itself. `*` if an operator has opened the volume to all. */
+export const ownHostsOption = 'user.mortar-hosts';
+
 /** Options that apply to all volumes together. */
 const ofCluster: ReadonlySet<string> = new Set([
   'cluster.brick-graceful-cleanup',
@@ -42,6 +45,8 @@ const beforeStart: Readonly<Record<string, typeof whileStopped>> = {
 
 /** Returns why the option cannot be set for any single volume, with the right command, in one sentence. Null if it can. */
 export function whyNeverSet(volume: string, option: string, value: string): string | null {
+  if (option === ownHostsOption)
+    return `Mortar keeps ${option} itself: leave it out, and run mortar volume allow ${volume} CLIENT`;
   if (ofCluster.has(option)) {
     return `Gluster sets ${option} for all volumes together and not for one: leave it out, and run gluster volume set all ${option} ${shellWord(value)}`;
   }

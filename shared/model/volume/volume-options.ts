@@ -107,8 +107,8 @@ export function nearestOption(name: string): string | null {
   return scored.reduce((best, each) => (each.score < best.score ? each : best)).option;
 }
 
-/** In characters. */
-export const longestOptionValue = 65_536;
+/** In characters. glusterd writes each option into a buffer of 4 KiB, and crashes if it does not fit. */
+export const longestOptionValue = 4_000;
 
 /** Excludes command-line options, line breaks and other control characters. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what it keeps out

@@ -228,7 +228,7 @@ describe('a plan', () => {
       {
         pointer: '/goal',
         detail:
-          'must be "grow", "replace-brick", "shrink", "rebalance", "geo-replicate", "create-snapshot", "delete-snapshot", "change-options", "start-volume", "stop-volume" or "delete-volume" (found "melt")',
+          'must be "grow", "replace-brick", "shrink", "rebalance", "geo-replicate", "create-snapshot", "delete-snapshot", "change-options", "change-access", "start-volume", "stop-volume" or "delete-volume" (found "melt")',
       },
     ]);
   });

@@ -17,7 +17,7 @@ async function ask(method: 'GET' | 'POST' | 'PATCH' | 'DELETE', url: string, pay
 const photos = { name: 'photos', volume: 'films', sizeBytes: 2 * GiB, allow: ['10.0.5.0/24'] };
 
 test('a new share is pending, and names the commands for its clients', async () => {
-  const { status, body } = await ask('POST', '/v1/shares', photos);
+  const { status, body } = await ask('POST', '/v1/shares', { ...photos, closeVolume: true });
   expect(status).toBe(201);
   expect(body).toMatchObject({ ...photos, nfs: false, usedBytes: null, state: 'pending' });
   expect(body.mounts).toEqual([

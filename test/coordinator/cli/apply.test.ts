@@ -137,7 +137,7 @@ test('export writes a file that changes nothing when it is applied, with clients
   const { code, stdout } = await runMortar(['export'], { url });
   expect(code).toBe(0);
   expect(stdout).toBe(
-    `${one}\n${two}\n${machine('clients', 'web', '10.0.0.9')}\n[[volumes]]\nname = "vol1"\ntype = "distribute"\nsubvolumes = 1\n\n[configuration]\ndrift = "report"\n`.replace(
+    `${one}\n${two}\n${machine('clients', 'web', '10.0.0.9')}\n[[volumes]]\nname = "vol1"\ntype = "distribute"\nsubvolumes = 1\nallow = [ "*" ]\n\n[configuration]\ndrift = "report"\n`.replace(
       'aliases = ["g1"]',
       'aliases = [ "g1" ]',
     ),
@@ -157,7 +157,7 @@ test('a volume that is not there is shown with its place, and made as it was sho
   const shown = await apply(text, '--dry-run');
   expect(shown).toMatchObject({ code: 2, stderr: '' });
   expect(shown.stdout).toMatch(
-    /\+ the volume vol2 \(replica 2\) is declared\n[\s\S]*\* there is no volume vol2 yet: replica 2, 10 GiB; vol2 shares 1 disk with vol1 .*\n {4}create the brick directory \/bricks\/b1\/vol2-1 on gluster1\n[\s\S]* {4}start vol2\n/,
+    /\+ the volume vol2 \(replica 2\) is declared\n[\s\S]*\* there is no volume vol2 yet: replica 2, 10 GiB; vol2 shares 1 disk with vol1 .*; only the servers may mount vol2; .*\n {4}create the brick directory \/bricks\/b1\/vol2-1 on gluster1\n[\s\S]* {4}start vol2\n/,
   );
   const [, hash = ''] = /mortar apply --shown ([0-9a-f]{64}) -f /.exec(shown.stdout) ?? [];
   expect((await apply(text, '--shown', hash.replaceAll(/[0-9]/g, 'a'))).stderr).toMatch(

@@ -156,7 +156,7 @@ test('an export brings back policies as they were, even if they equal the defaul
 
 test('every kind of thing that can be declared comes back from an export as it was', async () => {
   const before = await exported();
-  const more = `${before.replace('subvolumes = 1', 'subvolumes = 1\nallow = []')}
+  const more = `${before.replace('allow = [ "*" ]', 'allow = []')}
 [[clients]]
 name = "web"
 address = "10.0.0.9"

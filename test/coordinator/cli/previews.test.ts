@@ -77,8 +77,8 @@ describe('a declaration', () => {
   });
 
   test.each([
-    [{ allow: [] }, 1],
-    [{ allow: ['10.0.6.*'] }, 1],
+    [{ allow: [] }, 0],
+    [{ allow: ['10.0.6.*'] }, 0],
     [{ options: { 'auth.allow': '10.0.0.*' } }, 1],
     [{ options: { 'auth.reject': '10.0.5.21' } }, 1],
     [{ allow: ['web1'] }, 0],
@@ -95,7 +95,7 @@ describe('a declaration', () => {
     const { apply } = await serve(used);
     const shares = [{ name: 'photos', volume: 'films', size: '1GiB', allow: ['10.0.6.7'] }];
     expect((await apply({ ...films({ allow: [] }), shares }, '--dry-run')).stdout).toContain(
-      'to /(10.0.0.1|10.0.0.2|10.0.0.3|gluster1|gluster2|gluster3),/shares/photos(10.0.6.7)\n',
+      'to /(10.0.0.1|10.0.0.2|10.0.0.3|127.0.0.1|gluster1|gluster2|gluster3),/shares/photos(10.0.6.7)\n',
     );
   });
 

@@ -16,7 +16,13 @@ const vol1 = 'vol1' as VolumeName;
 const state = () =>
   buildState({
     servers: alikeServers(2, { b1: {} }),
-    volumes: { vol1: { kind: 'distribute', bricks: ['gluster1:b1/vol1'] } },
+    volumes: {
+      vol1: {
+        kind: 'distribute',
+        bricks: ['gluster1:b1/vol1'],
+        options: { 'auth.allow': 'gluster1,gluster2' },
+      },
+    },
   });
 
 let served: ServedState;

@@ -69,11 +69,21 @@ const states = {
 type StateName = keyof typeof states;
 
 test.each<[line: string, state: StateName, code: number, words: RegExp]>([
-  ['films', 'connected', 0, /gluster1:\/films \/mnt\/films .*\nClients:\n {2}10\.0\.5\.7\nOptions:/],
+  [
+    'films',
+    'connected',
+    0,
+    /gluster1:\/films \/mnt\/films .*\nAccess:\n {2}all hosts may mount films\nClients:\n {2}10\.0\.5\.7\nOptions:/,
+  ],
   ['films', 'mounted on a server', 0, /Clients:\n {2}gluster2 {2}\/mnt\/films\n/],
   ['create home --size 10GiB --dry-run', 'unused', 0, /create the volume home \(replica 3\)/],
   ['create home --size 10TiB', 'unused', 2, /no room for home/],
-  ['create home --option auth.allow=web --dry-run', 'unused', 0, /to web,gluster1,gluster2,gluster3/],
+  [
+    'create home --option auth.allow=web --dry-run',
+    'unused',
+    0,
+    /to 127.0.0.1,gluster1,gluster2,gluster3,web/,
+  ],
   ['create films', 'unused', 2, /^blocked: there is a volume films already/],
   ['create a/b', 'unused', 1, /name/],
   ['create home --type mirror', 'unused', 1, /replica/],

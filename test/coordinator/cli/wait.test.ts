@@ -150,7 +150,7 @@ test.each([
   const failed = {
     ...{ name: 'photos', volume: 'films', sizeBytes: GiB, usedBytes: null, allow: [], mounts: [] },
     ...{ state: 'failed', failure: why, reason: `${why}. Attempt 2 of 10 follows at 10:00` },
-    ...{ fullAt: null, glusterProblem: null, nfsProblem: null, s3: null },
+    ...{ fullAt: null, glusterProblem: null, nfsProblem: null, s3: null, volumeAccess: null },
   };
   const requests: string[] = [];
   const url = await serve((request) => {
@@ -249,7 +249,7 @@ test.each([
 ])('a new share with objects waits %s', async (_, endpoint, hasProblem) => {
   const shareWith = (problem: string | null) => ({
     ...{ name: 'backups', volume: 'films', sizeBytes: GiB, usedBytes: 0, allow: [], mounts: [] },
-    ...{ state: 'ready', reason: null, s3: { endpoint, problem, keys: [] } },
+    ...{ state: 'ready', reason: null, volumeAccess: null, s3: { endpoint, problem, keys: [] } },
   });
   const url = await serve(oneByOne(['starting', 'starting', 'starting', null].map(shareWith)));
   const words = ['share', 'create', 'backups', '--volume', 'films', '--size', '1GiB', '--s3'];

@@ -94,7 +94,7 @@ for (const distribution of triedDistributions()) {
 
     test('a gateway without the packages names the command that installs them', async () => {
       for (const [name, server] of Object.entries({ mail: other, photos: client })) {
-        const options = ['--volume', 'films', '--size', '64MiB', '--allow', server.address, '--nfs'];
+        const options = ['--volume', 'films', '--size', '64MiB', '--allow', server.address, '--nfs', '--yes'];
         await share('create', name, ...options);
       }
       await declare(nfs());

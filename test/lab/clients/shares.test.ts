@@ -72,7 +72,12 @@ for (const distribution of triedDistributions()) {
 
     test('the printed command mounts a new share for its clients alone', async () => {
       const size = ['--size', '64MiB', '--allow', `${web.address}/32`];
-      const { code, stdout, stderr } = await run('share', 'create', 'photos', '--volume', 'films', ...size);
+      const create = ['share', 'create', 'photos', '--volume', 'films', ...size];
+      expect(await run(...create)).toMatchObject({
+        code: 1,
+        stderr: expect.stringContaining('films is open to all hosts now'),
+      });
+      const { code, stdout, stderr } = await run(...create, '--yes');
       expect({ code, stderr: code === 0 ? '' : stderr }).toEqual({ code: 0, stderr: '' });
       command = /^ {2}(mkdir .*)$/m.exec(stdout)?.[1] ?? '';
       expect(await isMounted(web, command)).toBe(true);
@@ -100,11 +105,14 @@ for (const distribution of triedDistributions()) {
       );
     });
 
-    test('who could mount the whole volume still can', async () => {
-      await other.sh(
-        'mkdir -p /mnt/films; mount -t glusterfs gluster1:/films /mnt/films; ls /mnt/films/shares',
-      );
-      await other.sh(unmount('/mnt/films'));
+    test('it has closed its volume, also to its own clients', async () => {
+      for (const host of [web, other]) {
+        const mount =
+          'mkdir -p /mnt/films; mount -t glusterfs gluster1:/films /mnt/films; mountpoint /mnt/films';
+        expect(await host.run(['sh', '-c', mount])).toMatchObject({
+          stdout: expect.stringContaining('is not a mountpoint'),
+        });
+      }
     });
 
     test('other directories of the volume can no longer be mounted', async () => {

@@ -133,6 +133,7 @@ describeLab('a server with its own kernel', () => {
       '--size=64MiB',
       `--allow=${guest.address}`,
       '--nfs',
+      '--yes',
     );
     const printed = printedMount(await command('shares', 'photos'), 'nfs4');
     await mortar.until('the export', () => guest.sh(printed.command));

@@ -115,7 +115,10 @@ describeLab('thin pools', () => {
   test('get thin volumes from the provider', { timeout: limitMs }, async () => {
     const path = join(mortar.directory, 'cluster.toml');
     const server = `[[servers]]\nname = "${guest.name}"\naddress = "${guest.address}"`;
-    await writeFile(path, `${server}\n[[volumes]]\nname = "logs"\ntype = "distribute"\nsubvolumes = 1\n`);
+    await writeFile(
+      path,
+      `${server}\n[[volumes]]\nname = "logs"\ntype = "distribute"\nsubvolumes = 1\nallow = ["${client.address}"]\n`,
+    );
     await command('apply', '-f', path, '--wait');
     expect(await guest.sh('lvs --noheadings -o pool_lv $(findmnt -no SOURCE /bricks/mortar-1)')).toContain(
       'small',

@@ -44,7 +44,7 @@ describeLab('a pool that was made by hand', () => {
     await waitUntilConnected(servers);
     const bricks = servers.map(({ address }) => `${address}:/bricks/b1/data`).join(' ');
     await first.sh(`
-      gluster --mode=script volume create old replica 3 ${bricks}
+      command gluster --mode=script volume create old replica 3 ${bricks}
       gluster --mode=script volume set old performance.cache-size 64MB
       gluster --mode=script volume start old
       mount -t glusterfs ${first.address}:/old /mnt/old
@@ -74,7 +74,9 @@ describeLab('a pool that was made by hand', () => {
         isUp,
       ]),
     ).toEqual(names.map((name) => [name, true]));
-    expect((await mortar.get('/v1/plans')).items).toEqual([]);
+    const plans = async () => (await mortar.get('/v1/plans')).items;
+    await mortar.until('the proposal to close it', async () => (await plans()).length > 0);
+    expect(await plans()).toMatchObject([{ id: expect.stringMatching(/^repair-old-/), status: 'proposed' }]);
     expect(await looks()).toEqual(before);
   });
 

@@ -221,7 +221,7 @@ describeLab('a week without gluster commands', () => {
   });
 
   test('delete a volume', async () => {
-    await mortar('volume create old --type "replica 3"');
+    await mortar(`volume create old --type "replica 3" --allow ${lab.server(client).address}`);
     const { mountCommand } = await ask('volumes old');
     const mount = () => on(client, `${mountCommand}; mountpoint /mnt/old`);
     const remove = 'volume delete old --confirm old';

@@ -145,7 +145,7 @@ describeLab('an existing pool with bare IPv6 addresses', () => {
     const [first, client] = [mortar.lab.server(1), mortar.lab.server(3)];
     const said = await typeMortar(
       mortar,
-      `share create photos --volume films --size 32MiB --allow ${client.address}`,
+      `share create photos --volume films --size 32MiB --allow ${client.address} --yes`,
     );
     const { command, fstab } = printedMount(said, 'glusterfs');
     await client.sh(`${command}; echo hello >/mnt/photos/hello; ${unmount('/mnt/photos')}`);

@@ -72,6 +72,8 @@ export function volumeOf(cluster: ClusterSpec, name: string): Volume {
     unsupported: spec.unsupported ?? [],
     options: {
       ...(spec.reserve === null ? {} : { 'storage.reserve': spec.reserve ?? '0.000000000000001' }),
+      // Most tests are not about who may mount it.
+      ...(spec.isUndeclaredOpen || spec.options?.['auth.allow'] ? {} : { 'user.mortar-hosts': '*' }),
       ...spec.options,
     },
     rebalance: { taskId: null, status: 'not-started', failures: 0, skipped: 0, ...spec.rebalance },

@@ -18,6 +18,8 @@ export interface VolumeSpec {
   leaving?: string[];
   unsupported?: Volume['unsupported'];
   options?: Record<string, string>;
+  /** Open to all hosts as GlusterFS creates it, and not on purpose. */
+  isUndeclaredOpen?: true;
   /** storage.reserve: less than a byte by default, so that tests have round numbers; null if it is not set. */
   reserve?: string | null;
   /** The quota on the root that each brick reports; if omitted, the agents do not support it. */

@@ -1,6 +1,7 @@
 // The repair of each code. A finding can be repaired if its case in the catalogue has the action `repair`.
 
 import type { Finding, FindingCode } from '../../../../shared/model/findings/finding.ts';
+import { closeVolume, updateOwnHosts } from './access-repairs.ts';
 import { addThirdBricks } from './add-third-bricks.ts';
 import { levelDifferences } from './differences/differing-copies-repair.ts';
 import { raiseDirectoryQuota, raiseFileQuota } from './directory-quota-repairs.ts';
@@ -70,6 +71,8 @@ export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
   'volume-diverged': rejoinPool,
   'df-too-small': recountBricks,
   'two-copies': addThirdBricks,
+  'volume-open': closeVolume,
+  'allow-list-behind': updateOwnHosts,
 };
 
 /** The repair of `finding`; undefined if an operator has to follow its remedy. */

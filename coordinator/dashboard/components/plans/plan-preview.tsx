@@ -86,6 +86,8 @@ function PreviewCard({ choice, first, onClose }: CardProps) {
   const { decision, timeToFull, descriptions, guidance } = preview;
   // A plan that cannot run now is only an example, and cannot be created.
   const plan = decision.kind === 'proposed' && !isOutdated ? preview.plan : null;
+  // The first reason repeats the finding or the request.
+  const isExplained = guidance !== undefined || path === '/v1/volumes';
   return (
     <article class="preview-card">
       <Sentence text={decision.sentence} />
@@ -106,7 +108,7 @@ function PreviewCard({ choice, first, onClose }: CardProps) {
             <BalanceTable balance={plan.balance} />
           )}
           <StepList of={descriptions} />
-          {guidance !== undefined && <Reasons of={plan.reasons.slice(1)} />}
+          {isExplained && <Reasons of={plan.reasons.slice(1)} />}
         </>
       )}
       {/* If something else blocks the change, the slots do not matter. */}

@@ -1,6 +1,6 @@
 // The form for a new volume.
 import { useState } from 'preact/hooks';
-import { readList } from '../../../../shared/lib/read-value.ts';
+import { readList, readListOf } from '../../../../shared/lib/read-value.ts';
 import { TextField } from '../forms/field.tsx';
 import { PlanPreview } from '../plans/plan-preview.tsx';
 
@@ -9,7 +9,9 @@ export function VolumeForm({ onClose }: { onClose: () => void }) {
   const [type, setType] = useState('replica 3');
   const [size, setSize] = useState('');
   const [tags, setTags] = useState('');
-  const wanted = { name: name.trim(), type, size: size.trim() || undefined, tags: readList(tags) };
+  const [clients, setClients] = useState('');
+  const allow = readListOf('network', clients);
+  const wanted = { name: name.trim(), type, size: size.trim() || undefined, tags: readList(tags), allow };
   return (
     <>
       <form class="entries" onSubmit={(event) => event.preventDefault()}>
@@ -33,6 +35,13 @@ export function VolumeForm({ onClose }: { onClose: () => void }) {
           hint="Only slots with one of these tags. If empty, any slot"
           value={tags}
           onInput={setTags}
+        />
+        <TextField
+          label="Clients"
+          hint="Addresses and networks that may mount it. If empty, only the servers may"
+          placeholder="10.0.5.0/24"
+          value={clients}
+          onInput={setClients}
         />
       </form>
       <div class="actions">

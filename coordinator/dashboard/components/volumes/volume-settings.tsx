@@ -13,7 +13,7 @@ interface Props {
   readonly volume: VolumeView;
 }
 
-export function VolumeMount({ volume: { mountCommand, hostsLines, hasFirewall, options } }: Props) {
+export function VolumeMount({ volume: { mountCommand, hostsLines, hasFirewall, access } }: Props) {
   return (
     <Section title="Mount" aside={<small>as root on a client</small>}>
       <ol class="instructions">
@@ -24,11 +24,7 @@ export function VolumeMount({ volume: { mountCommand, hostsLines, hasFirewall, o
             <code>[firewall]</code>.
           </li>
         )}
-        {(options['auth.allow'] ?? '*') !== '*' && (
-          <li>
-            Check that the option <code>auth.allow</code> admits its address.
-          </li>
-        )}
+        {!access.hosts.includes('*') && <li>Allow its address under Access.</li>}
         <li>
           Mount the volume:
           <pre>{mountCommand}</pre>

@@ -2,6 +2,7 @@
 
 import { minuteMs } from '../../../lib/time.ts';
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
+import { aboutAccess } from './access.ts';
 import { aboutCensus } from './census.ts';
 import { aboutCrashes } from './crashes.ts';
 import { aboutExpansions } from './expansions.ts';
@@ -116,6 +117,7 @@ export const aboutVolumes = {
       'Mortar shows the volume, but never changes it. If it has a thin arbiter, do not add, remove or replace bricks: GlusterFS does not support that, and add-brick crashes glusterd. For more space, create another volume and copy the files.',
   },
   ...aboutOptions,
+  ...aboutAccess,
   ...aboutCrashes,
   ...aboutHeals,
   ...aboutMoves,

@@ -223,6 +223,7 @@ await ask('removeCoordinator', 'DELETE /v1/coordinators/gluster2', {});
 await ask('moveCoordinator', 'POST /v1/move', { address: '10.0.0.11' });
 await ask('createShare', 'POST /v1/shares', {
   ...{ name: 'photos', volume: 'films', sizeBytes: 2 * GiB, allow: ['10.0.5.0/24'] },
+  closeVolume: true,
 });
 await ask('listShares', 'GET /v1/shares');
 await ask('getShare', 'GET /v1/shares/photos');

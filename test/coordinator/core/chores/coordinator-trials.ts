@@ -104,6 +104,14 @@ function declared(volume: object, clients: readonly string[] = []): Scene {
     withConnected(scene(cluster(60), change!)({ ...spec, rest: { ...rest, ...spec.rest } }), clients);
 }
 
+/** 10.0.5.7 has had a declared mount. */
+function withFormerHost(clients: readonly string[]): Scene {
+  const of = cluster(60);
+  const hosts = ['10.0.5.7', '127.0.0.1', ...Object.keys(of.servers)].join();
+  const options = { 'auth.allow': hosts, 'user.mortar-hosts': hosts };
+  return (spec) => withConnected(scene(withVolume(of, { options }))(spec), clients);
+}
+
 const crashed = (...changes: Change[]): Scene => scene(cluster(60), crashOn('gluster2'), ...changes);
 
 /** The crash is marked, and a comparison has then found `differences`. */
@@ -253,5 +261,10 @@ export const coordinatorTrials = {
     step: 'set-option',
     due: declared({ options: { 'auth.reject': '10.0.5.7' } }),
     harmful: { 'a connected client': declared({ options: { 'auth.reject': '10.0.5.7' } }, ['10.0.5.7']) },
+  },
+  'keep-access': {
+    step: 'set-option',
+    due: withFormerHost([]),
+    harmful: { 'a former host that is still connected': withFormerHost(['10.0.5.7']) },
   },
 } satisfies Record<string, Trial>;

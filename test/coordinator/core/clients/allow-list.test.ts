@@ -92,7 +92,10 @@ test.each([
   const exported = exportCluster(null, cluster).cluster;
   const declared = present(exported.volumes[0], 'vol1');
   expect(declared.options['auth.allow']).not.toContain('/shares/');
-  expect(compareVolume(exported, declared, cluster, volume).options).toEqual([]);
+  expect(
+    compareVolume({ state: { declaration: { cluster: exported, changedAt: 0 } }, cluster, volume }, declared)
+      .options,
+  ).toEqual([]);
 });
 
 test('a name in capitals is there as glusterd writes it too', () => {
@@ -164,9 +167,10 @@ describe('after a replacement', () => {
     };
     const declared: DeclaredCluster = { ...machines, volumes: [volume] };
     const pool = createPool(spec(addresses));
+    const kept = whole.replace('gluster1', '127.0.0.1,gluster1');
     const { change: told = (same: Report) => same, ...rest } = declaring(declared);
     const change = (report: Report) => {
-      const isSet = pool.cluster.volumes.vol1?.options?.['auth.allow'] === whole;
+      const isSet = pool.cluster.volumes.vol1?.options?.['auth.allow'] === kept;
       return told(isSet ? report : afterReplacement()(report));
     };
     for (let turn = 0; turn < 10; turn += 1) {
@@ -174,7 +178,8 @@ describe('after a replacement', () => {
       pool.now += 1000;
     }
     expect(pool.orders.map(({ step }) => step)).toMatchObject([
-      { kind: 'set-option', option: 'auth.allow', value: whole },
+      { kind: 'set-option', option: 'auth.allow', value: kept },
+      { kind: 'set-option', option: 'user.mortar-hosts', value: kept },
     ]);
     expect([...pool.memory.plans.values()].map(({ status }) => status)).toEqual(['done']);
     expect(activate(pool, { ...rest, change }).findings).toEqual([]);
@@ -220,7 +225,7 @@ test('the value that was set for a share counts, although a server has joined si
   const value = '/(*|gluster1|gluster2),/shares/photos(web1)';
   const [cluster, { volume }] = look(value);
   const step = { kind: 'set-option', option: 'auth.allow', value } as never;
-  const record = { plan: { goal: { kind: 'set-shares', volumeId: volume.id } } } as never;
+  const record = { plan: { goal: { kind: 'set-shares', volumeId: volume.id }, steps: [step] } } as never;
   const state = { ...buildState(spec(value)), orders: new Map([['sent', { step } as never]]) };
   const after = (orderId: string | null) => stepAsOrdered(step, { orderId } as never, record, state, cluster);
   expect(after('sent')).toMatchObject({ value });

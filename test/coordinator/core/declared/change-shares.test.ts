@@ -41,7 +41,7 @@ describe('refused', () => {
       'more clients than the option can name',
       [],
       create({ ...photos, allow: Array.from({ length: 200 }, (_, n) => `10.${n}.0.0/17`) }),
-      'and the maximum is 65536',
+      'and the maximum is 4000',
     ],
     [
       'to delete files that were there before the share',

@@ -45,7 +45,9 @@ const offering = (cluster: DeclaredCluster): DeclaredCluster => ({
 });
 const all = {
   ...offering(declare({ gluster1: '10.0.0.1', gluster2: '10.0.0.2', gluster3: '10.0.0.3' })),
-  volumes: [{ name: 'vol1' as VolumeName, type: 'replica 3', subvolumes: 1, tags: [], options: {} }],
+  volumes: [
+    { name: 'vol1' as VolumeName, type: 'replica 3', subvolumes: 1, tags: [], allow: ['*'], options: {} },
+  ],
 };
 
 test('every server has its name and the address that all resolve it to, and the file can be applied', () => {

@@ -64,7 +64,8 @@ test('a volume is made with its options before it is started', () => {
   expect(pieces).toMatchObject([
     {
       subject: 'vol1',
-      sentence: 'there is no volume vol1 yet: replica 3 arbiter 1, 1 subvolume',
+      sentence:
+        'there is no volume vol1 yet: replica 3 arbiter 1, 1 subvolume; only the servers, web and 10.0.1.* may mount vol1; to admit another host: mortar volume allow vol1 ADDRESS',
       waitsFor: [],
     },
   ]);
@@ -73,7 +74,8 @@ test('a volume is made with its options before it is started', () => {
     'create the brick directory /bricks/b1/vol1-1 on gluster2',
     'create the brick directory /bricks/b1/vol1-1 on gluster3',
     'create the volume vol1 (replica 3 arbiter 1) of gluster1:/bricks/b1/vol1-1, gluster2:/bricks/b1/vol1-1, gluster3:/bricks/b1/vol1-1',
-    'set auth.allow of vol1 to 10.0.0.1,10.0.0.2,10.0.0.3,10.0.0.9,10.0.1.*,gluster1,gluster2,gluster3',
+    'set auth.allow of vol1 to 10.0.0.1,10.0.0.2,10.0.0.3,10.0.0.9,10.0.1.*,127.0.0.1,gluster1,gluster2,gluster3',
+    'set user.mortar-hosts of vol1 to 10.0.0.1,10.0.0.2,10.0.0.3,127.0.0.1,gluster1,gluster2,gluster3',
     'set features.shard of vol1 to on',
     'set features.shard-block-size of vol1 to 64MB',
     'start vol1',

@@ -78,7 +78,8 @@ function createWorld(declared: DeclaredCluster, cluster: ClusterSpec, shown = pr
 test('the dry run shows the disks and their cost, and the same plan runs', () => {
   const { pieces, problems } = preview(one);
   expect(problems).toEqual([]);
-  const cost = 'this costs 20.00 EUR a month, and all disks created by Mortar 20.00 EUR';
+  const cost =
+    'this costs 20.00 EUR a month, and all disks created by Mortar 20.00 EUR; only the servers may mount vol1; to admit another host: mortar volume allow vol1 ADDRESS';
   expect(pieces).toMatchObject([{ sentence: `${noVolume}; ${twoDisks}; ${cost}`, waitsFor: [] }]);
   expect(pieces[0]?.plan?.steps.map(describeStep)).toEqual([
     expect.stringMatching(/^provide gluster1 with the disk mortar-gluster1-[0-9a-f]{8}-1 of 100 GiB$/),
@@ -108,7 +109,7 @@ test('later volumes use the disks of earlier ones, and get only those that they 
   const declared = declaration({ size: '10GiB' }, { size: '10GiB' }, { size: '120GiB' });
   const { pieces, problems } = preview(declared);
   expect(problems).toEqual([]);
-  expect(pieces.map(({ sentence }) => /Mortar (\S+) EUR$/.exec(sentence)?.[1])).toEqual([
+  expect(pieces.map(({ sentence }) => /Mortar (\S+) EUR; only/.exec(sentence)?.[1])).toEqual([
     '20.00',
     undefined,
     '40.00',

@@ -53,6 +53,25 @@ export const glusterCases: typeof findingCases = [
     ],
   ],
   [
+    'a volume that any host can mount',
+    () => foundAfterMove({ 'auth.allow': '*' }, { taskId: null, status: 'not-started' }),
+    [['volume-open', 'vol1', 'any host can mount vol1']],
+  ],
+  [
+    'a list that Mortar keeps, without a new server',
+    () => {
+      const options = { 'auth.allow': 'gluster1,gluster2', 'user.mortar-hosts': 'gluster1,gluster2' };
+      return foundAfterMove(options, { taskId: null, status: 'not-started' });
+    },
+    [
+      [
+        'allow-list-behind',
+        'vol1',
+        'the list of hosts that may mount vol1 does not match its servers and declared mounts yet',
+      ],
+    ],
+  ],
+  [
     'who may mount a volume, of which each glusterd has another list',
     () => {
       const { vol1 } = clusterWith().volumes;

@@ -116,7 +116,10 @@ export const quotaCases: typeof findingCases = [
     'a full share',
     () =>
       found(
-        stateWith([photos], { seen: [{ name: 'photos', limitBytes: photos.size, usedBytes: 9.8 * GiB }] }),
+        stateWith([photos], {
+          allow: '/(gluster1|gluster2|gluster3),/shares/photos(10.0.5.*)',
+          seen: [{ name: 'photos', limitBytes: photos.size, usedBytes: 9.8 * GiB }],
+        }),
       ),
     [['share-full', 'photos', 'the share photos of films has 1.9% free of 10 GiB']],
   ],

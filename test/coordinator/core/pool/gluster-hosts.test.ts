@@ -213,7 +213,10 @@ test.each([
     const source = `${report.server.replace('gluster', prefix)}:/films`;
     return { ...report, sections: { ...report.sections, mounts: seen([sampleMount({ source })]) } };
   };
-  const state = stateInLayout('own names', { change, volume: { options: { 'auth.allow': allow } } });
+  const state = stateInLayout('own names', {
+    change,
+    volume: { options: allow === '*' ? {} : { 'auth.allow': allow } },
+  });
   expect(causesIn(state)).toEqual(expected.map((each) => expect.stringMatching(each)));
 });
 

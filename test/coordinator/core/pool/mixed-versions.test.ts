@@ -86,7 +86,7 @@ test.each([
     const stopped = { ...volume, volume: { ...volume.volume, status: 'stopped' as const } };
     expect(hazards.findings().map(({ code }) => code)).toEqual(failsNow ? ['brick-versions-differ'] : []);
     expect(assess({ state, cluster, volume: stopped }).findings()).toEqual([]);
-    const { told } = compareVolume(declare({}), declared, cluster, stopped);
+    const { told } = compareVolume({ state, cluster, volume: stopped }, declared);
     expect(told.join().includes('once all its servers run GlusterFS 11')).toBe(failsNow);
   },
 );

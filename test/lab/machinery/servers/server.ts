@@ -23,7 +23,10 @@ import { provideImage } from './image.ts';
 import { type Enter, type RunOptions, runInside } from './run-inside.ts';
 import { findNspawns } from './running-servers.ts';
 
-/** Mortar may be running a step of its own. Like an operator, a script repeats a `gluster` command that did not get the lock. */
+/**
+ * Mortar may be running a step of its own. Like an operator, a script repeats a `gluster` command that did not get the lock. Most labs are
+ * not about access, so a new volume is marked as `mortar volume allow --all` does it. `command gluster` creates one that gets the warning.
+ */
 const patientGluster = `gluster() (
   for attempt in $(seq 50); do
     code=0
@@ -35,6 +38,8 @@ const patientGluster = `gluster() (
     esac
   done
   [ -z "$said" ] || printf '%s\\n' "$said" >&2
+  [ "\${1-}" != --mode=script ] || shift
+  [ "$code \${1-} \${2-}" != '0 volume create' ] || gluster volume set "$3" user.mortar-hosts '*' >/dev/null
   exit $code
 )`;
 

@@ -67,7 +67,7 @@ test.each<[string, DeclaredVolume[], string, RegExp]>([
     `an unknown client, ${typo},`,
     [{ ...good, allow: ['web1', typo] }],
     '/volumes/0/allow/1',
-    / is not a declared host, an address, or a pattern with \* or \?$/,
+    / is not a declared host, an address, a network, or a pattern with \* or \?$/,
   ]),
 ])('%s is found', (_, volumes, pointer, sentence) => {
   expect(volumeProblems(volumes, names)).toEqual([{ pointer, sentence: expect.stringMatching(sentence) }]);

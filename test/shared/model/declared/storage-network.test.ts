@@ -66,7 +66,9 @@ test('is in the hosts block, the firewall and auth.allow', () => {
   ]);
   const addresses = '10.0.0.1,10.0.0.2,10.0.0.9,192.168.7.1,192.168.7.2,192.168.7.9';
   expect(firewall?.allow.join()).toBe(addresses);
-  expect(asDeclared(declared, 'films').options['auth.allow']).toBe(`${addresses},gluster1,gluster2,san2`);
+  expect(asDeclared(declared, 'films').options['auth.allow']).toBe(
+    `${addresses.replace('192', '127.0.0.1,192')},gluster1,gluster2,san2`,
+  );
 });
 
 test.each([

@@ -1,0 +1,63 @@
+// Who may mount a volume, the hosts that it has refused, and the plans that change its clients.
+import { useState } from 'preact/hooks';
+import { readListOf } from '../../../../shared/lib/read-value.ts';
+import { atTime } from '../../../../shared/lib/time.ts';
+import type { VolumeView } from '../../../api/views/volume-view.ts';
+import { useMay } from '../../client/caller.ts';
+import { planFor } from '../../client/repairs.ts';
+import { Section } from '../elements/headings.tsx';
+import { Table } from '../elements/table.tsx';
+import { Sentence } from '../elements/text.tsx';
+import { TextField } from '../forms/field.tsx';
+import { PlanPreview } from '../plans/plan-preview.tsx';
+
+const goal = 'change-access';
+
+export function VolumeAccess({ volume: { name, access, refusedHosts } }: { readonly volume: VolumeView }) {
+  const [text, setText] = useState('');
+  const isOperator = useMay('operator');
+  const clients = readListOf('network', text);
+  const ofClosed = [
+    planFor(name, 'Allow these …', { goal, addedClients: clients }),
+    planFor(name, 'Remove these …', { goal, removedClients: clients }),
+  ];
+  const choices = [
+    ...(access.hosts.includes('*') || clients.length === 0 ? [] : ofClosed),
+    planFor(name, clients.length === 0 ? 'Allow only the servers …' : 'Allow only these …', {
+      goal,
+      allow: clients,
+    }),
+    planFor(name, 'Open to all hosts …', { goal, allow: ['*'] }),
+  ];
+  return (
+    <Section title="Access">
+      <Sentence text={access.sentence} />
+      {refusedHosts.length > 0 && (
+        <Table
+          caption="Recently refused hosts"
+          items={refusedHosts}
+          keyOf={({ command }) => command}
+          columns={[
+            { title: 'Refused host', cell: (host) => host.name ?? host.address },
+            { title: 'Last attempt', cell: ({ at }) => atTime(at) },
+            { title: 'To admit it', cell: ({ command }) => <code class="long">{command}</code> },
+          ]}
+        />
+      )}
+      {isOperator && (
+        <form class="entries" onSubmit={(event) => event.preventDefault()}>
+          <TextField
+            label="Hosts"
+            hint="Addresses, networks and declared names, separated by commas"
+            placeholder="10.0.5.0/24"
+            value={text}
+            onInput={setText}
+          />
+        </form>
+      )}
+      <div class="actions">
+        <PlanPreview key={text} choices={choices} />
+      </div>
+    </Section>
+  );
+}

@@ -1,0 +1,331 @@
+// Law 20: who may mount a volume, through whole activations on a simulated pool.
+import { describe, expect, test } from 'vitest';
+import { rootOf } from '../../../../coordinator/core/clients/kept-access.ts';
+import type { State } from '../../../../coordinator/core/cluster/state.ts';
+import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
+import { exportCluster } from '../../../../coordinator/core/declared/export-cluster.ts';
+import { previewShare } from '../../../../coordinator/core/declared/preview-share.ts';
+import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
+import type { Preview } from '../../../../coordinator/core/plans/goal-rule.ts';
+import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
+import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
+import type { VolumeName } from '../../../../shared/model/names.ts';
+import type { Plan } from '../../../../shared/model/plan/plan.ts';
+import { alikeServers, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
+import { hosts } from '../../../support/clusters/connected-clients.ts';
+import { photos } from '../../../support/clusters/shared-volume.ts';
+import { activate, createPool, stateOf } from '../../../support/plans/simulated-pool.ts';
+import { withClients } from '../../../support/reports/pool-clients.ts';
+
+const volume = 'films' as VolumeName;
+const servers = ['127.0.0.1', 'gluster1', 'gluster2', 'gluster3'];
+const closed = (...clients: string[]) => ({
+  'auth.allow': [...clients, ...servers].join(),
+  'user.mortar-hosts': servers.join(),
+});
+const declaredFilms = (settings: object = {}, tables: object = {}) =>
+  ({
+    ...hosts,
+    volumes: [{ name: volume, type: 'replica 3', subvolumes: 1, tags: [], options: {}, ...settings }],
+    ...tables,
+  }) as DeclaredCluster;
+
+function createWorld(options: Record<string, string>, declared?: DeclaredCluster) {
+  const bricks = [1, 2, 3].map((n) => `gluster${n}:b1/films`);
+  const pool = createPool({
+    servers: alikeServers(3, { b1: {}, b2: {} }),
+    volumes: { films: { kind: 'replicate', members: 3, bricks, options, isUndeclaredOpen: true } },
+  });
+  const world = {
+    pool,
+    connected: [] as string[],
+    rest: {
+      declaration: declared ? { cluster: declared, changedAt: 0, consents: [] } : null,
+    } as { -readonly [K in keyof State]?: State[K] },
+    spec: (): StateSpec => ({ rest: world.rest, change: withClients(world.connected) }),
+    state: () => stateOf(pool, world.spec()),
+    settle(stepMs = 1000) {
+      for (let turn = 0; turn < 15; turn += 1) {
+        const { findings, declaration = world.rest.declaration, sharing } = activate(pool, world.spec());
+        const shares = sharing && { shares: sharing.shares, shareChanges: sharing.changes };
+        world.rest = { ...world.rest, findings, declaration: declaration ?? null, ...shares };
+        pool.now += stepMs;
+      }
+    },
+    preview: (request: PlanRequest) => previewRequest(world.state(), request, pool.now) as Preview,
+    approve(plan: Plan) {
+      const plans = new Map(pool.memory.plans).set(plan.id, proposePlan(plan));
+      const change = approvePlan({ ...world.state(), plans }, { ...plan, who: 'ann' }, pool.now);
+      if (!change.ok) throw new Error(change.sentence);
+      pool.memory = { ...pool.memory, plans: plans.set(plan.id, change.record) };
+      world.settle();
+    },
+    ask: (change: 'add' | 'remove' | 'only', ...clients: string[]) =>
+      world.preview({ kind: 'change-access', volume, change, clients }),
+    allow: (change: 'add' | 'remove' | 'only', ...clients: string[]) =>
+      world.approve(world.ask(change, ...clients).plan!),
+    list: () => pool.cluster.volumes.films!.options!['auth.allow'],
+    others: () =>
+      [...rootOf(world.list())].filter((entry) => !/^(127\.0\.0\.1|gluster\d|10\.0\.0\.\d)$/.test(entry)),
+    warnings: () =>
+      world.rest.findings!.filter(({ code }) => /open|allow/.test(code)).map(({ sentence }) => sentence),
+    plans: (status: string) =>
+      [...pool.memory.plans.values()].filter((each) => each.status === status).map(({ plan }) => plan),
+  };
+  world.settle();
+  return world;
+}
+
+describe('a new volume', () => {
+  const create = (settings: object, declared?: DeclaredCluster) => {
+    const requested = {
+      name: 'music' as VolumeName,
+      type: 'replica 3',
+      subvolumes: 1,
+      tags: [],
+      options: {},
+      ...settings,
+    };
+    return createWorld(closed(), declared).preview({
+      kind: 'create-volume',
+      volume: requested.name,
+      requested,
+    });
+  };
+  const listOf = ({ plan }: Preview) =>
+    plan!.steps.flatMap((step) =>
+      step.kind === 'set-option' && step.option === 'auth.allow' ? step.value : [],
+    );
+
+  test.each([
+    [{}, [servers.join()]],
+    [
+      { allow: ['10.0.4.0/23', '2001:DB8::0:1'] },
+      [['10.0.4.*', '10.0.5.*', '127.0.0.1', '2001:db8::1', ...servers.slice(1)].join()],
+    ],
+    [{ options: { 'auth.allow': '10.9.*' } }, [['10.9.*', ...servers].join()]],
+    [{ allow: ['*'] }, []],
+  ])('with %j gets the list %j before its start', (settings, list) => {
+    const preview = create(settings);
+    expect([listOf(preview), preview.plan!.steps.at(-1)!.kind]).toEqual([list, 'start-volume']);
+  });
+
+  test('admits and names the host of a declared mount', () => {
+    const preview = create({}, {
+      ...hosts,
+      mounts: [{ volume: 'music', on: ['web1'], at: '/mnt/m', options: [] }],
+    } as never);
+    expect(listOf(preview)[0]).toContain('10.0.5.21');
+    expect(preview.plan!.reasons).toContain(
+      'only the servers and web1 may mount music; to admit another host: mortar volume allow music ADDRESS',
+    );
+  });
+
+  test('is refused with a misspelt client', () => {
+    expect(create({ allow: ['wbe1'] }, hosts).decision.sentence).toContain('wbe1 is not a declared host');
+  });
+});
+
+describe('a list that Mortar keeps', () => {
+  test('needs no plan while nothing changes', () => {
+    expect(createWorld(closed('10.0.6.7')).pool.memory.plans.size).toBe(0);
+  });
+
+  test('gains a server that joins, and loses it when it leaves', () => {
+    const world = createWorld(closed('10.0.6.7'));
+    world.pool.cluster.servers.gluster4 = {};
+    world.settle();
+    expect(world.list()).toBe(['10.0.6.7', ...servers, 'gluster4'].join());
+    delete world.pool.cluster.servers.gluster4;
+    world.settle();
+    expect(world.pool.cluster.volumes.films!.options).toEqual(closed('10.0.6.7'));
+    expect(world.warnings()).toEqual([]);
+  });
+
+  test('loses a retired server that is still declared', () => {
+    const world = createWorld(closed(), declaredFilms({ allow: [] }));
+    world.pool.cluster.servers.gluster4 = {};
+    const all = [...hosts.servers, { name: 'gluster4', address: '10.0.0.4', aliases: [] }];
+    world.rest.declaration = {
+      ...world.rest.declaration!,
+      cluster: declaredFilms({ allow: [] }, { servers: all }),
+    };
+    world.settle();
+    expect(world.list()).toMatch(/10\.0\.0\.4.*gluster4/);
+    delete world.pool.cluster.servers.gluster4;
+    world.settle(5000);
+    expect(world.list()).not.toMatch(/4/);
+  });
+
+  test('holds back the add-brick, but not its approval, until it has the new server', () => {
+    const world = createWorld(closed());
+    world.pool.cluster.servers.gluster4 = {};
+    for (const disks of Object.values(world.pool.cluster.servers).slice(0, 3)) disks.b1 = { freePercent: 25 };
+    world.approve(world.preview({ kind: 'grow', volume }).plan!);
+    world.settle();
+    const kinds = world.pool.orders.map(({ step }) => ('option' in step ? step.option : step.kind));
+    expect(kinds.filter((kind) => /auth|add-brick/.test(kind))).toEqual(['auth.allow', 'add-brick']);
+  });
+
+  test('has the host of a declared mount until that has unmounted', () => {
+    const world = createWorld(
+      closed(),
+      declaredFilms({}, { mounts: [{ volume, on: ['web1'], at: '/mnt/f', options: [] }] }),
+    );
+    expect(world.others()).toEqual(['10.0.5.21']);
+    world.connected = ['10.0.5.21'];
+    world.rest.declaration = { ...world.rest.declaration!, cluster: declaredFilms() };
+    world.settle();
+    expect([world.others(), world.warnings()]).toEqual([['10.0.5.21'], []]);
+    world.connected = [];
+    world.settle();
+    expect(world.others()).toEqual([]);
+  });
+
+  test('keeps the changes of clients that were made by hand', () => {
+    const world = createWorld(closed('10.0.6.7'));
+    world.pool.cluster.volumes.films!.options = closed('10.0.6.8');
+    world.pool.cluster.servers.gluster4 = {};
+    world.settle();
+    expect(world.others()).toEqual(['10.0.6.8']);
+  });
+
+  test('is exported without its own hosts', () => {
+    const world = createWorld(closed('10.0.6.*'));
+    const [exported] = exportCluster(null, viewCluster(world.state(), world.pool.now)).cluster.volumes;
+    expect([exported!.allow, Object.keys(exported!.options)]).toEqual([['10.0.6.*'], ['storage.reserve']]);
+  });
+
+  test('is not one that was made by hand', () => {
+    expect(createWorld({ 'auth.allow': '10.0.*' }).pool.memory.plans.size).toBe(0);
+  });
+});
+
+describe('a change of clients', () => {
+  test('adds, removes and replaces them, and the declaration follows in the typed words', () => {
+    const world = createWorld(closed(), declaredFilms());
+    const declared = () => world.rest.declaration!.cluster.volumes[0]!.allow;
+    world.allow('add', 'web1', '10.0.6.0/23');
+    expect([world.others(), declared()]).toEqual([
+      ['10.0.5.21', '10.0.6.*', '10.0.7.*'],
+      ['web1', '10.0.6.0/23'],
+    ]);
+    world.allow('remove', '10.0.5.21');
+    expect([world.others(), declared()]).toEqual([['10.0.6.*', '10.0.7.*'], ['10.0.6.0/23']]);
+    world.allow('only', '*');
+    expect([world.others(), declared(), world.warnings()]).toEqual([['*'], ['*'], []]);
+    world.allow('only');
+    world.settle();
+    world.settle(30_000);
+    expect([world.others(), declared(), world.plans('done').length]).toEqual([[], [], 5]);
+  });
+
+  test('keeps the clients of shares and other directories', () => {
+    const world = createWorld({ 'auth.allow': '/(10.0.*),/sub(web),/shares/a(10.1.0.1)' });
+    world.allow('add', '10.2.0.1');
+    expect(world.list()).toBe(
+      '/(10.0.*|10.2.0.1|127.0.0.1|gluster1|gluster2|gluster3),/sub(web),/shares/a(10.1.0.1)',
+    );
+  });
+
+  test.each([
+    ['remove', '10.0.6.9', '10.0.6.9 is not a client of films'],
+    ['remove', '10.0.7.1', '10.0.7.1 would still be admitted'],
+    ['remove', '10.0.7.0/25', '10.0.7.0/25 would still be admitted'],
+    ['remove', 'gluster2', 'gluster2 would still be admitted'],
+    ['add', '10.0.6.7/24', 'has bits beyond its prefix'],
+    ['add', 'wbe1', 'wbe1 is not a declared host'],
+  ] as const)('%s %s is refused', (change, client, sentence) => {
+    const { decision } = createWorld(closed('10.0.6.7', '10.0.7.*'), hosts).ask(change, client);
+    expect(decision).toMatchObject({ kind: 'blocked', sentence: expect.stringContaining(sentence) });
+  });
+
+  test('is refused if the list would crash glusterd', () => {
+    const { decision } = createWorld(closed()).ask('add', ...[1, 2, 3, 4].map((n) => `10.0.${n}.0/25`));
+    expect(decision).toMatchObject({
+      kind: 'blocked',
+      sentence: expect.stringContaining('GlusterFS takes 4000'),
+    });
+  });
+
+  test('does not pass for closing an open volume', () => {
+    expect(createWorld({}).ask('add', '10.0.6.7').decision.sentence).toContain(
+      'mortar volume allow films --only',
+    );
+  });
+});
+
+describe('an open volume', () => {
+  test.each([{}, { 'auth.allow': '*' }, { 'auth.allow': '*,gluster1' }, { ...closed('*') }])(
+    'with %j gets a warning and a proposal, and stays open',
+    (options) => {
+      const world = createWorld(options);
+      expect([world.warnings(), world.plans('proposed').length]).toEqual([['any host can mount films'], 1]);
+      expect(world.others()).toEqual(['*']);
+    },
+  );
+
+  test('keeps the clients that were seen, also one that is switched off by now', () => {
+    const world = createWorld({}, declaredFilms());
+    for (const address of ['10.0.6.7', '10.0.5.21']) {
+      world.connected = [address];
+      world.settle();
+    }
+    const [proposal, ...others] = world.plans('proposed');
+    expect([proposal!.risks![0]!.sentence, others]).toEqual([
+      expect.stringContaining('only the servers, web1 and 10.0.6.7 may'),
+      [],
+    ]);
+    world.approve(proposal!);
+    expect([world.others(), world.warnings()]).toEqual([['10.0.5.21', '10.0.6.7'], []]);
+    expect(world.rest.declaration!.cluster.volumes[0]!.allow).toEqual(['web1', '10.0.6.7']);
+  });
+
+  test('does not give the client of one share the whole volume', () => {
+    const world = createWorld({ 'auth.allow': '/(*|gluster1|gluster2|gluster3),/shares/photos(10.0.5.*)' });
+    world.connected = ['10.0.5.9', '10.0.6.7'];
+    world.settle();
+    world.approve(world.plans('proposed')[0]!);
+    expect(world.list()).toBe('/(10.0.6.7|127.0.0.1|gluster1|gluster2|gluster3),/shares/photos(10.0.5.*)');
+  });
+
+  test('can be declared open, unless it has a share with clients', () => {
+    const world = createWorld({}, declaredFilms({ allow: ['*'] }));
+    expect([world.warnings(), world.list()]).toEqual([[], undefined]);
+    world.rest.shares = [photos];
+    world.settle();
+    expect(world.warnings()).toEqual(['any host can mount films, and so reach the files of photos']);
+  });
+
+  test('is closed by the plan of its first share, and can be opened again', () => {
+    const world = createWorld({}, declaredFilms({ allow: ['*'] }));
+    world.connected = ['10.0.6.7'];
+    const state = world.state();
+    const preview = previewShare(state, viewCluster(state, world.pool.now), {
+      kind: 'create',
+      share: photos,
+      mayHaveFiles: false,
+    });
+    if (!preview.ok) throw new Error(preview.sentence);
+    expect(preview.risks[0]).toMatchObject({
+      code: 'volume-closed',
+      sentence: expect.stringContaining('and 10.0.6.7 may'),
+    });
+    world.rest = { ...world.rest, shares: preview.sharing.shares, shareChanges: preview.sharing.changes };
+    world.settle();
+    world.settle(30_000);
+    const lists = world.pool.orders.flatMap(({ step }) =>
+      'option' in step && step.option === 'auth.allow' ? step.value : [],
+    );
+    expect(lists).toEqual([
+      expect.stringMatching(/^\/\([^*]*10\.0\.6\.7[^*]*\),\/shares\/photos\(10\.0\.5\.\*\)$/),
+    ]);
+    expect([world.warnings(), world.rest.declaration!.cluster.volumes[0]!.allow]).toEqual([[], ['10.0.6.7']]);
+    world.allow('only', '*');
+    world.settle();
+    world.settle(30_000);
+    expect(world.others()).toEqual(['*']);
+  });
+});
