@@ -175,7 +175,7 @@ describeLab('declared mounts', () => {
   });
 
   test('a mount that was made by hand is locked too, unless it is temporary or hides files', async () => {
-    const lasting = `"/srv/my \\\${films}"`;
+    const lasting = `"/srv/my-\\\${films}"`;
     const places = ['/tmp/tmp.a1B2c3D4e5', '/srv/with-files', lasting];
     await second.sh('mkdir /srv/with-files; touch /srv/with-files/local');
     for (const place of places)
@@ -185,7 +185,7 @@ describeLab('declared mounts', () => {
     await mortar.until('the lock', () =>
       second.sh(`unshare -m sh -c 'umount -nl "$0"; lsattr -d "$0" | grep -q ^-*i' ${lasting}`),
     );
-    await second.sh(`touch ${lasting}/new`);
+    await second.sh(`touch ${lasting}/by-hand`);
     for (const place of places) await second.sh(unmount(place));
     await expect(second.sh(`touch ${lasting}/lost`)).rejects.toThrow('not permitted');
     await second.sh(`rm -r ${places[0]} ${places[1]}; chattr -i ${lasting}; rmdir ${lasting}`);
