@@ -48,6 +48,15 @@ export const agentTrials = {
     expect(systemd.idOf(films)).not.toBe(id);
   },
 
+  async 'lock-mount-point'() {
+    const { systemd, films, pass, part } = await mounted();
+    for (const at of ['/mnt', '/srv/photos']) systemd.mount(at, 'alpha:/photos');
+    await pass(part, 5_000);
+    await part.watched();
+    await expect.poll(() => systemd.locked).toEqual(new Set([films, '/srv/photos']));
+    expect(systemd.mounted()).toHaveLength(3);
+  },
+
   async 'restart-gateway'() {
     const { check } = createService();
     expect(await check(connected('18:47:06'))).not.toContain('try-restart');
