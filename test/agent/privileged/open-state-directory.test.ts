@@ -39,7 +39,7 @@ test('what a killed run had not finished writing is gone at the next start', asy
   writeFileSync(join(directory, '.epoch.0123.tmp'), '9');
   writeFileSync(join(directory, 'epoch'), '8');
   await openStateDirectory(systemFilesystem, directory);
-  expect(readdirSync(directory).sort()).toEqual(['epoch', 'scratch']);
+  expect(readdirSync(directory).sort()).toEqual(['epoch', 'format', 'scratch']);
 });
 
 test('it may be reached by a link, as on a server with a small system disk', async () => {

@@ -7,10 +7,10 @@ import { openBundleStore } from '../../../agent/privileged/configuration/bundle-
 import { listCrashedBricks } from '../../../agent/privileged/crash/crash-watch.ts';
 import { withDeadDisks } from '../../../agent/privileged/disks/dead-disks.ts';
 import { readKnownDisks } from '../../../agent/privileged/disks/known-disks.ts';
+import { openStateDirectory } from '../../../agent/privileged/open-state-directory.ts';
 import { openEpochStore } from '../../../agent/privileged/orders/epoch-store.ts';
 import { openJournal } from '../../../agent/privileged/orders/journal.ts';
 import { readFolder } from '../../../agent/privileged/saved/read-folder.ts';
-import { openStateDirectory } from '../../../agent/privileged/open-state-directory.ts';
 import { systemFilesystem as filesystem } from '../../../shared/runtime/filesystem.ts';
 import { releasedState, releases } from '../../support/runtime/released-state.ts';
 
