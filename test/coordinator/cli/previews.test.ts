@@ -40,6 +40,7 @@ const films = (settings: object) => ({
 describe('a declaration', () => {
   const used = withConnected(stateWith([]), ['10.0.5.21', '10.0.6.7'], 'gluster1:/films');
   const risks = `Risks:
+  - films is open to all hosts now. Afterwards, only the servers may mount all of it. Any other client is refused, such as one that is switched off now; to admit it: mortar volume allow films ADDRESS
   - 10.0.6.7 is connected, and is cut off from the whole volume films: unmount it there first
   - web1 (10.0.5.21) is cut off from the whole volume films: unmount /mnt/films there first
 `;
