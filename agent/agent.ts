@@ -181,17 +181,7 @@ export function createAgent(edges: AgentEdges): Agent {
     const report: Report = {
       ...origin(),
       agentVersion: version,
-      avoidsFullHeal: true,
-      doesChores: true,
-      fixesLayouts: true,
-      verifiesMoves: true,
-      scrubsBricks: true,
-      inspectsHeals: true,
-      refreshesUsage: true,
-      watchesCrashes: true,
-      resumesHeals: true,
       ...(edges.boot && { boot: edges.boot }),
-      provesExpansions: true,
       ...(portChecks && { portChecks: portChecks.checks() }),
       ...(isQuiet() && { isQuiet: true }),
       zone: config.zone,
@@ -265,8 +255,7 @@ export function createAgent(edges: AgentEdges): Agent {
         subscribeTo(link, 'pace', subjects.pace(), ({ mayBeQuiet }) =>
           mayBeQuiet ? quiet.permit() : quiet.wake(),
         ),
-        subscribeTo(link, 'ask', subjects.ask(), ({ place, isOfGroup }) => {
-          if (isOfGroup) return;
+        subscribeTo(link, 'ask', subjects.ask(), ({ place }) => {
           // The request of a coordinator that is moving includes its new address.
           if (place === undefined) reportAgain();
           else void following.follow(place).then(reportAgain);

@@ -25,7 +25,7 @@ export interface PrivilegedClient {
    */
   look<K extends LookName>(name: K): Promise<LookValue<K>>;
   /**
-   * The ticket to name in the next order, from the newest look. Undefined while the process is unavailable or if its version is too old.
+   * The ticket to name in the next order, from the newest look. Undefined while the process is unavailable.
    */
   ticket(): string | undefined;
   /** Passes on a signed order and returns its outcome. Throws as `look` does; the result of the order is unknown then. */

@@ -1,5 +1,5 @@
 // Decides when the agent is quiet, and so looks less often (observe/pace.ts). It needs two minutes without news, and the permission of the
-// coordinator. Released coordinators give none, because they would take old sections for current ones.
+// coordinator.
 import type { Clock } from '../shared/runtime/clock.ts';
 
 /** Longer than the grace periods in which the coordinator expects a second look at a brief problem. */

@@ -169,7 +169,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
   });
   const reportSaver = createReportSaver({ live, store, clock });
   const asker = createReportAsker({ bus, clock, epoch: () => live.view().epoch, place: moving.place });
-  const pulse = createPulseSender({ ...edges, isLeading, epoch: () => live.view().epoch });
+  const pulse = createPulseSender({ ...edges, isLeading });
 
   const handlers = createMessageHandlers({
     live,

@@ -44,7 +44,7 @@ export function takeOrders(edges: OrderEdges): () => void {
       .catch((error: unknown) => outcomeOfError(order, error, beganAt, edges));
     underWay.delete(name);
     if (outcome === null) return;
-    edges.bus.publish(subjects.outcome(edges.server), encodeMessage('outcome', outcome));
+    edges.bus.publish(subjects.outcome(edges.server), encodeMessage('outcome', withRefusalCode(outcome)));
     edges.onOutcome(outcome, order);
   }
 
@@ -73,4 +73,11 @@ function outcomeOfError(
     beganAt: Math.round(beganAt),
     endedAt: Math.round(clock.now()),
   };
+}
+
+/** GlusterFS says this only in words, and the coordinator decides only by codes. */
+function withRefusalCode(outcome: Outcome): Outcome {
+  return outcome.message.includes('Self-heal daemon is not running')
+    ? { ...outcome, code: 'heal-daemon-down' }
+    : outcome;
 }

@@ -1,11 +1,10 @@
 // Encodes a report as a message. The bus rejects messages that are too large, so the largest sections are replaced with an error until the
 // rest fits.
 import type { Report, SectionName } from '../../shared/model/report/report.ts';
-import { forEarlierCoordinators } from '../../shared/protocol/earlier-coordinators.ts';
 import { encodeMessage, maxMessageBytes } from '../../shared/protocol/messages.ts';
 
 export function writeReport(report: Report, maxBytes = maxMessageBytes): Uint8Array {
-  const encode = (whole: Report) => encodeMessage('report', forEarlierCoordinators(whole));
+  const encode = (whole: Report) => encodeMessage('report', whole);
   let bytes = encode(report);
   if (bytes.byteLength <= maxBytes) return bytes;
   let sections = report.sections;

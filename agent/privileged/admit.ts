@@ -1,5 +1,5 @@
 // Decides whether an order may run. PURE. The bus and the unprivileged agent are not trusted, only the signature of the pinned key.
-// Verification and admission are separate, because a repeated order is answered from the journal even after its deadline.
+// Verification and admission are separate, because a repeated order is answered from the journal even after its ticket has expired.
 import { Compile } from '../../shared/model/compile.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import { describeStep } from '../../shared/model/plan/describe-step.ts';
@@ -37,14 +37,12 @@ export function verifyOrder(signed: SignedOrder, publicPem: string, server: Serv
 export interface Standing {
   /** The highest epoch obeyed so far. */
   readonly highestEpoch: number;
-  /** The server's clock, ms since 1970. */
-  readonly nowMs: number;
   /** Whether this server issued the ticket recently. */
   isYoung(ticket: string): boolean;
 }
 
 /** Whether a verified order may start now. */
-export function admitOrder(order: Order, { highestEpoch, nowMs, isYoung }: Standing): Admitted {
+export function admitOrder(order: Order, { highestEpoch, isYoung }: Standing): Admitted {
   if (order.isWithdrawn === true) return { ok: false, sentence: 'the coordinator has withdrawn it' };
   if (order.epoch < highestEpoch) {
     return {
@@ -52,15 +50,6 @@ export function admitOrder(order: Order, { highestEpoch, nowMs, isYoung }: Stand
       sentence: `epoch ${order.epoch} is outdated: this server has accepted epoch ${highestEpoch}`,
     };
   }
-  if (order.ticket !== undefined) {
-    if (isYoung(order.ticket)) return { ok: true };
-    return { ok: false, sentence: 'it arrived too late: its ticket has expired' };
-  }
-  if (nowMs > order.deadline) {
-    return {
-      ok: false,
-      sentence: `the deadline passed ${Math.ceil((nowMs - order.deadline) / 1000)}s ago by this server’s clock`,
-    };
-  }
-  return { ok: true };
+  if (order.ticket !== undefined && isYoung(order.ticket)) return { ok: true };
+  return { ok: false, sentence: 'it arrived too late: its ticket has expired' };
 }

@@ -4,7 +4,6 @@
 import { basename, join } from 'node:path';
 import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
-import { glusterdNeverRan } from '../../shared/model/report/brick.ts';
 import type { UnsupportedPart } from '../../shared/model/volume/volume.ts';
 import { wait } from '../../shared/runtime/clock.ts';
 import { describeFailure } from '../../shared/runtime/failures.ts';
@@ -39,7 +38,8 @@ const emptyDelayMs = 200;
 /** The path on Debian. */
 const glusterdProgram = '/usr/sbin/glusterd';
 
-const noUuidYet = `glusterd.info contains no UUID: ${glusterdNeverRan}, or has not needed one; to create it: gluster system:: uuid get`;
+const noUuidYet =
+  'glusterd.info contains no UUID: glusterd has never run, or has not needed one; to create it: gluster system:: uuid get';
 /** A full system disk can leave the file empty. With a new UUID, glusterd would not recognise its bricks. */
 const uuidLost =
   'glusterd.info contains no UUID, but there are volumes: restore the file with the former UUID, which "gluster pool list" shows on a peer';

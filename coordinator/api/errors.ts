@@ -23,6 +23,7 @@ export const problemTable = {
   'bad-message': { status: 502, title: 'Invalid message' },
   'bad-output': { status: 502, title: 'Unexpected output of a program' },
   'bus-unavailable': { status: 503, title: 'Bus unavailable' },
+  'bad-peer-files': { status: 502, title: 'Peer files are damaged' },
   'command-failed': { status: 502, title: 'Command failed' },
   'command-timed-out': { status: 504, title: 'Command timed out' },
   conflict: { status: 409, title: 'Conflict with the current state' },

@@ -1,5 +1,5 @@
 // A client of the API. It turns every failure into one sentence for the user: no connection, not a coordinator, or the error from the
-// coordinator. Responses have the types of the API's views, but a field may be missing in that of an older coordinator.
+// coordinator. Responses have the types of the API's views.
 import { type ErrorCode, errorCodes, MortarError } from '../../shared/lib/errors.ts';
 import { pathOf } from '../../shared/lib/json-pointer.ts';
 import type { AnswerOf, BodyOf, ChangeMethod, ItemOf, PathOf } from '../api/contract.ts';

@@ -29,7 +29,7 @@ export function tellProgress(
   const phase = describePhase(view, hasRun) ?? before.phase;
   const [text] = reasons;
   const { reason, isDue } = noteReason(before.reason, text, { now, afterMs: last === null ? 0 : lastingMs });
-  // A single server has room for all effects. An older coordinator does not tell them apart.
+  // A single server has room for all effects.
   const effects = (total === 1 ? view.effects : (view.warnings ?? view.effects)).slice(0, mostWarnings);
   const warnings =
     last?.server === server && last.phase === 'ready'

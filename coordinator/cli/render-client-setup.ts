@@ -6,7 +6,6 @@ import { printable } from './table.ts';
 /** More would push the mount command off the screen. */
 const mostLines = 20;
 
-/** Older coordinators send no `hostsLines`. */
 export function renderClientSetup(hostsLines: readonly string[] = [], isWide = false): string {
   const install = 'A new client needs: apt install glusterfs-client\n';
   if (hostsLines.length === 0) return install;

@@ -2,7 +2,7 @@
 import type { Risk } from '../../shared/model/plan/risk.ts';
 import { printable } from './table.ts';
 
-/** Empty without risks. Older coordinators send none. */
+/** Empty without risks. */
 export function renderRisks(risks: readonly Risk[] = []): string {
   if (risks.length === 0) return '';
   return `Risks:\n${risks.map(({ sentence }) => `  - ${printable(sentence)}\n`).join('')}`;

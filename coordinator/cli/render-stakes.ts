@@ -4,7 +4,7 @@ import { printable } from './table.ts';
 
 const mostLines = 10;
 
-/** Empty if no copy and no writer is named. Older coordinators send no stakes. */
+/** Empty if no copy and no writer is named. */
 export function renderStakes(stakes: readonly Stake[] = []): string {
   const lines = stakes.flatMap(({ subject, survivors, writers }) => {
     const facts = [

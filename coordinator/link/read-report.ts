@@ -1,16 +1,16 @@
 // Decodes reports. Every glusterd lists all volumes of its pool, which is most of a report in a large pool. The list is byte-identical on
 // all members, so it is parsed and validated once.
 
-import { withSectionCodes } from '../../shared/model/failure-codes.ts';
 import type { Gluster } from '../../shared/model/report/gluster.ts';
 import { seen } from '../../shared/model/report/section.ts';
 import type { Volume } from '../../shared/model/volume/volume.ts';
-import { withNewerSections } from '../../shared/protocol/earlier-coordinators.ts';
 import { type Decoded, decodeMessage, mostUnpackedBytes } from '../../shared/protocol/messages.ts';
 import { unpack } from '../../shared/protocol/packing.ts';
 
 /** One list for each large pool. A list can take several hundred kB. */
 const mostLists = 8;
+
+const decode = (data: Uint8Array) => decodeMessage('report', data);
 
 const beforeList = Buffer.from('"volumes":');
 const emptyList = Buffer.from('[]');
@@ -47,11 +47,6 @@ export function createReportReader(): (data: Uint8Array) => Decoded<'report'> {
     }
     return decoded;
   };
-}
-
-function decode(data: Uint8Array): Decoded<'report'> {
-  const decoded = decodeMessage('report', data);
-  return decoded.ok ? { ...decoded, body: withSectionCodes(withNewerSections(decoded.body)) } : decoded;
 }
 
 /**

@@ -1,7 +1,6 @@
 // Receives beats, reports, outcomes, views and hails. Messages that do not fit their schema, or whose server does not match their subject,
 // are counted, logged once per sender and dropped. From a newer agent, only the unknown parts are dropped.
 
-import { withRefusalCode } from '../../shared/model/failure-codes.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import type { Report } from '../../shared/model/report/report.ts';
 import {
@@ -28,10 +27,9 @@ export function receiveFromServers(
   const readReport = createReportReader();
   const decode = (kind: Incoming, data: Uint8Array) =>
     kind === 'report' ? readReport(data) : decodeMessage(kind, data);
-  const coded: typeof handlers = { ...handlers, outcome: (body) => handlers.outcome(withRefusalCode(body)) };
   const ends = (['beat', 'report', 'outcome', 'view', 'hail'] as const).map((kind) =>
     bus.subscribe(everyServer[kind], (message) => {
-      const handle = coded[kind] as (body: Message<MessageKind>) => void;
+      const handle = handlers[kind] as (body: Message<MessageKind>) => void;
       const problem = take(kind, message, decode(kind, message.data), handle);
       if (problem !== null) drop(message.subject, problem);
     }),

@@ -14,7 +14,7 @@ const lookEveryMs = 250;
 export interface Moved {
   /** Whether `host` is this machine. The coordinator then stays, and an earlier announcement is withdrawn. */
   readonly isHere: boolean;
-  /** The servers that do not know the new address: they are offline, or have an older agent. */
+  /** The servers that do not know the new address, because they are offline. */
   readonly untold: ServerName[];
 }
 

@@ -11,14 +11,14 @@ export function refreshUsage(whole: ClusterVolume, askedAt: number, inquire: Inq
   const { name, id: volumeId } = whole.volume;
   const asked = whole.subvolumes.flatMap(({ bricks }, index) => {
     const able = bricks.flatMap(({ brick, server, seen }) =>
-      !brick.isArbiter && server?.isFresh && server.state.report.refreshesUsage && seen?.hasVolumeId
+      !brick.isArbiter && server?.isFresh && seen?.hasVolumeId
         ? { server: server.name, path: brick.path }
         : [],
     );
     if (able.length > 0) return able;
     throw new MortarError(
       'conflict',
-      `no data brick of subvolume ${index} of ${name} can be scanned now; that needs a current agent that is online, and a mounted disk`,
+      `no data brick of subvolume ${index} of ${name} can be scanned now; that needs an agent that is online, and a mounted disk`,
     );
   });
   inquire(

@@ -5,7 +5,6 @@
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import type { Database } from 'better-sqlite3';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
-import { withSectionCodes } from '../../shared/model/failure-codes.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import { Report } from '../../shared/model/report/report.ts';
 import type { Log } from '../../shared/runtime/log.ts';
@@ -102,8 +101,7 @@ export function openReportCache(path: string, log: Log) {
       const reports: StoredReport[] = [];
       for (const row of select.iterate()) {
         const report = readReport(row.report);
-        if ('value' in report)
-          reports.push({ report: intern(withSectionCodes(report.value)), reportAt: row.report_at });
+        if ('value' in report) reports.push({ report: intern(report.value), reportAt: row.report_at });
         else
           log.info(
             { path, server: row.server, problem: report.problem },

@@ -6,6 +6,7 @@ export const errorCodes = [
   'bad-input',
   'bad-message',
   'bad-output',
+  'bad-peer-files',
   'bus-unavailable',
   'command-failed',
   'command-timed-out',

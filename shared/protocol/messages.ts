@@ -17,8 +17,7 @@ import { pack, unpack } from './packing.ts';
 
 /**
  * The protocol version of this side, and the oldest one that it supports. Each message contains both, and two sides are compatible if their
- * ranges overlap. The coordinator can therefore be one release ahead of the agents: it writes what the previous release can read, and
- * unknown fields are ignored.
+ * ranges overlap. Unknown fields are ignored.
  */
 export const protocolVersion = 1;
 const oldestProtocol = 1;
@@ -64,8 +63,6 @@ export const Ask = Type.Object({
   epoch: Epoch,
   /** The current or imminent address of the coordinator. Missing if it has never moved. */
   place: Type.Optional(CoordinatorAddress),
-  /** `place` is one member of a group, for released agents. Later ones ignore this request, because the pulse has all members. */
-  isOfGroup: Type.Optional(Type.Boolean()),
 });
 
 export const messageSchemas = {

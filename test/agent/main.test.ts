@@ -82,15 +82,6 @@ test('without bus and privileged process it goes on, and when the bus comes it r
   expect(await report.promise).toMatchObject({
     server: 'gluster1',
     epoch: null,
-    avoidsFullHeal: true,
-    doesChores: true,
-    fixesLayouts: true,
-    verifiesMoves: true,
-    scrubsBricks: true,
-    inspectsHeals: true,
-    refreshesUsage: true,
-    watchesCrashes: true,
-    resumesHeals: true,
     boot: expect.stringMatching(/^[0-9a-f-]{36} \d+$/),
     sections: {
       filesystems: { kind: 'seen' },

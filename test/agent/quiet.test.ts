@@ -32,7 +32,7 @@ async function quietAgent(prepare: (agent: Awaited<ReturnType<typeof started>>) 
 
 type QuietAgent = Awaited<ReturnType<typeof quietAgent>>;
 
-test('a released coordinator gives no permission, so every report is current', async () => {
+test('without a permission, every report is current', async () => {
   const { clock, reports } = await started();
   await clock.advance(300_000);
   expect(reports.map(({ isQuiet, sentAt, sections }) => [isQuiet, ageOf(sections.gluster, sentAt)])).toEqual(

@@ -2,6 +2,7 @@
 // their minds, when servers are away, and when the coordinator's clock is set.
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { createCoordinator } from '../../coordinator/coordinator.ts';
+import { noPlan } from '../../coordinator/core/cluster/chore.ts';
 import { openStore } from '../../coordinator/store/open-store.ts';
 import { dayMs, minuteMs } from '../../shared/lib/time.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../shared/model/names.ts';
@@ -35,7 +36,8 @@ async function start(cluster: ClusterSpec, ticket?: string) {
   for (const name of Object.keys(cluster.servers)) {
     agents.subscribe(subjects.order(name as ServerName), ({ data }) => {
       const decoded = decodeMessage('order', data);
-      if (decoded.ok) heard.push(JSON.parse(decoded.body.payload));
+      const order: Order | null = decoded.ok ? JSON.parse(decoded.body.payload) : null;
+      if (order !== null && order.plan !== noPlan) heard.push(order);
     });
   }
   const away = new Set<string>();
@@ -117,16 +119,6 @@ describe('a disk whose preparation is cancelled while its server is away', () =>
     await pass(2000);
     expect(planNow()).toMatchObject({ status: 'cancelled', message: 'cancelled by ann' });
   });
-
-  test('is not ordered any more from an older agent, and the plan ends when that cannot be at it any more', async () => {
-    const { heard, pass, planNow } = await cancelled();
-    expect(heard).toEqual([]);
-    await pass(17 * minuteMs);
-    expect(planNow().status).toBe('stopping');
-    await pass(2 * minuteMs);
-    expect(planNow().status).toBe('cancelled');
-    expect(heard).toEqual([]);
-  });
 });
 
 test('a volume that another program has changed gets its next bricks when the order for those before can do nothing any more', async () => {
@@ -161,7 +153,8 @@ describe('a coordinator whose clock is set while an order is out', () => {
   async function ordered() {
     const world = await start(fillingCluster, 'a ticket of this server');
     world.coordination.setPolicy('vol1' as VolumeName, autoPolicy, 'ann');
-    await world.pass(3000);
+    // The expansion first waits for the chores, which are not answered.
+    await world.pass(18_000);
     expect(world.heard.map(({ stepIndex }) => stepIndex)).toContain(0);
     return world;
   }

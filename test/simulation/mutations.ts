@@ -72,8 +72,8 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'every order is the first step',
     file: 'coordinator/core/execution/step-progress.ts',
-    find: '    step,\n    ...(ticket',
-    replace: '    step: record.plan.steps[0] ?? step,\n    ...(ticket',
+    find: '    step,\n    ticket',
+    replace: '    step: record.plan.steps[0] ?? step,\n    ticket',
     laws: ['5'],
     foundBy: { seed: 1, focus: 'growth' },
   },
@@ -222,14 +222,6 @@ export const mutations: readonly Mutation[] = [
       "if (steps.length === 0) {\n    return { record: { ...record, status: 'failed', message: sentence, endedAt: now }, orders: [], wakeAt: null };",
     laws: ['2', '12'],
     foundBy: { seed: 18, focus: 'changes-by-hand' },
-  },
-  {
-    name: 'orders go by the clocks of their servers',
-    file: 'coordinator/core/execution/step-progress.ts',
-    find: 'deadline: Math.max(0, Math.round(deadline - (server === null ? 0 : lateBy(server)))),\n    step,\n    ...(ticket === undefined ? {} : { ticket }),',
-    replace: 'deadline,\n    step,',
-    laws: ['clocks'],
-    foundBy: { seed: 1, focus: 'clocks' },
   },
   {
     name: 'a plan waits for a time that lies a month ahead',

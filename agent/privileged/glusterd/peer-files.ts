@@ -2,7 +2,6 @@
 // can leave such a file empty.
 import { join } from 'node:path';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { hasBadPeerFiles } from '../../../shared/model/failure-codes.ts';
 import { mostEntries } from '../../../shared/model/report/gluster.ts';
 import { readFileBytes, readFirstNames, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { HostEdges } from '../host-edges.ts';
@@ -51,7 +50,7 @@ export async function blamePeerFiles(edges: Edges): Promise<MortarError | null> 
   if (bad.length === 0) return null;
   const paths = bad.slice(0, mostNamed).map((uuid) => join(edges.storeDirectory, 'peers', uuid));
   const more = bad.length > mostNamed ? ` and ${bad.length - mostNamed} more` : '';
-  return new MortarError('command-failed', `${hasBadPeerFiles}: ${paths.join(', ')}${more}`);
+  return new MortarError('bad-peer-files', `peer files are lost or damaged: ${paths.join(', ')}${more}`);
 }
 
 async function readBrickPeers(edges: Edges): Promise<string[]> {

@@ -103,7 +103,7 @@ async function carryOut({ order, payloadHash }: Taken, edges: ObeyEdges): Promis
   if (recorded.kind === 'ended') return recorded.outcome;
   const beganAt = recorded.kind === 'begun' ? recorded.at : edges.clock.now();
   const { epochs, tickets } = edges;
-  const standing = { highestEpoch: epochs.highest(), nowMs: edges.clock.now(), isYoung: tickets.isYoung };
+  const standing = { highestEpoch: epochs.highest(), isYoung: tickets.isYoung };
   const admitted = admitOrder(order, standing);
   if (!admitted.ok) {
     if (recorded.kind === 'new') {

@@ -66,8 +66,8 @@ export const ForecastView = Type.Object({
   asOf: Type.Integer(),
   /** From the policy. Null if the policy ignores forecasts. */
   leadTimeMs: Amount,
-  /** All subvolumes together, without the quota. Older coordinators do not send it. */
-  whole: Type.Optional(Type.Object(forecastOfSpace)),
+  /** All subvolumes together, without the quota. */
+  whole: Type.Object(forecastOfSpace),
   /** Sorted by the time at which they will be full. Subvolumes without a forecast come last. */
   subvolumes: Type.Array(SubvolumeForecastView),
   /** The quota on the root directory. Null if there is none or it is unknown. */
@@ -165,7 +165,10 @@ function limitsFor({ state }: Snapshot, volume: ClusterVolume) {
   };
 }
 
-function viewSpaces(snapshot: Snapshot, cluster: ClusterVolume): Omit<ForecastView, 'shares' | 'promised'> {
+function viewSpaces(
+  snapshot: Snapshot,
+  cluster: ClusterVolume,
+): Omit<ForecastView, 'shares' | 'promised' | 'whole'> {
   const { state } = snapshot;
   const { volume, quota } = cluster;
   const { leadTimeMs, minimumHistoryMs } = limitsFor(snapshot, cluster);

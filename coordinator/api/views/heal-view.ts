@@ -6,7 +6,13 @@ import { mostPendingHeals } from '../../../shared/model/report/brick.ts';
 import { describeEntry } from '../../../shared/model/report/heal-entries.ts';
 import { type HealReason, healReasons } from '../../../shared/model/report/heal-reasons.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
-import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../../core/cluster/cluster.ts';
+import {
+  brickSpec,
+  bricksOf,
+  type ClusterBrick,
+  type ClusterVolume,
+  hasOwnRelease,
+} from '../../core/cluster/cluster.ts';
 import { inspectionOf, isFullyInspected } from '../../core/redundancy/heals/compared-entries.ts';
 import { splitEntries, stuckEntries } from '../../core/redundancy/heals/faulty-entries.ts';
 import { waitingEntries } from '../../core/redundancy/heals/waiting-entries.ts';
@@ -27,7 +33,9 @@ export const HealView = Type.Object({
           description: 'Over the last five minutes at most. Negative while the backlog shrinks.',
         }),
       ),
-      needsUpgrade: Type.Boolean({ description: 'Whether its agent is too old to name entries.' }),
+      needsUpgrade: Type.Boolean({
+        description: 'Whether its agent has another release than the coordinator.',
+      }),
     }),
     { description: 'Those with pending heals, or with an unknown number.' },
   ),
@@ -67,7 +75,7 @@ export function viewHeals(whole: ClusterVolume, mostEntries: number): HealView {
       brick: brickSpec(member.brick),
       pending: pendingOn(member),
       changePerMinute: changePerMinute(member),
-      needsUpgrade: member.server !== null && member.server.state.report.inspectsHeals !== true,
+      needsUpgrade: member.server !== null && !hasOwnRelease(member.server),
     })),
     splitBrainCount: splitEntries(whole).length,
     stuckCount: stuckEntries(whole).length,

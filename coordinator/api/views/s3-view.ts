@@ -117,7 +117,7 @@ function whyNoObjects(snapshot: Snapshot, share: Pick<Share, 'name' | 'volume'>)
   const behind = `${name} has not applied its newest configuration yet${frozen}`;
   const reason = unserved.get(share.volume) ?? (isCurrent ? null : behind);
   if (reason !== null) return reason;
-  if (part === undefined) return `the agent of ${name} is too old for S3`;
+  if (part === undefined) return behind;
   const missing = part.missing.find((each) => each.share === share.name);
   const starting = certificate === undefined ? `${name} is starting` : null;
   if (part.problem !== null) return `${name}: ${part.problem}`;

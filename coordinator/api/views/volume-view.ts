@@ -86,12 +86,12 @@ const summary = {
   usedPercents: Type.Array(Nullable(Type.Number({ minimum: 0, maximum: 100 }))),
   /** When the first subvolume, or the quota, will be full. Null without such a forecast. */
   fullAt: Nullable(FullAt),
-  /** The same, but filled subvolumes count only by the growth of their own files. Older coordinators send neither this nor the next two. */
-  outOfSpaceAt: Type.Optional(Nullable(FullAt)),
+  /** The same, but filled subvolumes count only by the growth of their own files. */
+  outOfSpaceAt: Nullable(FullAt),
   /** The indexes of the subvolumes that are nearly full but need nothing: their files have room to grow, and new ones have room elsewhere. */
-  filledSubvolumes: Type.Optional(Type.Array(Count)),
+  filledSubvolumes: Type.Array(Count),
   /** Null if no stored plan has expanded the volume. */
-  lastExpansion: Type.Optional(Nullable(LastExpansionView)),
+  lastExpansion: Nullable(LastExpansionView),
   bricksUp: Type.Object({ up: Count, down: Count, unknown: Count }),
   /** The condition of the worst subvolume, with a sentence if it is not healthy. Null if the volume is not started. */
   condition: Nullable(Type.Object({ kind: OneOf(conditions), sentence: Type.String() })),
@@ -99,8 +99,8 @@ const summary = {
   criticalFinding: Type.Optional(Consequence),
   /** Whether all servers that know the volume have the same configuration of it. Null if one of them does not report it. */
   isConsistent: Nullable(Type.Boolean()),
-  /** Null for a volume without copies. Older coordinators do not send it. */
-  scrub: Type.Optional(Nullable(ScrubSummaryView)),
+  /** Null for a volume without copies. */
+  scrub: Nullable(ScrubSummaryView),
   mode: Policy.properties.mode,
   /** The current decision, without the slots considered. Null before the first activation. */
   decision: Nullable(Decision),
@@ -112,30 +112,29 @@ export type VolumeSummary = Static<typeof VolumeSummary>;
 export const VolumeView = Type.Object({
   ...summary,
   decision: Nullable(ExplainedDecision),
-  /** The risks of the plan that the decision proposes. Older coordinators do not send it. */
-  proposalRisks: Type.Optional(Type.Array(Risk)),
+  /** The risks of the plan that the decision proposes. */
+  proposalRisks: Type.Array(Risk),
   policy: Policy,
   isDefaultPolicy: Type.Boolean(),
   knownBy: Type.Array(ServerName),
   options: Volume.properties.options,
-  /** Older coordinators send neither this nor the clients. */
-  mountCommand: Type.Optional(Type.String()),
+  mountCommand: Type.String(),
   hostsLines: HostsLines,
-  /** Whether Mortar's firewall admits only declared hosts and allowed networks. Older coordinators do not send it. */
-  hasFirewall: Type.Optional(Type.Boolean()),
+  /** Whether Mortar's firewall admits only declared hosts and allowed networks. */
+  hasFirewall: Type.Boolean(),
   /** The hosts that use the volume. One without an agent has its address as the name, and no known mounts. */
-  clients: Type.Optional(Type.Array(Type.Object({ name: Type.String(), mounts: Type.Array(Type.String()) }))),
+  clients: Type.Array(Type.Object({ name: Type.String(), mounts: Type.Array(Type.String()) })),
   /** False if no brick reports all its connections. */
-  areClientsKnown: Type.Optional(Type.Boolean()),
+  areClientsKnown: Type.Boolean(),
   access: AccessView,
   /** Of the last day, newest first. */
   refusedHosts: Type.Array(RefusedHostView),
   rebalance: Volume.properties.rebalance,
-  /** The newest 100, oldest first. Older coordinators do not send them. */
-  expansions: Type.Optional(Type.Array(ExpansionView)),
+  /** The newest 100, oldest first. */
+  expansions: Type.Array(ExpansionView),
   replicas: Type.Array(ReplicaView),
-  /** The quotas that were set by hand, sorted by path. Older coordinators do not send it. */
-  directoryQuotas: Type.Optional(Type.Array(DirectoryQuotaView)),
+  /** The quotas that were set by hand, sorted by path. */
+  directoryQuotas: Type.Array(DirectoryQuotaView),
   /** Fullest first. Subvolumes with unknown space come before all others. */
   subvolumes: Type.Array(SubvolumeView),
 });

@@ -40,9 +40,8 @@ function renderConfiguration(configuration: ConfigurationView): string {
   return `${head}${parts.join('')}${sentencesOf(differences)}`;
 }
 
-/** Coordinators of an earlier version do not return `isDeclared`. */
 function renderDifferences({ isDeclared, differences }: DifferencesView): string {
-  if (isDeclared === false)
+  if (!isDeclared)
     return 'No cluster is declared. To declare the existing one:\n  mortar export > cluster.toml && mortar apply -f cluster.toml\n';
   return differences.length === 0 ? 'No differences.\n' : sentencesOf(differences);
 }

@@ -1,5 +1,4 @@
 // `mortar df`: shows the capacity of the cluster, its volumes, zones and thin pools, and the slots that are free for new bricks.
-import { errorCodeOf } from '../../../shared/lib/errors.ts';
 import { sumWithinPools } from '../../../shared/model/report/thin-space.ts';
 import type { CapacityView } from '../../api/views/capacity-view.ts';
 import type { ServerSummary } from '../../api/views/server-view.ts';
@@ -25,11 +24,7 @@ export function addDfCommand(program: MortarCommand): void {
       run.client.list('/v1/volumes'),
       run.client.list('/v1/slots'),
       run.client.list('/v1/servers'),
-      // Older coordinators lack it. The sum of the volumes then counts shared filesystems several times.
-      run.client.get('/v1/capacity', { days: 1 }).catch((error) => {
-        if (errorCodeOf(error) !== 'not-found') throw error;
-        return null;
-      }),
+      run.client.get('/v1/capacity', { days: 1 }),
     ]);
     await run.showList({ items: capacitiesOf(volumes, slots, servers, total) }, capacityList);
   });
@@ -39,7 +34,7 @@ function capacitiesOf(
   volumes: readonly VolumeSummary[],
   slots: readonly SlotView[],
   servers: readonly ServerSummary[],
-  total: CapacityView | null,
+  total: CapacityView,
 ): Capacity[] {
   const spaces = volumes.map(({ name, space }): Capacity => {
     const { sizeBytes = null, freeBytes = null } = space ?? {};
@@ -48,7 +43,7 @@ function capacitiesOf(
   const zones = new Map(servers.map(({ name, zone }) => [name, zone]));
   const byZone = [...Map.groupBy(slots, ({ server }) => zones.get(server) ?? 'no zone')];
   const sum = sumOf(spaces);
-  const { sizeBytes, freeBytes = null } = sum.sizeBytes !== null && total?.freeBytes != null ? total : sum;
+  const { sizeBytes, freeBytes = null } = sum.sizeBytes !== null && total.freeBytes !== null ? total : sum;
   return [
     { sizeBytes, freeBytes, name: 'all volumes', kind: 'volumes', freeSlots: null },
     ...spaces,

@@ -56,13 +56,12 @@ function renderHeals(heals: HealView, isOfCluster: boolean, width: number | null
 }
 
 function adviceFor(
-  { volume, bricks, isComplete, splitBrainCount, stuckCount }: HealView,
+  { volume, isComplete, splitBrainCount, stuckCount }: HealView,
   isOfCluster: boolean,
 ): string[] {
   return [
     !isComplete &&
       `Not all entries are listed.${isOfCluster ? ` For more: mortar volume heals ${volume}` : ''}`,
-    bricks.some(({ needsUpgrade }) => needsUpgrade) && 'To see paths and split-brain, upgrade the agents.',
     splitBrainCount > 0 && `To compare the copies: mortar repair split-brain ${volume}`,
     stuckCount > 0 && `To clear the entries that cannot heal: mortar repair heals-stuck ${volume}`,
   ].filter((line) => line !== false);

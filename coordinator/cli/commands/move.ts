@@ -24,7 +24,7 @@ export function addMoveCommand(program: MortarCommand): void {
         const names = moved.untold.join(', ');
         throw new MortarError(
           'conflict',
-          `these servers do not know the new address, because they are offline, have an older agent, or have a different address under nats.servers in agent.toml: ${names}. Correct that and repeat this, or add --force and join them again afterwards. To keep the coordinator here, run this command with its current address`,
+          `these servers do not know the new address, because they are offline, or have a different address under nats.servers in agent.toml: ${names}. Correct that and repeat this, or add --force and join them again afterwards. To keep the coordinator here, run this command with its current address`,
         );
       }
       if ((await lookAtUnit()) === 'running') await tellSystemd(['disable', '--now']);

@@ -108,8 +108,7 @@ function describeStatus({ status, stoppingSince }: PlanSummary): string {
 function describeApproval({ id, status, approvedBy, obstacle }: PlanView): string {
   if (approvedBy !== null) return `by ${approvedBy}`;
   if (status !== 'proposed') return 'no';
-  // Coordinators of an earlier version do not send an obstacle.
-  return obstacle == null
+  return obstacle === null
     ? `not yet; to approve it: mortar plan approve ${id}`
     : `not yet, and cannot be approved now: ${obstacle}`;
 }

@@ -90,10 +90,7 @@ const savedList: List<SavedCopyView> = {
 async function readCopies({ client, terminal }: Run, volume: string | undefined): Promise<SavedCopyView[]> {
   const { unknownOn } = await client.get(listPath, { volume, limit: 1 });
   if (unknownOn.length > 0)
-    warn(
-      terminal,
-      `the list may be incomplete for ${unknownOn.join(', ')}; see mortar findings, and update older agents`,
-    );
+    warn(terminal, `the list may be incomplete for ${unknownOn.join(', ')}; see mortar findings`);
   return client.list(listPath, { volume });
 }
 

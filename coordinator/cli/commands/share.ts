@@ -167,7 +167,7 @@ async function request(run: Run, wanted: ShareRequest): Promise<ShareView | null
   return changed;
 }
 
-/** Older coordinators have no previews. If the request is invalid, its own error names the option. */
+/** If the request is invalid, its own error names the option. */
 function ignoreInvalid(error: unknown): null {
   if (error instanceof MortarError && (error.code === 'not-found' || error.code === 'bad-input')) return null;
   throw error;

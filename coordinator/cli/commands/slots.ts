@@ -31,12 +31,11 @@ export const slotList: List<SlotView> = {
       canDrop: true,
       value: ({ device, disk }) => device ?? disk?.device ?? null,
     },
-    // Older coordinators send none.
     {
       title: 'SERIAL',
       names: 'item',
       canDrop: true,
-      value: ({ serials = [] }) => serials.join(', ') || null,
+      value: ({ serials }) => serials.join(', ') || null,
     },
   ],
   name: ({ server, path }) => `${server}:${path}`,

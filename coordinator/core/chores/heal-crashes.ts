@@ -4,6 +4,7 @@ import { minuteMs } from '../../../shared/lib/time.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { type ChoreStep, type Chores, isRested } from '../cluster/chore.ts';
 import type { Cluster, ClusterBrick } from '../cluster/cluster.ts';
+import { hasOwnRelease } from '../cluster/cluster.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
 import { differencesOf, scrubsOf } from '../cluster/scrubs.ts';
 import type { State } from '../cluster/state.ts';
@@ -92,9 +93,7 @@ export function whyNotMarkable(crashed: CrashedSet): string | null {
 /** An arbiter does not see each write. */
 function markerOf(set: CrashedSet): ClusterBrick | undefined {
   const marking = markingOf(set);
-  const able = set.survivors.filter(
-    ({ brick, server }) => !brick.isArbiter && server?.state.report.watchesCrashes,
-  );
+  const able = set.survivors.filter(({ brick, server }) => !brick.isArbiter && hasOwnRelease(server));
   return able.find(({ seen }) => marking !== undefined && seen?.marking === marking) ?? able[0];
 }
 

@@ -2,7 +2,13 @@
 // not have. It is repeated daily for the new directories.
 import { isUnderWay } from '../../../shared/model/plan/plan.ts';
 import type { Chore, ChoreStep, Chores } from '../cluster/chore.ts';
-import { bricksOf, type Cluster, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
+import {
+  bricksOf,
+  type Cluster,
+  type ClusterVolume,
+  hasOwnRelease,
+  serverNamed,
+} from '../cluster/cluster.ts';
 import { directoryJobsIn } from '../cluster/directory-jobs.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
@@ -28,7 +34,7 @@ export function dueMarks(state: State, cluster: Cluster, chores: Chores): ChoreS
     if (volume.subvolumes.length !== 1 || !isDue(chores.get(id), now) || !mayMark(state, volume, now))
       continue;
     const server = upToDateServer(volume);
-    if (server === undefined || serverNamed(cluster, server)?.state.report.doesChores !== true) continue;
+    if (server === undefined || !hasOwnRelease(serverNamed(cluster, server))) continue;
     if (directoryJobsIn(cluster).some(({ status }) => status === 'running')) break;
     return [{ kind: 'mark-directories', server, volume: name, volumeId: id }];
   }

@@ -13,7 +13,7 @@ import {
   subjectOf,
   usualRestMs,
 } from '../cluster/chore.ts';
-import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { type Cluster, hasOwnRelease, serverNamed } from '../cluster/cluster.ts';
 import { quietServers } from '../cluster/quiet-servers.ts';
 import type { State } from '../cluster/state.ts';
 import { policyOf } from '../plans/policy-of.ts';
@@ -64,8 +64,9 @@ export function orderChores(state: State, cluster: Cluster): Chores {
     [...chores.values()].flatMap((chore) => (isPending(chore, now) ? laneOn(chore.order.step) : [])),
   );
   for (const step of dueAmong(quietServers(cluster).length > 0 ? ungated : finders, state, cluster, chores)) {
-    const ticket = serverNamed(cluster, step.server)?.state.report.ticket;
-    if (ticket === undefined || busy.has(laneOn(step))) continue;
+    const server = serverNamed(cluster, step.server);
+    const ticket = server?.state.report.ticket;
+    if (ticket === undefined || !hasOwnRelease(server) || busy.has(laneOn(step))) continue;
     busy.add(laneOn(step));
     const order = { ...orderOf(step, state.epoch, now), ticket };
     const last = chores.get(subjectOf(step));

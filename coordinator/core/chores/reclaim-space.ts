@@ -66,7 +66,7 @@ function stepFor(
   { brick, server, seen: own, isUp, filesystem }: ClusterBrick,
   { volume }: ClusterVolume,
 ): ChoreStep | null {
-  if (server?.isFresh !== true || server.state.report.doesChores !== true) return null;
+  if (server?.isFresh !== true) return null;
   if (filesystem?.type !== 'xfs' || filesystem.isReadOnly) return null;
   if (brick.isArbiter || isUp !== true || own?.isDiskHanging === true) return null;
   const { mountPoint } = filesystem;

@@ -20,7 +20,7 @@ import {
   poolChoreSubject,
   usualRestMs,
 } from '../cluster/chore.ts';
-import { bricksOf, type Cluster, type ClusterBrick, volumeById } from '../cluster/cluster.ts';
+import { bricksOf, type Cluster, type ClusterBrick, hasOwnRelease, volumeById } from '../cluster/cluster.ts';
 import { type PoolInUse, poolOfBrick, poolsInUse } from '../cluster/pools-in-use.ts';
 import type { State } from '../cluster/state.ts';
 import { judgeTrigger } from '../growth/fill-rate.ts';
@@ -71,7 +71,7 @@ export function waitForThinPools(
   const { state, volume, policy, level, now } = facts;
   for (const brick of bricksOf(volume)) {
     const use = needsRoomInPool(brick, level, policy) ? poolOfBrick(brick) : null;
-    if (use === null || state.intent.isFrozen) continue;
+    if (use === null || state.intent.isFrozen || !hasOwnRelease(brick.server)) continue;
     const where = `the thin pool ${use.pool.name} on ${use.server}`;
     const endsAt = endOfTrimWait(state.chores?.get(poolChoreSubject('trim-thin-pool', use.subject)));
     if (now < endsAt) return { words: `first trimming the filesystems in ${where}`, endsAt };

@@ -71,7 +71,7 @@ function resumeSteps({ volume: { name, id, kind }, subvolumes }: ClusterVolume):
   return subvolumes
     .flatMap(({ bricks }) => healBacklog(kind, bricks))
     .flatMap(({ brick: { path }, server, seen }) =>
-      server?.state.report.resumesHeals === true && seen?.lingeringHeals
+      server !== null && seen?.lingeringHeals
         ? { kind: 'resume-heals', server: server.name, volume: name, volumeId: id, path }
         : [],
     );

@@ -8,6 +8,7 @@ import type { State } from '../cluster/state.ts';
 import { observeChangelog } from '../execution/census-rules.ts';
 import { censusWork, mustStopChangelog } from '../execution/census-work.ts';
 import { whyPaused } from '../execution/pause-plan.ts';
+import { whyAwaitsUpgrade } from '../execution/release-hold.ts';
 import { isOfCensus } from '../plans/check-move.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { censusIdOf, openCensusOf } from '../plans/verified-moves.ts';
@@ -33,7 +34,9 @@ export function dueCensusTasks(state: State, cluster: Cluster, chores: Chores): 
   const records = runningPlans(state);
   return [
     ...records.flatMap((record) =>
-      whyPaused(state, record) === null ? awaitedBy(record, cluster, isSent) : [],
+      (whyPaused(state, record) ?? whyAwaitsUpgrade(cluster, record)) === null
+        ? awaitedBy(record, cluster, isSent)
+        : [],
     ),
     ...unneeded(records, cluster).filter((task) => !isSent(task)),
   ];

@@ -2,6 +2,7 @@
 // at each activation and never stored; the API shows the same values.
 
 import { memoize } from '../../../shared/lib/memoize.ts';
+import { releaseOf, version } from '../../../shared/lib/version.ts';
 import type { ServerName, VolumeId, VolumeName, Zone } from '../../../shared/model/names.ts';
 import type { Space } from '../../../shared/model/plan/plan.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
@@ -231,3 +232,9 @@ const volumesByName = memoize(
   (volumes: readonly ClusterVolume[]): ReadonlyMap<string, readonly ClusterVolume[]> =>
     Map.groupBy(volumes, ({ volume }) => volume.name),
 );
+
+/** Whether its agent has the release of the coordinator. Otherwise it gets no orders (pool/one-release.ts). */
+export function hasOwnRelease(server: ClusterServer | null | undefined): boolean {
+  return server != null && releaseOf(server.state.report.agentVersion) === ownRelease;
+}
+const ownRelease = releaseOf(version);

@@ -23,7 +23,7 @@ export interface DiskWithBricks {
   readonly subject: string;
   readonly server: ClusterServer;
   readonly mountPoint: AbsolutePath;
-  /** Undefined if the agent has never seen the disk, or is too old. */
+  /** Undefined if the agent has never seen the disk. */
   readonly lost: LostDisk | undefined;
   /** Whether it has failed, is missing, or a blank disk is declared instead. Otherwise it only needs to be mounted. */
   readonly isDead: boolean;

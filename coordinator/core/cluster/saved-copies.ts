@@ -55,7 +55,7 @@ export const savedCopies = memoize((cluster: Cluster): readonly JoinedCopy[] => 
     .sort((a, b) => b.savedAt - a.savedAt);
 });
 
-/** Null if the server cannot read them, or its agent is too old. */
+/** Null if the server cannot read them. */
 export function savedOn({ state }: ClusterServer): SavedParts | null {
   return seen(state.report.sections.savedCopies);
 }

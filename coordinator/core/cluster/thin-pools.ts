@@ -71,7 +71,7 @@ function describeRoom(room: Room): string {
   return `${inPercent(percentFree(room))} of ${formatBytes(room.sizeBytes)}`;
 }
 
-/** `filesystem` with the limit of its pool, if it has one. The filesystems of older agents count as they are. */
+/** `filesystem` with the limit of its pool, if it has one. */
 export function withThinPool(filesystem: Filesystem, { sections: { thinPools } }: Report): Filesystem {
   if (thinPools?.kind === 'failed' && isMapped(filesystem))
     return { ...filesystem, thinPool: { name: null, sizeBytes: null, freeBytes: null } };

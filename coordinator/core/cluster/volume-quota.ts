@@ -8,7 +8,7 @@ import {
 } from '../../../shared/model/volume/volume.ts';
 import type { ClusterBrick, Subvolume, VolumeQuota } from './cluster.ts';
 
-/** The quota of `volume`. Agents of an earlier version do not report it, which counts as no quota. */
+/** The quota of `volume`. */
 export function quotaOf(volume: Volume, subvolumes: readonly Pick<Subvolume, 'bricks'>[]): VolumeQuota {
   if (!hasQuota(volume)) return { kind: 'none' };
   const sets = subvolumes.map(({ bricks }) => dataQuotas(bricks));

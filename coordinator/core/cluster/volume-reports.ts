@@ -132,18 +132,10 @@ function collectReports(views: readonly PoolView[]): Reports[] {
 
 /** The report to use: online servers before offline ones, then the highest version, then the first in the list. */
 function newestReport({ all, online }: Reports): Volume {
-  const newest = (online.length > 0 ? online : all).reduce((best, report) =>
+  return (online.length > 0 ? online : all).reduce((best, report) =>
     (report.version ?? -1) > (best.version ?? -1) ? report : best,
   );
-  if (newest.unsupported !== undefined) return newest;
-  // Agents of an earlier version do not report unsupported features, but others may.
-  const unsupported = all.find((report) => report.unsupported !== undefined)?.unsupported;
-  return unsupported === undefined ? newest : withUnsupported(newest, unsupported);
 }
-
-const withUnsupported = memoize(
-  (volume: Volume, unsupported: NonNullable<Volume['unsupported']>): Volume => ({ ...volume, unsupported }),
-);
 
 /** Null if there are no reports, or if no difference is known but one lacks its version or checksum. */
 function doAllAgree(reports: readonly Volume[]): boolean | null {

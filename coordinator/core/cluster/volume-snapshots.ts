@@ -21,7 +21,7 @@ export function snapshotsOf(volume: ClusterVolume): KnownSnapshots | null {
 }
 
 export function describeUnknownSnapshots({ volume }: ClusterVolume): string {
-  return `no online server reports the snapshots of ${volume.name}: check its servers, and update their agents`;
+  return `no online server reports the snapshots of ${volume.name}: check its servers`;
 }
 
 export function hasSnapshots(volume: ClusterVolume): boolean {

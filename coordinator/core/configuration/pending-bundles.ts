@@ -7,7 +7,7 @@ import type { ServerConfiguration } from '../../../shared/model/configuration/se
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
 import { isWithoutRoot, seen } from '../../../shared/model/report/section.ts';
-import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { type Cluster, hasOwnRelease, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { wantedContents } from './compile-bundles.ts';
 
@@ -25,8 +25,8 @@ export function behindSince(
 }
 
 /**
- * The bundles of the servers that are behind; empty if there are none. A server whose privileged process does not run cannot apply one,
- * and gets it as soon as that is back.
+ * The bundles of the servers that are behind; empty if there are none. One of another release, or whose privileged process does not run,
+ * gets its bundle later.
  */
 export function pendingBundles(
   state: State,
@@ -39,8 +39,8 @@ export function pendingBundles(
   return configurations
     .filter(({ server }) => behind.has(server))
     .flatMap(({ server, generation }): Bundle[] => {
-      const reported = serverNamed(view, server)?.state.report.sections.configuration;
-      if (isWithoutRoot(reported)) return [];
+      const host = serverNamed(view, server);
+      if (!hasOwnRelease(host) || isWithoutRoot(host?.state.report.sections.configuration)) return [];
       const { content } = present(contents.get(server), 'the content of a configuration');
       return [{ kind: 'bundle', server, epoch: state.epoch, generation, content }];
     });

@@ -8,6 +8,7 @@ import { openPlans } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { endPlan } from '../execution/cancel-plan.ts';
 import { namesOpenFiles } from '../execution/protect-clients.ts';
+import { whyStepsAwaitUpgrade } from '../execution/release-hold.ts';
 import { goalRuleOf, whyObsolete } from '../goals/goal-rules.ts';
 import { changePlan, type PlanChange } from '../plans/change-plan.ts';
 import { findRisks } from '../plans/find-risks.ts';
@@ -43,6 +44,7 @@ export function whyNotStarted(state: State, cluster: Cluster, record: PlanRecord
   const hazards = assessSteps(record.plan.steps, { state, cluster });
   return (
     hazards.refusals()[0] ??
+    whyStepsAwaitUpgrade(cluster, record.plan.steps) ??
     goalRuleOf(record.plan.goal).whyNotNow(state, cluster, record) ??
     (violation && describeViolation(violation)) ??
     hazards.waits()[0] ??

@@ -79,9 +79,7 @@ function openWork(state: State, cluster: Cluster): DeclaredWork[] {
 type Action = { readonly kind: 'start'; readonly record: PlanRecord } | Held;
 
 function actionFor(state: State, cluster: Cluster, request: PlanRequest, subject: string): Action {
-  const consents = state.declaration?.consents;
-  if (consents === undefined && request.kind !== 'set-shares') return { kind: 'wait', sentence: namesAlone };
-  const consent = consents?.find((each) => each.subject === subject);
+  const consent = state.declaration?.consents?.find((each) => each.subject === subject);
   if (request.kind === 'create-volume') {
     if (consent === undefined) return { kind: 'wait', sentence: notShown };
     if (consent.hash !== null) return actionForShown(state, cluster, request.volume, consent.hash);
@@ -103,8 +101,6 @@ function actionFor(state: State, cluster: Cluster, request: PlanRequest, subject
   return { kind: 'start', record: startPlan(record, 'declaration', cluster.now) };
 }
 
-const namesAlone =
-  'the declaration was applied by an earlier version, which used only its names; to apply this part, apply it again';
 const notShown =
   'it existed or was not declared when the declaration was applied; to create it, apply the declaration again';
 const noDisksShown = 'the dry run showed no disks for it; to create some, apply the declaration again';

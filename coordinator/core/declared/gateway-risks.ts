@@ -91,7 +91,7 @@ function nfsRisks(state: State, cluster: Cluster, share: Share, kept: readonly s
   ];
 }
 
-/** Null if unknown. Older agents do not report the clients of this port. */
+/** Null if unknown. */
 function connectedTo(cluster: Cluster, gateway: string): readonly string[] | null {
   const server = serverNamed(cluster, gateway);
   const ports = server?.isFresh === true ? seen(server.state.report.sections.ports) : null;

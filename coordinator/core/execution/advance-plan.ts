@@ -20,6 +20,7 @@ import { mayRunUntil, progressNow } from './latest-possible-end.ts';
 import { whyCheckLimitReached, withChecksRedone } from './outdated-checks.ts';
 import { orderNextDirectories, withDirectoryOutcomes } from './parallel-directories.ts';
 import { whyPaused } from './pause-plan.ts';
+import { whyAwaitsUpgrade } from './release-hold.ts';
 import { withTimeout } from './retry-and-timeout.ts';
 import { stepAsOrdered } from './step-as-ordered.ts';
 import { awaitingRetry, giveOrder, withRedone, withStep } from './step-progress.ts';
@@ -39,7 +40,8 @@ export function advancePlan(state: State, cluster: Cluster, record: PlanRecord, 
   const advance = advanceInSequence(state, cluster, withDirectoryOutcomes(state, record, now), now);
   if (advance.record.status === 'failed')
     return { ...advance, record: withDirectoryOutcomes(state, advance.record, now) };
-  if (advance.record.status !== 'running' || whyPaused(state, record) !== null) return advance;
+  const hold = whyPaused(state, record) ?? whyAwaitsUpgrade(cluster, advance.record);
+  if (advance.record.status !== 'running' || hold !== null) return advance;
   const next = orderNextDirectories(state, cluster, advance.record, now);
   return { ...advance, record: next.record, orders: [...advance.orders, ...next.orders] };
 }
@@ -62,7 +64,7 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
     if (isStopping && stored.status === 'failed') continue;
     const progress = progressNow(stored, state, now);
     const step = stepAsOrdered(planned, progress, record, state, cluster);
-    const hold = paused ?? whyAfterOthers(state, record, index);
+    const hold = paused ?? whyAwaitsUpgrade(cluster, record, index) ?? whyAfterOthers(state, record, index);
     const isLimitLowered = hasLoweredLimit(current);
     const next =
       waitForNews(state, cluster, current, { step, progress }) ??

@@ -1,9 +1,7 @@
 // Decides what to do about a plan's current step, from the reports, the outcome of its order and the obstacles. A sent order alone proves
 // nothing.
 
-import { isIpv6Address } from '../../../shared/lib/ip-address.ts';
 import { atTime } from '../../../shared/lib/time.ts';
-import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step, StepKind } from '../../../shared/model/plan/step.ts';
 import { balanceWindowOf } from '../../../shared/model/policy/policy.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
@@ -20,6 +18,7 @@ import type { ObservedStep, StepInput } from './observed-step.ts';
 import { recheckStakes } from './recheck-stakes.ts';
 import { whyCheckFails } from './repeat-checks.ts';
 import { afterFailure, longestRestMs } from './retry-and-timeout.ts';
+import { ticketOf } from './step-progress.ts';
 import { failed, type StepObservation, type Transition } from './step-rule.ts';
 import { ruleOf, waitsForWindow } from './step-rules.ts';
 
@@ -30,13 +29,14 @@ export function nextTransition<K extends StepKind>(
   const { cluster, step, progress } = input;
   const rule = ruleOf<K>(step);
   const observed =
-    observeDeleted(step, cluster) ??
-    observeMisunderstood(step, cluster, progress) ??
-    withEarlyLayout(rule.observe(step, cluster, progress), input);
+    observeDeleted(step, cluster) ?? withEarlyLayout(rule.observe(step, cluster, progress), input);
   const seen = { ...input, rule, observed };
   const transition: Transition =
     progress.followUps === undefined ? transitionOf(seen) : { kind: 'done', message: null };
-  return transition.kind === 'done' ? (nextFollowUp(seen) ?? transition) : transition;
+  if (transition.kind === 'done') return nextFollowUp(seen) ?? transition;
+  return transition.kind === 'order' && ticketOf(cluster, step.server) === undefined
+    ? { kind: 'wait', message: `waiting: mortar-privileged on ${step.server} does not respond`, until: null }
+    : transition;
 }
 
 function transitionOf<K extends StepKind>(seen: ObservedStep<K>): Transition {
@@ -52,7 +52,8 @@ function transitionOf<K extends StepKind>(seen: ObservedStep<K>): Transition {
 
 /** The transition of a plan that is held: nothing is ordered, and no wait times out. */
 export function whilePaused(transition: Transition, hold: string): Transition {
-  return transition.kind === 'order' || transition.kind === 'retry'
+  const isEndless = transition.kind === 'wait' && transition.until === null;
+  return isEndless || transition.kind === 'order' || transition.kind === 'retry'
     ? { kind: 'wait', message: `on hold: ${hold}`, until: null }
     : transition;
 }
@@ -65,39 +66,10 @@ function observeDeleted(step: Step, cluster: Cluster): StepObservation | null {
   if (!('volumeId' in step) || step.volumeId === null) return null;
   if (!listsWholePool(cluster, step.server) || volumeById(cluster, step.volumeId) !== undefined) return null;
   const sentence = `${step.volume} was deleted`;
-  return ['rebalance-stop', 'remove-brick-stop', 'delete-volume'].includes(step.kind)
+  return ['rebalance-stop', 'remove-brick-stop', 'delete-volume'].includes(step.kind) ||
+    (step.kind === 'verify-files' && step.isSkipped)
     ? { kind: 'shown', note: sentence }
     : failed(sentence);
-}
-
-/** The steps that every agent knows. One that does not know a step drops the order without an answer, and reports that. */
-const firstSteps: ReadonlySet<string> = new Set([
-  ...['make-brick-directory', 'format-disk', 'grow-filesystem', 'add-brick', 'replace-brick', 'heal'],
-  ...['fix-layout', 'rebalance', 'rebalance-stop', 'set-throttle', 'set-option', 'start-volume'],
-  ...['remove-brick-start', 'check-emptied', 'remove-brick-commit', 'remove-brick-stop'],
-  ...['start-glusterd', 'detach-peer'],
-]);
-
-/** Older agents also drop an order to probe an IPv6 address, or to create a volume on one. */
-function needsLaterAgent(step: Step): boolean {
-  if (step.kind === 'probe-peer') return isIpv6Address(step.name);
-  if (step.kind === 'create-volume') return step.bricks.some(({ host }) => isIpv6Address(host));
-  return !firstSteps.has(step.kind);
-}
-
-/** A failure if the agent of the step's server has dropped its order. An agent forgets dropped messages when it is upgraded. */
-function observeMisunderstood(
-  step: Step,
-  cluster: Cluster,
-  { status }: StepProgress,
-): StepObservation | null {
-  if (status !== 'ordered' || !needsLaterAgent(step)) return null;
-  const dropped = serverNamed(cluster, step.server)?.state.report.dropped ?? [];
-  const isDropped = dropped.some(
-    ({ sender, reason }) => reason === 'not-understood' && /\.order\.[^.]+$/.test(sender),
-  );
-  const sentence = `the agent of ${step.server} is too old for this step: upgrade mortar-agent there, then try again`;
-  return isDropped ? failed(sentence) : null;
 }
 
 function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {

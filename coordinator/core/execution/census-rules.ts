@@ -71,7 +71,7 @@ export const verifyFilesRule: StepRule<'verify-files'> = {
   whyNotYet: whyNotOff,
 };
 
-export const takeCensusRule = serverRule<'take-census'>({ limitMs: 30_000 });
+export const takeCensusRule = serverRule<'take-census'>();
 
 function whyNotOff(step: VolumeStep, cluster: Cluster): string | null {
   const volume = volumeOfStep(step, cluster);

@@ -20,6 +20,7 @@ import { runningPlans } from '../plans/stored-plans.ts';
 import { openCensusOf } from '../plans/verified-moves.ts';
 import { whyPortsClosed } from '../reach/port-gate.ts';
 import { mayRunUntil } from './latest-possible-end.ts';
+import { whyAwaitsUpgrade } from './release-hold.ts';
 import { ruleOf, waitsForWindow } from './step-rules.ts';
 
 /** A plan that cannot order its next step keeps its turn for this long, because most obstacles end with the next report. */
@@ -56,7 +57,10 @@ export function isChangingPool(state: State, cluster: Cluster, record: PlanRecor
   const { plan, status, steps } = record;
   if (runsBeside(record)) return false;
   const isOfPool = volumeOf(plan.goal) === null && !isRetirement(record) && plan.goal.kind !== 'repair';
-  if (isOfPool || isOrderOut(state, record, cluster.now)) return true;
+  if (isOrderOut(state, record, cluster.now)) return true;
+  // Other pools go on.
+  if (whyAwaitsUpgrade(cluster, record) !== null) return false;
+  if (isOfPool) return true;
   if (status === 'stopping') return isRetirement(record) || !isStopHeldUp(record, cluster.now);
   if (status === 'paused') return false;
   const at = steps.findIndex((progress) => progress.status !== 'done');

@@ -3,14 +3,10 @@ import { whyCopiesNeeded, whyKeptIsLost } from '../redundancy/heals/copies-neede
 import { serverRule } from './server-rules.ts';
 import { volumeOfStep } from './step-rule.ts';
 
-/** The agent waits this long for an order. A repeated one skips the copies that are saved. */
-const limitMs = 660_000;
-
-export const saveCopiesRule = serverRule<'save-copies'>({ limitMs });
-export const healEntriesRule = serverRule<'heal-entries'>({ limitMs });
+export const saveCopiesRule = serverRule<'save-copies'>();
+export const healEntriesRule = serverRule<'heal-entries'>();
 
 export const discardCopiesRule = serverRule<'discard-copies'>({
-  limitMs,
   whyNotYet(step, cluster) {
     const volume = volumeOfStep(step, cluster);
     return volume === undefined ? `no server knows ${step.volume}` : whyCopiesNeeded(volume, step);

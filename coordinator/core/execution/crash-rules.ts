@@ -2,7 +2,7 @@
 import { serverRule } from './server-rules.ts';
 
 export const crashRules = {
-  'mark-changes': serverRule<'mark-changes'>({ limitMs: 30_000 }),
-  'approve-heal': serverRule<'approve-heal'>({ limitMs: 30_000 }),
-  'settle-crash': serverRule<'settle-crash'>({ limitMs: 120_000 }),
+  'mark-changes': serverRule<'mark-changes'>(),
+  'approve-heal': serverRule<'approve-heal'>(),
+  'settle-crash': serverRule<'settle-crash'>(),
 };

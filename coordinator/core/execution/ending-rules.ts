@@ -40,7 +40,6 @@ export const deleteVolumeRule: StepRule<'delete-volume'> = {
 };
 
 export const purgeBrickRule = serverRule<'purge-brick'>({
-  limitMs: changeByCommand.limitMs,
   whyAbandoned: ({ volume, formerId }, cluster) =>
     volumeById(cluster, formerId) === undefined ? null : `the volume ${volume} exists again`,
 });

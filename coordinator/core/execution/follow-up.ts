@@ -3,6 +3,7 @@ import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { serverNamed } from '../cluster/cluster.ts';
 import { mayRunUntil, onThisClock } from './latest-possible-end.ts';
 import type { ObservedStep } from './observed-step.ts';
+import { ticketOf } from './step-progress.ts';
 import type { Transition } from './step-rule.ts';
 
 /** A side effect that remains after this many orders needs an operator. */
@@ -13,8 +14,9 @@ const pauseMs = 10_000;
 /** The next order, or the wait for it; null if the step is done. */
 export function nextFollowUp<K extends StepKind>(seen: ObservedStep<K>): Transition | null {
   const { state, cluster, rule, step, progress, now } = seen;
-  const isOnline = serverNamed(cluster, step.server)?.isFresh === true;
-  const followUp = rule.followUp?.(step, cluster);
+  const isOnline =
+    serverNamed(cluster, step.server)?.isFresh === true && ticketOf(cluster, step.server) !== undefined;
+  const followUp = rule.followUp?.(step);
   const order: Transition | null = followUp && isOnline ? { kind: 'order', followUp } : null;
   if (progress.followUps === undefined) return order;
 

@@ -5,6 +5,7 @@
 import { backoffMs } from '../../../shared/lib/backoff.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { includesBrick } from '../../../shared/model/plan/goal.ts';
+import { ticketLifeMs } from '../../../shared/model/plan/order.ts';
 import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { estimateFiles, lingeringMs } from '../../../shared/model/report/brick.ts';
@@ -12,7 +13,7 @@ import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, type ClusterBrick, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { ageOf, changesSeenAt } from '../cluster/server-clock.ts';
 import { listBricks } from '../cluster/wording.ts';
-import { startsFullHeal, unhealed } from '../gates/heal-backlog.ts';
+import { unhealed } from '../gates/heal-backlog.ts';
 import { withoutDeadEnds } from '../gates/marks-of-dead.ts';
 import { type BrickInSet, findBrick } from '../redundancy/brick-in-set.ts';
 import { whyHealingOff } from '../redundancy/heal-daemons.ts';
@@ -42,8 +43,6 @@ const daemonReminderMs = 5 * minuteMs;
 
 /** It does not wait for the maintenance window: a copy is missing until it is done, and Gluster starts the heal automatically anyway. */
 export const healRule: StepRule<'heal'> = {
-  /** For the order alone; the heal itself takes hours. */
-  limitMs: 150_000,
   outcomeDone: 'starts',
   repeatAfterMs: (...seen) => Math.min(remindAfterMs(...seen), startDaemonAfterMs(...seen)),
   isWholeAtAnyTime: true,
@@ -69,7 +68,7 @@ export const healRule: StepRule<'heal'> = {
     const least =
       restartedAt === undefined
         ? 0
-        : Math.min(bricksSeenAt(member), latestPossibleEnd(restartedAt + healRule.limitMs));
+        : Math.min(bricksSeenAt(member), latestPossibleEnd(restartedAt + ticketLifeMs));
     const isOld = (each: ClusterBrick) => bricksSeenAt(each) <= since || bricksSeenAt(each) < least;
     if (bricks.some(isOld)) return running(`waiting for new reports about the subvolume of ${spec}`);
     const observed = lookAtSet(spec, set, since);
@@ -79,11 +78,8 @@ export const healRule: StepRule<'heal'> = {
 
   witnesses: (step, cluster) => findSet(step, cluster)?.bricks.flatMap(({ server }) => server ?? []) ?? [],
   whyNotYet: () => null,
-  // An agent that still starts full heals is too old to start daemons.
-  followUp: (step, cluster) =>
-    step.daemonsToStart === undefined || startsFullHeal(cluster, step.server)
-      ? null
-      : { ...step, beginsAnew: false, isHealed: true },
+  followUp: (step) =>
+    step.daemonsToStart === undefined ? null : { ...step, beginsAnew: false, isHealed: true },
   awaitsOperator(step, cluster, { refusals = 0 }) {
     const set = findSet(step, cluster);
     if (set === undefined || isDown(set.member)) return null;
@@ -101,14 +97,12 @@ function remindAfterMs(step: Heal, cluster: Cluster, progress: StepProgress): nu
   const isRestart = restartsHeal(step, cluster, progress);
   const afterFullHealMs = reminders < mostFullReminders ? backoffMs(reminders, minuteMs) : Infinity;
   if (findSet(step, cluster)?.volume.kind === 'disperse') return afterFullHealMs;
-  // A paused heal continues without a reminder. Only a forgotten one is worth the risk of another full heal.
-  if (startsFullHeal(cluster, step.server)) return isRestart ? afterFullHealMs : Infinity;
   if (reminders >= mostIndexReminders) return Infinity;
   return Math.max(indexReminderMs * (reminders + 1), isRestart ? minuteMs : 0);
 }
 
-function startDaemonAfterMs(step: Heal, cluster: Cluster, { reminders = 0 }: StepProgress): number {
-  if (reminders >= mostDaemonReminders || startsFullHeal(cluster, step.server)) return Infinity;
+function startDaemonAfterMs(step: Heal, _: Cluster, { reminders = 0 }: StepProgress): number {
+  if (reminders >= mostDaemonReminders) return Infinity;
   return step.daemonsToStart?.some(({ volumeId }) => volumeId === step.volumeId)
     ? daemonReminderMs
     : Infinity;

@@ -1,9 +1,8 @@
 // The rule of the proof that ends an expansion. It waits for the clients, because the new mount shows only what a server can do.
 import { whyNewBricksMissed } from '../reach/missed-new-bricks.ts';
-import { changeByCommand, ownServer, type StepRule, volumeOfStep } from './step-rule.ts';
+import { ownServer, type StepRule, volumeOfStep } from './step-rule.ts';
 
 export const proveExpansionRule: StepRule<'prove-expansion'> = {
-  limitMs: changeByCommand.limitMs,
   outcomeDone: 'finishes',
   keepsOutcome: true,
   isWholeAtAnyTime: true,

@@ -26,8 +26,6 @@ const completedStates = ['completed', 'fix-layout-completed'] as const;
 const failedStates = ['failed', 'fix-layout-failed'] as const;
 
 const common = {
-  /** For the start alone: glusterd sleeps for 10 s in total before it answers, and the command gives up after 120 s. */
-  limitMs: 150_000,
   outcomeDone: 'starts',
   isWholeAtAnyTime: true,
   startsInWindow: true,

@@ -30,8 +30,6 @@ import { describeStandstill, observeForeignTask, startedTask } from './volume-ta
 type Removal = StepOf<'remove-brick-start' | 'remove-brick-commit' | 'remove-brick-stop'>;
 
 const common = {
-  /** The gluster command gives up after 120 s, and the status of the task is queried before. */
-  limitMs: 180_000,
   isWholeAtAnyTime: true,
   witnesses: poolServers,
 } as const;

@@ -7,9 +7,6 @@ import { serverRule } from './server-rules.ts';
 import { type StepRule, volumeOfStep } from './step-rule.ts';
 
 export const repairFilesRule: StepRule<'repair-files'> = serverRule({
-  /** The agent stops after 10 min. */
-  limitMs: 660_000,
-
   whyNotYet(step, cluster) {
     const volume = volumeOfStep(step, cluster);
     if (volume === undefined) return `no server knows ${step.volume}`;
@@ -29,7 +26,6 @@ export const repairFilesRule: StepRule<'repair-files'> = serverRule({
 
 /** It needs no stop: marks heal by themselves, and the next scrub finds the names that are still missing. */
 export const levelCopiesRule: StepRule<'level-copies'> = serverRule({
-  limitMs: 660_000,
   keepsOutcome: true,
 
   whyNotYet(step, cluster) {

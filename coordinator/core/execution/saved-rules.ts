@@ -5,9 +5,6 @@ import { brickSpec, bricksOf, type Cluster, type ClusterVolume } from '../cluste
 import { serverRule } from './server-rules.ts';
 import { volumeOfStep } from './step-rule.ts';
 
-/** The agent waits this long for an order. */
-const limitMs = 660_000;
-
 /** Why a restore must wait; null if it need not. A brick that is away may have the same name with another gfid. */
 export function whyNotWritable(whole: ClusterVolume): string | null {
   const { name, status } = whole.volume;
@@ -31,9 +28,9 @@ function stop({ server, volume, volumeId, copy }: RestoreStep): Step {
 }
 
 export const savedRules = {
-  'stage-saved': serverRule<'stage-saved'>({ limitMs, whyNotYet, stop }),
-  'restore-saved': serverRule<'restore-saved'>({ limitMs, whyNotYet, stop }),
+  'stage-saved': serverRule<'stage-saved'>({ whyNotYet, stop }),
+  'restore-saved': serverRule<'restore-saved'>({ whyNotYet, stop }),
   // No report shows the directory, so none is awaited after a failure.
-  'clear-restore': serverRule<'clear-restore'>({ limitMs, whyNotYet, witnesses: () => [] }),
-  'delete-saved': serverRule<'delete-saved'>({ limitMs }),
+  'clear-restore': serverRule<'clear-restore'>({ whyNotYet, witnesses: () => [] }),
+  'delete-saved': serverRule<'delete-saved'>(),
 };

@@ -13,9 +13,7 @@ import { poolWith } from '../pool/pool.ts';
 import { failed, ownServer, type StepRule, unknown } from './step-rule.ts';
 
 /** A rule of this kind. `observe` is called only while the server is online; without it, only the outcome shows the effect. */
-export function serverRule<K extends StepKind>(
-  own: Pick<StepRule<K>, 'limitMs'> & Partial<StepRule<K>>,
-): StepRule<K> {
+export function serverRule<K extends StepKind>(own: Partial<StepRule<K>> = {}): StepRule<K> {
   return {
     outcomeDone: 'finishes',
     isWholeAtAnyTime: true,
@@ -29,21 +27,19 @@ export function serverRule<K extends StepKind>(
   };
 }
 
-/** An agent that reports no thin pools would ignore that part of the step. */
 function whyPoolMissing(
   { server, thinPool }: { server: string; thinPool?: string },
   cluster: Cluster,
 ): string | null {
   return thinPool === undefined || thinPoolNamed(serverNamed(cluster, server), thinPool) !== undefined
     ? null
-    : `${server} does not report the thin pool ${thinPool}: activate it, or update the agent`;
+    : `${server} does not report the thin pool ${thinPool}: activate it`;
 }
 
-/** glusterd runs and starts at boot. systemd allows the unit 90 s, the command 100 s. */
-export const startGlusterdRule = serverRule<'start-glusterd'>({ limitMs: 130_000 });
+/** glusterd runs and starts at boot. */
+export const startGlusterdRule = serverRule<'start-glusterd'>();
 
 export const restorePeersRule = serverRule<'restore-peers'>({
-  limitMs: 60_000,
   whyNotYet: ({ server, uuid, peers }, cluster) =>
     peers.length > 0 && poolWith(cluster, uuid).every((member) => member.uuid === uuid)
       ? `no running glusterd has ${server} as a peer`
@@ -51,8 +47,6 @@ export const restorePeersRule = serverRule<'restore-peers'>({
 });
 
 export const restartGlusterdRule = serverRule<'restart-glusterd'>({
-  /** The stop and the start may take 100 s each, and the work between them a minute. */
-  limitMs: 300_000,
   isWholeAtAnyTime: false,
   whyNotYet(step, cluster, progress) {
     const section = serverNamed(cluster, step.server)?.state.report.sections.gluster;
@@ -65,22 +59,13 @@ export const restartGlusterdRule = serverRule<'restart-glusterd'>({
 });
 
 /** A brick that leaves its volume has no files left. */
-export const checkEmptiedRule = serverRule<'check-emptied'>({
-  /** The search may take 10 min. */
-  limitMs: 660_000,
-
-  observe: ({ isRemoved, server }, _, { refusalCode }) =>
-    isRemoved && refusalCode === 'unknown-brick'
-      ? { kind: 'shown', note: `skipped: the agent of ${server} is too old to search a removed brick` }
-      : { kind: 'absent' },
-});
+export const checkEmptiedRule = serverRule<'check-emptied'>();
 
 /**
  * Only the outcome shows that a provider has the disk. It is repeated after a lost outcome, because the disk is found by its name. Its
  * server may need more time to show it, which the next expansion waits for.
  */
 export const provideDiskRule = serverRule<'provide-disk'>({
-  limitMs: 60_000,
   // The disk may have been put to use since the plan was written.
   whyNotYet: (step, cluster) =>
     step.sizeBytes === null ? whyDiskNeeded(cluster, step) : whyPoolMissing(step, cluster),
@@ -91,8 +76,6 @@ export const provideDiskRule = serverRule<'provide-disk'>({
  * recreates the directory: glusterd may have marked it in the failed attempt, and would reject the mark ("already part of a volume").
  */
 export const makeBrickDirectoryRule = serverRule<'make-brick-directory'>({
-  /** Two system calls and an fsync, on a disk that may be busy. */
-  limitMs: 30_000,
   isUndoneByRefusal: true,
 
   observe(step, cluster) {
@@ -113,8 +96,6 @@ export const makeBrickDirectoryRule = serverRule<'make-brick-directory'>({
  * from there. While mkfs runs, the disk is reported as in use, so "refused" does not end the step.
  */
 export const formatDiskRule = serverRule<'format-disk'>({
-  /** Partitioning, formatting and mounting take seconds; each program is killed after 100 s. */
-  limitMs: 360_000,
   whyAbandoned: (step, cluster) => whyFormerDisk(cluster, step),
 
   observe(step, cluster) {
@@ -133,15 +114,11 @@ export const formatDiskRule = serverRule<'format-disk'>({
   },
 });
 
-/** Each mount or unmount is given up after 100 s. */
-export const releaseDiskRule = serverRule<'release-disk'>({ limitMs: 150_000 });
-export const mountDiskRule = serverRule<'mount-disk'>({ limitMs: 240_000 });
+export const releaseDiskRule = serverRule<'release-disk'>();
+export const mountDiskRule = serverRule<'mount-disk'>();
 
 /** Done when the server reports more space than before, or by the outcome: a filesystem that already fills its device does not change. */
 export const growFilesystemRule = serverRule<'grow-filesystem'>({
-  /** xfs_growfs and resize2fs write only group headers, which takes seconds on a busy disk; they are killed after 100 s. */
-  limitMs: 120_000,
-
   observe(step, cluster) {
     const where = `${step.server}:${step.mountPoint}`;
     const filesystem = filesystemAt(cluster, step.server, step.mountPoint);
@@ -159,11 +136,10 @@ export const growFilesystemRule = serverRule<'grow-filesystem'>({
   },
 });
 
-/** LVM is killed after 100 s, for the metadata and for the data. */
-export const extendThinPoolRule = serverRule<'extend-thin-pool'>({ limitMs: 240_000 });
+export const extendThinPoolRule = serverRule<'extend-thin-pool'>();
 
 /** No plan has these steps (cluster/chore.ts). */
-export const reclaimSpaceRule = serverRule<'reclaim-space'>({ limitMs: 30_000 });
-export const trimThinPoolRule = serverRule<'trim-thin-pool'>({ limitMs: 120_000 });
-export const markDirectoriesRule = serverRule<'mark-directories'>({ limitMs: 30_000 });
-export const resumeHealsRule = serverRule<'resume-heals'>({ limitMs: 120_000 });
+export const reclaimSpaceRule = serverRule<'reclaim-space'>();
+export const trimThinPoolRule = serverRule<'trim-thin-pool'>();
+export const markDirectoriesRule = serverRule<'mark-directories'>();
+export const resumeHealsRule = serverRule<'resume-heals'>();

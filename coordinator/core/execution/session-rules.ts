@@ -28,8 +28,6 @@ export const startSessionRule = ruleOf<'start-session'>(['missing', 'stopped']);
 /** The rule of a step after which no worker is in one of the states `before`. */
 function ruleOf<K extends SessionStep>(before: readonly ReplicaState[]): StepRule<K> {
   return {
-    // Several commands of GlusterFS, each of which logs in to the other cluster.
-    limitMs: 660_000,
     outcomeDone: 'must-show',
     isWholeAtAnyTime: true,
     observe({ volume: name, volumeId, target }: StepOf<SessionStep>, cluster: Cluster) {

@@ -13,8 +13,6 @@ export const gatesWithoutShares = [
 ] as const satisfies readonly VolumeGateName[];
 
 export const setShareRule: StepRule<'set-share'> = {
-  /** Deleting many files takes the longest; it is continued by the next order. */
-  limitMs: 660_000,
   outcomeDone: 'finishes',
   isWholeAtAnyTime: true,
   observe(step, cluster) {

@@ -1,11 +1,12 @@
 // Updates a plan's record when steps are ordered, done or redone. Records are immutable: each function returns a new record, or the same
 // object if nothing changes, so an activation saves only changes.
+
+import { present } from '../../../shared/lib/assert.ts';
 import { type Order, ticketLifeMs } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { directoriesIn } from '../cluster/directory-jobs.ts';
-import { lateBy } from '../cluster/server-clock.ts';
 import { movesFiles } from '../plans/check-move.ts';
 import { heldNow } from './files-moved.ts';
 import type { Transition } from './step-rule.ts';
@@ -14,6 +15,10 @@ import { stepRules } from './step-rules.ts';
 /** The epoch of the step's newest order; 0 if it was never ordered. */
 export function epochOf(progress: StepProgress): number {
   return Number(progress.orderId?.split('.')[0] ?? 0);
+}
+
+export function ticketOf(cluster: Cluster, server: string): string | undefined {
+  return serverNamed(cluster, server)?.state.report.ticket;
 }
 
 /** The next order for the step at `stepIndex` from the coordinator of that epoch, and the updated record. */
@@ -32,9 +37,9 @@ export function giveOrder(
   const step = followUp ?? own;
   const before = record.steps[stepIndex];
   const attempts = (before?.attempts ?? 0) + 1;
-  const server = serverNamed(cluster, step.server)?.state ?? null;
-  const ticket = server?.report.ticket;
-  const deadline = now + stepRules[step.kind].limitMs;
+  const { report, reportAt } = present(serverNamed(cluster, step.server), 'the server of a step').state;
+  // The ticket was issued before the report with it was sent.
+  const deadline = reportAt + ticketLifeMs;
   const order: Order = {
     id: `${epoch}.${record.plan.id}.${stepIndex}.${attempts}`,
     epoch,
@@ -42,10 +47,9 @@ export function giveOrder(
     stepIndex,
     server: step.server,
     issuedAt: now,
-    // An older agent uses its own clock.
-    deadline: Math.max(0, Math.round(deadline - (server === null ? 0 : lateBy(server)))),
+    deadline,
     step,
-    ...(ticket === undefined ? {} : { ticket }),
+    ticket: present(report.ticket, 'a ticket'),
   };
   const counter = followUp ? 'followUps' : isReminder ? 'reminders' : 'repeats';
   const given = withStep(record, stepIndex, {
@@ -63,8 +67,7 @@ export function giveOrder(
     ...(attempts === 1 && directoriesFor(step, cluster)),
     firstOrderedAt: before?.firstOrderedAt ?? now,
     ...(before?.hasBegun === true ? { hasBegun: false } : {}),
-    // The ticket was issued before the report with it was sent.
-    deadline: server === null || ticket === undefined ? deadline : server.reportAt + ticketLifeMs,
+    deadline,
     retryAt: null,
     message: null,
   });

@@ -78,8 +78,6 @@ export interface StepRule<K extends StepKind> {
    * meanwhile holds back no plans of other volumes.
    */
   awaitsOperator?(step: StepOf<K>, cluster: Cluster, progress: Pick<StepProgress, 'refusals'>): string | null;
-  /** An older agent, which issues no tickets, does not begin an order later than this. */
-  readonly limitMs: number;
   /**
    * What the outcome "done" proves. finishes: the step is done. must-show: the reports of all servers must show it too. starts: Gluster has
    * begun, and only the reports show the end.
@@ -90,7 +88,7 @@ export interface StepRule<K extends StepKind> {
   /** If set, an order that has started work is repeated after this time. Infinity after the last reminder. */
   repeatAfterMs?(step: StepOf<K>, cluster: Cluster, progress: StepProgress): number;
   /** What to order after the effect of the step, to repair a side effect (follow-up.ts); null if nothing. */
-  followUp?(step: StepOf<K>, cluster: Cluster): Step | null;
+  followUp?(step: StepOf<K>): Step | null;
   /** Set if a refusal of the next step may undo this one. It is then done again before the next attempt. */
   readonly isUndoneByRefusal?: true;
   /**
@@ -111,8 +109,6 @@ export interface StepRule<K extends StepKind> {
 
 /** The rule of a step that is one gluster command which changes the pool or a volume on all servers. */
 export const changeByCommand = {
-  /** The command gives up after 120 s; the rest is for its start and the transport. */
-  limitMs: 150_000,
   outcomeDone: 'must-show',
   isWholeAtAnyTime: false,
 } as const;

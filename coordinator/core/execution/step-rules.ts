@@ -62,7 +62,7 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'record-files': recordFilesRule,
   'verify-files': verifyFilesRule,
   'take-census': takeCensusRule,
-  'scrub-brick': serverRule<'scrub-brick'>({ limitMs: 30_000 }),
+  'scrub-brick': serverRule<'scrub-brick'>(),
   'check-emptied': checkEmptiedRule,
   'remove-brick-commit': removeBrickCommitRule,
   'remove-brick-stop': removeBrickStopRule,

@@ -19,7 +19,6 @@ import {
 } from './step-rule.ts';
 
 const byOutcome = {
-  limitMs: changeByCommand.limitMs,
   outcomeDone: 'finishes',
   isWholeAtAnyTime: true,
   observe: () => ({ kind: 'absent' }) as const,

@@ -11,15 +11,11 @@ import { volumeOfStep, whyVolumeClosed } from './step-rule.ts';
 
 type FreeWaste = StepOf<'free-waste'>;
 
-/** The agent begins nothing new after six minutes. */
-const limitMs = 660_000;
-
 export const wasteRules = {
-  'count-waste': serverRule<'count-waste'>({ limitMs: 30_000 }),
-  'check-waste': serverRule<'check-waste'>({ limitMs, whyNotYet: whyNamesUnknown }),
-  'check-open-files': serverRule<'check-open-files'>({ limitMs: 120_000 }),
+  'count-waste': serverRule<'count-waste'>(),
+  'check-waste': serverRule<'check-waste'>({ whyNotYet: whyNamesUnknown }),
+  'check-open-files': serverRule<'check-open-files'>(),
   'free-waste': serverRule<'free-waste'>({
-    limitMs,
     whyNotYet: (step, cluster) => whyNamesUnknown(step, cluster) ?? whyUnchecked(step, cluster),
     whyAbandoned(step, cluster) {
       const { waste } = brickOfStep(step, cluster)?.seen ?? {};

@@ -14,6 +14,7 @@ export const gateTable = {
   pool: {
     'not-frozen': [],
     'no-maintenance': [],
+    'one-release': [],
     'servers-fresh': ['gluster'],
     'stores-have-room': ['gluster', 'filesystems', 'store'],
     'peers-connected': ['gluster'],

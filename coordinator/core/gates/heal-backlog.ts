@@ -1,11 +1,9 @@
 // Finds the bricks with pending heals, which block most changes, from the number of marks in their heal indices.
 
-import type { ServerName } from '../../../shared/model/names.ts';
 import { mostPendingHeals } from '../../../shared/model/report/brick.ts';
 import { isDead } from '../../../shared/model/report/lost-disk.ts';
 import type { VolumeKind } from '../../../shared/model/volume/volume.ts';
 import type { ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
-import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { describeCrashed } from '../redundancy/crashed-bricks.ts';
 import { describeUnfilled, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
@@ -170,9 +168,4 @@ export function describeUnknownBacklog(members: readonly ClusterBrick[]): string
   return unread.length > 0
     ? `the number of pending heals on ${listBricks(unread)} is unknown`
     : `${listBricks(members)} may have pending heals; Mortar knows for certain within two minutes`;
-}
-
-/** Whether the agent also starts a full heal of a replicated volume, which can overwrite good copies (agent/privileged/verbs/heal.ts). */
-export function startsFullHeal(cluster: Cluster, server: ServerName): boolean {
-  return serverNamed(cluster, server)?.state.report.avoidsFullHeal !== true;
 }

@@ -21,7 +21,7 @@ const untriedOptions = ['features.shard', 'features.trash', 'cluster.nufa', 'clu
 export function canFixLayoutFromMount(whole: ClusterVolume, server: ServerName | undefined): boolean {
   const { volume, subvolumes } = whole;
   const own = server === undefined ? undefined : brickReadOn(whole, server);
-  if (own?.server?.state.report.fixesLayouts !== true) return false;
+  if (own?.server == null) return false;
   const versions = tried[describeVolumeType(volume)] ?? [];
   return (
     // Later subvolumes lack the older directories if they were added without a fix-layout.

@@ -146,7 +146,6 @@ function clientsWithout(cluster: Cluster, volume: ClusterVolume, { brick }: Clus
 
 /** The hosts whose probes of the brick fail, the peers that have lost its server, and the clients that are not connected to it. */
 function hostsWithout(cluster: Cluster, volume: ClusterVolume, member: ClusterBrick): string[] {
-  // Older agents may probe another network than GlusterFS uses.
   const peers = member.server?.gluster
     ? membersAmong(cluster.servers).filter(
         ({ gluster }) => doubtsOf(gluster).get(member.brick.peer)?.isConnected === false,
@@ -190,7 +189,7 @@ export function whyQuorumLost(cluster: Cluster, server: ClusterServer): string[]
 function quorumsLostWithout(pool: readonly PoolMember[], uuid: PeerUuid): Map<PeerUuid, LostQuorum> {
   const viewOf = ({ server }: PoolMember) => (server?.isFresh === true ? server.gluster : null);
   const views = pool.flatMap((member) => viewOf(member) ?? []);
-  // The ratio applies to the whole pool, and older agents do not report it.
+  // The ratio applies to the whole pool.
   const percent = views.find(({ quorumPercent }) => quorumPercent !== undefined)?.quorumPercent;
   // A glusterd takes up to a minute to notice that a peer is offline.
   const leaving = [...new Set([uuid, ...offlineMembers(pool).map((member) => member.uuid)])];

@@ -55,7 +55,6 @@ export const observations = {
 
   filesystems: ({ members }) => unseen('filesystems', 'the filesystems of', serversOf(members)),
 
-  /** Agents of the first release report only filesystems that may hold bricks, so a missing one is accepted. */
   store: ({ members }) => {
     const silent = serversOf(members).filter((server) => {
       const store = storeOf(server);

@@ -16,6 +16,7 @@ import { relevantEvidence } from '../pool/mesh/relevant-evidence.ts';
 import { describeUnreachable, unreachablePairs } from '../pool/mesh/unreachable-pairs.ts';
 import { inMixedPools } from '../pool/mixed-versions.ts';
 import { findNameProblems } from '../pool/name-problems.ts';
+import { whyOtherRelease } from '../pool/one-release.ts';
 import type { PoolMember } from '../pool/pool.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { describeFullStores, isStoreFull } from './glusterd-store.ts';
@@ -37,6 +38,10 @@ export const poolGates: Gates<GateName<'pool'>, PoolQuestion> = {
     const isMember = members.some(({ name }) => name === maintenance?.server);
     return maintenance !== undefined && isMember ? describeMaintenance(maintenance) : null;
   },
+
+  /** A running plan is held instead, so that it does not time out. */
+  'one-release': ({ cluster, intent, members, names }) =>
+    intent === undefined ? null : whyOtherRelease(cluster, [...members.map(({ name }) => name), ...names]),
 
   /** The observations of this gate already check whether the servers are online. */
   'servers-fresh': () => null,

@@ -53,7 +53,7 @@ export function closedRetryGates(step: RestartGlusterd, cluster: Cluster): strin
 /** Why the members cannot be compared, in one sentence; null if they can. */
 export function whyPoolUnknown(
   pool: readonly PoolMember[],
-  volumes: readonly ClusterVolume[] = [],
+  volumes: readonly ClusterVolume[],
 ): string | null {
   for (const { name, server } of pool) {
     if (server?.isFresh !== true || server.gluster === null)

@@ -3,12 +3,11 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { GoalOf } from '../../../shared/model/plan/goal.ts';
 import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
-import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { existingDisks } from '../cluster/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 import { whyDiskNeeded } from '../gates/unused-disk.ts';
 import { type Cost, costOf } from '../growth/disk-cost.ts';
-import { knowsLogicalVolumes } from '../growth/disks-to-be.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkSteps } from '../plans/check-steps.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
@@ -89,10 +88,8 @@ function obstacles(state: State, cluster: Cluster, goal: ChangeDisk): string[] {
   if (supply === undefined) return [...gates, 'no disk provider is configured'];
   if (disk === undefined) return [...gates, 'the disk no longer exists'];
   const excess = costAfter(state, goal, disk)?.excess ?? null;
-  const isOutdated = disk.volumeGroup !== null && !knowsLogicalVolumes(serverNamed(cluster, goal.server));
   return [
     ...gates,
-    ...(isOutdated ? [`the agent on ${goal.server} cannot change logical volumes: update it`] : []),
     ...(supply.problem === null ? [] : [`the disk provider failed: ${supply.problem}`]),
     ...(excess === null ? [] : [excess]),
   ];

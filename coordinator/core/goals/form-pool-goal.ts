@@ -20,6 +20,7 @@ import { hasBricks, type PoolToForm, poolToForm } from './plan-pool.ts';
 /** The conditions for servers that are not a pool yet. They need not be connected, as this is the purpose of the plan. */
 const gates = [
   'not-frozen',
+  'one-release',
   'stores-have-room',
   'names-agree',
   'ports-reachable',

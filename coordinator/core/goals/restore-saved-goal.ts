@@ -152,7 +152,7 @@ function stepsFor(
 function obstaclesOf(context: VolumeContext): string[] {
   return [
     ...[whyNotWritable(context.volume) ?? []].flat(),
-    ...closedPoolGates(questionOf(gateInputOf(context)), ['not-frozen', 'no-plan-running']),
+    ...closedPoolGates(questionOf(gateInputOf(context)), ['not-frozen', 'one-release', 'no-plan-running']),
   ];
 }
 

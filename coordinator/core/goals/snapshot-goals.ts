@@ -107,7 +107,12 @@ function answer(
 function creationObstacles(context: VolumeContext, snapshot: string): string[] {
   return [
     ...[whyNoSnapshot(context.volume), whyTaken(context.cluster, snapshot)].filter((why) => why !== null),
-    ...closedPoolGates(questionOf(gateInputOf(context)), ['not-frozen', 'no-maintenance', 'no-plan-running']),
+    ...closedPoolGates(questionOf(gateInputOf(context)), [
+      'not-frozen',
+      'one-release',
+      'no-maintenance',
+      'no-plan-running',
+    ]),
   ];
 }
 

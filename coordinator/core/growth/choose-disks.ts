@@ -70,7 +70,7 @@ export function chooseDisks(
   if (without.length > 0)
     return {
       kind: 'refused',
-      sentence: `the thin pool ${thinPool} is not reported by ${listNames(without)}: create and activate it, or update the agent`,
+      sentence: `the thin pool ${thinPool} is not reported by ${listNames(without)}: create and activate it`,
     };
   // Would a higher limit help? An expansion can begin with one more disk, but a new volume is placed as a whole.
   const disksPerServer = deed === 'created' ? mostDisksPerServer : supply.disksPerServer + 1;

@@ -26,7 +26,7 @@ export function disksFor(
 ): NewDisk[] {
   return servers.flatMap((owner) => {
     const { name: server, gluster } = owner;
-    if (gluster === null || (volumeGroup !== null && !knowsLogicalVolumes(owner))) return [];
+    if (gluster === null) return [];
     if (thinPool !== undefined && thinPoolNamed(owner, thinPool) === undefined) return [];
     const own = existingDisks(state).filter((disk) => disk.server === server);
     const requested = own
@@ -62,11 +62,6 @@ export function disksFor(
 /** The total size of the disks that `steps` provide, in bytes. */
 export function bytesOf(steps: readonly Step[]): number {
   return steps.reduce((sum, step) => sum + (step.kind === 'provide-disk' ? (step.sizeBytes ?? 0) : 0), 0);
-}
-
-/** Whether the agent can create logical volumes. Agents that issue no tickets are older than that step. */
-export function knowsLogicalVolumes(server: ClusterServer | undefined): boolean {
-  return server?.state.report.ticket !== undefined;
 }
 
 /** `cluster` as it will be when `disks` have appeared, blank. */

@@ -21,7 +21,7 @@ import type { State } from '../cluster/state.ts';
 import { directoryMsOf } from '../plans/directory-time.ts';
 import type { ChosenDisks, NoDisks } from './choose-disks.ts';
 import { costOf } from './disk-cost.ts';
-import { knowsLogicalVolumes, type NewDisk } from './disks-to-be.ts';
+import type { NewDisk } from './disks-to-be.ts';
 import { fillRateOf, lastsForLeadTime } from './fill-rate.ts';
 import { hasGrown, leastGainBytes, withGrownFilesystems } from './grow-in-place.ts';
 import { waitForNewSizes } from './hold-and-cooldown.ts';
@@ -109,8 +109,6 @@ function disksUnder(state: State, bricks: readonly ClusterBrick[], supply: DiskS
     const disk = byPlace.get(`${server?.name}:${filesystem?.mountPoint}`);
     if (disk === undefined || filesystem === null)
       return `${brickSpec(brick)} is not on a disk of the provider`;
-    if (disk.volumeGroup !== null && !knowsLogicalVolumes(server ?? undefined))
-      return `the agent on ${disk.server} cannot change logical volumes: update it`;
     found.set(disk.name, { disk, filesystem });
   }
   return sortedByText(found.values(), ({ disk }) => disk.name);

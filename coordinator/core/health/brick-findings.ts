@@ -130,7 +130,7 @@ function whyNotThere({ mountPoint, hasVolumeId }: Brick, isStrayOnRoot: boolean)
 
 /**
  * Whether the directory at its path contains no brick. "gluster volume start force" writes the volume's mark there, but the brick still
- * does not start, because its data in .glusterfs is gone. Agents of an earlier version report only the mark.
+ * does not start, because its data in .glusterfs is gone.
  */
 function isEmpty({ hasVolumeId, pendingHeals, held, isBlank = false }: Brick): boolean {
   return isBlank || (hasVolumeId === false && pendingHeals === null && (held ?? null) === null);

@@ -26,7 +26,13 @@ import type { Report } from '../../../shared/model/report/report.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
 import { knownNames } from '../clients/volume-access.ts';
-import { type Cluster, type ClusterServer, onlineServers, serverNamed } from '../cluster/cluster.ts';
+import {
+  type Cluster,
+  type ClusterServer,
+  hasOwnRelease,
+  onlineServers,
+  serverNamed,
+} from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { contentFor } from '../configuration/compile-bundles.ts';
@@ -125,13 +131,16 @@ const ownersIn = memoize(
     ),
 );
 
-function findBehind(state: State, { name, state: { report } }: ClusterServer, now: number): Finding[] {
+function findBehind(state: State, server: ClusterServer, now: number): Finding[] {
+  const { name } = server;
   const since = state.behindSince.get(name);
   const wanted = state.configurations.get(name);
   if (since === undefined || wanted === undefined || now - since <= behindLimitMs) return [];
   const behind = `${name} has not applied generation ${wanted.generation} of its configuration`;
   const finding = (why: string) => [makeFinding('configuration-behind', name, `${behind}: ${why}`)];
-  const { configuration } = report.sections;
+  const { configuration } = server.state.report.sections;
+  if (!hasOwnRelease(server))
+    return finding('its mortar-agent must first have the release of the coordinator');
   if (state.intent.isFrozen) return finding('the cluster is frozen. To resume changes: mortar thaw');
   if (configuration?.kind === 'failed') return finding(configuration.message);
   const generation = configuration?.value.generation ?? 0;
@@ -146,17 +155,13 @@ const partWords: { readonly [K in PartKind]: string } = {
   s3: 'Mortar’s S3 configuration',
 };
 
-function findDrift(
-  { server: name, agentVersion }: Report,
-  said: ConfigurationState,
-  kind: PartKind,
-): Finding[] {
+function findDrift({ server: name }: Report, said: ConfigurationState, kind: PartKind): Finding[] {
   const where = `${partWords[kind]} on ${name}`;
   const part: PartState | undefined = said.parts[kind];
   const refused = (why: string) => [
     makeFinding('configuration-refused', name, `${where} cannot be written: ${why}`),
   ];
-  if (part === undefined) return refused(`its agent, ${agentVersion}, does not support this part`);
+  if (part === undefined) return [];
   // Rules that were reverted have their own finding.
   if (part.state === 'refused' && kind === 'firewall' && said.parts.firewall?.reverted) return [];
   if (part.state === 'refused') return refused(part.problem ?? 'unknown reason');

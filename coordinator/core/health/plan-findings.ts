@@ -13,6 +13,7 @@ import { isHeldUp } from '../execution/concurrent-plans.ts';
 import { stuckSince } from '../execution/heal-progress.ts';
 import { mayRunUntil, progressNow } from '../execution/latest-possible-end.ts';
 import { whyPaused } from '../execution/pause-plan.ts';
+import { whyAwaitsUpgrade } from '../execution/release-hold.ts';
 import { whyNotCopied } from '../execution/session-rules.ts';
 import { stepAsOrdered } from '../execution/step-as-ordered.ts';
 import { ruleOf } from '../execution/step-rules.ts';
@@ -46,7 +47,8 @@ function findStuck(state: State, cluster: Cluster, record: PlanRecord): Finding 
   const { plan, status, steps } = record;
   const index = steps.findIndex((each) => each.status !== 'done');
   const [step, progress] = [plan.steps[index], steps[index]];
-  if (status !== 'running' || whyPaused(state, record) !== null) return null;
+  if (status !== 'running' || (whyPaused(state, record) ?? whyAwaitsUpgrade(cluster, record)) !== null)
+    return null;
   // The directory of a brick belongs to the volume of a later step.
   const volume = plan.steps.slice(index).find((each) => 'volume' in each)?.volume;
   if (step === undefined || progress === undefined || volume === undefined) return null;

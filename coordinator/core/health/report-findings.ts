@@ -57,10 +57,6 @@ function findOverdueRenewal({ server, sentAt, renewal }: Report): Finding[] {
   return [makeFinding('credential-expires', server, sentence)];
 }
 
-/** For agents of the first release, which depend on get-state. */
-const wayOut =
-  'update its mortar-agent, or turn cluster.lookup-optimize off and run gluster volume rebalance VOLUME fix-layout start for the volume whose brick was replaced';
-
 const sectionWords: { readonly [K in SectionName]: string } = {
   filesystems: 'its filesystems',
   slots: 'its slots',
@@ -97,7 +93,7 @@ function findFailedSections({ server, sections }: Report, role: Role): Finding[]
       ];
     }
     const last = lastSeenAt === null ? 'never read' : `last read at ${atTime(lastSeenAt)}`;
-    const sentence = `${server} cannot read ${sectionWords[section as SectionName]} (${last}): ${message}${code === 'get-state-failed' ? `; ${wayOut}` : ''}`;
+    const sentence = `${server} cannot read ${sectionWords[section as SectionName]} (${last}): ${message}`;
     const details = isWithoutRoot(content) ? { as: 'without-root', SERVER: server } : {};
     return [makeFinding('section-failed', `${server}/${section}`, sentence, details)];
   });

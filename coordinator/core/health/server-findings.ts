@@ -2,14 +2,14 @@
 
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { atTime } from '../../../shared/lib/time.ts';
-import { version } from '../../../shared/lib/version.ts';
+import { releaseOf, version } from '../../../shared/lib/version.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { mostRosterServers } from '../../../shared/model/mesh/roster.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
-import { onlineServers } from '../cluster/cluster.ts';
 import { lateBy } from '../cluster/server-clock.ts';
 import { freshBeatMs, freshReportMs, returnWindowMs, type State } from '../cluster/state.ts';
 import { listNames } from '../cluster/wording.ts';
+import { outdatedHosts } from '../pool/one-release.ts';
 import { makeFinding } from './make-finding.ts';
 import { droppedFinding } from './report-findings.ts';
 
@@ -54,13 +54,13 @@ function findClonedAgents({ returnedRuns }: State, now: number): Finding[] {
   });
 }
 
-/** One finding for each other version, with all its servers: an update proceeds from server to server. */
+/** One finding for each version of another release, with all its servers: an update proceeds from server to server. */
 function findOtherVersions(cluster: Cluster): Finding[] {
-  const others = onlineServers(cluster).filter(({ state }) => state.report.agentVersion !== version);
-  const byVersion = Map.groupBy(others, ({ state }) => state.report.agentVersion);
+  const byVersion = Map.groupBy(outdatedHosts(cluster), ({ state }) => state.report.agentVersion);
   return [...byVersion].map(([other, servers]) => {
     const sentence = `Mortar ${other} runs on ${listNames(servers)}, but ${version} on the coordinator host`;
-    return makeFinding('versions-differ', other, sentence);
+    const isNewer = releaseOf(other).localeCompare(releaseOf(version), 'en', { numeric: true }) > 0;
+    return makeFinding('versions-differ', other, sentence, isNewer ? { as: 'newer' } : {});
   });
 }
 

@@ -13,6 +13,7 @@ import type { State } from '../cluster/state.ts';
 import { whyPoolShort } from '../cluster/thin-pools.ts';
 import { listed } from '../cluster/wording.ts';
 import { firstExtension, wishesOf } from '../growth/pool-extension.ts';
+import { whyOtherRelease } from '../pool/one-release.ts';
 import { makeFinding } from './make-finding.ts';
 
 const codesOf = {
@@ -34,7 +35,7 @@ export function thinPoolFindings(state: State, cluster: Cluster): Finding[] {
         sentence,
         details,
       );
-    const { as, note = '' } = outlookOf(state, use, cluster.now);
+    const { as, note = '' } = outlookOf(state, use, cluster);
     return shortagesOf(pool).map((code) =>
       makeFinding(code, subject, `${sentence}${note}`, { ...details, as }),
     );
@@ -50,13 +51,15 @@ function shortagesOf({ mode, fill }: ThinPool): FindingCode[] {
 }
 
 /** The case of the advice, and what the sentence adds about an extension. */
-function outlookOf(state: State, use: PoolInUse, now: number): { as?: string; note?: string } {
+function outlookOf(state: State, use: PoolInUse, cluster: Cluster): { as?: string; note?: string } {
   const wishes = wishesOf(state, use);
   const step = firstExtension(use, wishes);
   if (typeof step === 'string') return { as: 'no-room', note: `, and cannot be extended: ${step}` };
-  const failure = extensionFailure(state, use.subject, now);
+  const failure = extensionFailure(state, use.subject, cluster.now);
   if (failure !== null) return { note: `, and its extension failed: ${failure}` };
   if (state.intent.isFrozen) return { note: ', and is not extended while the cluster is frozen' };
+  const outdated = whyOtherRelease(cluster, [use.server], true);
+  if (outdated !== null) return { note: `, and is not extended: ${outdated}` };
   const automatic = firstExtension(
     use,
     wishes.filter((wish) => isAutomatic(wish, use)),

@@ -10,7 +10,6 @@ import { bricksOf, type Cluster, serverNamed, volumeById } from '../cluster/clus
 import { slotAt } from '../cluster/cluster-index.ts';
 import { areThin } from '../cluster/thin-pools.ts';
 import { listed } from '../cluster/wording.ts';
-import { startsFullHeal } from '../gates/heal-backlog.ts';
 
 type BrickStep = StepOf<'add-brick' | 'add-copies' | 'replace-brick' | 'remove-brick-start'>;
 
@@ -20,10 +19,6 @@ export function mixedTypeRisks(steps: readonly BrickStep[], cluster: Cluster): R
 
 export function thickBrickRisks(steps: readonly BrickStep[], cluster: Cluster): Risk[] {
   return steps.flatMap((step) => riskOf('snapshots-ended', warnOfThickBrick(step, cluster)));
-}
-
-export function fullHealRisks(steps: readonly StepOf<'replace-brick'>[], cluster: Cluster): Risk[] {
-  return steps.flatMap((step) => riskOf('heal-overwrites', warnOfFullHeal(step, cluster)));
 }
 
 export function restartRisks(steps: readonly StepOf<'restart-glusterd'>[]): Risk[] {
@@ -76,11 +71,4 @@ function warnOfMixedTypes(step: BrickStep, cluster: Cluster): string | null {
   return types.length < 2
     ? null
     : `${step.volume} uses ${listed(types)} during this plan, which have different limits for files and attributes: first read "Filesystems" in /usr/share/doc/mortar-cli/guide/risks.md on the coordinator host`;
-}
-
-/** Only a warning, because replacements must keep working during an upgrade. */
-function warnOfFullHeal({ server, volumeId }: StepOf<'replace-brick'>, cluster: Cluster): string | null {
-  if (volumeById(cluster, volumeId)?.volume.kind !== 'replicate' || !startsFullHeal(cluster, server))
-    return null;
-  return `upgrade mortar-agent on ${server} first: its version may start a full heal, which can overwrite good copies with outdated ones`;
 }

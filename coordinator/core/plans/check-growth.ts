@@ -20,7 +20,6 @@ import { checkLimits, checkSpace, sizeWith } from './check-space.ts';
 import { checkBrickCount, checkSteps, isPlacing } from './check-steps.ts';
 import type { PlanFor } from './goal-rule.ts';
 import type { VolumeInCluster } from './policy-of.ts';
-import { withoutProof } from './proof-steps.ts';
 import { withoutSessions } from './session-steps.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
 
@@ -39,7 +38,8 @@ export function checkGrowth(plan: PlanFor<'grow'>, context: SlotContext): Violat
   }
   const { cluster, policy } = context;
   const { volume, space } = context.volume;
-  const steps = withoutProof(withoutSessions(withoutThrottle(plan)));
+  const all = withoutSessions(withoutThrottle(plan));
+  const steps = all.at(-1)?.kind === 'prove-expansion' ? all.slice(0, -1) : all;
   const position = steps.indexOf(addBrick);
   const isPrepared = steps.slice(0, position).every(isPlacing);
   const bricks = addBrick.bricks.map(placeOf);

@@ -2,7 +2,7 @@
 
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import { accessRisks } from './access-risks.ts';
-import { detachRisks, fullHealRisks, mixedTypeRisks, restartRisks, thickBrickRisks } from './brick-risks.ts';
+import { detachRisks, mixedTypeRisks, restartRisks, thickBrickRisks } from './brick-risks.ts';
 import { commitStakes, replacementStakes } from './brick-stakes.ts';
 import { discardStakes, mixtureRisks, repairStakes } from './copy-risks.ts';
 import { crashStakes } from './crash-stakes.ts';
@@ -27,7 +27,7 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
   // Bricks
   'replace-brick': {
     destroys: { what: 'the copies on the old brick', stakes: replacementStakes },
-    risks: [fullHealRisks, mixedTypeRisks, thickBrickRisks, reserveRisks],
+    risks: [mixedTypeRisks, thickBrickRisks, reserveRisks],
     operations: ['replace'],
   },
   'add-brick': { destroys: null, risks: [mixedTypeRisks, reserveRisks], operations: ['add'] },

@@ -22,7 +22,7 @@ export function moveSteps(situation: Situation, throttle: Throttle | null, serve
     volumeId: volume.id,
     taskIdBefore: null,
   };
-  const { record, verify } = censusSteps(situation.cluster, situation.volume, server);
+  const { record, verify } = censusSteps(situation.volume, server);
   return [
     ...record,
     ...withSettings([...throttleSteps(volume, throttle, server), move], situation, server),
@@ -56,7 +56,7 @@ export function removalSteps(
   if (looks.length < leaving.bricks.length) return null;
   const bricks = leaving.bricks.map(({ brick: { host, path } }) => ({ host, path }));
   const removal = { brickCountBefore, bricks };
-  const { record, verify } = censusSteps(cluster, whole, server);
+  const { record, verify } = censusSteps(whole, server);
   const steps: Step[] = [
     ...throttleSteps(volume, policy.longWork.throttle, server),
     { kind: 'remove-brick-start', ...of, ...removal, taskIdBefore: null },

@@ -4,28 +4,16 @@ import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
-import { listNames } from '../cluster/wording.ts';
-import { poolOf } from '../pool/pool.ts';
 import { isOfCensus } from './check-move.ts';
 
 /** The steps before and after a move; both lists are empty if it cannot be verified. */
-export function censusSteps(
-  cluster: Cluster,
-  volume: ClusterVolume,
-  server: ServerName,
-): { record: Step[]; verify: Step[] } {
-  if (whyUnverifiable(cluster, volume) !== null) return { record: [], verify: [] };
+export function censusSteps(volume: ClusterVolume, server: ServerName): { record: Step[]; verify: Step[] } {
+  if (whyUnverifiable(volume) !== null) return { record: [], verify: [] };
   const of = { server, volume: volume.volume.name, volumeId: volume.volume.id };
   return { record: [{ kind: 'record-files', ...of }], verify: [{ kind: 'verify-files', ...of }] };
 }
 
-/** The whole pool counts, because the plan may add bricks first. */
-function whyUnverifiable(cluster: Cluster, volume: ClusterVolume): string | null {
-  const old = poolOf(cluster, volume).flatMap(({ server }) =>
-    server && server.state.report.verifiesMoves !== true ? server : [],
-  );
-  if (old.length > 0) return `upgrade mortar-agent on ${listNames(old)}`;
-  const { options } = volume.volume;
+function whyUnverifiable({ volume: { options } }: ClusterVolume): string | null {
   if (options['changelog.encoding'] === 'binary') return 'reset changelog.encoding';
   return options['changelog.changelog-dir'] === undefined ? null : 'reset changelog.changelog-dir';
 }
@@ -39,7 +27,7 @@ export function unverifiedRisks(
   return moves.flatMap(({ volume: name, volumeId }) => {
     if (steps.some((step) => isOfCensus(step) && step.volumeId === volumeId)) return [];
     const volume = volumeById(cluster, volumeId);
-    const remedy = volume && whyUnverifiable(cluster, volume);
+    const remedy = volume && whyUnverifiable(volume);
     const advice = `${remedy ? `${remedy}, then ` : ''}request a new plan`;
     return riskOf('move-unverified', `nothing is verified, so lost files of ${name} go unnoticed: ${advice}`);
   });

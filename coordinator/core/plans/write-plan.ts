@@ -26,7 +26,6 @@ import { harmOf } from './harm-table.ts';
 import { hashPlan } from './hash-plan.ts';
 import { moveSteps } from './move-steps.ts';
 import type { VolumeContext, VolumeInCluster } from './policy-of.ts';
-import { proofSteps } from './proof-steps.ts';
 import { forceFor, reserveForAdded, rootNotes } from './root-steps.ts';
 import { stepsForNewServers } from './session-steps.ts';
 import { withSettings } from './step-hazards.ts';
@@ -138,11 +137,12 @@ export function growthSteps(
     serversOf(volume).find(({ isFresh }) => isFresh)?.name ??
     servers.toSorted(compareText)[0];
   if (server === undefined) return [];
+  const { name, id, bricks: present } = volume.volume;
   return [
     ...addSteps(context, bricks, server),
     ...(ending === 'fix-layout' ? withSettings([layoutStep(volume.volume, server)], context, server) : []),
     ...(ending === 'rebalance' ? moveSteps(context, policy.longWork.throttle, server) : []),
-    ...proofSteps(volume, server),
+    { kind: 'prove-expansion', server, volume: name, volumeId: id, brickCountBefore: present.length },
     // At the end, because the other cluster may be unreachable.
     ...stepsForNewServers(cluster, volume, servers),
   ];

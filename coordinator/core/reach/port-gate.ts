@@ -100,8 +100,7 @@ function gapsOf(step: AddingStep, cluster: Cluster): string[] {
   return [
     ...gap(
       targets(all.filter((need) => !isCheckable(need))),
-      (names) =>
-        `the brick ports of ${names} are not checked, because no range is reported: upgrade mortar-agent there`,
+      (names) => `the brick ports of ${names} are not checked, because no range is reported`,
     ),
     ...gap(
       [...servers.filter((server) => !checksPorts(server)), ...unprobed],

@@ -49,7 +49,7 @@ export function checksPorts({ isFresh, state }: ClusterServer): boolean {
   return isFresh && state.report.portChecks !== undefined;
 }
 
-/** Undefined for an older agent, and while glusterd does not run. */
+/** Undefined while glusterd does not run. */
 export function rangeOf({ state }: ClusterServer): BrickRange | undefined {
   return seen(state.report.sections.ports)?.find(({ brickRange }) => brickRange)?.brickRange;
 }

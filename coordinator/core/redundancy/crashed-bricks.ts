@@ -112,7 +112,7 @@ function findDoubt(
   );
   if (tampered.length > 0)
     return `files of ${listBricks(tampered)} are corrupt, or were changed outside GlusterFS`;
-  const unwatched = survivors.filter(({ server }) => server?.state.report.watchesCrashes !== true);
+  const unwatched = survivors.filter(({ server }) => server === null);
   if (unwatched.length > 0) return `no agent reports whether ${listBricks(unwatched)} crashed, too`;
   const restarted = survivors.filter(({ server, seen }) =>
     crashed.some(

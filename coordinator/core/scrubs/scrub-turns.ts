@@ -22,6 +22,7 @@ import { onlyAwaitsEnd } from '../execution/concurrent-plans.ts';
 import { healBacklog, isBacklog } from '../gates/heal-backlog.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { policyOf } from '../plans/policy-of.ts';
+import { whyOtherRelease } from '../pool/one-release.ts';
 import { hasCrashed } from '../redundancy/crashed-bricks.ts';
 import { unfilledBricks } from '../redundancy/unfilled-bricks.ts';
 
@@ -80,10 +81,10 @@ export function whyNoScrub(whole: ClusterVolume): string | null {
   if (volume.status !== 'started') return `${volume.name} is not started`;
   if (subvolumes.some(({ bricks }) => bricks.length > mostBricksInSet))
     return `${volume.name} has more than ${mostBricksInSet} bricks in a subvolume`;
-  const lacking = bricksOf(whole).filter(({ server }) => server?.state.report.scrubsBricks !== true);
+  const lacking = bricksOf(whole).filter(({ server }) => server === null);
   if (lacking.length === 0) return whyUnsupported(volume);
-  const names = new Set(lacking.map(({ server, brick }) => server?.name ?? brick.host));
-  return `a scrub needs a current agent on ${listed([...names])}`;
+  const names = new Set(lacking.map(({ brick }) => brick.host));
+  return `a scrub needs an agent on ${listed([...names])}`;
 }
 
 /** For each brick; null for no limit. After a crash, clients may read wrong files until the comparison has ended. */
@@ -103,6 +104,12 @@ export function isRepairing(record: PlanRecord): boolean {
 function whyVolumeWaits(state: State, cluster: Cluster, whole: ClusterVolume): string | null {
   const { volume } = whole;
   if (state.intent.isFrozen) return 'the cluster is frozen';
+  const outdated = whyOtherRelease(
+    cluster,
+    bricksOf(whole).flatMap(({ server }) => server?.name ?? []),
+    true,
+  );
+  if (outdated !== null) return outdated;
   if (freshReportsOf(cluster.servers, volume).some((each) => isTaskActive(each.volume.rebalance.status)))
     return 'a rebalance or a removal of bricks is running';
   const repair = openPlansFor(state, volume).find(isRepairing);

@@ -104,7 +104,6 @@ function filesystemUnder(
   // A directory without the volume's mark means that the brick's disk is not mounted.
   if (mounted === undefined || seen === null || seen.hasVolumeId === false) return null;
   if (mounted.isRoot && !isProvenBrick(seen, volume)) return null;
-  // Older agents do not report a missing disk.
   if (seen.mountPoint === '/' && (seen.missingDisk ?? missingDiskOf(seen.path, slots)) !== null) return null;
   // A failed statfs leaves a size of zero, which means unknown, not full.
   return mounted.sizeBytes > 0 ? mounted : null;

@@ -6,7 +6,9 @@ import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Advance } from '../execution/advance-plan.ts';
+import { withStep } from '../execution/step-progress.ts';
 import { waitsForWindow } from '../execution/step-rules.ts';
+import { isOfCensus } from '../plans/check-move.ts';
 import {
   addSubvolume,
   makeDirectory,
@@ -53,6 +55,16 @@ export function obeyExpansion(
     steps[index] = { ...progress, status: 'done', attempts: 1, endedAt: now };
   }
   return { ...record, steps };
+}
+
+/** Returns `record` with its census done: simulated moves lose no files, and take no time. */
+export function withCensusDone(record: PlanRecord, now: number): PlanRecord {
+  const done = { status: 'done', attempts: 1, endedAt: now } as const;
+  return record.plan.steps.reduce(
+    (current, step, at) =>
+      isOfCensus(step) && current.steps[at]?.status !== 'done' ? withStep(current, at, done) : current,
+    record,
+  );
 }
 
 function mayWait(pool: SyntheticPool, step: Step): boolean {

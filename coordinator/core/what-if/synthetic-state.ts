@@ -18,6 +18,7 @@ import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import type { Gluster, Peer } from '../../../shared/model/report/gluster.ts';
 import type { NameResolution } from '../../../shared/model/report/network.ts';
 import type { Beat, Report } from '../../../shared/model/report/report.ts';
+import { noSavedParts } from '../../../shared/model/report/saved-part.ts';
 import type { Slot } from '../../../shared/model/report/slot.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import type { ServerState } from '../cluster/cluster.ts';
@@ -176,10 +177,11 @@ const reportAt = memoize((server: SyntheticServer, shared: Shared, revision: num
     sequence: 0,
     sentAt: 0,
     agentVersion: version,
-    avoidsFullHeal: true,
+    ticket: 'a'.repeat(16),
     zone: server.zone,
     epoch: 0,
     sections: {
+      ...nothingElse,
       filesystems: seen(filesystemsOn(server, length)),
       slots: seen(slotsOn(server, revision, length)),
       gluster: seen(gluster),
@@ -189,6 +191,20 @@ const reportAt = memoize((server: SyntheticServer, shared: Shared, revision: num
     },
   };
 });
+
+/** The further sections of a server that has only bricks, as seen at `seenAt`. */
+export function emptySections(seenAt: number) {
+  const seen = <T>(value: T) => ({ kind: 'seen' as const, seenAt, value });
+  const none = seen([]);
+  return {
+    ...{ addresses: none, mounts: none, inventory: none, accounts: none, nfsMounts: none, unmounted: none },
+    configuration: seen({ generation: 0, hash: null, parts: {} }),
+    firewall: seen({ blocks: [], problem: null }),
+    thinPools: none,
+    savedCopies: seen(noSavedParts),
+  };
+}
+const nothingElse = emptySections(0);
 
 /** The parts of a report are cached one by one, as the coordinator keeps repeated ones. The free space is that of the beats. */
 const filesystemsOn = memoize((server: SyntheticServer, _disks: number): Filesystem[] => [

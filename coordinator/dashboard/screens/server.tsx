@@ -175,7 +175,7 @@ function MountState({ mount: { answer, state } }: { mount: MountView }) {
   return <Badge tone={answer === null ? 'warning' : 'critical'}>{answer ?? state ?? 'not mounted'}</Badge>;
 }
 
-/** Data that the agent failed to collect, with the time of the last success. Parts that an older agent does not support are not shown. */
+/** Data that the agent failed to collect, with the time of the last success. */
 function CollectionErrors({ sections, at }: { sections: ServerView['sections']; at: number }) {
   const failed = sections.filter(({ problem }) => problem !== null && problem.code !== 'unsupported');
   if (failed.length === 0) return null;

@@ -53,7 +53,7 @@ export const BundleMount = Type.Object({
   /** The servers for the volfile. The others are used if the first one does not respond. */
   servers: Type.Array(ServerName, { maxItems: mostVolfileServers }),
   options: MountOptions,
-  /** Set if the names of the servers stand for IPv6 addresses. Older agents ignore it. */
+  /** Set if the names of the servers stand for IPv6 addresses. */
   isIpv6: Type.Optional(Type.Boolean()),
   /** Why the volume is not mounted yet, as a part of a sentence. An existing mount stays. Null if it can be mounted. */
   waits: Nullable(Type.String({ maxLength: 256 })),

@@ -25,7 +25,7 @@ const Shares = Type.Array(Type.Integer({ minimum: 0 }), { maxItems: mostRosterSh
 
 export const RosterServer = Type.Object({
   name: ServerName,
-  /** The names or addresses by which GlusterFS reaches it, the main one first. Missing if that is only `name`. Older agents ignore it. */
+  /** The names or addresses by which GlusterFS reaches it, the main one first. Missing if that is only `name`. */
   hosts: Type.Optional(Type.Array(HostName, { minItems: 1, maxItems: mostRosterHosts })),
   /** How many of the first `hosts` have bricks. Missing unless there are several. */
   brickHostCount: Type.Optional(Type.Integer({ minimum: 2 })),

@@ -15,7 +15,7 @@ export const FormatDisk = Type.Object({
   /** The properties of the disk when the plan was created. A different disk is not formatted. */
   sizeBytes: Type.Integer({ minimum: 1 }),
   serial: Nullable(Type.String({ maxLength: 256 })),
-  /** Set if an operator has named the disk for the place of a released one, instead of declaring it. Older agents refuse such a disk. */
+  /** Set if an operator has named the disk for the place of a released one, instead of declaring it. */
   isUndeclared: Type.Optional(Type.Literal(true)),
 });
 

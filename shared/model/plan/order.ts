@@ -29,12 +29,12 @@ export const Order = Type.Object({
   stepIndex: Type.Integer({ minimum: 0 }),
   server: ServerName,
   issuedAt: Milliseconds,
-  /** An order without a ticket does not begin after this time by the server's clock. */
+  /** By the coordinator's clock, its ticket has expired by then. Only the ticket decides. */
   deadline: Milliseconds,
   step: Step,
-  /** From the server's last report. Missing if the agent or the coordinator is older. */
+  /** From the server's last report. An order without one does not begin. */
   ticket: Type.Optional(Ticket),
-  /** Withdraws the order: it must not begin any more. If it already did, its outcome is returned as usual. Requires a ticket. */
+  /** Withdraws the order: it must not begin any more. If it already did, its outcome is returned as usual. */
   isWithdrawn: Type.Optional(Type.Literal(true)),
 });
 export type Order = Static<typeof Order>;
@@ -43,7 +43,7 @@ export const outcomeKinds = ['done', 'busy', 'failed', 'refused', 'unknown'] as 
 export type OutcomeKind = (typeof outcomeKinds)[number];
 
 /** The reasons for a refusal that change what is ordered next. */
-export const RefusalCode = OneOf(['unknown-brick', 'heal-daemon-down']);
+export const RefusalCode = OneOf(['heal-daemon-down']);
 export type RefusalCode = Static<typeof RefusalCode>;
 
 /**
@@ -58,7 +58,6 @@ export const Outcome = Type.Object({
   server: ServerName,
   kind: OneOf(outcomeKinds, otherwise('unknown')),
   message: Type.String({ maxLength: 4096 }),
-  /** Only the coordinator sets this (model/failure-codes.ts). */
   code: Type.Optional(RefusalCode),
   beganAt: Milliseconds,
   endedAt: Milliseconds,

@@ -1,6 +1,5 @@
 // A risk is harm that a plan can do even if all its steps succeed. Programs use the code, which is stable. The sentence can change.
 import { type Static, Type } from 'typebox';
-import { OneOf } from '../schema.ts';
 
 export const riskCodes = [
   'writes-lost-after-chmod',
@@ -14,7 +13,6 @@ export const riskCodes = [
   'older-files-hidden',
   'directories-missing',
   'shard-writes-fail',
-  'thin-arbiter-unknown',
   'deleted-open-files',
   'mixed-filesystems',
   'snapshots-ended',
@@ -23,7 +21,6 @@ export const riskCodes = [
   'locks-lost',
   'unhealed-data-lost',
   'heal-incomplete',
-  'heal-overwrites',
   'heal-fills-disk',
   'outdated-copies',
   'copies-not-compared',
@@ -53,7 +50,8 @@ export const riskCodes = [
 export type RiskCode = (typeof riskCodes)[number];
 
 export const Risk = Type.Object({
-  code: OneOf(riskCodes),
+  /** Any text is read, because stored plans keep the codes of their time. */
+  code: Type.Unsafe<RiskCode>(Type.String({ maxLength: 64, examples: [...riskCodes] })),
   /** The harm, and how to avoid it. */
   sentence: Type.String(),
 });

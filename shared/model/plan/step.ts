@@ -54,7 +54,7 @@ const removal = {
   bricks: Type.Array(BrickName, { minItems: 1, maxItems: 1000 }),
 };
 
-/** Set if a new brick is in a root slot. Older agents ignore it, and GlusterFS then refuses the brick. */
+/** Set if a new brick is in a root slot. */
 const isForced = Type.Optional(Type.Literal(true));
 
 /** The storage.reserve that a volume without one gets first, for a new brick in a root slot. */
@@ -67,7 +67,7 @@ export const AddBrick = Type.Object({
   brickCountBefore: Type.Integer({ minimum: 1 }),
   /** In Gluster's order: each consecutive set is a subvolume, with an arbiter last. */
   bricks: Type.Array(NewBrick, { minItems: 1, maxItems: 1000 }),
-  /** Set when the step is ordered. No bricks are added while the volume has deleted files that are still open. Older agents ignore it. */
+  /** Set when the step is ordered. No bricks are added while the volume has deleted files that are still open. */
   sparesOpenFiles: Type.Optional(Type.Boolean()),
   /** Set when the step is ordered. It then also turns cluster.lookup-optimize off and fixes the layout, for the steps that follow it. */
   fixesLayout: Type.Optional(Type.Literal(true)),
@@ -125,7 +125,7 @@ export const Heal = Type.Object({
    * Set when the step is ordered. First marks the whole brick as outdated on the others, which takes the brick offline for some seconds.
    */
   beginsAnew: Type.Optional(Type.Boolean()),
-  /** Set when the step is ordered. The volumes whose self-heal or quota daemons are started first. Agents of the first release ignore it. */
+  /** Set when the step is ordered. The volumes whose self-heal or quota daemons are started first. */
   daemonsToStart: Type.Optional(
     Type.Array(Type.Object({ volume: VolumeName, volumeId: VolumeId }), { maxItems: mostDaemonsToStart }),
   ),

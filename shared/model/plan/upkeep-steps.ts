@@ -26,7 +26,7 @@ export const upkeepSteps = [
     ...onVolume,
     limitBytes: Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER }),
   }),
-  /** Sets a limit of a directory, whose path is as in reports. Older agents would take a `set-quota` with a path for one of the root. */
+  /** Sets a limit of a directory, whose path is as in reports. */
   Type.Object({
     kind: Type.Literal('set-directory-quota'),
     ...onVolume,

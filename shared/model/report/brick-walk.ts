@@ -34,16 +34,16 @@ export const BrickWalk = Type.Object({
   tampered: Type.Array(Type.Object({ kind: OneOf(tamperKinds), ...FoundFiles.properties }), {
     maxItems: tamperKinds.length,
   }),
-  /** Files with the marks of a move to another subvolume. Missing if there are none, and in reports of older agents. */
+  /** Files with the marks of a move to another subvolume. Missing if there are none. */
   halfMoved: Type.Optional(FoundFiles),
   damaged: Type.Optional(DamagedFiles),
   /** Whether there were more files than the maximum. */
   hasMore: Type.Boolean(),
-  /** The holes of sparse files, in the last complete pass or the current one. Missing if none were seen, and in reports of older agents. */
+  /** The holes of sparse files, in the last complete pass or the current one. Missing if none were seen. */
   holeBytes: Type.Optional(Type.Integer({ minimum: 0 })),
-  /** Whether a file had several names in one of these two passes. Missing if none had, and in reports of older agents. */
+  /** Whether a file had several names in one of these two passes. Missing if none had. */
   hasHardLinks: Type.Optional(Type.Boolean()),
-  /** Of the last complete pass. Missing before it, and in reports of older agents. */
+  /** Of the last complete pass. Missing before it. */
   usage: Type.Optional(BrickUsage),
 });
 export type BrickWalk = Static<typeof BrickWalk>;

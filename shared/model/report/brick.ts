@@ -17,12 +17,6 @@ import { BrickWaste } from './waste.ts';
 /** The maximum in a report. */
 export const mostBricks = 1000;
 
-/**
- * What releases without the code `never-started` send, and look for, in a failed section of bricks. Agents of the first release also send it
- * if glusterd has lost its UUID.
- */
-export const glusterdNeverRan = 'glusterd has never run';
-
 const Port = Type.Integer({ minimum: 1, maximum: 65535 });
 
 /**
@@ -88,11 +82,11 @@ export const Brick = Type.Object({
   port: Nullable(Port),
   /** The mount point of the filesystem that contains `path`. Null if the path is inaccessible. */
   mountPoint: Nullable(AbsolutePath),
-  /** The mount point of an unmounted disk, if `path` is below it on the root filesystem. Missing in reports of older agents. */
+  /** The mount point of an unmounted disk, if `path` is below it on the root filesystem. */
   missingDisk: Type.Optional(AbsolutePath),
-  /** Missing if its disk works, if that is unknown, and in reports of older agents. */
+  /** Missing if its disk works, or if that is unknown. */
   lostDisk: Type.Optional(LostDisk),
-  /** Only while it cannot be read. The coordinator adds it to the reports of older agents. */
+  /** Only while it cannot be read. */
   lastKnown: Type.Optional(LastKnown),
   /** Set while its copies are unproved after a crash. */
   crash: Type.Optional(BrickCrash),
@@ -111,7 +105,7 @@ export const Brick = Type.Object({
   heals: Type.Optional(HealInspection),
   /**
    * Whether all lingering entries belong to files that are in use or were deleted, and show no missed write. Only reported for a
-   * dispersed volume. Null if unknown. Missing without lingering entries, and in reports of older agents.
+   * dispersed volume. Null if unknown. Missing without lingering entries.
    */
   isOnlyBusy: Type.Optional(Nullable(Type.Boolean())),
   /** If so, a hash of these files and their state. They need no heal if it is the same on all bricks of the set. */
@@ -122,21 +116,21 @@ export const Brick = Type.Object({
    * ones. Null if unknown.
    */
   held: Type.Optional(Nullable(Type.Array(Type.Integer({ minimum: 0 }), { maxItems: 5, ...inPlace }))),
-  /** About how many of them are directories. Missing if the brick has few entries, if unknown, and in reports of older agents. */
+  /** About how many of them are directories. Missing if the brick has few entries, or if unknown. */
   directories: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Whether the directory exists without .glusterfs, as on a new disk. Missing if not. */
   isBlank: Type.Optional(Type.Boolean()),
   /** Whether the root directory has only hidden entries, as after `rm -r *`. Missing if the brick has hardly any files in `held`, or if unknown. */
   isRootEmpty: Type.Optional(Type.Boolean()),
-  /** Whether the root directory has mode 000. Missing if not, if unknown, and in reports of older agents. */
+  /** Whether the root directory has mode 000. Missing if not, or if unknown. */
   isRootLocked: Type.Optional(Type.Boolean()),
-  /** How many of the two POSIX ACLs, access and default, the root directory has. Missing if unknown, and in reports of older agents. */
+  /** How many of the two POSIX ACLs, access and default, the root directory has. Missing if unknown. */
   rootAclCount: Type.Optional(Type.Integer({ minimum: 0, maximum: 2 })),
-  /** Whether its root directory has a commit hash, which each change of the layout leaves. Missing if not, if unknown, and in reports of older agents. */
+  /** Whether its root directory has a commit hash, which each change of the layout leaves. Missing if not, or if unknown. */
   hasCommitHash: Type.Optional(Type.Boolean()),
-  /** Whether the self-heal daemon of the volume on this server has ended while the brick is up. Missing if not, if unknown, and in reports of older agents. */
+  /** Whether the self-heal daemon of the volume on this server has ended while the brick is up. Missing if not, or if unknown. */
   isHealDaemonDown: Type.Optional(Type.Boolean()),
-  /** The signal with which its process has crashed. Missing if it runs, was stopped or killed, and in reports of older agents. */
+  /** The signal with which its process has crashed. Missing if it runs, was stopped or killed. */
   fatalSignal: Type.Optional(Type.Integer({ minimum: 0 })),
   /** The same for the self-heal daemon, with `isHealDaemonDown`. */
   healDaemonSignal: Type.Optional(Type.Integer({ minimum: 0 })),
@@ -147,7 +141,7 @@ export const Brick = Type.Object({
   corruptFiles: Type.Optional(DamagedFiles),
   /** Of the last day, newest first. Missing if there are none. */
   refused: Type.Optional(Type.Array(Refusal, { maxItems: mostRefusals })),
-  /** Null if unknown. Missing if there are none, and in reports of older agents. */
+  /** Null if unknown. Missing if there are none. */
   deletedFiles: Type.Optional(Nullable(DeletedFiles)),
   /** The number by which the brick divides its space in `df` (shared-brick-count). Missing if it is 1. */
   sharers: Type.Optional(Type.Integer({ minimum: 2 })),
@@ -166,11 +160,11 @@ export const Brick = Type.Object({
   isRootDirty: Type.Optional(Nullable(Type.Boolean())),
   /** Whether the heal index shows that another brick lacks a part of the root directory. Null if unknown. */
   isRootMarked: Type.Optional(Nullable(Type.Boolean())),
-  /** The quota data on the root directory. Null if unknown. Missing in reports of older agents. */
+  /** The quota data on the root directory. Null if unknown. */
   quota: Type.Optional(Nullable(BrickQuota)),
   /** Only for volumes with a quota. Null if unknown. */
   shares: Type.Optional(Nullable(Type.Array(BrickShare, { maxItems: mostShares, ...inPlace }))),
-  /** The limits that neither `quota` nor `shares` has. Only for volumes with a quota, and not from older agents. Null if unknown. */
+  /** The limits that neither `quota` nor `shares` has. Only for volumes with a quota. Null if unknown. */
   directoryQuotas: Type.Optional(
     Nullable(Type.Array(BrickDirectoryQuota, { maxItems: mostDirectoryQuotas, ...inPlace })),
   ),

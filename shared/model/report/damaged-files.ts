@@ -33,7 +33,7 @@ export type DamagedFile = Static<typeof DamagedFile>;
 /** With these signs, the gfid does not show which file of the volume belongs under the name. */
 export const namedSigns: readonly DamagedFile['sign'][] = ['foreign', 'replaced', 'unlinked'];
 
-/** In reports, it is missing if there are none, and with older agents. */
+/** In reports, it is missing if there are none. */
 export const DamagedFiles = Type.Array(DamagedFile, { maxItems: mostDamagedFiles });
 
 /** The first of `files` by path, as many as a report may have. */

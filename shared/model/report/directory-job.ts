@@ -11,7 +11,7 @@ export const DirectoryJob = Type.Object({
   task: OneOf(['mark', 'record', 'restore']),
   status: OneOf(['running', 'done', 'failed']),
   percent: Type.Integer({ minimum: 0, maximum: 100 }),
-  /** The time that it still needed at `percent`, at its speed until then. Missing at its start, and in reports of older agents. */
+  /** The time that it still needed at `percent`, at its speed until then. Missing at its start. */
   leftMs: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Set while a restore also fixes the layout, and after it has done so: the number of bricks that the layout is for. */
   layoutBricks: Type.Optional(Type.Integer({ minimum: 2 })),

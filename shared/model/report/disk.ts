@@ -27,9 +27,9 @@ export const DiskDeclaration = Type.Object({
   sizeBytes: Nullable(Type.Integer({ minimum: 1 })),
   /** Whether the disk first gets a GPT with one partition. */
   hasPartition: Type.Boolean(),
-  /** Whether its mount unit has this option. If missing, the unit stays as it is. Older agents ignore it. */
+  /** Whether its mount unit has this option. If missing, the unit stays as it is. */
   wsync: Type.Optional(Type.Boolean()),
-  /** When a provider attached this new disk, until its first brick. If it is encrypted, it reads as random data. Older agents ignore it. */
+  /** When a provider attached this new disk, until its first brick. If it is encrypted, it reads as random data. */
   newSince: Type.Optional(Type.Integer({ minimum: 0 })),
 });
 export type DiskDeclaration = Static<typeof DiskDeclaration>;
@@ -72,7 +72,7 @@ export const SeenDisk = Type.Object({
   sentence: Type.String({ maxLength: 1024 }),
   /** Mount points of the disk and its partitions. */
   mountPoints: Type.Array(AbsolutePath, { maxItems: 16 }),
-  /** The devices that are built directly on it or its partitions, such as /dev/dm-0. Missing if there are none, and from older agents. */
+  /** The devices that are built directly on it or its partitions, such as /dev/dm-0. Missing if there are none. */
   holders: Type.Optional(Type.Array(AbsolutePath, { maxItems: mostHolders })),
   /** Missing without smartctl, and until the first check. */
   smart: Type.Optional(Smart),

@@ -29,13 +29,13 @@ export const Filesystem = Type.Object({
   isReadOnly: Type.Boolean(),
   /** Whether this is the root filesystem. */
   isRoot: Type.Boolean(),
-  /** Only for a root filesystem that holds bricks or is getting full. Missing in reports of older agents. */
+  /** Only for a root filesystem that holds bricks or is getting full. */
   usage: Type.Optional(RootUsage),
   sizeBytes: Type.Integer({ minimum: 0 }),
   /** The size of the underlying block device. Null if there is no single one (btrfs, zfs). */
   deviceBytes: Type.Optional(Nullable(Type.Integer({ minimum: 0 }))),
   freeBytes: Type.Integer({ minimum: 0 }),
-  /** Additional free space that only root can use. Missing in reports of older agents. */
+  /** Additional free space that only root can use. */
   rootFreeBytes: Type.Optional(Type.Integer({ minimum: 0 })),
   inodes: Type.Integer({ minimum: 0 }),
   inodesFree: Type.Integer({ minimum: 0 }),

@@ -63,9 +63,9 @@ export type GatewayBlock = Static<typeof GatewayBlock>;
 
 export const Firewall = Type.Object({
   blocks: Type.Array(FirewallBlock, { maxItems: mostBlocks }),
-  /** Apart from those of Gluster, which explain failed probes. Missing if there are none, and in reports of older agents. */
+  /** Apart from those of Gluster, which explain failed probes. Missing if there are none. */
   gatewayBlocks: Type.Optional(Type.Array(GatewayBlock, { maxItems: mostBlocks })),
-  /** Missing if there are none, and in reports of older agents. */
+  /** Missing if there are none. */
   rangeBlocks: Type.Optional(Type.Array(RangeBlock, { maxItems: mostBlocks })),
   /** Why the rules are unreadable, in one sentence. Null if they are readable. */
   problem: Nullable(Type.String({ maxLength: 512 }), otherwise(unknownProblem)),

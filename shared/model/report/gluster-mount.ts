@@ -20,7 +20,7 @@ export const mostEarlierClients = 8;
 
 const MountConnections = Type.Object({
   ...ClientConnections.properties,
-  /** The client process. Missing in reports of older agents. */
+  /** The client process. */
   pid: Type.Optional(Type.Integer({ minimum: 1 })),
   /** Those of earlier mounts at the same place: after a lazy unmount, programs keep using them. Missing if there are none. */
   earlier: Type.Optional(Type.Array(ClientConnections, { maxItems: mostEarlierClients })),
@@ -45,7 +45,7 @@ export const GlusterMount = Type.Object({
   /** Whether Mortar mounted it and may therefore remount it. */
   isOwn: Type.Boolean(),
   isReadOnly: Type.Boolean(),
-  /** The options that the kernel shows, such as `acl` and `ro`. Missing in reports of older agents. */
+  /** The options that the kernel shows, such as `acl` and `ro`. */
   flags: Type.Optional(Type.Array(Type.String({ pattern: '^[a-z]{1,16}$' }), { maxItems: 16 })),
   /** Set for a bind mount of a part of `source`. */
   isBoundPart: Type.Optional(Type.Boolean()),
@@ -62,11 +62,11 @@ export const GlusterMount = Type.Object({
   ),
   /** Whether the local directory under one of Mortar's mounts has files. Missing if it has none, or if that is unknown. */
   hidesFiles: Type.Optional(Type.Boolean()),
-  /** Missing if unknown, and in reports of older agents. */
+  /** Missing if unknown. */
   connections: Type.Optional(MountConnections),
-  /** On the first mount of each volume that responds. Missing if there are none, and in reports of older agents. */
+  /** On the first mount of each volume that responds. Missing if there are none. */
   deadContainers: Type.Optional(Type.Array(DeadContainer, { maxItems: mostDeadContainers })),
-  /** On the first mount of each volume. Missing if the agent or the kernel is too old for the step `check-open-files`. */
+  /** On the first mount of each volume. Missing if the kernel is too old for the step `check-open-files`. */
   openFiles: Type.Optional(OpenFiles),
 });
 export type GlusterMount = Static<typeof GlusterMount>;

@@ -69,12 +69,12 @@ export const Gluster = Type.Object({
   uuid: PeerUuid,
   version: Type.String({ maxLength: 64 }),
   opVersion: Type.Integer({ minimum: 1 }),
-  /** cluster.server-quorum-ratio. Missing if it is not set, and in reports of older agents. */
+  /** cluster.server-quorum-ratio. Missing if it is not set. */
   quorumPercent: Type.Optional(Type.Number({ minimum: 0, maximum: 100 })),
   /** All other members as this server sees them, without the server itself. */
   peers: Type.Array(Peer, { maxItems: mostEntries }),
   volumes: Type.Array(Volume, { maxItems: mostEntries }),
-  /** Missing if there are none, and in reports of older agents. */
+  /** Missing if there are none. */
   interruptedMoves: Type.Optional(Type.Array(InterruptedMove, { minItems: 1, maxItems: mostEntries })),
   /** Missing as above. */
   directoryJobs: Type.Optional(Type.Array(DirectoryJob, { minItems: 1, maxItems: mostEntries })),
@@ -86,17 +86,15 @@ export const Gluster = Type.Object({
   tlsProblems: Type.Optional(Type.Array(TlsProblem, { minItems: 1, maxItems: mostEntries + 1 })),
   /**
    * Whether the quota daemon of this server is running, which it only needs while a volume has a quota. Missing if glusterd does not report
-   * it, and in reports of older agents.
+   * it.
    */
   isQuotaServed: Type.Optional(Type.Boolean()),
   /**
-   * Unreadable peers and volumes. Missing if there are none, and in reports of older agents, where such an entry made the whole section
-   * fail.
+   * Unreadable peers and volumes. Missing if there are none.
    */
   unread: Type.Optional(Type.Array(Unread, { minItems: 1, maxItems: 2 * mostEntries })),
   /**
-   * Why `gluster get-state` failed, in which case the data comes from another source. Missing if it succeeded, and in reports of older
-   * agents.
+   * Why `gluster get-state` failed, in which case the data comes from another source. Missing if it succeeded.
    */
   stateProblem: Type.Optional(Type.String({ maxLength: 1024 })),
 });

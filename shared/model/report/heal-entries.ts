@@ -39,7 +39,7 @@ export const Copy = Type.Object({
   /** Whether it only exists in .glusterfs. */
   isNameless: Type.Boolean(),
   blames: Type.Object({ data: Blamed, metadata: Blamed, names: Blamed }),
-  /** Its hard links on this brick. Older agents report neither this nor the following. */
+  /** Its hard links on this brick. */
   nameCount: Type.Optional(Count),
   /** Set if it only points to the subvolume that has the file. */
   isLinkFile: Type.Optional(Type.Boolean()),
@@ -104,7 +104,7 @@ export type BrickInquiry = Static<typeof BrickInquiry>;
 /** The coordinator's request to a server. The next report has the answer. */
 export const HealInquiry = Type.Object({
   bricks: Type.Array(BrickInquiry, { maxItems: mostInspectedBricks }),
-  /** In place of `bricks`, and only for an agent with `refreshesUsage`. */
+  /** In place of `bricks`. */
   usage: Type.Optional(UsageInquiry),
 });
 export type HealInquiry = Static<typeof HealInquiry>;

@@ -1,4 +1,4 @@
-// Keeps the known parts of a report from a newer agent. An unknown volume or peer still exists, so it is listed as unreadable. That
+// Keeps the known parts of a report from an agent of another release. An unknown volume or peer still exists, so it is listed as unreadable. That
 // prevents changes that could affect it.
 
 import { type Fitted, keepFitting } from '../keep-fitting.ts';
@@ -14,13 +14,9 @@ type Item = Readonly<Record<string, unknown>>;
  */
 export function keepFittingReport(report: unknown): Fitted {
   const lost: string[] = [];
-  const { sections, newer, ...others } = (report ?? {}) as {
-    sections?: object;
-    newer?: object;
-    sentAt?: number;
-  };
+  const { sections, ...others } = (report ?? {}) as { sections?: object; sentAt?: number };
   if (sections === undefined) return keepFitting(Report, report);
-  const entries = Object.entries({ ...sections, ...newer }).map(([name, section]: [string, unknown]) => {
+  const entries = Object.entries(sections).map(([name, section]: [string, unknown]) => {
     const schema = ReportedSections.properties[name as SectionName];
     if (schema === undefined) return [name, section];
     try {

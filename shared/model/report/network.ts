@@ -15,11 +15,11 @@ export const ListeningPort = Type.Object({
   process: Nullable(Type.String({ maxLength: 64 })),
   /** The addresses of connected hosts, sorted. Only for the ports of Gluster and NFS-Ganesha. */
   connected: Type.Optional(Type.Array(Type.String({ maxLength: 64 }), { maxItems: mostConnected })),
-  /** Whether a process of Gluster leaves new connections waiting, because it hangs. Missing if not, and in reports of older agents. */
+  /** Whether a process of Gluster leaves new connections waiting, because it hangs. Missing if not. */
   isStalled: Type.Optional(Type.Boolean()),
-  /** Only for glusterd: how many ports it can still give to bricks. Missing if ample, with brick multiplexing, and in reports of older agents. */
+  /** Only for glusterd: how many ports it can still give to bricks. Missing if ample, with brick multiplexing. */
   freeBrickPorts: Type.Optional(Type.Integer({ minimum: 0 })),
-  /** Only for glusterd: the ports that it gives to bricks until it restarts. Missing in reports of older agents. */
+  /** Only for glusterd: the ports that it gives to bricks until it restarts. */
   brickRange: Type.Optional(BrickRange),
 });
 export type ListeningPort = Static<typeof ListeningPort>;

@@ -14,7 +14,7 @@ export const OfferedSlot = Type.Object({
   /** The mount that is required to use the slot. */
   mountPoint: AbsolutePath,
   disk: Type.Optional(DiskDeclaration),
-  /** Permits bricks on the root filesystem. Older agents refuse such a slot for its mount point, which is /. */
+  /** Permits bricks on the root filesystem. */
   keepFreePercent: Type.Optional(KeepFreePercent),
 });
 export type OfferedSlot = Static<typeof OfferedSlot>;

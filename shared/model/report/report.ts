@@ -55,7 +55,7 @@ export type SectionValue<K extends SectionName> = Static<(typeof sectionValues)[
 /** The sections of an agent of this version. */
 export type Sections = { [K in SectionName]: Section<SectionValue<K>> };
 
-/** The sections of a report, which may come from an older agent. */
+/** The sections of a report. Those of any release are read, so that its hosts are named as outdated. */
 export const ReportedSections = Type.Object({
   filesystems: Section(sectionValues.filesystems),
   slots: Section(sectionValues.slots),
@@ -95,30 +95,10 @@ export const Report = Type.Object({
   tags: Type.Optional(Type.Array(Type.String({ maxLength: 64 }), { maxItems: mostTags })),
   /** The highest epoch that the privileged process has accepted. 0 before the first order, null if that process did not respond. */
   epoch: Nullable(Epoch),
-  /** The ticket for the next order. Missing in reports of older agents, and if the privileged process did not respond. */
+  /** The ticket for the next order. Missing if the privileged process did not respond. */
   ticket: Type.Optional(Ticket),
-  /** Whether replicated volumes get only an index heal. Missing in reports of older agents, which also start a full heal. */
-  avoidsFullHeal: Type.Optional(Type.Boolean()),
-  /** Whether it knows the steps of chore-steps.ts. Missing in reports of older agents. */
-  doesChores: Type.Optional(Type.Boolean()),
-  /** Whether its add-brick can also fix the layout. Missing in reports of older agents. */
-  fixesLayouts: Type.Optional(Type.Boolean()),
-  /** Whether it knows the steps of plan/census-steps.ts. Missing for older agents. */
-  verifiesMoves: Type.Optional(Type.Boolean()),
-  /** Whether it knows the step `scrub-brick`. Missing for older agents. */
-  scrubsBricks: Type.Optional(Type.Boolean()),
-  /** Whether it reports crashes, and knows the steps of plan/crash-steps.ts. Missing for older agents. */
-  watchesCrashes: Type.Optional(Type.Boolean()),
-  /** Whether it knows the step `resume-heals`. Missing for older agents. */
-  resumesHeals: Type.Optional(Type.Boolean()),
-  /** Changes with each boot of the server. Missing for older agents. */
+  /** Changes with each boot of the server. */
   boot: Type.Optional(Type.String({ maxLength: 64 })),
-  /** Whether it answers inquiries about pending heals. Missing in reports of older agents. */
-  inspectsHeals: Type.Optional(Type.Boolean()),
-  /** The same for inquiries about usage. */
-  refreshesUsage: Type.Optional(Type.Boolean()),
-  /** Whether it knows the step `prove-expansion`. Missing in reports of older agents. */
-  provesExpansions: Type.Optional(Type.Boolean()),
   /** Its answers to the newest inquiries about ports. Missing if it answers none. */
   portChecks: Type.Optional(Type.Array(PortCheck, { maxItems: 2 })),
   /** Set while the sections can be a minute old, because nothing has changed. */
@@ -142,8 +122,6 @@ export const Report = Type.Object({
     }),
   ),
   sections: ReportedSections,
-  /** Sections that an earlier coordinator cannot read. In `sections` they are marked as failed (protocol/earlier-coordinators.ts). */
-  newer: Type.Optional(Type.Partial(ReportedSections)),
 });
 export type Report = Static<typeof Report>;
 
@@ -158,7 +136,7 @@ export const Beat = Type.Object({
     { maxItems: mostFilesystems },
   ),
   bricks: Type.Array(Type.Object({ path: AbsolutePath, isUp: Type.Boolean() }), { maxItems: mostBricks }),
-  /** In one beat every 15 s. Older agents never send it. */
+  /** In one beat every 15 s. */
   load: Type.Optional(Load),
 });
 export type Beat = Static<typeof Beat>;

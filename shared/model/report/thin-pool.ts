@@ -34,7 +34,7 @@ export type ThinPoolStatus = Static<typeof ThinPoolStatus>;
 export const GroupRoom = Type.Object({
   freeBytes: Bytes,
   extentBytes: Type.Integer({ minimum: 1 }),
-  /** The unallocated space of its emptiest disks, the most first. Missing in reports of older agents. */
+  /** The unallocated space of its emptiest disks, the most first. */
   freeByDisk: Type.Optional(Type.Array(Bytes, { maxItems: mostImages })),
 });
 export type GroupRoom = Static<typeof GroupRoom>;
@@ -61,7 +61,7 @@ export const ThinPool = Type.Object({
   problem: Nullable(Type.String({ maxLength: 1024 })),
   /** Null if unknown. */
   group: Nullable(GroupRoom),
-  /** Each is missing if that part is not a RAID of LVM, and in reports of older agents. */
+  /** Each is missing if that part is not a RAID of LVM. */
   dataRaid: Type.Optional(Raid),
   metadataRaid: Type.Optional(Raid),
 });

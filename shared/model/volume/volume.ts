@@ -58,10 +58,10 @@ export const Volume = Type.Object({
   disperseCount: Type.Integer({ minimum: 0 }),
   redundancyCount: Type.Integer({ minimum: 0 }),
   bricks: Type.Array(VolumeBrick, { minItems: 1, maxItems: 10_000, ...inPlace }),
-  /** Mortar makes no changes to a volume with such features. Missing in reports of older agents, which did not check for them. */
+  /** Mortar makes no changes to a volume with such features. */
   unsupported: Type.Optional(Type.Array(UnsupportedPart, { maxItems: 16 })),
   options: Type.Record(Type.String(), Type.String()),
-  /** Oldest first. Missing if they cannot be read, and in reports of older agents. */
+  /** Oldest first. Missing if they cannot be read. */
   snapshots: Type.Optional(Type.Array(VolumeSnapshot, { maxItems: mostSnapshots })),
   /** The rebalance or fix-layout task on this server. Other servers have their own. */
   rebalance: Type.Object({

@@ -1,15 +1,12 @@
 // When an agent gives up a nats-server, and which addresses it keeps. The pulses are those of the coordinator's real sender.
 import { expect, test } from 'vitest';
-import { createFollowing } from '../../../agent/link/follow-coordinator.ts';
 import { followLeader } from '../../../agent/link/follow-leader.ts';
 import { type Identity, withCoordinators } from '../../../agent/link/identity.ts';
-import { subscribeTo } from '../../../agent/link/subscribe.ts';
 import { freshBeatMs } from '../../../coordinator/core/cluster/state.ts';
 import { createPulseSender } from '../../../coordinator/link/send-pulse.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { busUrlOf, type CoordinatorAddress } from '../../../shared/protocol/joining.ts';
-import { subjects } from '../../../shared/protocol/subjects.ts';
+import type { CoordinatorAddress } from '../../../shared/protocol/joining.ts';
 import { createDroppedMessages } from '../../../shared/runtime/dropped-messages.ts';
 import { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
 import { createMemoryBus } from '../../support/bus/memory-bus.ts';
@@ -104,7 +101,7 @@ test('after the end of a group, the next report leaves an agent with the remaini
   const { state, sender, edges, pass } = setUp(withCoordinators(single, group));
   const { knowsGroup } = followLeader(edges);
   await pass(1_000);
-  sender.noteReport({ server, knowsGroup: knowsGroup() });
+  sender.noteReport({ knowsGroup: knowsGroup() });
   await pass(minuteMs);
   expect(state.identity).toEqual({
     ...single,
@@ -112,15 +109,4 @@ test('after the end of a group, the next report leaves an agent with the remaini
     door: { ...single.door, host: 'b' },
   });
   expect([state.redials, knowsGroup()]).toEqual([0, false]);
-});
-
-test('a released agent learns all members as moves, once', async () => {
-  const { state, sender, edges, pass } = setUp(single, () => group);
-  const { follow } = createFollowing(edges);
-  subscribeTo(edges, 'ask', subjects.ask(), ({ place }) => {
-    if (place !== undefined) void follow(place).then(() => sender.noteReport({ server }));
-  });
-  sender.noteReport({ server });
-  await pass(minuteMs);
-  expect(state).toMatchObject({ writes: 3, identity: { natsServers: group.map(busUrlOf) } });
 });

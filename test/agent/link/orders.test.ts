@@ -90,6 +90,15 @@ test('an order is passed on exactly as it was signed, and its outcome goes back'
   expect(looked).toEqual(outcomes);
 });
 
+test.each([
+  ['Staging failed on gluster4. Error: Self-heal daemon is not running.', 'heal-daemon-down'],
+  ['Another transaction is in progress', undefined],
+])('the refusal "%s" gets the code %s', async (message, code) => {
+  const { sendOrder, outcomes } = serve(async () => ({ ...outcomeOf(orderOf(), 'refused'), message }));
+  await sendOrder(orderOf());
+  expect(outcomes.map((outcome) => outcome.code)).toEqual([code]);
+});
+
 test('an order that the privileged process does not accept has been refused', async () => {
   const { sendOrder, outcomes } = serve(async () => {
     throw new MortarError('order-refused', 'no coordinator key is pinned on this server');

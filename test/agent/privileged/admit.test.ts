@@ -8,7 +8,6 @@ import { makeOrder, self } from './orders/make-order.ts';
 
 const keys = generateSigningKeys();
 const other = generateSigningKeys();
-const now = 1_700_000_000_000;
 
 describe('verifyOrder', () => {
   test('gives back the order that the coordinator signed', () => {
@@ -94,24 +93,16 @@ describe('admitOrder', () => {
     ['an order of the epoch that was obeyed last', { epoch: 7 }, 7, null],
     ['an order of a higher epoch', { epoch: 8 }, 7, null],
     ['an order of a lower epoch', { epoch: 6 }, 7, 'epoch 6 is outdated: this server has accepted epoch 7'],
-    ['an order at its very deadline', { deadline: now }, 0, null],
-    [
-      'an order 1ms after its deadline',
-      { deadline: now - 1 },
-      0,
-      'the deadline passed 1s ago by this server’s clock',
-    ],
-    [
-      'an order an hour after its deadline',
-      { deadline: now - 3_600_000 },
-      0,
-      'the deadline passed 3600s ago',
-    ],
   ];
   test.each(cases)('%s', (_, fields, highestEpoch, sentence) => {
-    const standing = { highestEpoch, nowMs: now, isYoung: (ticket: string) => ticket === young };
-    const admitted = admitOrder(makeOrder({ deadline: now + 1, ...fields }), standing);
+    const standing = { highestEpoch, isYoung: (ticket: string) => ticket === young };
+    const admitted = admitOrder(makeOrder({ ticket: young, ...fields }), standing);
     if (sentence === null) expect(admitted).toEqual({ ok: true });
     else expect(admitted).toMatchObject({ ok: false, sentence: expect.stringContaining(sentence) });
+  });
+
+  test('refuses an order without a ticket', () => {
+    const { ticket: _, ...order } = makeOrder();
+    expect(admitOrder(order, { highestEpoch: 0, isYoung: () => true }).ok).toBe(false);
   });
 });

@@ -105,7 +105,7 @@ test('every look is answered, and one that fails keeps the others from nothing',
     look('ports'),
     look('epoch'),
   );
-  expect(failed).toMatchObject({ kind: 'error', code: 'command-failed' });
+  expect(failed).toMatchObject({ kind: 'error', code: 'bad-peer-files' });
   expect(bricks).toMatchObject({ kind: 'seen', value: [{ volume: 'rep', isUp: false }] });
   expect(ports).toMatchObject({ kind: 'seen', value: expect.any(Array) });
   expect(epoch).toMatchObject({ kind: 'seen', value: 0 });
@@ -117,7 +117,11 @@ test('without a pinned key every order is refused, and with one it is obeyed wit
   const bricks = ['fx1:/b/c/dist'];
   gluster.set({ info, answer: glusterFixture('add-brick.xml'), after: withBricks(info, bricks) });
   const dist = { name: 'dist', id: '428170b9-ae3c-412e-93d4-375eb2e34b6b', brickCountBefore: 2 };
-  const signed = signOrder(makeOrder({ epoch: 3, step: addBrickStep(dist, bricks) }), keys.privatePem);
+  const [{ ticket }] = (await ask(look('epoch'))) as unknown as [{ ticket: string }];
+  const signed = signOrder(
+    makeOrder({ ticket, epoch: 3, step: addBrickStep(dist, bricks) }),
+    keys.privatePem,
+  );
   const order = { kind: 'order', order: signed };
   expect(await ask(order)).toMatchObject([
     { kind: 'error', code: 'order-refused', message: expect.stringContaining('no coordinator key') },

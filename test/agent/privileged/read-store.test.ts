@@ -3,7 +3,6 @@ import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readStore } from '../../../agent/privileged/read-store.ts';
-import { glusterdNeverRan } from '../../../shared/model/report/brick.ts';
 import { systemClock } from '../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
 import { makeGlusterdStore, peers } from './glusterd-store.ts';
@@ -97,8 +96,8 @@ test('a server without any volume has none', async () => {
 });
 
 test.each([
-  ['there is no store', ['.'], 'never-started', glusterdNeverRan],
-  ['glusterd has never run', ['glusterd.info', 'vols'], 'never-started', glusterdNeverRan],
+  ['there is no store', ['.'], 'never-started', 'glusterd has never run'],
+  ['glusterd has never run', ['glusterd.info', 'vols'], 'never-started', 'glusterd has never run'],
   ['glusterd has lost its UUID', ['glusterd.info'], 'bad-output', 'no UUID, but there are volumes'],
 ])('it is an error where %s', async (_, missing, code, reason) => {
   for (const name of missing) rmSync(join(directory, name), { recursive: true });

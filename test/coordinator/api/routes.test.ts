@@ -113,6 +113,7 @@ describe('a preview', () => {
       'add-brick',
       'set-option',
       'fix-layout',
+      'prove-expansion',
     ]);
     expect(stored(store).plans).toEqual([]);
   });
@@ -137,7 +138,7 @@ describe('a plan', () => {
     const served = await serveState(state);
     const { api, orders } = served;
     const [plan] = await plansOf(served);
-    expect(plan).toMatchObject({ status: 'proposed', volume: 'vol1', progress: { total: 6, done: 0 } });
+    expect(plan).toMatchObject({ status: 'proposed', volume: 'vol1', progress: { total: 7, done: 0 } });
     expect(orders).toEqual([]);
 
     const answer = await post(api, `/v1/plans/${plan.id}/approve`, { hash: plan.hash });

@@ -93,6 +93,7 @@ export async function serveState(
     if (server.beat !== null && server.beatAt !== null) live.takeBeat(server.beat, server.beatAt);
   }
 
+  for (const chore of state.chores?.values() ?? []) live.takeChore(chore);
   for (const view of state.views.values()) live.takeView(viewMessage(view, morning), morning);
 
   const orders: Order[] = [];

@@ -4,7 +4,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { journalEntries } from '../../../coordinator/loop/journal-entries.ts';
 import { removalApproved, run } from '../../support/plans/removal-in-flight.ts';
 import { quiet } from '../../support/plans/replacement-cases.ts';
-import { activate, stateOf } from '../../support/plans/simulated-pool.ts';
+import { activateOnce, stateOf } from '../../support/plans/simulated-pool.ts';
 import { runMortar } from '../cli/run-mortar.ts';
 import { serveOnPort } from './served-state.ts';
 
@@ -36,14 +36,16 @@ describe('a plan that is cancelled while its work runs', () => {
     const events = items.map(({ event }: { event: string }) => event);
     expect(events).toContain('plan-stopping');
     expect(events).not.toContain('plan-ended');
-    expect(items.at(-1).message).toBe(`cancelled by an operator on the coordinator host; first: ${stop}`);
+    expect(items.at(-1).message).toContain(
+      `cancelled by an operator on the coordinator host; first: ${stop}`,
+    );
   });
 
   test('is at the step that stops it, says the decision', async () => {
     const { served } = await cancelled();
     const { decision } = (await served.api.inject('/v1/volumes/vol1')).json();
     expect(decision.sentence).toMatch(
-      /, stopping \(cancelled by an operator on the coordinator host\), step 7 of 7: stop the removal of /,
+      /, stopping \(cancelled by an operator on the coordinator host\), step 9 of 10: stop the removal of /,
     );
   });
 
@@ -64,9 +66,17 @@ test('a plan that fails is stopped first, and has ended when that is done, in th
   const told: string[] = [];
   for (let turn = 0; turn < 5; turn += 1) {
     const before = { plans: pool.memory.plans, decisions: [] };
-    const entries = journalEntries(before, activate(pool, quiet), pool.now);
+    const entries = journalEntries(before, activateOnce(pool, quiet), pool.now);
     told.push(...entries.filter(({ plan }) => plan !== null).map(({ event }) => event));
     pool.now += 1000;
   }
-  expect(told).toEqual(['step-failed', 'plan-stopping', 'order-sent', 'step-done', 'plan-ended']);
+  expect(told).toEqual([
+    'step-failed',
+    'plan-stopping',
+    'order-sent',
+    'step-done',
+    'order-sent',
+    'step-done',
+    'plan-ended',
+  ]);
 });

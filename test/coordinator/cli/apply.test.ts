@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import { alikeServers, buildState } from '../../support/clusters/cluster-builder.ts';
+import { seenDisk } from '../../support/clusters/seen-disks.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { type Ended, runMortar } from './run-mortar.ts';
 
@@ -15,9 +16,12 @@ const state = buildState(
   },
   {
     change: (report) => {
-      const value = [report.server.replace('gluster', '10.0.0.')];
-      const addresses = { kind: 'seen' as const, seenAt: report.sentAt, value };
-      return { ...report, sections: { ...report.sections, addresses } };
+      const inventory = {
+        kind: 'seen' as const,
+        seenAt: report.sentAt,
+        value: [seenDisk('sdb', { serials: ['S1'] })],
+      };
+      return { ...report, sections: { ...report.sections, inventory } };
     },
   },
 );

@@ -56,7 +56,7 @@ describe('a cluster with room to grow', () => {
     expect(stdout).toMatch(
       /^vol1 +replicate +\[#########-\] +90% +90% +10 GiB +100 GiB +3\/3 +plan +pending approval +never +vol1 has /m,
     );
-    expect(stdout).toMatch(new RegExp(`^${plan} +expand vol1 +pending approval +0/6 +100 GiB`, 'm'));
+    expect(stdout).toMatch(new RegExp(`^${plan} +expand vol1 +pending approval +0/7 +100 GiB`, 'm'));
   });
 
   test('health exits with 2 when something is wrong, and says what to do', async () => {

@@ -42,7 +42,7 @@ async function serve(state: State) {
 test('a preview has them apart from its reasons', async () => {
   const { mortar, json } = await serve(buildState(uneven, quiet));
   const shown = (await json('rebalance', 'vol1', '--dry-run')).plan;
-  expect(codesOf(shown)).toEqual([...ofMoves, 'move-unverified']);
+  expect(codesOf(shown)).toEqual(ofMoves);
   expect(shown.reasons.join()).not.toContain('GlusterFS can');
   expect((await mortar('rebalance', 'vol1')).stdout).toMatch(above('Created plan .* To approve it'));
   expect((await mortar('rebalance', 'vol1', '--layout-only')).stdout).not.toContain('Risks');
@@ -63,7 +63,7 @@ test('a proposal that was stored without them gets them, and keeps its texts and
 test('a risk that appears while a proposal waits is shown, and recorded by the approval', async () => {
   const change = onServer('gluster1', bricks({ rootAclCount: 2 }));
   const { served, json } = await serve(buildState(uneven, { ...holding(plan), change }));
-  const codes = [...ofMoves, 'acls-inherited', 'move-unverified'];
+  const codes = [...ofMoves, 'acls-inherited'];
   expect(codesOf(await json('plan', 'show', plan.id))).toEqual(codes);
   await json('plan', 'approve', plan.id);
   expect(codesOf(served.store.load().plans.get(plan.id)!.plan)).toEqual(codes);
@@ -80,7 +80,7 @@ test('a volume names each disk that its proposal formats', async () => {
 });
 
 test.each<[string, Plan, RegExp]>([
-  ['has them', plan, /\nRisk: .*chmod.*\n(Risk: .*\n){5}Remedy: See it/],
+  ['has them', plan, /\nRisk: .*chmod.*\n(Risk: .*\n){4}Remedy: See it/],
   [
     'says if there are more',
     { ...plan, risks: Array(12).fill(plan.risks?.[0]) },

@@ -109,7 +109,6 @@ test.each([
   [idle, 'vol1 --cancel', 'no scrub of vol1 is in progress'],
   [idle, 'vol1 --accept', 'vol1 has no crash that needs to be accepted'],
   [idle, 'vol1 --show --content', 'use only one of'],
-  [buildState(clusterWith()), 'vol1', 'a scrub needs a current agent on gluster1, gluster2 and gluster3'],
   [buildState(clusterWith({ kind: 'distribute', members: 1 })), 'vol1', 'vol1 has no copies to compare'],
   [buildState(clusterWith({ status: 'stopped' })), 'vol1', 'vol1 is not started'],
 ])('refusal %#', async (state, words, sentence) => {

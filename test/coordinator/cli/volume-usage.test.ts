@@ -31,13 +31,3 @@ test('a subvolume without a scan is unknown, not empty', async () => {
   expect(text).toContain('Files: unknown');
   expect(text).toContain('/films at least 20 GiB');
 });
-
-test('older agents are not asked for a refresh', async () => {
-  const { served, url } = await serveOnPort(scannedState());
-  onTestFinished(() => served.api.close());
-  const { stdout, stderr } = await runMortar(['usage', 'vol1', '--refresh'], { url });
-  expect([stdout, stderr]).toEqual([
-    '',
-    expect.stringContaining('no data brick of subvolume 0 of vol1 can be scanned'),
-  ]);
-});

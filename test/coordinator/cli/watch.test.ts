@@ -62,6 +62,7 @@ const endOfLine = '\u001b[K\n';
 const clearBelow = '\u001b[J';
 
 const slot = {
+  serials: [],
   ...{ server: 'gluster1', path: '/bricks/b1', tags: [], problem: null, disk: null },
   ...{ isFresh: true, sizeBytes: 1024, freeBytes: 1024, bricks: [] },
 };

@@ -73,9 +73,10 @@ describe('a volume in mode auto whose fullest subvolume is below its level', () 
       'add-brick',
       'set-option',
       'fix-layout',
+      'prove-expansion',
     ]);
     expect(pool.cluster.volumes.vol1?.bricks).toHaveLength(members * 2);
-    expect(pool.orders).toHaveLength(members + 3);
+    expect(pool.orders).toHaveLength(members + 4);
     expect(record.steps.map((step) => step.attempts)).toEqual(record.plan.steps.map(() => 1));
   });
 
@@ -201,10 +202,10 @@ test('nothing begins while an order of a plan that cannot be read may be under w
   const rest = { steadySince: morning, own: { ...soundCondition, leftOut } };
   const state = buildState(cluster, { policies: { vol1: autoPolicy }, rest });
   const first = reconcile(state, morning);
-  const until = morning + 23 * 60_000 + 10_000;
+  const until = morning + 14 * 60_000 + 10_000;
   expect([first.plans.length, first.orders]).toEqual([1, []]);
   expect(first.findings.find(({ code }) => code === 'stored-row-unknown')?.sentence).toMatch(
-    'it is not continued, and nothing else is changed before 2026-11-21 10:23:10Z, as its last command may still run',
+    'it is not continued, and nothing else is changed before 2026-11-21 10:14:10Z, as its last command may still run',
   );
   expect(unreadOutUntil(state, until - 1)).toBe(until);
   expect(unreadOutUntil(state, until)).toBeNull();

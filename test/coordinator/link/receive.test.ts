@@ -1,13 +1,13 @@
 // What comes off the bus: good messages reach their handlers, anything else is dropped with its reason.
 import { expect, test } from 'vitest';
 import { receiveFromServers } from '../../../coordinator/link/receive.ts';
-import type { PlanId, ServerName } from '../../../shared/model/names.ts';
+import type { ServerName } from '../../../shared/model/names.ts';
 import type { Outcome } from '../../../shared/model/plan/order.ts';
 import type { Beat, Report } from '../../../shared/model/report/report.ts';
 import { encodeMessage } from '../../../shared/protocol/messages.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
 import { createMemoryBus } from '../../support/bus/memory-bus.ts';
-import { sampleBeat, sampleReport } from '../../support/reports/sample-report.ts';
+import { sampleBeat } from '../../support/reports/sample-report.ts';
 
 const server = 'gluster1' as ServerName;
 const text = (value: string) => new TextEncoder().encode(value);
@@ -76,33 +76,4 @@ test('nothing arrives after the end', async () => {
   agent.publish(subjects.beat(server), encodeMessage('beat', sampleBeat(server)));
   await agent.flush();
   expect(beats).toEqual([]);
-});
-
-test.each([
-  ['/b is no brick of vol1', 'unknown-brick'],
-  ['Staging failed on gluster4. Error: Self-heal daemon is not running.', 'heal-daemon-down'],
-  ['/b is not a brick of vol1', undefined],
-  ['Another transaction is in progress', undefined],
-])('the refusal "%s" arrives with the code %s', async (message, code) => {
-  const { agent, outcomes } = setUp();
-  const order = { orderId: 'a', plan: 'grow-vol1-000003' as PlanId, stepIndex: 0, server };
-  const outcome: Outcome = { ...order, kind: 'refused', message, beganAt: 1, endedAt: 2 };
-  agent.publish(subjects.outcome(server), encodeMessage('outcome', outcome));
-  await agent.flush();
-  expect(outcomes).toEqual([{ ...outcome, code }]);
-});
-
-test.each([
-  ['bricks', 'bad-output', 'glusterd.info holds no UUID: glusterd has never run', 'never-started'],
-  ['bricks', 'bad-output', 'no UUID, but there are volumes', 'bad-output'],
-  ['gluster', 'command-failed', 'get-state: Failed to get daemon state. Check', 'get-state-failed'],
-  ['gluster', 'command-failed', 'get-state: Connection failed', 'command-failed'],
-] as const)('the section %s with %s and "%s" arrives as %s', async (name, code, message, expected) => {
-  const { agent, reports } = setUp();
-  const report = sampleReport(server);
-  const failed = { kind: 'failed', failedAt: 1, code, message, lastSeenAt: null };
-  const sections = { ...report.sections, [name]: failed };
-  agent.publish(subjects.report(server), encodeMessage('report', { ...report, sections }));
-  await agent.flush();
-  expect(reports[0]?.sections[name]).toEqual({ ...failed, code: expected });
 });

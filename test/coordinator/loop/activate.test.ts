@@ -126,10 +126,7 @@ test.each(['takeCharge', 'save'])(
     isFull = false;
     activation.activate();
     await clock.advance(5);
-    expect(effects).toEqual([
-      ...['save', 'adopt', 'send'].map((what) => `${what} remove-brick-start`),
-      'push',
-    ]);
+    expect(effects).toEqual([...['save', 'adopt', 'send'].map((what) => `${what} record-files`), 'push']);
     activation.stop();
   },
 );

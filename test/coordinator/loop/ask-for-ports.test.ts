@@ -10,13 +10,7 @@ import { checking } from '../../support/reports/port-checks.ts';
 import { createManualClock } from '../../support/runtime/manual-clock.ts';
 
 /** The seconds at which gluster1 is asked, with an activation every `stepSeconds`. */
-async function askedAt(
-  pool: SimulatedPool,
-  isRoutine: boolean,
-  seconds: number,
-  stepSeconds: number,
-  released: string[] = [],
-) {
+async function askedAt(pool: SimulatedPool, isRoutine: boolean, seconds: number, stepSeconds: number) {
   const clock = createManualClock(morning);
   const times: number[] = [];
   const publish: Bus['publish'] = (subject, data) => {
@@ -27,7 +21,7 @@ async function askedAt(
   const ask = createPortAsker({ publish } as Bus, clock);
   for (let passed = 0; passed <= seconds; passed += stepSeconds) {
     pool.now = clock.now();
-    ask(stateOf(pool, { change: checking({ released }) }));
+    ask(stateOf(pool, { change: checking() }));
     await clock.advance(stepSeconds * 1_000);
   }
   return times;
@@ -39,8 +33,4 @@ test('a healthy pool is asked every five minutes', async () => {
 
 test('a plan asks while its directories are made, and again until it continues', async () => {
   expect(await askedAt(poolAt(directory).pool, false, 8, 1)).toEqual([0, 4, 8]);
-});
-
-test('a released agent is never asked', async () => {
-  expect(await askedAt(poolAt(directory).pool, false, 4, 1, ['gluster1'])).toEqual([]);
 });

@@ -77,7 +77,8 @@ async function carryOut({ prepare, point, loss }: Attempt) {
       return { truth: truthOf(world.pool), accepted: world.accepted, deeds, isKilled };
     }
     // Any other outcome would make a plan fail.
-    expect(['busy', 'unknown'], outcome.message).toContain(outcome.kind);
+    const isLate = isKilled && outcome.message.endsWith('its ticket has expired');
+    expect(['busy', 'unknown', ...(isLate ? ['refused'] : [])], outcome.message).toContain(outcome.kind);
     attempt += 1;
     await world.pass(2_000);
     order = orderOf(step, attempt, epoch, world.now());
@@ -109,10 +110,13 @@ async function expectRecorded(
 }
 
 async function obey(world: CrashWorld, run: Run, order: Order): Promise<Outcome | null> {
-  const signed = signOrder(order, signingKeys.privatePem);
   return world.resultOf(
     run,
-    run.answers.then((answers) => answers.obey(signed)),
+    run.answers.then((answers) => {
+      // A repeated order keeps the ticket of the process that has first received it.
+      order.ticket ??= answers.ticket();
+      return answers.obey(signOrder(order, signingKeys.privatePem));
+    }),
   );
 }
 

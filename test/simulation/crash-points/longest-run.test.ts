@@ -28,7 +28,10 @@ test.each(examples)('to $name takes no longer than an order is waited for', asyn
   Object.assign(server, { runCommand: counted });
   const [issuedAt, plan] = [world.now(), 'grow-vol1-20261121T000000Z' as PlanId];
   const order = { id: '1.x.0.1', epoch: 1, plan, stepIndex: 0, server: self, issuedAt, step };
-  const signed = signOrder({ ...order, deadline: issuedAt + 600_000 }, signingKeys.privatePem);
+  const signed = signOrder(
+    { ...order, ticket: answers!.ticket(), deadline: issuedAt + 600_000 },
+    signingKeys.privatePem,
+  );
   expect(await world.resultOf(run, answers!.obey(signed))).not.toBeNull();
   expect(limitMs + waitMs).toBeLessThanOrEqual(longestRunMs);
 });

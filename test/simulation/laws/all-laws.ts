@@ -1,7 +1,6 @@
 // All laws of the simulation, in the order in which a failure names them.
 import { actsOnFreshNews } from './acts-on-fresh-news.ts';
 import { bearsEverything } from './bears-everything.ts';
-import { bearsWrongClocks } from './bears-wrong-clocks.ts';
 import { comesToRest } from './comes-to-rest.ts';
 import { endsForGood } from './ends-for-good.ts';
 import { forgetsWhatIsGone } from './forgets-what-is-gone.ts';
@@ -34,7 +33,6 @@ export const allLaws: readonly LawMaker[] = [
   obeysNewestEpoch,
   oneChangeAtATime,
   endsForGood,
-  bearsWrongClocks,
   spreadsCopies,
   formatsOnlyBlank,
   runsWhatWasPreviewed,

@@ -101,7 +101,7 @@ async function createHost(directory: string, name: string, authority: PemPair, u
         'joining',
         await serveJoins({ host, port: self.joinPort, certificate, membership, clock, log }),
       );
-      createPulseSender({ ...role, bus, clock, log, authority, epoch: () => 1 }).start(stack);
+      createPulseSender({ ...role, bus, clock, log, authority }).start(stack);
       return { ...made, bus, certificate, door: authority.door };
     },
     /** Its nats-server keeps running. */

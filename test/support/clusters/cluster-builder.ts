@@ -4,9 +4,10 @@
 import type { ServerState } from '../../../coordinator/core/cluster/cluster.ts';
 import { soundCondition } from '../../../coordinator/core/cluster/own-condition.ts';
 import { freshBeatMs, type State } from '../../../coordinator/core/cluster/state.ts';
-import { viewsOf } from '../../../coordinator/core/what-if/synthetic-state.ts';
+import { emptySections, viewsOf } from '../../../coordinator/core/what-if/synthetic-state.ts';
 import { version } from '../../../shared/lib/version.ts';
-import type { AbsolutePath, ServerName, VolumeName, Zone } from '../../../shared/model/names.ts';
+import type { PortCheck } from '../../../shared/model/mesh/port-check.ts';
+import type { AbsolutePath, HostName, ServerName, VolumeName, Zone } from '../../../shared/model/names.ts';
 import { defaultClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
 import { defaultPolicy, type Policy } from '../../../shared/model/policy/policy.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
@@ -18,6 +19,7 @@ import { seenAt } from '../reports/seen-at.ts';
 import { glusterOf, uuidOf, volumeOf } from './build-gluster.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { type DiskSpec, slotDiskOf } from './disk-spec.ts';
+import { reclaimedAt } from './reclaimed.ts';
 
 export type { ClusterSpec, VolumeSpec } from './cluster-spec.ts';
 
@@ -58,6 +60,7 @@ export function buildState(cluster: ClusterSpec, spec: StateSpec = {}): State {
     configurations: new Map(),
     behindSince: new Map(),
     plans: new Map(),
+    chores: reclaimedAt(servers, now - 10_000),
     orders: new Map(),
     outcomes: new Map(),
     crossedSince: new Map(),
@@ -127,39 +130,38 @@ export function seenValue<T>(section: { kind: 'seen'; value: T } | { kind: 'fail
 function reportOf(cluster: ClusterSpec, server: string, at: number): Report {
   const seen = seenAt(at);
   const bricks = bricksOn(cluster, server);
+  const hasGlusterd = cluster.withoutGlusterd?.includes(server) !== true;
   return {
     server: server as ServerName,
     run: `run-of-${server}`,
     sequence: 1,
     sentAt: at,
     agentVersion: version,
-    avoidsFullHeal: true,
+    ticket: 'a'.repeat(16),
+    boot: `boot-of-${server}`,
+    portChecks: [{ askedAt: at, isRoutine: false, held: [brickRange.last], targets: probedHosts(cluster) }],
     zone: (cluster.zones?.[server] ?? null) as Zone | null,
     tags: cluster.tags?.[server] ?? [],
     epoch: 0,
     sections: {
+      ...emptySections(at),
+      addresses: seen([`10.0.0.${Object.keys(cluster.servers).indexOf(server) + 1}`]),
       filesystems: seen(filesystemsOf(cluster, server)),
       slots: seen(slotsOf(cluster, server, bricks)),
-      gluster:
-        cluster.withoutGlusterd?.includes(server) === true
-          ? {
-              kind: 'failed',
-              failedAt: at,
-              code: 'command-failed',
-              message: 'glusterd does not run',
-              lastSeenAt: null,
-            }
-          : seen(glusterOf(cluster, server)),
+      gluster: hasGlusterd
+        ? seen(glusterOf(cluster, server))
+        : {
+            kind: 'failed',
+            failedAt: at,
+            code: 'command-failed',
+            message: 'glusterd does not run',
+            lastSeenAt: null,
+          },
       bricks: seen(bricks),
-      ports: seen(
-        bricks.map(({ port, pid }) => ({
-          protocol: 'tcp' as const,
-          address: '0.0.0.0',
-          port: port ?? 1,
-          pid,
-          process: 'glusterfsd',
-        })),
-      ),
+      ports: seen([
+        ...bricks.map(({ port, pid }) => ({ ...listening, port: port ?? 1, pid, process: 'glusterfsd' })),
+        ...(hasGlusterd ? [{ ...listening, port: 24_007, pid: 1, process: 'glusterd', brickRange }] : []),
+      ]),
       names: seen(
         Object.keys(cluster.servers).map((name, index) => ({
           name,
@@ -171,6 +173,20 @@ function reportOf(cluster: ClusterSpec, server: string, at: number): Report {
       ),
     },
   };
+}
+
+const listening = { protocol: 'tcp', address: '0.0.0.0' } as const;
+const brickRange = { first: 49_152, last: 60_999 };
+
+/** Each server has just reached the brick ports of all others, by each of their names. */
+function probedHosts({ servers, volumes }: ClusterSpec): PortCheck['targets'] {
+  const aliases = Object.values(volumes).flatMap(({ hosts = {} }) => Object.values(hosts));
+  return [
+    ...new Set([...Object.keys(servers).flatMap((name, at) => [name, `10.0.0.${at + 1}`]), ...aliases]),
+  ].map((host) => ({
+    host: host as HostName,
+    failed: [],
+  }));
 }
 
 const disksOf = ({ servers }: ClusterSpec, server: string): [string, DiskSpec][] =>

@@ -14,8 +14,6 @@ export function crashOn(server: string, crash: Partial<BrickCrash> = {}): Change
   const whole = { id: server, at: crashedAt, since: lostSince, hadPendingHeals: false, ...crash };
   return (report) => ({
     ...bricksOn(server, { crash: whole }).change!(report),
-    watchesCrashes: true,
-    scrubsBricks: true,
   });
 }
 

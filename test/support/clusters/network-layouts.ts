@@ -61,6 +61,9 @@ export function stateInLayout(
         gluster: seen({ ...gluster, peers, volumes }),
         names: seen([own, ...answers]),
         addresses: seen(addresses),
+        ports: seen(
+          seenValue(sections.ports).map((port) => ({ ...port, protocol: 'tcp6' as const, address: '::' })),
+        ),
       },
     });
   };

@@ -28,7 +28,7 @@ export function withThinPools(state: State, ...specs: readonly PoolSpec[]): Stat
       ...report.sections,
       thinPools: { kind: 'seen', seenAt: report.sentAt, value },
     } as const;
-    return [name, { ...server, report: { ...report, ticket: 'a'.repeat(16), sections } }] as const;
+    return [name, { ...server, report: { ...report, sections } }] as const;
   });
   return { ...state, servers: new Map(servers) };
 }

@@ -2,12 +2,13 @@
 // description from which cluster-builder.ts builds reports.
 
 import type { Reconciliation, State } from '../../../coordinator/core/cluster/state.ts';
+import { isOfCensus } from '../../../coordinator/core/plans/check-move.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
-import { withRefusalCode } from '../../../shared/model/failure-codes.ts';
 import { type BrickName, type NewBrick, placeOf } from '../../../shared/model/plan/goal.ts';
 import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { probedServer } from '../../../shared/model/plan/step.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 import { changelogOption, ownChangelogValue } from '../../../shared/model/volume/changelog.ts';
 import {
   buildState,
@@ -17,13 +18,16 @@ import {
   type StateSpec,
   type VolumeSpec,
 } from '../clusters/cluster-builder.ts';
+import { type Census, withCensuses } from '../reports/censuses.ts';
 
 export interface SimulatedPool {
   readonly cluster: ClusterSpec;
   now: number;
+  activations: number;
   /** The coordinator's state between activations. */
   memory: Pick<State, 'plans' | 'orders' | 'outcomes' | 'crossedSince' | 'emergencySince'>;
   readonly orders: Order[];
+  readonly census: Census;
   /** Returns an outcome that replaces the real one; undefined carries out the order. */
   interfere: (order: Order) => Outcome['kind'] | 'lost' | undefined;
 }
@@ -32,6 +36,7 @@ export function createPool(cluster: ClusterSpec): SimulatedPool {
   return {
     cluster: structuredClone(cluster),
     now: morning,
+    activations: 0,
     memory: {
       plans: new Map(),
       orders: new Map(),
@@ -40,17 +45,38 @@ export function createPool(cluster: ClusterSpec): SimulatedPool {
       emergencySince: new Map(),
     },
     orders: [],
+    census: { tasks: [], results: {} },
     interfere: () => undefined,
   };
 }
 
 /** Returns the state with current reports. */
 export function stateOf(pool: SimulatedPool, spec: StateSpec = {}): State {
-  return buildState(pool.cluster, { ...spec, now: pool.now, rest: { ...pool.memory, ...spec.rest } });
+  const change = (report: Report) => (spec.change ?? ((same) => same))(withCensuses(report, pool.census));
+  return buildState(pool.cluster, { ...spec, change, now: pool.now, rest: { ...pool.memory, ...spec.rest } });
+}
+
+function isAtCensus({ plan, steps, status }: PlanRecord): boolean {
+  const step = plan.steps[steps.findIndex((each) => each.status !== 'done')];
+  return status === 'running' && step !== undefined && isOfCensus(step);
+}
+
+/** The same as `activateOnce`, but a census takes no time: activations are repeated while they only advance one. */
+export function activate(pool: SimulatedPool, spec: StateSpec = {}): Reconciliation {
+  const tasks = pool.census.tasks.length;
+  const result = activateOnce(pool, spec);
+  const isCensus = ({ id, step }: Order) => isOfCensus(step) && pool.memory.outcomes.get(id)?.kind === 'done';
+  const hasAdvanced =
+    result.orders.length === 0
+      ? pool.census.tasks.slice(tasks).some(({ task }) => task !== 'close') || result.plans.some(isAtCensus)
+      : result.orders.every(isCensus);
+  return hasAdvanced ? activate(pool, spec) : result;
 }
 
 /** Runs one activation: stores its conclusions and carries out its orders. */
-export function activate(pool: SimulatedPool, spec: StateSpec = {}): Reconciliation {
+export function activateOnce(pool: SimulatedPool, spec: StateSpec = {}): Reconciliation {
+  // A loop that waits for a step must fail instead of hanging.
+  if (++pool.activations > 5_000) throw new Error('the pool was activated 5,000 times');
   const result = reconcile(stateOf(pool, spec), pool.now);
   const plans = new Map(pool.memory.plans);
   for (const record of result.plans) plans.set(record.plan.id, record);
@@ -62,6 +88,7 @@ export function activate(pool: SimulatedPool, spec: StateSpec = {}): Reconciliat
     const outcome = carryOut(pool, order);
     if (outcome !== null) outcomes.set(order.id, outcome);
   }
+  for (const { step } of result.ordersToSend) if (step.kind === 'take-census') pool.census.tasks.push(step);
   const { crossedSince, emergencySince } = result;
   pool.memory = { plans, orders, outcomes, crossedSince, emergencySince };
   return result;
@@ -94,10 +121,7 @@ function carryOut(pool: SimulatedPool, order: Order): Outcome | null {
 export function answer(pool: SimulatedPool, kind: Outcome['kind'], message?: string): void {
   const order = pool.orders.at(-1);
   if (order === undefined) throw new Error('nothing was ordered');
-  const outcomes = new Map(pool.memory.outcomes).set(
-    order.id,
-    withRefusalCode(outcomeOf(pool, order, kind, message)),
-  );
+  const outcomes = new Map(pool.memory.outcomes).set(order.id, outcomeOf(pool, order, kind, message));
   pool.memory = { ...pool.memory, outcomes };
 }
 

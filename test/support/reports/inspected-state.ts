@@ -61,7 +61,7 @@ export function inspectedState(
         const pendingHeals = entries.filter(({ markedSince }) => markedSince !== null).length;
         const heals = { startedAt: morning, earlier: { at: morning - 120_000, count: 7 }, entries };
         const change = bricks({ pendingHeals, heals, ...(number === answers.length && last) });
-        return { ...onServer(report.server, change)(report), inspectsHeals: true };
+        return onServer(report.server, change)(report);
       },
     },
   );

@@ -21,15 +21,13 @@ export interface Checked {
   readonly rules?: Readonly<Record<string, RangeBlock>>;
   /** The probes of gluster1 to gluster2 that fail. Only port 60999 is held. */
   readonly failed?: readonly [port: number, result: ProbeResult];
-  readonly released?: readonly string[];
 }
 
 /** The address of gluster1 is 10.0.0.1, and so on. */
 export const checking =
-  ({ askedAt, rules = {}, failed, released = [] }: Checked = {}) =>
+  ({ askedAt, rules = {}, failed }: Checked = {}) =>
   (report: Report): Report => {
     const { server, sections, sentAt } = report;
-    if (released.includes(server)) return report;
     const seen = seenAt(sentAt);
     const targets = hosts.map((host) => ({
       host,
@@ -49,7 +47,6 @@ export const checking =
     return {
       ...report,
       portChecks,
-      provesExpansions: true,
       sections: {
         ...sections,
         addresses: seen([`10.0.0.${server.at(-1)}`]),

@@ -20,14 +20,21 @@ export function savedPart(path: string, more: Partial<SavedPart> = {}): SavedPar
   };
 }
 
-/** Servers that are left out have an older agent. */
+/** Servers that are left out cannot read their saved copies. */
 export function withSaved(
   byServer: Readonly<Record<string, SavedPart[]>>,
   more: Partial<SavedParts> = {},
 ): (report: Report) => Report {
   return (report) => {
     const parts = byServer[report.server];
-    if (parts === undefined) return report;
+    const failed = {
+      kind: 'failed',
+      failedAt: 0,
+      code: 'internal',
+      message: 'unreadable',
+      lastSeenAt: null,
+    } as const;
+    if (parts === undefined) return { ...report, sections: { ...report.sections, savedCopies: failed } };
     const storedBytes = parts.reduce((sum, part) => sum + part.storedBytes, 0);
     const value = {
       parts,

@@ -25,7 +25,7 @@ export function clusterWith(change: Partial<VolumeSpec> = {}): ClusterSpec {
 }
 
 export function ableToScrub(report: Report): Report {
-  return { ...report, scrubsBricks: true, watchesCrashes: true, ticket: 'a'.repeat(16) };
+  return { ...report, ticket: 'a'.repeat(16) };
 }
 
 export function difference(path: string, change: Partial<Difference> = {}): Difference {

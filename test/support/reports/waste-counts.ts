@@ -35,7 +35,6 @@ export function stateOf(of: ClusterSpec, fields: OnBricks, rest: Partial<State> 
     const ports = (seen(report.sections.ports) ?? []).map((port) => ({ ...port, connected: [] }));
     return {
       ...report,
-      ticket: 'a'.repeat(16),
       sections: { ...report.sections, bricks: { ...section, value }, ports: { ...section, value: ports } },
     };
   };

@@ -35,7 +35,7 @@ const impure = [
 const unfinished = /\b(TOD[O]|FIXM[E]|XX[X])\b/;
 const someonesMachine = /(?<![\w.}~-])\/(home|Users|root|work)\/[\w.]/;
 
-const behindEdges = /^(coordinator\/(core|loop|api|cli|dashboard)|shared\/model)\/(?!failure-codes\.ts)/;
+const behindEdges = /^(coordinator\/(core|loop|api|cli|dashboard)|shared\/model)\//;
 const prose = String.raw`\b(message|sentence|remedy|reason|summary|problem)\b`;
 const wordSearch = new RegExp(
   String.raw`\.(test|exec)\([\w.?]*${prose}|${prose}\??\.(includes|startsWith|endsWith|indexOf|match)\(\W`,

@@ -11,6 +11,7 @@ import { endPlan } from '../../execution/cancel-plan.ts';
 import { onlyAwaitsEnd } from '../../execution/concurrent-plans.ts';
 import { onThisClock } from '../../execution/latest-possible-end.ts';
 import { whyPaused } from '../../execution/pause-plan.ts';
+import { whyAwaitsUpgrade } from '../../execution/release-hold.ts';
 import { withTimeout } from '../../execution/retry-and-timeout.ts';
 import { withStep } from '../../execution/step-progress.ts';
 import type { RecordFor } from '../../plans/goal-rule.ts';
@@ -40,7 +41,8 @@ export function needsCurrentFindings(state: State): boolean {
 /** Advances `record`, which is in progress. */
 export function advanceRepair(state: State, cluster: Cluster, record: RecordFor<'repair'>): Advance {
   if (onlyAwaitsEnd(record) && record.stop == null) return awaitEnd(state, cluster, record);
-  const isBeginning = isUntouched(record) && whyPaused(state, record) === null;
+  const isBeginning =
+    isUntouched(record) && (whyPaused(state, record) ?? whyAwaitsUpgrade(cluster, record)) === null;
   const held = isBeginning ? holdBack(state, cluster, record) : null;
   const advance = held ?? advancePlan(state, cluster, record, cluster.now);
   if (advance.record.status !== 'done') return holdDiscard(state, cluster, record, advance) ?? advance;

@@ -32,8 +32,6 @@ export function partsOf(file: DamagedFile, own: ClusterBrick, volume: ClusterVol
   if (isOptionOn(volume.volume, 'features.shard', false)) {
     if (here === undefined || (shard !== null && answers.length < bricksOf(volume).length))
       return notCompared;
-    if (copy !== null && copy.nameCount === undefined)
-      return `the agent of ${own.brick.host} is too old to save all shards of a file; upgrade it`;
     if (copy !== null && here.path === null && here.names === undefined) return notCompared;
   }
   const holders = holdersOf(volume, [own]);

@@ -3,7 +3,6 @@
 import { formatAmount } from '../../../../shared/lib/format-amount.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { type QuotaUnit, quotaArgument } from '../../../../shared/model/report/directory-quota.ts';
-import { serverNamed } from '../../cluster/cluster.ts';
 import { directoryQuotasOf, quotaSubject } from '../../cluster/directory-quotas.ts';
 import { fullPercent } from '../../growth/level.ts';
 import type { Repair } from './repair.ts';
@@ -18,7 +17,7 @@ function raising(unit: QuotaUnit, choice: 'sizeBytes' | 'files'): Repair {
     choices: [choice],
     steps: ['set-directory-quota'],
     passesPlans: true,
-    draft: draftForVolume(({ state, cluster, volume, finding, choices, on }) => {
+    draft: draftForVolume(({ state, volume, finding, choices, on }) => {
       const quota = directoryQuotasOf(volume, state.shares).find(
         (each) => each.unit === unit && quotaSubject(on.volume, each) === finding.subject,
       );
@@ -26,11 +25,6 @@ function raising(unit: QuotaUnit, choice: 'sizeBytes' | 'files'): Repair {
       const { path, limit, used } = quota;
       if (quotaArgument(path) === null)
         return { refusal: `the name of ${path} cannot be passed to gluster: rename the directory` };
-      // Such an agent does not know the step.
-      if (
-        !serverNamed(cluster, on.server)?.bricks.some(({ directoryQuotas }) => directoryQuotas !== undefined)
-      )
-        return { refusal: `the agent of ${on.server} does not report the quotas of directories; upgrade it` };
       const rows = [[limit, used].map((amount) => formatAmount(amount, unit))];
       const details = [{ title: `Quota of ${path} in ${on.volume}`, columns: ['Limit', 'Used'], rows }];
       const least = Math.max(limit, Math.ceil((100 * used) / (100 - fullPercent)));

@@ -84,8 +84,7 @@ function fateOf(file: DamagedFile, own: ClusterBrick, volume: ClusterVolume, may
     return !member.brick.isArbiter && found !== null && found.isLinkFile !== true;
   });
   const entry = here.foreign ?? here.atPath ?? here.copy;
-  if (entry === null)
-    return { file, kind: 'skip', why: `it is gone, or the agent of ${own.brick.host} needs an upgrade` };
+  if (entry === null) return { file, kind: 'skip', why: 'it is gone' };
   const isDirectory = entry.type === 'directory';
   if (isDirectory && here.tree === undefined)
     return { file, kind: 'skip', why: 'its files are not counted yet' };

@@ -102,7 +102,7 @@ function draftFor(context: VolumeRepairContext, list: ListFiles, write: WriteSte
   const member = brickBySpec(cluster, finding.subject)?.member;
   const reported = member && list(member, volume.volume);
   if (member === undefined || !reported?.files.length)
-    return { refusal: `the agent of ${on.server} does not list the files; upgrade it` };
+    return { refusal: `the agent of ${on.server} does not list the files` };
   const paths = reported.files.map(({ path }) => path);
   const wanted = choices.paths?.map(relativePath) ?? paths;
   const unknown = [...wanted, ...(choices.discard ?? []).map(relativePath)].filter(

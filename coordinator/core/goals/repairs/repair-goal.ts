@@ -8,6 +8,7 @@ import { withRecords } from '../../cluster/plan-index.ts';
 import type { State } from '../../cluster/state.ts';
 import { listed } from '../../cluster/wording.ts';
 import { ongoing } from '../../execution/concurrent-plans.ts';
+import { whyStepsAwaitUpgrade } from '../../execution/release-hold.ts';
 import { ruleOf } from '../../execution/step-rules.ts';
 import { closedPoolGates, describeMaintenance } from '../../gates/pool-gates.ts';
 import { answerWithoutPlan, answerWithPlan } from '../../plans/answer-preview.ts';
@@ -136,6 +137,7 @@ function obstaclesOf(repair: Repair, draft: Draft, { state, cluster, finding }: 
     ...(intent.maintenance === undefined || draft.steps.every(hasOwnLane)
       ? []
       : [describeMaintenance(intent.maintenance)]),
+    ...[whyStepsAwaitUpgrade(cluster, draft.steps) ?? []].flat(),
     ...(draft.obstacles ?? []),
     ...draft.steps.slice(0, 1).flatMap((step) => ruleOf(step).whyNotYet(step, cluster) ?? []),
   ];

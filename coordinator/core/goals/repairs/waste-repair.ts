@@ -67,7 +67,7 @@ function draftFreeing({ cluster, volume, on }: VolumeRepairContext): Draft | NoD
   const unable = members.filter(({ server, seen }) => server === null || seen?.waste === undefined);
   if (unable.length > 0)
     return {
-      refusal: `no agent counts the space of ${listBricks(unable)}; start or upgrade it, and leave brick_walk on`,
+      refusal: `no agent counts the space of ${listBricks(unable)}; start it, and leave brick_walk on`,
     };
   const uncounted = members.filter(({ seen }) => seen?.waste?.count === undefined);
   const failed = uncounted.filter(({ seen }) => seen?.waste?.hasFailed);

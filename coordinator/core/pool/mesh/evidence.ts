@@ -8,7 +8,6 @@ import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
 import type { SeenReading, SeenView } from '../../cluster/seen-view.ts';
 import { freshReportMs } from '../../cluster/state.ts';
 import { type GlusterHosts, glusterHosts } from '../gluster-hosts.ts';
-import { addressesOfHost, resolvedNames } from '../resolved-names.ts';
 import { findMisled, type Misled } from './find-misled.ts';
 import type { Witness } from './witness.ts';
 
@@ -52,19 +51,11 @@ export function gatherFrom(
   const silentSince = silentAmong(servers, now);
   const current = views.filter(({ server }) => !silentSince.has(server));
   const hosts = glusterHosts(servers);
-  const resolved = resolvedNames({ servers });
-  // Older agents probe the name of a server even if GlusterFS uses another network. That only shows whether the server is alive.
-  const counts = ({ server, host, address }: SeenReading): boolean =>
-    host !== undefined ||
-    (silentSince.has(server) && address !== null) ||
-    (hosts.get(server) ?? [server]).some(
-      (used) => used === server || addressesOfHost(resolved, used).includes(address ?? ''),
-    );
   const testimonies: Witness[] = [];
   const unresolved: Witness[] = [];
   for (const { server: observer, readings } of current) {
     for (const reading of readings.values()) {
-      if (!known.has(reading.server) || !counts(reading)) continue;
+      if (!known.has(reading.server)) continue;
       if (reading.result !== 'no-name') testimonies.push({ observer, reading });
       else if (reading.reach === 'unreachable' && observer !== reading.server)
         unresolved.push({ observer, reading });

@@ -10,7 +10,6 @@ import { probedHost, type SeenView } from '../../cluster/seen-view.ts';
 import { listed, listNames } from '../../cluster/wording.ts';
 import { gatherEvidence, isCurrent } from './evidence.ts';
 import { closedPorts } from './find-closed-bricks.ts';
-import { unwatchedPeers } from './probed-network.ts';
 import { relevantEvidence } from './relevant-evidence.ts';
 
 export interface UnreachablePair {
@@ -107,7 +106,7 @@ export function whyReachUnknown(cluster: Cluster, servers: readonly ClusterServe
   const blind = servers.filter((server) => reachedBy(server).size === 0);
   const [first] = blind;
   if (first !== undefined) {
-    return `${listNames(blind)} ${blind.length === 1 ? 'has' : 'have'} not sent probe results yet; if this persists, update mortar-agent there, or run "mortar-agent doctor" on ${first.name}`;
+    return `${listNames(blind)} ${blind.length === 1 ? 'has' : 'have'} not sent probe results yet; if this persists, run "mortar-agent doctor" on ${first.name}`;
   }
   const isFull = cluster.servers.filter(({ role }) => role === 'server').length <= mostInFullMesh;
   for (const server of isFull ? servers : []) {
@@ -116,19 +115,7 @@ export function whyReachUnknown(cluster: Cluster, servers: readonly ClusterServe
     if (untried.length > 0)
       return `${name} has not yet probed ${listNames(untried)}; if this persists, run "mortar-agent doctor" on ${name}`;
   }
-  return whyUnwatched(cluster, servers);
-}
-
-function whyUnwatched(cluster: Cluster, servers: readonly ClusterServer[]): string | null {
-  const names = new Set(servers.map(({ name }) => name));
-  const older = servers.filter(({ name }) =>
-    unwatchedPeers(cluster)
-      .get(name)
-      ?.some((peer) => names.has(peer)),
-  );
-  return older.length === 0
-    ? null
-    : `the network of the bricks has not been probed from ${listNames(older)}; if this persists, update mortar-agent there`;
+  return null;
 }
 
 /** The servers for which a view has a conclusive probe result. */

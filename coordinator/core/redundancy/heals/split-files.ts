@@ -38,7 +38,6 @@ export function splitFiles(volume: ClusterVolume): SplitFile[] {
     const name = path === undefined ? first : { gfid: named?.gfid ?? key, path };
     const obstacle =
       (unproven.some((entry) => fileOf(entry) === key) ? 'not all of its parts are compared yet' : null) ??
-      whyAgentTooOld(parts) ??
       (hasShards ? whyShardsUnknown(volume, key, parts) : null);
     return [{ gfid: name.gfid, path: name.path, conflicts: parts, firstShards, obstacle }];
   });
@@ -47,14 +46,6 @@ export function splitFiles(volume: ClusterVolume): SplitFile[] {
 /** Its gfid, or its path if that is the conflict. */
 function fileOf(entry: FaultyEntry): string {
   return shardAt(entry.path)?.gfid ?? (isNameSplit(entry.fault) ? describeEntry(entry) : entry.gfid);
-}
-
-/** Such an agent reports no parts, and would discard without waiting for writers or looking at the chosen copy. */
-function whyAgentTooOld(conflicts: readonly Conflict[]): string | null {
-  const old = conflicts.flatMap(({ rivals }) => rivals).find(({ nameCount }) => nameCount === undefined);
-  return old === undefined
-    ? null
-    : `the agent of ${old.member.brick.host} is too old to repair it safely; upgrade it`;
 }
 
 /** Until the other shards are healed, no brick is sure to have all of them. */

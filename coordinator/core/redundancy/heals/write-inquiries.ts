@@ -67,7 +67,7 @@ function waitingSets(whole: ClusterVolume): WaitingSet[] {
 }
 
 function canAnswer(member: ClusterBrick): member is Member {
-  return member.server?.isFresh === true && member.server.state.report.inspectsHeals === true;
+  return member.server?.isFresh === true;
 }
 
 /** After an ordinary outage, the brick that was down has no marks. */

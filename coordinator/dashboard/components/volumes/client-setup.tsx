@@ -3,7 +3,6 @@
 /** More would push the mount command off the screen. */
 const mostLines = 8;
 
-/** Older coordinators send no `hostsLines`. */
 export function ClientSetup({ hostsLines = [] }: { hostsLines: readonly string[] | undefined }) {
   return (
     <>

@@ -34,11 +34,7 @@ export function Heals({ volume }: { volume: string }) {
         caption="Oldest entries"
         items={entries}
         atOnce={shownAtOnce}
-        nothing={
-          bricks.some(({ needsUpgrade }) => needsUpgrade)
-            ? 'To see paths, upgrade the agents.'
-            : 'No paths yet.'
-        }
+        nothing="No paths yet."
         keyOf={({ subvolume, gfid, path }) => `${subvolume} ${gfid} ${path}`}
         columns={[
           { title: 'Path', cell: ({ path }) => <Path of={path} /> },

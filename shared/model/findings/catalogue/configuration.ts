@@ -35,7 +35,7 @@ export const aboutConfiguration = {
   'configuration-behind': {
     severity: 'warning',
     cause:
-      'mortar-privileged is not running on that server, or its agent is too old for a part of the configuration.',
+      'mortar-privileged is not running on that server, or its agent has another release than the coordinator.',
     remedy:
       'On that server, check: systemctl status mortar-agent mortar-privileged. If both are running, update Mortar on that server. If the finding messages-dropped is shown, too, follow its remedy first.',
   },

@@ -5,7 +5,7 @@ import { byRepair, type FindingKind } from './finding-kind.ts';
 /** The servers report a change of the root at different times. */
 const graceMs = minuteMs;
 const notCopied =
-  'Bricks were added by hand, by an older agent, or in an interrupted step. GlusterFS leaves them without some attributes of the root directory.';
+  'Bricks were added by hand, by an earlier release, or in an interrupted step. GlusterFS leaves them without some attributes of the root directory.';
 
 export const aboutRoots = {
   'root-locked': {

@@ -88,10 +88,21 @@ export const aboutServers = {
       'Allow TCP from that server to the join port of the coordinator, 7481 unless changed. If the credential expires, the server stays offline until it can renew it. To check the connection: mortar-agent doctor on that server.',
   },
   'versions-differ': {
-    severity: 'info',
-    cause: 'An update is in progress or has not reached every host.',
+    severity: 'warning',
+    cause: 'An upgrade of Mortar has not reached every host.',
     remedy:
-      'Update Mortar where it is older: the coordinator first, then the servers. An agent may be at most one release older than the coordinator.',
+      'Upgrade the agent on each of these hosts. Until then they get no orders and no configuration, and plans wait in the pools of those that are storage servers.',
+    on: 'each of these hosts',
+    command: 'apt update && apt install mortar-agent',
+    cases: {
+      newer: {
+        cause: 'Agents were upgraded before the coordinator.',
+        remedy:
+          'Upgrade the coordinator. Until then these hosts get no orders, and plans wait in their pools.',
+        on: 'the coordinator host',
+        command: 'apt update && apt install mortar-coordinator mortar-cli',
+      },
+    },
   },
   'messages-dropped': {
     severity: 'warning',

@@ -10,6 +10,9 @@ import type { Order } from '../../../../shared/model/plan/order.ts';
 
 export const self = 'gluster1' as ServerName;
 
+/** Tests that are not about tickets accept it, even after a restart. */
+export const lastingTicket = 'the ticket of each test';
+
 /** An order to make a brick directory on `self`, with `fields` in place of its own. */
 export function makeOrder(fields: Partial<Order> = {}): Order {
   return {
@@ -20,6 +23,7 @@ export function makeOrder(fields: Partial<Order> = {}): Order {
     server: self,
     issuedAt: 1_700_000_000_000,
     deadline: 4_000_000_000_000,
+    ticket: lastingTicket,
     step: {
       kind: 'make-brick-directory',
       server: self,

@@ -7,7 +7,6 @@ import { createGlusterCli } from '../../../../agent/privileged/gluster-cli.ts';
 import { type EpochStore, openEpochStore } from '../../../../agent/privileged/orders/epoch-store.ts';
 import { type Journal, openJournal } from '../../../../agent/privileged/orders/journal.ts';
 import { createObeyer } from '../../../../agent/privileged/orders/obey-order.ts';
-import { createTickets } from '../../../../agent/privileged/orders/tickets.ts';
 import { createMountTable } from '../../../../shared/lib/mount-table.ts';
 import type { SignedOrder } from '../../../../shared/protocol/messages.ts';
 import { systemClock } from '../../../../shared/runtime/clock.ts';
@@ -19,7 +18,7 @@ import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import { noScrubs } from '../scrub/no-scrubs.ts';
 import { noWaste } from '../waste/no-waste.ts';
-import { self } from './make-order.ts';
+import { lastingTicket, self } from './make-order.ts';
 
 const [directory = '', command = '', keyPath = '', place = ''] = process.argv.slice(2);
 const epochs = await openEpochStore(systemFilesystem, directory);
@@ -30,7 +29,7 @@ const obeyer = createObeyer({
   readPublicKey: async () => readFileSync(keyPath, 'utf8'),
   epochs: killable('epoch', 'raise', epochs),
   journal: killable('end', 'end', killable('begin', 'begin', journal)),
-  tickets: createTickets(systemClock, systemFilesystem.randomName),
+  tickets: { current: () => lastingTicket, isYoung: (text) => text === lastingTicket },
   clock: systemClock,
   log: { debug() {}, info() {}, warn() {}, error() {} },
   step: {

@@ -38,7 +38,7 @@ test('an order with another signature is not an outcome but an error, and leaves
   await close();
 });
 
-test('the same order again is answered with its outcome, over a restart and after its deadline too', async () => {
+test('the same order again is answered with its outcome, over a restart and after the end of its ticket too', async () => {
   const first = await world.open();
   const outcome = await first.obeyer.obey(sign());
   expect(await first.obeyer.obey(sign())).toEqual(outcome);
@@ -96,7 +96,7 @@ test('a refused order is not in the journal: it may come again in time', async (
   const late = await world.open(() => order.deadline + 1);
   expect(await late.obeyer.obey(sign())).toMatchObject({ kind: 'refused' });
   expect(late.records).toMatchObject([
-    { level: 'warn', message: expect.stringMatching(/the deadline passed/) },
+    { level: 'warn', message: expect.stringMatching(/its ticket has expired/) },
   ]);
   await late.close();
   const { obeyer, close } = await world.open();

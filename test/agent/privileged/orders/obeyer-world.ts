@@ -28,7 +28,7 @@ import {
 } from '../gluster-stand-in.ts';
 import { noScrubs } from '../scrub/no-scrubs.ts';
 import { noWaste } from '../waste/no-waste.ts';
-import { addBrickStep, makeOrder, self } from './make-order.ts';
+import { addBrickStep, lastingTicket, makeOrder, self } from './make-order.ts';
 
 const keys = generateSigningKeys();
 const info = glusterFixture('volume-info-after-busy.xml');
@@ -80,7 +80,10 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
         readPublicKey: async () => keys.publicPem,
         epochs: await openEpochStore(systemFilesystem, directory),
         journal,
-        tickets,
+        tickets: {
+          ...tickets,
+          isYoung: (text) => (text === lastingTicket ? now() <= order.deadline : tickets.isYoung(text)),
+        },
         clock,
         log,
         step: {

@@ -59,7 +59,7 @@ const state = buildState(
           seenAt: morning,
           value: [seenDisk('sdd', { smart: { health: 'passed', detail: null } })],
         },
-      }))(withCopy({ ...report, refreshesUsage: true })),
+      }))(withCopy(report)),
     rest: {
       views: meshViews(names, () => ({})),
       histories: new Map([

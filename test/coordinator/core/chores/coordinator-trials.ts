@@ -45,13 +45,8 @@ export interface Trial {
 type Change = (report: Report) => Report;
 
 function scene(of: ClusterSpec, ...changes: Change[]): Scene {
-  const change: Change = (report) =>
-    changes.reduce((changed, each) => each(changed), {
-      ...report,
-      doesChores: true,
-      ticket: 'a'.repeat(16),
-    } as Report);
-  return (spec) => buildState(of, { ...spec, change });
+  const change: Change = (report) => changes.reduce((changed, each) => each(changed), report);
+  return (spec) => buildState(of, { ...spec, change, rest: { chores: new Map(), ...spec?.rest } });
 }
 
 function thin(pool: PoolSpec, ...changes: Change[]): Scene {
@@ -129,7 +124,7 @@ function compared(...differences: ReturnType<typeof difference>[]): Scene {
 function awaitingHeal(...changes: Change[]): Scene {
   const marks = bricks('gluster1', { pendingHeals: 2, lingeringHeals: 2 });
   const dispersed = withVolume(healthy, { kind: 'disperse', members: 3, redundancy: 1 });
-  return scene(dispersed, (report) => ({ ...report, resumesHeals: true }), marks, ...changes);
+  return scene(dispersed, marks, ...changes);
 }
 
 export const coordinatorTrials = {
@@ -156,7 +151,7 @@ export const coordinatorTrials = {
     harmful: {
       'a brick that is down': awaitingHeal(bricks('gluster2', { isUp: false })),
       'files that are only being written': awaitingHeal(bricks('gluster1', { lingeringHeals: 0 })),
-      'an older agent': awaitingHeal((report) => ({ ...report, resumesHeals: false })),
+      'an agent of another release': awaitingHeal((report) => ({ ...report, agentVersion: '0.3.0' })),
     },
   },
   'reclaim-space': {

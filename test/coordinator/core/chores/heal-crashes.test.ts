@@ -43,7 +43,7 @@ function stateWith(type: keyof typeof types, changes: Change[], mode: 'plan' | '
 function choresOf(state: State) {
   return [...(reconcile(state, morning).chores?.values() ?? [])]
     .map(({ order }) => order.step)
-    .filter(({ kind }) => kind !== 'scrub-brick');
+    .filter(({ kind }) => kind !== 'scrub-brick' && kind !== 'reclaim-space' && kind !== 'mark-directories');
 }
 
 const findingOf = (state: State) =>
@@ -95,13 +95,6 @@ describe('a crash', () => {
       [first, on('gluster3', { hasCorruptFiles: true })],
       [],
       /corrupt.*mortar repair/,
-    ],
-    [
-      'is proposed beside an older agent',
-      'replica',
-      [first, (report) => ({ ...report, watchesCrashes: report.server !== 'gluster3' })],
-      [],
-      /whether gluster3.*mortar repair/,
     ],
     [
       'needs no order while it is marked',

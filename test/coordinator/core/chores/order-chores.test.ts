@@ -17,7 +17,7 @@ import {
 } from '../../../support/clusters/cluster-builder.ts';
 import { cluster, uneven } from '../../../support/plans/decided-growth.ts';
 
-const change = (report: Report): Report => ({ ...report, doesChores: true, ticket: 'a'.repeat(16) });
+const change = (report: Report): Report => ({ ...report, ticket: 'a'.repeat(16) });
 const frozen = { ...defaultClusterIntent, isFrozen: true };
 const auto = { policies: { vol1: autoPolicy } };
 
@@ -66,7 +66,7 @@ describe('preallocated space', () => {
     ['above the threshold', 25, {}],
     ['with mode=off', 3, { policies: { vol1: { mode: 'off' } } }],
     ['while frozen', 3, { rest: { intent: frozen } }],
-    ['with a released agent', 3, { change: (report) => ({ ...report, ticket: 'a'.repeat(16) }) }],
+    ['with an agent of another release', 3, { change: (report) => ({ ...report, agentVersion: '0.3.0' }) }],
     ['on offline servers', 3, { silentMs: { gluster1: hourMs, gluster2: hourMs } }],
   ])('stays %s', (_, freePercent, spec) => {
     expect(activate(cluster(freePercent), spec).sent).toEqual([]);

@@ -17,7 +17,7 @@ function waiting(shape = {}, third = data, change = (report: Report) => report) 
   const { servers, volumes } = replica({ ...alikeServers(2, data), gluster3: third });
   return buildState(
     { servers, volumes: { vol1: { ...volumes.vol1, ...shape } } },
-    { change: (report) => ({ ...change(marked!(report)), resumesHeals: true }) },
+    { change: (report) => change(marked!(report)) },
   );
 }
 
@@ -42,7 +42,7 @@ test.each([
   });
   const state = buildState(
     { servers, volumes: { vol1: { ...volumes.vol1, ...dispersed } } },
-    { change: (report) => ({ ...marked!(report), resumesHeals: true }) },
+    { change: (report) => marked!(report) },
   );
   expect(due(state)).toHaveLength(count);
 });

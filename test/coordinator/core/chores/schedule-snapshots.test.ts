@@ -107,7 +107,7 @@ test.each<[string, SnapshotSpec]>([
     { volume: { rebalance: { taskId: 'a', status: 'started', failures: 0, skipped: 0 } } },
   ],
   ['no recent data from the glusterd of gluster2', { silentMs: { gluster2: 10 * minuteMs } }],
-  ['update their agents', { change: (report) => report }],
+  ['check its servers', { change: (report) => report }],
   ['mode=off', { policies: { vol1: { mode: 'off' } } }],
   ['frozen', { rest: { intent: { ...defaultClusterIntent, isFrozen: true } } }],
 ])('none is taken, and the finding says: %s', (words, spec) => {

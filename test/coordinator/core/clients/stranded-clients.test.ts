@@ -107,7 +107,7 @@ test('an automatic expansion waits for a stranded client', () => {
   expect(decide(withClients([one], [one])).decisions).toMatchObject([{ kind: 'growing' }]);
   expect(decide(stranded)).toMatchObject({
     decisions: [{ kind: 'blocked', plan: null, sentence: expect.stringContaining(one) }],
-    ordersToSend: [],
+    orders: [],
   });
 });
 

@@ -65,6 +65,7 @@ test('where only blank disks are free, each is formatted before any directory is
     'add-brick gluster1',
     'set-option gluster1',
     'fix-layout gluster1',
+    'prove-expansion gluster1',
   ]);
   expect(plan?.steps[0]).toEqual({
     kind: 'format-disk',

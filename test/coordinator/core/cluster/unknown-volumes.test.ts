@@ -14,9 +14,7 @@ import type { PlanRequest } from '../../../../coordinator/core/plans/plan-reques
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
-import { withSectionCodes } from '../../../../shared/model/failure-codes.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
-import type { Report } from '../../../../shared/model/report/report.ts';
 import type { DeletedShare } from '../../../../shared/model/share/share-intents.ts';
 import {
   alikeServers,
@@ -40,12 +38,8 @@ const apart: ClusterSpec = {
 const share = { name: 'docs', volume: 'vol1', deletedAt: morning, deletesFiles: true } as DeletedShare;
 const withoutGlusterd = onServer('gluster1', () => ({ gluster: failed }));
 const withoutRoot = onServer('gluster1', () => ({ gluster: failed, bricks: failed }));
-const withoutStore = (message: string) => (report: Report) =>
-  withSectionCodes(
-    onServer('gluster1', () => ({ gluster: failed, bricks: { ...failed, code: 'bad-output', message } }))(
-      report,
-    ),
-  );
+const withoutStore = (message: string, code = 'bad-output') =>
+  onServer('gluster1', () => ({ gluster: failed, bricks: { ...failed, code, message } }));
 
 function look(pool: ClusterSpec, spec: StateSpec) {
   const state = buildState(pool, {
@@ -144,9 +138,7 @@ test.each([
 });
 
 const together = { ...apart, pools: [['gluster1', 'gluster2']] };
-const neverRun = withoutStore(
-  'glusterd.info holds no UUID: glusterd has never run, or has had no use for one',
-);
+const neverRun = withoutStore('glusterd has never run', 'never-started');
 
 test.each([
   ['a peer reports them instead of its glusterd', together, withoutGlusterd],

@@ -17,8 +17,14 @@ const found = (machines: Record<string, string>, silentMs = 0) => {
       silentMs: { gluster1: silentMs },
       change: (report) => {
         const value = own[report.server];
-        if (value === undefined) return report;
-        const addresses = { kind: 'seen' as const, seenAt: morning, value };
+        const failed = {
+          kind: 'failed',
+          failedAt: morning,
+          code: 'internal',
+          message: '',
+          lastSeenAt: null,
+        } as const;
+        const addresses = value === undefined ? failed : { kind: 'seen' as const, seenAt: morning, value };
         return { ...report, sections: { ...report.sections, addresses } };
       },
     },
@@ -43,7 +49,7 @@ test.each<[string, Record<string, string>, string[]]>([
     { gluster1: '10.0.0.11' },
     ['/servers/0/address: gluster1 does not have the address 10.0.0.11; it has 10.0.0.1 and 192.168.1.1'],
   ],
-  ['one of a server whose agent does not tell its own', { gluster3: '10.0.0.9' }, []],
+  ['one of a server whose agent cannot read its own', { gluster3: '10.0.0.9' }, []],
   ['one of a machine without an agent', { gluster9: '10.0.0.9' }, []],
   ['that of a router before a client', { 'client:gluster1': '10.0.0.254' }, []],
   [

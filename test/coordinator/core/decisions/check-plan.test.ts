@@ -142,7 +142,7 @@ test.each<[string, () => Violation[], Violation['law'], RegExp]>([
   ],
   [
     'a directory after add-brick',
-    () => check(withSteps((steps) => [...steps.slice(1), ...steps.slice(0, 1)])),
+    () => check(withSteps((steps) => steps.slice(1).toSpliced(-1, 0, steps[0]!))),
     'form',
     /the plan ends with fix-layout and make-brick-directory/,
   ],

@@ -240,6 +240,6 @@ test('a volume whose plan is carried out says how far it is', () => {
     kind: 'growing',
     plan: plan.id,
     sentence:
-      'vol1 is being expanded by grow-vol1-20261121t100000z, step 1 of 5: create the brick directory /bricks/b2/vol1-2 on gluster1',
+      'vol1 is being expanded by grow-vol1-20261121t100000z, step 1 of 6: create the brick directory /bricks/b2/vol1-2 on gluster1',
   });
 });

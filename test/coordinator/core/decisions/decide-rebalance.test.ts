@@ -88,7 +88,7 @@ test('the plan names the alternatives that were considered', () => {
   expect(growth?.reasons).toContainEqual(
     'a rebalance alone is not planned: the volume as a whole has 17.5% free, below 20%',
   );
-  expect(growth?.steps.at(-1)?.kind).toBe('rebalance');
+  expect(growth?.steps.at(-3)?.kind).toBe('rebalance');
 });
 
 describe('over time', () => {
@@ -163,7 +163,7 @@ describe('over time', () => {
     pool.cluster.servers = uneven(6, 30).servers;
     const [, growth] = plansAfter(pool, 1);
     expect(growth?.plan).toMatchObject({ goal: { kind: 'grow' } });
-    expect(growth?.plan.steps.at(-1)?.kind).toBe('rebalance');
+    expect(growth?.plan.steps.at(-3)?.kind).toBe('rebalance');
   });
 
   test.each([
@@ -196,10 +196,10 @@ test('a rebalance that moved nothing is repeated once with a lower cluster.min-f
     const moved = past.steps.map((step) => ({ ...step, attempts: 1, movedBytes: 0 }));
     const endedAt = morning - 30 * dayMs;
     const record: PlanRecord = { ...past, status: 'done', startedAt: endedAt, endedAt, steps: moved };
-    return decide(full, plan, { rest: { plans: new Map([[record.plan.id, record]]) } }).plan?.steps[0];
+    return decide(full, plan, { rest: { plans: new Map([[record.plan.id, record]]) } }).plan?.steps[1];
   };
   const steps = present(lowering, 'a plan').steps;
-  expect(after(steps.slice(1, -1))).toMatchObject({ option: 'cluster.min-free-disk', value: '1%' });
+  expect(after(steps.slice(2, -2))).toMatchObject({ option: 'cluster.min-free-disk', value: '1%' });
   expect(after(steps)).toBeUndefined();
 });
 
@@ -271,7 +271,7 @@ test('a full subvolume gets new bricks if the last rebalance could not relieve i
   };
   const { plan: growth } = decide(uneven(0, 80), auto, { rest });
   expect(growth?.goal.kind).toBe('grow');
-  expect(growth?.steps.at(-1)?.kind).toBe('rebalance');
+  expect(growth?.steps.at(-3)?.kind).toBe('rebalance');
 });
 
 describe('a subvolume without free inodes', () => {
@@ -290,6 +290,6 @@ describe('a subvolume without free inodes', () => {
 
   test('is relieved at the end of an expansion otherwise', () => {
     const { plan: growth } = decide(withInodes(1, 8), auto);
-    expect([growth?.goal.kind, growth?.steps.at(-1)?.kind]).toEqual(['grow', 'rebalance']);
+    expect([growth?.goal.kind, growth?.steps.at(-3)?.kind]).toEqual(['grow', 'rebalance']);
   });
 });

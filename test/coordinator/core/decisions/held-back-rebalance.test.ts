@@ -92,7 +92,9 @@ describe('after an operator has cancelled the move of files', () => {
     const pool = createPool(cluster);
     run(pool, auto);
     const { plan, steps } = recordOf(pool);
-    expect([plan.goal.kind, steps.at(-1)?.status]).toEqual([goal, 'ordered']);
+    expect([plan.goal.kind, steps[plan.steps.findIndex(({ kind }) => kind === 'rebalance')]?.status]).toEqual(
+      [goal, 'ordered'],
+    );
     const state = buildState(pool.cluster, { now: pool.now, rest: pool.memory });
     const change = cancelPlan(state, plan.id, 'ann', pool.now);
     if (!change.ok) throw new Error(change.sentence);

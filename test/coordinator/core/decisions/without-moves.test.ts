@@ -52,7 +52,10 @@ function conclude(state: State, records: readonly PlanRecord[] = []) {
   const result = reconcile(withPlans(state, records), morning);
   return {
     ...result,
-    planned: result.plans.map(({ plan, status }) => `${plan.steps.at(-1)?.kind} ${status}`),
+    planned: result.plans.map(
+      ({ plan, status }) =>
+        `${plan.steps.findLast(({ kind }) => kind !== 'verify-files' && kind !== 'prove-expansion')?.kind} ${status}`,
+    ),
     space: result.findings.filter(({ code }) => /^(volume-(full|low)|subvolume-filled|no-room)/.test(code)),
   };
 }

@@ -125,7 +125,7 @@ describe('a busy Gluster', () => {
 
 describe('an order whose end was not seen', () => {
   /** Until its deadline, for the longest that a step runs, and for the way of an outcome. */
-  const lostMs = 150_000 + 720_000 + 10_000;
+  const lostMs = 120_000 + 720_000 + 10_000;
 
   test('is given again when every server has reported since, and none shows its effect', () => {
     const at = poolAt(addBrick);

@@ -1,13 +1,8 @@
 // Long work begins within the maintenance window of its volume, also after a manual approval; running work continues. A deleted volume ends it.
 import { describe, expect, test } from 'vitest';
-import { nextTransition } from '../../../../coordinator/core/execution/advance-step.ts';
-import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { Step } from '../../../../shared/model/plan/step.ts';
 import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import type { MaintenanceWindow } from '../../../../shared/model/policy/window.ts';
-import type { Dropped } from '../../../../shared/model/report/dropped.ts';
 import { autoPolicy, morning, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
-import { photos, stateWith } from '../../../support/clusters/shared-volume.ts';
 import { addBrick, advance, fixLayout, poolAt } from '../../../support/plans/plan-in-flight.ts';
 import { cancel, ordered, removalApproved, run } from '../../../support/plans/removal-in-flight.ts';
 import { apply } from '../../../support/plans/simulated-pool.ts';
@@ -86,7 +81,12 @@ describe('a removal of bricks', () => {
     run(pool, 2);
     cancel(pool);
     expect(run(pool, 6, 1000, spec).status).toBe('cancelled');
-    expect(ordered(pool)).toEqual(['remove-brick-start', 'remove-brick-stop']);
+    expect(ordered(pool)).toEqual([
+      'record-files',
+      'remove-brick-start',
+      'remove-brick-stop',
+      'verify-files',
+    ]);
   });
 });
 
@@ -95,58 +95,5 @@ test('a plan ends at once when its volume was deleted, and there is nothing to s
   run(pool, 2);
   delete pool.cluster.volumes.vol1;
   expect(run(pool, 4)).toMatchObject({ status: 'failed', message: 'vol1 was deleted' });
-  expect(ordered(pool)).toEqual(['remove-brick-start']);
-});
-
-const probeOf = (name: string) => ({ kind: 'probe-peer', name, member: 'gluster9', peer: null });
-const creationOn = (host: string) => ({
-  kind: 'create-volume',
-  volume: 'new',
-  bricks: [{ host, path: '/bricks/b2/new', server: 'gluster1' }],
-});
-
-test.each([
-  [{ kind: 'set-share', volume: 'films', share: photos.name, sizeBytes: photos.size, files: 'none' }, true],
-  [probeOf('fd00::9'), true],
-  [probeOf('10.0.0.9'), false],
-  [creationOn('fd00::1'), true],
-  [creationOn('10.0.0.1'), false],
-])('after a dropped order, %j fails at once because the agent is too old: %s', (fields, isTooOld) => {
-  const sent = stateWith([photos]);
-  const dropped: Dropped[] = [
-    {
-      sender: 'mortar.v1.order.gluster1',
-      reason: 'not-understood',
-      count: 3,
-      problem: 'the signed text is not an order',
-    },
-  ];
-  const next = (told: Dropped[]) => {
-    const servers = new Map(
-      [...sent.servers].map(([name, server]) => [
-        name,
-        { ...server, report: { ...server.report, dropped: told } },
-      ]),
-    );
-    const state = { ...sent, servers };
-    const cluster = viewCluster(state, morning);
-    const volumeId = cluster.volumes[0]!.volume.id;
-    return nextTransition({
-      ...{ state, cluster, now: morning },
-      step: { server: 'gluster1', volumeId, ...fields } as Step,
-      progress: {
-        ...{
-          status: 'ordered',
-          attempts: 1,
-          orderId: '1.x.0.1',
-          orderedAt: morning,
-          deadline: morning + 1000,
-        },
-        ...{ retryAt: null, endedAt: null, message: null },
-      },
-    });
-  };
-  const sentence = expect.stringContaining('the agent of gluster1 is too old');
-  expect(next(dropped)).toMatchObject(isTooOld ? { kind: 'fail', sentence } : { kind: 'wait' });
-  expect(next([]).kind).toBe('wait');
+  expect(ordered(pool)).toEqual(['record-files', 'remove-brick-start']);
 });

@@ -167,7 +167,7 @@ test('an order whose end was not seen is not given again on a new report of what
     gluster: { ...gluster, seenAt: 'seenAt' in gluster ? gluster.seenAt - 2000 : 0 } as typeof gluster,
   }));
   const at = poolAt(addBrick);
-  const { orders, record } = advance(at, null, 150_000 + 720_000 + 10_001, { change });
+  const { orders, record } = advance(at, null, 120_000 + 720_000 + 10_001, { change });
   expect(orders).toEqual([]);
   expect(record.steps[addBrick]?.message).toMatch(new RegExp(`${news}$`));
 });
@@ -203,7 +203,7 @@ describe('an order whose end the agent does not know', () => {
     run(pool, 2);
     finishRebalances(pool);
     const looked: PlanRecord = run(pool, 2);
-    expect(looked.steps[1]?.message).toBe("Gluster's words for unknown");
+    expect(looked.steps[3]?.message).toBe("Gluster's words for unknown");
     const failed = run(pool, 30, 200_000);
     expect(failed).toMatchObject({
       status: 'failed',

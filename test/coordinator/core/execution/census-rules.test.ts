@@ -7,12 +7,14 @@ import { currentRisks } from '../../../../coordinator/core/plans/find-risks.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { dayMs } from '../../../../shared/lib/time.ts';
 import type { PlanStatus } from '../../../../shared/model/plan/plan.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import { changelogOption } from '../../../../shared/model/volume/changelog.ts';
 import { verifiedRemoval } from '../../../support/plans/census-in-flight.ts';
 import { recordOf } from '../../../support/plans/plan-in-flight.ts';
 import { cancel, ordered, removalApproved } from '../../../support/plans/removal-in-flight.ts';
 import { type SimulatedPool, stateOf } from '../../../support/plans/simulated-pool.ts';
 import { cleanComparison } from '../../../support/reports/comparisons.ts';
+import { gluster } from '../../../support/reports/section-changes.ts';
 
 const one = { count: 1, examples: ['a'] };
 const loss = { compare: { comparison: { ...cleanComparison, lost: one } } };
@@ -102,13 +104,19 @@ test.each([
   expect(tasks.filter(({ task }) => task === 'close')).toHaveLength(4);
 });
 
-test('a plan for older agents says that nothing is verified, also after their upgrade', () => {
-  const { plan } = recordOf(removalApproved());
+test('a plan without a census says that nothing is verified, also after the option is reset', () => {
+  const options = { 'cluster.lookup-optimize': 'off', 'changelog.encoding': 'binary' };
+  const binary = gluster(({ volumes }) => ({ volumes: volumes.map((volume) => ({ ...volume, options })) }));
+  const change = (report: Report) => ({
+    ...report,
+    sections: { ...report.sections, ...binary(report.sections) },
+  });
+  const { plan } = recordOf(removalApproved({ change }));
   const risk = (advice: string) => ({
     code: 'move-unverified',
     sentence: `nothing is verified, so lost files of vol1 go unnoticed: ${advice}request a new plan`,
   });
-  expect(plan.risks).toContainEqual(risk('upgrade mortar-agent on gluster1 and gluster2, then '));
+  expect(plan.risks).toContainEqual(risk('reset changelog.encoding, then '));
   const { pool, spec } = verifiedRemoval();
   const state = stateOf(pool, spec);
   expect(currentRisks(plan, viewCluster(state, pool.now), state)).toContainEqual(risk(''));

@@ -126,7 +126,7 @@ describe('a task that has taken the place of ours', () => {
       rebalance: { taskId: 'theirs', status: 'started' },
     });
     expect(run(pool, 5)).toMatchObject({ status: 'failed', message: expect.stringMatching(/a new task$/) });
-    expect(ordered(pool)).toEqual(['remove-brick-start']);
+    expect(ordered(pool)).toEqual(['record-files', 'remove-brick-start', 'verify-files']);
   });
 
   test('continues if the plan is cancelled', () => {
@@ -140,7 +140,7 @@ describe('a task that has taken the place of ours', () => {
 test('bricks that were removed by force must not be wiped', () => {
   const pool = removalApproved();
   run(pool, 2);
-  pool.interfere = () => 'refused';
+  pool.interfere = ({ step }) => (step.kind === 'verify-files' ? undefined : 'refused');
   pool.cluster.volumes.vol1!.bricks.length = 2;
   expect(run(pool, 400).status).toBe('failed');
   expect(remedyOf(pool, 'plan-failed')).toContain('do not wipe the removed bricks');
@@ -152,6 +152,10 @@ describe('a removal', () => {
     run(pool, 2);
     finishRebalances(pool);
     pool.cluster.volumes.vol1!.bricks.push('gluster1:b1/by-hand', 'gluster2:b1/by-hand');
+    const paused = run(pool, 10);
+    expect(paused.message).toMatch(/^paused because the move cannot be verified/);
+    const plans = new Map([[paused.plan.id, { ...paused, status: 'running' as const }]]);
+    pool.memory = { ...pool.memory, plans };
     expect(run(pool, 10)).toMatchObject({
       status: 'failed',
       message: expect.stringContaining('has 6 bricks'),

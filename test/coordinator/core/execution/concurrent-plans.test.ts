@@ -151,7 +151,7 @@ test('a second volume is rebalanced at the same time only in an emergency', () =
 
 test('a step that is refused again and again lets another volume grow, and continues afterwards', () => {
   const pool = createPool(twoVolumes(80));
-  pool.interfere = ({ step }) => ('volume' in step && step.volume === 'vol1' ? 'busy' : undefined);
+  pool.interfere = ({ step }) => (step.kind === 'set-option' && step.volume === 'vol1' ? 'busy' : undefined);
   pass(pool, 5);
   fill(pool, 'b3');
   pass(pool, 20);

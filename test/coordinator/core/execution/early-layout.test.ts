@@ -12,29 +12,24 @@ import { bricks, gluster } from '../../../support/reports/section-changes.ts';
 
 type Change = Parameters<typeof gluster>[0];
 
-const reporting = (change: Change, fixesLayouts = true): StateSpec => ({
+const reporting = (change: Change): StateSpec => ({
   policies,
   change: (report: Report) => ({
     ...report,
-    fixesLayouts,
     sections: { ...report.sections, ...gluster(change)(report.sections) },
   }),
 });
-const withVolume = (change: object, { version = '10.3', fixesLayouts = true } = {}): StateSpec =>
-  reporting(
-    ({ volumes }) => ({
-      version,
-      volumes: volumes.map((volume) => ({ ...volume, kind: 'distribute', replicaCount: 1, ...change })),
-    }),
-    fixesLayouts,
-  );
+const withVolume = (change: object, { version = '10.3' } = {}): StateSpec =>
+  reporting(({ volumes }) => ({
+    version,
+    volumes: volumes.map((volume) => ({ ...volume, kind: 'distribute', replicaCount: 1, ...change })),
+  }));
 const off = { 'cluster.lookup-optimize': 'off' };
 const window = { days: ['sun'], from: '02:00', to: '03:00' };
 
 test.each([
   ['a distributed volume on GlusterFS 10', withVolume({}), true],
   ['replica 2', withVolume({ kind: 'replicate', replicaCount: 2 }), undefined],
-  ['an older agent', withVolume({}, { fixesLayouts: false }), undefined],
   ['GlusterFS 9', withVolume({}, { version: '9.2' }), undefined],
   ['shards', withVolume({ options: { ...off, 'features.shard': 'on' } }), undefined],
   ['cluster.lookup-optimize that stays on', withVolume({ options: {} }), undefined],
@@ -70,7 +65,7 @@ function afterJob(job: Partial<DirectoryJob>) {
 
 test('the fix-layout is done without an order if the server reports the new layout', () => {
   const { record, isOrdered } = afterJob({ layoutBricks: 4 });
-  expect([record.status, isOrdered]).toEqual(['done', false]);
+  expect([record.steps[fixLayout]?.status, isOrdered]).toEqual(['done', false]);
   expect(record.steps[fixLayout]?.message).toBe('gluster1 has fixed the layout while it added the bricks');
 });
 

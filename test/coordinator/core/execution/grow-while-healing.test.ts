@@ -44,7 +44,7 @@ test.each<[string, Policy['rebalance']]>([
     change: healing('vol1', 'gluster3'),
   });
   expect(ended).toMatchObject({ status: 'done', plan: { goal: { kind: 'grow' } } });
-  expect(pool.orders.at(-1)?.step.kind).toBe('fix-layout');
+  expect(pool.orders.at(-2)?.step.kind).toBe('fix-layout');
   expect(ended.plan.reasons.join('\n')).toMatch(/only the layout is fixed: .* pending heals/);
   expect(pool.cluster.volumes.vol1?.bricks).toHaveLength(6);
 });
@@ -67,7 +67,7 @@ test.each(['layout', 'data'] as const)(
       policies: { vol1: { ...auto, rebalance } },
       change: halfMoved,
     });
-    expect([plan.steps.at(-1)?.kind, status]).toEqual(['fix-layout', 'done']);
+    expect([plan.steps.at(-2)?.kind, status]).toEqual(['fix-layout', 'done']);
     expect(plan.reasons.join('\n')).toMatch(/only the layout is fixed: .* 1 half-moved file, such as a/);
   },
 );
@@ -164,13 +164,13 @@ test('a proposal that moves files is replaced when heals are pending', () => {
     return present(open, 'a proposal').plan;
   };
   const { id, hash, steps } = propose(proposing);
-  expect(steps.at(-1)?.kind).toBe('rebalance');
+  expect(steps.at(-3)?.kind).toBe('rebalance');
   const whileHealing = { ...proposing, change: healing('vol1', 'gluster3') };
   expect(approvePlan(stateOf(pool, whileHealing), { id, hash, who: 'ann' }, pool.now)).toMatchObject({
     ok: false,
     sentence: expect.stringMatching(/files of vol1 cannot be moved now: .* pending heals/),
   });
-  expect(propose(whileHealing).steps.at(-1)?.kind).toBe('fix-layout');
+  expect(propose(whileHealing).steps.at(-2)?.kind).toBe('fix-layout');
 });
 
 test('files move to emptier subvolumes after their repair', () => {
@@ -255,7 +255,7 @@ test.each([
   (status, kinds) => {
     const pool = createPool(full);
     const first = runToEnd(pool, { policies });
-    expect(first.plan.steps.at(-1)?.kind).toBe('rebalance');
+    expect(first.plan.steps.at(-3)?.kind).toBe('rebalance');
     pool.memory = { ...pool.memory, plans: new Map([[first.plan.id, { ...first, status }]]) };
     const low = { freePercent: 8 };
     pool.cluster.servers = alikeServers(3, { b1: low, b2: low, b3: {} });
@@ -265,7 +265,12 @@ test.each([
         activate(pool, { policies, ...spec });
         finishRebalances(pool);
       }
-      return [...pool.memory.plans.values()].slice(1).map(({ plan }) => plan.steps.at(-1)?.kind);
+      return [...pool.memory.plans.values()]
+        .slice(1)
+        .map(
+          ({ plan }) =>
+            plan.steps.findLast(({ kind }) => kind === 'fix-layout' || kind === 'rebalance')?.kind,
+        );
     };
     expect(lastStepsAfterAnHour({ change: healing('vol1', 'gluster3') })).toEqual(['fix-layout']);
     expect(lastStepsAfterAnHour()).toEqual(kinds);

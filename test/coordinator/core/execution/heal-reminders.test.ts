@@ -1,8 +1,7 @@
 // When the heal of a replaced brick is requested again, and when it is restarted.
 import { describe, expect, test } from 'vitest';
-import type { ClusterSpec, StateSpec } from '../../../support/clusters/cluster-builder.ts';
-import { bricksOn, preview, third, withDeadDisk } from '../../../support/plans/replacement-cases.ts';
-import { riskSentences } from '../../../support/plans/risk-sentences.ts';
+import type { StateSpec } from '../../../support/clusters/cluster-builder.ts';
+import { bricksOn } from '../../../support/plans/replacement-cases.ts';
 import { dispersed, half, recordIn, run, started } from '../../../support/plans/running-replacement.ts';
 import type { SimulatedPool } from '../../../support/plans/simulated-pool.ts';
 
@@ -18,15 +17,6 @@ const roots = (own: object, others: object): StateSpec => ({
 const forgotten = roots({ isRootDirty: true, isRootMarked: false }, { isRootMarked: false });
 const healsIn = ({ orders }: SimulatedPool) =>
   orders.flatMap(({ step }) => (step.kind === 'heal' ? [step.beginsAnew === true] : []));
-
-/** Gives `server` an agent of the first release. */
-const olderOn = (server: string, spec: StateSpec = {}): StateSpec => ({
-  change: (report) => {
-    const changed = spec.change?.(report) ?? report;
-    const { avoidsFullHeal: _, ...older } = changed;
-    return report.server === server ? older : changed;
-  },
-});
 
 describe('a plan', () => {
   test('asks for the heal again, less and less often', () => {
@@ -102,32 +92,6 @@ describe('a plan', () => {
     expect(healsIn(pool)).toHaveLength(2);
     expect(run(pool, 200, bricksOn('gluster1', { isUp: false, pid: null })).status).toBe('running');
     expect(run(pool, 2).status).toBe('done');
-  });
-
-  describe('with an agent that starts a full heal', () => {
-    test.each<[string, ClusterSpec, StateSpec, number]>([
-      ['warns if it gets the brick of a replicated volume', withDeadDisk, olderOn('gluster3'), 1],
-      ['does not warn if another server gets the brick', withDeadDisk, olderOn('gluster1'), 0],
-      ['does not warn for a dispersed volume', dispersed, olderOn('gluster3'), 0],
-    ])('%s', (_, cluster, spec, count) => {
-      const { plan } = preview(cluster, third, spec);
-      expect(riskSentences(plan).filter((each) => each.startsWith('upgrade mortar-agent on'))).toHaveLength(
-        count,
-      );
-    });
-
-    test.each<[string, StateSpec, number]>([
-      ['does not repeat a heal in progress', half, 1],
-      ['repeats a forgotten heal five times at most', forgotten, 6],
-    ])('%s', (_, spec, heals) => {
-      const pool = started();
-      for (let turn = 0; turn < 10; turn += 1) {
-        run(pool, 4, olderOn('gluster3', spec));
-        pool.now += 20 * 60_000;
-      }
-      expect(healsIn(pool)).toHaveLength(heals);
-      expect(run(pool, 2, olderOn('gluster3')).status).toBe('done');
-    });
   });
 
   describe('whose heal Gluster has forgotten', () => {

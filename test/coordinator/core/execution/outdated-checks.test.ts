@@ -12,7 +12,7 @@ import {
 } from '../../../support/plans/simulated-pool.ts';
 
 const checks = ['check-emptied', 'check-emptied'];
-const checked = ['remove-brick-start', ...checks];
+const checked = ['record-files', 'remove-brick-start', 'verify-files', ...checks];
 const brickDown = bricksOn('gluster1', { isUp: false });
 
 /** The last check was ordered, and its result is not read yet. */
@@ -103,14 +103,11 @@ test('a file on a removed brick fails the plan, and nothing is stopped', () => {
   expect(finding?.remedy).toMatch(/^Do not shrink the volume again/);
 });
 
-test.each([
-  ['/b is no brick of vol1', { attempts: 1, message: expect.stringMatching(/^skipped: .* too old/) }],
-  ['the disk of /b is not mounted', { attempts: 2, message: null }],
-])('the search of a removed brick after the refusal "%s"', (refusal, progress) => {
+test('the search of a removed brick is repeated after a refusal', () => {
   const pool = checkedPool();
   run(pool, 2);
-  answer(pool, 'refused', refusal);
+  answer(pool, 'refused', '/b is no brick of vol1');
   const { status, steps } = run(pool, 8);
   expect(status).toBe('done');
-  expect(steps.at(-2)).toMatchObject(progress);
+  expect(steps.at(-2)).toMatchObject({ attempts: 2, message: null });
 });

@@ -34,7 +34,7 @@ test('all servers get their order at once, and add-brick follows in the next act
 test('add-brick waits for the slowest server, and the plan shows which one that is', () => {
   const pool = ordered('lost', 'done');
   expect(activate(pool, { policies }).orders).toEqual([]);
-  expect(statusesOf(pool)).toEqual(['ordered', 'done', 'waiting', 'waiting']);
+  expect(statusesOf(pool)).toEqual(['ordered', 'done', 'waiting', 'waiting', 'waiting']);
 });
 
 test('the error of a directory is shown while an earlier one is still awaited', () => {
@@ -63,7 +63,7 @@ test('a server with two new bricks gets one order at a time', () => {
 test('only the directory that was refused is ordered again', () => {
   const pool = ordered('done', 'refused');
   const { status, steps } = runToEnd(pool, { policies });
-  expect([status, ...steps.map(({ attempts }) => attempts)]).toEqual(['done', 1, 2, 1, 1]);
+  expect([status, ...steps.map(({ attempts }) => attempts)]).toEqual(['done', 1, 2, 1, 1, 1]);
 });
 
 test.each([
@@ -73,13 +73,13 @@ test.each([
 ] as const)('the plan fails before add-brick if the directories are %s and %s', (...results) => {
   const pool = ordered(...results);
   expect(runToEnd(pool, { policies }).status).toBe('failed');
-  expect(statusesOf(pool)).toEqual([...results, 'waiting', 'waiting']);
+  expect(statusesOf(pool)).toEqual([...results, 'waiting', 'waiting', 'waiting']);
 });
 
 test('a failed plan does not show a withdrawn directory as in progress', () => {
   const pool = ordered('failed', 'refused');
   runToEnd(pool, { policies });
-  expect(statusesOf(pool)).toEqual(['failed', 'waiting', 'waiting', 'waiting']);
+  expect(statusesOf(pool)).toEqual(['failed', 'waiting', 'waiting', 'waiting', 'waiting']);
 });
 
 test('directories that a restart has withdrawn are ordered together after one delay', () => {
@@ -105,7 +105,7 @@ test('a failed plan ends only after its other orders have ended', () => {
   expect(recordOf(pool).status).toBe('stopping');
   answer(pool, 'done');
   expect(runToEnd(pool, { policies }).status).toBe('failed');
-  expect(statusesOf(pool)).toEqual(['failed', 'done', 'waiting', 'waiting']);
+  expect(statusesOf(pool)).toEqual(['failed', 'done', 'waiting', 'waiting', 'waiting']);
 });
 
 test('a cancelled plan stops sending all its orders', () => {

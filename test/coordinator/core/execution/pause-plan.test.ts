@@ -47,7 +47,7 @@ describe('a paused plan', () => {
       const { decisions } = activate(pool, { policies });
       expect(decisions[0]).toMatchObject({
         kind: 'growing',
-        sentence: expect.stringContaining(', paused by ada, step 3 of 4'),
+        sentence: expect.stringContaining(', paused by ada, step 3 of 5'),
       });
     }
     expect(pool.orders).toHaveLength(length);

@@ -84,7 +84,6 @@ describe('the work on directories', () => {
 describe('deleted files that are still open', () => {
   const reporting = (deletedFiles: { count: number; bytes: number } | null) => (report: Report) => ({
     ...report,
-    doesChores: true,
     sections: { ...report.sections, ...bricks({ deletedFiles })(report.sections) },
   });
   const change = reporting({ count: 2, bytes: 3 * GiB });
@@ -125,7 +124,7 @@ describe('deleted files that are still open', () => {
     pass(pool, { policies, change }, 5, hourMs);
     expect(count(pool, 'add-brick')).toBe(0);
     expect(messageOf(pool)).toMatch(words);
-    pass(pool, { policies, change: (report) => ({ ...report, doesChores: true }) }, 1);
+    pass(pool, { policies }, 1);
     expect(pool.orders.at(-1)?.step).toMatchObject({ kind: 'add-brick', sparesOpenFiles: true });
   });
 

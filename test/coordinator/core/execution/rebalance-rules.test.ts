@@ -40,7 +40,7 @@ test('it is not over when Gluster has started it, but when every server with a b
   expect(running.wakeAt).toBe(null);
   at.pool.cluster.volumes.vol1!.rebalance = { taskId: 'task-9', status: 'completed', failures: 1 };
   const done = advance(at, 'done', 7_200_000);
-  expect(done.record.status).toBe('done');
+  expect(done.record.steps[fixLayout]?.status).toBe('done');
   expect(done.record.steps[fixLayout]?.message).toBe(
     'completed with 1 failure on gluster1 and 1 failure on gluster2',
   );
@@ -179,7 +179,7 @@ test('it is not waited for on a server without a brick, which shows its task as 
   at.pool.cluster.servers.gluster3 = {};
   at.pool.cluster.volumes.vol1!.rebalance = { taskId: 'task-9', status: 'completed' };
   const change = taskOn('gluster3', { status: 'not-started' });
-  expect(advance(at, 'done', 60_000, { change }).record.status).toBe('done');
+  expect(advance(at, 'done', 60_000, { change }).record.steps[fixLayout]?.status).toBe('done');
 });
 
 test('it is over only when it is completed on both servers', () => {
@@ -241,7 +241,7 @@ test('it is not over while a server with a brick cannot see its glusterd', () =>
   };
   const change = onServer('gluster2', () => ({ gluster: failed }));
   expect(advance(at, 'done', 60_000, { change }).record.status).toBe('running');
-  expect(advance(at, 'done', 60_000).record.status).toBe('done');
+  expect(advance(at, 'done', 60_000).record.steps[fixLayout]?.status).toBe('done');
 });
 
 test.each<[string, StateSpec]>([

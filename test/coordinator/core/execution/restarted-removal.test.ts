@@ -52,7 +52,7 @@ test.each([
 
 test('the restart waits for the other servers, and the plan shows the failure', () => {
   const { steps } = run(killed(), 60, 1000, onSecond({ status: 'started' }));
-  expect(steps[0]).toMatchObject({ attempts: 1, message: expect.stringContaining('has failed on gluster1') });
+  expect(steps[1]).toMatchObject({ attempts: 1, message: expect.stringContaining('has failed on gluster1') });
 });
 
 test.each([
@@ -71,7 +71,7 @@ test.each([
 
 test('the plan does not say that a server without a process moves files', () => {
   const { steps } = run(killed(), 3, 1000, onSecond({ status: 'started', isProcessGone: true }));
-  expect(steps[0]?.message).toMatch(/^waiting for the process of the task on gluster2/);
+  expect(steps[1]?.message).toMatch(/^waiting for the process of the task on gluster2/);
 });
 
 test('a removal does not wait for the search while its volume is almost full', () => {
@@ -98,7 +98,10 @@ test.each([{}, { taskId: 'theirs', status: 'completed' }])(
     const pool = killed();
     run(pool, 3);
     setTask(pool, task, { leaving: [] });
-    expect([run(pool, 60).status, ordered(pool)]).toEqual(['failed', ['remove-brick-start']]);
+    expect([run(pool, 60).status, ordered(pool)]).toEqual([
+      'failed',
+      ['record-files', 'remove-brick-start', 'verify-files'],
+    ]);
   },
 );
 
@@ -109,7 +112,7 @@ test('a restart is repeated if Gluster was busy after the stop', () => {
   expect([run(pool, 5).status, starts(pool)]).toEqual(['running', 3]);
 });
 
-test('an older agent does not restart it, and the plan says so', () => {
+test('the plan says so if the order has not restarted it', () => {
   const pool = restartOrdered();
   answer(pool, 'done');
   expect(run(pool, 40, 10_000)).toMatchObject({

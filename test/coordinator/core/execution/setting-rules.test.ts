@@ -32,8 +32,13 @@ const kindsOf = ({ steps }: Pick<Plan, 'steps'>) => steps.map(({ kind }) => kind
 describe('a growth with a full rebalance', () => {
   test('sets the throttle of the policy first, and it stays set', () => {
     const pool = createPool(fillingCluster);
-    expect(kindsOf(grown(pool, 'lazy')).slice(-3)).toEqual(['add-brick', 'set-throttle', 'rebalance']);
-    expect(pool.orders.map(({ step }) => step.kind).slice(-2)).toEqual(['set-throttle', 'rebalance']);
+    expect(kindsOf(grown(pool, 'lazy')).slice(-6, -2)).toEqual([
+      'add-brick',
+      'record-files',
+      'set-throttle',
+      'rebalance',
+    ]);
+    expect(pool.orders.map(({ step }) => step.kind).slice(-4, -2)).toEqual(['set-throttle', 'rebalance']);
     expect(pool.cluster.volumes.vol1?.options).toMatchObject({ 'cluster.rebal-throttle': 'lazy' });
   });
 
@@ -77,8 +82,8 @@ describe('a shrink', () => {
   }
 
   test('sets it before its removal begins', () => {
-    expect(kindsOf(shrunk('aggressive')).slice(0, 2)).toEqual(['set-throttle', 'remove-brick-start']);
-    expect(kindsOf(shrunk(null))[0]).toBe('remove-brick-start');
+    expect(kindsOf(shrunk('aggressive')).slice(1, 3)).toEqual(['set-throttle', 'remove-brick-start']);
+    expect(kindsOf(shrunk(null))[1]).toBe('remove-brick-start');
   });
 
   const judge = (plan: Plan, throttle: Throttle): string[] => {
@@ -89,7 +94,7 @@ describe('a shrink', () => {
     );
   };
   const lazy = shrunk('lazy');
-  const [throttle] = lazy.steps as [StepOf<'set-throttle'>];
+  const [, throttle] = lazy.steps as [unknown, StepOf<'set-throttle'>];
 
   test.each<[string, Plan, Throttle, RegExp | null]>([
     ['nothing in what was written', lazy, 'lazy', null],
@@ -103,13 +108,13 @@ describe('a shrink', () => {
     ['none where the policy says one', shrunk(null), 'lazy', /throttle lazy, but the plan uses none/],
     [
       'one that comes too late',
-      { ...lazy, steps: [...lazy.steps.slice(1), throttle] },
+      { ...lazy, steps: [...lazy.steps.toSpliced(1, 1), throttle] },
       'lazy',
       /a throttle is set, and no file is moved right after it/,
     ],
     [
       'one for another volume',
-      { ...lazy, steps: [{ ...throttle, volume: 'vol2' as VolumeName }, ...lazy.steps.slice(1)] },
+      { ...lazy, steps: lazy.steps.with(1, { ...throttle, volume: 'vol2' as VolumeName }) },
       'lazy',
       /not in the goal/,
     ],

@@ -66,13 +66,13 @@ test('an option that the plan has not set yet for another volume stays as it is'
   const pool = removalApproved();
   run(pool, 2);
   const record = recordOf(pool);
-  const [removal] = record.plan.steps as [StepOf<'remove-brick-start'>];
+  const [, removal] = record.plan.steps as [Step, StepOf<'remove-brick-start'>];
   const optionOf = (volumeId: string): Step => {
     const of = { server: removal.server, volume: removal.volume, volumeId: volumeId as VolumeId };
     return { kind: 'set-option', ...of, option: 'cluster.lookup-optimize', value: 'off' };
   };
   const steps = [optionOf(removal.volumeId), removal, optionOf('another')];
-  const begun = { ...record.steps[0]!, attempts: 1 };
+  const begun = { ...record.steps[1]!, attempts: 1 };
   const progress = [{ ...begun, status: 'done' as const }, begun, untouchedStep];
   const stops = stepsToStop({ ...record, plan: { ...record.plan, steps }, steps: progress });
   expect(stops.map(({ kind }) => kind)).toEqual(['remove-brick-stop']);
@@ -84,18 +84,24 @@ describe('what was just begun', () => {
     run(pool, 1);
     expect(cancel(pool)).toMatchObject({ stop: { beganAt: pool.now } });
     const old = { silentMs: { gluster2: 5000 } };
-    expect(run(pool, 3, 1000, old).steps.at(-1)).toMatchObject({
+    expect(run(pool, 3, 1000, old).steps.at(-2)).toMatchObject({
       status: 'waiting',
       message: 'waiting for new reports of gluster2, which show what was started',
     });
-    expect(ordered(pool)).toEqual(['remove-brick-start']);
+    expect(ordered(pool)).toEqual(['record-files', 'remove-brick-start']);
     expect(run(pool, 4).status).toBe('cancelled');
-    expect(ordered(pool)).toEqual(['remove-brick-start', 'remove-brick-stop']);
+    expect(ordered(pool)).toEqual([
+      'record-files',
+      'remove-brick-start',
+      'remove-brick-stop',
+      'verify-files',
+    ]);
   });
 
   test('is stopped only when its own order has ended, although the reports show it before', () => {
     const pool = removalApproved();
     pool.interfere = (order) => {
+      if (order.step.kind !== 'remove-brick-start') return undefined;
       apply(pool, order);
       return 'lost';
     };
@@ -103,25 +109,35 @@ describe('what was just begun', () => {
     pool.interfere = () => undefined;
     cancel(pool);
     expect(run(pool, 20).status).toBe('stopping');
-    expect(ordered(pool)).toEqual(['remove-brick-start']);
+    expect(ordered(pool)).toEqual(['record-files', 'remove-brick-start']);
     answer(pool, 'done');
     expect(run(pool, 5).status).toBe('cancelled');
-    expect(ordered(pool)).toEqual(['remove-brick-start', 'remove-brick-stop']);
+    expect(ordered(pool)).toEqual([
+      'record-files',
+      'remove-brick-start',
+      'remove-brick-stop',
+      'verify-files',
+    ]);
   });
 
   test('is not taken for ended while an order that was heard late may still be at it', () => {
     const pool = removalApproved();
-    pool.interfere = () => 'lost';
+    pool.interfere = ({ step }) => (step.kind === 'remove-brick-start' ? 'lost' : undefined);
     run(pool, 1);
     pool.interfere = () => undefined;
     cancel(pool);
-    const [order] = pool.orders;
+    const [, order] = pool.orders;
     pool.now = order!.deadline + 240_000;
     expect(run(pool, 5).status).toBe('stopping');
     apply(pool, order!);
     answer(pool, 'done');
     expect(run(pool, 5).status).toBe('cancelled');
-    expect(ordered(pool)).toEqual(['remove-brick-start', 'remove-brick-stop']);
+    expect(ordered(pool)).toEqual([
+      'record-files',
+      'remove-brick-start',
+      'remove-brick-stop',
+      'verify-files',
+    ]);
   });
 
   test('has half an hour of its own to be stopped in, however long it took', () => {

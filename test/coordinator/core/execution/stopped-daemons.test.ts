@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { daemonsToStart } from '../../../../coordinator/core/execution/stopped-daemons.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
-import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
   onServer,
@@ -102,15 +101,6 @@ test.each([
   const refused = { ...steps.at(-1)!, refusals: 2, refusalCode };
   const wanted = daemonsToStart(plan.steps.at(-1) as StepOf<'heal'>, cluster, refused);
   expect(wanted.map(({ volume }) => volume)).toEqual(expected);
-});
-
-test('the plan does not ask an agent of the first release to start it', () => {
-  const older: StateSpec = {
-    change: ({ avoidsFullHeal: _, ...report }: Report) => crashed.change!(report),
-  };
-  const pool = replacingBeside();
-  expect(run(pool, 8, older).status).toBe('done');
-  expect(startsIn(pool)).toEqual(['']);
 });
 
 test('the plan waits for the operator if the start would also start a brick of another subvolume', () => {

@@ -94,7 +94,7 @@ test('an expansion to another server adds it to the session at the end, as the o
   };
   const [before, after] = [
     ['make-brick-directory', 'add-brick'],
-    ['set-option', 'fix-layout'],
+    ['set-option', 'fix-layout', 'prove-expansion'],
   ];
   expect(grow(null)).toEqual([...before, ...after]);
   expect(grow(['active', 'active'])).toEqual([...before, ...after, 'create-session', 'start-session']);

@@ -37,7 +37,12 @@ describe('a preview', () => {
   test('shows the fill of each subvolume before and after, and turns off lookup-optimize first', () => {
     const { decision, plan } = preview();
     expect(decision.kind).toBe('proposed');
-    expect(words(plan!)).toEqual(['cluster.lookup-optimize=off', 'rebalance']);
+    expect(words(plan!)).toEqual([
+      'record-files',
+      'cluster.lookup-optimize=off',
+      'rebalance',
+      'verify-files',
+    ]);
     expect(plan?.balance).toEqual({
       subvolumes: [
         { index: 0, sizeBytes: 100 * GiB, freeBytesBefore: 10 * GiB, freeBytesAfter: 50 * GiB },
@@ -50,7 +55,12 @@ describe('a preview', () => {
 
   test('leaves the option alone where it is off, and sets the throttle that was asked for', () => {
     const off = { ...uneven, volumes: { vol1: { ...vol1, options: { 'cluster.lookup-optimize': 'off' } } } };
-    expect(words(preview(off, { throttle: 'lazy' }).plan!)).toEqual(['lazy', 'rebalance']);
+    expect(words(preview(off, { throttle: 'lazy' }).plan!)).toEqual([
+      'record-files',
+      'lazy',
+      'rebalance',
+      'verify-files',
+    ]);
   });
 
   test.each([
@@ -80,17 +90,24 @@ describe('a preview', () => {
   test('lowers cluster.min-free-disk for the move where all subvolumes are nearly full', () => {
     const steps = words(preview(nearlyFull).plan!);
     expect(steps).toEqual([
+      'record-files',
       'cluster.min-free-disk=1%',
       'cluster.lookup-optimize=off',
       'rebalance',
       'cluster.min-free-disk=10%',
+      'verify-files',
     ]);
   });
 
   test('keeps the cluster.min-free-disk that an operator has set', () => {
     const options = { 'cluster.min-free-disk': '5%' };
     const own = { ...nearlyFull, volumes: { vol1: { ...vol1, options } } };
-    expect(words(preview(own).plan!)).toEqual(['cluster.lookup-optimize=off', 'rebalance']);
+    expect(words(preview(own).plan!)).toEqual([
+      'record-files',
+      'cluster.lookup-optimize=off',
+      'rebalance',
+      'verify-files',
+    ]);
   });
 
   test('keeps the id of a proposal that still holds', () => {
@@ -159,7 +176,7 @@ describe('the judge', () => {
       .map(({ law, sentence }) => `${law} ${sentence}`)
       .join('\n');
   };
-  const [option, throttle, move] = good.steps as [Step, Step, Step];
+  const [, option, throttle, move] = good.steps as [Step, Step, Step, Step];
 
   test('finds nothing in plans as they were written', () => {
     expect([judge(good), judge(layout)]).toEqual(['', '']);
@@ -168,7 +185,7 @@ describe('the judge', () => {
   test('accepts a lower cluster.min-free-disk only if it is restored', () => {
     const plan = preview(nearlyFull).plan!;
     expect(judge(plan)).toBe('');
-    expect(judge(plan, plan.steps.slice(0, -1))).toMatch(/may only turn off cluster.lookup-optimize/);
+    expect(judge(plan, plan.steps.toSpliced(-2, 1))).toMatch(/may only turn off cluster.lookup-optimize/);
   });
 
   test.each([
@@ -210,18 +227,18 @@ describe('a plan that was approved', () => {
   test('sets the option, moves files, and measures the rate for the next preview', () => {
     const pool = approved();
     run(pool, 5, 60_000);
-    expect(pool.orders.map(({ step }) => step.kind)).toEqual(['set-option', 'rebalance']);
+    expect(pool.orders.map(({ step }) => step.kind)).toEqual(['record-files', 'set-option', 'rebalance']);
     const task = pool.cluster.volumes.vol1!.rebalance!;
     pool.cluster.volumes.vol1!.rebalance = { ...task, bytes: 10 * GiB, files: 100 };
     finishRebalances(pool);
     expect(run(pool, 3, 60_000).status).toBe('done');
     const { steps } = recordOf(pool);
     // Both servers report what they have moved.
-    expect(steps[1]?.movedBytes).toBe(20 * GiB);
-    const ms = steps[1]!.endedAt! - steps[1]!.firstOrderedAt!;
+    expect(steps[2]?.movedBytes).toBe(20 * GiB);
+    const ms = steps[2]!.endedAt! - steps[2]!.firstOrderedAt!;
     const next = preview(uneven, {}, { rest: { plans: pool.memory.plans } });
     expect(next.plan?.balance?.expectedMs).toBe(2 * ms);
-    const tiny = { ...recordOf(pool), steps: steps.with(1, { ...steps[1]!, movedBytes: 4_096 }) };
+    const tiny = { ...recordOf(pool), steps: steps.with(2, { ...steps[2]!, movedBytes: 4_096 }) };
     const plans = new Map([[tiny.plan.id, tiny]]);
     expect(preview(uneven, {}, { rest: { plans } }).plan?.balance?.expectedMs).toBeNull();
   });

@@ -48,7 +48,16 @@ test.each(Object.entries(shapes))('%s never has fewer copies', (_, volume) => {
   const checks = Array(size).fill('check-emptied');
   expect(plan?.steps.map(({ kind }) => kind)).toEqual([
     ...Array(size).fill('make-brick-directory'),
-    ...['add-brick', 'fix-layout', 'remove-brick-start', ...checks, 'remove-brick-commit', ...checks],
+    ...[
+      'add-brick',
+      'fix-layout',
+      'record-files',
+      'remove-brick-start',
+      'verify-files',
+      ...checks,
+      'remove-brick-commit',
+      ...checks,
+    ],
     'detach-peer',
   ]);
   const pool = createPool(cluster);
@@ -92,7 +101,15 @@ test('files also move where less is free than Gluster leaves on a brick: its lim
   expect(decision).toMatchObject({ kind: 'proposed' });
   expect(plan?.steps.map((step) => (step.kind === 'set-option' ? step.value : step.kind))).toEqual([
     ...['make-brick-directory', 'make-brick-directory', 'add-brick', 'fix-layout'],
-    ...['1%', 'remove-brick-start', 'check-emptied', 'check-emptied', 'remove-brick-commit'],
+    ...[
+      'record-files',
+      '1%',
+      'remove-brick-start',
+      'verify-files',
+      'check-emptied',
+      'check-emptied',
+      'remove-brick-commit',
+    ],
     ...['check-emptied', 'check-emptied', '10%', 'detach-peer'],
   ]);
   const two = ['gluster2:b1/vol1-1', 'gluster3:b1/vol1-1', 'gluster4:b3/vol1-2', 'gluster5:b3/vol1-2'];
@@ -173,7 +190,7 @@ describe('a retirement that is repeated', () => {
     const pool = cancelledAfter(6, cluster);
     const plan = start(pool);
     expect(plan.reasons.join()).toMatch(/retire-gluster3-\S+ has already added a subvolume/);
-    expect(plan.steps[plan.steps.findLastIndex(({ kind }) => kind === 'remove-brick-start') - 1]?.kind).toBe(
+    expect(plan.steps[plan.steps.findLastIndex(({ kind }) => kind === 'remove-brick-start') - 2]?.kind).toBe(
       'fix-layout',
     );
     expect(plan.after.bricks).toBe(count);

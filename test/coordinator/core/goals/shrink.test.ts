@@ -91,7 +91,9 @@ describe('a preview', () => {
     const { decision, plan } = preview();
     expect(decision.kind).toBe('proposed');
     expect(kinds(plan)).toEqual([
+      'record-files',
       'remove-brick-start',
+      'verify-files',
       'check-emptied',
       'check-emptied',
       'remove-brick-commit',
@@ -117,9 +119,9 @@ describe('a preview', () => {
     const { decision, plan } = preview(hiding);
     expect(decision.kind).toBe('proposed');
     expect(plan?.reasons.join()).toMatch(/cluster\.lookup-optimize is turned off first/);
-    expect(kinds(plan)?.slice(0, 2)).toEqual(['set-option', 'remove-brick-start']);
-    expect(plan?.steps[0]).toMatchObject({ option: 'cluster.lookup-optimize', value: 'off' });
-    const without = { ...plan!, steps: plan!.steps.slice(1) };
+    expect(kinds(plan)?.slice(1, 3)).toEqual(['set-option', 'remove-brick-start']);
+    expect(plan?.steps[1]).toMatchObject({ option: 'cluster.lookup-optimize', value: 'off' });
+    const without = { ...plan!, steps: plan!.steps.toSpliced(1, 1) };
     const judged = checkPlan(
       { ...without, hash: hashPlan(without) },
       viewCluster(buildState(hiding), morning),
@@ -218,39 +220,39 @@ describe('the judge', () => {
     ['nothing in a plan as it was written', judge((plan) => plan), null],
     [
       'nothing in a plan of an earlier version',
-      judge((plan) => ({ ...plan, steps: plan.steps.slice(0, 4) })),
+      judge((plan) => ({ ...plan, steps: plan.steps.slice(0, 6) })),
       null,
     ],
     [
       'a final check before the commit',
-      judge((plan) => ({ ...plan, steps: plan.steps.with(1, plan.steps[4]!) })),
+      judge((plan) => ({ ...plan, steps: plan.steps.with(3, plan.steps[6]!) })),
       /^form/,
     ],
     [
       'a final check of a brick that stays',
       judge((plan) => ({
         ...plan,
-        steps: plan.steps.with(4, { ...plan.steps[4]!, path: '/bricks/b1/vol1-1' } as Step),
+        steps: plan.steps.with(6, { ...plan.steps[6]!, path: '/bricks/b1/vol1-1' } as Step),
       })),
       /^form/,
     ],
     ['half a subvolume', judge((plan) => withBricks(plan, 1)), /^10 .*not whole subvolumes/m],
     [
       'a brick that is not walked',
-      judge((plan) => ({ ...plan, steps: plan.steps.toSpliced(1, 2) })),
+      judge((plan) => ({ ...plan, steps: plan.steps.toSpliced(3, 2) })),
       /^form/,
     ],
     [
       'a brick looked through that stays',
       judge((plan) => ({
         ...plan,
-        steps: plan.steps.toSpliced(1, 0, { ...plan.steps[1]!, path: '/bricks/b1/vol1-1' } as Step),
+        steps: plan.steps.toSpliced(3, 0, { ...plan.steps[3]!, path: '/bricks/b1/vol1-1' } as Step),
       })),
       /^form/,
     ],
     [
       'a brick looked through twice, and another not at all',
-      judge((plan) => ({ ...plan, steps: plan.steps.toSpliced(2, 1, plan.steps[1]!) })),
+      judge((plan) => ({ ...plan, steps: plan.steps.toSpliced(4, 1, plan.steps[3]!) })),
       /^form/,
     ],
     [

@@ -11,11 +11,13 @@ describe('a plan', () => {
   test('begins, waits for as long as files move, looks through the bricks, and takes them out', () => {
     const pool = removalApproved();
     const waiting = run(pool, 100, 60_000);
-    expect(waiting.steps[0]?.message).toBe('files of vol1 are being moved on gluster1 and gluster2');
+    expect(waiting.steps[1]?.message).toBe('files of vol1 are being moved on gluster1 and gluster2');
     finishRebalances(pool);
     expect(run(pool, 10).status).toBe('done');
     expect(ordered(pool)).toEqual([
+      'record-files',
       'remove-brick-start',
+      'verify-files',
       'check-emptied',
       'check-emptied',
       'remove-brick-commit',
@@ -33,7 +35,12 @@ describe('a plan', () => {
     expect(change.record.status).toBe('stopping');
     pool.memory = { ...pool.memory, plans: new Map([[change.record.plan.id, change.record]]) };
     expect(run(pool, 5)).toMatchObject({ status: 'cancelled', message: 'cancelled by ann' });
-    expect(ordered(pool)).toEqual(['remove-brick-start', 'remove-brick-stop']);
+    expect(ordered(pool)).toEqual([
+      'record-files',
+      'remove-brick-start',
+      'remove-brick-stop',
+      'verify-files',
+    ]);
     expect(pool.cluster.volumes.vol1?.bricks).toHaveLength(4);
   });
 
@@ -46,7 +53,7 @@ describe('a plan', () => {
     pool.memory = { ...pool.memory, plans: new Map([[change.record.plan.id, change.record]]) };
     expect(run(pool, 20).status).toBe('stopping');
     expect(run(pool, 200, 5000).status).toBe('cancelled');
-    expect(ordered(pool)).toEqual(['remove-brick-start']);
+    expect(ordered(pool)).toEqual(['record-files', 'remove-brick-start', 'verify-files']);
   });
 
   test('whose files cannot all be moved is stopped, and has failed with the reason', () => {
@@ -58,7 +65,12 @@ describe('a plan', () => {
       message:
         'some files of vol1 could not be moved from gluster1 and gluster2: their names are in /var/log/glusterfs/vol1-rebalance.log there; if it says "busy", stop the programs that use them',
     });
-    expect(ordered(pool)).toEqual(['remove-brick-start', 'remove-brick-stop']);
+    expect(ordered(pool)).toEqual([
+      'record-files',
+      'remove-brick-start',
+      'remove-brick-stop',
+      'verify-files',
+    ]);
   });
 
   test.each(['done', 'unknown', 'lost'] as const)(
@@ -66,6 +78,7 @@ describe('a plan', () => {
     (result) => {
       const pool = removalApproved();
       pool.interfere = (order) => {
+        if (order.step.kind !== 'remove-brick-start') return undefined;
         if (result !== 'done') apply(pool, order);
         return result;
       };
@@ -75,7 +88,7 @@ describe('a plan', () => {
         status: 'failed',
         message: 'the task that GlusterFS had started was stopped by an operator or another program',
       });
-      expect(ordered(pool)).toEqual(['remove-brick-start']);
+      expect(ordered(pool)).toEqual(['record-files', 'remove-brick-start', 'verify-files']);
     },
   );
 
@@ -86,7 +99,7 @@ describe('a plan', () => {
       run(pool, 10);
       const change = taskOn('gluster2', { taskId: null, status });
       const waiting = run(pool, 10, 30_000, { change });
-      expect(waiting.steps[0]?.message).toBe('no data about the removal of bricks from gluster2');
+      expect(waiting.steps[1]?.message).toBe('no data about the removal of bricks from gluster2');
       finishRebalances(pool);
       expect(run(pool, 10).status).toBe('done');
       expect(ordered(pool).filter((kind) => kind === 'remove-brick-start')).toHaveLength(1);
@@ -97,7 +110,7 @@ describe('a plan', () => {
     const pool = removalApproved();
     pool.cluster.volumes.vol1!.rebalance = { taskId: 'task-new', status: 'completed' };
     run(pool, 3, 1000, { change: taskOn('gluster2', { taskId: 'task-old' }) });
-    expect(ordered(pool)).toEqual(['remove-brick-start']);
+    expect(ordered(pool)).toEqual(['record-files', 'remove-brick-start']);
     finishRebalances(pool);
     expect(run(pool, 10).status).toBe('done');
   });
@@ -108,7 +121,13 @@ describe('a plan', () => {
     run(pool, 2);
     finishRebalances(pool);
     expect(run(pool, 6).status).toBe('failed');
-    expect(ordered(pool)).toEqual(['remove-brick-start', 'check-emptied', 'remove-brick-stop']);
+    expect(ordered(pool)).toEqual([
+      'record-files',
+      'remove-brick-start',
+      'verify-files',
+      'check-emptied',
+      'remove-brick-stop',
+    ]);
   });
 
   test('cannot be cancelled while the bricks are being taken out', () => {

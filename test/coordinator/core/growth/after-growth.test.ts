@@ -1,9 +1,13 @@
 // What follows add-brick: a fix of the layout, or a rebalance where it is needed and safe.
 import { describe, expect, test } from 'vitest';
+import type { Plan } from '../../../../shared/model/plan/plan.ts';
 import type { Policy } from '../../../../shared/model/policy/policy.ts';
 import { autoBalance, autoPolicy, onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import { fillingCluster } from '../../../support/plans/plan-in-flight.ts';
 import { createPool, runToEnd } from '../../../support/plans/simulated-pool.ts';
+
+const lastChange = ({ steps }: Plan) =>
+  steps.findLast(({ kind }) => kind !== 'verify-files' && kind !== 'prove-expansion')?.kind;
 
 const onVersion = (version: string) =>
   onServer('gluster2', (sections) => ({
@@ -19,7 +23,7 @@ test.each<[Policy['rebalance'], string, string]>([
 ])('a growth with rebalance %s on Gluster %s ends with %s', (rebalance, version, last) => {
   const spec = { policies: { vol1: { ...autoPolicy, rebalance } }, change: onVersion(version) };
   const { plan, status } = runToEnd(createPool(fillingCluster), spec);
-  expect([plan.steps.at(-1)?.kind, status]).toEqual([last, 'done']);
+  expect([lastChange(plan), status]).toEqual([last, 'done']);
   const whyLayout = plan.reasons.filter((reason) => reason.includes('11.0'));
   expect(whyLayout).toEqual(
     rebalance === 'data' && last === 'fix-layout'
@@ -39,7 +43,7 @@ test.each([
   const pool = createPool(cluster);
   const { plan, status } = runToEnd(pool, { policies: { vol1: { ...autoPolicy, rebalance: 'data' } } });
   expect(status).toBe('done');
-  expect(plan.steps.slice(-2)).toMatchObject([
+  expect(plan.steps.slice(-4, -2)).toMatchObject([
     { kind: 'set-option', option: 'cluster.lookup-optimize', value: 'off' },
     { kind: 'rebalance' },
   ]);
@@ -61,7 +65,7 @@ describe('a growth that would leave a subvolume below its threshold', () => {
     ['if nothing follows add-brick', { balance, rebalance: 'none' }, 'add-brick'],
   ])('%s', (_, change, last) => {
     const { plan, status } = grown(change);
-    expect([plan.steps.at(-1)?.kind, status]).toEqual([last, 'done']);
+    expect([lastChange(plan), status]).toEqual([last, 'done']);
   });
 
   test.each([
@@ -73,7 +77,7 @@ describe('a growth that would leave a subvolume below its threshold', () => {
     'moves no files of a sharded volume with rebalance=%s and the options %j',
     (rebalance, options) => {
       const { plan } = grown({ balance, rebalance }, { 'features.shard': 'on', ...options });
-      expect(plan.steps.at(-1)?.kind).toBe('fix-layout');
+      expect(lastChange(plan)).toBe('fix-layout');
       expect(plan.reasons).toContainEqual(
         expect.stringMatching(/^only the layout is fixed: vol1 is sharded/),
       );

@@ -178,13 +178,6 @@ test.each<[string, Case, string]>([
   expect(decision.sentence.split('no disk is enlarged: ')[1]).toContain(why);
 });
 
-test('no logical volume is enlarged by an agent that does not know how', () => {
-  const volumeGroup = 'bricks';
-  const { decision, plan } = decideIn(stateOf({ provided: { volumeGroup }, supply: { volumeGroup } }));
-  expect(plan).toBeNull();
-  expect(decision.sentence).toContain('the agent on gluster1 cannot change logical volumes: update it');
-});
-
 test('a disk costs as much as the provider lists, if its enlargement was not confirmed', () => {
   const disks = ['gluster1', 'gluster2'].map((server) => ({
     ...providedDisk(server, 1, { sizeBytes: 150 * GiB })[1],

@@ -48,7 +48,14 @@ function kindsOf(disk: DiskSpec, policy = policyWith({}), type = 'xfs'): string[
 }
 
 const inPlace = ['grow-filesystem', 'grow-filesystem'];
-const newBricks = ['make-brick-directory', 'make-brick-directory', 'add-brick', 'set-option', 'fix-layout'];
+const newBricks = [
+  'make-brick-directory',
+  'make-brick-directory',
+  'add-brick',
+  'set-option',
+  'fix-layout',
+  'prove-expansion',
+];
 
 test.each<[string, DiskSpec, string, string[]]>([
   ['a device that has doubled', { deviceGiB: 200 }, 'xfs', inPlace],
@@ -156,6 +163,6 @@ describe('with a stranded client', () => {
       policies: { vol1: autoPolicy },
       change: (report) => onServer('gluster2', () => ({ names: failed }))(change(report)),
     });
-    expect(reconcile(state, morning)).toMatchObject({ decisions: [{ kind: 'blocked' }], ordersToSend: [] });
+    expect(reconcile(state, morning)).toMatchObject({ decisions: [{ kind: 'blocked' }], orders: [] });
   });
 });

@@ -48,6 +48,7 @@ test('shows the steps, the space before and after, and every slot', () => {
     'add gluster1:/bricks/b2/vol1-2, gluster2:/bricks/b2/vol1-2 to vol1',
     'set cluster.lookup-optimize of vol1 to off',
     'fix the layout of vol1, so that existing directories use the new bricks',
+    'check vol1 and its new bricks through a new mount',
   ]);
   expect(plan?.before).toEqual({ subvolumes: 1, bricks: 2, sizeBytes: 100 * GiB, freeBytes: 12 * GiB });
   expect(plan?.after).toEqual({ subvolumes: 2, bricks: 4, sizeBytes: 200 * GiB, freeBytes: 107 * GiB });
@@ -99,6 +100,7 @@ test('leaves fix-layout out where the policy does', () => {
     'make-brick-directory',
     'make-brick-directory',
     'add-brick',
+    'prove-expansion',
   ]);
 });
 

@@ -6,6 +6,7 @@ import {
   startPlan,
   whyNotStarted,
 } from '../../../../coordinator/core/decisions/approve-plan.ts';
+import { withStep } from '../../../../coordinator/core/execution/step-progress.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { applies } from '../../../../coordinator/core/hazards/assess.ts';
 import { hazardTable } from '../../../../coordinator/core/hazards/hazard-table.ts';
@@ -16,6 +17,7 @@ import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import type { StateSpec } from '../../../support/clusters/cluster-builder.ts';
 import {
   activate,
+  activateOnce,
   createPool,
   finishRebalances,
   type SimulatedPool,
@@ -53,10 +55,16 @@ function refusalOf(pool: SimulatedPool, spec: StateSpec, record: PlanRecord): st
 }
 
 /** Activates until the step at `index` is ordered. Returns whether it was. */
-function runUntil(pool: SimulatedPool, spec: StateSpec, index: number, turns: number): boolean {
+function runUntil(
+  pool: SimulatedPool,
+  spec: StateSpec,
+  index: number,
+  turns: number,
+  turn = activate,
+): boolean {
   const isOrdered = () => index < 0 || pool.orders.some(({ stepIndex }) => stepIndex === index);
-  for (let turn = 0; turn < turns && !isOrdered(); turn += 1) {
-    activate(pool, spec);
+  for (let count = 0; count < turns && !isOrdered(); count += 1) {
+    turn(pool, spec);
     pool.now += 1000;
     finishRebalances(pool);
   }
@@ -83,7 +91,10 @@ function expectHeld(
     const { pool, spec, record } = propose(plans[name]);
     const index = record.plan.steps.findIndex((step) => step.kind === kind);
     store(pool, startPlan(record, 'ann', pool.now));
-    expect(runUntil(pool, spec, index - 1, 60)).toBe(true);
+    expect(runUntil(pool, spec, index - 1, 90, activateOnce)).toBe(true);
+    // The hazard appears after the census, which would otherwise be the first to wait.
+    if (record.plan.steps[index - 1]?.kind === 'record-files')
+      store(pool, withStep(pool.memory.plans.get(record.plan.id)!, index - 1, { status: 'done' }));
     expect(runUntil(pool, { ...spec, ...appears }, index, 4), `${kind} is ordered`).toBe(false);
     const message = pool.memory.plans.get(record.plan.id)?.steps[index]?.message ?? '';
     expect(message).toMatch(says);

@@ -1,7 +1,7 @@
 // The hazards that hold back no plan: how each appears, and which plans must warn of it.
 
 import { onVolumes, snapshotFrom } from '../../../support/clusters/volume-snapshots.ts';
-import { bricks, gluster } from '../../../support/reports/section-changes.ts';
+import { bricks } from '../../../support/reports/section-changes.ts';
 import { all } from '../health/cause-states.ts';
 import {
   everywhere,
@@ -33,15 +33,7 @@ export const passingCases: Record<string, HazardCase> = {
     appears: { change: everywhere(bricks({ rootAclCount: 2 })) },
     warns: ['acls-inherited', moves],
   },
-  'agents that cannot see a thin arbiter': {
-    of: 'thin-arbiter',
-    appears: {
-      change: everywhere(
-        gluster(({ volumes }) => ({ volumes: volumes.map(({ unsupported: _, ...volume }) => volume) })),
-      ),
-    },
-    warns: ['thin-arbiter-unknown', { retirement: ['add-brick'] }],
-  },
+  'a volume without a thin arbiter': { of: 'thin-arbiter', appears: {} },
   'a mounted directory': {
     of: 'directories-missing',
     appears: set({ 'auth.allow': `/web(10.0.0.9),/(${peers.replaceAll(',', '|')})` }),

@@ -3,7 +3,6 @@
 
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { contentFor } from '../../../../coordinator/core/configuration/compile-bundles.ts';
-import { version as agentVersion } from '../../../../shared/lib/version.ts';
 import type {
   ConfigurationState,
   FirewallState,
@@ -67,10 +66,6 @@ export function configured(
   });
 }
 
-const walled: DeclaredCluster = {
-  ...declared,
-  firewall: { manage: true, allow: [], nats_on: [], nats_port: 4222 },
-};
 const { conflicts: _, ...said } = applied;
 const quiet: FirewallState = { ...said, unconfirmed: null, reverted: null };
 const difference = ['- 10.0.0.2 gluster2', '+ 10.9.9.9 gluster2'];
@@ -180,15 +175,6 @@ export const configurationCases: [string, () => [string, string, string][], [str
         'on gluster2, the name gluster3 is declared as 10.0.0.3, but resolves to 10.0.0.3 and 10.8.8.8, although /etc/hosts is right',
       ],
     ],
-  ],
-  [
-    'a part that the agents do not report, on all three',
-    () => found(configured({}, { cluster: walled })),
-    names.map((name) => [
-      'configuration-refused',
-      name,
-      `Mortar’s table of nftables on ${name} cannot be written: its agent, ${agentVersion}, does not support this part`,
-    ]),
   ],
   [
     'rules that were not confirmed',

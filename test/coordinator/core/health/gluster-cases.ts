@@ -115,25 +115,6 @@ export const glusterCases: typeof findingCases = [
     [['glusterd-down', 'gluster2', 'glusterd on gluster2 does not respond: get-state: Connection failed']],
   ],
   [
-    'a get-state that fails, to an agent that knows nothing else',
-    () =>
-      found(
-        withChange('gluster2', () => ({
-          gluster: {
-            ...{ kind: 'failed', failedAt: morning, code: 'get-state-failed', lastSeenAt: null },
-            message: 'get-state: Failed to get daemon state. Check glusterd log file for more details',
-          },
-        })),
-      ),
-    [
-      [
-        'section-failed',
-        'gluster2/gluster',
-        'gluster2 cannot read the state of its glusterd (never read): get-state: Failed to get daemon state. Check glusterd log file for more details; update its mortar-agent, or turn cluster.lookup-optimize off and run gluster volume rebalance VOLUME fix-layout start for the volume whose brick was replaced',
-      ],
-    ],
-  ],
-  [
     'an update that has left a server out',
     () => foundWith({ version: '9.6', opVersion: 90_000 }),
     [

@@ -1,5 +1,6 @@
 // One case for each trouble that the mesh tells from others: what all views say, and every finding that follows from it.
 import type { ServerName } from '../../../../shared/model/names.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
 import { buildState, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
 import { type ChangeReading, meshViews, unreachable } from '../../../support/reports/mesh-views.ts';
 import { clusterWith, found, named, seen, withChange } from './finding-cases.ts';
@@ -15,7 +16,10 @@ function foundWith(change: ChangeReading, silentMs: StateSpec['silentMs'] = {}):
     const view = views.get(server as ServerName)!;
     views.set(view.server, { ...view, heardAt: view.heardAt - ageMs });
   }
-  return found(buildState(clusterWith(), { silentMs, rest: { views } }));
+  // With readable rules, the sentences also say whether one is the cause (firewall-cases.ts).
+  const firewall = seen({ blocks: [], problem: 'nft is not installed' });
+  const unread = (report: Report) => ({ ...report, sections: { ...report.sections, firewall } });
+  return found(buildState(clusterWith(), { silentMs, change: unread, rest: { views } }));
 }
 
 const closed = { open: [], closed: [{ port: brickPort, result: 'timeout' as const }] };

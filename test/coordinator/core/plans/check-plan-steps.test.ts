@@ -158,20 +158,20 @@ test.each<[string, string[], RegExp]>([
   ],
   [
     'fix-layout twice',
-    judge((plan) => plan.steps.push(plan.steps.at(-1)!)),
+    judge((plan) => plan.steps.splice(-1, 0, plan.steps.at(-2)!)),
     /^form .*ends with fix-layout and fix-layout/,
   ],
   [
     'fix-layout and a rebalance',
-    judge((plan) => plan.steps.push({ ...plan.steps.at(-1)!, kind: 'rebalance' } as Step)),
+    judge((plan) => plan.steps.splice(-1, 0, { ...plan.steps.at(-2)!, kind: 'rebalance' } as Step)),
     /^form .*ends with fix-layout and rebalance/,
   ],
   [
     'a rebalance that the policy does not want',
-    judge((plan) => plan.steps.push({ ...plan.steps.pop()!, kind: 'rebalance' } as Step)),
+    judge((plan) => plan.steps.splice(-2, 1, { ...plan.steps.at(-2)!, kind: 'rebalance' } as Step)),
     /^form .*"layout", and the plan ends with rebalance/,
   ],
-  ['no fix-layout', judge((plan) => plan.steps.pop()), /^form .*ends with add-brick/],
+  ['no fix-layout', judge((plan) => plan.steps.splice(-2, 1)), /^form .*ends with add-brick/],
   [
     'a fix-layout where files are to move',
     judge(nothing, { policy: { rebalance: 'data' } }),

@@ -13,16 +13,15 @@ import { addBrick, fixLayout, poolAt, recordOf } from '../../../support/plans/pl
 import { createPool, stateOf } from '../../../support/plans/simulated-pool.ts';
 import { bricks } from '../../../support/reports/section-changes.ts';
 
-function volumeWith(directories: number | null, { fixesLayouts = true, earlier = [] as PlanRecord[] } = {}) {
+function volumeWith(directories: number | null, { earlier = [] as PlanRecord[], options = {} } = {}) {
   const pool = createPool({
     servers: alikeServers(1, { b1: { freePercent: 12 }, b2: {} }),
-    volumes: { vol1: { kind: 'distribute', bricks: ['gluster1:b1/vol1-1'] } },
+    volumes: { vol1: { kind: 'distribute', bricks: ['gluster1:b1/vol1-1'], options } },
   });
   const state = stateOf(pool, {
     rest: { plans: new Map(earlier.map((record) => [record.plan.id, record])) },
     change: (report) => ({
       ...report,
-      fixesLayouts,
       sections: {
         ...report.sections,
         ...bricks(directories === null ? {} : { directories })(report.sections),
@@ -48,7 +47,9 @@ test('a million are part of the preview and of the lead time', () => {
 });
 
 test('the fix-layout of GlusterFS takes longer', () => {
-  expect(directoryTimeOf(volumeWith(1_000_000, { fixesLayouts: false }))?.durationMs).toBe(467 * minuteMs);
+  expect(directoryTimeOf(volumeWith(1_000_000, { options: { 'features.trash': 'on' } }))?.durationMs).toBe(
+    467 * minuteMs,
+  );
 });
 
 test('the speed of the last expansion counts, without its wait for the window', () => {

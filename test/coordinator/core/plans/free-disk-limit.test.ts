@@ -20,7 +20,11 @@ test('restores cluster.min-free-disk after it is cancelled', () => {
   run(pool, 8, 1000);
   cancel(pool);
   expect([run(pool, 10, 1000).status, limitOf(pool)]).toEqual(['cancelled', '10%']);
-  expect(pool.orders.slice(-2).map(({ step }) => step.kind)).toEqual(['rebalance-stop', 'set-option']);
+  expect(pool.orders.slice(-3).map(({ step }) => step.kind)).toEqual([
+    'rebalance-stop',
+    'set-option',
+    'verify-files',
+  ]);
 });
 
 test('restores cluster.min-free-disk after a failure', () => {

@@ -171,24 +171,12 @@ test('a new brick gets the name in the network of its volume, even if that looks
   expect(brickHost(cluster, cluster.volumes[0]!.volume, cluster.servers[2]!.name).host).toBe('fast');
 });
 
-describe('older agents, which probe the names of the servers,', () => {
+describe('agents with an outdated roster, which probe the names of the servers,', () => {
   const names = ['gluster1', 'gluster2', 'gluster3'];
 
-  test.each([noName, unreachable()])('cause no alarm with $result', (reading) => {
+  test.each([noName, unreachable()])('keep the gates closed with $result', (reading) => {
     const state = { ...stateInLayout('storage names'), views: meshViews(names, () => reading) };
-    expect([...causesIn(state), ...closedGates(state)]).toEqual([]);
-  });
-
-  test('are enough if glusterd connects in the network of the bricks', () => {
-    expect(obstaclesFor(2, { ...stateInLayout('storage names'), views: meshViews(names) })).toEqual([]);
-  });
-
-  test('must be updated if it connects in another one', () => {
-    const current = stateInLayout('storage names', { change: peersByManagement });
-    expect(obstaclesFor(2, current)).toEqual([]);
-    expect(obstaclesFor(2, { ...current, views: meshViews(names) })).toEqual([
-      expect.stringMatching(/not been probed from gluster1;.* update mortar-agent/),
-    ]);
+    expect(closedGates(state)).toEqual([expect.stringMatching(/cannot (reach|resolve) gluster1/)]);
   });
 
   test('do not hide a disconnected peer from the maintenance check', () => {

@@ -90,7 +90,6 @@ test.each<[string, Checked]>([
   ['a refusal at a port without a listener', { failed: [49_152, 'refused'] }],
   ['a rule for another host', { rules: { gluster2: { ...closedRange, peers: ['192.0.2.9'] } } }],
   ['a rule that only may apply', { rules: { gluster2: { ...closedRange, isCertain: false } } }],
-  ['a released agent', { released: ['gluster2'] }],
 ])('%s does not hold it back', (_, checked) => {
   expect(expansion().run(checked).status).toBe('done');
 });
@@ -168,7 +167,6 @@ test.each<[Checked, Change, string[]]>([
   [{}, unchanged, []],
   [{}, withClient, [`no agent probes the ports of the new bricks from ${client}`]],
   [{}, connectedTo(['172.17.0.2'], []), []],
-  [{ released: ['gluster2'] }, unchanged, ['ports of gluster2 are not checked', 'from gluster2']],
   [{ rules: { gluster2: closedRange } }, unchanged, ['the plan has to wait: traffic from gluster1']],
 ])('the plan names what is not proved (%#)', (checked, change, parts) => {
   const { risks = [] } = expansion().run(checked, change, 1).plan;
@@ -194,11 +192,6 @@ test('the result of the proof stays in the plan', () => {
   answer(pool, 'done', 'not proved: something');
   const { status, steps } = run();
   expect([status, steps.at(-1)?.message]).toEqual(['done', 'not proved: something']);
-});
-
-test('without an agent that knows the proof, the plan has none', () => {
-  const { status, plan } = expansion().run({ released: ['gluster1', 'gluster2'] });
-  expect([status, plan.steps.at(-1)?.kind]).toEqual(['done', 'fix-layout']);
 });
 
 test('in a large pool, the routine asks each host about a few servers, and covers all', () => {

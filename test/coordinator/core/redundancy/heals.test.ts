@@ -119,7 +119,7 @@ describe('inquiries', () => {
     ...writeInquiries(viewCluster(state, morning)).values(),
   ];
 
-  function backlogs(count: number, inspectsHeals: boolean): State {
+  function backlogs(count: number): State {
     const volumes = Array.from({ length: count }, (_, at): [string, VolumeSpec] => [
       `vol${at}`,
       { kind: 'replicate', members: 2, bricks: [`gluster1:b1/vol${at}`, `gluster2:b1/vol${at}`] },
@@ -127,18 +127,17 @@ describe('inquiries', () => {
     return buildState(
       { servers: alikeServers(2, { b1: { freePercent: 50 } }), volumes: Object.fromEntries(volumes) },
       {
-        change: (report) => ({ ...onServer('gluster1', bricks({ pendingHeals: 9 }))(report), inspectsHeals }),
+        change: onServer('gluster1', bricks({ pendingHeals: 9 })),
       },
     );
   }
 
-  test('are not sent without pending heals, nor to older agents', () => {
+  test('are not sent without pending heals', () => {
     expect(inquiriesIn(inspectedState([entry(), entry()]))).toEqual([]);
-    expect(inquiriesIn(backlogs(1, false))).toEqual([]);
   });
 
   test('share the work of a server among its bricks', () => {
-    expect(inquiriesIn(backlogs(50, true))[0]?.bricks.map(({ sampleSize }) => sampleSize)).toEqual(
+    expect(inquiriesIn(backlogs(50))[0]?.bricks.map(({ sampleSize }) => sampleSize)).toEqual(
       Array(32).fill(2),
     );
   });

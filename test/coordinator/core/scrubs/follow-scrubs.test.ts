@@ -145,11 +145,14 @@ test('a brick that keeps failing ends it', () => {
   expect(codes()).not.toContain('scrub-incomplete');
 });
 
-test('an older agent gets no order', () => {
+test('a scrub waits for an agent of another release', () => {
   const pool = new ScrubbedPool();
-  pool.spec = { change: (report) => ({ ...report, scrubsBricks: report.server !== 'gluster2' }) };
-  expect(() => pool.scrub()).toThrow('a scrub needs a current agent on gluster2');
-  expect(pool.run(20, 12 * hourMs).orders).toEqual([]);
+  pool.spec = {
+    change: (report) => (report.server === 'gluster2' ? { ...report, agentVersion: '0.3.0' } : report),
+  };
+  pool.scrub().run(20, 12 * hourMs);
+  expect(pool.orders).toEqual([]);
+  expect(pool.view().running?.whyPaused).toMatch(/^mortar-agent on gluster2 must first have the release/);
 });
 
 describe('differences', () => {

@@ -42,8 +42,8 @@ function draft(context: VolumeRepairContext): Draft | NoDraft {
   if (sets.some(({ isComparing }) => isComparing))
     return { refusal: `the copies are being compared; wait for that with mortar volume scrub ${name}` };
   if (all.length === 0) return { refusal: `no brick lists the differences; run mortar volume scrub ${name}` };
-  const old = bricksOf(volume).filter(({ server }) => server?.state.report.scrubsBricks !== true);
-  if (old.length > 0) return { refusal: `no current agent reports ${listBricks(old)}` };
+  const unseen = bricksOf(volume).filter(({ server }) => server === null);
+  if (unseen.length > 0) return { refusal: `no agent reports ${listBricks(unseen)}` };
 
   const keep = choices.keep?.split(',') ?? [];
   const unhealed = crashedSetsOf(volume)

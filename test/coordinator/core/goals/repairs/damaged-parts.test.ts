@@ -9,13 +9,7 @@ import type { DamagedFile } from '../../../../../shared/model/report/damaged-fil
 import type { Copy, HealEntry } from '../../../../../shared/model/report/heal-entries.ts';
 import { morning } from '../../../../support/clusters/cluster-builder.ts';
 import { previewRepair } from '../../../../support/plans/repairs.ts';
-import {
-  brickOn,
-  disputed,
-  entry,
-  gfidOf,
-  inspectedState,
-} from '../../../../support/reports/inspected-state.ts';
+import { brickOn, entry, gfidOf, inspectedState } from '../../../../support/reports/inspected-state.ts';
 
 type Answers = (HealEntry | HealEntry[])[];
 
@@ -136,7 +130,6 @@ test('of an image that is too large, only the damaged shard is saved, and the pl
 test.each<[string, Answers, DamagedFile]>([
   ['not all bricks are compared', [[], [], [], []], changed],
   ['not all bricks are compared', [of(2, { sharded }), [], [], of(5, {}, shardPath)], corruptShard],
-  ['the agent of gluster4 is too old', [[], [], [], asReleased(at('a', {}))], changed],
 ])('a part of a sharded file is skipped: %s', (why, answers, file) => {
   expect(repair(answers, [file])).toMatchObject({
     plan: null,
@@ -161,13 +154,5 @@ test('a link file on another brick is no copy', () => {
   ).toMatchObject({
     plan: null,
     decision: { sentence: expect.stringContaining('has another entry of that name') },
-  });
-});
-
-test('a split-brain waits for the upgrade of a released agent', () => {
-  const state = inspectedState([disputed[0], asReleased(disputed[1])]);
-  expect(previewRepair(state, 'split-brain', 'vol1', { keep: 'gluster1' })).toMatchObject({
-    plan: null,
-    decision: { sentence: expect.stringContaining('the agent of gluster2 is too old') },
   });
 });

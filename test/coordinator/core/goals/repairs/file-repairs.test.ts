@@ -80,7 +80,7 @@ test('old checks are repeated', () => {
 
 test.each<[string, NonNullable<StateSpec['change']>]>([
   ['also reports c', corruptOn('gluster3', files.slice(1))],
-  ['upgrade it', corruptOn('gluster2', [])],
+  ['does not list the files', corruptOn('gluster2', [])],
   ['is down', onServer('gluster3', bricks({ isUp: false }))],
   ['self-heal daemon', onServer('gluster1', bricks({ isHealDaemonDown: true }))],
 ])('no repair starts: %s', (why, more) => {

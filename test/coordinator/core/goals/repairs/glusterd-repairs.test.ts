@@ -5,7 +5,6 @@ import { rejoinPool } from '../../../../../coordinator/core/goals/repairs/rejoin
 import type { PlanFor } from '../../../../../coordinator/core/plans/goal-rule.ts';
 import { reconcile } from '../../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../../coordinator/core/view/view-cluster.ts';
-import { hasBadPeerFiles, withSectionCodes } from '../../../../../shared/model/failure-codes.ts';
 import type { Gluster } from '../../../../../shared/model/report/gluster.ts';
 import type { Report } from '../../../../../shared/model/report/report.ts';
 import type { Volume } from '../../../../../shared/model/volume/volume.ts';
@@ -36,7 +35,7 @@ const serverQuorum = { options: { 'cluster.server-quorum-type': 'server' } };
 const stateOf = (cluster: ClusterSpec, ...changes: Change[]) =>
   buildState(cluster, {
     ...quiet,
-    change: (report) => withSectionCodes(changes.reduce((last, change) => change(last), report)),
+    change: (report) => changes.reduce((last, change) => change(last), report),
   });
 const seen = <T>(value: T) => ({ kind: 'seen', seenAt: morning, value }) as const;
 const failed = (code: string, message: string) =>
@@ -59,7 +58,9 @@ const down = (server: string, message = 'Connection failed'): Change =>
 describe('glusterd-down', () => {
   const preview = (cluster: ClusterSpec, ...changes: Change[]) =>
     previewRepair(stateOf(cluster, ...changes), 'glusterd-down', 'gluster2');
-  const damaged = down('gluster2', `${hasBadPeerFiles}: /var/lib/glusterd/peers/x`);
+  const damaged = onServer('gluster2', () => ({
+    gluster: failed('bad-peer-files', 'peer files are lost or damaged: /var/lib/glusterd/peers/x'),
+  }));
 
   test('starts one, even if all are down', () => {
     const { plan, decision } = preview(two, down('gluster1'), down('gluster2'));

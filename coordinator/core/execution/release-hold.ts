@@ -1,0 +1,39 @@
+// Holds a plan while a server of its pool has another release than the coordinator (pool/one-release.ts).
+import { hasOwnLane } from '../../../shared/model/plan/chore-steps.ts';
+import { type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
+import { probedServer, type Step } from '../../../shared/model/plan/step.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { outdatedHosts, whyOtherRelease } from '../pool/one-release.ts';
+
+/** Why `steps` must wait for an upgrade, in one sentence; null if they need not. A thin pool concerns only its own server. */
+export function whyStepsAwaitUpgrade(cluster: Cluster, steps: readonly Step[]): string | null {
+  if (outdatedHosts(cluster).length === 0) return null;
+  const names = steps.flatMap((step) => [
+    step.server,
+    ...(step.kind === 'probe-peer' ? [probedServer(step)] : []),
+  ]);
+  return whyOtherRelease(cluster, [...new Set(names)], steps.every(hasOwnLane));
+}
+
+/** The same for a plan under way, at the step with `index`. */
+export function whyAwaitsUpgrade(
+  cluster: Cluster,
+  record: PlanRecord,
+  index = record.steps.findIndex(({ status }) => status !== 'done'),
+): string | null {
+  const steps = stepsOf(record);
+  const why = whyStepsAwaitUpgrade(cluster, steps);
+  return why === null || (record.status !== 'stopping' && protectsAddBrick(steps, index)) ? null : why;
+}
+
+/**
+ * Whether the step is the fix-layout after an add-brick, or a setting for it. Until then, clients may be unable to mount directories and
+ * shares (hazards/directories-missing.ts), so these steps are ordered from an agent of any release.
+ */
+function protectsAddBrick(steps: readonly Step[], index: number): boolean {
+  const isChange = ({ kind }: Step): boolean => kind !== 'set-option' && kind !== 'set-throttle';
+  return (
+    steps.slice(0, index).findLast(isChange)?.kind === 'add-brick' &&
+    steps.slice(index).find(isChange)?.kind === 'fix-layout'
+  );
+}

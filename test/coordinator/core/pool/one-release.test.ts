@@ -1,0 +1,177 @@
+// What waits, and what goes on, while hosts have another release than the coordinator.
+import { describe, expect, test } from 'vitest';
+import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
+import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
+import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
+import { reconcile } from '../../../../coordinator/core/reconcile.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import { hourMs } from '../../../../shared/lib/time.ts';
+import { version } from '../../../../shared/lib/version.ts';
+import type { VolumeName } from '../../../../shared/model/names.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
+import {
+  alikeServers,
+  autoPolicy,
+  buildState,
+  type ClusterSpec,
+  morning,
+  type StateSpec,
+} from '../../../support/clusters/cluster-builder.ts';
+import { fillingCluster, policies, recordOf } from '../../../support/plans/plan-in-flight.ts';
+import { ordered, removalApproved, run } from '../../../support/plans/removal-in-flight.ts';
+import {
+  activate,
+  createPool,
+  finishRebalances,
+  runToEnd,
+  type SimulatedPool,
+  stateOf,
+} from '../../../support/plans/simulated-pool.ts';
+
+const running = (agentVersion: string, ...servers: string[]): StateSpec => ({
+  policies,
+  change: (report: Report) => (servers.includes(report.server) ? { ...report, agentVersion } : report),
+});
+const outdated = (...servers: string[]) => running('0.3.0+20270104', ...servers);
+const why = (servers: string) => `mortar-agent on ${servers} must first have the release of the coordinator`;
+const withThird: ClusterSpec = { ...fillingCluster, servers: { ...fillingCluster.servers, gluster3: {} } };
+const findingsIn = (spec: StateSpec) =>
+  reconcile(buildState(withThird, spec), morning).findings.filter(({ code }) => code === 'versions-differ');
+
+function passHours(pool: SimulatedPool, spec: StateSpec): void {
+  for (let hour = 0; hour < 10; hour += 1) {
+    activate(pool, spec);
+    pool.now += pool.orders.at(-1)?.issuedAt === pool.now ? 1000 : hourMs;
+    finishRebalances(pool);
+  }
+}
+
+describe('a new plan', () => {
+  test.each(['0.3.0', '99.0.0'])('waits for a member of release %s, even without a brick', (release) => {
+    const { decisions, plans } = activate(createPool(withThird), running(release, 'gluster3'));
+    expect([decisions[0]?.reasons, plans]).toEqual([[why('gluster3')], []]);
+  });
+
+  test('is not approved', () => {
+    const pool = createPool(withThird);
+    const proposing = { policies: { vol1: { ...autoPolicy, mode: 'plan' } } } as const;
+    const { id, hash } = activate(pool, proposing).plans[0]!.plan;
+    const state = stateOf(pool, { ...outdated('gluster3'), ...proposing });
+    expect(approvePlan(state, { id, hash, who: 'ann' }, pool.now)).toMatchObject({
+      sentence: expect.stringContaining(why('gluster3')),
+    });
+  });
+
+  test('says why in its preview', () => {
+    const state = buildState(withThird, outdated('gluster1', 'gluster3'));
+    const preview = previewRequest(state, { kind: 'grow', volume: 'vol1' as VolumeName }, morning);
+    expect(preview).toMatchObject({ decision: { reasons: [why('gluster1 and gluster3')] } });
+  });
+
+  test.each<[string, Partial<ClusterSpec>, StateSpec]>([
+    ['another build of the release', {}, running(`${version}+other`, 'gluster1')],
+    ['a server of another pool', { pools: [['gluster1', 'gluster2']] }, outdated('gluster3')],
+    [
+      'a host without glusterd',
+      { pools: [['gluster1', 'gluster2']], withoutGlusterd: ['gluster3'] },
+      outdated('gluster3'),
+    ],
+  ])('runs beside %s', (_, change, spec) => {
+    expect(runToEnd(createPool({ ...withThird, ...change }), spec).status).toBe('done');
+  });
+});
+
+describe('a plan under way', () => {
+  test('waits for hours, says why, and ends after the last upgrade', () => {
+    const pool = createPool(withThird);
+    activate(pool, { policies });
+    passHours(pool, outdated('gluster1', 'gluster3'));
+    passHours(pool, outdated('gluster3'));
+    expect(ordered(pool)).not.toContain('add-brick');
+    expect(recordOf(pool).steps[2]?.message).toBe(`on hold: ${why('gluster3')}`);
+    expect(runToEnd(pool, { policies }).status).toBe('done');
+  });
+
+  test('first fixes the layout of the bricks that it has added', () => {
+    const pool = createPool({ ...withThird, volumes: { vol1: { ...withThird.volumes.vol1!, options: {} } } });
+    while (!ordered(pool).includes('add-brick')) activate(pool, { policies });
+    passHours(pool, outdated('gluster1', 'gluster2', 'gluster3'));
+    expect(ordered(pool).slice(-3)).toEqual(['add-brick', 'set-option', 'fix-layout']);
+    expect(recordOf(pool).steps.at(-1)).toMatchObject({
+      attempts: 0,
+      message: expect.stringMatching(/^on hold/),
+    });
+    expect(runToEnd(pool, { policies }).status).toBe('done');
+  });
+
+  test('neither verifies nor commits a removal', () => {
+    const pool = removalApproved();
+    run(pool, 2);
+    const tasks = pool.census.tasks.length;
+    passHours(pool, { ...outdated('gluster2'), policies: { vol1: { mode: 'off' } } });
+    expect([ordered(pool).at(-1), pool.census.tasks.length]).toEqual(['remove-brick-start', tasks]);
+    expect(recordOf(pool).steps[2]?.message).toBe(`on hold: ${why('gluster2')}`);
+    expect(run(pool, 10).status).toBe('done');
+  });
+
+  test('is not held by a server that is offline', () => {
+    const pool = createPool(withThird);
+    activate(pool, { policies });
+    activate(pool, { ...outdated('gluster3'), silentMs: { gluster3: 60_000 } });
+    expect(JSON.stringify(recordOf(pool).steps)).not.toContain('on hold');
+  });
+
+  test('holds back no plan of another pool', () => {
+    const vol2 = { ...fillingCluster.volumes.vol1!, bricks: ['gluster3:b1/vol2-1', 'gluster4:b1/vol2-1'] };
+    const pool = createPool({
+      servers: alikeServers(4, fillingCluster.servers.gluster1!),
+      pools: [
+        ['gluster1', 'gluster2'],
+        ['gluster3', 'gluster4'],
+      ],
+      volumes: { ...fillingCluster.volumes, vol2 },
+    });
+    activate(pool, { policies });
+    const { plan, status } = runToEnd(pool, {
+      ...outdated('gluster2'),
+      policies: { ...policies, vol2: autoPolicy },
+    });
+    expect([plan.goal, status]).toMatchObject([{ volume: 'vol2' }, 'done']);
+  });
+
+  test('waits for a ticket', () => {
+    const pool = createPool(fillingCluster);
+    activate(pool, { policies, change: ({ ticket: _, ...report }) => report });
+    expect(pool.orders).toEqual([]);
+    expect(recordOf(pool).steps[0]?.message).toBe('waiting: mortar-privileged on gluster1 does not respond');
+  });
+});
+
+test('only the outdated server gets no chores', () => {
+  const state = buildState(withThird, { ...outdated('gluster1'), rest: { chores: new Map() } });
+  const sent = reconcile(state, morning).ordersToSend.map(({ step }) => `${step.kind} ${step.server}`);
+  expect(sent).toEqual(['reclaim-space gluster2']);
+});
+
+test('an outage is judged as before', () => {
+  const judge = (spec: StateSpec) => {
+    const state = buildState(withThird, spec);
+    const cluster = viewCluster(state, morning);
+    return foreseeOutage(state, cluster, cluster.servers[1]!);
+  };
+  expect(judge(outdated('gluster1', 'gluster2', 'gluster3'))).toEqual(judge({ policies }));
+});
+
+test('a warning names the hosts, and the command that upgrades the older side', () => {
+  expect(findingsIn(running(`${version}+other`, 'gluster1'))).toEqual([]);
+  expect(findingsIn(outdated('gluster1', 'gluster3'))).toMatchObject([
+    {
+      severity: 'warning',
+      sentence: expect.stringContaining('runs on gluster1 and gluster3'),
+      command: { text: 'apt update && apt install mortar-agent' },
+    },
+  ]);
+  expect(findingsIn(running('0.10.0', 'gluster1'))).toMatchObject([
+    { command: { text: expect.stringContaining('mortar-coordinator') } },
+  ]);
+});
