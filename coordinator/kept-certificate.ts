@@ -1,11 +1,11 @@
 // Keeps the coordinator's certificate in files, for nats-server, and in intents.db. Servers therefore recognise a coordinator that is
 // restored from a backup on another host.
 
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Type } from 'typebox';
 import { unlessMissing } from '../shared/runtime/files.ts';
-import { systemFilesystem } from '../shared/runtime/filesystem.ts';
 import { type Certificate, ownCertificate, type PemPair, pathsIn, writeCertificate } from './certificate.ts';
 import type { Store } from './store/open-store.ts';
 import { readerOf } from './store/stored-json.ts';
@@ -19,7 +19,7 @@ export async function keptCertificate(
   names: readonly string[],
 ): Promise<Certificate> {
   const kept = store.knownSecret('certificate');
-  if (kept !== null && !(await isThere(join(directory, 'certificate.pem')))) {
+  if (kept !== null && !existsSync(join(directory, 'certificate.pem'))) {
     await writeCertificate(directory, storedCertificate(store));
   }
   const certificate = await ownCertificate(directory, names);
@@ -42,11 +42,4 @@ export async function groupCertificate(
 
 export function storedCertificate(store: Pick<Store, 'knownSecret'>): PemPair {
   return readKept(store.knownSecret('certificate') ?? '', 'the certificate in intents.db');
-}
-
-function isThere(path: string): Promise<boolean> {
-  return systemFilesystem.lstat(path).then(
-    () => true,
-    () => false,
-  );
 }

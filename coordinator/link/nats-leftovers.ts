@@ -6,6 +6,7 @@ import { connect } from 'node:net';
 import { basename } from 'node:path';
 import { MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
 import { hostFromUrl } from '../../shared/lib/ip-address.ts';
+import { jsonIn } from '../../shared/lib/json-in.ts';
 import { delay } from '../../shared/runtime/delay.ts';
 
 /** nats-server stops within a few ms. After this time it is killed. */
@@ -106,11 +107,6 @@ export function readServerName(host: string, port: number): Promise<string | nul
 
 function nameIn(text: string): string | null {
   const info = /^INFO (\{.*\})\s*\r?\n/.exec(text)?.[1];
-  if (info === undefined) return null;
-  try {
-    const { server_name: name } = JSON.parse(info);
-    return typeof name === 'string' ? name : null;
-  } catch {
-    return null;
-  }
+  const name = (jsonIn(info ?? '') as { server_name?: unknown } | undefined)?.server_name;
+  return typeof name === 'string' ? name : null;
 }

@@ -1,9 +1,11 @@
 // Validates JSON from a database like any other input, against its schema before it is used.
+
 import type { Static, TSchema } from 'typebox';
 import { Compile } from 'typebox/compile';
 import { assert } from '../../shared/lib/assert.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { invalidPlaces } from '../../shared/lib/invalid-places.ts';
+import { jsonIn } from '../../shared/lib/json-in.ts';
 
 /** The value of a row. If this version cannot read it: the reason in a few words, and the parsed JSON if possible. */
 export type Row<T> = { readonly value: T } | { readonly problem: string; readonly stored: unknown };
@@ -15,7 +17,7 @@ export function rowReaderOf<T extends TSchema>(
 ): (text: string) => Row<Static<T>> {
   const validator = Compile(schema);
   return (text) => {
-    const stored = parse(text);
+    const stored = jsonIn(text);
     if (stored === undefined) return { problem: 'it is not JSON', stored };
     const value = complete(stored);
     if (validator.Check(value)) return { value: value as Static<T> };
@@ -50,14 +52,4 @@ export function checkerOf<T extends TSchema>(schema: T): (value: Static<T>, what
       `${what} could not be loaded again: ${first?.instancePath} ${first?.message}`,
     );
   };
-}
-
-/** Returns undefined for invalid JSON. */
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    // The caller names the data in its error.
-    return undefined;
-  }
 }

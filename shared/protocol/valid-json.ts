@@ -1,5 +1,7 @@
 // Parses JSON from another process or from a file, and checks it against its schema. PURE.
+
 import { describeError } from '../lib/errors.ts';
+import { jsonIn } from '../lib/json-in.ts';
 import type { Checker } from '../model/compile.ts';
 
 export type CheckerOf<T> = Pick<Checker, 'Errors'> & { Check(value: unknown): value is T };
@@ -22,12 +24,7 @@ export function parseOrExplain<T>(
 
 /** Returns the value in `text`; null if it is invalid. An error of `checker` is thrown, because callers discard invalid data. */
 export function parseIfValid<T>(checker: CheckerOf<T>, text: string): T | null {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    return null;
-  }
+  const value = jsonIn(text);
   return checker.Check(value) ? value : null;
 }
 

@@ -1,5 +1,6 @@
 // Parses the kernel's nftables rules from the output of `nft -j list ruleset`. PURE. Unknown statements are kept as they are, and evaluate
 // to unknown.
+import { jsonIn } from '../../../shared/lib/json-in.ts';
 import { translateMatch } from './iptables-matches.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
@@ -96,12 +97,7 @@ export function isObject(value: Json | undefined): value is JsonObject {
 }
 
 function itemsOf(text: string): JsonObject[] | null {
-  try {
-    const parsed: Json = JSON.parse(text);
-    const items = isObject(parsed) ? parsed.nftables : undefined;
-    return Array.isArray(items) ? items.filter(isObject) : null;
-  } catch {
-    // Invalid JSON; the caller reports that the rules cannot be read.
-    return null;
-  }
+  const parsed = jsonIn(text) as Json | undefined;
+  const items = isObject(parsed) ? parsed.nftables : undefined;
+  return Array.isArray(items) ? items.filter(isObject) : null;
 }

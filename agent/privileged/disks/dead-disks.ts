@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Type } from 'typebox';
 import { Compile } from '../../../shared/model/compile.ts';
 import { describeSameDisk, mayBeSameDisk } from '../../../shared/model/report/lost-disk.ts';
-import { parseOrExplain } from '../../../shared/protocol/valid-json.ts';
+import { parseIfValid } from '../../../shared/protocol/valid-json.ts';
 import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { HostEdges } from '../host-edges.ts';
 import type { Devices } from './devices.ts';
@@ -84,6 +84,5 @@ function hasUuid(bytes: Buffer, { uuid }: DeadDisk): boolean {
 /** A damaged file counts as empty. */
 async function readRemembered({ filesystem, stateDirectory }: StoreEdges) {
   const text = await readTextOrNull(filesystem, join(stateDirectory, fileName), maxBytes);
-  const parsed = parseOrExplain('disks', validator, text ?? '[]');
-  return parsed.ok ? parsed.value : [];
+  return parseIfValid(validator, text ?? '[]') ?? [];
 }

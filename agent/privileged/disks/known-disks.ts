@@ -7,7 +7,7 @@ import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import { LastKnown } from '../../../shared/model/report/brick.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
-import { parseOrExplain } from '../../../shared/protocol/valid-json.ts';
+import { parseIfValid } from '../../../shared/protocol/valid-json.ts';
 import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { HostEdges } from '../host-edges.ts';
 import { readFstab } from '../mounts/fstab-mounts.ts';
@@ -45,8 +45,7 @@ const heketiFstab = '/var/lib/heketi/fstab';
 /** A damaged file counts as empty: working disks are identified again. */
 export async function readKnownDisks({ filesystem, stateDirectory }: StoreEdges): Promise<KnownDisk[]> {
   const text = await readTextOrNull(filesystem, join(stateDirectory, fileName), maxBytes);
-  const parsed = parseOrExplain('disks', validator, text ?? '[]');
-  return parsed.ok ? parsed.value : [];
+  return parseIfValid(validator, text ?? '[]') ?? [];
 }
 
 export function writeKnownDisks(disks: readonly KnownDisk[], edges: StoreEdges): Promise<void> {

@@ -1,7 +1,9 @@
 // Finds out what a device contains: its signatures by wipefs (filesystems, partition tables, swap, LVM, mdraid, ZFS, LUKS and similar), the
 // ID of its GPT by blkid, and without signatures, whether it is readable and not encrypted. Nothing is written. A failed read is an error,
 // never an empty result.
+
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { jsonIn } from '../../../shared/lib/json-in.ts';
 import type { CommandResult, RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { Devices } from './devices.ts';
 import type { BlockDevice } from './find-block-device.ts';
@@ -44,13 +46,7 @@ export function describeSignatures(signatures: readonly Signature[]): string {
 }
 
 function parseSignatures(text: string): Signature[] {
-  let parsed: unknown;
-  try {
-    parsed = JSON.parse(text);
-  } catch (cause) {
-    throw new MortarError('bad-output', 'the output of wipefs is not JSON', { cause });
-  }
-  const list = (parsed as { signatures?: unknown } | null)?.signatures;
+  const list = (jsonIn(text) as { signatures?: unknown } | null | undefined)?.signatures;
   if (!Array.isArray(list))
     throw new MortarError('bad-output', 'the output of wipefs has no list of signatures');
   return list.map((entry: Record<string, unknown> | null) => ({

@@ -1,5 +1,6 @@
 // Stores the progress of each brick's walk, because a pass may take days and must survive a restart. The data is only a cache: if a file
 // cannot be read, the walk starts from the beginning.
+
 import { hash } from 'node:crypto';
 import { join } from 'node:path';
 import { type Static, Type } from 'typebox';
@@ -8,6 +9,7 @@ import { Compile } from '../../../shared/model/compile.ts';
 import { BrickUsage, UsageTally } from '../../../shared/model/report/brick-usage.ts';
 import { mostWatched } from '../../../shared/model/report/brick-walk.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
+import { parseIfValid } from '../../../shared/protocol/valid-json.ts';
 import { readTextFile, sweepUnfinished, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { Cursor } from './walk-tree.ts';
@@ -87,11 +89,9 @@ function nameOf({ volumeId, path }: BrickKey): string {
 
 async function readState(filesystem: Filesystem, path: string): Promise<WalkState> {
   try {
-    const state: unknown = JSON.parse(await readTextFile(filesystem, path, { maxBytes }));
-    return validator.Check(state) ? state : nothingYet;
+    return parseIfValid(validator, await readTextFile(filesystem, path, { maxBytes })) ?? nothingYet;
   } catch (error) {
-    if (error instanceof SyntaxError || ['not-found', 'too-large'].includes(errorCodeOf(error)))
-      return nothingYet;
+    if (['not-found', 'too-large'].includes(errorCodeOf(error))) return nothingYet;
     throw error;
   }
 }

@@ -1,6 +1,8 @@
 // Pagination, PURE. A cursor names the last item of a page instead of a position, so added or removed items cause no duplicates or gaps.
+
 import { type Static, type TSchema, Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { jsonIn } from '../../../shared/lib/json-in.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 
 /** The default and the maximum number of items. The maximum is about 500 kB of JSON. */
@@ -71,12 +73,7 @@ export function writeCursor(key: string): string {
 
 /** Returns the key of a cursor. Throws MortarError('bad-input') if `writeCursor` did not create it. */
 export function readCursor(cursor: string): string {
-  let key: unknown;
-  try {
-    key = JSON.parse(Buffer.from(cursor, 'base64url').toString());
-  } catch (error) {
-    throw new MortarError('bad-input', cursorAdvice, { cause: error });
-  }
+  const key = jsonIn(Buffer.from(cursor, 'base64url').toString());
   if (typeof key !== 'string') throw new MortarError('bad-input', cursorAdvice);
   return key;
 }

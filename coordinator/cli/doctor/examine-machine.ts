@@ -1,8 +1,10 @@
 // Checks the Mortar services on this host: the coordinator here, and the agent by calling its own doctor, which has the same view as the
 // agent.
-import { access } from 'node:fs/promises';
+
+import { existsSync } from 'node:fs';
 import { ailing, type Examined, examine } from '../../../shared/lib/diagnosis.ts';
 import { describeError, errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
+import { jsonIn } from '../../../shared/lib/json-in.ts';
 import { runCommand } from '../../../shared/runtime/run-command.ts';
 import { checks } from './checks.ts';
 import { lookAround } from './look-around.ts';
@@ -17,8 +19,8 @@ const agentProgram = '/usr/sbin/mortar-agent';
  */
 export async function examineMachine(path: string): Promise<Examined[]> {
   const [coordinator, agent] = await Promise.all([
-    isThere(path).then((is) => (is ? examineCoordinator(path) : [])),
-    isThere(agentProgram).then((is) => (is ? examineAgent() : [])),
+    existsSync(path) ? examineCoordinator(path) : [],
+    existsSync(agentProgram) ? examineAgent() : [],
   ]);
   const examined = [...coordinator, ...agent];
   if (examined.length > 0) return examined;
@@ -43,17 +45,7 @@ async function examineAgent(): Promise<Examined[]> {
     timeoutMs: agentLimitMs,
     maxOutputBytes: 1024 * 1024,
   });
-  try {
-    return (JSON.parse(stdout) as { checks: Examined[] }).checks;
-  } catch {
-    // The agent's doctor writes its error to standard error.
-    return [{ check: 'agent', ...ailing('unknown', stderr.trim(), 'mortar-agent doctor') }];
-  }
-}
-
-function isThere(path: string): Promise<boolean> {
-  return access(path).then(
-    () => true,
-    () => false,
-  );
+  const answer = jsonIn(stdout) as { checks: Examined[] } | undefined;
+  // The agent's doctor writes its error to standard error.
+  return answer?.checks ?? [{ check: 'agent', ...ailing('unknown', stderr.trim(), 'mortar-agent doctor') }];
 }

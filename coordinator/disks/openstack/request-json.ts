@@ -1,8 +1,10 @@
 // One HTTP request with JSON in both directions. The time and the size of the response are limited.
+
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
+import { jsonIn } from '../../../shared/lib/json-in.ts';
 import { sendRequest, type TlsFiles } from '../../outbound/send-request.ts';
 
 export interface JsonRequest {
@@ -37,7 +39,7 @@ export async function requestJson(request: JsonRequest): Promise<JsonResponse> {
   try {
     const response = await send(request, signal);
     const text = await readText(response, place);
-    return { status: response.statusCode ?? 0, headers: response.headers, body: parsed(text) };
+    return { status: response.statusCode ?? 0, headers: response.headers, body: jsonIn(text) ?? null };
   } catch (cause) {
     if (cause instanceof MortarError) throw cause;
     if (limit.aborted) {
@@ -80,12 +82,4 @@ async function readText(response: IncomingMessage, place: string): Promise<strin
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString('utf8');
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }
