@@ -41,7 +41,7 @@ export interface LayoutWork {
 
 /** Fixes the layouts of the busiest directories, before the others are visited. What it misses is left to `fixAllLayouts`. */
 export async function fixBusyLayouts(work: LayoutWork, edges: LayoutEdges): Promise<void> {
-  const { busy = [] } = work.expansion;
+  const { busy } = work.expansion;
   // A small volume is done in a moment.
   if (busy.length < mostBusy) return;
   await problemOf(edges, async () => {

@@ -82,7 +82,7 @@ export async function catchUp(
   for (const slice of listedAt - since < longPassMs ? [allGfids] : slicesOf(expansion.sliceWidth)) {
     const directories = await listMarked(volume, { ...slice, since }, runCommand);
     for (const directory of directories) expansion.recent.set(directory.gfid, directory);
-    expansion.busy = busiestOf([...(expansion.busy ?? []), ...directories]);
+    expansion.busy = busiestOf([...expansion.busy, ...directories]);
   }
   expansion.listedAt = listedAt;
 }

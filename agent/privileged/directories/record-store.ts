@@ -21,8 +21,8 @@ export interface Expansion {
   listedAt: number;
   /** The directories that were created or renamed after the first slice was read, by gfid. */
   readonly recent: Map<string, Recorded>;
-  /** The directories whose entries have changed last. Missing in records of older versions. */
-  busy?: readonly BusyDirectory[];
+  /** The directories whose entries have changed last. */
+  busy: readonly BusyDirectory[];
   /** Set if the layout is fixed too: the number of bricks that it is for. */
   layoutBricks?: number | undefined;
   /** Set when all directories exist on the new bricks: the first slice whose layouts are not fixed yet. */
@@ -74,7 +74,8 @@ export function openRecordStore({ filesystem, stateDirectory }: StoreEdges, volu
     },
     async readExpansion() {
       const stored = await read<Omit<Expansion, 'recent'> & { recent: Recorded[] }>('expansion');
-      return { ...stored, recent: byGfid(stored.recent) };
+      // Older records have no busy directories.
+      return { ...stored, busy: stored.busy ?? [], recent: byGfid(stored.recent) };
     },
     hasExpansion: () => isThere(filesystem, join(directory, 'expansion')),
     forgetExpansion,

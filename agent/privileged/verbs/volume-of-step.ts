@@ -20,10 +20,7 @@ export async function volumeOfStep(step: OfVolume, edges: StepEdges): Promise<Fo
   return { ok: false, sentence };
 }
 
-/**
- * The same for a step that changes bricks, which fails on volumes with unsupported features. Coordinators of earlier versions do not know
- * about these.
- */
+/** The same for a step that changes bricks, which fails on volumes with unsupported features. */
 export async function volumeToRearrange(step: OfVolume, edges: StepEdges): Promise<FoundVolume> {
   const found = await volumeOfStep(step, edges);
   if (!found.ok) return found;

@@ -104,11 +104,10 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
     const entries = await edges.look(paths);
     await noteHardLinks(entries);
     watch(entries, hasTimes);
-    const holeBytes = addHoles(state.holeBytes ?? 0, entries);
     state = {
       ...state,
-      holeBytes,
-      ...(state.tally && { tally: addToTally(state.tally, entries, edges.tallyRules()) }),
+      holeBytes: addHoles(state.holeBytes, entries),
+      tally: addToTally(state.tally, entries, edges.tallyRules()),
       entries: state.entries + paths.length,
       cursor: tree.cursor(),
     };
@@ -145,17 +144,16 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
   async function end(): Promise<number> {
     tree = null;
     const passed = { from: state.beganAt, to: Math.round(clock.now()) };
-    const { tally, ...others } = state;
     // What clients or a heal write behind the walk must not seem to be data outside the brick.
     const filesystemBytes = Math.min(usedAtStart ?? Infinity, await edges.readUsedBytes());
     usedAtStart = null;
-    const usage = tally && { usage: { ...tally, filesystemBytes } };
     state = {
-      ...others,
-      ...usage,
+      ...state,
+      usage: { ...state.tally, filesystemBytes },
+      tally: emptyTally,
       cursor: null,
       passed,
-      passedHoleBytes: state.holeBytes ?? 0,
+      passedHoleBytes: state.holeBytes,
       hadMore: state.hasMore,
     };
     await save();
@@ -186,7 +184,7 @@ export async function walkBrick(brick: BrickKey, edges: BrickWalkEdges): Promise
       if (paths.length > 0) suspected = paths;
     },
     told() {
-      const holeBytes = Math.max(state.passedHoleBytes ?? 0, state.holeBytes ?? 0);
+      const holeBytes = Math.max(state.passedHoleBytes, state.holeBytes);
       const halfMoved = confirmedFiles(state.watched, 'half-moved');
       const damaged = listDamaged(state.watched);
       const { linkedPass = -1, beganAt, passed } = state;

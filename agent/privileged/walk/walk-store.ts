@@ -5,13 +5,15 @@ import { hash } from 'node:crypto';
 import { join } from 'node:path';
 import { type Static, Type } from 'typebox';
 import { errorCodeOf } from '../../../shared/lib/errors.ts';
+import { jsonIn } from '../../../shared/lib/json-in.ts';
+import { isRecord } from '../../../shared/lib/merge-patch.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import { BrickUsage, UsageTally } from '../../../shared/model/report/brick-usage.ts';
 import { mostWatched } from '../../../shared/model/report/brick-walk.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
-import { parseIfValid } from '../../../shared/protocol/valid-json.ts';
 import { readTextFile, sweepUnfinished, writeFileDurably } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
+import { emptyTally } from './tally-usage.ts';
 import { Cursor } from './walk-tree.ts';
 import { Watched } from './watch-list.ts';
 
@@ -21,14 +23,14 @@ export const WalkState = Type.Object({
   /** Start of the current or last pass. */
   beganAt: Type.Integer({ minimum: 0 }),
   entries: Type.Integer({ minimum: 0 }),
-  /** The holes of sparse files in the last complete pass, and in the current one. Earlier versions did not store them. */
-  passedHoleBytes: Type.Optional(Type.Integer({ minimum: 0 })),
-  holeBytes: Type.Optional(Type.Integer({ minimum: 0 })),
+  /** The holes of sparse files in the last complete pass, and in the current one. */
+  passedHoleBytes: Type.Integer({ minimum: 0 }),
+  holeBytes: Type.Integer({ minimum: 0 }),
   /** The start of the last pass that saw a file with several names. */
   linkedPass: Type.Optional(Type.Integer({ minimum: 0 })),
-  /** The usage in the last complete pass, and in the current one. Missing for a pass that an earlier version began. */
+  /** The usage in the last complete pass, and in the current one. */
   usage: Type.Optional(BrickUsage),
-  tally: Type.Optional(UsageTally),
+  tally: UsageTally,
   /** Null between two passes. */
   cursor: Nullable(Cursor),
   watched: Type.Array(Watched, { maxItems: mostWatched }),
@@ -39,10 +41,14 @@ export const WalkState = Type.Object({
 export type WalkState = Static<typeof WalkState>;
 
 const validator = Compile(WalkState);
+const validCursor = Compile(Cursor);
 const nothingYet: WalkState = {
   passed: null,
   beganAt: 0,
   entries: 0,
+  passedHoleBytes: 0,
+  holeBytes: 0,
+  tally: emptyTally,
   cursor: null,
   watched: [],
   hadMore: false,
@@ -89,7 +95,11 @@ function nameOf({ volumeId, path }: BrickKey): string {
 
 async function readState(filesystem: Filesystem, path: string): Promise<WalkState> {
   try {
-    return parseIfValid(validator, await readTextFile(filesystem, path, { maxBytes })) ?? nothingYet;
+    const stored = jsonIn(await readTextFile(filesystem, path, { maxBytes }));
+    // Of an older form, the results are kept. A pass without all its counts begins again.
+    const isComplete = isRecord(stored) && 'tally' in stored && validCursor.Check(stored.cursor);
+    const state = isRecord(stored) && { ...nothingYet, ...stored, ...(!isComplete && { cursor: null }) };
+    return validator.Check(state) ? state : nothingYet;
   } catch (error) {
     if (['not-found', 'too-large'].includes(errorCodeOf(error))) return nothingYet;
     throw error;

@@ -21,9 +21,9 @@ export const Cursor = Type.Array(
   Type.Object({
     directory: Type.String(),
     from: Type.Integer({ minimum: 0 }),
-    /** How many entries and subdirectories of the window are finished. Earlier versions did not store them. */
-    taken: Type.Optional(Type.Integer({ minimum: 0 })),
-    entered: Type.Optional(Type.Integer({ minimum: 0 })),
+    /** How many entries and subdirectories of the window are finished. */
+    taken: Type.Integer({ minimum: 0 }),
+    entered: Type.Integer({ minimum: 0 }),
   }),
   { maxItems: mostDepth },
 );
@@ -49,7 +49,9 @@ interface Frame {
 /** Starts a walk at `cursor`; null walks the whole brick. */
 export async function walkTree(readWindow: ReadWindow, cursor: Cursor | null): Promise<TreeWalk> {
   const frames: Frame[] = [];
-  for (const { directory, from, taken = 0, entered = 0 } of cursor ?? [{ directory: '', from: 0 }]) {
+  for (const { directory, from, taken, entered } of cursor ?? [
+    { directory: '', from: 0, taken: 0, entered: 0 },
+  ]) {
     const frame = { ...(await readFrame(directory, from)), taken, entered };
     const parent = frames.at(-1);
     if (parent) passOver(parent, directory);

@@ -1,6 +1,8 @@
 // The turns of one brick's walk over a directory of numbers; a real one is walked in start-walker's test.
+
 import { expect, test } from 'vitest';
 import type { Entry } from '../../../../agent/privileged/walk/judge-entry.ts';
+import { emptyTally } from '../../../../agent/privileged/walk/tally-usage.ts';
 import { walkBrick } from '../../../../agent/privileged/walk/walk-brick.ts';
 import type { WalkState, WalkStore } from '../../../../agent/privileged/walk/walk-store.ts';
 import { createManualClock } from '../../../support/runtime/manual-clock.ts';

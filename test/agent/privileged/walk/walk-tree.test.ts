@@ -59,8 +59,8 @@ test.each([7, 128, 5_000])('resumed after every %i entries, it misses and repeat
 
 test('a directory that is gone when the walk is taken up again costs only what was in it', async () => {
   const walk = await walkTree(readerOf({ x: {}, y: { f: null } }), [
-    { directory: '', from: 0 },
-    { directory: 'gone', from: 0 },
+    { directory: '', from: 0, taken: 0, entered: 0 },
+    { directory: 'gone', from: 0, taken: 0, entered: 0 },
   ]);
   const seen = [...((await walk.next(100)) ?? [])];
   expect(seen).toEqual(['y/f']);
