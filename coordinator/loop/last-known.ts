@@ -1,4 +1,4 @@
-// Carries the last facts about a brick that no longer answers into each new report, with which they are saved. Current agents remember
+// Carries the last facts about a brick that no longer answers into each new report, with which they are saved. Agents remember
 // them too, except for bricks on a root filesystem.
 import { type Brick, isRead, lastKnownOf } from '../../shared/model/report/brick.ts';
 import type { Report } from '../../shared/model/report/report.ts';

@@ -14,7 +14,7 @@ export const subjects = {
   bundle: (server: ServerName) => `mortar.v1.bundle.${token(server)}`,
   /** The coordinator requests a report from every agent, for example after a start. */
   ask: () => 'mortar.v1.ask',
-  /** The coordinator lets all agents become quiet, or wakes them. Earlier credentials allow this subject, and earlier agents do not hear it. */
+  /** The coordinator lets all agents become quiet, or wakes them. Earlier credentials allow this subject. */
   pace: () => 'mortar.v1.rumour._._',
   /** The leader of a group sends the addresses of its members. The subject is chosen like that of `pace`. */
   pulse: () => 'mortar.v1.rumour._pulse._',

@@ -39,11 +39,10 @@ export function thinPoolUnder({
   const section = server.state.report.sections.thinPools;
   if (section?.kind === 'seen') return findInPools(section.value, filesystem) ?? { kind: 'thick' };
   if (!isMapped(filesystem)) return { kind: 'thick' };
-  const why =
-    section === undefined
-      ? `the agent on ${server.name} does not report thin pools: update it`
-      : `${server.name} cannot read its thin pools: ${section.message}`;
-  return { kind: 'unknown', why };
+  return {
+    kind: 'unknown',
+    why: `${server.name} cannot read its thin pools: ${section?.message ?? 'not reported'}`,
+  };
 }
 
 /** Whether all bricks with a known filesystem are in thin pools. */

@@ -11,7 +11,6 @@ import { replicasOf } from '../cluster/volume-replicas.ts';
 import { gatesWithoutOptions } from '../gates/volume-gates.ts';
 import { censusWork } from './census-work.ts';
 import { observeChange, observeVolume } from './observe-change.ts';
-import { serverRule } from './server-rules.ts';
 import {
   changeByCommand,
   poolServers,
@@ -70,8 +69,6 @@ export const verifyFilesRule: StepRule<'verify-files'> = {
     }),
   whyNotYet: whyNotOff,
 };
-
-export const takeCensusRule = serverRule<'take-census'>();
 
 function whyNotOff(step: VolumeStep, cluster: Cluster): string | null {
   const volume = volumeOfStep(step, cluster);

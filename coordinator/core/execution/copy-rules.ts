@@ -3,9 +3,6 @@ import { whyCopiesNeeded, whyKeptIsLost } from '../redundancy/heals/copies-neede
 import { serverRule } from './server-rules.ts';
 import { volumeOfStep } from './step-rule.ts';
 
-export const saveCopiesRule = serverRule<'save-copies'>();
-export const healEntriesRule = serverRule<'heal-entries'>();
-
 export const discardCopiesRule = serverRule<'discard-copies'>({
   whyNotYet(step, cluster) {
     const volume = volumeOfStep(step, cluster);

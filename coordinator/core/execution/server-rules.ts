@@ -36,9 +36,6 @@ function whyPoolMissing(
     : `${server} does not report the thin pool ${thinPool}: activate it`;
 }
 
-/** glusterd runs and starts at boot. */
-export const startGlusterdRule = serverRule<'start-glusterd'>();
-
 export const restorePeersRule = serverRule<'restore-peers'>({
   whyNotYet: ({ server, uuid, peers }, cluster) =>
     peers.length > 0 && poolWith(cluster, uuid).every((member) => member.uuid === uuid)
@@ -57,9 +54,6 @@ export const restartGlusterdRule = serverRule<'restart-glusterd'>({
     return (isRetry ? closedRetryGates : closedRestartGates)(step, cluster)[0] ?? null;
   },
 });
-
-/** A brick that leaves its volume has no files left. */
-export const checkEmptiedRule = serverRule<'check-emptied'>();
 
 /**
  * Only the outcome shows that a provider has the disk. It is repeated after a lost outcome, because the disk is found by its name. Its
@@ -114,9 +108,6 @@ export const formatDiskRule = serverRule<'format-disk'>({
   },
 });
 
-export const releaseDiskRule = serverRule<'release-disk'>();
-export const mountDiskRule = serverRule<'mount-disk'>();
-
 /** Done when the server reports more space than before, or by the outcome: a filesystem that already fills its device does not change. */
 export const growFilesystemRule = serverRule<'grow-filesystem'>({
   observe(step, cluster) {
@@ -135,11 +126,3 @@ export const growFilesystemRule = serverRule<'grow-filesystem'>({
       : whyPoolMissing(step, cluster);
   },
 });
-
-export const extendThinPoolRule = serverRule<'extend-thin-pool'>();
-
-/** No plan has these steps (cluster/chore.ts). */
-export const reclaimSpaceRule = serverRule<'reclaim-space'>();
-export const trimThinPoolRule = serverRule<'trim-thin-pool'>();
-export const markDirectoriesRule = serverRule<'mark-directories'>();
-export const resumeHealsRule = serverRule<'resume-heals'>();

@@ -4,9 +4,8 @@ import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts'
 import { lowersLimit } from '../plans/free-disk-limit.ts';
 import { addCopiesRule } from './add-copies-rule.ts';
 import { addBrickRule, createVolumeRule, replaceBrickRule } from './brick-rules.ts';
-import { recordFilesRule, takeCensusRule, verifyFilesRule } from './census-rules.ts';
-import { discardCopiesRule, healEntriesRule, saveCopiesRule } from './copy-rules.ts';
-import { crashRules } from './crash-rules.ts';
+import { recordFilesRule, verifyFilesRule } from './census-rules.ts';
+import { discardCopiesRule } from './copy-rules.ts';
 import { detachPeerRule } from './detach-peer-rule.ts';
 import { deleteVolumeRule, purgeBrickRule, stopVolumeRule } from './ending-rules.ts';
 import { healRule } from './heal-rule.ts';
@@ -22,22 +21,13 @@ import {
 import { levelCopiesRule, repairFilesRule } from './repair-files-rule.ts';
 import { savedRules } from './saved-rules.ts';
 import {
-  checkEmptiedRule,
-  extendThinPoolRule,
   formatDiskRule,
   growFilesystemRule,
   makeBrickDirectoryRule,
-  markDirectoriesRule,
-  mountDiskRule,
   provideDiskRule,
-  reclaimSpaceRule,
-  releaseDiskRule,
   restartGlusterdRule,
   restorePeersRule,
-  resumeHealsRule,
   serverRule,
-  startGlusterdRule,
-  trimThinPoolRule,
 } from './server-rules.ts';
 import { createSessionRule, startSessionRule } from './session-rules.ts';
 import { setShareRule } from './set-share-rule.ts';
@@ -61,19 +51,19 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'remove-brick-start': removeBrickStartRule,
   'record-files': recordFilesRule,
   'verify-files': verifyFilesRule,
-  'take-census': takeCensusRule,
-  'scrub-brick': serverRule<'scrub-brick'>(),
-  'check-emptied': checkEmptiedRule,
+  'take-census': serverRule(),
+  'scrub-brick': serverRule(),
+  'check-emptied': serverRule(),
   'remove-brick-commit': removeBrickCommitRule,
   'remove-brick-stop': removeBrickStopRule,
   'rebalance-stop': rebalanceStopRule,
   'set-throttle': setThrottleRule,
   'format-disk': formatDiskRule,
-  'release-disk': releaseDiskRule,
-  'mount-disk': mountDiskRule,
+  'release-disk': serverRule(),
+  'mount-disk': serverRule(),
   'provide-disk': provideDiskRule,
   'detach-peer': detachPeerRule,
-  'start-glusterd': startGlusterdRule,
+  'start-glusterd': serverRule(),
   'restore-peers': restorePeersRule,
   'restart-glusterd': restartGlusterdRule,
   'probe-peer': probePeerRule,
@@ -89,17 +79,19 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'start-session': startSessionRule,
   'create-snapshot': createSnapshotRule,
   'delete-snapshot': deleteSnapshotRule,
-  'save-copies': saveCopiesRule,
+  'save-copies': serverRule(),
   'discard-copies': discardCopiesRule,
-  'heal-entries': healEntriesRule,
-  'reclaim-space': reclaimSpaceRule,
-  'trim-thin-pool': trimThinPoolRule,
-  'extend-thin-pool': extendThinPoolRule,
-  'mark-directories': markDirectoriesRule,
-  'resume-heals': resumeHealsRule,
+  'heal-entries': serverRule(),
+  'reclaim-space': serverRule(),
+  'trim-thin-pool': serverRule(),
+  'extend-thin-pool': serverRule(),
+  'mark-directories': serverRule(),
+  'resume-heals': serverRule(),
   'prove-expansion': proveExpansionRule,
   ...upkeepRules,
-  ...crashRules,
+  'mark-changes': serverRule(),
+  'approve-heal': serverRule(),
+  'settle-crash': serverRule(),
   ...wasteRules,
 };
 

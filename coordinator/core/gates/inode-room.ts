@@ -53,7 +53,7 @@ function whyTooFew(
   return null;
 }
 
-/** Includes directories, which do not move. 0 for agents that do not count. */
+/** Includes directories, which do not move. 0 until they are counted. */
 function filesOn({ bricks }: Receiver): number {
   return Math.max(0, ...bricks.map(({ seen }) => estimateFiles(seen?.held ?? [])));
 }

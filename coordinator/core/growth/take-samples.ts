@@ -116,7 +116,7 @@ export function goneSubvolumes(
   });
 }
 
-/** Whether a failed look may be why a directory has no limit. Agents that know no such limits cannot have had them. */
+/** Whether a failed look may be why a directory has no limit. */
 function mayHideQuotas(whole: ClusterVolume): boolean {
   const isUnread = bricksOf(whole).some(
     ({ seen }) => seen === null || seen.quota === null || seen.directoryQuotas === null,

@@ -65,7 +65,7 @@ function showsGlusterd({ state }: ClusterServer): boolean {
   return seen(state.report.sections.ports)?.some(({ port }) => port === glusterdPort) === true;
 }
 
-/** For all steps of a plan. A cluster in which no agent checks ports has no such risk, because Mortar claims nothing there. */
+/** For all steps of a plan. A cluster in which no agent checks ports, as in what-if, has no such risk. */
 export function portRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
   const adding = steps.filter(isAdding);
   if (adding.length === 0 || !cluster.servers.some(checksPorts)) return [];

@@ -1,5 +1,5 @@
 // Simulates the effect of orders on a synthetic pool: immediate and always successful. The core decides whether an order is allowed.
-import { present, unreachable } from '../../../shared/lib/assert.ts';
+import { present } from '../../../shared/lib/assert.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
 import { placeOf } from '../../../shared/model/plan/goal.ts';
 import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
@@ -105,71 +105,8 @@ function apply(pool: SyntheticPool, step: Step): void {
     case 'set-option':
       setOption(pool, present(step.volumeId, step.volume), step.option, step.value);
       return;
-    case 'grow-filesystem':
-    case 'format-disk':
-    case 'provide-disk':
-      // Never ordered: described disks are neither blank nor larger than their filesystems, and no provider is described.
-      return;
-    case 'replace-brick':
-    case 'heal':
-    case 'release-disk':
-    case 'mount-disk':
-    case 'remove-brick-start':
-    case 'record-files':
-    case 'verify-files':
-    case 'take-census':
-    case 'scrub-brick':
-    case 'check-emptied':
-    case 'remove-brick-commit':
-    case 'remove-brick-stop':
-    case 'rebalance-stop':
-    case 'detach-peer':
-    case 'start-glusterd':
-    case 'restore-peers':
-    case 'restart-glusterd':
-    case 'add-copies':
-    case 'probe-peer':
-    case 'create-volume':
-    case 'start-volume':
-    case 'stop-volume':
-    case 'delete-volume':
-    case 'purge-brick':
-    case 'stage-saved':
-    case 'restore-saved':
-    case 'clear-restore':
-    case 'delete-saved':
-    case 'save-copies':
-    case 'discard-copies':
-    case 'heal-entries':
-    case 'prove-expansion':
-    case 'force-start':
-    case 'request-heal':
-    case 'set-quota':
-    case 'set-directory-quota':
-    case 'change-session':
-    case 'set-share':
-    case 'repair-files':
-    case 'level-copies':
-    case 'create-session':
-    case 'start-session':
-    case 'create-snapshot':
-    case 'delete-snapshot':
-    case 'reclaim-space':
-    case 'trim-thin-pool':
-    case 'extend-thin-pool':
-    case 'mark-directories':
-    case 'resume-heals':
-    case 'mark-changes':
-    case 'approve-heal':
-    case 'settle-crash':
-    case 'count-waste':
-    case 'check-waste':
-    case 'check-open-files':
-    case 'free-waste':
-      // Never ordered: the simulation only expands volumes, which does not use these steps.
-      return;
     default:
-      unreachable(step);
+    // The other steps of expansions and rebalances change nothing that is simulated.
   }
 }
 

@@ -51,7 +51,7 @@ export const ProvideDisk = Type.Object({
   sizeBytes: Nullable(Type.Integer({ minimum: 1 })),
   /** For a logical volume: its volume group on the server, which runs the step. Null if the coordinator calls the provider. */
   volumeGroup: Nullable(VolumeGroup),
-  /** Set to create a thin volume. It is only ordered from agents that report this pool, because older ones would ignore it. */
+  /** Set to create a thin volume. */
   thinPool: Type.Optional(ThinPoolName),
   /** Set for an enlargement, which must not create the disk: an empty one of the same name would hide that the data is gone. */
   mustExist: Type.Optional(Type.Literal(true)),

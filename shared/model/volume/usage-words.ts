@@ -37,7 +37,7 @@ export function describeAmount(amount: { readonly count: number; readonly bytes:
 /** Null if all subvolumes were scanned. */
 export function describeUnscanned(unscanned: readonly number[], volume = 'VOLUME'): string | null {
   if (unscanned.length === 0) return null;
-  return `No complete scan yet of ${counted(unscanned.length, 'subvolume')}. It needs a current agent that is online; brick_walk in agent.toml sets its speed. To scan now: mortar volume usage ${volume} --refresh`;
+  return `No complete scan yet of ${counted(unscanned.length, 'subvolume')}. It needs an agent that is online; brick_walk in agent.toml sets its speed. To scan now: mortar volume usage ${volume} --refresh`;
 }
 
 export function describeOrigin(volume: string | null): string {
