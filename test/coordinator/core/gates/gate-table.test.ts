@@ -103,7 +103,7 @@ const removals: Record<
     says: /^no data about the name resolution of .* \(to see why: mortar servers gluster\d\)$/,
   },
   reach: {
-    says: / ha(s|ve) not sent probe results yet; if this persists, update mortar-agent there/,
+    says: / ha(s|ve) not sent probe results yet; if this persists, run "mortar-agent doctor"/,
   },
 };
 

@@ -5,17 +5,13 @@ import type { PlanRequest } from '../../../../coordinator/core/plans/plan-reques
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import type { BrickName } from '../../../../shared/model/plan/goal.ts';
-import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
   autoPolicy,
   buildState,
   type ClusterSpec,
   morning,
-  type StateSpec,
 } from '../../../support/clusters/cluster-builder.ts';
-import { riskSentences } from '../../../support/plans/risk-sentences.ts';
-import { gluster } from '../../../support/reports/section-changes.ts';
 
 const cluster: ClusterSpec = {
   servers: alikeServers(4, { b1: { freePercent: 3 }, b2: { sizeGiB: 1000 } }),
@@ -52,26 +48,6 @@ test('a server with one of its bricks, or with its thin arbiter, is not retired'
     decision: { kind: 'blocked', reasons: ['ta1 has a thin arbiter on gluster3, and Mortar cannot move it'] },
   });
   expect(retire('gluster4')).toMatchObject({ decision: { kind: 'proposed' } });
-});
-
-test('of two copies that only agents of an earlier version tell of, a plan says what they do not tell', () => {
-  const { ta1 } = cluster.volumes;
-  const pair = { ...cluster, volumes: { ta1: { ...ta1!, unsupported: [] } } };
-  const untold = (report: Report) => {
-    const change = gluster(({ volumes }) => ({
-      volumes: volumes.map(({ unsupported: _, ...volume }) => volume),
-    }));
-    return { ...report, sections: { ...report.sections, ...change(report.sections) } };
-  };
-  const noted = (change: NonNullable<StateSpec['change']>) => {
-    const found = previewRequest(buildState(pair, { change }), { kind: 'grow', volume }, morning);
-    const plan = 'plan' in found ? found.plan : null;
-    expect(plan).not.toBeNull();
-    return riskSentences(plan).some((risk) => risk.includes('check that ta1 has no thin arbiter'));
-  };
-  expect(noted(untold)).toBe(true);
-  // One agent that tells is enough.
-  expect(noted((report) => (report.server === 'gluster4' ? report : untold(report)))).toBe(false);
 });
 
 test('it does not grow automatically, however full it is', () => {

@@ -134,7 +134,7 @@ describe('an automatic expansion', () => {
     expect(live([0, 14, 15], () => ({ isCounting: true }))).toEqual(['waits', 'waits', 'starts']);
   });
 
-  test('waits neither for a slow brick nor for an older agent', () => {
+  test('waits neither for a slow brick nor for an agent that does not count', () => {
     expect(live([0], () => ({ count: { ...old.count!, tookMs: 600_000 } }))).toEqual(['starts']);
     expect(live([0], () => undefined)).toEqual(['starts']);
   });
@@ -193,7 +193,7 @@ describe('the repair', () => {
   });
 
   test.each<[string, Partial<Brick>, RegExp]>([
-    ['an older agent', {}, /upgrade/],
+    ['an agent that does not count', {}, /leave brick_walk on/],
     ['a brick without a count', { waste: {} }, /not counted yet/],
     ['a count that has failed', { waste: { hasFailed: true } }, /has failed; see journalctl/],
     ['a brick that is down', { waste: counted(60), isUp: false }, /is down/],

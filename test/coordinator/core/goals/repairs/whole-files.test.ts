@@ -282,7 +282,7 @@ describe('a tampered file', () => {
 
   test.each<[string, Preview]>([
     ['not all bricks are compared', repair([], foreign)],
-    ['needs an upgrade', repair([nowhere], nowhere)],
+    ['it is gone', repair([nowhere], nowhere)],
     ['rename it on this brick', repair([entry({}, { gfid: gfidOf(2), isLinkFile: true }, asked)], directory)],
     ['no other brick has it', repair([nowhere], good, {}, 'replaced')],
   ])('is skipped: %s', (why, found) => {
