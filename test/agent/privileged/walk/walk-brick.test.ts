@@ -27,7 +27,18 @@ const foreign = (path: string): Entry => ({
 async function startWalk(entryAt: (path: string) => Entry) {
   const clock = createManualClock();
   let state: WalkState = {
-    ...{ passed: null, beganAt: 0, entries: 0, cursor: null, watched: [], hadMore: false, hasMore: false },
+    ...{
+      passed: null,
+      beganAt: 0,
+      entries: 0,
+      passedHoleBytes: 0,
+      holeBytes: 0,
+      tally: emptyTally,
+      cursor: null,
+      watched: [],
+      hadMore: false,
+      hasMore: false,
+    },
   };
   const store: WalkStore = {
     read: async () => state,
