@@ -173,6 +173,8 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
     await page.getByLabel('NFS').selectOption('yes');
     await page.getByLabel('Owner').fill('1000:100');
     await press(page, 'Create share');
+    await page.getByText('archive is open to all hosts now').waitFor();
+    await press(page, 'Create share anyway');
     const created = () => passTime().then(() => state().shares.find(({ name }) => name === 'music'));
     await expect.poll(created, { timeout: 30_000 }).toMatchObject({
       volume: 'archive',

@@ -96,6 +96,23 @@ describe.skipIf(missingForBrowser() !== null)('an admin', { timeout: 5 * limitMs
     expect(complaints).toEqual([]);
   });
 
+  test('allows a client, removes it, and opens the volume', async () => {
+    for (const [typed, button, hosts] of [
+      ['10.0.5.7, 10.0.6.0/24', 'Allow these …', 'only the servers, 10.0.5.7 and 10.0.6.*'],
+      ['10.0.5.7', 'Remove these …', 'only the servers and 10.0.6.*'],
+      ['', 'Open to all hosts …', 'all hosts'],
+    ] as const) {
+      await open('Volumes');
+      await open('films');
+      await page.getByLabel('Hosts', { exact: true }).pressSequentially(typed, { delay: 80 });
+      await press(button);
+      await see(`afterwards, ${hosts}`, 'access');
+      await carryOut('access-changed');
+    }
+    expect(await fleet.get('/v1/volumes/films')).toMatchObject({ access: { hosts: ['*'] } });
+    expect(complaints).toEqual([]);
+  });
+
   test('adds several disks in one step, and leaves the others blank', async () => {
     await open('Disks');
     await press('Select 6 blank disks');

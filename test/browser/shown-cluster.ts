@@ -51,7 +51,7 @@ const spec: ClusterSpec = {
         'features.quota': 'on',
         'cluster.lookup-optimize': 'off',
         'performance.aggregate-size': '0',
-        'auth.allow': `/(*|${[1, 2, 3, 4, 5, 6].map((number) => `gluster${number}`).join('|')}),/shares/photos(10.0.5.*)`,
+        'auth.allow': `/(10.0.6.*|${[1, 2, 3, 4, 5, 6].map((number) => `gluster${number}`).join('|')}),/shares/photos(10.0.5.*)`,
       },
       shares: [{ name: 'photos', limitBytes: 200 * GiB, usedBytes: 62 * GiB }],
     },

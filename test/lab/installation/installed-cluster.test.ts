@@ -1,5 +1,5 @@
 // Installs a cluster on servers with only Debian and GlusterFS, with the commands of the README. Then upgrades all servers, one after the
-// other, while a volume is written to and expanded.
+// other, while a volume is written to and expanded. A fourth host must stay out until it is named.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,6 +12,7 @@ import { expectVerified } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { createLab, type Lab } from '../machinery/lab.ts';
 import { runQuickStart } from '../machinery/operator/quick-start.ts';
+import { installOptional, provideOptional } from '../machinery/servers/optional-packages.ts';
 import type { Server } from '../machinery/servers/server.ts';
 import { waitFor } from '../machinery/wait.ts';
 import { planLimitMs } from '../mortar.ts';
@@ -31,6 +32,7 @@ interface Plan {
 describeLab('three servers with the packages', () => {
   let packages: string;
   let lab: Lab;
+  let servers: Server[];
   let first: Server;
   beforeAll(async () => {
     packages = mkdtempSync(join(tmpdir(), 'mortar-installed-'));
@@ -41,10 +43,16 @@ describeLab('three servers with the packages', () => {
     await buildRuntime(dist, { compression });
     await writeAptIndex(dist);
     lab = createLab({
-      ...{ name: 'installed', servers: 3, disks: slots.length, diskSizeBytes: 400 * mebibyte },
+      ...{ name: 'installed', servers: 4, disks: slots.length, diskSizeBytes: 400 * mebibyte },
       // As after an installation of Debian: no server resolves the name of another.
       layout: { hosts: 'addresses' },
       binds: [
+        await provideOptional('bookworm', [
+          'nfs-ganesha',
+          'nfs-ganesha-gluster',
+          'keepalived',
+          'libnfs-utils',
+        ]),
         { host: dist, server: '/opt/dist', readOnly: true },
         { host: packages, server: '/packages', readOnly: true },
         {
@@ -55,9 +63,10 @@ describeLab('three servers with the packages', () => {
       ],
     });
     await lab.start();
+    servers = lab.servers.slice(0, 3);
     first = lab.server(1);
     await Promise.all(
-      lab.servers.map(async (server) => {
+      servers.map(async (server) => {
         for (const [index, mountPoint] of slots.entries()) await server.formatDisk(index + 1, mountPoint);
         // Servers cannot reach a mirror, and already have Debian's packages.
         await server.sh('rm -f /etc/apt/sources.list /etc/apt/sources.list.d/*');
@@ -77,13 +86,13 @@ describeLab('three servers with the packages', () => {
   };
 
   test('are healthy and have a mounted volume after the quick start of the README', async () => {
-    expect(await runQuickStart(lab.servers)).toMatch(/:\/?films .* \/mnt\/films\nOK /);
+    expect(await runQuickStart(servers)).toMatch(/:\/?films .* \/mnt\/films\nOK /);
     expect((await first.run(['mortar', 'doctor'])).stdout).not.toContain('wrong');
   });
 
   test('miss no order and lose no file while they are upgraded under load', async () => {
     const mountPoint = '/mnt/films';
-    for (const server of lab.servers)
+    for (const server of servers)
       await server.sh(
         `printf '[[slots]]\\npath = "${slots[1]}"\\n' >>/etc/mortar/agent.toml; systemctl restart mortar-privileged mortar-agent`,
       );
@@ -96,7 +105,7 @@ describeLab('three servers with the packages', () => {
     await waitFor('a growth to begin', planLimitMs, async () =>
       (await plans()).some(({ status }) => status === 'running'),
     );
-    for (const server of [...lab.servers].reverse()) {
+    for (const server of [...servers].reverse()) {
       const own = server === first ? 'mortar-*' : 'mortar-agent';
       await server.sh(`dpkg --install /packages/new/${own}_*.deb`);
     }
@@ -114,5 +123,35 @@ describeLab('three servers with the packages', () => {
       ({ agentVersion }: { agentVersion: string }) => agentVersion,
     );
     expect(new Set(versions)).toEqual(new Set([`${version}+next`]));
+  });
+
+  test('let a fourth host read the volume or a share only after it is allowed', async () => {
+    const fourth = lab.server(4);
+    await Promise.all([first, fourth].map((host) => installOptional(host)));
+    await fourth.sh(servers.map(({ name, address }) => `echo ${address} ${name} >>/etc/hosts`).join(';'));
+    await first.sh(
+      `printf '[nfs]\\ngateways = ["gluster1"]\\n' >>cluster.toml; mortar apply -f cluster.toml
+      mortar share create photos --volume films --size 16MiB --allow 192.0.2.1 --nfs
+      echo secret >/mnt/films/shares/photos/file`,
+      { timeoutMs: planLimitMs },
+    );
+    const mounted = (source: string, file: string) =>
+      `mkdir -p /mnt/try; mount -t glusterfs gluster1:/${source} /mnt/try; cat /mnt/try/${file}; umount /mnt/try`;
+    const ways = [
+      mounted('films', 'shares/photos/file'),
+      mounted('films/shares/photos', 'file'),
+      `timeout 10 nfs-cat 'nfs://${first.address}/photos/file?version=4'`,
+    ];
+    async function read(): Promise<string[]> {
+      const texts: string[] = [];
+      for (const way of ways) texts.push((await fourth.run(['sh', '-c', way])).stdout);
+      return texts;
+    }
+    await waitFor('the export', planLimitMs, async () => (await ask('shares photos')).nfsProblem === null);
+    expect(await read()).toEqual(['', '', '']);
+    await first.sh(`mortar share allow photos ${fourth.address}`, { timeoutMs: planLimitMs });
+    await expect.poll(read, { timeout: 60_000 }).toEqual(['', 'secret\n', 'secret\n']);
+    await first.sh(`mortar volume allow films ${fourth.address}`, { timeoutMs: planLimitMs });
+    expect(await read()).toEqual(['secret\n', 'secret\n', 'secret\n']);
   });
 });
