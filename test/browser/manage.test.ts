@@ -98,7 +98,7 @@ describe.skipIf(missingForBrowser() !== null)('an admin', { timeout: 5 * limitMs
 
   test('allows a client, removes it, and opens the volume', async () => {
     for (const [typed, button, hosts] of [
-      ['10.0.5.7, 10.0.6.0/24', 'Allow these …', 'only the servers, 10.0.5.7 and 10.0.6.*'],
+      ['10.0.5.7, 10.0.6.0/24', 'Allow these …', 'only the servers, 10.0.5.7 and 10.0.6.0/24'],
       ['10.0.5.7', 'Remove these …', 'only the servers and 10.0.6.*'],
       ['', 'Open to all hosts …', 'all hosts'],
     ] as const) {

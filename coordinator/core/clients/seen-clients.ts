@@ -3,27 +3,27 @@ import { compareText } from '../../../shared/lib/compare-text.ts';
 import { repairsFinding } from '../../../shared/model/plan/goal.ts';
 import { plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
-import { allowOption } from './allow-list.ts';
+import { connectionsIn } from './client-connections.ts';
 import { type AccessSituation, namedIn, optionsSetBy, rootOf } from './kept-access.ts';
 import { clientsOf } from './lost-clients.ts';
-import { shareAccessIn } from './share-access.ts';
 import { accessOf, mayMount } from './volume-access.ts';
 
-/** Their addresses, sorted. A client that may only be using its share gets no access to all others that way. */
+/** Their addresses, sorted. A client that may only be using a share, or another listed directory, does not get the whole volume that way. */
 export function seenClients(situation: AccessSituation & { readonly state: State }): string[] {
   const { state, cluster, volume } = situation;
-  const shares = accessOf({
-    [allowOption]: shareAccessIn(volume.volume.options[allowOption] ?? '') || '/()',
-  });
-  const hasShare = (address: string): boolean =>
-    shares.allow.directories.keys().some((directory) => mayMount(shares, directory, address, new Map()));
+  const access = accessOf(volume.volume.options);
+  const listed = [...access.allow.directories.keys()].filter((directory) => directory !== '/');
+  const hasDirectory = (address: string): boolean =>
+    listed.some((directory) => mayMount(access, directory, address, new Map()));
+  const onBricks = new Set(connectionsIn(volume).flatMap(({ addresses }) => addresses));
   const connected = clientsOf(cluster, volume)
     .filter(({ addresses, mounts }) =>
       mounts.length === 0
-        ? !addresses.some(hasShare)
-        : mounts.some(({ directory }) => !shares.allow.directories.has(directory)),
+        ? !addresses.some(hasDirectory)
+        : mounts.some(({ directory }) => !listed.includes(directory)),
     )
-    .flatMap(({ addresses }) => addresses);
+    // Until its connections are reported, a host has all its addresses here.
+    .flatMap(({ addresses }) => addresses.filter((address) => onBricks.has(address)));
   const last = plansFor(state, volume.volume)
     .filter(({ plan }) => repairsFinding(plan.goal, { code: 'volume-open', subject: volume.volume.name }))
     .at(-1);

@@ -54,8 +54,8 @@ export function whyNotConsented(
   goal?: Goal,
 ): string | null {
   const { declaration, shareChanges } = state;
-  // A repair looks at the connected clients again before its first order, and keeps them.
-  if (goal?.kind === 'repair') return null;
+  // Only hosts that are not connected leave the list this way. A name that is no longer resolved would seem to be that of any client.
+  if (goal?.kind === 'repair' && goal.code === 'allow-list-behind') return null;
   const given =
     goal !== undefined && 'cutOff' in goal
       ? goal.cutOff
@@ -65,10 +65,13 @@ export function whyNotConsented(
     const deleted = (shareChanges?.deleted ?? [])
       .filter((share) => share.volume === volume.volume.name)
       .flatMap(({ name }) => [pathOfShare({ name }), filesOfShare({ name, keys: [] })]);
-    const others = lost.filter((client) =>
-      client.directories.some(
-        (each) => !deleted.includes(each) && !consented.has(keyOf(volume, client, each)),
-      ),
+    // The repair of an open volume keeps all clients but those that may only be using a share.
+    const others = lost.filter(
+      (client) =>
+        (goal?.kind !== 'repair' || client.isCertain) &&
+        client.directories.some(
+          (each) => !deleted.includes(each) && !consented.has(keyOf(volume, client, each)),
+        ),
     );
     if (others.length > 0)
       return `this change would cut off ${listNames(others)} from ${volume.volume.name}, which no preview has shown`;

@@ -1,6 +1,8 @@
 // Law 20: who may mount a volume, through whole activations on a simulated pool.
+
 import { describe, expect, test } from 'vitest';
 import { rootOf } from '../../../../coordinator/core/clients/kept-access.ts';
+import { seenClients } from '../../../../coordinator/core/clients/seen-clients.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { exportCluster } from '../../../../coordinator/core/declared/export-cluster.ts';
@@ -13,9 +15,9 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { Plan } from '../../../../shared/model/plan/plan.ts';
-import { alikeServers, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
-import { hosts } from '../../../support/clusters/connected-clients.ts';
-import { photos } from '../../../support/clusters/shared-volume.ts';
+import { alikeServers, morning, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
+import { hosts, withConnected } from '../../../support/clusters/connected-clients.ts';
+import { photos, stateWith } from '../../../support/clusters/shared-volume.ts';
 import { activate, createPool, stateOf } from '../../../support/plans/simulated-pool.ts';
 import { withClients } from '../../../support/reports/pool-clients.ts';
 
@@ -281,6 +283,17 @@ describe('an open volume', () => {
     world.approve(proposal!);
     expect([world.others(), world.warnings()]).toEqual([['10.0.5.21', '10.0.6.7'], []]);
     expect(world.rest.declaration!.cluster.volumes[0]!.allow).toEqual(['web1', '10.0.6.7']);
+  });
+
+  test.each([
+    ['*', 'gluster1:/films', ['10.0.5.21']],
+    ['*', 'gluster1:/films/sub', ['10.0.5.21']],
+    ['/(*),/shares/photos(10.0.5.*)', 'gluster1:/films', ['10.0.5.21']],
+    ['/(*),/shares/photos(10.0.5.*)', 'gluster1:/films/shares/photos', []],
+  ])('with the list %s, and an agent that reports a mount of %s, keeps %j', (allow, source, kept) => {
+    const state = withConnected(stateWith([], { allow }), ['10.0.5.21'], source);
+    const cluster = viewCluster(state, morning);
+    expect(seenClients({ state, cluster, volume: cluster.volumes[0]! })).toEqual(kept);
   });
 
   test('does not give the client of one share the whole volume', () => {
