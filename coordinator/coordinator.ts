@@ -126,6 +126,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
       live.setEpoch(epoch);
     },
     follow: findings.follow,
+    endMutes: findings.endMutes,
     push(bundles) {
       senders.pushBundles(bundles);
       const isDeclarationLost = intents.leftOut.some(({ kind }) => kind === 'declaration');

@@ -6,6 +6,7 @@ import { sortedByText } from '../../shared/lib/compare-text.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
 import type { Order } from '../../shared/model/plan/order.ts';
 import { isUnderWay, type PlanRecord } from '../../shared/model/plan/plan.ts';
+import { noShares } from '../../shared/model/share/share-intents.ts';
 import { choresToSend, orderChores } from './chores/order-chores.ts';
 import { followCutOff } from './clients/cut-off-clients.ts';
 import { followMissing } from './cluster/brick-up.ts';
@@ -24,6 +25,7 @@ import { decideVolumes, yieldsToEmergency } from './decisions/decide-volumes.ts'
 import { restoreLimit } from './decisions/restore-limit.ts';
 import { type AppliedDeclaration, applyDeclaration } from './declared/apply-declaration.ts';
 import { followSteps } from './declared/follow-steps.ts';
+import { followVolumes, withoutVolumes } from './declared/follow-volumes.ts';
 import { settleShares } from './declared/share-work.ts';
 import { advancePlan } from './execution/advance-plan.ts';
 import { isChangingPool, plansInTurn } from './execution/concurrent-plans.ts';
@@ -56,8 +58,11 @@ interface Decided
 }
 
 /** The conclusions from `state` at `now` (ms since 1970, the coordinator's clock). */
-export function reconcile(stored: State, now: number): Reconciliation {
-  const cluster = viewCluster(stored, now);
+export function reconcile(before: State, now: number): Reconciliation {
+  const view = viewCluster(before, now);
+  const { volumes, ended } = followVolumes(before, view);
+  const stored = withoutVolumes(before, ended);
+  const cluster = stored === before ? view : viewCluster(stored, now);
   const scrubs = followScrubs(stored, cluster);
   const state = scrubs.length === 0 ? stored : { ...stored, scrubs: withScrubs(stored.scrubs, scrubs) };
   const chores = orderChores(state, cluster);
@@ -68,7 +73,11 @@ export function reconcile(stored: State, now: number): Reconciliation {
     { ...state, chores, findings },
     cluster,
   );
-  const sharing = settleShares(current, cluster);
+  const sharing =
+    settleShares(current, cluster) ??
+    (stored.shares === before.shares
+      ? undefined
+      : { shares: [...stored.shares], changes: stored.shareChanges ?? noShares.changes });
   const configurations = compileBundles(state, cluster);
   const behind = behindSince(state.behindSince, configurations, cluster);
   return {
@@ -84,9 +93,11 @@ export function reconcile(stored: State, now: number): Reconciliation {
     unfilledSince: followUnfilled(state.unfilledSince ?? {}, cluster),
     cutOffSince: followCutOff(state.cutOffSince ?? {}, cluster),
     ...(current.declaration &&
-      current.declaration !== state.declaration && { declaration: current.declaration }),
+      current.declaration !== before.declaration && { declaration: current.declaration }),
     ...(sharing === undefined ? {} : { sharing }),
     ...(scrubs.length > 0 && { scrubs }),
+    ...(volumes.length > 0 && { volumes }),
+    ...(ended.length > 0 && { ended }),
     ...(current.intent === state.intent ? {} : { followed: { intent: current.intent, message } }),
     wakeAt: earliest([...wakes, staleAt(cluster)]),
   };

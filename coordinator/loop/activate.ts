@@ -8,10 +8,10 @@ import type { Order } from '../../shared/model/plan/order.ts';
 import type { Decision } from '../../shared/model/policy/decision.ts';
 import type { Clock, Timer } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
-import type { Reconciliation } from '../core/cluster/state.ts';
+import type { EndedVolume, Reconciliation } from '../core/cluster/state.ts';
 import { reconcile } from '../core/reconcile.ts';
 import type { Store } from '../store/open-store.ts';
-import { decisionsToRecord, journalEntries } from './journal-entries.ts';
+import { decisionsToRecord, entriesOfEnds, journalEntries } from './journal-entries.ts';
 import type { LiveState } from './live-state.ts';
 import { entriesOfScrubs } from './scrub-journal.ts';
 
@@ -59,6 +59,8 @@ export function createActivation(edges: {
   send: (orders: readonly Order[]) => void;
   /** Receives all current findings. */
   follow: (findings: readonly Finding[]) => void;
+  /** Removes the mutes of deleted volumes durably. */
+  endMutes?: (ended: readonly EndedVolume[]) => void;
   /** Receives all configurations to push now. */
   push: (bundles: readonly Bundle[]) => void;
   onFailure: (error: unknown) => void;
@@ -114,22 +116,40 @@ export function createActivation(edges: {
     const isInCharge = mayAct && attempt(edges.takeCharge);
     const state = live.view();
     const reconciliation = reconcile(state, now);
-    const { plans, orders, configurations, followed, sharing, declaration, scrubs, ...concluded } =
-      reconciliation;
+    const {
+      plans,
+      orders,
+      configurations,
+      followed,
+      sharing,
+      declaration,
+      scrubs,
+      volumes,
+      ended,
+      ...concluded
+    } = reconciliation;
     const intents = {
       ...(followed && { intent: followed.intent }),
       ...(sharing && { sharing }),
       ...(declaration && { declaration }),
       ...(scrubs && { scrubs }),
+      ...(volumes && { volumes }),
+      ...(ended && { ended }),
     };
     const before = { plans: state.plans, chores: state.chores, decisions: recorded };
     const decisions = decisionsToRecord(recorded, reconciliation.decisions, state, now);
     const journal = [
       ...journalEntries(before, { ...reconciliation, decisions }, now),
       ...entriesOfScrubs(state, scrubs ?? [], now),
+      ...entriesOfEnds(state, ended ?? [], now),
     ];
     const isSaved =
-      isInCharge && attempt(() => store.save({ plans, orders, configurations, ...intents, journal }));
+      isInCharge &&
+      attempt(() => {
+        // First, because only the known volume leads to them after a crash.
+        if (ended) edges.endMutes?.(ended);
+        store.save({ plans, orders, configurations, ...intents, journal });
+      });
     if (isSaved && !isSaving) log.info({}, 'everything is saved again');
     if (mayAct) isSaving = isSaved;
     latest = reconciliation;

@@ -12,6 +12,7 @@ import { declaredAddressesOf } from '../../shared/model/declared/storage-network
 import type { PlanRecord } from '../../shared/model/plan/plan.ts';
 import type { Risk } from '../../shared/model/plan/risk.ts';
 import { refusedMounts } from '../core/clients/refused-mounts.ts';
+import { volumesNamed } from '../core/cluster/cluster.ts';
 import type { State } from '../core/cluster/state.ts';
 import { whyTooLarge } from '../core/configuration/compile-bundles.ts';
 import { undeclaredAddresses } from '../core/configuration/undeclared-addresses.ts';
@@ -163,6 +164,14 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
         consents: [...kept, ...preview.consents],
         ...(cutOff.length > 0 && { cutOff }),
       };
+      // The servers of a missing volume may be lost for good. What is declared for it again must then reach the next one.
+      const view = viewCluster(live.view(), now);
+      const awaited = request.cluster.volumes.filter(
+        ({ name, policy }) =>
+          live.view().knownVolumes?.has(name) &&
+          volumesNamed(view, name).length === 0 &&
+          (policy !== undefined || request.cluster.shares?.some(({ volume }) => volume === name)),
+      );
       const proposals = newProposals(preview, live.view(), who);
       const sentences = preview.changes.slice(0, mostNamed).map(({ sentence }) => sentence);
       const more = preview.changes.length - sentences.length;
@@ -171,6 +180,7 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
       commit({
         plans: proposals,
         policies: preview.policies,
+        ...(awaited.length > 0 && { volumes: awaited.map(({ name }) => ({ name, known: null })) }),
         declaration,
         ...(sharing && { sharing }),
         journal: [

@@ -6,6 +6,9 @@ import { atTime } from '../../shared/lib/time.ts';
 import type { Finding, FindingCode, ListedFinding } from '../../shared/model/findings/finding.ts';
 import type { Mute } from '../../shared/model/findings/mute.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
+import type { EndedVolume } from '../core/cluster/state.ts';
+import { listed } from '../core/cluster/wording.ts';
+import { isAbout } from '../core/declared/follow-volumes.ts';
 import { findingId, followFindings, type KnownFindings } from '../core/health/follow-findings.ts';
 import { listFindings } from '../core/health/list-findings.ts';
 import type { Store } from '../store/open-store.ts';
@@ -85,6 +88,16 @@ export function createFindingTracker({
         `${describe(mute)} muted until ${until} by ${who}${because}`,
       );
       return mute;
+    },
+    endMutes(ended: readonly EndedVolume[]): void {
+      const gone = mutes.filter(({ subject }) => ended.some((volume) => isAbout(subject, volume)));
+      if (gone.length === 0) return;
+      const rest = mutes.filter((mute) => !gone.includes(mute));
+      replace(
+        rest,
+        'finding-unmuted',
+        `${listed(gone.map(describe))} unmuted, because the volume was deleted`,
+      );
     },
     /** Removes a mute. Throws MortarError('not-found') if there is none for exactly these findings. */
     unmute({ code, subject }: Pick<Mute, 'code' | 'subject'>, who: string): Mute {

@@ -9,7 +9,8 @@ import type { Decision } from '../../shared/model/policy/decision.ts';
 import type { Policy } from '../../shared/model/policy/policy.ts';
 import { changedSettings } from '../../shared/model/policy/policy-settings.ts';
 import { describeDecision } from '../../shared/model/volume/volume-words.ts';
-import type { Reconciliation, State } from '../core/cluster/state.ts';
+import { sharesIn } from '../core/cluster/share-use.ts';
+import type { EndedVolume, Reconciliation, State } from '../core/cluster/state.ts';
 import { hadTimeToReport } from '../core/cluster/unknown-volumes.ts';
 import { policyOf } from '../core/plans/policy-of.ts';
 import type { JournalEntry } from '../store/store.ts';
@@ -160,4 +161,25 @@ function changesOf(
     changes.push({ event: after.status === 'done' ? 'step-done' : 'step-failed', message: after.message });
   }
   return changes;
+}
+
+/** What ends with each deleted volume, besides its mutes. */
+export function entriesOfEnds(
+  { policies, shares }: State,
+  ended: readonly EndedVolume[],
+  at: number,
+): JournalEntry[] {
+  return ended.flatMap(({ name: volume }) => {
+    const parts = [
+      ...(policies.has(volume) ? [['policy-set', 'its policy'] as const] : []),
+      ...sharesIn(shares, volume).map(({ name }) => ['share-set', `its share ${name}`] as const),
+    ];
+    return parts.map(([event, what]) => ({
+      at,
+      plan: null,
+      volume,
+      event,
+      message: `${volume} was deleted, so ${what} has ended`,
+    }));
+  });
 }

@@ -24,7 +24,7 @@ const noShares: readonly Share[] = [];
 
 type Stored = 'epoch' | 'policies' | 'intent' | 'declaration' | 'configurations' | 'plans' | 'outcomes';
 
-interface Loaded extends Pick<State, Stored | 'providedDisks' | 'scrubs'> {
+interface Loaded extends Pick<State, Stored | 'providedDisks' | 'scrubs' | 'knownVolumes'> {
   /** Orders of an earlier process without a known end. */
   outbox: readonly Order[];
   sharing?: ShareIntents;
@@ -45,7 +45,7 @@ interface Start extends Loaded, HeardBefore {
 /** A memory that starts with the data of the store. */
 export function createLiveState(start: Start) {
   const { heard, awaitReports, ...hearing } = createHeardState(start);
-  let { policies, orders, outcomes } = ownMaps(start);
+  let { policies, knownVolumes, orders, outcomes } = ownMaps(start);
   let { epoch, plans, intent, declaration, sharing, configurations, providedDisks, scrubs } = start;
   let carried = carriedOver({});
 
@@ -70,7 +70,12 @@ export function createLiveState(start: Start) {
     plans = withRecords(plans, records);
     if (records.length > 0) forgetOldPlans();
     for (const order of change.orders ?? []) orders.set(order.id, order);
+    for (const { name } of change.ended ?? []) policies.delete(name);
     for (const { volume, policy } of change.policies ?? []) policies.set(volume, policy);
+    for (const { name, known } of change.volumes ?? []) {
+      if (known === null) knownVolumes.delete(name);
+      else knownVolumes.set(name, known);
+    }
     for (const disk of change.providedDisks ?? [])
       providedDisks = new Map(providedDisks).set(disk.name, disk);
     if (changed.length > 0)
@@ -103,12 +108,13 @@ export function createLiveState(start: Start) {
       own: start.own(),
       providedDisks,
       scrubs,
+      knownVolumes,
       diskSupply: start.supply?.(),
     }),
     ...hearing,
     /** Replaces what is stored, after another coordinator has changed it. */
     load(loaded: Loaded): void {
-      ({ policies, orders, outcomes } = ownMaps(loaded));
+      ({ policies, knownVolumes, orders, outcomes } = ownMaps(loaded));
       ({ epoch, plans, intent, declaration, sharing, configurations, providedDisks, scrubs } = loaded);
     },
     /** Begins again as after a restart, but a filling volume does not wait for its hold time twice. */
@@ -142,9 +148,14 @@ export function createLiveState(start: Start) {
 }
 
 /** Copies of the maps that are changed in place. */
-function ownMaps({ policies, outbox, outcomes }: Loaded) {
+function ownMaps({ policies, knownVolumes, outbox, outcomes }: Loaded) {
   const orders = new Map(outbox.map((order) => [order.id, order]));
-  return { policies: new Map(policies), orders, outcomes: new Map(outcomes) };
+  return {
+    policies: new Map(policies),
+    knownVolumes: new Map(knownVolumes),
+    orders,
+    outcomes: new Map(outcomes),
+  };
 }
 
 function carriedOver(from: Partial<CarriedOver>): Required<CarriedOver> {

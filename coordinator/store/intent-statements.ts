@@ -12,6 +12,9 @@ export const sharingKey = 'shares';
 /** The same for the scrubs of a volume, before its id. */
 export const scrubsPrefix = 'scrubs:';
 
+/** The same for a known volume, before its name. */
+export const volumePrefix = 'volume:';
+
 /** The statements that `loadIntents` reads with. */
 export type Statements = ReturnType<typeof prepareStatements>;
 
@@ -20,14 +23,15 @@ export function prepareStatements(database: Database) {
     getMeta: database.prepare<[string], { value: string }>('SELECT value FROM meta WHERE key = ?'),
     putMeta: database.prepare('INSERT OR REPLACE INTO meta (key, value) VALUES (?, ?)'),
     dropMeta: database.prepare('DELETE FROM meta WHERE key = ?'),
-    getScrubs: database.prepare<[], { key: string; value: string }>(
-      `SELECT key, value FROM meta WHERE key GLOB '${scrubsPrefix}*' ORDER BY key`,
+    getPrefixed: database.prepare<[string], { key: string; value: string }>(
+      "SELECT key, value FROM meta WHERE key GLOB ? || '*' ORDER BY key",
     ),
     getPolicies: database.prepare<[], { volume: VolumeName; policy: string }>(
       'SELECT volume, policy FROM policies ORDER BY volume',
     ),
     countPolicies: database.prepare<[], { count: number }>('SELECT count(*) AS count FROM policies'),
     putPolicy: database.prepare('INSERT OR REPLACE INTO policies (volume, policy) VALUES (?, ?)'),
+    dropPolicy: database.prepare('DELETE FROM policies WHERE volume = ?'),
     getIntent: database.prepare<[], { intent: string }>('SELECT intent FROM cluster WHERE id = 1'),
     putIntent: database.prepare('INSERT OR REPLACE INTO cluster (id, intent) VALUES (1, ?)'),
     getDeclaration: database.prepare<[], { declaration: string }>(

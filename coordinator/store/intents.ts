@@ -9,7 +9,7 @@ import type { PlanId } from '../../shared/model/names.ts';
 import type { Order, Outcome } from '../../shared/model/plan/order.ts';
 import { isUnderWay, type PlanRecord } from '../../shared/model/plan/plan.ts';
 import { ShareIntents } from '../../shared/model/share/share-intents.ts';
-import { prepareStatements, scrubsPrefix, sharingKey } from './intent-statements.ts';
+import { prepareStatements, scrubsPrefix, sharingKey, volumePrefix } from './intent-statements.ts';
 import type { Journal } from './journal.ts';
 import { loadIntents, readPlan } from './load-intents.ts';
 import { membershipIn } from './membership.ts';
@@ -57,6 +57,7 @@ export function intentsIn(database: Database, journal: Journal) {
   function writeChange({ plans = [], ...change }: StoreChange, unreadMutes: readonly string[] = []): void {
     for (const order of change.orders ?? []) writeOrder(order);
     for (const record of plans) writePlan(record);
+    for (const { name } of change.ended ?? []) sql.dropPolicy.run(name);
     writePolicies(change.policies ?? []);
     if (change.intent !== undefined) sql.putIntent.run(JSON.stringify(change.intent));
     if (change.declaration !== undefined) sql.putDeclaration.run(JSON.stringify(change.declaration));
@@ -67,6 +68,10 @@ export function intentsIn(database: Database, journal: Journal) {
     for (const record of change.scrubs ?? []) {
       if (record.sets.length === 0) sql.dropMeta.run(scrubsPrefix + record.volumeId);
       else sql.putMeta.run(scrubsPrefix + record.volumeId, JSON.stringify(record));
+    }
+    for (const { name, known } of change.volumes ?? []) {
+      if (known === null) sql.dropMeta.run(volumePrefix + name);
+      else sql.putMeta.run(volumePrefix + name, JSON.stringify(known));
     }
     if (change.membership !== undefined) membership.save(change.membership);
     if (change.mutes !== undefined) {

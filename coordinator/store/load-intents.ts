@@ -6,6 +6,7 @@ import { ServerConfiguration } from '../../shared/model/configuration/server-con
 import { Declaration } from '../../shared/model/declared/declared-cluster.ts';
 import { Mute } from '../../shared/model/findings/mute.ts';
 import { keepFitting } from '../../shared/model/keep-fitting.ts';
+import type { VolumeName } from '../../shared/model/names.ts';
 import { Order, Outcome } from '../../shared/model/plan/order.ts';
 import { PlanRecord } from '../../shared/model/plan/plan.ts';
 import { ProvidedDisk } from '../../shared/model/plan/provided-disk.ts';
@@ -13,9 +14,10 @@ import { ClusterIntent, defaultClusterIntent } from '../../shared/model/policy/c
 import { completePolicy, Policy } from '../../shared/model/policy/policy.ts';
 import { Partially } from '../../shared/model/schema.ts';
 import { noShares, ShareIntents } from '../../shared/model/share/share-intents.ts';
+import { KnownVolume } from '../../shared/model/volume/known-volume.ts';
 import { VolumeScrubs } from '../../shared/model/volume/scrub-record.ts';
 import type { LeftOut } from '../core/cluster/own-condition.ts';
-import { type Statements, scrubsPrefix, sharingKey } from './intent-statements.ts';
+import { type Statements, scrubsPrefix, sharingKey, volumePrefix } from './intent-statements.ts';
 import type { StoredIntents } from './store.ts';
 import { type Row, rowReaderOf } from './stored-json.ts';
 
@@ -28,6 +30,7 @@ const readConfiguration = rowReaderOf(ServerConfiguration);
 const readDisk = rowReaderOf(ProvidedDisk);
 const readShareIntents = rowReaderOf(ShareIntents);
 const readScrubs = rowReaderOf(VolumeScrubs);
+const readVolume = rowReaderOf(KnownVolume);
 const readMute = rowReaderOf(Mute);
 const readOrder = rowReaderOf(Order);
 const readOutcome = rowReaderOf(Outcome);
@@ -67,9 +70,14 @@ export function loadIntents(sql: Statements): StoredIntents {
     const known = take(readDisk(disk), { kind: 'provided-disk', name }, nothing);
     return known === null ? [] : [[name, known] as const];
   });
-  const scrubs = sql.getScrubs.all().flatMap(({ key, value }) => {
+  const scrubs = sql.getPrefixed.all(scrubsPrefix).flatMap(({ key, value }) => {
     const known = take(readScrubs(value), { kind: 'scrubs', name: key.slice(scrubsPrefix.length) }, nothing);
     return known === null ? [] : [[known.volumeId, known] as const];
+  });
+  // The next report replaces an unreadable one.
+  const volumes = sql.getPrefixed.all(volumePrefix).flatMap(({ key, value }) => {
+    const row = readVolume(value);
+    return 'value' in row ? [[key.slice(volumePrefix.length) as VolumeName, row.value] as const] : [];
   });
   const mutes = sql.getMutes.all().flatMap(({ mute }) => {
     const row = readMute(mute);
@@ -96,6 +104,7 @@ export function loadIntents(sql: Statements): StoredIntents {
         ? noShares
         : (take(readShareIntents(sharing), { kind: 'shares', name: 'shares' }, nothing) ?? noShares),
     scrubs: new Map(scrubs),
+    knownVolumes: new Map(volumes),
     mutes,
     policies: new Map(policies),
     plans: new Map(plans),

@@ -13,8 +13,10 @@ import type { Policy } from '../../shared/model/policy/policy.ts';
 import type { Report } from '../../shared/model/report/report.ts';
 import { Nullable, OneOf } from '../../shared/model/schema.ts';
 import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
+import type { KnownVolume } from '../../shared/model/volume/known-volume.ts';
 import type { VolumeScrubs } from '../../shared/model/volume/scrub-record.ts';
 import type { LeftOut } from '../core/cluster/own-condition.ts';
+import type { EndedVolume, VolumeChange } from '../core/cluster/state.ts';
 import type { BusMember, JoinToken } from '../core/pool/admit-member.ts';
 
 export type JournalEvent = (typeof journalEvents)[number];
@@ -86,6 +88,7 @@ export interface StoredIntents {
   readonly providedDisks: Map<string, ProvidedDisk>;
   readonly sharing: ShareIntents;
   readonly scrubs: Map<VolumeId, VolumeScrubs>;
+  readonly knownVolumes: Map<VolumeName, KnownVolume>;
   readonly mutes: Mute[];
   /** Every open plan, and the newest ended ones. */
   readonly plans: Map<PlanId, PlanRecord>;
@@ -108,6 +111,9 @@ export interface StoreChange {
   readonly plans?: readonly PlanRecord[];
   readonly orders?: readonly Order[];
   readonly policies?: readonly { readonly volume: VolumeName; readonly policy: Policy }[];
+  /** Their policies are deleted. */
+  readonly ended?: readonly EndedVolume[];
+  readonly volumes?: readonly VolumeChange[];
   readonly intent?: ClusterIntent;
   readonly declaration?: Declaration;
   readonly configurations?: readonly ServerConfiguration[];

@@ -16,6 +16,7 @@ import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { Dropped } from '../../../shared/model/report/dropped.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
 import type { ShareChanges, ShareIntents } from '../../../shared/model/share/share-intents.ts';
+import type { KnownVolume } from '../../../shared/model/volume/known-volume.ts';
 import type { VolumeScrubs } from '../../../shared/model/volume/scrub-record.ts';
 import type { History } from '../forecast/fold-history.ts';
 import type { MissingSince } from './brick-up.ts';
@@ -98,6 +99,20 @@ export interface State {
   readonly providedDisks?: ReadonlyMap<string, ProvidedDisk> | undefined;
   /** The scrubs of each volume that has had one, or a crash without a survivor. */
   readonly scrubs?: ReadonlyMap<VolumeId, VolumeScrubs> | undefined;
+  /** The volume that each name stands for; missing where no volume is ever deleted, as in `what-if`. */
+  readonly knownVolumes?: ReadonlyMap<VolumeName, KnownVolume> | undefined;
+}
+
+/** Null if the name stands for no volume any more. */
+export interface VolumeChange {
+  readonly name: VolumeName;
+  readonly known: KnownVolume | null;
+}
+
+/** A deleted volume. Its `bricks` are written as in findings. */
+export interface EndedVolume {
+  readonly name: VolumeName;
+  readonly bricks: readonly string[];
 }
 
 /** What an activation passes on to the next one. It is not saved. */
@@ -138,6 +153,9 @@ export interface Reconciliation extends CarriedOver {
   readonly declaration?: Declaration;
   /** The changed records of scrubs; omitted if there are none. */
   readonly scrubs?: readonly VolumeScrubs[];
+  /** The changed known volumes, and those whose policies and mutes end; each omitted if there are none. */
+  readonly volumes?: readonly VolumeChange[];
+  readonly ended?: readonly EndedVolume[];
   /** When the result may change without a new message; null if it cannot. */
   readonly wakeAt: number | null;
 }

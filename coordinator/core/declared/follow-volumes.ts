@@ -1,0 +1,89 @@
+// Ends what was set for a volume when that volume is deleted, so that the next one of its name inherits nothing (law 20). What is set for a
+// name without a known volume waits for the first one. A volume that is only missing in the reports keeps everything.
+import type { Mute } from '../../../shared/model/findings/mute.ts';
+import type { VolumeName } from '../../../shared/model/names.ts';
+import type { KnownVolume } from '../../../shared/model/volume/known-volume.ts';
+import { type Cluster, type ClusterServer, serverNamed, volumeById } from '../cluster/cluster.ts';
+import { plansNaming } from '../cluster/plan-index.ts';
+import type { EndedVolume, State, VolumeChange } from '../cluster/state.ts';
+import { isDeclaredVolume } from '../cluster/unknown-names.ts';
+import { listsWholePool } from '../cluster/unknown-volumes.ts';
+
+export function followVolumes(
+  state: State,
+  cluster: Cluster,
+): { volumes: VolumeChange[]; ended: EndedVolume[] } {
+  const { knownVolumes } = state;
+  if (knownVolumes === undefined) return { volumes: [], ended: [] };
+  const changes = new Map<VolumeName, KnownVolume | null>();
+  // A report from the cache may be older than the known volume.
+  const isCurrent = (server: ClusterServer | undefined): boolean =>
+    server?.isFresh === true && server.state.reportAt >= state.steadySince;
+  const isWitness = (server: ClusterServer | undefined): boolean =>
+    server !== undefined && isCurrent(server) && listsWholePool(cluster, server.name);
+  const serverOf = (peer: string) => cluster.servers.find(({ gluster }) => gluster?.uuid === peer);
+
+  for (const [name, { id, bricks }] of knownVolumes) {
+    if (volumeById(cluster, id) !== undefined) continue;
+    // A single glusterd may have lost its files.
+    const peers = [...new Set(bricks.map(({ peer }) => peer))];
+    if (peers.map(serverOf).filter(isWitness).length > peers.length / 2) changes.set(name, null);
+  }
+  // An earlier release kept no known volumes, but has left its plans.
+  for (const name of state.policies.keys()) {
+    if (knownVolumes.has(name) || isDeclaredVolume(state, name)) continue;
+    const steps = plansNaming(state, name).findLast(({ status }) => status === 'done')?.plan.steps;
+    const deletion = steps?.find(({ kind }) => kind === 'delete-volume');
+    const isMissing = deletion && !cluster.volumes.some(({ volume }) => volume.name === name);
+    if (isMissing && isWitness(serverNamed(cluster, deletion.server))) changes.set(name, null);
+  }
+  for (const { volume, knownBy } of cluster.volumes) {
+    const known = knownVolumes.get(volume.name);
+    const isKnown =
+      known?.id === volume.id
+        ? haveSameBricks(known, volume)
+        : known !== undefined && volumeById(cluster, known.id) !== undefined;
+    if (isKnown || !knownBy.some((name) => isCurrent(serverNamed(cluster, name)))) continue;
+    changes.set(volume.name, {
+      id: volume.id,
+      bricks: volume.bricks.map(({ peer, path }) => ({ peer, path })),
+    });
+  }
+
+  const ended = [...changes].flatMap(([name, next]) => {
+    const known = knownVolumes.get(name);
+    if (next !== null && (known === undefined || known.id === next.id)) return [];
+    return { name, bricks: known?.bricks.map(({ peer, path }) => `${serverOf(peer)?.name}:${path}`) ?? [] };
+  });
+  return { volumes: [...changes].map(([name, known]) => ({ name, known })), ended };
+}
+
+function haveSameBricks(
+  { bricks }: KnownVolume,
+  other: { bricks: readonly KnownVolume['bricks'][number][] },
+): boolean {
+  return (
+    bricks.length === other.bricks.length &&
+    bricks.every(({ peer, path }, at) => peer === other.bricks[at]?.peer && path === other.bricks[at].path)
+  );
+}
+
+/** `state` without the policies, shares and consents of the `ended` volumes. */
+export function withoutVolumes(state: State, ended: readonly EndedVolume[]): State {
+  if (ended.length === 0) return state;
+  const { declaration } = state;
+  const isKept = (name: string): boolean => !ended.some((volume) => isAbout(name, volume));
+  const shares = state.shares.filter(({ volume }) => isKept(volume));
+  const consents = declaration?.consents?.filter(({ subject }) => isKept(subject));
+  return {
+    ...state,
+    policies: new Map([...state.policies].filter(([name]) => isKept(name))),
+    ...(shares.length < state.shares.length && { shares }),
+    ...(declaration && consents && { declaration: { ...declaration, consents } }),
+  };
+}
+
+/** Whether `subject` names the volume, or one of its subvolumes, shares or bricks. */
+export function isAbout(subject: Mute['subject'], { name, bricks }: EndedVolume): boolean {
+  return subject !== null && (subject.split(/[/ ]/)[0] === name || bricks.includes(subject));
+}
