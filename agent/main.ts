@@ -60,8 +60,6 @@ void runDaemon({
     const dropped = createDroppedMessages(log, systemClock.now);
     const onDropped = (subject: string, problem: string) => dropped.drop(subject, problem, 'limit');
     const access = createAccessFinder(config, log);
-    const bus = await connectNatsBus({ access, name: `${name} ${config.name}`, log, onDropped });
-    stack.defer('the bus', () => bus.close());
     const identityPath = identityPathOf(config);
     const identity = {
       read: () => readIdentity(identityPath),
@@ -71,9 +69,12 @@ void runDaemon({
       clock: systemClock,
       log,
       ask: askCoordinator,
-      isConnected: () => bus.isConnected(),
+      isConnected: (): boolean => bus.isConnected(),
       ...identity,
     });
+    const onRefused = renewal.noteRefusal;
+    const bus = await connectNatsBus({ access, name: `${name} ${config.name}`, log, onDropped, onRefused });
+    stack.defer('the bus', () => bus.close());
     stack.defer('the renewal', () => renewal.stop());
     renewal.start();
     const addresses = { ...identity, log, natsServers: config.natsServers };

@@ -75,6 +75,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
     ...edges,
     standby: leadership && { group: leadership.group, hosts, lostAt: term.lostAt },
     leftOut: () => [...intents.leftOut, ...notifier.unread()],
+    unconfirmed: (): readonly string[] => membership.unconfirmed(),
     onChange: () => activation.activate(),
   });
   const disks = createDisks({

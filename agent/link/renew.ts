@@ -16,10 +16,15 @@ import { type Identity, identityOf } from './identity.ts';
 /** Limits a thousand agents without a bus to about two requests per second in total. */
 const lookEveryMs = 10 * minuteMs;
 
+/** The pause between renewals while the bus refuses the credential. It doubles, because the server may be out for good. */
+const refusedRestMs = { first: 1_000, longest: 30_000 };
+
 /** Several attempts, so a restart of the coordinator is not reported. */
 const overdueMs = hourMs;
 
 export interface Renewal extends Periodic {
+  /** Renews soon. A restore and the removal of a standby end all credentials. */
+  noteRefusal(): void;
   /** The problem of an overdue renewal, for the report; undefined if there is none. */
   overdue(): Report['renewal'];
 }
@@ -39,6 +44,7 @@ export function createRenewal(edges: RenewalEdges): Renewal {
   const { clock, log } = edges;
   let told = '';
   let wasAway = false;
+  let refused = { at: Number.NEGATIVE_INFINITY, restMs: 0 };
   /** The credential that could not be renewed at the last attempt. */
   let failing: Pick<Identity, 'renewedAt' | 'renewAt'> | null = null;
 
@@ -93,6 +99,17 @@ export function createRenewal(edges: RenewalEdges): Renewal {
 
   return {
     ...periodic,
+    noteRefusal() {
+      const { first, longest } = refusedRestMs;
+      const sinceMs = clock.elapsed() - refused.at;
+      if (sinceMs < refused.restMs) return;
+      refused = {
+        at: clock.elapsed(),
+        restMs: sinceMs > 2 * longest ? first : Math.min(longest, 2 * refused.restMs),
+      };
+      wasAway = true;
+      periodic.trigger();
+    },
     overdue() {
       const now = clock.now();
       if (failing === null || now - failing.renewAt < overdueMs) return undefined;

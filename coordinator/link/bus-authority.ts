@@ -19,7 +19,7 @@ import { askBus } from '../../shared/runtime/ask-bus.ts';
 import type { BusAccess } from '../../shared/runtime/bus-access.ts';
 import { createNkey, isSignedByNkey, type Nkey, signWithNkey } from '../../shared/runtime/nkey.ts';
 import type { Certificate } from '../certificate.ts';
-import type { BusMember } from '../core/pool/admit-member.ts';
+import type { BusMember, Holder } from '../core/pool/admit-member.ts';
 
 const StoredNkey = Type.Object({ seed: Type.String(), publicKey: Type.String() });
 export const BusKeys = Type.Object({ operator: StoredNkey, system: StoredNkey, account: StoredNkey });
@@ -55,8 +55,8 @@ export interface BusAuthority {
   revoke(access: BusAccess, revoked: readonly BusMember[], subject?: string): Promise<void>;
   /** Returns the credential for an agent's public key. `until` is in ms since 1970. */
   admit(server: ServerName, publicKey: string, until: number): Promise<string>;
-  /** Returns the holder of the JWT if this authority issued it and the holder signed the request, even if it has expired. */
-  holderOf(request: RenewRequest): Pick<BusMember, 'publicKey' | 'server'> | null;
+  /** Returns the holder of the JWT if the holder signed the request, even if it has expired or is from other keys. */
+  holderOf(request: RenewRequest): Holder | null;
   /** Creates a user for this process: the coordinator itself, or one that may update accounts on the nats-server. */
   ownUser(account: 'account' | 'system'): Promise<OwnUser>;
 }
@@ -81,11 +81,13 @@ const always = Number.MAX_SAFE_INTEGER;
 
 const everything: BusPermissions = { publish: ['>'], subscribe: ['>'] };
 
-export function createBusAuthority({ operator, system, account }: BusKeys): BusAuthority {
+/** The bus refuses every credential that was issued until `revokedBefore`, in ms since 1970. */
+export function createBusAuthority({ operator, system, account }: BusKeys, revokedBefore = 0): BusAuthority {
   const signer = pairOf(operator);
 
   function accountJwt(revoked: readonly BusMember[]): Promise<string> {
     const revocations = Object.fromEntries(revoked.map(({ publicKey }) => [publicKey, always]));
+    if (revokedBefore > 0) revocations['*'] = Math.floor(revokedBefore / 1_000);
     return encodeAccount('mortar', account.publicKey, { limits: unlimited, revocations }, { signer });
   }
 
@@ -144,9 +146,16 @@ export function createBusAuthority({ operator, system, account }: BusKeys): BusA
       userJwt(account, { name: server, publicKey, permissions: permissionsOfAgent(server), until }),
     holderOf({ jwt, signature }) {
       const claims = readClaims(jwt);
-      if (claims === null || claims.iss !== account.publicKey) return null;
+      if (claims === null) return null;
       const isHolder = isSignedByNkey(claims.sub, Buffer.from(jwt), Buffer.from(signature, 'base64'));
-      return isHolder ? { publicKey: claims.sub, server: claims.name as ServerName } : null;
+      return isHolder
+        ? {
+            publicKey: claims.sub,
+            server: claims.name as ServerName,
+            issuedAt: claims.iat * 1_000,
+            isOwn: claims.iss === account.publicKey,
+          }
+        : null;
     },
     ownUser,
   };

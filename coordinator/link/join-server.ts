@@ -59,6 +59,8 @@ export async function serveJoins(options: JoinServerOptions): Promise<() => Prom
     } catch (error) {
       if (error instanceof AssertionError) throw error;
       if (errorCodeOf(error) === 'no-leader') return say(response, 503, { problem: describeError(error) });
+      // A known key guesses nothing, and its agent keeps asking. It must not block the others in its network.
+      if (errorCodeOf(error) === 'forbidden') return say(response, 403, { problem: describeError(error) });
       refusals.add(caller, clock.now());
       const problem = describeError(error);
       log.warn({ address, problem }, 'a server was refused');

@@ -52,7 +52,12 @@ export async function openBus(
     ? keptCertificate(store, tls, [place.host])
     : groupCertificate(store, tls));
   const keys = store.secret('bus-keys', () => JSON.stringify(createBusKeys()));
-  const busAuthority = createBusAuthority(readBusKeys(keys, 'the keys of the bus in intents.db'));
+  // NATS counts in seconds, and the coordinator's own credential is issued now. The clock may also have been ahead at the restore.
+  const revokedBefore = Math.min(store.loadMembership().held?.revokedBefore ?? 0, Date.now() - 1_000);
+  const busAuthority = createBusAuthority(
+    readBusKeys(keys, 'the keys of the bus in intents.db'),
+    revokedBefore,
+  );
 
   async function startOwn(): Promise<string> {
     const revoked = revokedAt(store.loadMembership().members, Date.now());

@@ -1,36 +1,35 @@
 // Manages join tokens and members. Each change is decided by the core, saved durably, and only then acknowledged. The use of a token is
 // saved before the credential is created, so a crash cannot allow a second use.
-import { randomBytes } from 'node:crypto';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { sha256Hex } from '../../shared/lib/hash.ts';
 import type { ServerName } from '../../shared/model/names.ts';
-import {
-  type Admission,
-  type CoordinatorAddress,
-  formatJoinToken,
-  type JoinEndpoint,
-  type JoinRequest,
-  type RenewRequest,
+import type {
+  Admission,
+  CoordinatorAddress,
+  JoinEndpoint,
+  JoinRequest,
+  RenewRequest,
 } from '../../shared/protocol/joining.ts';
 import { maxMessageBytes } from '../../shared/protocol/messages.ts';
 import type { Clock, Timer } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { State } from '../core/cluster/state.ts';
+import { listed } from '../core/cluster/wording.ts';
 import {
   type BusMember,
   credentialMs,
-  isValid,
+  type Holder,
   type JoinToken,
   membersOf,
+  newestHeld,
   retiredByPlans,
   revokedAt,
   whyNotJoined,
 } from '../core/pool/admit-member.ts';
 import type { Store } from '../store/open-store.ts';
 import type { JournalEntry } from '../store/store.ts';
+import { createJoinTokens } from './join-tokens.ts';
 
-/** Tokens are valid for hours; this many at once indicate a script error. */
-const mostTokens = 1_000;
 /** The delay before the bus is told again about retired members after a failure. */
 const tellAgainMs = 2_000;
 
@@ -47,8 +46,8 @@ export interface Authority {
   readonly bus: Pick<Admission, 'natsServers' | 'natsCertificate' | 'coordinators'>;
   /** The JWT that identifies the holder of a key as `server` on the bus, until a time in ms since 1970. */
   admit(server: ServerName, publicKey: string, until: number): Promise<string>;
-  /** The holder of `jwt`, expired or not, if this authority has issued it and `signature` is valid. */
-  holderOf(request: RenewRequest): Pick<BusMember, 'publicKey' | 'server'> | null;
+  /** The holder of `jwt`, expired or not, if `signature` is valid. */
+  holderOf(request: RenewRequest): Holder | null;
   /** The configuration lines that make an external nats-server admit only members. It stores its data in `directory`. */
   serverLines(directory: string, revoked: readonly BusMember[]): Promise<string[]>;
   /** Closes the connections of these keys and refuses them from now on. Rejects if the bus does not respond. */
@@ -60,12 +59,6 @@ const natsConfigHead = [
   '# Add a tls block with a certificate that the servers know, and set url under [nats] in coordinator.toml.',
   `max_payload: ${maxMessageBytes}`,
 ];
-
-export interface TokenRequest {
-  readonly server: ServerName | null;
-  readonly ttlMs: number;
-  readonly uses: number;
-}
 
 export type Membership = ReturnType<typeof createMembership>;
 
@@ -84,23 +77,35 @@ export function createMembership(edges: {
   forgetClones: (server: ServerName) => void;
 }) {
   const { store, clock, log, authority } = edges;
-  let { tokens, members } = load(store);
+  let { tokens, members, held } = load(store);
   /** The timer for telling the bus again after it did not accept the list of retired members. */
   let again: Timer | null = null;
   let telling: Promise<string | null> = Promise.resolve(null);
 
   function save(
-    change: { tokens?: readonly JoinToken[]; members?: readonly BusMember[] },
+    change: { tokens?: readonly JoinToken[]; members?: readonly BusMember[]; heldKeys?: string[] },
     entry: Pick<JournalEntry, 'event' | 'message' | 'server'>,
   ): void {
     const journal = [{ at: clock.now(), plan: null, ...entry }];
-    const membership = { tokens: change.tokens ?? [], members: change.members ?? [] };
+    const next = held && change.heldKeys && { held: { ...held, keys: change.heldKeys } };
+    const membership = { tokens: change.tokens ?? [], members: change.members ?? [], ...next };
     store.save({ membership, journal });
+    held = next?.held ?? held;
     for (const token of membership.tokens) {
       if (token.usesLeft > 0) tokens.set(token.hash, token);
       else tokens.delete(token.hash);
     }
     for (const member of membership.members) members.set(member.publicKey, member);
+  }
+
+  /** The held keys of all other servers. */
+  function heldWithout(...servers: readonly ServerName[]): string[] {
+    return held?.keys.filter((key) => !servers.some((name) => members.get(key)?.server === name)) ?? [];
+  }
+
+  /** Returns the members that `server` had until now. */
+  function retiring(server: ServerName): BusMember[] {
+    return membersOf(server, members.values()).map((member) => ({ ...member, retiredAt: clock.now() }));
   }
 
   async function admit({ server, publicKey }: Pick<BusMember, 'publicKey' | 'server'>): Promise<Admission> {
@@ -119,7 +124,7 @@ export function createMembership(edges: {
 
   async function tellRetired(): Promise<string | null> {
     const retired = revokedAt(members.values(), clock.now());
-    if (retired.length === 0) return null;
+    if (retired.length === 0 && held === undefined) return null;
     try {
       await authority.revoke(retired);
     } catch (error) {
@@ -137,49 +142,16 @@ export function createMembership(edges: {
   }
 
   async function retireMembers(server: ServerName, who: string): Promise<string | null> {
-    const own = membersOf(server, members.values());
-    const retired = own.map((member) => ({ ...member, retiredAt: clock.now() }));
     const message = `the access of ${server} was revoked by ${who}`;
-    save({ members: retired }, { event: 'server-retired', server, message });
+    save(
+      { members: retiring(server), heldKeys: heldWithout(server) },
+      { event: 'server-retired', server, message },
+    );
     return tellBus();
   }
 
   return {
-    /** Creates a token. Its text is returned only once. */
-    createToken({ server, ttlMs, uses }: TokenRequest, who: string): { token: JoinToken; text: string } {
-      const now = clock.now();
-      const expired = [...tokens.values()].filter((token) => !isValid(token, now));
-      // Some expired tokens are kept: if the clock is ahead for a moment, valid ones look expired.
-      const gone = expired.sort((a, b) => b.expiresAt - a.expiresAt).slice(mostTokens);
-      if (tokens.size - expired.length >= mostTokens)
-        throw new MortarError('conflict', `there are ${mostTokens} join tokens already; revoke some`);
-      const secret = randomBytes(16).toString('base64url');
-      const token: JoinToken = {
-        hash: sha256Hex(secret),
-        server,
-        usesLeft: uses,
-        expiresAt: now + ttlMs,
-        madeAt: now,
-        madeBy: who,
-      };
-      const message = `a join token for ${server ?? 'any new server'} was created by ${who}`;
-      const ended = gone.map((each) => ({ ...each, usesLeft: 0 }));
-      save({ tokens: [...ended, token] }, { event: 'join-token-made', server, message });
-      return { token, text: formatJoinToken(authority.door, secret) };
-    },
-    /** The valid tokens, newest first. */
-    tokens: (): JoinToken[] =>
-      [...tokens.values()].filter((token) => isValid(token, clock.now())).sort((a, b) => b.madeAt - a.madeAt),
-    /** Revokes the token whose hash begins with `id`. Throws MortarError('not-found'). */
-    revokeToken(id: string, who: string): void {
-      const found = [...tokens.values()].filter(({ hash }) => hash.startsWith(id));
-      if (found.length === 0) throw new MortarError('not-found', `there is no join token ${id}`);
-      const message = `the join token ${id} was revoked by ${who}`;
-      save(
-        { tokens: found.map((token) => ({ ...token, usesLeft: 0 })) },
-        { event: 'join-token-revoked', message },
-      );
-    },
+    ...createJoinTokens({ clock, door: authority.door, tokens: () => tokens, save }),
     /** Admits a server. Throws MortarError('order-refused') with the reason if it may not join. */
     async join({ server, publicKey, secret }: JoinRequest): Promise<Admission> {
       const now = clock.now();
@@ -187,11 +159,12 @@ export function createMembership(edges: {
       const why = whyNotJoined(token, server, members.values(), now);
       if (why !== null || token === undefined) throw new MortarError('order-refused', why ?? 'no token');
       if (members.has(publicKey)) throw new MortarError('order-refused', 'this key is a member already');
-      const replaced = membersOf(server, members.values()).map((member) => ({ ...member, retiredAt: now }));
+      const replaced = retiring(server);
       save(
         {
           tokens: [{ ...token, usesLeft: token.usesLeft - 1 }],
           members: [...replaced, { publicKey, server, joinedAt: now, retiredAt: null }],
+          heldKeys: heldWithout(server),
         },
         {
           event: 'server-joined',
@@ -202,24 +175,55 @@ export function createMembership(edges: {
       if (replaced.length > 0) void tellBus();
       return admit({ server, publicKey });
     },
-    /** Issues the next credential of a member. Throws like `join`. */
+    /** Issues the next credential of a member. Throws like `join` for a stranger, and MortarError('forbidden') for a key that is out. */
     async renew(request: RenewRequest): Promise<Admission> {
       const holder = authority.holderOf(request);
-      if (holder === null)
+      if (holder === null || !(holder.isOwn || members.has(holder.publicKey)))
         throw new MortarError('order-refused', 'the credential is from another cluster; join again');
-      const member = members.get(holder.publicKey);
-      if (member !== undefined && member.retiredAt !== null)
-        throw new MortarError(
-          'order-refused',
-          `${holder.server} was retired or has joined again since; join again`,
+      const { publicKey, server, issuedAt: joinedAt } = holder;
+      const member = members.get(publicKey) ?? {
+        publicKey,
+        server,
+        joinedAt,
+        retiredAt: held ? clock.now() : null,
+      };
+      if (!members.has(publicKey)) {
+        // The server was forgotten, or has joined again, after this credential was issued.
+        const isEnded = [...members.values()].some(
+          (each) =>
+            each.server === server &&
+            (each.retiredAt ?? 0) > joinedAt &&
+            !held?.keys.includes(each.publicKey),
         );
-      // A member that is missing in a restored database is still valid, as its credential proves.
-      if (member === undefined) {
-        const found = { ...holder, joinedAt: clock.now(), retiredAt: null };
-        const message = `${holder.server} showed a credential that was given after the last backup`;
-        save({ members: [found] }, { event: 'server-joined', server: holder.server, message });
+        const message = `${server} showed a credential that was given after the last backup`;
+        save(
+          { members: [member], heldKeys: [...heldWithout(), ...(isEnded ? [] : [publicKey])] },
+          { event: 'server-joined', server, message },
+        );
       }
-      return admit(holder);
+      if (member.retiredAt === null) return admit(member);
+      throw new MortarError(
+        'forbidden',
+        held?.keys.includes(publicKey)
+          ? `${member.server} waits for a confirmation after a restore: mortar server confirm`
+          : `${member.server} was retired or has joined again since; join again`,
+      );
+    },
+    /** The servers that stay off the bus after a restore, sorted by name. */
+    unconfirmed: (): ServerName[] => newestHeld(held?.keys ?? [], members).map(({ server }) => server),
+    /** Lets unconfirmed servers onto the bus again. Throws MortarError('not-found') without a change if one is not among them. */
+    async confirm(servers: readonly ServerName[], who: string): Promise<void> {
+      const found = newestHeld(held?.keys ?? [], members).filter(({ server }) => servers.includes(server));
+      const missing = servers.find((name) => !found.some(({ server }) => server === name));
+      if (missing !== undefined)
+        throw new MortarError(
+          'not-found',
+          `${missing} does not wait for a confirmation: mortar server confirm`,
+        );
+      const changed = found.flatMap((member) => [...retiring(member.server), { ...member, retiredAt: null }]);
+      const message = `the access of ${listed(servers, 50)} was confirmed by ${who}`;
+      save({ members: changed, heldKeys: heldWithout(...servers) }, { event: 'server-joined', message });
+      await tellBus();
     },
     /**
      * Permanently removes a server from the bus and deletes its data; resolves after the removal. Throws MortarError: `not-found` for an
@@ -270,14 +274,15 @@ export function createMembership(edges: {
     },
     /** Continues with what another coordinator has saved. */
     reload(): void {
-      ({ tokens, members } = load(store));
+      ({ tokens, members, held } = load(store));
     },
   };
 }
 
-function load(store: Store): { tokens: Map<string, JoinToken>; members: Map<string, BusMember> } {
-  const { tokens, members } = store.loadMembership();
+function load(store: Store) {
+  const { tokens, members, held } = store.loadMembership();
   return {
+    held,
     tokens: new Map(tokens.map((token) => [token.hash, token])),
     members: new Map(members.map((member) => [member.publicKey, member])),
   };

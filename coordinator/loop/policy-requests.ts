@@ -18,11 +18,12 @@ export function createPolicyRequests({ live, clock, commit }: RequestEdges) {
       const now = clock.now();
       const before = live.view().intent;
       const changedAt = request.isFrozen === before.isFrozen ? before.changedAt : now;
-      const { maintenance } = before;
+      const { maintenance, isRestored } = before;
       const intent = {
         ...request,
         freezeReason: request.isFrozen ? request.freezeReason : null,
         changedAt,
+        ...(isRestored && request.isFrozen && { isRestored }),
         ...(maintenance === undefined ? {} : { maintenance }),
       };
       const message = `${describeChange(before, intent)} by ${who}`;

@@ -22,6 +22,7 @@ export function createSelfMonitor(edges: {
   clock: Clock;
   log: Log;
   leftOut: () => OwnCondition['leftOut'];
+  unconfirmed?: () => readonly string[];
   onChange: () => void;
   /** In a group: its members, and when one of them and its nats-server was last lost. */
   standby?: { group: () => CoordinatorGroup; hosts: () => string[]; lostAt: () => number } | undefined;
@@ -75,6 +76,7 @@ export function createSelfMonitor(edges: {
         ...stored,
         certificate,
         ...(otherGroupAt !== undefined && { otherGroupAt }),
+        ...(edges.unconfirmed && { unconfirmed: edges.unconfirmed() }),
         ...(standby && { group: standby.group(), groupHosts: standby.hosts() }),
       };
     },

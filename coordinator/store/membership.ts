@@ -1,7 +1,10 @@
 // Join tokens and members in intents.db. Only the hash of a token's secret is stored, so a stolen backup does not allow anyone to join.
 import type { Database } from 'better-sqlite3';
 import type { BusMember, JoinToken } from '../core/pool/admit-member.ts';
-import type { StoredMembership } from './store.ts';
+import { HeldKeys, type StoredMembership } from './store.ts';
+import { readerOf } from './stored-json.ts';
+
+const readHeld = readerOf(HeldKeys);
 
 export function membershipIn(database: Database) {
   const getTokens = database.prepare<[], JoinToken>(
@@ -21,15 +24,24 @@ export function membershipIn(database: Database) {
     `INSERT OR REPLACE INTO members (public_key, server, joined_at, retired_at)
      VALUES (@publicKey, @server, @joinedAt, @retiredAt)`,
   );
+  const getHeld = database.prepare<[], string>("SELECT value FROM meta WHERE key = 'held-keys'").pluck();
+  const putHeld = database.prepare<[string]>(
+    "INSERT OR REPLACE INTO meta (key, value) VALUES ('held-keys', ?)",
+  );
   return {
-    load: (): StoredMembership => ({ tokens: getTokens.all(), members: getMembers.all() }),
+    load(): StoredMembership {
+      const text = getHeld.get();
+      const held = text === undefined ? undefined : readHeld(text, 'the unconfirmed servers in intents.db');
+      return { tokens: getTokens.all(), members: getMembers.all(), ...(held && { held }) };
+    },
     /** Runs within the caller's transaction. Tokens without remaining uses are deleted. */
-    save({ tokens, members }: StoredMembership): void {
+    save({ tokens, members, held }: StoredMembership): void {
       for (const token of tokens) {
         if (token.usesLeft > 0) putToken.run(token);
         else dropToken.run(token.hash);
       }
       for (const member of members) putMember.run(member);
+      if (held !== undefined) putHeld.run(JSON.stringify(held));
     },
   };
 }

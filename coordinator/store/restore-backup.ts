@@ -6,24 +6,24 @@ import { join } from 'node:path';
 import BetterSqlite from 'better-sqlite3';
 import { describeError, MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
 import { hourMs } from '../../shared/lib/time.ts';
-import type { PlanRecord } from '../../shared/model/plan/plan.ts';
-import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
-import type { BusMember } from '../core/pool/admit-member.ts';
+import type { ServerName } from '../../shared/model/names.ts';
 import { endedGroupDirectory, groupAdvice, type MemberFile, readMemberFile, storedGroupIn } from './group.ts';
 import { intentsIn } from './intents.ts';
 import { journalIn } from './journal.ts';
-import { endedIn, retiredIn } from './lasting-ends.ts';
+import { endedIn, membersBefore, withoutDeletions } from './lasting-ends.ts';
 import { cacheMigrations, intentsMigrations } from './migrations.ts';
 import { closing, databaseFiles, isDamage, isInUse, openDatabase, syncNow } from './open-database.ts';
 import { discardPrepared } from './replace-state.ts';
 import { stageAdopted } from './restore-adopted.ts';
-import type { StoreChange } from './store.ts';
+import { type KnownMembers, restoreMembers } from './restore-members.ts';
 import { forgetLog } from './writes.ts';
 
 /** The number of replaced databases that are kept. It allows an operator to try several backups without losing the original database. */
 const keptReplaced = 10;
 /** The state of a coordinator that was stopped longer ago than this is treated like a backup. */
 const currentMs = hourMs;
+/** Backups in an older format were made with the promise that their servers return without a confirmation. */
+const firstHoldingFormat = 12;
 
 export interface Restored {
   /** The restored open plans, and volumes with their own policy. */
@@ -31,6 +31,8 @@ export interface Restored {
   readonly policies: number;
   /** The number of API tokens in the backup. They are revoked, because some may have been revoked since. */
   readonly revokedTokens: number;
+  /** The servers that stay off the bus until an operator confirms them. */
+  readonly unconfirmed: readonly ServerName[];
   /** False if a stopped coordinator was moved, because nothing can have changed since. */
   readonly isFrozen: boolean;
   /** The new path of the previous database; null if there was none. */
@@ -73,16 +75,8 @@ export function restoreBackup(
     const file = isWhole ? join(source, 'intents.db') : source;
     const member = readMemberFile(directory) ?? (isWhole ? readMemberFile(source) : null);
     const former = readMemberFile(directory, endedGroupDirectory);
-    const [retired, ended] = [retiredIn(intents), endedIn(intents, endsGroup)];
-    const restored = stage(file, staged.intents, {
-      now,
-      isRecent,
-      retired,
-      ended,
-      member,
-      former,
-      endsGroup,
-    });
+    const lasting = { before: membersBefore(intents), ended: endedIn(intents, endsGroup) };
+    const restored = stage(file, staged.intents, { now, isRecent, member, former, endsGroup, ...lasting });
     // On the reinstalled host of a member, this would make a working group set its newer state aside.
     if (restored.isOfGroup && !endsGroup)
       throw new MortarError('conflict', `${source} belongs to a group of coordinators. ${groupAdvice}`);
@@ -166,21 +160,18 @@ interface Circumstances {
   readonly now: number;
   readonly isRecent: boolean;
   readonly endsGroup: boolean;
-  readonly retired: BusMember[];
+  readonly before: KnownMembers | null;
   readonly ended: readonly string[];
   /** This host in its present group, and in the last one that ended. */
   readonly member: MemberFile | null;
   readonly former: MemberFile | null;
 }
 
-/**
- * Prepares a copy of the backup at `staged`, checked and upgraded. If it is not current, it is frozen, its tokens are removed, and members
- * that were `retired` since are marked as such.
- */
+/** Prepares a copy of the backup at `staged`, checked and upgraded. If it is not current, it is frozen, and its tokens are removed. */
 function stage(
   file: string,
   staged: string,
-  { now, isRecent, retired, ended, member, former, endsGroup }: Circumstances,
+  { now, isRecent, before, ended, member, former, endsGroup }: Circumstances,
 ): Omit<Restored, 'replaced'> & { hasCertificate: boolean; isOfGroup: boolean } {
   try {
     copyDatabase(file, staged);
@@ -189,7 +180,7 @@ function stage(
     throw new MortarError('bad-input', `${file} cannot be restored: ${why}`, { cause: error });
   }
   try {
-    refuseOthers(staged);
+    const format = formatOf(staged);
     const database = openDatabase({ path: staged, synchronous: 'FULL', migrations: intentsMigrations });
     return closing(database, () => {
       const intents = intentsIn(database, journalIn(database));
@@ -200,11 +191,14 @@ function stage(
       const freezeReason = `restored from a backup (${file}): look at policies, plans and what is declared (mortar diff), then mortar thaw`;
       const message = isCurrent ? `moved here from ${file}` : `restored from ${file} and frozen`;
       intents.save({
-        ...(isCurrent ? {} : { intent: { ...intent, isFrozen: true, freezeReason, changedAt: now } }),
+        ...(isCurrent
+          ? {}
+          : { intent: { ...intent, isFrozen: true, isRestored: true, freezeReason, changedAt: now } }),
         ...(isCurrent ? {} : withoutDeletions(sharing, [...plans.values()], now)),
-        membership: { tokens: [], members: retired },
         journal: [{ at: now, plan: null, event: 'restored', message }],
       });
+      const isTrusted = isCurrent || format < firstHoldingFormat;
+      const unconfirmed = restoreMembers(database, before, { isTrusted, now });
       ended.forEach(storedGroupIn(database).noteEnd);
       storedGroupIn(database).noteUnsure(endsGroup ? 0 : now);
       if (endsGroup) storedGroupIn(database).noteAlone(now);
@@ -218,6 +212,7 @@ function stage(
         openPlans: open.length,
         policies: policies.size,
         revokedTokens,
+        unconfirmed,
         isFrozen: !isCurrent,
         isOfGroup,
         hasCertificate: intents.knownSecret('certificate') !== null,
@@ -232,24 +227,6 @@ function stage(
 }
 
 /**
- * Keeps the files of the deleted shares, and ends the plans that delete them: new shares may have had the same names since. Changes nothing
- * without such shares.
- */
-function withoutDeletions(
-  { shares, changes }: ShareIntents,
-  plans: readonly PlanRecord[],
-  now: number,
-): Pick<StoreChange, 'sharing' | 'plans'> {
-  const message = 'a backup was restored';
-  const ended = plans
-    .filter(({ plan, endedAt }) => plan.goal.kind === 'set-shares' && endedAt === null)
-    .map((record): PlanRecord => ({ ...record, status: 'cancelled', endedAt: now, message }));
-  if (!changes.deleted.some(({ deletesFiles }) => deletesFiles)) return { plans: ended };
-  const deleted = changes.deleted.map((share) => ({ ...share, deletesFiles: false }));
-  return { plans: ended, sharing: { shares, changes: { ...changes, deleted } } };
-}
-
-/**
  * Deletes all tokens, because some may have been revoked or used since; join tokens are valid only for hours. Returns the number of API
  * tokens.
  */
@@ -258,15 +235,16 @@ function revokeTokens(database: BetterSqlite.Database): number {
   return database.prepare('DELETE FROM tokens').run().changes;
 }
 
-/** The file of another program, or an empty one, would otherwise be "migrated" into an empty coordinator. */
-function refuseOthers(path: string): void {
-  closing(new BetterSqlite(path, { readonly: true }), (database) => {
+/** Refuses the file of another program, or an empty one, which would otherwise be "migrated" into an empty coordinator. */
+function formatOf(path: string): number {
+  return closing(new BetterSqlite(path, { readonly: true }), (database) => {
     const tables = database
       .prepare("SELECT name FROM sqlite_schema WHERE name IN ('meta', 'plans', 'journal')")
       .all();
     const key =
       tables.length === 3 && database.prepare("SELECT 1 FROM meta WHERE key = 'signing-keys'").get();
     if (!key) throw new MortarError('bad-input', 'it is not a backup of a coordinator');
+    return Number(database.pragma('user_version', { simple: true }));
   });
 }
 

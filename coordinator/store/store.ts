@@ -100,10 +100,20 @@ export interface StoredIntents {
   readonly leftOut: readonly LeftOut[];
 }
 
+export const HeldKeys = Type.Object({
+  /** The bus refuses all older credentials, because a backup lacks the keys that joined after it. In ms since 1970. */
+  revokedBefore: Type.Number(),
+  /** The retired keys that an operator may confirm. */
+  keys: Type.Array(Type.String()),
+});
+export type HeldKeys = Static<typeof HeldKeys>;
+
 /** Join tokens and members. */
 export interface StoredMembership {
   readonly tokens: readonly JoinToken[];
   readonly members: readonly BusMember[];
+  /** Missing if no restore has ever held servers, and in a change that leaves it as it is. */
+  readonly held?: HeldKeys;
 }
 
 /** The changes of one activation or one request. Either all of them are saved or none. */

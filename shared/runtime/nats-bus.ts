@@ -19,6 +19,8 @@ export interface NatsBusOptions {
   log: Log;
   /** Called for each message that is dropped because the connected bus is too slow. */
   onDropped?: (subject: string, problem: string) => void;
+  /** Called when a nats-server has ended the login. */
+  onRefused?: () => void;
   /** The interval and the time limit of probes, both in ms. */
   probe?: { everyMs: number; limitMs: number };
 }
@@ -74,9 +76,9 @@ class NatsBus implements DialledBus {
   constructor(options: NatsBusOptions) {
     this.#options = options;
     this.#log = options.log;
-    const { access, name, log } = options;
+    const { access, name, log, onRefused } = options;
     const findAccess = typeof access === 'object' ? async () => access : access;
-    this.#dialler = new NatsDialler({ findAccess, name, log, closing: this.#closing.signal });
+    this.#dialler = new NatsDialler({ findAccess, name, log, onRefused, closing: this.#closing.signal });
     this.#ended = this.#run();
   }
 

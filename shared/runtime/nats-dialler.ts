@@ -28,6 +28,8 @@ export interface NatsDiallerOptions {
   log: Log;
   /** Aborts when no connection is needed any more. */
   closing: AbortSignal;
+  /** Called when a nats-server has ended the login. */
+  onRefused?: (() => void) | undefined;
 }
 
 export class NatsDialler {
@@ -66,6 +68,7 @@ export class NatsDialler {
       await connection.close();
     } catch (error) {
       this.#countFailure(describeError(error));
+      if (!(error instanceof MortarError)) this.#options.onRefused?.();
     }
     return null;
   }

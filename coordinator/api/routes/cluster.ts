@@ -9,6 +9,7 @@ import { policyProblems } from '../../../shared/model/policy/policy-problems.ts'
 import { changedSettings } from '../../../shared/model/policy/policy-settings.ts';
 import { Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
+import { AccessQuery, requireAccessConfirmed } from '../confirm-access.ts';
 import { ExpiryQuery, requireExpiryConfirmed } from '../confirm-expiry.ts';
 import { refuseUnknownPlaces } from '../known-names.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
@@ -16,13 +17,14 @@ import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 import { risksOfPolicy } from '../views/policy-preview-view.ts';
 import { PolicyWarning, viewWarning } from '../views/policy-warning.ts';
 
-/** Accepts a response unchanged. `changedAt`, `maintenance` and `warning` are ignored. */
+/** Accepts a response unchanged. `changedAt`, `isRestored`, `maintenance` and `warning` are ignored. */
 const ClusterBody = Strict({
   defaults: PolicyChange,
   /** Required, because a missing value would lift a freeze by accident. */
   isFrozen: ClusterRequest.properties.isFrozen,
   freezeReason: Type.Optional(ClusterRequest.properties.freezeReason),
   changedAt: Type.Optional(ClusterIntent.properties.changedAt),
+  isRestored: ClusterIntent.properties.isRestored,
   maintenance: Type.Optional(ClusterIntent.properties.maintenance),
   ...PolicyWarning,
 });
@@ -33,6 +35,8 @@ const ClusterChange = Strict({
   freezeReason: Type.Optional(ClusterRequest.properties.freezeReason),
 });
 
+const querystring = Strict({ ...ExpiryQuery.properties, ...AccessQuery.properties });
+
 const ChangedCluster = Type.Object({ ...ClusterIntent.properties, ...PolicyWarning });
 
 export function addClusterRoutes(api: Api, coordination: Coordination) {
@@ -40,7 +44,7 @@ export function addClusterRoutes(api: Api, coordination: Coordination) {
   const present = () => coordination.snapshot().state.intent;
 
   function set(
-    request: FastifyRequest<{ Querystring: ExpiryQuery }>,
+    request: FastifyRequest<{ Querystring: ExpiryQuery & AccessQuery }>,
     reply: FastifyReply,
     wanted: ClusterRequest,
   ): ClusterIntent {
@@ -52,6 +56,7 @@ export function addClusterRoutes(api: Api, coordination: Coordination) {
     const problems = policyProblems(wanted.defaults);
     if (problems.length > 0) throw new MortarError('bad-input', `defaults: ${problems.join('; ')}`);
     requireExpiryConfirmed(request.query, risksOfPolicy(coordination.snapshot(), null, wanted.defaults));
+    if (!wanted.isFrozen) requireAccessConfirmed(request.query, coordination.snapshot().state);
     const { defaults, isFrozen, freezeReason } = present();
     const after = coordination.setCluster(wanted, askerOf(request));
     request.changes = changedSettings({ defaults, isFrozen, freezeReason }, wanted);
@@ -72,7 +77,7 @@ export function addClusterRoutes(api: Api, coordination: Coordination) {
       role: 'operator',
       summary:
         'Change only the given settings, for example the freeze. When this returns, a freeze applies to all orders that are not sent yet',
-      querystring: ExpiryQuery,
+      querystring,
       headers: versionHeaders,
       body: ClusterChange,
       response: { 200: ChangedCluster },
@@ -98,7 +103,7 @@ export function addClusterRoutes(api: Api, coordination: Coordination) {
       role: 'operator',
       summary:
         'Replace all settings. Missing policy settings get their defaults. To change single settings, use PATCH',
-      querystring: ExpiryQuery,
+      querystring,
       headers: versionHeaders,
       body: ClusterBody,
       response: { 200: ChangedCluster },

@@ -7,6 +7,8 @@ import type { Coordination } from '../../loop/coordination.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { JoinTokenView, NewJoinTokenView, viewJoinToken } from '../views/join-token-view.ts';
 
+const Confirmed = Strict({ servers: Type.Array(ServerName, { minItems: 1, maxItems: 10_000 }) });
+
 export function addJoiningRoutes(api: Api, { membership }: Coordination) {
   const routes = routesOf(api, 'servers');
 
@@ -55,6 +57,26 @@ export function addJoiningRoutes(api: Api, { membership }: Coordination) {
       handler(request) {
         membership.revokeToken(request.params.id, askerOf(request));
         return { id: request.params.id };
+      },
+    }),
+
+    routes.get('/v1/unconfirmed-servers', {
+      operationId: 'listUnconfirmedServers',
+      role: 'admin',
+      summary: 'List the servers that stay off the bus after a restore until they are confirmed',
+      response: { 200: Type.Object({ items: Type.Array(Type.Object({ name: ServerName })) }) },
+      handler: () => ({ items: membership.unconfirmed().map((name) => ({ name })) }),
+    }),
+
+    routes.post('/v1/confirmed-servers', {
+      operationId: 'confirmServers',
+      role: 'admin',
+      summary: 'Let unconfirmed servers onto the bus again',
+      body: Confirmed,
+      response: { 200: Confirmed },
+      async handler(request) {
+        await membership.confirm(request.body.servers, askerOf(request));
+        return request.body;
       },
     }),
 

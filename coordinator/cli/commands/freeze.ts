@@ -10,11 +10,15 @@ export function addFreezeCommands(program: MortarCommand): void {
     .option('--reason <text>', 'Reason, shown wherever the freeze blocks a change')
     // A cluster that is already frozen keeps its reason unless a new one is given.
     .apiAction((run, { reason }: { reason?: string }) => setFreeze(run, true, reason));
-  program.apiCommand('thaw', 'Resume changes after a freeze').apiAction((run) => setFreeze(run, false));
+  program
+    .apiCommand('thaw', 'Resume changes after a freeze')
+    .option('--yes', 'Confirm the clients and keys of a restored backup')
+    .apiAction((run) => setFreeze(run, false));
 }
 
 async function setFreeze(run: Run, isFrozen: boolean, freezeReason?: string): Promise<void> {
-  run.show(await run.client.send('PATCH', '/v1/cluster', { isFrozen, freezeReason }), describe);
+  const query = run.command.opts().yes === true ? { confirmAccess: 'true' } : {};
+  run.show(await run.client.send('PATCH', '/v1/cluster', { isFrozen, freezeReason }, query), describe);
 }
 
 function describe({ isFrozen, freezeReason }: ClusterIntent): string {

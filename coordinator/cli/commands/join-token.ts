@@ -1,8 +1,10 @@
-// `mortar join-token create`, `list` and `revoke`, and `mortar forget SERVER`: control which servers have access to the bus.
+// `mortar join-token create`, `list` and `revoke`, and `mortar server forget` and `confirm`: control which servers have access to the bus.
 
+import { counted } from '../../../shared/lib/counted.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { longestTtlSeconds } from '../../../shared/model/access-roles.ts';
+import type { ServerName } from '../../../shared/model/names.ts';
 import type { JoinTokenView } from '../../api/views/join-token-view.ts';
 import { everydayHelp } from '../everyday-help.ts';
 import type { List } from '../list/list.ts';
@@ -54,6 +56,31 @@ export function addJoinTokenCommands(program: MortarCommand): void {
         () => `The access of ${server} is revoked. To add it again: mortar join-token create\n`,
       );
     });
+
+  program
+    .apiCommand('confirm [servers...]', 'List or admit the servers that wait after a restore')
+    .option('--all', 'Admit all that wait')
+    .apiAction(async (run, named: string[], { all }: { all?: true }) => {
+      if (all && named.length > 0) throw new MortarError('bad-input', 'name servers or add --all, not both');
+      const waiting = await run.client.get('/v1/unconfirmed-servers');
+      const names = waiting.items.map(({ name }) => name);
+      const servers = all ? names : (named as ServerName[]);
+      if (servers.length === 0) return run.show(waiting, () => describeWaiting(names));
+      const answer = await run.client.send('POST', '/v1/confirmed-servers', { servers });
+      run.show(
+        answer,
+        () => `Confirmed ${counted(servers.length, 'server')}. Agents connect within a minute.\n`,
+      );
+    });
+}
+
+function describeWaiting(names: readonly string[]): string {
+  if (names.length === 0) return 'No server waits for a confirmation.\n';
+  return `${names.join('\n')}
+
+For each that was removed since the backup: mortar server forget SERVER
+Then admit the others: mortar server confirm --all
+`;
 }
 
 const joinTokenList: List<JoinTokenView> = {

@@ -51,16 +51,22 @@ export function addRestoreCommand(program: MortarCommand): void {
 }
 
 function describe(restored: Restored, isRunning: boolean, endsGroup: boolean): string[] {
-  const { openPlans, policies, revokedTokens, isFrozen, replaced, address } = restored;
+  const { openPlans, policies, revokedTokens, unconfirmed, isFrozen, replaced, address } = restored;
   const start = isRunning ? [] : ['systemctl start mortar-coordinator'];
   const look = isFrozen ? ['check mortar plans and mortar policy', 'then mortar thaw'] : [];
-  const next = [...start, ...look].join('; ');
+  const confirm = unconfirmed.length > 0 ? ['mortar server confirm'] : [];
+  const next = [...start, ...confirm, ...look].join('; ');
   return [
     `Restored ${counted(openPlans, 'open plan')} and the policies of ${counted(policies, 'volume')}.`,
     ...(revokedTokens === 0
       ? []
       : [
           `Revoked ${counted(revokedTokens, 'API token')} of the backup. To create new ones: mortar token create`,
+        ]),
+    ...(unconfirmed.length === 0
+      ? []
+      : [
+          `Unconfirmed: ${counted(unconfirmed.length, 'server')}. They stay out, because some may have been forgotten since the backup.`,
         ]),
     ...(replaced === null ? [] : [`The previous state is kept in ${replaced}`]),
     ...adviseAddress(address),

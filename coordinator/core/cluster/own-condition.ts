@@ -54,6 +54,8 @@ export interface OwnCondition {
   readonly certificate: { readonly from: number; readonly until: number } | 'unusable' | null;
   /** When a working group of this cluster last called this single coordinator as one of its members. */
   readonly otherGroupAt?: number;
+  /** The servers that stay off the bus after a restore. */
+  readonly unconfirmed?: readonly string[];
   /** Missing for a single coordinator. */
   readonly group?: CoordinatorGroup;
   /** The names or addresses of its members. */

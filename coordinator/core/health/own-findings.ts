@@ -6,6 +6,7 @@ import { atTime, dayMs } from '../../../shared/lib/time.ts';
 import type { Finding, FindingCode } from '../../../shared/model/findings/finding.ts';
 import type { LeftOut, OwnCondition } from '../cluster/own-condition.ts';
 import type { State } from '../cluster/state.ts';
+import { listed } from '../cluster/wording.ts';
 import { unreadOutUntil } from '../execution/orders-to-send.ts';
 import { findSecondLeader, groupFindings } from './group-findings.ts';
 import { makeFinding } from './make-finding.ts';
@@ -30,13 +31,15 @@ export function coordinatorFindings(state: State, now: number): Finding[] {
 }
 
 function ownFindings(state: State, now: number): Finding[] {
-  const { bus, disk, unsaved, leftOut, cacheProblem, certificate } = state.own;
+  const { bus, disk, unsaved, leftOut, cacheProblem, certificate, unconfirmed = [] } = state.own;
   const held = leftOut.filter(({ until }) => until === undefined || now < until);
   const mutes = held.filter(({ kind }) => kind === 'mute');
   // One finding covers all mutes.
   const told = held.filter((row) => row.kind !== 'mute' || row === mutes[0]);
   const findings = told.flatMap((row) => findLeftOut(row, state, now));
   const add = (code: FindingCode, sentence: string) => findings.push(makeFinding(code, subject, sentence));
+  if (unconfirmed.length > 0)
+    add('servers-unconfirmed', `Not confirmed since the restore: ${listed(unconfirmed)}`);
   if (disk !== null && disk.problem === null) {
     if (disk.freeBytes < fewBytes)
       add('coordinator-disk-low', `the disk of the coordinator has ${formatBytes(disk.freeBytes)} free`);

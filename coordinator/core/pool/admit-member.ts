@@ -1,5 +1,6 @@
 // Decides which servers may join the cluster and stay members. A token without a server name admits only new servers, so it cannot be used
 // to take over the name of an existing one.
+import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
@@ -24,6 +25,12 @@ export interface BusMember {
   readonly joinedAt: number;
   /** Since when the key is no longer accepted; null while it is. */
   readonly retiredAt: number | null;
+}
+
+/** Who has shown a credential and its key. `server` and `issuedAt` only count if the present keys of the bus have signed it. */
+export interface Holder extends Pick<BusMember, 'publicKey' | 'server'> {
+  readonly issuedAt: number;
+  readonly isOwn: boolean;
 }
 
 export function isValid(token: JoinToken, now: number): boolean {
@@ -85,4 +92,10 @@ export function retiredByPlans(
 /** The active keys of `server`. */
 export function membersOf(server: ServerName, members: Iterable<BusMember>): BusMember[] {
   return [...members].filter((member) => member.server === server && member.retiredAt === null);
+}
+
+/** The newest of the `held` keys of each server, sorted by name. It has replaced the older ones. */
+export function newestHeld(held: readonly string[], members: ReadonlyMap<string, BusMember>): BusMember[] {
+  const all = held.flatMap((key) => members.get(key) ?? []).sort((a, b) => a.joinedAt - b.joinedAt);
+  return sortedByText(new Map(all.map((member) => [member.server, member])).values(), ({ server }) => server);
 }

@@ -21,6 +21,8 @@ export const ClusterIntent = Strict({
   ...ClusterRequest.properties,
   /** When the freeze was last set or lifted, in ms since 1970. Null if it never was. */
   changedAt: Nullable(Type.Integer({ minimum: 0 })),
+  /** Set from a restore until its thaw, which has to confirm the access that the backup grants. */
+  isRestored: Type.Optional(Type.Boolean()),
   /** The server that is offline or may go offline. Missing if there is none. */
   maintenance: Type.Optional(Maintenance),
 });

@@ -109,6 +109,8 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   listJoinTokens: 'admin',
   createJoinToken: 'admin',
   revokeJoinToken: 'admin',
+  listUnconfirmedServers: 'admin',
+  confirmServers: 'admin',
   replaceSigningKey: 'admin',
   getNatsConfig: 'admin',
   moveCoordinator: 'admin',

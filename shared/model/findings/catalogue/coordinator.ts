@@ -38,6 +38,11 @@ export const aboutCoordinator = {
       },
     },
   },
+  'servers-unconfirmed': {
+    severity: 'warning',
+    cause: 'A restored backup cannot know which servers were forgotten since, so their agents stay out.',
+    remedy: 'Forget those that were removed, and admit the others. To list them: mortar server confirm.',
+  },
   'second-leader': {
     severity: 'critical',
     cause: 'This host has returned to a state from before its group, and the other members are running.',

@@ -8,6 +8,7 @@ import type { Example } from '../../../../coordinator/api/document.ts';
 import type { SubvolumeKey } from '../../../../coordinator/core/cluster/subvolume-key.ts';
 import { dayMs, hourMs } from '../../../../shared/lib/time.ts';
 import { newsEvents } from '../../../../shared/model/findings/notification.ts';
+import type { ServerName } from '../../../../shared/model/names.ts';
 import { volumeIdOf } from '../../../support/clusters/build-gluster.ts';
 import {
   alikeServers,
@@ -70,7 +71,7 @@ const state = buildState(
 );
 
 const directory = await mkdtemp(join(tmpdir(), 'mortar-examples-'));
-const { api, store, settle, notifying } = await serveState(withDeleted(loaded(state), 'drafts'), {
+const { api, apiOptions, store, settle, notifying } = await serveState(withDeleted(loaded(state), 'drafts'), {
   directory,
 });
 const key = `${volumeIdOf('films')} gluster1:/bricks/b1/films` as SubvolumeKey;
@@ -215,6 +216,13 @@ await ask('revokeToken', `DELETE /v1/tokens/${token.id}`);
 const joinToken = await ask('createJoinToken', 'POST /v1/join-tokens', { server: 'gluster5' });
 await ask('listJoinTokens', 'GET /v1/join-tokens');
 await ask('revokeJoinToken', `DELETE /v1/join-tokens/${joinToken.id}`, {});
+const waiting = { publicKey: 'U1', server: 'gluster6' as ServerName, joinedAt: morning, retiredAt: morning };
+store.save({
+  membership: { tokens: [], members: [waiting], held: { revokedBefore: morning, keys: ['U1'] } },
+});
+apiOptions.coordination.membership.reload();
+await ask('listUnconfirmedServers', 'GET /v1/unconfirmed-servers');
+await ask('confirmServers', 'POST /v1/confirmed-servers', { servers: ['gluster6'] });
 await ask('getNatsConfig', 'GET /v1/nats-config');
 await ask('listCoordinators', 'GET /v1/coordinators');
 const invitation = await ask('createCoordinatorToken', 'POST /v1/coordinator-tokens', { ttlSeconds: 900 });

@@ -1,0 +1,71 @@
+// Decides which servers stay off the bus after a restore until an operator confirms them: a backup cannot know which were forgotten since.
+// Their keys are retired like any other, and are listed as the only ones that may return.
+import type { Database } from 'better-sqlite3';
+import type { ServerName } from '../../shared/model/names.ts';
+import type { BusMember } from '../core/pool/admit-member.ts';
+import { storedGroupIn } from './group.ts';
+import { membershipIn } from './membership.ts';
+import type { StoredMembership } from './store.ts';
+
+export interface KnownMembers extends StoredMembership {
+  /** The state of a member of a group may lack the newest changes. */
+  readonly isOfGroup: boolean;
+}
+
+export function membersIn(database: Database): KnownMembers {
+  const isOfGroup = storedGroupIn(database).load() !== null;
+  return { ...membershipIn(database).load(), isOfGroup };
+}
+
+/**
+ * Joins the members of the restored `database` with those of the state that it `replaces`, and returns the servers that are held. That state
+ * vouches for its members if it is of the same cluster, and so does a backup that `isTrusted`.
+ */
+export function restoreMembers(
+  database: Database,
+  replaces: KnownMembers | null,
+  { isTrusted, now }: { isTrusted: boolean; now: number },
+): ServerName[] {
+  const backup = membersIn(database);
+  const keys = new Set(backup.members.map(({ publicKey }) => publicKey));
+  const isSameCluster = replaces?.members.some(({ publicKey }) => keys.has(publicKey)) === true;
+  const sources = replaces && isSameCluster ? [backup, replaces] : [backup];
+  const vouching = sources.filter((each) => (each === backup ? isTrusted : !each.isOfGroup));
+  const admitted = new Set(
+    vouching.flatMap(({ members }) =>
+      members.flatMap(({ publicKey, retiredAt }) => (retiredAt === null ? publicKey : [])),
+    ),
+  );
+  const isRetired = ({ retiredAt, publicKey }: BusMember, { held }: KnownMembers): boolean =>
+    retiredAt !== null && !held?.keys.includes(publicKey);
+  const retired = new Map(
+    [backup, ...(replaces ? [replaces] : [])].flatMap((source) =>
+      source.members.filter((each) => isRetired(each, source)).map((each) => [each.publicKey, each] as const),
+    ),
+  );
+  const others = new Map(
+    sources.flatMap(({ members }) =>
+      members
+        .filter(({ publicKey }) => !retired.has(publicKey))
+        .map((each) => [each.publicKey, each] as const),
+    ),
+  );
+  const members = [...others.values()].map((each) => ({
+    ...each,
+    retiredAt: admitted.has(each.publicKey) ? null : now,
+  }));
+  const held = members.filter(({ retiredAt }) => retiredAt !== null);
+  const times = [
+    ...sources.flatMap((each) => each.held?.revokedBefore ?? []),
+    ...(vouching.length === 0 ? [now] : []),
+  ];
+  const isHolding = held.length > 0 || times.length > 0;
+  membershipIn(database).save({
+    tokens: [],
+    members: [...members, ...retired.values()],
+    ...(isHolding && {
+      held: { revokedBefore: Math.max(0, ...times), keys: held.map(({ publicKey }) => publicKey) },
+    }),
+  });
+  return [...new Set(held.map(({ server }) => server))].sort();
+}
