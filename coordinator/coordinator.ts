@@ -185,7 +185,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
     answerView: senders.mesh.answer,
     isLeading,
     isRevoked: leadership && membership.isRevoked,
-    noteReport: pulse.noteReport,
+    noteReport: (report) => [pulse, senders].forEach((part) => void part.noteReport(report)),
     settleDisk: disks.settle,
   });
 

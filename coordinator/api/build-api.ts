@@ -80,7 +80,11 @@ export function buildApi({ hostNames = [hostname()], ...options }: ApiOptions): 
     },
   } satisfies FastifyServerOptions;
   const { certificatePem: cert, keyPem: key } = options.certificate ?? {};
-  const tls = { cert, key, ...(peers && { ca: peers.ca, requestCert: true, rejectUnauthorized: true }) };
+  const tls = {
+    cert,
+    key,
+    ...(peers && { ca: peers.ca, allowPartialTrustChain: true, requestCert: true, rejectUnauthorized: true }),
+  };
   // Both kinds of servers behave the same for request handlers, so they share a type.
   const all =
     cert === undefined

@@ -29,6 +29,15 @@ export function createSenders(edges: SenderEdges) {
   const sign = (body: Order | Bundle) => signAsCoordinator(body, keys);
   const { sendRoster, answer, miss } = createRosterSender(edges);
 
+  /** The servers that were sent the notice of the present key while they were online. */
+  const told = new Set<ServerName>();
+
+  /** Until a server has this notice or an order, it still accepts the old key, even a stolen one. */
+  function sendNotice(server: ServerName): void {
+    told.add(server);
+    bus.publish(subjects.bundle(server), encodeMessage('bundle', signNotice(keys)));
+  }
+
   function asLeader<Args extends unknown[]>(send: (...args: Args) => void): (...args: Args) => void {
     return (...args) => {
       if (edges.isLeading()) send(...args);
@@ -45,6 +54,9 @@ export function createSenders(edges: SenderEdges) {
       const reportAgeMs = reportAt === undefined ? null : Math.max(0, Math.round(clock.now() - reportAt));
       bus.publish(subjects.hailed(hail.server), encodeMessage('hailed', { ...hail, reportAgeMs }));
     }),
+    noteReport: asLeader(({ server }: { server: ServerName }) => {
+      if (keys.successions !== undefined && !told.has(server)) sendNotice(server);
+    }),
     /** The PEM of the public key. */
     orderKey: (): string => keys.publicPem,
     /** Switches to the next key, writes `entry` to the journal, and tells `servers`. */
@@ -52,9 +64,9 @@ export function createSenders(edges: SenderEdges) {
       const next = nextSigningKeys(keys);
       store.replaceSigningKeys(next, entry);
       keys = next;
-      // A server that misses this notice learns the new key with the next order. Until then it still accepts the old key, even a stolen one.
-      const notice = encodeMessage('bundle', signNotice(next));
-      for (const server of servers) bus.publish(subjects.bundle(server), notice);
+      for (const server of servers) sendNotice(server);
+      // Offline servers have missed it.
+      told.clear();
     },
     reload(): void {
       keys = store.signingKeys(generateSigningKeys);

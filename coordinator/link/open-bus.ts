@@ -51,6 +51,10 @@ export async function openBus(
   const certificate = await (member === null
     ? keptCertificate(store, tls, [place.host])
     : groupCertificate(store, tls));
+  // The other members of a group that a restore has ended have them too. The configuration of another NATS names them.
+  const ended = nats.url === undefined ? store.knownSecret('bus-keys-ended') : null;
+  if (ended !== null && ended === store.knownSecret('bus-keys'))
+    store.keepSecret('bus-keys', JSON.stringify(createBusKeys()));
   const keys = store.secret('bus-keys', () => JSON.stringify(createBusKeys()));
   // NATS counts in seconds, and the coordinator's own credential is issued now. The clock may also have been ahead at the restore.
   const revokedBefore = Math.min(store.loadMembership().held?.revokedBefore ?? 0, Date.now() - 1_000);

@@ -105,7 +105,7 @@ export function createCoordination(edges: {
         missing.push('this coordinator was removed from its group, and no server has joined it since');
       return missing;
     },
-    /** Offline servers receive the new key with their next order. */
+    /** Offline servers receive the new key when they return. */
     replaceSigningKey(who: string): void {
       const message = `the key that orders are signed with was replaced by ${who}`;
       edges.replaceKeys({ at: clock.now(), plan: null, event: 'key-replaced', message });

@@ -30,7 +30,7 @@ export interface TransactionAnswer {
 const usualLimitMs = 2_000;
 
 export function connectEtcd({ url, ...tls }: EtcdAccess): CallEtcd {
-  const agent = new Agent({ ...tls, keepAlive: true });
+  const agent = new Agent({ ...tls, allowPartialTrustChain: true, keepAlive: true });
   return async (method, body, limitMs = usualLimitMs) => {
     const signal = AbortSignal.timeout(limitMs);
     try {

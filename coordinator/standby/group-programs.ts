@@ -3,11 +3,13 @@
 import { mkdir, readFile, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
+import { sha256Hex } from '../../shared/lib/hash.ts';
 import { shellWord } from '../../shared/lib/shell-word.ts';
 import { delay } from '../../shared/runtime/delay.ts';
 import { unlessMissing, writeFileDurably } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
 import { groupDirectory } from '../store/group.ts';
+import { tlsFilesIn } from './own-member.ts';
 
 export const groupPrograms = ['etcd', 'nats'] as const;
 export type GroupProgram = (typeof groupPrograms)[number];
@@ -36,15 +38,18 @@ export function requireWatchedDirectory(
   );
 }
 
-/** Has `command` run from now on, and restarts the program if it ran with another one. Does not wait for its start. */
+/** Has `command` run from now on, and restarts the program if it ran with another one or with other keys. Does not wait for its start. */
 export async function runGroupProgram(
   stateDirectory: string,
   program: GroupProgram,
   command: readonly string[],
 ): Promise<void> {
   const { script, pid } = programFiles(stateDirectory, program);
+  // Neither program reloads what it trusts. Only a removal adds to the first authority.
+  const trusted = (await unlessMissing(readFile(tlsFilesIn(stateDirectory).ca, 'utf8'))) ?? '';
   const text = [
     '# Written by mortar-coordinator; changes are lost.',
+    ...(trusted.lastIndexOf('-----BEGIN') > 0 ? [`# Trusts ${sha256Hex(trusted)}`] : []),
     `echo $$ >${shellWord(pid)}`,
     `exec ${command.map((word) => shellWord(word)).join(' \\\n  ')}\n`,
   ].join('\n');

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Static, Type } from 'typebox';
-import { writeFileDurably } from '../../shared/runtime/files.ts';
+import { unlessMissing, writeFileDurably } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
 import { pathsIn, writeCertificate } from '../certificate.ts';
 import { type Coordinator, groupDirectory, MemberFile, memberFilePath } from '../store/group.ts';
@@ -36,6 +36,13 @@ export async function writeMember(
   await writeCertificate(groupDirectory(stateDirectory), { certificatePem: tls.cert, keyPem: tls.key });
   await write(tlsFilesIn(stateDirectory).ca, tls.ca);
   await write(memberFilePath(stateDirectory), JSON.stringify(file));
+}
+
+/** Writes only a change, so that a member starts on a full disk. */
+export async function keepTrusted(stateDirectory: string, pem: string): Promise<void> {
+  const path = tlsFilesIn(stateDirectory).ca;
+  if ((await unlessMissing(readFile(path, 'utf8'))) !== pem)
+    await writeFileDurably(systemFilesystem, path, pem, { mode: 0o600 });
 }
 
 export async function readMember(

@@ -39,7 +39,14 @@ export function requestPeer(
   }
 
   return new Promise((resolve, reject) => {
-    const place = { host, port, ...tls, checkServerIdentity: check, agent: agent ?? false };
+    const place = {
+      host,
+      port,
+      ...tls,
+      allowPartialTrustChain: true,
+      checkServerIdentity: check,
+      agent: agent ?? false,
+    };
     const request = requestOverTls({ ...place, ...wanted }, resolve);
     function send(): void {
       onSend?.();

@@ -44,9 +44,16 @@ const Group = Type.Object({
   /** That of its log. */
   identity: Type.String(),
   authority: Type.Object({ certificatePem: Type.String(), keyPem: Type.String() }),
+  /** The certificates of the members at the last removal, which an earlier authority has signed. */
+  pinned: Type.Optional(Type.Array(Type.String())),
   coordinators: Type.Array(Coordinator),
 });
 export type Group = Static<typeof Group>;
+
+/** The PEM of all certificates that the members trust. */
+export function trustedBy({ authority, pinned = [] }: Group): string {
+  return [authority.certificatePem, ...pinned].join('');
+}
 
 /** Adds one coordinator. It stays valid for the one that it is `usedBy` until that has joined, so an interrupted command can be repeated. */
 const GroupToken = Type.Object({

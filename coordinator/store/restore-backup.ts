@@ -202,6 +202,7 @@ function stage(
       ended.forEach(storedGroupIn(database).noteEnd);
       storedGroupIn(database).noteUnsure(endsGroup ? 0 : now);
       if (endsGroup) storedGroupIn(database).noteAlone(now);
+      if (isOfGroup) intents.set('bus-keys-ended', intents.knownSecret('bus-keys') ?? '');
       // The log of its group has continued since.
       forgetLog(database, member ?? (isOfGroup ? former : null));
       const place = intents.knownSecret('place');

@@ -68,14 +68,18 @@ export function addCoordinatorCommands(program: MortarCommand): void {
       const { id, name } = await run.client.send('DELETE', path, {});
       await awaitList(
         run.clientForRestarts(),
-        // The last one still has to restart as a single coordinator.
-        (items) => items.length !== 1 && items.every((each) => each.id !== id),
+        // All restart with new keys, and the last one as a single coordinator.
+        (items) =>
+          items.length === 0 ||
+          (items.length > 1 &&
+            items.some(({ state }) => state === 'leader') &&
+            items.every((each) => each.id !== id && each.state !== 'offline')),
         `the removal of ${name} has begun, but its end is not confirmed. On another coordinator host, see mortar coordinator list, and: ${logs}`,
       );
       run.show(
         { id, name },
         () =>
-          `${name} is removed. Its disk still has the keys of this cluster. To delete them, run there: apt purge mortar-coordinator\n`,
+          `${name} is removed, and the keys of the group are replaced. Servers do not obey older backups: copy the newest.\nTo delete the other secrets on its disk, run there: apt purge mortar-coordinator\n`,
       );
     });
 

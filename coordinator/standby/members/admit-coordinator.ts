@@ -7,7 +7,7 @@ import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { formatJoinToken } from '../../../shared/protocol/joining.ts';
 import { fingerprintOf } from '../../certificate.ts';
 import type { GroupMember } from '../../core/cluster/coordinator-group.ts';
-import type { CoordinatorPlace, Group } from '../../store/group.ts';
+import { type CoordinatorPlace, type Group, trustedBy } from '../../store/group.ts';
 import { commonSettings } from '../common-settings.ts';
 import { etcdAccess, etcdPeerUrl, runEtcd } from '../etcd-server.ts';
 import { requireEtcd } from '../etcd-version.ts';
@@ -105,10 +105,8 @@ async function foundGroup(host: GroupHost, learner: CoordinatorPlace): Promise<G
   return { ...empty, coordinators: [own.self] };
 }
 
-async function credentialsFor(
-  place: CoordinatorPlace,
-  { identity, authority, coordinators }: Group,
-): Promise<MemberCredentials> {
+async function credentialsFor(place: CoordinatorPlace, group: Group): Promise<MemberCredentials> {
+  const { identity, authority, coordinators } = group;
   const { certificatePem: cert, keyPem: key } = await issueCertificate(authority, place);
   return {
     identity,
@@ -118,6 +116,6 @@ async function credentialsFor(
       status: coordinators.length === 0 ? 'member' : 'joining',
     },
     others: coordinators,
-    tls: { ca: authority.certificatePem, cert, key },
+    tls: { ca: trustedBy(group), cert, key },
   };
 }

@@ -1,5 +1,6 @@
 // Copies both databases, and the shared settings, through the port between the coordinators. intents.db names its position in the log, so the receiver continues from
 // there. cache.db has the usage history, without which a takeover would lose the forecasts.
+import { X509Certificate } from 'node:crypto';
 import { createWriteStream } from 'node:fs';
 import { mkdir, mkdtemp, open, rm } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
@@ -7,6 +8,7 @@ import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
+import type { TLSSocket } from 'node:tls';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { type Coordinator, groupDirectory } from '../../store/group.ts';
@@ -51,9 +53,12 @@ export async function serveCopies({ store, config, running }: GroupHost): Promis
   };
 }
 
-/** Resolves if `peer` runs with a database that has the holder of `tls` in its group. */
-export async function greetPeer(peer: Coordinator, tls: MutualTls): Promise<void> {
-  (await get(peer, tls, 'greeting', greetingLimitMs)).resume();
+/** Resolves with the certificate of `peer` if it runs with a database that has the holder of `tls` in its group. */
+export async function greetPeer(peer: Coordinator, tls: MutualTls): Promise<string> {
+  const response = await get(peer, tls, 'greeting', greetingLimitMs);
+  const { raw } = (response.socket as TLSSocket).getPeerCertificate();
+  response.resume();
+  return new X509Certificate(raw).toString();
 }
 
 export async function askPosition(peer: Coordinator, tls: MutualTls): Promise<LogPosition | null> {

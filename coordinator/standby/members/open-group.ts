@@ -18,6 +18,7 @@ import {
   removalQuestion,
 } from './group-questions.ts';
 import { joinGroup } from './join-group.ts';
+import { hasOldKeys } from './renew-keys.ts';
 import { beginRemoval } from './settle-members.ts';
 import { type MemberEdges, startMember } from './start-member.ts';
 
@@ -80,7 +81,11 @@ export async function openGroup(
   return {
     leadership,
     groupRequests: {
-      list: store.group.coordinators,
+      list() {
+        // A removal must not look complete before it is.
+        if (hasOldKeys(host)) throw new MortarError('no-leader', 'the coordinator is restarting; try again');
+        return store.group.coordinators();
+      },
       createToken: (ttlMs, who) => inTurn(() => createGroupToken(host, ttlMs, who)),
       join: (token) => inTurn(() => joinGroup(host, token, leadership?.group().hasMajority ?? false)),
       remove: (name, who) => inTurn(() => beginRemoval(host, { name, who }, seen())),

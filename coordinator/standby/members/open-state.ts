@@ -14,13 +14,14 @@ import {
   howToStartEmpty,
   memberFilePath,
   readMemberFile,
+  trustedBy,
 } from '../../store/group.ts';
 import { openStore, type Store } from '../../store/open-store.ts';
 import { adoptState, preparedExtent, prepareState } from '../../store/replace-state.ts';
 import { runEtcd } from '../etcd-server.ts';
 import { requireEtcd } from '../etcd-version.ts';
 import { endGroupPrograms } from '../group-programs.ts';
-import { type OwnMember, readMember } from '../own-member.ts';
+import { keepTrusted, type OwnMember, readMember } from '../own-member.ts';
 import { closeUnusedApi } from '../settings/own-api.ts';
 import { isRemoved } from './group-questions.ts';
 
@@ -76,10 +77,13 @@ export function prepareRemoval(
 }
 
 async function findMember(directory: string, { group }: Store): Promise<OwnMember | null> {
-  const identity = group.load()?.identity;
-  if (identity === undefined) return null;
+  const stored = group.load();
+  if (stored === null) return null;
   const file = readMemberFile(directory);
-  if (file?.identity === identity) return readMember(directory, file, group.coordinators);
+  if (file?.identity === stored.identity) {
+    await keepTrusted(directory, trustedBy(stored));
+    return readMember(directory, file, group.coordinators);
+  }
   throw new MortarError(
     'store-unavailable',
     `intents.db belongs to a group of coordinators, but ${memberFilePath(directory)} is missing, damaged or of another group. If the group works, ${howToStartEmpty(directory)}; then remove this host and add it again. Otherwise run: mortar coordinator restore ${shellWord(directory)} --alone`,

@@ -1,4 +1,4 @@
-// Completes additions and removals. A request only saves a status, and the leader of the moment does the rest: etcd first, the list last. So
+// Completes additions and removals. A request only saves a status, and the leader of the moment does the rest: etcd first, keys and list last. So
 // each step can be repeated after a crash, and a leader is removed by its successor.
 import { present } from '../../../shared/lib/assert.ts';
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
@@ -12,6 +12,7 @@ import { greetPeer } from './database-copies.ts';
 import type { EtcdMembers } from './etcd-members.ts';
 import { type GroupHost, groupEntry } from './group-host.ts';
 import { isValidFor, whyNotRemoved } from './member-rules.ts';
+import { renewKeys } from './renew-keys.ts';
 
 export function beginRemoval(
   host: GroupHost,
@@ -40,16 +41,17 @@ export function beginRemoval(
 export async function settleMembers(host: GroupHost, member: OwnMember, etcd: EtcdMembers): Promise<void> {
   const { store, clock } = host;
   const all = member.coordinators();
+  const leaving = all.filter(({ status }) => status === 'leaving');
   const next =
-    all.find(({ status }) => status === 'leaving') ?? all.find(({ status }) => status === 'joining');
-  if (next === undefined) return;
+    leaving.find(({ fingerprint }) => !store.group.hasEnded(fingerprint)) ??
+    all.find(({ status }) => status === 'joining');
+  if (next === undefined) return leaving.length === 0 ? undefined : renewKeys(host, member, leaving);
   if (next.status === 'leaving' && next.name === member.self.name)
     return host.restart('another one has to remove it');
   const inEtcd = (await etcd.list()).find(({ peerURLs }) => peerURLs.includes(etcdPeerUrl(next)));
   if (next.status === 'leaving') {
     if (inEtcd !== undefined) await etcd.remove(inEtcd);
-    store.group.noteEnd(next.fingerprint);
-    return setStatus(host, next, null, 'was removed');
+    return store.group.noteEnd(next.fingerprint);
   }
   if (inEtcd === undefined || inEtcd.isLearner === true) {
     const isAwaited = store.group
@@ -64,20 +66,12 @@ export async function settleMembers(host: GroupHost, member: OwnMember, etcd: Et
   setStatus(host, next, 'member', 'has joined');
 }
 
-/** Null takes it off the list. Its token ends first, so that can never be used twice. */
-function setStatus(
-  host: GroupHost,
-  { name }: Coordinator,
-  status: 'member' | 'leaving' | null,
-  what: string,
-): void {
+/** Its token ends first, so that can never be used twice. */
+function setStatus(host: GroupHost, { name }: Coordinator, status: 'member' | 'leaving', what: string): void {
   const { group } = host.store;
   const tokens = group.tokens().filter(({ usedBy }) => usedBy?.name !== name);
   if (tokens.length < group.tokens().length) group.saveTokens(tokens);
-  const coordinators = group.coordinators().flatMap((each) => {
-    if (each.name !== name) return [each];
-    return status === null ? [] : [{ ...each, status }];
-  });
+  const coordinators = group.coordinators().map((each) => (each.name === name ? { ...each, status } : each));
   group.save(
     { ...present(group.load(), 'the group'), coordinators },
     groupEntry(host, `the coordinator ${name} ${what}`),

@@ -20,6 +20,7 @@ import { etcdMembers } from './etcd-members.ts';
 import type { GroupHost } from './group-host.ts';
 import { isRemoved } from './group-questions.ts';
 import { prepareRemoval } from './open-state.ts';
+import { hasOldKeys } from './renew-keys.ts';
 import { settleMembers } from './settle-members.ts';
 
 export interface MemberEdges {
@@ -99,6 +100,7 @@ export async function startMember(
     const isSettled = coordinators().every(({ status }) => status === 'member');
     if (!isSettled && leadership.isLeading()) await inTurn(() => settleMembers(host, member, etcd));
     if (coordinators().length === 1) restart('its group has ended');
+    else if (hasOldKeys(host)) restart('its group has new keys');
   }
 
   /** etcd tells a removed member nothing more, and the rest of an ended group only misses one. */
