@@ -2,6 +2,7 @@
 // are sent as the views return them.
 
 import { hostname } from 'node:os';
+import type { TLSSocket } from 'node:tls';
 import swagger from '@fastify/swagger';
 import { type TypeBoxTypeProvider, TypeBoxValidatorCompiler } from '@fastify/type-provider-typebox';
 import { type FastifyError, type FastifyServerOptions, fastify } from 'fastify';
@@ -80,11 +81,7 @@ export function buildApi({ hostNames = [hostname()], ...options }: ApiOptions): 
     },
   } satisfies FastifyServerOptions;
   const { certificatePem: cert, keyPem: key } = options.certificate ?? {};
-  const tls = {
-    cert,
-    key,
-    ...(peers && { ca: peers.ca, allowPartialTrustChain: true, requestCert: true, rejectUnauthorized: true }),
-  };
+  const tls = { cert, key, ...(peers && { ca: peers.ca, requestCert: true, rejectUnauthorized: false }) };
   // Both kinds of servers behave the same for request handlers, so they share a type.
   const all =
     cert === undefined
@@ -102,6 +99,12 @@ export function buildApi({ hostNames = [hostname()], ...options }: ApiOptions): 
   parseBodies(api);
   api.setErrorHandler<FastifyError>((error, request, reply) => sendError(log, error, request, reply));
   keepPortFree(api.server, mostConnections);
+  // The servers of Node trust only authorities, but `ca` also has the certificates of single members.
+  if (peers !== undefined)
+    api.server.prependListener('secureConnection', (socket: TLSSocket) => {
+      const shown = socket.getPeerX509Certificate()?.toString();
+      if (!socket.authorized && !(shown && peers.ca.includes(shown))) socket.destroy();
+    });
 
   addSecurityHeaders(api);
   function* ownNames(): Generator<string> {

@@ -51,11 +51,12 @@ export async function openBus(
   const certificate = await (member === null
     ? keptCertificate(store, tls, [place.host])
     : groupCertificate(store, tls));
-  // The other members of a group that a restore has ended have them too. The configuration of another NATS names them.
-  const ended = nats.url === undefined ? store.knownSecret('bus-keys-ended') : null;
-  if (ended !== null && ended === store.knownSecret('bus-keys'))
-    store.keepSecret('bus-keys', JSON.stringify(createBusKeys()));
-  const keys = store.secret('bus-keys', () => JSON.stringify(createBusKeys()));
+  const isOwn = nats.url === undefined;
+  const makeKeys = (): string => JSON.stringify(createBusKeys());
+  const replaceKeys = isOwn ? () => store.keepSecret('bus-keys', makeKeys()) : undefined;
+  // The other members of a group that a restore has ended have these keys too.
+  if (store.secret('bus-keys', makeKeys) === store.knownSecret('bus-keys-ended')) replaceKeys?.();
+  const keys = store.secret('bus-keys', makeKeys);
   // NATS counts in seconds, and the coordinator's own credential is issued now. The clock may also have been ahead at the restore.
   const revokedBefore = Math.min(store.loadMembership().held?.revokedBefore ?? 0, Date.now() - 1_000);
   const busAuthority = createBusAuthority(
@@ -89,7 +90,6 @@ export async function openBus(
     return { access, revoke: (members) => busAuthority.revoke(access, members) };
   }
 
-  const isOwn = nats.url === undefined;
   const clustered =
     isOwn && member !== null
       ? await runClusteredNats(config, { ...edges, member, certificate, busAuthority })
@@ -121,6 +121,7 @@ export async function openBus(
       holderOf: busAuthority.holderOf,
       serverLines: busAuthority.serverLines,
       revoke,
+      replaceKeys,
     },
   };
 }

@@ -52,6 +52,8 @@ export interface Authority {
   serverLines(directory: string, revoked: readonly BusMember[]): Promise<string[]>;
   /** Closes the connections of these keys and refuses them from now on. Rejects if the bus does not respond. */
   revoke(members: readonly BusMember[]): Promise<void>;
+  /** Saves new keys for the next start. Missing for an existing NATS, whose configuration names the keys. */
+  readonly replaceKeys?: (() => void) | undefined;
 }
 
 const natsConfigHead = [

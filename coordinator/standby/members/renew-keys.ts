@@ -2,7 +2,6 @@
 // authority, and trusts the certificates of the remaining members one by one. These stay the same, so members can restart in any order.
 import { present } from '../../../shared/lib/assert.ts';
 import { generateSigningKeys, nextSigningKeys } from '../../../shared/protocol/signing.ts';
-import { createBusKeys } from '../../link/bus-authority.ts';
 import { type Coordinator, trustedBy } from '../../store/group.ts';
 import { makeAuthority } from '../group-certificates.ts';
 import type { OwnMember } from '../own-member.ts';
@@ -23,7 +22,7 @@ export async function renewKeys(
   member: OwnMember,
   leaving: readonly Coordinator[],
 ): Promise<void> {
-  const { store, config, clock } = host;
+  const { store, clock } = host;
   const coordinators = member.coordinators().filter((each) => !leaving.includes(each));
   const pinned = await Promise.all(coordinators.map((each) => greetPeer(each, member.tls)));
   const authority = await makeAuthority();
@@ -32,8 +31,7 @@ export async function renewKeys(
     ...groupEntry(host, `the keys that ${names} had were replaced`),
     event: 'key-replaced',
   });
-  // The configuration of another NATS names the keys.
-  if (config.nats.url === undefined) store.keepSecret('bus-keys', JSON.stringify(createBusKeys()));
+  host.authority.replaceKeys?.();
   store.group.save(
     { ...present(store.group.load(), 'the group'), authority, pinned, coordinators },
     groupEntry(host, `the coordinator ${names} was removed`),

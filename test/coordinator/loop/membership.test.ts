@@ -176,7 +176,7 @@ describe('a server', () => {
     expect(members.filter(({ retiredAt }) => retiredAt === null)).toHaveLength(1);
     expect(members).toHaveLength(2);
     await expect(membership.renew({ jwt: old.jwt, signature: '' })).rejects.toMatchObject({
-      code: 'order-refused',
+      code: 'forbidden',
     });
   });
 

@@ -51,7 +51,14 @@ test.each(losses)(
       lose(directory);
       const hadOne = existsSync(join(directory, 'intents.db'));
       const { replaced, ...counts } = restoreBackup(backup, directory, now);
-      expect(counts).toEqual({ openPlans: 1, policies: 1, revokedTokens: 0, isFrozen: true, address: null });
+      expect(counts).toEqual({
+        openPlans: 1,
+        policies: 1,
+        revokedTokens: 0,
+        unconfirmed: [],
+        isFrozen: true,
+        address: null,
+      });
       expect(replaced).toBe(hadOne ? join(directory, 'intents.db.replaced-2026-11-21T00-00-00-000Z') : null);
 
       const store = openStore({ directory, log });

@@ -94,7 +94,7 @@ test('the thaw names the clients and keys of the backup, and waits for a yes', a
   const settings = await host.get('/v1/cluster');
   expect((await host.send('PUT', '/v1/cluster', { ...settings, isFrozen: false })).status).toBe(409);
   await host.send('DELETE', '/v1/shares/photos/keys/laptop', {});
-  await expect(mortar(host, 'thaw')).rejects.toThrow(/10\.0\.5\.7\.\s+Remove/);
+  await expect(mortar(host, 'thaw')).rejects.toThrow(/10\.0\.5\.7\.\nmortar: Remove/);
   await mortar(host, 'thaw', '--yes');
   await mortar(host, 'freeze');
   expect(await mortar(host, 'thaw')).toContain('resumed');

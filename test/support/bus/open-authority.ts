@@ -8,7 +8,7 @@ export const openAuthority: Authority = {
   isHere: (host) => host === '127.0.0.1',
   bus: { natsServers: ['nats://127.0.0.1:4222'], natsCertificate: null },
   admit: async (server, publicKey, until) => JSON.stringify({ server, publicKey, until }),
-  holderOf: ({ jwt }) => ({ issuedAt: 0, isOwn: true, ...JSON.parse(jwt) }),
+  holderOf: ({ jwt }) => JSON.parse(jwt) && { issuedAt: 0, isOwn: true, ...JSON.parse(jwt) },
   serverLines: async (directory) => [`resolver: { type: full, dir: "${directory}" }`],
   revoke: async () => {},
 };
