@@ -22,7 +22,7 @@ export interface GroupHost {
   readonly running: () => CoordinatorConfig;
   /** Reads coordinator.toml as the next start will. */
   readonly readOwn: () => Promise<OwnSettings>;
-  readonly authority: Pick<Authority, 'door' | 'place'>;
+  readonly authority: Pick<Authority, 'door' | 'place' | 'replaceKeys'>;
   /** Null for a single coordinator. */
   readonly member: OwnMember | null;
   readonly store: Store;

@@ -24,7 +24,11 @@ export async function renewKeys(
 ): Promise<void> {
   const { store, clock } = host;
   const coordinators = member.coordinators().filter((each) => !leaving.includes(each));
-  const pinned = await Promise.all(coordinators.map((each) => greetPeer(each, member.tls)));
+  const pinned = await Promise.all(
+    coordinators.map((each) =>
+      each.name === member.self.name ? member.tls.cert : greetPeer(each, member.tls),
+    ),
+  );
   const authority = await makeAuthority();
   const names = leaving.map(({ name }) => name).join(', ');
   store.replaceSigningKeys(nextSigningKeys(store.signingKeys(generateSigningKeys)), {
