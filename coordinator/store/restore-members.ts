@@ -10,16 +10,21 @@ import type { StoredMembership } from './store.ts';
 export interface KnownMembers extends StoredMembership {
   /** The state of a member of a group may lack the newest changes. */
   readonly isOfGroup: boolean;
+  /** So may one with an older epoch, and one that has announced a move. */
+  readonly epoch: number;
+  readonly host: string | undefined;
 }
 
 export function membersIn(database: Database): KnownMembers {
   const isOfGroup = storedGroupIn(database).load() !== null;
-  return { ...membershipIn(database).load(), isOfGroup };
+  const value = database.prepare<[string], string>('SELECT value FROM meta WHERE key = ?').pluck();
+  const [epoch, host] = [Number(value.get('epoch') ?? 0), JSON.parse(value.get('place') ?? '{}').host];
+  return { ...membershipIn(database).load(), isOfGroup, epoch, host };
 }
 
 /**
  * Joins the members of the restored `database` with those of the state that it `replaces`, and returns the servers that are held. That state
- * vouches for its members if it is of the same cluster, and so does a backup that `isTrusted`.
+ * vouches for its members if it has continued the backup, and so does a backup that `isTrusted`.
  */
 export function restoreMembers(
   database: Database,
@@ -30,7 +35,9 @@ export function restoreMembers(
   const keys = new Set(backup.members.map(({ publicKey }) => publicKey));
   const isSameCluster = replaces?.members.some(({ publicKey }) => keys.has(publicKey)) === true;
   const sources = replaces && isSameCluster ? [backup, replaces] : [backup];
-  const vouching = sources.filter((each) => (each === backup ? isTrusted : !each.isOfGroup));
+  const vouching = sources.filter((each) =>
+    each === backup ? isTrusted : !each.isOfGroup && each.epoch >= backup.epoch && each.host === backup.host,
+  );
   const admitted = new Set(
     vouching.flatMap(({ members }) =>
       members.flatMap(({ publicKey, retiredAt }) => (retiredAt === null ? publicKey : [])),

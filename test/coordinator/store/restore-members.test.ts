@@ -76,6 +76,18 @@ test('on the same host, the replaced state says who is in', async () => {
   expect(await Promise.all(refusals)).toEqual([false, false, true]);
 });
 
+test('a state that is older than the backup vouches for no server', async () => {
+  const host = await startHost('stale');
+  await joinAgent(host, 'forgotten');
+  const old = await backUp(host);
+  await host.powerOff();
+  await host.powerOn();
+  const { file } = (await host.send('POST', '/v1/backups', {})).body;
+  await host.powerOff();
+  copyFileSync(old, join(host.stateDirectory, 'intents.db'));
+  expect(await restore(host, file, 'the same host')).toContain('Unconfirmed: 1 server');
+});
+
 test('the thaw names the clients and keys of the backup, and waits for a yes', async () => {
   const host = await startHost('shares');
   const file = await backUp(host);

@@ -95,7 +95,8 @@ describeLab('a pool that was made by hand', () => {
     expect(await mortar.get('/v1/volumes/old/policy')).toMatchObject({
       policy: { level: { freePercent: 17 } },
     });
-    expect(await run('thaw')).toMatchObject({ code: 0 });
+    expect(await run('server', 'confirm', '--all')).toMatchObject({ code: 0 });
+    expect(await run('thaw', '--yes')).toMatchObject({ code: 0 });
   });
 
   // The orders come from the restored coordinator: the agents know its key and accept its epoch.

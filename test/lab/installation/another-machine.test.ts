@@ -124,6 +124,7 @@ for (const family of layoutChoices.family) {
       const [, command = ''] = /\n {2}(ip address add .*)\n/.exec(said) ?? [];
       expect(command).toContain(second.address);
       await first.sh(command);
+      await first.sh('mortar server confirm --all');
       const restored = await online(first, beganAt);
       const files = 'intents.db cache.db tls/key.pem';
       expect(await first.sh(`cd /var/lib/mortar-coordinator && stat --format %a ${files}`)).toBe(
