@@ -64,6 +64,8 @@ export const slowTests = {
     ['coordinator/standby/members/second-leader', 90, 'turn', 'coordinator/standby/ store/restore-backup'],
     ['coordinator/standby/members/no-editor', 100, 'turn', 'coordinator/standby/ api/group/ learned-addresses adopted-files'],
     ['coordinator/standby/members/open-group', 150, 'turn', 'coordinator/standby/ api/group/ kept-certificate'],
+    ['coordinator/standby/members/renew-keys', 120, 'turn', 'coordinator/standby/ link/bus-authority link/renew'],
+    ['coordinator/store/restore-members', 60, 'turn', 'store/restore- loop/membership link/renew'],
     ['fleet/remedies', 150, 'turn', 'space-findings core/growth/'],
     ['packaging/demo/main', 120, 'turn', 'packaging/demo/ test/fleet/'],
   ],
