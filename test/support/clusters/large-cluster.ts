@@ -80,6 +80,7 @@ export function largeState(spec: LargeSpec): State {
         sequence: 1,
         sentAt: largeNow,
         agentVersion: version,
+        ticket: 'a'.repeat(16),
         epoch: 0,
       },
       zone: zone as Zone | null,
