@@ -5,7 +5,6 @@ import { type Static, Type } from 'typebox';
 import { AbsolutePath, PlanId, ServerName } from '../names.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { Goal } from './goal.ts';
-import type { RefusalCode } from './order.ts';
 import { planStatuses } from './plan-statuses.ts';
 import { Details } from './repair.ts';
 import { Risk } from './risk.ts';
@@ -128,8 +127,8 @@ export const StepProgress = Type.Object({
   taskIdBefore: Type.Optional(Nullable(Type.String({ maxLength: 64 }))),
   /** How many orders were refused since the step began, its last task failed, or its last reminder. */
   refusals: Type.Optional(Type.Integer({ minimum: 0 })),
-  /** Why the newest order was refused. Null or missing if it was not, or for a reason without a code. */
-  refusalCode: Type.Optional(Nullable(Type.Unsafe<RefusalCode>(Type.String({ maxLength: 64 })))),
+  /** Why the newest order was refused. Null or missing if it was not, or for a reason without a code. Only stored plans have the second. */
+  refusalCode: Type.Optional(Nullable(OneOf(['heal-daemon-down', 'unknown-brick']))),
   /** How many orders repeated one that had no known effect. */
   repeats: Type.Optional(Type.Integer({ minimum: 0 })),
   /** How many orders repeated one that has started work, but may not have reached every server. */

@@ -1,5 +1,6 @@
 // A risk is harm that a plan can do even if all its steps succeed. Programs use the code, which is stable. The sentence can change.
 import { type Static, Type } from 'typebox';
+import { OneOf } from '../schema.ts';
 
 export const riskCodes = [
   'writes-lost-after-chmod',
@@ -50,8 +51,8 @@ export const riskCodes = [
 export type RiskCode = (typeof riskCodes)[number];
 
 export const Risk = Type.Object({
-  /** Any text is read, because stored plans keep the codes of their time. */
-  code: Type.Unsafe<RiskCode>(Type.String({ maxLength: 64, examples: [...riskCodes] })),
+  /** Stored plans keep the codes of their time. */
+  code: Type.Unsafe<RiskCode>(OneOf([...riskCodes, 'heal-overwrites', 'thin-arbiter-unknown'])),
   /** The harm, and how to avoid it. */
   sentence: Type.String(),
 });

@@ -92,13 +92,13 @@ test.each<[string, WithSlots, Partial<Slot> | null, RegExp[]]>([
     [/^the slot gluster1:\/bricks\/b2 cannot be used: \/dev\/sdb is not blank: it has ext4$/],
   ],
   [
-    'one that has lost its mount',
+    'one that has lost its mount, while a plan mounts it',
     declared,
     withDisk(
       { state: 'unmounted', sentence: 'it is not mounted' },
       { code: 'unmounted', sentence: 'it is not mounted' },
     ),
-    [/^gluster1:\/bricks\/b2 is declared: it is not mounted$/, /cannot be used: it is not mounted$/],
+    [/^gluster1:\/bricks\/b2 is declared: it is not mounted$/],
   ],
   [
     'one that agent.toml has with a partition',

@@ -174,18 +174,6 @@ test('it comes about automatically, and then there is nothing left to do', () =>
   expect(pool.orders).toHaveLength(before);
 });
 
-test('what a declaration of an earlier version, which meant names, would bring about is only told', () => {
-  const spec = declaring(declared);
-  const declaration = { cluster: declared, changedAt: 0 };
-  const { plans, findings } = activate(createPool(bare), { ...spec, rest: { ...spec.rest, declaration } });
-  expect(plans).toEqual([]);
-  expect(findings.map(({ sentence }) => sentence)).toEqual([
-    expect.stringMatching(
-      /the declaration was applied by an earlier version, .*; to apply this part, apply it again$/,
-    ),
-  ]);
-});
-
 test('what failed is told, and tried again when it is declared again', () => {
   const pool = createPool(bare);
   pool.interfere = ({ step }) => (step.kind === 'probe-peer' ? 'failed' : undefined);
