@@ -128,6 +128,13 @@ describeLab('a pool with the packages of the previous release', () => {
     });
     await sh('dpkg --install /packages/mortar-c*.deb; systemctl start mortar-coordinator');
     await untilHeldFor('gluster1, gluster2 and gluster3');
+    // Each turn of a maintenance takes minutes, so only the first is awaited.
+    await sh("systemd-run --quiet --unit=turns mortar server maintenance --all --run 'touch /var/tmp/turn'");
+    await waitFor('the first turn of the maintenance', planLimitMs, async () => {
+      await sleep(1_000);
+      return (await lab.server(1).run(['test', '-e', '/var/tmp/turn'])).code === 0;
+    });
+    await sh('systemctl stop turns; mortar server maintenance --end');
 
     const upgradeAgent = (number: number) =>
       lab.server(number).sh('dpkg --install /packages/mortar-agent_*.deb');
