@@ -85,7 +85,7 @@ export function reconcile(before: State, now: number): Reconciliation {
     findings: collectFindings(current, cluster, conclusions, waiting),
     decisions: conclusions.map((conclusion) => conclusion.decision),
     chores,
-    ordersToSend: [...ordersToSend(current, now), ...choresToSend(current, now, cluster)],
+    ordersToSend: [...ordersToSend(current), ...choresToSend(current, now, cluster)],
     configurations: configurations.filter((each) => state.configurations.get(each.server) !== each),
     bundles: pendingBundles(state, cluster, configurations, behind),
     behindSince: behind,

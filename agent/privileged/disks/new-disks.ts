@@ -9,7 +9,7 @@ import type { DeclaredDisk, DiskEdges } from './disk-edges.ts';
 
 /** Filesystems, partition tables and LVM all write here. */
 const comparedBytes = 4 * 1024 ** 2;
-/** An agent that was stopped or too old when the disk appeared cannot know what was written since. */
+/** An agent that was stopped when the disk appeared cannot know what was written since. */
 const firstLookMs = 15 * minuteMs;
 
 /** Returns `edges` with `isUnwritten`. */

@@ -57,7 +57,7 @@ function renderFooter({ volume, schedule, obstacle, snapshots }: SnapshotsView):
 }
 
 function describeUnknown(volumes: string): string {
-  return `the snapshots of ${volumes} are unknown: the servers are offline, or their agents need an update`;
+  return `the snapshots of ${volumes} are unknown: the servers are offline, or cannot read them`;
 }
 
 function findSnapshot({ volume, snapshots }: SnapshotsView, wanted: string): SnapshotView {

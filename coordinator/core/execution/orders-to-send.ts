@@ -8,7 +8,7 @@ import { runningPlans } from '../plans/stored-plans.ts';
 import { latestPossibleEnd } from './latest-possible-end.ts';
 import { whyPaused } from './pause-plan.ts';
 
-export function ordersToSend(state: State, _now?: number): Order[] {
+export function ordersToSend(state: State): Order[] {
   return runningPlans(state).flatMap((record) =>
     record.steps.flatMap((progress, index) => {
       const order = state.orders.get(progress.orderId ?? '');

@@ -99,7 +99,7 @@ function withoutRoots(ground: PlacementInput): PlacementInput {
   return { ...ground, whyUnwanted };
 }
 
-/** Also without known holes: the last scan can be days old, and not all agents measure them. */
+/** Also without known holes: the last scan can be days old. */
 function noteOnHoles({ volume: { volume } }: ReplacementInput, holeBytes: number): string | null {
   if (volume.kind !== 'disperse') return null;
   return holeBytes === 0

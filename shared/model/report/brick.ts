@@ -149,7 +149,7 @@ export const Brick = Type.Object({
   walk: Type.Optional(Nullable(BrickWalk)),
   /** Missing until an operator has asked for a count of its usage. */
   usageRefresh: Type.Optional(UsageRefresh),
-  /** Missing if the agent does not count it: it is older, or its walk is turned off. */
+  /** Missing if the walk of its agent is turned off. */
   waste: Type.Optional(BrickWaste),
   /** The former bricks on its filesystem. Only one brick of each filesystem has them, and none before the search has ended. */
   leftovers: Type.Optional(Type.Array(Leftover, { maxItems: mostUsageRows })),

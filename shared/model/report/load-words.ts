@@ -42,9 +42,7 @@ export function describeGaps(gaps: { unmeasured: readonly string[]; omitted: num
   const { unmeasured, omitted } = gaps;
   const hosts = unmeasured.length > 5 ? counted(unmeasured.length, 'host') : unmeasured.join(', ');
   return [
-    ...(hosts === ''
-      ? []
-      : [`No data from ${hosts}: the agent is offline, has just started, or needs an update.`]),
+    ...(hosts === '' ? [] : [`No data from ${hosts}: the agent is offline, or has just started.`]),
     ...(omitted === 0 ? [] : [`Not shown: ${counted(omitted, 'row')} with lower figures.`]),
   ];
 }

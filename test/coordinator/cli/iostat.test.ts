@@ -20,7 +20,7 @@ import { runMortar } from './run-mortar.ts';
 
 const seen = seenAt(morning);
 const on = (...bricks: string[]) => ({ kind: 'distribute' as const, bricks });
-/** gluster1 multiplexes its bricks and has b2 on ZFS. gluster2 has a released agent. */
+/** gluster1 multiplexes its bricks and has b2 on ZFS. gluster2 sends no load. */
 const state = buildState(
   {
     servers: alikeServers(2, { b1: {}, b2: {} }),

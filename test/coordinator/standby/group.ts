@@ -1,5 +1,6 @@
 // Three whole coordinators on a log and a bus in memory, with servers that the test plays.
 import { createCoordinator } from '../../../coordinator/coordinator.ts';
+import { noPlan } from '../../../coordinator/core/cluster/chore.ts';
 import type { Target } from '../../../coordinator/notify/delivery-queue.ts';
 import { createReplica } from '../../../coordinator/standby/replica.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
@@ -36,7 +37,8 @@ export async function startGroup(cluster: ClusterSpec) {
   for (const name of buildState(cluster).servers.keys()) {
     agents.subscribe(subjects.order(name), ({ data }) => {
       const decoded = decodeMessage('order', data);
-      if (decoded.ok) orders.push(JSON.parse(decoded.body.payload));
+      const order: Order | null = decoded.ok ? JSON.parse(decoded.body.payload) : null;
+      if (order !== null && order.plan !== noPlan) orders.push(order);
     });
   }
   const chat = { isDown: false, news: [] as string[] };

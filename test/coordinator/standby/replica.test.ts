@@ -57,8 +57,12 @@ test('a leader that is stopped hands over without a wait for its lease', async (
   expect([b.group().leader, a.exits]).toEqual(['b', []]);
 });
 
+/** An expansion first waits for its chores, which are not answered here. */
+const reclaimWaitMs = 16_000;
+
 test('an expansion whose write has timed out but is in the log exists once', async () => {
   const { a, b, orders, pass } = await start();
+  await pass(reclaimWaitMs);
   a.coordination.setPolicy(volume, autoPolicy, 'ann');
   a.faults.losesAnswer = true;
   await pass(2_000);
@@ -72,6 +76,7 @@ test('an expansion whose write has timed out but is in the log exists once', asy
 
 test('a leader that only repeats an order ends before its successor begins', async () => {
   const { a, b, orders, pass } = await start();
+  await pass(reclaimWaitMs);
   a.coordination.setPolicy(volume, autoPolicy, 'ann');
   await pass(6_000);
   expect(orders.length).toBeGreaterThan(1);

@@ -58,7 +58,7 @@ describe('add-brick', () => {
     expect(await isStepDone(addBrickStep(dist, one), edges)).toBe(true);
   });
 
-  test('is refused where the volume has a thin arbiter, of which an earlier coordinator knows nothing', async () => {
+  test('is refused where the volume has a thin arbiter', async () => {
     gluster.set({ info: distInfo, answer: success, after: withBricks(distInfo, one) });
     const directory = join(edges.storeDirectory, 'vols/dist');
     mkdirSync(directory, { recursive: true });

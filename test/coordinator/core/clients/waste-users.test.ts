@@ -40,7 +40,7 @@ test('nothing is deleted before a host without bricks has answered, and its file
   expect(withSpared(free, after(free.repair)).open).toEqual(['9223372036854775809']);
 });
 
-test('a host with an older agent or kernel prevents the repair, and is named', () => {
+test('a host with an older kernel prevents the repair, and is named', () => {
   const preview = previewRepair(mounting(), 'space-wasted', 'vol1');
   expect(preview.plan).toBeNull();
   expect(JSON.stringify(preview)).toMatch(/cannot check gluster3.*Unmount/);

@@ -110,7 +110,7 @@ test('a failed plan ends only after its other orders have ended', () => {
 
 test('a cancelled plan stops sending all its orders', () => {
   const pool = ordered('lost', 'lost');
-  const wanted = () => ordersToSend(stateOf(pool), pool.now).filter(({ isWithdrawn }) => !isWithdrawn);
+  const wanted = () => ordersToSend(stateOf(pool)).filter(({ isWithdrawn }) => !isWithdrawn);
   expect(wanted()).toHaveLength(2);
   const { id } = recordOf(pool).plan;
   const change = cancelPlan(stateOf(pool), id, 'ada', pool.now);

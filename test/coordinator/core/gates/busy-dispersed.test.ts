@@ -33,7 +33,7 @@ test.each<[string, Partial<Brick>, unknown, boolean]>([
   ['an outdated file', { isOnlyBusy: false }, expect.stringContaining('has pending heals'), false],
   ['unreadable files', { isOnlyBusy: null }, expect.stringContaining('may have pending heals'), false],
   ['no writes', { pendingHeals: 0, lingeringHeals: 0 }, expect.stringContaining('have pending heals'), false],
-  ['an older agent', {}, null, false],
+  ['a report without these counts', {}, null, false],
 ])('the heals of a set whose third brick has %s', (_, third, why, isHealed) => {
   const { volume } = viewWith(third);
   expect(whyHealsPending(volume, bricksOf(volume))).toEqual(why);

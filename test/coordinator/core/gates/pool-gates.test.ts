@@ -47,7 +47,7 @@ test.each<[string, Record<string, FilesystemChange>, boolean]>([
   ['a full disk of something else', { '/': {}, '/var/lib/other': full, '/v': full }, false],
   ['a filesystem that has no inodes to run out of', { '/': { inodes: 0, inodesFree: 0 } }, false],
   ['room enough', { '/': { freeBytes: GiB } }, false],
-  ['a filesystem that an older agent does not report', {}, false],
+  ['a filesystem that is not reported', {}, false],
 ])('glusterd must be able to write: %s', (_, places, isClosed) => {
   expect(closedWith(places)).toEqual(
     isClosed

@@ -51,7 +51,7 @@ export const rootCases: typeof findingCases = [
     [],
   ],
   [
-    'nothing of an ACL that an older agent does not report',
+    'nothing of an ACL that is not reported',
     () => foundWith({ rootAclCount: 2 }, { rootAclCount: 0 }, { last: {} }),
     [],
   ],
