@@ -126,7 +126,7 @@ describe.skipIf(missingForBrowser() !== null)('an administrator', () => {
       await press(page, 'Load the existing cluster');
       const text = page.getByLabel('cluster.toml', { exact: true });
       await expect.poll(() => text.inputValue(), { timeout: 10_000 }).not.toBe('');
-      await text.fill((await text.inputValue()).replace('name = "archive"', '$&\nallow = []'));
+      await text.fill((await text.inputValue()).replace('allow = [ "*" ]', 'allow = []'));
       await press(page, 'Preview changes');
       await risk.waitFor();
 
