@@ -19,12 +19,12 @@ interface Awaited {
   readonly findDifferences: () => Promise<readonly { sentence: string }[]>;
 }
 
-/** The newest plan that failed, and the newest one that was cancelled. */
+/** The newest plans that failed or were cancelled. Repairs are never part of a declaration, and their proposals replace each other. */
 export async function newestFailures({ client }: Run): Promise<PlanSummary[]> {
   const pages = await Promise.all(
-    ['failed', 'cancelled'].map((status) => client.get('/v1/plans', { status, limit: 1 })),
+    ['failed', 'cancelled'].map((status) => client.get('/v1/plans', { status, limit: 20 })),
   );
-  return pages.flatMap(({ items }) => items);
+  return pages.flatMap(({ items }) => items).filter(({ goal }) => goal !== 'repair');
 }
 
 /**

@@ -216,7 +216,7 @@ const rows = {
     by: 'plan',
     what: 'Update `auth.allow`',
     when: 'A server or a declared mount comes or goes',
-    rests: { failed: dayMs },
+    rests: { failed: 5 * minuteMs },
     stoppedBy: ['freeze', 'maintenance'],
     harmless: 'A host leaves the list only after it has unmounted',
   },

@@ -8,31 +8,19 @@ import { addressesByName, clientsWith, mountHostsOf } from '../cluster/declared-
 import { declaredClients, declaredVolume } from '../cluster/declared-options.ts';
 import { listed } from '../cluster/wording.ts';
 import { allowOption } from './allow-list.ts';
-import { type AccessSituation, declaredIn, isListKept, namedIn, rootOf } from './kept-access.ts';
+import { type AccessSituation, declaredIn, entriesOfPool, namedIn, rootOf } from './kept-access.ts';
+import { admitsAll } from './volume-access.ts';
 
 /** More would push the rest of a sentence off the screen. */
 const mostNamed = 20;
 
 /** The hosts besides the servers that may mount the volume; `*` for all. `typed` are words that an operator has used for some. */
 export function otherHostsOf(situation: AccessSituation, typed: readonly string[] = []): string[] {
-  const { state, volume } = situation;
-  const declared = declaredIn(state);
-  const clients = clientsWith(rootOf(namedIn(situation)), declared, [
-    ...(declaredVolume(state, volume.volume.name)?.allow ?? []),
-    ...typed,
-  ]);
-  return withMountHosts(declared, isListKept(situation) ? volume.volume.name : null, clients);
-}
-
-function withMountHosts(
-  declared: DeclaredCluster,
-  volume: string | null,
-  clients: readonly string[],
-): string[] {
-  if (clients.includes('*')) return ['*'];
-  const mounting = volume === null ? [] : mountHostsOf(declared, volume);
-  const servers = new Set<string>(declared.servers.map(({ name }) => name));
-  return [...new Set([...mounting, ...clients]).difference(servers)];
+  const { state } = situation;
+  const { name, options } = situation.volume.volume;
+  if (admitsAll(options[allowOption])) return ['*'];
+  const entries = rootOf(options[allowOption]).difference(entriesOfPool(situation));
+  return clientsWith(entries, declaredIn(state), [...(declaredVolume(state, name)?.allow ?? []), ...typed]);
 }
 
 /** `only the servers and web1`, or `all hosts`. */
@@ -51,7 +39,9 @@ export function describeAccess(situation: AccessSituation): string {
 /** Who may mount a volume after its creation, and how to admit others. */
 export function describeNewAccess(declared: DeclaredCluster, volume: DeclaredVolume): string {
   const clients = volume.allow ?? [...rootOf(declaredClients(declared, volume) ?? '')];
-  const others = withMountHosts(declared, volume.name, clients);
+  const servers = new Set<string>(declared.servers.map(({ name }) => name));
+  const named = new Set([...mountHostsOf(declared, volume.name), ...clients]).difference(servers);
+  const others = admitsAll(declaredClients(declared, volume) ?? '') ? ['*'] : [...named];
   const more = others.includes('*')
     ? ''
     : `; to admit another host: mortar volume allow ${volume.name} ADDRESS`;

@@ -101,7 +101,7 @@ function withRoot(value: string, entries: Iterable<string>): string {
 /** What operators have named in `options`, in the form of auth.allow: all but shares and own hosts. It is `*` if the volume is open. */
 export function namedIn(situation: AccessSituation, options = situation.volume.volume.options): string {
   const value = withoutShareAccess(options[allowOption] ?? '*');
-  if (admitsAll(value)) return withRoot(value, '*');
+  if (rootOf(value).has('*')) return withRoot(value, '*');
   return withRoot(value, rootOf(value).difference(entriesOfPool(situation)).difference(recordedIn(options)));
 }
 
@@ -128,7 +128,7 @@ export function accessOptions(
     return { option: allowOption, value: current && isSameAllowList(value, current) ? current : value };
   };
   if (admitsAll(named)) {
-    const list = withRoot(named, '*');
+    const list = rootOf(named).has('*') ? withRoot(named, '*') : named;
     const needsList = current !== undefined || list !== '*';
     const lists = needsList ? [listOption(withPeerNames(cluster, volume, list))] : [];
     // In this order, the volume is never open without the record that this is wanted.
@@ -138,11 +138,20 @@ export function accessOptions(
   // The list is short, so hosts within an allowed network take no room.
   const access = accessOf({ [allowOption]: withRoot('', [...clients, ...pool]) });
   const mounting = entriesOfMounts(situation).filter((address) => !mayMount(access, '/', address, new Map()));
-  const own = new Set([...pool, ...held, ...mounting]).difference(clients);
-  return [
-    listOption(withRoot(named, own.union(clients))),
-    { option: ownHostsOption, value: [...own].sort(compareText).join(',') },
-  ];
+  const own = new Set([...pool, ...rootOf(current).intersection(new Set(held)), ...mounting]).difference(
+    clients,
+  );
+  const list = listOption(withRoot(named, own.union(clients)));
+  const record = (hosts: Set<string>) => ({
+    option: ownHostsOption,
+    value: [...hosts].sort(compareText).join(','),
+  });
+  const recorded = recordedIn(volume.volume.options);
+  // If the plan ends between the two, the record still has every own host of the list, so none of them passes for a named client.
+  // Servers that differ in the list agree on no other option.
+  return own.isSubsetOf(recorded) || volume.isConsistent === false
+    ? [list, record(own)]
+    : [record(own.union(recorded).difference(clients)), list];
 }
 
 /** The same for exactly these `entries` as the clients of the whole volume. Those of its directories stay. */

@@ -1,5 +1,5 @@
 // Proposes or starts the repairs that need no request. Mortar does not insist: after an operator has cancelled such a plan, or after it has
-// failed, the finding is left to operators for a day.
+// failed, the finding is left to operators for a while.
 
 import { repairsFinding } from '../../../shared/model/plan/goal.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan/plan.ts';
@@ -40,7 +40,8 @@ export function decideRepairs(state: State, cluster: Cluster): DecidedRepairs {
 function decideRepair(context: RepairContext, wish: 'propose' | 'start'): PlanRecord | null {
   const { state, cluster, finding } = context;
   const earlier = state.plans.values().filter(({ plan }) => repairsFinding(plan.goal, finding));
-  if (earlier.some((record) => settles(record, cluster.now))) return null;
+  const restMs = repairOf(finding)?.restMs ?? unaskedTable['replace-disk'].rests.failed;
+  if (earlier.some((record) => settles(record, cluster.now, restMs))) return null;
   const { plan, decision } = previewRepair({ ...context, isUnasked: wish === 'start' });
   if (plan === null || decision.kind !== 'proposed') return null;
   if (wish === 'start') return startPlan(proposePlan(plan), 'policy', cluster.now);
@@ -48,8 +49,12 @@ function decideRepair(context: RepairContext, wish: 'propose' | 'start'): PlanRe
 }
 
 /** Whether the plan leaves nothing for Mortar to decide. */
-function settles({ status, askedBy, cancelledBy, endedAt }: PlanRecord, now: number): boolean {
+function settles(
+  { status, askedBy, cancelledBy, endedAt }: PlanRecord,
+  now: number,
+  restMs: number,
+): boolean {
   if (status === 'proposed') return askedBy != null;
   if (status === 'done' || (status === 'cancelled' && cancelledBy == null)) return false;
-  return isUnderWay(status) || Math.abs(now - (endedAt ?? 0)) < unaskedTable['replace-disk'].rests.failed;
+  return isUnderWay(status) || Math.abs(now - (endedAt ?? 0)) < restMs;
 }

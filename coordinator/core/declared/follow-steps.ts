@@ -60,7 +60,10 @@ function withClients(
     goal.kind === 'repair'
       ? goal.code === 'volume-open'
       : goal.kind === 'change-access' || goal.kind === 'set-shares';
-  const real = setsAccess(step) && step.volumeId !== null ? volumeById(cluster, step.volumeId) : undefined;
+  const real =
+    setsAccess(step) && step.volumeId !== null && (step.option === allowOption || !(allowOption in options))
+      ? volumeById(cluster, step.volumeId)
+      : undefined;
   if (!isChoice || !(ownHostsOption in options) || real === undefined) return undefined;
   const typed = goal.kind === 'change-access' ? goal.clients : [];
   return withNamedClients(

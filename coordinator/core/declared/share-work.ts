@@ -3,7 +3,6 @@
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { DeletedShare, ShareIntents } from '../../../shared/model/share/share-intents.ts';
-import { ownHostsOption } from '../../../shared/model/volume/unsettable-options.ts';
 import { allowOption } from '../clients/allow-list.ts';
 import { admitsAll } from '../clients/volume-access.ts';
 import {
@@ -71,8 +70,7 @@ export function settleShares(state: State, cluster: Cluster): ShareIntents | und
 
 /** Whether the consent to close the volume is still needed. It must not outlast that, or it would undo later changes of its clients. */
 function mustClose(state: State, cluster: Cluster, name: VolumeName): boolean {
-  const options = volumeByName(cluster, name)?.volume.options ?? {};
-  const isClosed = !admitsAll(options[allowOption]) && !admitsAll(options[ownHostsOption]);
+  const isClosed = !admitsAll(volumeByName(cluster, name)?.volume.options[allowOption]);
   return !isClosed && sharesIn(state.shares, name).some(({ allow }) => allow.length > 0);
 }
 

@@ -1,7 +1,9 @@
 // Adds, removes or replaces the clients of a whole volume at an operator's request. From then on, Mortar keeps its list current.
+
 import { isSameJson } from '../../../shared/lib/same-json.ts';
 import { describeGoal } from '../../../shared/model/plan/goal.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
+import { allowOption } from '../clients/allow-list.ts';
 import { describeHosts, otherHostsOf, whyNoClients } from '../clients/describe-access.ts';
 import {
   declaredIn,
@@ -48,7 +50,9 @@ function previewAccess(context: VolumeContext, request: PlanRequestOf<'change-ac
   const mustNot = `cannot change the clients of ${name}`;
   const steps = stepsFor(context, request);
   const after = withOptions(context, optionsSetBy(steps));
-  const refusal = whyNoClients(state, request.clients) ?? whyInVain(context, after, request);
+  const refusal =
+    (request.change === 'remove' ? null : whyNoClients(state, request.clients)) ??
+    whyInVain(context, after, request);
   if (refusal !== null)
     return answerWithoutPlan({ volume: name, kind: 'blocked', what: mustNot, reasons: [refusal] });
   const goal = { ...request, volumeId: id, cutOff: cutOffBy(steps, cluster, state) };
@@ -98,8 +102,8 @@ function whyInVain(before: VolumeContext, after: VolumeContext, { change, client
   if (change === 'add') return null;
   const known = knownNames(state.declaration?.cluster, cluster);
   const admits = (given: typeof options, client: string): boolean =>
-    entriesOfClients(declaredIn(state), [client]).some((entry) =>
-      mayMount(accessOf(given), '/', entry, known),
+    entriesOfClients(declaredIn(state), [client]).some(
+      (entry) => rootOf(given[allowOption]).has(entry) || mayMount(accessOf(given), '/', entry, known),
     );
   const remaining = clients.find((client) => admits(after.volume.volume.options, client));
   if (remaining !== undefined)

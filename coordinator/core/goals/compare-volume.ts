@@ -18,6 +18,7 @@ import {
   declaredIn,
   isListKept,
   isNamedAs,
+  isOpenOnPurpose,
 } from '../clients/kept-access.ts';
 import { withShareAccess } from '../clients/share-access.ts';
 import { declaredClients, declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
@@ -69,13 +70,15 @@ export function compareVolume(situation: AccessSituation, declared: DeclaredVolu
     if (why !== null) told.push(why);
   }
   const whole = declaredIn(state);
-  const ofOptions = compareOptions(
-    situation,
-    declaredOptions(whole, declared),
-    declaredClients(whole, declared),
-  );
+  // A creation can fail before it has set the list, and the volume must not be started without one.
+  const isBare =
+    volume.status === 'created' && !(allowOption in volume.options) && !isOpenOnPurpose(volume.options);
+  const clients = declaredClients(whole, declared);
+  const closing = isBare && clients === undefined ? accessOptions(situation, '') : [];
+  const ofOptions = compareOptions(situation, declaredOptions(whole, declared), clients);
   return {
     ...ofOptions,
+    options: [...closing, ...ofOptions.options],
     needsStart: volume.status === 'created' && !declared.stopped,
     told: [...told, ...ofOptions.told],
   };

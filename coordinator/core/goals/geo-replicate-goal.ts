@@ -47,6 +47,7 @@ function preview(context: VolumeContext, request: PlanRequestOf<'geo-replicate'>
   const reasons = steps.some(({ kind }) => kind === 'create-session')
     ? [
         `root on ${steps[0]?.server} must be able to log in to ${login} without a password. To set this up, run there before you approve the plan: ssh-copy-id ${login}`,
+        `${steps[0]?.server} mounts the other volume once to check it, so that volume must allow its address`,
       ]
     : [`the geo-replication to ${spec} is stopped`];
   const notes = { reasons, before: spaceNow(volume) };

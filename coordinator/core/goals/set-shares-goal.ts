@@ -126,9 +126,11 @@ function accessOfShares(
   const { state, cluster, volume } = situation;
   const closing = state.shareChanges?.closing?.find((each) => each.volume === volume.volume.name);
   const isDue = closing !== undefined && shares.some(({ allow }) => allow.length > 0);
-  const [list, ...record] = isDue ? optionsForClients(situation, closing.clients) : [];
-  const value = accessToSet(cluster, volume, shares, deleted, list?.value);
-  return [...(value === null ? [] : [{ option: allowOption, value }]), ...record];
+  const options = isDue ? optionsForClients(situation, closing.clients) : [];
+  const base = options.find(({ option }) => option === allowOption)?.value;
+  const value = accessToSet(cluster, volume, shares, deleted, base);
+  const record = options.filter(({ option }) => option !== allowOption);
+  return [...record, ...(value === null ? [] : [{ option: allowOption, value }])];
 }
 
 /** Clients are admitted once, and only to shares. */

@@ -74,7 +74,7 @@ describe('a declaration', () => {
     });
     await served.settle();
     await served.settle();
-    expect(served.orders).toMatchObject([{ step: { option: 'auth.allow' } }]);
+    expect(served.orders).toMatchObject([{ step: { option: 'user.mortar-hosts' } }]);
   });
 
   test.each([

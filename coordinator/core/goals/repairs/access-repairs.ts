@@ -1,4 +1,5 @@
 // Repairs of who may mount a volume: closing an open one, and keeping its list current as Mortar's own hosts come and go.
+import { unaskedTable } from '../../chores/unasked-table.ts';
 import { accessUpdates, optionsForClients, setsAccess } from '../../clients/kept-access.ts';
 import { seenClients } from '../../clients/seen-clients.ts';
 import type { WantedOption } from '../../cluster/declared-options.ts';
@@ -35,6 +36,7 @@ export const updateOwnHosts: Repair = {
   whyNotEnded,
   // The next host may come or go before the reports show this change.
   isPartial: () => true,
+  restMs: unaskedTable['keep-access'].rests.failed,
   unattended: () => 'start',
 };
 

@@ -75,6 +75,8 @@ export interface Repair {
   isPartial?(plan: PlanFor<'repair'>): boolean;
   /** How long the finding may outlast the last step, ms. Five minutes if left out. */
   readonly endsWithinMs?: number;
+  /** How long Mortar leaves the finding to operators after such a plan has failed or was cancelled, ms. A day if left out. */
+  readonly restMs?: number;
   /** What Mortar does without a request. It is asked at each activation, so it must be cheap. */
   unattended?(context: RepairContext): 'propose' | 'start' | null;
 }

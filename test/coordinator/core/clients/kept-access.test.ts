@@ -1,6 +1,7 @@
 // Law 20: who may mount a volume, through whole activations on a simulated pool.
 
 import { describe, expect, test } from 'vitest';
+import { otherHostsOf } from '../../../../coordinator/core/clients/describe-access.ts';
 import { rootOf } from '../../../../coordinator/core/clients/kept-access.ts';
 import { seenClients } from '../../../../coordinator/core/clients/seen-clients.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
@@ -181,9 +182,35 @@ describe('a list that Mortar keeps', () => {
     world.rest.declaration = { ...world.rest.declaration!, cluster: declaredFilms() };
     world.settle();
     expect([world.others(), world.warnings()]).toEqual([['10.0.5.21'], []]);
+    const cluster = viewCluster(world.state(), world.pool.now);
+    expect(otherHostsOf({ state: world.state(), cluster, volume: cluster.volumes[0]! })).toEqual(['web1']);
     world.connected = [];
     world.settle();
     expect(world.others()).toEqual([]);
+  });
+
+  test('takes no own host for a client after a failed step, and tries again within minutes', () => {
+    const world = createWorld(closed(), declaredFilms());
+    const declare = (tables: object) => {
+      world.rest.declaration = { ...world.rest.declaration!, cluster: declaredFilms({}, tables) };
+    };
+    const before = world.pool.orders.length;
+    world.pool.interfere = () => (world.pool.orders.length === before + 2 ? 'failed' : undefined);
+    declare({ mounts: [{ volume, on: ['web1'], at: '/mnt/f', options: [] }] });
+    world.settle();
+    world.settle(30_000);
+    expect(world.others()).toEqual(['10.0.5.21']);
+    declare({});
+    world.settle();
+    expect([world.others(), world.plans('failed').length]).toEqual([[], 1]);
+  });
+
+  test('is set before the first start, also after a creation that has failed', () => {
+    const world = createWorld({});
+    world.pool.cluster.volumes.films!.status = 'created';
+    world.rest.declaration = { cluster: declaredFilms(), changedAt: 0, consents: [] };
+    world.settle();
+    expect([world.others(), world.pool.orders.at(-1)!.step.kind]).toEqual([[], 'start-volume']);
   });
 
   test('keeps the changes of clients that were made by hand', () => {
@@ -242,6 +269,20 @@ describe('a change of clients', () => {
   ] as const)('%s %s is refused', (change, client, sentence) => {
     const { decision } = createWorld(closed('10.0.6.7', '10.0.7.*'), hosts).ask(change, client);
     expect(decision).toMatchObject({ kind: 'blocked', sentence: expect.stringContaining(sentence) });
+  });
+
+  test('removes a name that was listed by hand', () => {
+    const world = createWorld(closed('web9.example.org'));
+    world.allow('remove', 'web9.example.org');
+    expect(world.others()).toEqual([]);
+  });
+
+  test('by the option keeps a negated pattern as it is typed', () => {
+    const world = createWorld(closed());
+    world.approve(
+      world.preview({ kind: 'change-options', volume, options: { 'auth.allow': '!10.0.6.*' } }).plan!,
+    );
+    expect(world.others()).toEqual(['!10.0.6.*']);
   });
 
   test('is refused if the list would crash glusterd', () => {

@@ -246,8 +246,8 @@ describe('a new volume', () => {
     const { steps } = create({ gluster1: { root: { freePercent: 13 } }, gluster2: { root: {} } });
     expect(steps.slice(2)).toMatchObject([
       { isForced: true },
-      { option: 'auth.allow' },
       { option: 'user.mortar-hosts' },
+      { option: 'auth.allow' },
       { option: 'storage.reserve', value: '10' },
       { kind: 'start-volume' },
     ]);
