@@ -112,7 +112,8 @@ export function createGlusterCli(edges: GlusterCliEdges): GlusterCli {
 
   async function readClients(volume: string): Promise<string[]> {
     const { stdout, stderr } = await read('volume status', ['volume', 'status', volume, 'client-list']);
-    return parseClientList(stdout + stderr);
+    const hasOnlineBrick = (await readBricks(volume)).some((brick) => brick.isUp);
+    return parseClientList(stdout + stderr, hasOnlineBrick);
   }
 
   async function change(args: readonly string[]): Promise<ChangeAnswer> {

@@ -152,5 +152,13 @@ for (const distribution of triedDistributions()) {
       expect(await canMount(stranger, 'old')).toBe(true);
       expect((await mortar.get('/v1/findings?code=volume-open')).items).toEqual([]);
     });
+
+    test('a volume that nothing is connected to, not even a daemon, can be deleted', async () => {
+      await succeed('volume delete old --yes');
+      await mortar.until(
+        'old to be gone',
+        async () => !(await first.sh('gluster volume list')).includes('old'),
+      );
+    });
   });
 }

@@ -7,6 +7,7 @@ import type { Step } from '../../../../shared/model/plan/step.ts';
 import { clientList } from '../../../simulation/gluster/brick-status.ts';
 
 const listOf = (...names: string[]): string => clientList('films', names).stdout;
+const withoutRows = 'Client connections for volume films\n\ntotal clients for volume films : 0 \n';
 
 test.each([
   ['no connection', 'done', listOf()],
@@ -14,17 +15,14 @@ test.each([
   ['a mount', 'failed', listOf('glustershd', 'fuse')],
   ['a program without a mount', 'failed', listOf('gfapi.qemu')],
   ['a client without a name', 'failed', listOf('unknown')],
-  [
-    'no brick that responds',
-    'busy',
-    'Client connections for volume films\n\ntotal clients for volume films : 0 \n',
-  ],
+  ['no connection, not even of a daemon', 'done', withoutRows],
+  ['no brick that responds', 'busy', withoutRows, false],
   ['a list that is cut off', 'busy', listOf('glustershd', 'fuse').split('fuse')[0]!],
-])('with %s, the stop is %s', async (_, kind, list) => {
+])('with %s, the stop is %s', async (_, kind, list, hasOnlineBrick = true) => {
   const volume = { id: 'id', status: 'started' };
   const gluster = {
     readVolume: async () => volume,
-    readClients: async () => parseClientList(list),
+    readClients: async () => parseClientList(list, hasOnlineBrick),
     async change() {
       volume.status = 'stopped';
       return { kind: 'accepted' };
