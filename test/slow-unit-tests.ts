@@ -150,6 +150,7 @@ export const slowUnitTests = [
   ['simulation/crash-points/verbs', 54, 'gate', 'privileged/verbs/'],
   ['simulation/mesh/mesh', 6, 'gate', 'agent/mesh/'],
   ['simulation/quiet', 7, 'gate', 'coordinator/loop/'],
+  ['simulation/same-name', 14, 'gate', 'core/declared/'],
   ['simulation/scrub', 3, 'main'],
   ['simulation/simulation', 48, 'gate', 'test/simulation/'],
   ['simulation/stopped-by-hand', 3, 'main'],

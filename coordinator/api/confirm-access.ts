@@ -28,6 +28,9 @@ export function requireAccessConfirmed(query: AccessQuery, { intent, shares, dec
     ...(cluster?.volumes ?? []).flatMap(({ name, allow, options }) =>
       grant(`Volume ${name} admits`, allow ?? options[allowOption]?.split(',')),
     ),
+    ...(cluster?.mounts ?? []).flatMap(({ volume, on }) =>
+      grant(`Volume ${volume} is declared to be mounted on`, on),
+    ),
     ...shares.flatMap(({ name, allow, keys }) => [
       ...grant(`Share ${name} admits`, allow),
       ...grant(

@@ -110,7 +110,7 @@ function renderRow(columns: readonly Filled[], textOf: (column: Filled) => strin
 /** Keeps the beginning and the end, which distinguish most names. */
 function cut(text: string, width: number): string {
   if (widthOf(text) <= width) return text;
-  const letters = [...text];
+  const letters = Array.from(new Intl.Segmenter().segment(text), ({ segment }) => segment);
   const end = leading(letters.toReversed(), Math.floor((width - 1) / 2))
     .reverse()
     .join('');

@@ -1,7 +1,9 @@
 // Manages join tokens and members. Each change is decided by the core, saved durably, and only then acknowledged. The use of a token is
 // saved before the credential is created, so a crash cannot allow a second use.
+
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { sha256Hex } from '../../shared/lib/hash.ts';
+import { createInTurn } from '../../shared/lib/in-turn.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import type {
   Admission,
@@ -82,7 +84,7 @@ export function createMembership(edges: {
   let { tokens, members, held } = load(store);
   /** The timer for telling the bus again after it did not accept the list of retired members. */
   let again: Timer | null = null;
-  let telling: Promise<string | null> = Promise.resolve(null);
+  const inTurn = createInTurn();
 
   function save(
     change: { tokens?: readonly JoinToken[]; members?: readonly BusMember[]; heldKeys?: string[] },
@@ -120,8 +122,7 @@ export function createMembership(edges: {
    * null if it did. Calls run one at a time, because the bus applies the last list that it received.
    */
   function tellBus(): Promise<string | null> {
-    telling = telling.then(tellRetired);
-    return telling;
+    return inTurn(tellRetired);
   }
 
   async function tellRetired(): Promise<string | null> {

@@ -45,7 +45,10 @@ const risksOfMoves: Risk[] = [
   },
 ];
 
-/** The first plans had no risks. Repairs did not name the copy that must remain, and end, because the hash allows no change of a step. */
+/**
+ * The first plans had no risks. Repairs did not name the copy that must remain, and proposed moves did not verify the files. These plans end,
+ * because the hash allows no change of a step.
+ */
 export function upgradePlan(stored: PlanRecord): PlanRecord {
   const { plan, status, steps, startedAt, endedAt } = stored;
   const moves = plan.steps.some(({ kind }) => kind === 'rebalance' || kind === 'remove-brick-start');
@@ -54,13 +57,16 @@ export function upgradePlan(stored: PlanRecord): PlanRecord {
     (step, at) =>
       step.kind === 'discard-copies' && step.position === undefined && steps[at]?.status !== 'done',
   );
-  if (endedAt !== null || !isUnproved) return record;
+  const isUnverified =
+    status === 'proposed' && moves && plan.steps.every(({ kind }) => kind !== 'verify-files');
+  if (endedAt !== null || !(isUnproved || isUnverified)) return record;
   return {
     ...record,
     status: status === 'proposed' ? 'cancelled' : 'failed',
     endedAt: startedAt ?? plan.writtenAt,
-    message:
-      'an earlier version of Mortar planned this repair without a check of the copy that remains: run mortar repair again',
+    message: isUnproved
+      ? 'an earlier version of Mortar planned this repair without a check of the copy that remains: run mortar repair again'
+      : 'an earlier version of Mortar planned this move without a check of the files: request it again',
   };
 }
 

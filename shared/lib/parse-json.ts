@@ -55,12 +55,15 @@ const corrections: readonly [start: RegExp, correction: string][] = [
   [/^(-?Infinity|NaN)/i, 'write a number, or null for none'],
   [/^(true|false|null|none)\b/i, 'write true, false or null, in lower case'],
   [/^[“”„«»'‘’]/, 'write texts in straight double quotes'],
+  [/^\s/, 'replace this special space with a normal one'],
   [/^"/, 'the text has no closing quote, or a line break in it'],
 ];
 
 function correct(before: string, rest: string, isSecret: boolean): string {
   const known = corrections.find(([start]) => start.test(rest));
   if (before.trimEnd().endsWith(',') && /^[}\]]/.test(rest)) return `remove the comma before ${rest[0]}`;
+  if (/^"[^"\n]*\\[^"\\/bfnrtu]/.test(rest.replaceAll('\\\\', '')))
+    return 'write each backslash in this text twice';
   if (rest.trim() === '') return 'the end is missing';
   const [word = ''] = isSecret ? ['text'] : (/^\S{1,20}/.exec(rest) ?? []);
   return known === undefined || /^"[^"\n]*"/.test(rest) ? `unexpected ${word}` : known[1];

@@ -68,6 +68,9 @@ function describe(restored: Restored, isRunning: boolean, endsGroup: boolean): s
       : [
           `Unconfirmed: ${counted(unconfirmed.length, 'server')}. They stay out, because some may have been forgotten since the backup.`,
         ]),
+    ...(isFrozen && unconfirmed.length === 0
+      ? ['If a server was forgotten since the backup, check that mortar servers does not list it.']
+      : []),
     ...(replaced === null ? [] : [`The previous state is kept in ${replaced}`]),
     ...adviseAddress(address),
     ...(isFrozen && !endsGroup ? [unseenGroup] : []),

@@ -192,11 +192,16 @@ const isCurrent = memoize(
   },
 );
 
-/** The recorded hosts that may still have the volume mounted. They leave the list after their last unmount (law 15). */
+/** The recorded hosts that may still use the whole volume, and not only a share. They leave the list after their last unmount (law 15). */
 function entriesInUse({ state, cluster, volume }: AccessSituation): Iterable<string> {
   const recorded = recordedIn(volume.volume.options);
   if (!areClientsKnown(volume)) return recorded;
-  const connected = new Set(clientsOf(cluster, volume).flatMap(({ addresses }) => addresses));
+  const listed = readAllowList(volume.volume.options[allowOption] ?? '');
+  const users = clientsOf(cluster, volume).filter(
+    ({ mounts }) =>
+      mounts.length === 0 || mounts.some(({ directory }) => directory === '/' || !listed.has(directory)),
+  );
+  const connected = new Set(users.flatMap(({ addresses }) => addresses));
   const known = knownNames(state.declaration?.cluster, cluster);
   return [...recorded].filter((entry) => (known.get(entry) ?? [entry]).some((each) => connected.has(each)));
 }

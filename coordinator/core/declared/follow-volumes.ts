@@ -7,7 +7,7 @@ import { type Cluster, type ClusterServer, serverNamed, volumeById } from '../cl
 import { plansNaming } from '../cluster/plan-index.ts';
 import type { EndedVolume, State, VolumeChange } from '../cluster/state.ts';
 import { isDeclaredVolume } from '../cluster/unknown-names.ts';
-import { listsWholePool } from '../cluster/unknown-volumes.ts';
+import { hadTimeToReport, listsWholePool } from '../cluster/unknown-volumes.ts';
 
 export function followVolumes(
   state: State,
@@ -23,12 +23,19 @@ export function followVolumes(
     server !== undefined && isCurrent(server) && listsWholePool(cluster, server.name);
   const serverOf = (peer: string) => cluster.servers.find(({ gluster }) => gluster?.uuid === peer);
 
-  for (const [name, { id, bricks }] of knownVolumes) {
-    if (volumeById(cluster, id) !== undefined) continue;
-    // A single glusterd may have lost its files.
+  /** A single glusterd may have lost its files, or have an older volume of that name. */
+  const isGone = ({ id, bricks }: KnownVolume, testifies = isWitness): boolean => {
+    if (volumeById(cluster, id) !== undefined) return false;
     const peers = [...new Set(bricks.map(({ peer }) => peer))];
-    if (peers.map(serverOf).filter(isWitness).length > peers.length / 2) changes.set(name, null);
-  }
+    return peers.map(serverOf).filter(testifies).length > peers.length / 2;
+  };
+  /** With another volume in its place, servers that have left the cluster count too. */
+  const isReplaced = (known: KnownVolume): boolean =>
+    isGone(known, (server) =>
+      server === undefined ? hadTimeToReport(state, cluster.now) : isWitness(server),
+    );
+
+  for (const [name, known] of knownVolumes) if (isGone(known)) changes.set(name, null);
   // An earlier release kept no known volumes, but has left its plans.
   for (const name of state.policies.keys()) {
     if (knownVolumes.has(name) || isDeclaredVolume(state, name)) continue;
@@ -40,9 +47,7 @@ export function followVolumes(
   for (const { volume, knownBy } of cluster.volumes) {
     const known = knownVolumes.get(volume.name);
     const isKnown =
-      known?.id === volume.id
-        ? haveSameBricks(known, volume)
-        : known !== undefined && volumeById(cluster, known.id) !== undefined;
+      known?.id === volume.id ? haveSameBricks(known, volume) : known !== undefined && !isReplaced(known);
     if (isKnown || !knownBy.some((name) => isCurrent(serverNamed(cluster, name)))) continue;
     changes.set(volume.name, {
       id: volume.id,

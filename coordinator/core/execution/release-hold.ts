@@ -22,8 +22,14 @@ export function whyAwaitsUpgrade(
   index = record.steps.findIndex(({ status }) => status !== 'done'),
 ): string | null {
   const steps = stepsOf(record);
-  const why = whyStepsAwaitUpgrade(cluster, steps);
-  return why === null || (record.status !== 'stopping' && protectsAddBrick(steps, index)) ? null : why;
+  // A stop needs only its own server. Files would otherwise keep moving, and that prevents the maintenance which upgrades the others.
+  if (record.status === 'stopping')
+    return whyOtherRelease(
+      cluster,
+      steps.slice(index, index + 1).map(({ server }) => server),
+      true,
+    );
+  return protectsAddBrick(steps, index) ? null : whyStepsAwaitUpgrade(cluster, steps);
 }
 
 /**

@@ -1,10 +1,12 @@
 // Formats and mounts one disk of a server before it is needed, or mounts it again if Mortar has formatted it and its mount is lost.
 // Declaring a disk requests this. Only blank disks and those that Mortar began to format are touched.
+
 import { misspeltFor } from '../../../shared/lib/did-you-mean.ts';
 import type { DiskState } from '../../../shared/model/report/disk.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { slotAt, slotsOfServer } from '../cluster/cluster-index.ts';
 import { noSuchServer } from '../cluster/unknown-names.ts';
+import { whyStepsAwaitUpgrade } from '../execution/release-hold.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkDisk } from '../plans/check-disks.ts';
 import { checkSteps } from '../plans/check-steps.ts';
@@ -42,7 +44,13 @@ export const prepareDiskGoal: GoalRule<'prepare-disk'> = {
     const plan = proposedBefore(state, writePlan(state, cluster, goal, [step], { reasons }));
     const may = `the disk of ${where} can be prepared`;
     const mustNot = `the disk of ${where} cannot be prepared now`;
-    return answerWithPlan(plan, may, mustNot, gatesOfDisks(state, cluster), checkPreparation(plan, cluster));
+    return answerWithPlan(
+      plan,
+      may,
+      mustNot,
+      [...gatesOfDisks(state, cluster), whyStepsAwaitUpgrade(cluster, plan.steps) ?? []].flat(),
+      checkPreparation(plan, cluster),
+    );
   },
 
   whyNotNow: (state, cluster) => gatesOfDisks(state, cluster)[0] ?? null,

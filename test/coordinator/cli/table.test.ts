@@ -92,3 +92,14 @@ test('wide letters take two columns, and accents none', () => {
   ]);
   expect(renderTable(files, names, 22).split('\n')[1]).toBe('/写真/東…真.jpg   1');
 });
+
+test.each(['❤️', '1️⃣', '한'.normalize('NFD')])('a long name with %s is cut between its letters', (letter) => {
+  for (let width = 20; width < 24; width += 1) {
+    const table = renderTable(
+      [{ title: 'PATH', canShrink: true }, { title: 'SIZE' }],
+      [[letter.repeat(40), '1']],
+      width,
+    );
+    expect(table.split('\n')[1]?.replaceAll(letter, '')).toMatch(/^… +1$/);
+  }
+});

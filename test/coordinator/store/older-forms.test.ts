@@ -31,7 +31,7 @@ function open(directory: string) {
   return store;
 }
 
-test.each(releases)('the plans of %s stay as they are, and have their risks', (release) => {
+test.each(releases)('the plans of %s keep their steps, and have their risks', (release) => {
   const state = releasedState(release);
   const before: PlanRecord[] = rowsOf(state, 'SELECT record FROM plans');
   const { plans, leftOut } = open(join(state, 'coordinator')).load();
@@ -39,7 +39,15 @@ test.each(releases)('the plans of %s stay as they are, and have their risks', (r
   expect(plans.size).toBeGreaterThan(5);
   for (const record of before) {
     const { id, steps, risks } = record.plan;
-    expect(plans.get(id)).toMatchObject(record);
+    // Nobody has approved this move, and it would not verify the files.
+    const isEnded =
+      release.startsWith('275f3ba') && record.status === 'proposed' && record.plan.goal.kind === 'rebalance';
+    const ended = {
+      status: 'cancelled',
+      plan: record.plan,
+      message: expect.stringContaining('request it again'),
+    };
+    expect(plans.get(id)).toMatchObject(isEnded ? ended : record);
     expect(plans.get(id)?.plan.risks).toHaveLength(
       risks?.length ?? (steps.some(({ kind }) => kind === 'rebalance') ? 4 : 0),
     );

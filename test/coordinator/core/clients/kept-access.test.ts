@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { otherHostsOf } from '../../../../coordinator/core/clients/describe-access.ts';
-import { rootOf } from '../../../../coordinator/core/clients/kept-access.ts';
+import { accessUpdates, rootOf, withOptions } from '../../../../coordinator/core/clients/kept-access.ts';
 import { seenClients } from '../../../../coordinator/core/clients/seen-clients.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
@@ -187,6 +187,21 @@ describe('a list that Mortar keeps', () => {
     world.connected = [];
     world.settle();
     expect(world.others()).toEqual([]);
+  });
+
+  test.each([
+    ['gluster1:/films', true],
+    ['gluster1:/films/shares/photos', false],
+  ])('holds a former host that has mounted %s: %s', (source, isHeld) => {
+    const own = ['10.0.5.21', ...servers];
+    const options = {
+      'auth.allow': `/(${own.join('|')}),/shares/photos(10.0.5.*)`,
+      'user.mortar-hosts': own.join(),
+    };
+    const state = withConnected(stateWith([]), ['10.0.5.21'], source);
+    const cluster = viewCluster(state, morning);
+    const before = withOptions({ state, cluster, volume: cluster.volumes[0]! }, options);
+    expect(accessUpdates(before).length === 0).toBe(isHeld);
   });
 
   test('takes no own host for a client after a failed step, and tries again within minutes', () => {

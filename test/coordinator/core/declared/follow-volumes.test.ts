@@ -45,6 +45,10 @@ test.each<[string, State]>([
   ['no server has reported', stateOf(false, { rest: { servers: new Map() } })],
   ['only another pool has reported', stateOf(false, { rest: { servers: otherPool } })],
   ['the only online server has lost it', stateOf(false, { silentMs: allButOne })],
+  [
+    'the only online server has another of its name',
+    stateOf(true, { silentMs: allButOne, rest: { knownVolumes: earlier } }),
+  ],
   ['cached reports lack it', stateOf(false, { rest: { steadySince: morning + 1 } })],
   [
     'cached reports have another',

@@ -13,7 +13,9 @@ function risksOf(state: State, value: string, option = 'auth.allow'): string[] {
   const cluster = viewCluster(state, morning);
   const volumeId = cluster.volumes[0]?.volume.id;
   const step = { kind: 'set-option', server: 'gluster1', volume: 'films', volumeId, option, value } as Step;
-  return accessRisks([step], cluster, state).map(({ sentence }) => sentence);
+  return accessRisks([step], cluster, state)
+    .filter(({ code }) => code !== 'volume-closed')
+    .map(({ sentence }) => sentence);
 }
 
 const whole = '10.0.5.7 is connected, and is cut off from the whole volume films: unmount it there first';

@@ -1,6 +1,8 @@
 // What waits, and what goes on, while hosts have another release than the coordinator.
+
 import { describe, expect, test } from 'vitest';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
+import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
@@ -112,6 +114,20 @@ describe('a plan under way', () => {
     expect([ordered(pool).at(-1), pool.census.tasks.length]).toEqual(['remove-brick-start', tasks]);
     expect(recordOf(pool).steps[2]?.message).toBe(`on hold: ${why('gluster2')}`);
     expect(run(pool, 10).status).toBe('done');
+  });
+
+  test('can be cancelled, which stops its files from moving', () => {
+    const pool = removalApproved();
+    run(pool, 2);
+    const spec = { ...outdated('gluster2'), policies: { vol1: { mode: 'off' } } } as const;
+    const change = cancelPlan(stateOf(pool, spec), recordOf(pool).plan.id, 'ann', pool.now);
+    if (!change.ok) throw new Error(change.sentence);
+    pool.memory = { ...pool.memory, plans: new Map([[change.record.plan.id, change.record]]) };
+    for (let turn = 0; turn < 10; turn += 1) {
+      activate(pool, spec);
+      pool.now += 60_000;
+    }
+    expect(ordered(pool)).toContain('remove-brick-stop');
   });
 
   test('is not held by a server that is offline', () => {
