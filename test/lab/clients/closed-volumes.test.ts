@@ -154,7 +154,7 @@ for (const distribution of triedDistributions()) {
     });
 
     test('a volume that nothing is connected to, not even a daemon, can be deleted', async () => {
-      await succeed('volume delete old --yes');
+      await succeed('volume delete old --confirm old');
       await mortar.until(
         'old to be gone',
         async () => !(await first.sh('gluster volume list')).includes('old'),
