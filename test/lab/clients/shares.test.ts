@@ -139,11 +139,11 @@ for (const distribution of triedDistributions()) {
     });
 
     test('a client survives small writes that cross the size', async () => {
-      // The test before has made the limits exact.
+      // The test before has made the limits exact. Only a server may open the whole volume, as NFS-Ganesha does.
       const size = ['--size', '120KiB', '--allow', web.address];
       expect(await run('share', 'create', 'small', '--volume', 'films', ...size)).toMatchObject({ code: 0 });
       const checkingMemory = ['env', 'LD_PRELOAD=libc_malloc_debug.so.0', 'MALLOC_CHECK_=3'];
-      expect(await web.run([...checkingMemory, 'python3', '-c', crossSize])).toMatchObject({
+      expect(await mortar.lab.server(1).run([...checkingMemory, 'python3', '-c', crossSize])).toMatchObject({
         code: 0,
         stderr: '',
       });
