@@ -41,6 +41,7 @@ export function requireAccessConfirmed(query: AccessQuery, { intent, shares, dec
   ];
   if (grants.length === 0) return;
   const why = 'The cluster stays frozen: the restored backup may grant access that was removed since.';
-  const hint = 'Remove what is outdated. Then run mortar thaw --yes, or add ?confirmAccess=true in the API';
+  const hint =
+    'Remove what is outdated with mortar apply and mortar share, which work during the freeze. Then run mortar thaw --yes, or add ?confirmAccess=true in the API';
   throw new RefusedError({ code: 'conflict', reasons: [why, ...grants, hint] });
 }

@@ -18,6 +18,7 @@ import { mountableVolumes } from '../../core/configuration/compile-mounts.ts';
 import { blockedClients } from '../../core/configuration/firewall-allow-list.ts';
 import type { SharePreview } from '../../core/declared/preview-share.ts';
 import { describeFailure, shareFailures } from '../../core/declared/why-shares-wait.ts';
+import { describeFreeze } from '../../core/gates/pool-gates.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { AccessView, viewAccess } from './access-view.ts';
 import { FullAt, shareFullAt } from './forecast-view.ts';
@@ -141,7 +142,8 @@ function whyNotReady(snapshot: Snapshot, share: Share): Pick<ShareView, 'state' 
   const waiting = snapshot.findings.find(
     ({ code, subject }) => code === 'not-as-declared' && subject === `${share.volume}/shares`,
   );
-  return { state: 'pending', reason: waiting?.sentence ?? null };
+  const { intent } = snapshot.state;
+  return { state: 'pending', reason: waiting?.sentence ?? (intent.isFrozen ? describeFreeze(intent) : null) };
 }
 
 function whyBlocked({ state }: Snapshot, { allow }: Share): string | null {

@@ -28,7 +28,7 @@ export function quotaOf(volume: Volume, subvolumes: readonly Pick<Subvolume, 'br
   return { kind: 'set', isShown, limitBytes, usedBytes, freeBytes, freePercent };
 }
 
-/** The quota reports of the data bricks of a subvolume; undefined for agents that do not support quotas. */
+/** The quota reports of the data bricks of a subvolume; null for a brick that is not reported. */
 function dataQuotas(bricks: readonly ClusterBrick[]) {
   return bricks.flatMap(({ brick, seen }) => (brick.isArbiter ? [] : [seen === null ? null : seen.quota]));
 }

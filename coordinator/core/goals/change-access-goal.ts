@@ -15,6 +15,7 @@ import {
 } from '../clients/kept-access.ts';
 import { accessOf, admitsAll, knownNames, mayMount } from '../clients/volume-access.ts';
 import { entriesOfClients } from '../cluster/declared-access.ts';
+import { declaredVolume } from '../cluster/declared-options.ts';
 import { sharesIn } from '../cluster/share-use.ts';
 import { listNames } from '../cluster/wording.ts';
 import { closedAccessGates } from '../gates/volume-gates.ts';
@@ -109,5 +110,8 @@ function whyInVain(before: VolumeContext, after: VolumeContext, { change, client
   if (remaining !== undefined)
     return `${remaining} would still be admitted: it is a server, has a declared mount, or matches another client of ${name}`;
   const unknown = clients.find((client) => !admits(options, client));
-  return unknown === undefined ? null : `${unknown} is not a client of ${name}`;
+  if (unknown === undefined) return null;
+  return declaredVolume(state, name)?.allow?.includes(unknown)
+    ? `only the declaration admits ${unknown} to ${name}: apply a cluster.toml without it`
+    : `${unknown} is not a client of ${name}`;
 }

@@ -108,6 +108,13 @@ describe('a closed volume', () => {
     expect(stdout).toContain('other access: only the servers and 10.0.6.7 may mount films');
   });
 
+  test('has a share that says why its new clients wait during a freeze', async () => {
+    const { run } = await serve(state);
+    await run('freeze');
+    await run('share allow photos 10.0.8.1 --no-wait');
+    expect((await run('shares photos')).stdout).toContain('the cluster is frozen');
+  });
+
   test.each([
     ['volume allow films', 'no clients'],
     ['volume allow films --all 10.0.7.1', '--all takes no clients'],

@@ -286,6 +286,14 @@ describe('a change of clients', () => {
     expect(decision).toMatchObject({ kind: 'blocked', sentence: expect.stringContaining(sentence) });
   });
 
+  test('points to the declaration for a client that only it has, as after a restore', () => {
+    const world = createWorld(closed());
+    world.rest.declaration = { cluster: declaredFilms({ allow: ['10.0.6.9'] }), changedAt: 0, consents: [] };
+    expect(world.ask('remove', '10.0.6.9').decision.sentence).toContain(
+      'only the declaration admits 10.0.6.9',
+    );
+  });
+
   test('removes a name that was listed by hand', () => {
     const world = createWorld(closed('web9.example.org'));
     world.allow('remove', 'web9.example.org');
