@@ -47,7 +47,7 @@ export const slowLabTests = {
     ['lab/installation/bare-servers', 75, 'turn', 'core/declared/ form-pool plan-creation plan-first-disks'],
     ['lab/installation/dispersed-upgrade', 90, 'turn', 'mixed-versions guide/gluster-upgrade'],
     ['lab/installation/gluster-upgrade', 15, 'turn', 'mixed-versions guide/gluster-upgrade'],
-    ['lab/installation/release-upgrade', 150, 'gate', 'packaging/debian/ core/pool/one-release core/execution/release-hold shared/protocol/ shared/model/report/ coordinator/store/migrations'],
+    ['lab/installation/release-upgrade', 150, 'turn', 'packaging/debian/ core/pool/one-release core/execution/release-hold shared/protocol/ shared/model/report/ coordinator/store/migrations'],
     ['lab/installation/installed-cluster', 240, 'gate', 'README.md packaging/ coordinator/cli/ agent/doctor/ privileged/config.ts host-edges run-in-unit systemctl coordinator/main coordinator/config coordinator/coordinator'],
     ['lab/installation/joining', 90, 'turn', 'join membership keyring coordinator/certificate host-setting'],
     ['lab/installation/layouts', 900, 'turn', 'observe/names used-hosts brick-by-spec server-space'],

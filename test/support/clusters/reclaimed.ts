@@ -12,7 +12,14 @@ export function reclaimedAt(servers: readonly ServerState[], at: number): Chores
       const step = { kind: 'reclaim-space', server, volume, volumeId, mountPoint } as const;
       const of = { plan: noPlan, stepIndex: 0, server };
       const order = { ...of, id: `1.${noPlan}.${chores.size}`, epoch: 1, issuedAt: at, deadline: at, step };
-      const outcome = { ...of, orderId: order.id, kind: 'done', message: '', beganAt: at, endedAt: at } as const;
+      const outcome = {
+        ...of,
+        orderId: order.id,
+        kind: 'done',
+        message: '',
+        beganAt: at,
+        endedAt: at,
+      } as const;
       chores.set(subjectOf(step), { order, outcome, streak: 0 });
     }
   }
