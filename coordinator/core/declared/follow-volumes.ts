@@ -1,8 +1,10 @@
 // Ends what was set for a volume when that volume is deleted, so that the next one of its name inherits nothing (law 20). What is set for a
 // name without a known volume waits for the first one. A volume that is only missing in the reports keeps everything.
+import type { DeclaredVolume } from '../../../shared/model/declared/declared-volumes.ts';
 import type { Mute } from '../../../shared/model/findings/mute.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { KnownVolume } from '../../../shared/model/volume/known-volume.ts';
+import { allowOption } from '../clients/allow-list.ts';
 import { type Cluster, type ClusterServer, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { plansNaming } from '../cluster/plan-index.ts';
 import type { EndedVolume, State, VolumeChange } from '../cluster/state.ts';
@@ -73,19 +75,34 @@ function haveSameBricks(
   );
 }
 
-/** `state` without the policies, shares and consents of the `ended` volumes. */
+/** `state` without the policies, shares, declared clients and consents of the `ended` volumes. */
 export function withoutVolumes(state: State, ended: readonly EndedVolume[]): State {
   if (ended.length === 0) return state;
   const { declaration } = state;
   const isKept = (name: string): boolean => !ended.some((volume) => isAbout(name, volume));
   const shares = state.shares.filter(({ volume }) => isKept(volume));
-  const consents = declaration?.consents?.filter(({ subject }) => isKept(subject));
   return {
     ...state,
     policies: new Map([...state.policies].filter(([name]) => isKept(name))),
     ...(shares.length < state.shares.length && { shares }),
-    ...(declaration && consents && { declaration: { ...declaration, consents } }),
+    declaration: declaration && {
+      ...declaration,
+      ...(declaration.consents && {
+        consents: declaration.consents.filter(({ subject }) => isKept(subject)),
+      }),
+      cluster: {
+        ...declaration.cluster,
+        volumes: declaration.cluster.volumes?.map((volume) =>
+          isKept(volume.name) ? volume : withoutClients(volume),
+        ),
+      },
+    },
   };
+}
+
+function withoutClients({ allow: _, ...volume }: DeclaredVolume): DeclaredVolume {
+  const { [allowOption]: __, ...options } = volume.options;
+  return { ...volume, options };
 }
 
 /** Whether `subject` names the volume, or one of its subvolumes, shares or bricks. */

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
+import { type DeclaredCluster, emptyCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { VolumeId, VolumeName } from '../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import type { Share } from '../../../../shared/model/share/share.ts';
@@ -72,6 +73,19 @@ test.each([
   expect(result).toMatchObject({ ended: [{ name }], sharing: { shares: [other] } });
   expect(result.plans.filter(({ plan }) => plan.goal.kind === 'set-shares')).toEqual([]);
 });
+
+test.each([{ allow: ['10.0.5.1'] }, { allow: ['*'] }, { options: { 'auth.allow': '10.0.5.1' } }])(
+  'a volume that replaces one with %j does not get its declared clients',
+  (clients) => {
+    const bare = { name, type: 'replica 3', subvolumes: 1, tags: [], options: {} };
+    const other = { ...bare, ...clients, name: 'other' as VolumeName };
+    const cluster = { ...emptyCluster, volumes: [{ ...bare, ...clients }, other] } as DeclaredCluster;
+    const declaration = { cluster, changedAt: 0, consents: [] };
+    const result = reconcile(stateOf(true, { rest: { knownVolumes: earlier, declaration } }), morning);
+    expect(result.declaration?.cluster.volumes).toEqual([bare, other]);
+    expect(result.plans.filter(({ plan }) => plan.goal.kind === 'set-options')).toEqual([]);
+  },
+);
 
 test('the policy of a volume that an earlier release has deleted ends too', () => {
   const plan = {
