@@ -89,10 +89,11 @@ function renderReasons(decision: Omit<Verdict, 'volume'>): string {
 export function renderPreview(preview: PreviewView, width: number | null, isWide: boolean): string {
   const { decision, plan, proposed, guidance } = preview;
   const effect = plan === null ? '' : renderEffect(preview, plan, width, isWide);
+  const reasons = renderReasons(decision);
   const parts = [
     // Obstacles come before a plan that cannot run, and the reasons for a plan after it.
     ...(decision.kind === 'proposed'
-      ? [`${printable(decision.sentence)}\n`, effect, `Reasons:\n${renderReasons(decision)}`]
+      ? [`${printable(decision.sentence)}\n`, effect, reasons && `Reasons:\n${reasons}`]
       : [renderDecision(decision), effect]),
     renderCandidates(decision.candidates, isWide),
     ...renderDetails(guidance?.details, width),

@@ -34,7 +34,7 @@ export function accessOf(options: Readonly<Record<string, string>>): Access {
 /** Whether this value of auth.allow lets any host mount the whole volume. `!web` admits all but one. */
 export function admitsAll(value: string | undefined): boolean {
   const entries = readAllowList(value ?? '*').get('/') ?? new Set<string>();
-  return entries.values().some((entry) => /^([.*]+$|!)|\/0$/.test(entry.trim()));
+  return entries.values().some((entry) => /^([.?]*\*[.?*]*$|!)|\/0$/.test(entry.trim()));
 }
 
 /** Whether any host can mount the volume. With TLS, bricks demand a certificate. */

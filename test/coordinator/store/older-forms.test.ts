@@ -39,7 +39,7 @@ test.each(releases)('the plans of %s keep their steps, and have their risks', (r
   expect(plans.size).toBeGreaterThan(5);
   for (const record of before) {
     const { id, steps, risks } = record.plan;
-    // Nobody has approved this move, and it would not verify the files.
+    // No operator has approved this move, and it would not verify the files.
     const isEnded =
       release.startsWith('275f3ba') && record.status === 'proposed' && record.plan.goal.kind === 'rebalance';
     const ended = {
