@@ -252,9 +252,10 @@ export function createAgent(edges: AgentEdges): Agent {
         subscribeTo(link, 'portInquiry', subjects.portInquiry(config.name), (inquiry) => {
           checkPorts(inquiry).catch(onError);
         }),
-        subscribeTo(link, 'pace', subjects.pace(), ({ mayBeQuiet }) =>
-          mayBeQuiet ? quiet.permit() : quiet.wake(),
-        ),
+        subscribeTo(link, 'pace', subjects.pace(), ({ mayBeQuiet, needsClients }) => {
+          quiet[mayBeQuiet ? 'permit' : 'wake']();
+          if (needsClients) lookAndReport(['ports']);
+        }),
         subscribeTo(link, 'ask', subjects.ask(), ({ place }) => {
           // The request of a coordinator that is moving includes its new address.
           if (place === undefined) reportAgain();

@@ -165,6 +165,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
     findings,
     notifications: notifier,
     renewReports: async () => (isLeading() ? pacer.renewReports() : undefined),
+    renewClients: async () => (isLeading() ? pacer.renewClients() : undefined),
     isConnected: () => bus.isConnected(),
     inquire: senders.inquire,
     replaceKeys: (entry) => senders.replaceKeys(entry, live.view().servers.keys()),

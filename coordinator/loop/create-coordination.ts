@@ -45,6 +45,8 @@ export function createCoordination(edges: {
   inquire: Inquire;
   /** Wakes quiet agents. Await it before a request that is answered by gates. */
   renewReports: () => Promise<void>;
+  /** The same before a request that can cut off clients. */
+  renewClients: () => Promise<void>;
   /** Switches to the next signing key, and writes `entry` to the journal. */
   replaceKeys: (entry: JournalEntry) => void;
 }) {
@@ -92,6 +94,7 @@ export function createCoordination(edges: {
     notifications: edges.notifications,
     snapshot,
     renewReports: edges.renewReports,
+    renewClients: edges.renewClients,
     refreshUsage(whole: ClusterVolume) {
       const askedAt = Math.round(clock.now());
       return { askedAt, bricks: refreshUsage(whole, askedAt, edges.inquire) };

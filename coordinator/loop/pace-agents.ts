@@ -15,12 +15,15 @@ const checkEveryMs = 2_000;
 const repeatEveryMs = 30_000;
 /** Agents need about a second. A request is answered without those that are slow. */
 const renewLimitMs = 5_000;
+const clientsLimitMs = 2_000;
 
 export interface Pacer {
   /** Call after each activation. */
   follow(state: State): void;
   /** Resolves when no server is quiet, or after some seconds. */
   renewReports(): Promise<void>;
+  /** Also waits for the clients that are connected now. A new connection is no news to an agent, so it waits for the next periodic report. */
+  renewClients(): Promise<void>;
 }
 
 export function createPacer(bus: Bus, clock: Clock, snapshot: () => Snapshot): Pacer {
@@ -28,6 +31,7 @@ export function createPacer(bus: Bus, clock: Clock, snapshot: () => Snapshot): P
   let checkedAt = Number.NEGATIVE_INFINITY;
   let findings = new Set<string>();
   let renewed: PromiseWithResolvers<void> | null = null;
+  const awaitedClients = new Map<() => void, number>();
   const isAnyQuiet = (): boolean => quietServers(snapshot().cluster).length > 0;
 
   function send(mayBeQuiet: boolean): void {
@@ -49,19 +53,35 @@ export function createPacer(bus: Bus, clock: Clock, snapshot: () => Snapshot): P
     else if (mayBeQuiet !== sent.mayBeQuiet || checkedAt - sent.at >= repeatEveryMs) send(mayBeQuiet);
   }
 
+  async function renewReports(): Promise<void> {
+    if (!isAnyQuiet()) return;
+    if (renewed !== null) return renewed.promise;
+    renewed = Promise.withResolvers();
+    send(false);
+    await waitAtMost(clock, renewLimitMs, renewed.promise);
+    renewed.resolve();
+    renewed = null;
+  }
+
+  const haveReportedSince = (askedAt: number): boolean =>
+    snapshot().cluster.servers.every(
+      ({ isFresh, bricks, state }) => !isFresh || bricks.length === 0 || state.reportAt > askedAt,
+    );
+
   return {
     follow(state) {
       if (renewed !== null && !isAnyQuiet()) renewed.resolve();
+      for (const [resolve, askedAt] of awaitedClients) if (haveReportedSince(askedAt)) resolve();
       if (clock.elapsed() - checkedAt >= checkEveryMs || (sent.mayBeQuiet && isAtWork(state))) check(state);
     },
-    async renewReports() {
-      if (!isAnyQuiet()) return;
-      if (renewed !== null) return renewed.promise;
-      renewed = Promise.withResolvers();
-      send(false);
-      await waitAtMost(clock, renewLimitMs, renewed.promise);
-      renewed.resolve();
-      renewed = null;
+    renewReports,
+    async renewClients() {
+      if (haveReportedSince(clock.now())) return renewReports();
+      const { promise, resolve } = Promise.withResolvers<void>();
+      awaitedClients.set(resolve, clock.now());
+      bus.publish(subjects.pace(), encodeMessage('pace', { mayBeQuiet: false, needsClients: true }));
+      await Promise.all([renewReports(), waitAtMost(clock, clientsLimitMs, promise)]);
+      awaitedClients.delete(resolve);
     },
   };
 }

@@ -72,7 +72,7 @@ export const messageSchemas = {
   order: SignedOrder,
   bundle: SignedBundle,
   ask: Ask,
-  pace: Type.Object({ mayBeQuiet: Type.Boolean() }),
+  pace: Type.Object({ mayBeQuiet: Type.Boolean(), needsClients: Type.Optional(Type.Boolean()) }),
   pulse: Type.Object({ coordinators: CoordinatorAddresses }),
   roster: Roster,
   view: View,

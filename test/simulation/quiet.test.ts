@@ -101,6 +101,20 @@ test('a server may go offline only by renewed reports', async () => {
   expect(await Promise.all(answers)).toEqual([[], []]);
 });
 
+test('agents that are awake report their clients on request', async () => {
+  const { coordination, pass } = await quietCluster();
+  void coordination.renewReports();
+  await pass(5_000);
+  const reportTimes = () => coordination.snapshot().cluster.servers.map(({ state }) => state.reportAt);
+  const last = Math.max(...reportTimes());
+  let times: number[] = [];
+  void coordination.renewClients().then(() => {
+    times = reportTimes();
+  });
+  await pass(1_500);
+  expect(times.map((time) => time > last)).toEqual([true, true, true]);
+});
+
 test('a fault of one server wakes the others', async () => {
   const { world, pass, quiet } = await quietCluster();
   world.troubles.fillDisk('g1', 'd1', 0.99);

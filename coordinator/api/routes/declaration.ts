@@ -94,7 +94,7 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
       body: Body,
       response: { 200: DeclarationPreviewView },
       bodyLimit,
-      preValidation: (request) => fillIn(request).then(coordination.renewReports),
+      preValidation: (request) => fillIn(request).then(coordination.renewClients),
       handler(request, reply) {
         requireVersion(request, present());
         const wanted = checked(request.body);
@@ -121,7 +121,7 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
       body: Body,
       response: { 200: DeclarationPreviewView },
       bodyLimit,
-      preValidation: (request) => fillIn(request).then(coordination.renewReports),
+      preValidation: (request) => fillIn(request).then(coordination.renewClients),
       handler(request) {
         request.isQuestion = true;
         return viewDeclarationPreview(coordination.previewDeclaration(checked(request.body)));
@@ -158,7 +158,7 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
       response: { 200: ClusterFileView },
       // In JSON, each quote and line end of the text takes two bytes.
       bodyLimit: 2 * bodyLimit,
-      preValidation: coordination.renewReports,
+      preValidation: coordination.renewClients,
       async handler(request, reply) {
         request.isQuestion = true;
         const { text, remove = [] } = request.body;

@@ -69,7 +69,8 @@ export function addPlanRoutes(api: Api, coordination: Coordination) {
       body: PlanRequestBody,
       response: { 200: PreviewView, 201: PreviewView },
       preValidation: coordination.renewReports,
-      handler(request, reply) {
+      async handler(request, reply) {
+        if (['change-access', 'set-options'].includes(request.body.goal)) await coordination.renewClients();
         const { name } = findVolume(coordination.snapshot(), request.params.name).volume;
         return answerRequest(coordination, planRequestIn(name, request.body), request, reply);
       },

@@ -150,7 +150,7 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
       summary: 'Create a share. Its `state` is `ready` as soon as clients can mount it',
       body: Strict({ name: ShareName, ...Creation.properties, ...consent }),
       response: { 201: ChangedShareView },
-      preValidation: coordination.renewReports,
+      preValidation: coordination.renewClients,
       handler(request, reply) {
         const { name, shown, closeVolume, ...settings } = request.body;
         const harm = change(creationOf(name, settings), askerOf(request), { shown, closeVolume });
@@ -171,7 +171,7 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
         delete: Type.Optional(Deletion),
       }),
       response: { 200: SharePreviewView },
-      preValidation: coordination.renewReports,
+      preValidation: coordination.renewClients,
       handler(request) {
         request.isQuestion = true;
         const { name, ...body } = request.body;
@@ -194,7 +194,7 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
       params,
       body: Strict({ ...Change.properties, ...consent }),
       response: { 200: ChangedShareView },
-      preValidation: coordination.renewReports,
+      preValidation: coordination.renewClients,
       handler(request) {
         const { name } = request.params;
         const { shown, closeVolume, ...settings } = request.body;
@@ -210,7 +210,7 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
       params,
       body: Strict({ ...Deletion.properties, shown }),
       response: { 200: ChangedShareView },
-      preValidation: coordination.renewReports,
+      preValidation: coordination.renewClients,
       handler(request) {
         const share = find(request.params.name);
         return {

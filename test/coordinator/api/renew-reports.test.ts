@@ -8,7 +8,10 @@ import { serveState } from './served-state.ts';
 test('approvals and changes of the declaration, disks and shares renew the reports', async () => {
   const { apiOptions } = await serveState(buildState(cluster(50)));
   const renewReports = vi.fn(async () => {});
-  const api = buildApi({ ...apiOptions, coordination: { ...apiOptions.coordination, renewReports } });
+  const api = buildApi({
+    ...apiOptions,
+    coordination: { ...apiOptions.coordination, renewReports, renewClients: renewReports },
+  });
   onTestFinished(() => api.close());
   for (const [method, url] of [
     ['POST', '/v1/plans/grow-vol1/approve'],

@@ -137,6 +137,7 @@ export async function serveState(
       replaceKeys() {},
       inquire() {},
       async renewReports() {},
+      async renewClients() {},
     },
   });
   const port = { url: 'http://127.0.0.1:7480', fingerprint: null };

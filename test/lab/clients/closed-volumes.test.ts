@@ -62,9 +62,13 @@ for (const distribution of triedDistributions()) {
 
     test('a script removes a connected client only with --yes', async () => {
       const remove = `volume allow films --remove ${stranger.address}`;
-      await mortar.until('the client to be seen', async () =>
-        (await run(`${remove} --dry-run`)).stdout.includes('cut off'),
-      );
+      await stranger.sh('umount /mnt/films');
+      await mortar.until('the client to be gone', async () => {
+        const { code, stdout } = await run(`${remove} --dry-run`);
+        return code === 0 && !stdout.includes('cut off');
+      });
+      // No periodic report comes between the mount and the command.
+      await stranger.sh(mount('films', '/mnt/films'));
       expect(await run(remove)).toMatchObject({ code: 1, stderr: expect.stringContaining('--yes') });
       expect(await stranger.sh('cat /mnt/films/hello')).toBe('hello\n');
       await succeed(`${remove} --yes`);
