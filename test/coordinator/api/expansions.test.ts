@@ -182,6 +182,6 @@ test('the command tells it, and shows the whole volume first', async () => {
   }
   expect(await mortar('volumes')).toMatch(/vol1 +replicate +\[#+-+\] +52% +94%, files have room/);
   expect(await mortar('volumes', '-o', 'csv')).toMatch(
-    /^volume,kind,fullest-subvolume,.*,used,proved-equal\n[^\n]+\n$/,
+    /^volume,kind,used,fullest-subvolume,.*\nvol1,replicate,52.0,94.0,.*\n$/,
   );
 });

@@ -27,8 +27,10 @@ test('an access list is not set if it cuts off a client that has connected since
   };
   const withClients = (...clients: string[]) => withConnected({ ...stateWith([]), declaration }, clients);
   const known = withClients('10.0.5.7');
-  const record = applyDeclaration(known, viewCluster(known, morning)).record!;
-  expect(advance(known, record).orders).toHaveLength(1);
+  const begun = applyDeclaration(known, viewCluster(known, morning)).record!;
+  // The first step only records the own hosts.
+  const record = { ...begun, steps: begun.steps.with(0, { ...begun.steps[0]!, status: 'done' }) };
+  expect(advance(known, record).orders).toMatchObject([{ step: { option: 'auth.allow' } }]);
   expect(advance(withClients('10.0.5.7', '10.0.5.8'), record)).toMatchObject({
     orders: [],
     record: { status: 'failed', message: expect.stringContaining('would cut off 10.0.5.8') },
