@@ -178,7 +178,11 @@ test.each<[string, StateName, StateName, string, PlanRequest]>([
   ['an access list', 'unused', 'connected', 'failed', restriction],
 ])('%s for a volume that was %s and is %s is %s', (_, before, now, status, request) => {
   const plan = (previewRequest(states[before], request, morning) as Preview).plan!;
-  const plans = new Map([[plan.id, startPlan(proposePlan(plan), 'ann', morning)]]);
+  const begun = startPlan(proposePlan(plan), 'ann', morning);
+  // The record of own hosts comes before the list, and cuts off no client.
+  const at = plan.steps.findIndex((step) => !('option' in step && step.option === 'user.mortar-hosts'));
+  const steps = begun.steps.map((step, index) => (index < at ? { ...step, status: 'done' as const } : step));
+  const plans = new Map([[plan.id, { ...begun, steps }]]);
   const record = reconcile({ ...states[now], plans }, morning).plans.find((each) => each.plan.id === plan.id);
-  expect(record?.steps[0]?.status).toBe(status);
+  expect(record?.steps[at]?.status).toBe(status);
 });

@@ -39,7 +39,13 @@ export const plansComeToAnEnd: LawMaker = ({ plans, truth }) => {
   function judgeDone({ plan, steps }: PlanRecord): string | null {
     for (const [index, step] of plan.steps.entries()) {
       if (step.kind === 'fix-layout' && steps[index]?.attempts === 0) {
-        const unused = truth.roomOf(step.volume).find(({ getsNewFiles }) => !getsNewFiles);
+        // An expansion does not answer for bricks that an operator adds by hand meanwhile.
+        const added = plan.steps.flatMap((each) =>
+          each.kind === 'add-brick' ? each.bricks.map(brickSpec) : [],
+        );
+        const unused = truth
+          .roomOf(step.volume)
+          .find(({ brick, getsNewFiles }) => !getsNewFiles && (added.length === 0 || added.includes(brick)));
         if (unused === undefined) continue;
         return `${plan.id} is said to be done, and no layout has ${unused.brick}`;
       }

@@ -75,7 +75,11 @@ function look(pool: SimulatedPool, spec: StateSpec): void {
   const after = recordOf(pool);
   expect(countChanges(orders)).toBeLessThanOrEqual(1);
   for (const { plan, stepIndex, step, epoch } of orders) {
-    expect(plan).toBe(before.plan.id);
+    if (plan !== before.plan.id) {
+      // Another plan restores the options that the stop of this one has left.
+      expect(`${after.status} ${step.kind}`).toMatch(/^(failed|cancelled) set-option$/);
+      continue;
+    }
     expect(['running', 'stopping']).toContain(after.status);
     expect(after.steps[stepIndex]?.status).toBe('ordered');
     expect(step.kind).toBe(stepsOf(after)[stepIndex]?.kind);

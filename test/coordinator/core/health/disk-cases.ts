@@ -40,7 +40,11 @@ export const diskCases: typeof findingCases = [
     () =>
       found(
         buildState(clusterWith(), {
-          change: withSaved({ gluster2: [savedPart('a', { storedBytes: 20 * 1024 ** 3 })] }),
+          change: withSaved({
+            gluster1: [],
+            gluster2: [savedPart('a', { storedBytes: 20 * 1024 ** 3 })],
+            gluster3: [],
+          }),
         }),
       ),
     [

@@ -1,6 +1,8 @@
 // What each finding about the coordinator itself follows from.
+
 import { type OwnCondition, soundCondition } from '../../../../coordinator/core/cluster/own-condition.ts';
 import { dayMs } from '../../../../shared/lib/time.ts';
+import type { ServerName } from '../../../../shared/model/names.ts';
 import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { clusterWith, type findingCases, found } from './finding-cases.ts';
 
@@ -99,6 +101,11 @@ export const ownCases: typeof findingCases = [
         'the coordinator runs without its history and stores none: cache.db is in use',
       ],
     ],
+  ],
+  [
+    'a server that is not confirmed after a restore',
+    () => foundWith({ unconfirmed: ['gluster4' as ServerName] }),
+    [[...silent], ['servers-unconfirmed', 'coordinator', 'Not confirmed since the restore: gluster4']],
   ],
   [
     'a certificate that was not renewed',
