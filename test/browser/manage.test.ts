@@ -97,6 +97,12 @@ describe.skipIf(missingForBrowser() !== null)('an admin', { timeout: 5 * limitMs
   });
 
   test('allows a client, removes it, and opens the volume', async () => {
+    // No plan is possible until the new agents have probed each other.
+    const preview = () =>
+      fleet.send('POST', '/v1/volumes/films/plans', { goal: 'change-access', allow: ['*'] });
+    await expect
+      .poll(async () => (await preview()).body.decision.kind, { timeout: limitMs })
+      .toBe('proposed');
     for (const [typed, button, hosts] of [
       ['10.0.5.7, 10.0.6.0/24', 'Allow these …', 'only the servers, 10.0.5.7 and 10.0.6.0/24'],
       ['10.0.5.7', 'Remove these …', 'only the servers and 10.0.6.*'],
