@@ -19,16 +19,21 @@ const statusesAfter: { readonly [K in PlanCall]: readonly PlanStatus[] } = {
   resume: ['running', 'paused', 'stopping', 'done', 'failed', 'cancelled'],
 };
 
-export const keepsAcknowledgedIntents: LawMaker = ({ stored }) => {
+export const keepsAcknowledgedIntents: LawMaker = ({ stored, truth }) => {
   /** All values that are possible now, by subject. */
   const policies = new Map<string, string[]>();
   const plans = new Map<string, PlanCall[]>();
   let freezes: boolean[] = [];
 
+  const exists = (volume: string): boolean =>
+    truth.members().some((server) => truth.volumesOf(server).some(({ name }) => name === volume));
+
   const judge = () => {
     const found = stored();
     for (const [volume, allowed] of policies) {
       const policy = found.policies.get(volume as never);
+      // A policy ends with its volume (law 20).
+      if (policy === undefined && !exists(volume)) continue;
       if (policy === undefined || !allowed.includes(canonicalJson(policy))) {
         return `the policy of ${volume} that was accepted is not there any more`;
       }
