@@ -7,8 +7,8 @@ import { readConfigFile } from '../shared/runtime/config-file.ts';
 import type { ConfigProblem } from '../shared/runtime/config-problems.ts';
 import { type LogLevel, logLevels } from '../shared/runtime/logger.ts';
 import { DisksConfig, findDiskProblems } from './disks/disks-config.ts';
-import { hostSetting } from './host-setting.ts';
 import { NotifyConfig } from './notify/notify-config.ts';
+import { hostSetting } from './settings/host-setting.ts';
 import { CoordinatorName } from './store/group.ts';
 
 const Port = Type.Integer({ minimum: 1, maximum: 65535 });

@@ -78,7 +78,7 @@ export const usesOf: Readonly<Record<Project, readonly Use[]>> = {
  * a lab, a browser or loop devices skip themselves. nats-server is not installed, but unpacked into the cache.
  */
 export const skippedWithout: Readonly<Record<string, readonly string[]>> = {
-  attr: ['agent/privileged/reader/list-changes', 'agent/privileged/verbs/purge-brick'],
+  attr: ['agent/privileged/work/crash/list-changes', 'agent/privileged/work/volumes/purge-brick'],
   'btrfs-progs': ['agent/privileged/disks/filesystem-remains'],
   flake8: ['python'],
   git: ['packaging/packages/build-suffix', 'support/runner/plan-run'],

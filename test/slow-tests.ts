@@ -25,7 +25,7 @@ export const slowTests = {
     ['simulation/proof/killed-programs', 200, 'turn', 'core/execution/ privileged/orders/ coordinator/store/'],
     ['simulation/proof/mesh', 40, 'turn', 'mesh/'],
     ['simulation/proof/mutations', 80, 'turn', 'test/simulation/'],
-    ['simulation/proof/power-cuts', 484, 'turn', 'privileged/verbs/ privileged/orders/'],
+    ['simulation/proof/power-cuts', 484, 'turn', 'privileged/work/ privileged/orders/'],
     ['simulation/proof/seeds', 260, 'gate', 'coordinator/core/ coordinator/loop/ shared/model/ shared/protocol/'],
     ['simulation/proof/seeds-to-260', 727, 'turn', 'core/decisions/ core/plans/'],
     ['simulation/proof/seeds-to-400', 727, 'turn', 'core/decisions/ core/plans/'],

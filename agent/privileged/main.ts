@@ -10,17 +10,17 @@ import { runDaemon } from '../../shared/runtime/lifecycle.ts';
 import { createLogger } from '../../shared/runtime/logger.ts';
 import { createReload } from '../../shared/runtime/reload.ts';
 import { runCommand } from '../../shared/runtime/run-command.ts';
-import { readPrivilegedConfig } from './config.ts';
-import { holdProgram, holdWord } from './crash/before-glusterd.ts';
+import { probeMount } from './configuration/mounts/probe-mount.ts';
 import { systemDisks } from './disks/disk-edges.ts';
-import { probeMount } from './mounts/probe-mount.ts';
+import { readPrivilegedConfig } from './host/config.ts';
+import { createSocketOwners } from './host/find-socket-owners.ts';
+import { lookAtPorts } from './host/look-at-ports.ts';
+import { createProofOfLife, probeThreadPool } from './host/prove-alive.ts';
+import { createPortCounter } from './observers/free-brick-ports.ts';
+import { createUnixSocket } from './orders/socket/unix-socket.ts';
 import { createPrivileged, releaseLimitMs } from './privileged.ts';
-import { createProofOfLife, probeThreadPool } from './prove-alive.ts';
-import { createSocketOwners } from './root-observers/find-socket-owners.ts';
-import { createPortCounter } from './root-observers/free-brick-ports.ts';
-import { lookAtPorts } from './root-observers/look-at-ports.ts';
-import { restoreProgram, restoreWord } from './saved/restore-program.ts';
-import { createUnixSocket } from './socket/unix-socket.ts';
+import { holdProgram, holdWord } from './work/crash/before-glusterd.ts';
+import { restoreProgram, restoreWord } from './work/saved/restore-program.ts';
 
 const name = 'mortar-privileged';
 const usage = `usage: mortar-privileged [--config FILE] | --help | --version

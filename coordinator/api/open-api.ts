@@ -4,7 +4,7 @@ import { Server } from 'node:tls';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
 import type { CoordinatorConfig } from '../config.ts';
-import { isLoopbackHost } from '../host-setting.ts';
+import { isLoopbackHost } from '../settings/host-setting.ts';
 import type { GroupRequests } from '../standby/group-requests.ts';
 import type { Store } from '../store/open-store.ts';
 import { type ApiOptions, buildApi } from './build-api.ts';

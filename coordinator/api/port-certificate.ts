@@ -11,9 +11,9 @@ import type { Clock } from '../../shared/runtime/clock.ts';
 import { readInputText } from '../../shared/runtime/input/read-input.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { createPeriodic, type Periodic } from '../../shared/runtime/periodic.ts';
-import type { Certificate } from '../certificate.ts';
 import type { CoordinatorConfig } from '../config.ts';
-import { isLoopbackHost } from '../host-setting.ts';
+import { isLoopbackHost } from '../settings/host-setting.ts';
+import type { Certificate } from '../trust/certificate.ts';
 
 type Http = CoordinatorConfig['http'];
 export type PortCertificate = Pick<Certificate, 'certificatePem' | 'keyPem' | 'fingerprint'>;

@@ -6,7 +6,7 @@ import type { ProvidedDisk } from '../../shared/model/plan/provided-disk.ts';
 import type { StepOf } from '../../shared/model/plan/step.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
-import type { ListedDisk } from '../core/cluster/disk-supply.ts';
+import type { ListedDisk } from '../core/cluster/disks/disk-supply.ts';
 import type { State } from '../core/cluster/state.ts';
 import {
   pathOfLogicalVolume,

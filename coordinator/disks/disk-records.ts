@@ -3,7 +3,7 @@ import type { AbsolutePath } from '../../shared/model/names.ts';
 import type { ProvidedDisk } from '../../shared/model/plan/provided-disk.ts';
 import type { StepOf } from '../../shared/model/plan/step.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
-import type { ListedDisk } from '../core/cluster/disk-supply.ts';
+import type { ListedDisk } from '../core/cluster/disks/disk-supply.ts';
 
 type ProvideDisk = StepOf<'provide-disk'>;
 

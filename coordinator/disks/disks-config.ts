@@ -5,7 +5,7 @@ import { AbsolutePath } from '../../shared/model/names.ts';
 import { VolumeGroup } from '../../shared/model/plan/provided-disk.ts';
 import { Described, Strict } from '../../shared/model/schema.ts';
 import type { ConfigProblem } from '../../shared/runtime/config-problems.ts';
-import { mostDisksPerServer } from '../core/cluster/disk-supply.ts';
+import { mostDisksPerServer } from '../core/cluster/disks/disk-supply.ts';
 
 /** Smaller disks have no room for XFS and a brick. */
 const leastBytes = 512 * 1024 ** 2;

@@ -6,7 +6,7 @@ import { parseJson } from '../../shared/lib/parse-json.ts';
 import { AbsolutePath } from '../../shared/model/names.ts';
 import { Nullable } from '../../shared/model/schema.ts';
 import type { RunCommand } from '../../shared/runtime/run-command.ts';
-import type { Listing } from '../core/cluster/disk-supply.ts';
+import type { Listing } from '../core/cluster/disks/disk-supply.ts';
 import { proxyVariables } from '../outbound/choose-proxy.ts';
 import { checkAnswer, type DiskProvider, type WantedDisk } from './provider.ts';
 

@@ -8,7 +8,7 @@ import { type ProvidedDisk, slotOfDisk } from '../../shared/model/plan/provided-
 import type { StepOf } from '../../shared/model/plan/step.ts';
 import { whyNotPushed } from '../../shared/model/report/offered-slot.ts';
 import { wait } from '../../shared/runtime/clock.ts';
-import type { ListedDisk } from '../core/cluster/disk-supply.ts';
+import type { ListedDisk } from '../core/cluster/disks/disk-supply.ts';
 import { type RecordEdges, recordRefusal, recordRequest, recordResult } from './disk-records.ts';
 import type { DiskProvider } from './provider.ts';
 

@@ -4,7 +4,7 @@ import type { Static, TSchema } from 'typebox';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { invalidPlaces } from '../../shared/lib/invalid-places.ts';
 import { Compile } from '../../shared/model/compile.ts';
-import type { Listing } from '../core/cluster/disk-supply.ts';
+import type { Listing } from '../core/cluster/disks/disk-supply.ts';
 
 export interface WantedDisk {
   /** Chosen by Mortar. A second call with the same name must not create a second disk. */

@@ -3,7 +3,7 @@ import { describeError } from '../../shared/lib/errors.ts';
 import { minuteMs } from '../../shared/lib/time.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import { createPeriodic } from '../../shared/runtime/periodic.ts';
-import type { DiskSupply, Listing } from '../core/cluster/disk-supply.ts';
+import type { DiskSupply, Listing } from '../core/cluster/disks/disk-supply.ts';
 import type { DiskProvider } from './provider.ts';
 
 const periodMs = 5 * minuteMs;

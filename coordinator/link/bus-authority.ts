@@ -18,8 +18,8 @@ import type { RenewRequest } from '../../shared/protocol/joining.ts';
 import { askBus } from '../../shared/runtime/ask-bus.ts';
 import type { BusAccess } from '../../shared/runtime/bus-access.ts';
 import { createNkey, isSignedByNkey, type Nkey, signWithNkey } from '../../shared/runtime/nkey.ts';
-import type { Certificate } from '../certificate.ts';
 import type { BusMember, Holder } from '../core/pool/admit-member.ts';
+import type { Certificate } from '../trust/certificate.ts';
 
 const StoredNkey = Type.Object({ seed: Type.String(), publicKey: Type.String() });
 export const BusKeys = Type.Object({ operator: StoredNkey, system: StoredNkey, account: StoredNkey });

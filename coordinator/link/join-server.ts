@@ -11,9 +11,9 @@ import { type Greeting, JoinRequest, RenewRequest } from '../../shared/protocol/
 import type { Clock } from '../../shared/runtime/clock.ts';
 import { keepPortFree } from '../../shared/runtime/keep-port-free.ts';
 import type { Log } from '../../shared/runtime/log.ts';
-import type { Certificate } from '../certificate.ts';
-import { type Questions, question } from '../join-questions.ts';
 import type { Membership } from '../loop/membership.ts';
+import type { Certificate } from '../trust/certificate.ts';
+import { type Questions, question } from '../trust/join-questions.ts';
 
 const maxBodyBytes = 16 * 1024;
 /** Each connection is open for a few ms; a whole cluster can join at once. */

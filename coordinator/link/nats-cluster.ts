@@ -13,7 +13,6 @@ import type { Log } from '../../shared/runtime/log.ts';
 import { connectNatsBus } from '../../shared/runtime/nats-bus.ts';
 import { createPeriodic } from '../../shared/runtime/periodic.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
-import type { Certificate } from '../certificate.ts';
 import type { CoordinatorConfig } from '../config.ts';
 import type { CoordinatorGroup } from '../core/cluster/coordinator-group.ts';
 import { type BusMember, revokedAt } from '../core/pool/admit-member.ts';
@@ -22,6 +21,7 @@ import { runGroupProgram, signalGroupProgram } from '../standby/group-programs.t
 import type { OwnMember } from '../standby/own-member.ts';
 import { type Coordinator, groupDirectory } from '../store/group.ts';
 import type { Store } from '../store/open-store.ts';
+import type { Certificate } from '../trust/certificate.ts';
 import { type BusAuthority, tlsLine } from './bus-authority.ts';
 import { endLeftovers } from './nats-leftovers.ts';
 import { configPathIn, findNatsBinary, keepingOldConfig, localUrl } from './nats-server.ts';

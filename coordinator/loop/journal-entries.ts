@@ -9,7 +9,7 @@ import type { Decision } from '../../shared/model/policy/decision.ts';
 import type { Policy } from '../../shared/model/policy/policy.ts';
 import { changedSettings } from '../../shared/model/policy/policy-settings.ts';
 import { describeDecision } from '../../shared/model/volume/volume-words.ts';
-import { sharesIn } from '../core/cluster/share-use.ts';
+import { sharesIn } from '../core/cluster/space/share-use.ts';
 import type { EndedVolume, Reconciliation, State } from '../core/cluster/state.ts';
 import { hadTimeToReport } from '../core/cluster/unknown-volumes.ts';
 import { policyOf } from '../core/plans/policy-of.ts';

@@ -5,7 +5,7 @@ import { newsEvents } from '../../shared/model/findings/notification.ts';
 import { severities } from '../../shared/model/findings/severity.ts';
 import { AbsolutePath } from '../../shared/model/names.ts';
 import { OneOf, Strict } from '../../shared/model/schema.ts';
-import { hostSetting } from '../host-setting.ts';
+import { hostSetting } from '../settings/host-setting.ts';
 
 const wanted = {
   /** Less severe findings are not sent. */

@@ -2,7 +2,7 @@
 import { MortarError } from '../../shared/lib/errors.ts';
 import { readWrittenText } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
-import { currentPath } from '../adopted-files.ts';
+import { currentPath } from '../settings/adopted-files.ts';
 
 const maxSecretBytes = 4096;
 

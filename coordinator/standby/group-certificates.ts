@@ -3,8 +3,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { makeCertificate, type PemPair, pathsIn, writeCertificate } from '../certificate.ts';
 import type { CoordinatorPlace } from '../store/group.ts';
+import { makeCertificate, type PemPair, pathsIn, writeCertificate } from '../trust/certificate.ts';
 
 /** Without the host's openssl.cnf, which makes every certificate an authority. */
 function onlyExtensions(...extensions: string[]): string[] {

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { type Static, Type } from 'typebox';
 import { unlessMissing, writeFileDurably } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
-import { pathsIn, writeCertificate } from '../certificate.ts';
 import { type Coordinator, groupDirectory, MemberFile, memberFilePath } from '../store/group.ts';
+import { pathsIn, writeCertificate } from '../trust/certificate.ts';
 
 const MutualTls = Type.Object({ ca: Type.String(), cert: Type.String(), key: Type.String() });
 export type MutualTls = Static<typeof MutualTls>;

@@ -4,7 +4,7 @@ import { mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { smartctlPath } from '../../agent/privileged/root-observers/smart-health.ts';
+import { smartctlPath } from '../../agent/privileged/observers/smart-health.ts';
 import { openStore } from '../../coordinator/store/open-store.ts';
 import { present } from '../../shared/lib/assert.ts';
 import { MortarError } from '../../shared/lib/errors.ts';

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { buildApi } from '../../coordinator/api/build-api.ts';
 import { exposeRole } from '../../coordinator/api/views/group-metrics.ts';
-import { createMeters } from '../../coordinator/meters.ts';
+import { createMeters } from '../../coordinator/link/meters.ts';
 import { unpackDebianPackage } from '../../packaging/debian-package.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import { everyServer, subjects } from '../../shared/protocol/subjects.ts';

@@ -87,7 +87,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'a rebalance is done when it has begun',
-    file: 'coordinator/core/execution/rebalance-rules.ts',
+    file: 'coordinator/core/execution/rules/rebalance-rules.ts',
     find: "outcomeDone: 'starts'",
     replace: "outcomeDone: 'finishes'",
     laws: ['7'],
@@ -103,7 +103,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'what looked blank is formatted by force',
-    file: 'agent/privileged/verbs/format-disk.ts',
+    file: 'agent/privileged/work/slots/format-disk.ts',
     find: 'makeFilesystem(path, uuid, [], disks)',
     replace: "makeFilesystem(path, uuid, ['-f'], disks)",
     laws: ['4'],
@@ -119,7 +119,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'a removal is committed though the bricks are there',
-    file: 'coordinator/core/execution/remove-brick-rules.ts',
+    file: 'coordinator/core/execution/rules/remove-brick-rules.ts',
     find: 'if (still.length === reports.length) return observeAbsent(volume, step.brickCountBefore);',
     replace: "if (still.length === reports.length) return { kind: 'shown', note: null };",
     laws: ['7'],
@@ -127,7 +127,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'a heal is done when it was asked for',
-    file: 'coordinator/core/execution/heal-rule.ts',
+    file: 'coordinator/core/execution/rules/heal-rule.ts',
     find: "outcomeDone: 'starts'",
     replace: "outcomeDone: 'finishes'",
     laws: ['7', '10'],
@@ -159,7 +159,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'a throttle that was not set counts as set',
-    file: 'coordinator/core/execution/setting-rules.ts',
+    file: 'coordinator/core/execution/rules/setting-rules.ts',
     find: "options['cluster.rebal-throttle'] === step.throttle",
     replace: "options['cluster.rebal-throttle'] !== null",
     laws: ['throttle', '7'],
@@ -167,7 +167,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'a throttle is set by the policy as it was',
-    file: 'coordinator/core/plans/check-move.ts',
+    file: 'coordinator/core/plans/checks/check-move.ts',
     find: 'if (planned === throttle) return [];',
     replace: 'return [];',
     laws: ['throttle'],
@@ -184,7 +184,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'a server is out of the pool even if others list it as a peer',
-    file: 'coordinator/core/execution/detach-peer-rule.ts',
+    file: 'coordinator/core/execution/rules/detach-peer-rule.ts',
     find: 'if (knowing.length === 0) return',
     replace: 'if (knowing.length >= 0) return',
     laws: ['7'],
@@ -192,7 +192,7 @@ export const mutations: readonly Mutation[] = [
   },
   {
     name: 'what Gluster keeps back counts as free',
-    file: 'coordinator/core/cluster/brick-space.ts',
+    file: 'coordinator/core/cluster/space/brick-space.ts',
     find: 'freeBytes: share(Math.min(limit.freeBytes, unreservedBytes)),',
     replace: 'freeBytes: share(freeBytes),',
     laws: ['13'],

@@ -3,8 +3,8 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Devices } from '../../agent/privileged/disks/devices.ts';
 import { type DeclaredDisk, systemDisks } from '../../agent/privileged/disks/disk-edges.ts';
+import type { Answers } from '../../agent/privileged/orders/socket/answer-request.ts';
 import { createPrivileged } from '../../agent/privileged/privileged.ts';
-import type { Answers } from '../../agent/privileged/socket/answer-request.ts';
 import type { Order } from '../../shared/model/plan/order.ts';
 import type { ListeningPort } from '../../shared/model/report/network.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';

@@ -1,8 +1,8 @@
 // The unix socket of one server, which passes lines between the agent and the privileged process with a short delay. If a process dies or
 // the connection is cut, the other side is notified.
 import { EventEmitter } from 'node:events';
-import type { Answers } from '../../agent/privileged/socket/answer-request.ts';
-import { answerRequest, parseRequest } from '../../agent/privileged/socket/answer-request.ts';
+import type { Answers } from '../../agent/privileged/orders/socket/answer-request.ts';
+import { answerRequest, parseRequest } from '../../agent/privileged/orders/socket/answer-request.ts';
 import type { Connection } from '../../agent/privileged-client.ts';
 import type { SimulatedProcess } from './process.ts';
 import type { Time } from './scheduler.ts';

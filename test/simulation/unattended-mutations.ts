@@ -20,7 +20,7 @@ export const unattendedMutations: readonly Mutation[] = [
   },
   {
     name: 'a subvolume fills without a finding',
-    file: 'coordinator/core/health/space-findings.ts',
+    file: 'coordinator/core/health/findings/space-findings.ts',
     find: "return [makeFinding('subvolume-filled', name, sentence)];",
     replace: 'return [];',
     laws: ['14'],

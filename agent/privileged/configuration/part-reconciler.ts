@@ -8,7 +8,7 @@ import type {
 import type { PartKind } from '../../../shared/model/configuration/part-kinds.ts';
 import type { DriftPolicy } from '../../../shared/model/declared/declared-cluster.ts';
 import { describeFailure } from '../../../shared/runtime/failures.ts';
-import type { HostEdges } from '../host-edges.ts';
+import type { HostEdges } from '../host/host-edges.ts';
 import type { Part, Wanted } from './part.ts';
 
 /** How long a reverted edit stays in the report. */

@@ -7,7 +7,7 @@ import { Compile } from '../../../shared/model/compile.ts';
 import { describeSameDisk, mayBeSameDisk } from '../../../shared/model/report/lost-disk.ts';
 import { parseIfValid } from '../../../shared/protocol/valid-json.ts';
 import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
-import type { HostEdges } from '../host-edges.ts';
+import type { HostEdges } from '../host/host-edges.ts';
 import type { Devices } from './devices.ts';
 import type { DeadDisk, DiskEdges } from './disk-edges.ts';
 import { findRemains } from './filesystem-remains.ts';

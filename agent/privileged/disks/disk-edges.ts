@@ -6,7 +6,7 @@ import { whyNoBrickPath } from '../../../shared/model/declared/mount-rules.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { DiskDeclaration } from '../../../shared/model/report/disk.ts';
 import type { OfferedSlot } from '../../../shared/model/report/offered-slot.ts';
-import type { HostEdges } from '../host-edges.ts';
+import type { HostEdges } from '../host/host-edges.ts';
 import { type Devices, systemDevices } from './devices.ts';
 
 /** A disk declared in agent.toml or the signed bundle, both read by the privileged process. Only these disks may be formatted. */

@@ -4,7 +4,7 @@ import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import { isReadOnly, type MountTable } from '../../../shared/lib/mount-table.ts';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
 import { readFirstNames } from '../../../shared/runtime/files.ts';
-import { readBrickAttributes } from '../root-observers/read-brick-attributes.ts';
+import { readBrickAttributes } from '../brick/read-brick-attributes.ts';
 import { readDeviceStack } from './device-stack.ts';
 import type { DiskEdges } from './disk-edges.ts';
 import type { BlockDevice } from './find-block-device.ts';

@@ -6,11 +6,22 @@ import { mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
 import { warnOfFailure } from '../../../shared/runtime/failures.ts';
 import { createPeriodic, type Periodic } from '../../../shared/runtime/periodic.ts';
-import type { HostEdges } from '../host-edges.ts';
-import { delayBefore } from '../mounts/decide-mending.ts';
+import { delayBefore } from '../host/decide-mending.ts';
+import type { HostEdges } from '../host/host-edges.ts';
 import type { DiskEdges } from './disk-edges.ts';
-import type { StartLateBricks } from './late-bricks.ts';
 import { correctMountUnits, readMountUnit } from './mount-unit.ts';
+
+/** Mount points. */
+export interface LateDisks {
+  readonly awaited: readonly string[];
+  /** Those of them whose device is there. A change of this list causes a new look before the mounts. */
+  readonly appeared: readonly string[];
+  /** Mounted ones. */
+  readonly arrived: readonly string[];
+}
+
+/** Makes one attempt. Returns whether none is needed until `disks` change. */
+export type StartLateBricks = (disks: LateDisks) => Promise<boolean>;
 
 const everyMs = 5_000;
 /** A disk that appears later may be a copy that an operator is still rescuing. */

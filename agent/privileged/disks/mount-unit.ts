@@ -12,7 +12,7 @@ import {
   unlessMissing,
   writeFileDurably,
 } from '../../../shared/runtime/files.ts';
-import type { HostEdges } from '../host-edges.ts';
+import type { HostEdges } from '../host/host-edges.ts';
 import type { DiskEdges } from './disk-edges.ts';
 
 export type MountUnit =

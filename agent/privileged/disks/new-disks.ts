@@ -4,7 +4,7 @@ import { hash } from 'node:crypto';
 import { join } from 'node:path';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
-import type { HostEdges } from '../host-edges.ts';
+import type { HostEdges } from '../host/host-edges.ts';
 import type { DeclaredDisk, DiskEdges } from './disk-edges.ts';
 
 /** Filesystems, partition tables and LVM all write here. */

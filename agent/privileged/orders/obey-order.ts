@@ -9,13 +9,13 @@ import type { Order, Outcome, OutcomeKind } from '../../../shared/model/plan/ord
 import type { SignedOrder } from '../../../shared/protocol/messages.ts';
 import type { Clock } from '../../../shared/runtime/clock.ts';
 import type { Log } from '../../../shared/runtime/log.ts';
-import { admitOrder, verifyOrder } from '../admit.ts';
-import { isStepDone, runStep, type StepResult } from '../verbs/run-step.ts';
-import type { StepEdges } from '../verbs/verb.ts';
-import type { EpochStore } from './epoch-store.ts';
+import type { EpochStore } from '../host/epoch-store.ts';
+import { createTurns, type Turns } from '../host/turns.ts';
+import { admitOrder, verifyOrder } from './admit.ts';
 import type { Journal } from './journal.ts';
+import { isStepDone, runStep, type StepResult } from './run-step.ts';
+import type { VerbEdges } from './table.ts';
 import type { Tickets } from './tickets.ts';
-import { createTurns, type Turns } from './turns.ts';
 
 /** Maximum number of running and waiting orders. The coordinator sends each server one at a time. */
 const maxOrders = 8;
@@ -31,7 +31,7 @@ export interface ObeyEdges {
   tickets: Tickets;
   clock: Clock;
   log: Log;
-  step: StepEdges;
+  step: VerbEdges;
 }
 
 export interface Obeyer {

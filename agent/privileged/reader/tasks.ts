@@ -1,12 +1,12 @@
 // What the reader can be asked to do. A task takes one value and returns one, both as JSON. It may be killed at any line and run again.
 
-import { takeCensusTask } from '../census/program/census-task.ts';
-import { compareLists } from '../scrub/program/compare-lists.ts';
-import { listBrick } from '../scrub/program/list-brick.ts';
-import { fetchSuspects, lookAgain } from '../scrub/program/look-again.ts';
-import { closeWorkspace } from '../scrub/program/workspace.ts';
-import { countUsage } from '../walk/count-usage.ts';
-import { listChanges } from './list-changes.ts';
+import { takeCensusTask } from '../work/census/program/census-task.ts';
+import { listChanges } from '../work/crash/list-changes.ts';
+import { countUsage } from '../work/scan/count-usage.ts';
+import { compareLists } from '../work/scrub/program/compare-lists.ts';
+import { listBrick } from '../work/scrub/program/list-brick.ts';
+import { fetchSuspects, lookAgain } from '../work/scrub/program/look-again.ts';
+import { closeWorkspace } from '../work/scrub/program/workspace.ts';
 
 export const tasks = {
   census: takeCensusTask,

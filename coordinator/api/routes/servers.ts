@@ -6,7 +6,7 @@ import { ServerName, Zone } from '../../../shared/model/names.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../../core/cluster/cluster.ts';
-import { spaceOn } from '../../core/cluster/server-space.ts';
+import { spaceOn } from '../../core/cluster/space/server-space.ts';
 import { noSuchServer } from '../../core/cluster/unknown-names.ts';
 import { noTrouble, type Trouble, troubleByServer } from '../../core/health/trouble-by-server.ts';
 import type { Coordination } from '../../loop/coordination.ts';

@@ -8,7 +8,7 @@ import { hostsAmong } from '../../core/clients/client-connections.ts';
 import { describeAccess, otherHostsOf } from '../../core/clients/describe-access.ts';
 import { accessOf, knownNames, mayMount } from '../../core/clients/volume-access.ts';
 import { bricksOf, type ClusterVolume } from '../../core/cluster/cluster.ts';
-import { sharesIn } from '../../core/cluster/share-use.ts';
+import { sharesIn } from '../../core/cluster/space/share-use.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 
 export const AccessView = Type.Object({

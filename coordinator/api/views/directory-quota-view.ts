@@ -3,7 +3,7 @@ import { type Static, Type } from 'typebox';
 import { QuotaUnit } from '../../../shared/model/report/directory-quota.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import type { ClusterVolume } from '../../core/cluster/cluster.ts';
-import { directoryQuotasOf } from '../../core/cluster/directory-quotas.ts';
+import { directoryQuotasOf } from '../../core/cluster/space/directory-quotas.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { exposeGauges, seconds } from './expose-gauges.ts';
 import { FullAt, forecastDirectory } from './forecast-view.ts';

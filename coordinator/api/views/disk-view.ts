@@ -6,7 +6,7 @@ import { seen } from '../../../shared/model/report/section.ts';
 import { Smart } from '../../../shared/model/report/smart.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import type { Cluster, ClusterServer } from '../../core/cluster/cluster.ts';
-import { disksOf, isStacked, mountsOn, slotsOn, volumesOn } from '../../core/cluster/server-disks.ts';
+import { disksOf, isStacked, mountsOn, slotsOn, volumesOn } from '../../core/cluster/disks/server-disks.ts';
 import { DeclarationPreviewView } from './declaration-view.ts';
 
 const { device, links, sizeBytes, sentence } = SeenDisk.properties;

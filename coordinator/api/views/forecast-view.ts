@@ -6,8 +6,8 @@ import { VolumeName } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import { type Share, ShareName } from '../../../shared/model/share/share.ts';
 import type { ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
-import { type DirectoryQuota, directoryQuotasOf } from '../../core/cluster/directory-quotas.ts';
-import { shareUseOf } from '../../core/cluster/share-use.ts';
+import { type DirectoryQuota, directoryQuotasOf } from '../../core/cluster/space/directory-quotas.ts';
+import { shareUseOf } from '../../core/cluster/space/share-use.ts';
 import {
   directoryKey,
   quotaKey,

@@ -2,7 +2,7 @@
 import { type Static, Type } from 'typebox';
 import { ServerName, Zone } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
-import { spaceOn } from '../../core/cluster/server-space.ts';
+import { spaceOn } from '../../core/cluster/space/server-space.ts';
 import { noTrouble, troubleByServer } from '../../core/health/trouble-by-server.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { Count, nameKey } from './page.ts';

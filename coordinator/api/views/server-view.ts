@@ -12,7 +12,7 @@ import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import type { ClusterServer } from '../../core/cluster/cluster.ts';
 import { slotsOfServer } from '../../core/cluster/cluster-index.ts';
 import { roles } from '../../core/cluster/role.ts';
-import { spaceOn } from '../../core/cluster/server-space.ts';
+import { spaceOn } from '../../core/cluster/space/server-space.ts';
 import { noTrouble, type Trouble } from '../../core/health/trouble-by-server.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { countStates } from './brick-view.ts';

@@ -11,7 +11,7 @@ import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { filesOfShare, Share, type ShareName, squashedId } from '../../../shared/model/share/share.ts';
 import { admits } from '../../core/clients/share-access.ts';
 import { serverNamed } from '../../core/cluster/cluster.ts';
-import { shareUseOf } from '../../core/cluster/share-use.ts';
+import { shareUseOf } from '../../core/cluster/space/share-use.ts';
 import { listed } from '../../core/cluster/wording.ts';
 import { wantedContent } from '../../core/configuration/compile-bundles.ts';
 import { mountableVolumes } from '../../core/configuration/compile-mounts.ts';

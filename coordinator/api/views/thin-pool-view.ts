@@ -3,7 +3,7 @@ import { type Static, Type } from 'typebox';
 import { ServerName } from '../../../shared/model/names.ts';
 import { ThinPool } from '../../../shared/model/report/thin-pool.ts';
 import type { ClusterServer } from '../../core/cluster/cluster.ts';
-import { thinPoolsOn } from '../../core/cluster/thin-pools.ts';
+import { thinPoolsOn } from '../../core/cluster/space/thin-pools.ts';
 import { Amount } from './page.ts';
 
 export const ThinPoolView = Type.Object({

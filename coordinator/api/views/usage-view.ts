@@ -8,7 +8,7 @@ import { Nullable } from '../../../shared/model/schema.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterBrick, ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
 import { bricksOf } from '../../core/cluster/cluster.ts';
-import { wasteOf } from '../../core/cluster/waste.ts';
+import { wasteOf } from '../../core/cluster/space/waste.ts';
 import { DiskUsageView, lastScanOf, viewDiskUsages } from './disk-usage-view.ts';
 
 const Amount = Type.Object({ count: Type.Integer(), bytes: Type.Integer() });

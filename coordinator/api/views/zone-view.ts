@@ -4,7 +4,7 @@ import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { Zone } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import type { Cluster, ClusterServer } from '../../core/cluster/cluster.ts';
-import { spaceOn } from '../../core/cluster/server-space.ts';
+import { spaceOn } from '../../core/cluster/space/server-space.ts';
 import { Count } from './page.ts';
 import { BrickCounts, countBricks, SpaceView } from './server-view.ts';
 

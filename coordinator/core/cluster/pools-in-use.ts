@@ -7,7 +7,7 @@ import { seen } from '../../../shared/model/report/section.ts';
 import type { ThinPool } from '../../../shared/model/report/thin-pool.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { bricksOf, type Cluster, type ClusterBrick, type ClusterServer } from './cluster.ts';
-import { findInPools, thinPoolsOn } from './thin-pools.ts';
+import { findInPools, thinPoolsOn } from './space/thin-pools.ts';
 
 /** A brick in a pool. */
 export interface ThinBrick {

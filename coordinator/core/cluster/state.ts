@@ -23,7 +23,7 @@ import type { MissingSince } from './brick-up.ts';
 import type { Chores } from './chore.ts';
 import type { ServerState } from './cluster.ts';
 import type { GrowthConclusion } from './conclusion.ts';
-import type { DiskSupply } from './disk-supply.ts';
+import type { DiskSupply } from './disks/disk-supply.ts';
 import type { HostLoads } from './host-load.ts';
 import type { OwnCondition } from './own-condition.ts';
 import type { SeenView } from './seen-view.ts';

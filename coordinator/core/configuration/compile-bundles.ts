@@ -18,7 +18,7 @@ import { withDeclared } from '../../../shared/model/report/offered-slot.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
-import { offeredDisks } from '../cluster/disk-supply.ts';
+import { offeredDisks } from '../cluster/disks/disk-supply.ts';
 import { stableList } from '../cluster/stable-list.ts';
 import type { State } from '../cluster/state.ts';
 import {

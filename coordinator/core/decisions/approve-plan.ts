@@ -11,11 +11,11 @@ import { namesOpenFiles } from '../execution/protect-clients.ts';
 import { whyStepsAwaitUpgrade } from '../execution/release-hold.ts';
 import { goalRuleOf, whyObsolete } from '../goals/goal-rules.ts';
 import { changePlan, type PlanChange } from '../plans/change-plan.ts';
-import { findRisks } from '../plans/find-risks.ts';
-import { whyStakesChanged } from '../plans/find-stakes.ts';
+import { describeViolation, type Violation } from '../plans/checks/violation.ts';
 import { type PolicyOf, policiesOf } from '../plans/policy-of.ts';
-import { assessSteps } from '../plans/step-hazards.ts';
-import { describeViolation, type Violation } from '../plans/violation.ts';
+import { findRisks } from '../plans/risks/find-risks.ts';
+import { whyStakesChanged } from '../plans/risks/find-stakes.ts';
+import { assessSteps } from '../plans/risks/step-hazards.ts';
 import { viewCluster } from '../view/view-cluster.ts';
 
 /** Approves the plan `id` for `who`, who saw it with `hash`; `now` is in ms since 1970. `cluster` is the view of `state`. */

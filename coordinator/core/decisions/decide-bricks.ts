@@ -13,9 +13,9 @@ import { type NoGrowth, type PlannedGrowth, planGrowth, planInPlace } from '../g
 import type { Growth } from '../growth/size-growth.ts';
 import { whyOpenFilesLost } from '../hazards/deleted-open-files.ts';
 import { awaitedServers, describeAwaited, isSlotAwaited } from '../placement/awaited-servers.ts';
-import { findRisks } from '../plans/find-risks.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';
 import { bricksToAdd } from '../plans/plan-validity.ts';
+import { findRisks } from '../plans/risks/find-risks.ts';
 import { newestOpen } from '../plans/stored-plans.ts';
 import { poolOf } from '../pool/pool.ts';
 import { decideDisks, decideEnlargement } from './decide-disks.ts';

@@ -5,9 +5,9 @@ import { planRebalance } from '../goals/plan-rebalance.ts';
 import { checkRebalance } from '../goals/rebalance-goal.ts';
 import { growthWithoutLayout } from '../growth/past-rebalances.ts';
 import { assess } from '../hazards/assess.ts';
+import { describeViolation } from '../plans/checks/violation.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
-import { describeViolation } from '../plans/violation.ts';
 import { type Answer, blocked, describeCrossing, type Question } from './question.ts';
 
 /** Why a new layout would give the volume space, in one sentence; null if it would not. */

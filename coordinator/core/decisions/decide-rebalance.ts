@@ -12,8 +12,8 @@ import { judgeBalance } from '../growth/judge-balance.ts';
 import { crossedLevels } from '../growth/level.ts';
 import { hasGrownSinceRebalance, openRebalance } from '../growth/past-rebalances.ts';
 import { assess } from '../hazards/assess.ts';
+import { describeViolation } from '../plans/checks/violation.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
-import { describeViolation } from '../plans/violation.ts';
 import { type Answer, blocked, describeCrossing, type Question, waiting } from './question.ts';
 
 export const noDeviceGrown = 'no filesystem can be expanded in place';

@@ -2,7 +2,7 @@
 
 import { awaitsCount } from '../chores/count-waste.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
-import { adviseFreeing, describeDiskWaste } from '../cluster/waste.ts';
+import { adviseFreeing, describeDiskWaste } from '../cluster/space/waste.ts';
 import { growthForWaste, isLowByWaste, mayGrowForWaste, waitAfterFreeing } from '../growth/weigh-waste.ts';
 import { type Answer, describeCrossing, type VolumeQuestion, waiting } from './question.ts';
 

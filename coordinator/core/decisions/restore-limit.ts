@@ -16,7 +16,7 @@ import { loweredLimit } from '../hazards/moves-limited.ts';
 import { isLimitLow, lastLimitChange, restoresLimit } from '../plans/free-disk-limit.ts';
 import { contextOf, policiesOf, type VolumeContext } from '../plans/policy-of.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
-import { optionStep } from '../plans/step-hazards.ts';
+import { optionStep } from '../plans/risks/step-hazards.ts';
 import { openCensusOf } from '../plans/verified-moves.ts';
 import { serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
 import { checkPlan, startPlan } from './approve-plan.ts';

@@ -23,7 +23,7 @@ import { longestOptionValue } from '../../../shared/model/volume/volume-options.
 import { allowOption, readAllowList } from '../clients/allow-list.ts';
 import { accessToSet, admits } from '../clients/share-access.ts';
 import { type Cluster, type ClusterVolume, volumeByName } from '../cluster/cluster.ts';
-import { isUseKnown, shareUseOf } from '../cluster/share-use.ts';
+import { isUseKnown, shareUseOf } from '../cluster/space/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { isDeclaredVolume, noSuchVolume } from '../cluster/unknown-names.ts';
 import { hadTimeToReport, whyVolumesUnknown } from '../cluster/unknown-volumes.ts';

@@ -7,8 +7,8 @@ import { warningOfMoves } from '../../../shared/model/policy/unattended-moves.ts
 import { expiryRisks } from '../chores/snapshot-retention.ts';
 import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { findRisks } from '../plans/find-risks.ts';
 import { policyOf } from '../plans/policy-of.ts';
+import { findRisks } from '../plans/risks/find-risks.ts';
 import { placesIn } from './compare-declarations.ts';
 import { describeNewDisks, describeSpareDisks } from './disks-to-format.ts';
 import { gatewayRisks } from './gateway-risks.ts';

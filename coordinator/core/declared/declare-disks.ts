@@ -17,7 +17,7 @@ import { mostSlots } from '../../../shared/model/report/offered-slot.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { slotsOfServer } from '../cluster/cluster-index.ts';
-import { disksOf, freeDisks, slotsOn } from '../cluster/server-disks.ts';
+import { disksOf, freeDisks, slotsOn } from '../cluster/disks/server-disks.ts';
 import type { State } from '../cluster/state.ts';
 import { noSuchServer } from '../cluster/unknown-names.ts';
 import { listed } from '../cluster/wording.ts';

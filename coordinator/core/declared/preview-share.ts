@@ -10,8 +10,8 @@ import type { ShareIntents } from '../../../shared/model/share/share-intents.ts'
 import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { shareSteps } from '../goals/set-shares-goal.ts';
-import { accessRisks, cutOffBy } from '../plans/access-risks.ts';
-import { describeShareDeletion } from '../plans/ending-stakes.ts';
+import { accessRisks, cutOffBy } from '../plans/risks/access-risks.ts';
+import { describeShareDeletion } from '../plans/risks/ending-stakes.ts';
 import { changeShares, type Refusal, type ShareChange } from './change-shares.ts';
 import { closeForShares } from './close-for-shares.ts';
 import { gatewayRisks } from './gateway-risks.ts';

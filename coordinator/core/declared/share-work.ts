@@ -13,7 +13,7 @@ import {
   volumesNamed,
 } from '../cluster/cluster.ts';
 import { plansNaming } from '../cluster/plan-index.ts';
-import { sharesIn, shareUseOf } from '../cluster/share-use.ts';
+import { sharesIn, shareUseOf } from '../cluster/space/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { isDeclaredVolume } from '../cluster/unknown-names.ts';
 import { hadTimeToReport, isAnyGlusterdOnline, whyVolumesUnknown } from '../cluster/unknown-volumes.ts';

@@ -11,7 +11,7 @@ import type { State } from '../cluster/state.ts';
 import { dueShareSteps, shareSteps } from '../goals/set-shares-goal.ts';
 import { type Attempts, mostAttempts, shareAttempts, sharePlans } from '../goals/share-attempts.ts';
 import { aggregateOption } from '../goals/share-options.ts';
-import { whyNotConsented } from '../plans/access-risks.ts';
+import { whyNotConsented } from '../plans/risks/access-risks.ts';
 
 export type Held =
   /** `sentence` is null if the difference says it all. `until`: when this may change without a new report; missing if it cannot. */

@@ -7,11 +7,10 @@ import { type PlanRecord, type StepProgress, stepsOf } from '../../../shared/mod
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { movesFiles } from '../plans/check-move.ts';
+import { movesFiles } from '../plans/checks/check-move.ts';
 import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { isOfSession } from '../plans/session-steps.ts';
 import { nextTransition, whilePaused } from './advance-step.ts';
-import { noteVerification, whyRemovalPauses } from './census-rules.ts';
 import { whyAfterOthers } from './concurrent-plans.ts';
 import { failInEmergency } from './fail-in-emergency.ts';
 import { countedMoves } from './files-moved.ts';
@@ -22,6 +21,7 @@ import { orderNextDirectories, withDirectoryOutcomes } from './parallel-director
 import { whyPaused } from './pause-plan.ts';
 import { whyAwaitsUpgrade } from './release-hold.ts';
 import { withTimeout } from './retry-and-timeout.ts';
+import { noteVerification, whyRemovalPauses } from './rules/census-rules.ts';
 import { stepAsOrdered } from './step-as-ordered.ts';
 import { awaitingRetry, giveOrder, withRedone, withStep } from './step-progress.ts';
 import { beginStop, stepsToStop, waitForNews, withFailedStop, withQuiet } from './stop-plan.ts';

@@ -4,7 +4,7 @@ import type { Step } from '../../../shared/model/plan/step.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { describeHalfMoved, whyHalfMoved } from '../hazards/files-half-moved.ts';
-import { movesFiles } from '../plans/check-move.ts';
+import { movesFiles } from '../plans/checks/check-move.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import type { Transition } from './step-rule.ts';
 

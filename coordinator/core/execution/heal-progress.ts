@@ -5,8 +5,8 @@ import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { estimateFiles, mostPendingHeals } from '../../../shared/model/report/brick.ts';
 import type { Cluster, ClusterBrick } from '../cluster/cluster.ts';
 import { isHealingOff } from '../redundancy/heal-daemons.ts';
-import { findSet, isSeenUp } from './heal-rule.ts';
 import { onThisClock } from './latest-possible-end.ts';
+import { findSet, isSeenUp } from './rules/heal-rule.ts';
 
 /** Three times the longest pause of the self-heal daemon. */
 const stuckAfterMs = 30 * minuteMs;

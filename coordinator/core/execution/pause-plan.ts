@@ -5,7 +5,7 @@ import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { State } from '../cluster/state.ts';
 import { describeFreeze, describeMaintenance } from '../gates/pool-gates.ts';
 import { changePlan, type PlanChange } from '../plans/change-plan.ts';
-import { lacksNames } from './census-rules.ts';
+import { lacksNames } from './rules/census-rules.ts';
 
 export function pausePlan(state: State, id: PlanId, who: string): PlanChange {
   return changePlan(state, id, (record) =>

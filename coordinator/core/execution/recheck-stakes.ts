@@ -1,8 +1,8 @@
 // Law 17: before every attempt, a destructive step must put no more at stake than its plan has shown, and a policy accepts no loss.
 import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { freshReportMs } from '../cluster/state.ts';
-import { describeDifference, differencesFrom } from '../plans/find-stakes.ts';
-import { harmTable } from '../plans/harm-table.ts';
+import { describeDifference, differencesFrom } from '../plans/risks/find-stakes.ts';
+import { harmTable } from '../plans/risks/harm-table.ts';
 import type { ObservedStep } from './observed-step.ts';
 import type { Transition } from './step-rule.ts';
 

@@ -8,15 +8,15 @@ import { optionsSetBy } from '../clients/kept-access.ts';
 import { withPresentAccess } from '../clients/share-access.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { isOfCensus } from '../plans/check-move.ts';
+import { isOfCensus } from '../plans/checks/check-move.ts';
 import { censusIdOf } from '../plans/verified-moves.ts';
 import { withAddedBricks } from './added-bricks.ts';
 import { fixingLayout } from './early-layout.ts';
-import { restartsHeal } from './heal-rule.ts';
 import { sparingOpenFiles } from './protect-clients.ts';
+import { restartsHeal } from './rules/heal-rule.ts';
+import { withSpared } from './rules/waste-rules.ts';
 import { daemonsToStart } from './stopped-daemons.ts';
 import { isForeignTask, taskOn } from './volume-task.ts';
-import { withSpared } from './waste-rules.ts';
 
 /** The step `planned` of `record`, as it would be ordered now. */
 export function stepAsOrdered(

@@ -7,7 +7,7 @@ import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.t
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { directoriesIn } from '../cluster/directory-jobs.ts';
-import { movesFiles } from '../plans/check-move.ts';
+import { movesFiles } from '../plans/checks/check-move.ts';
 import { heldNow } from './files-moved.ts';
 import type { Transition } from './step-rule.ts';
 import { stepRules } from './step-rules.ts';

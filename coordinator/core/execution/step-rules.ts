@@ -2,24 +2,24 @@
 
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import { lowersLimit } from '../plans/free-disk-limit.ts';
-import { addCopiesRule } from './add-copies-rule.ts';
-import { addBrickRule, createVolumeRule, replaceBrickRule } from './brick-rules.ts';
-import { recordFilesRule, verifyFilesRule } from './census-rules.ts';
-import { discardCopiesRule } from './copy-rules.ts';
-import { detachPeerRule } from './detach-peer-rule.ts';
-import { deleteVolumeRule, purgeBrickRule, stopVolumeRule } from './ending-rules.ts';
-import { healRule } from './heal-rule.ts';
-import { probePeerRule } from './probe-peer-rule.ts';
-import { proveExpansionRule } from './proof-rule.ts';
-import { fixLayoutRule, rebalanceRule } from './rebalance-rules.ts';
+import { addCopiesRule } from './rules/add-copies-rule.ts';
+import { addBrickRule, createVolumeRule, replaceBrickRule } from './rules/brick-rules.ts';
+import { recordFilesRule, verifyFilesRule } from './rules/census-rules.ts';
+import { discardCopiesRule } from './rules/copy-rules.ts';
+import { detachPeerRule } from './rules/detach-peer-rule.ts';
+import { deleteVolumeRule, purgeBrickRule, stopVolumeRule } from './rules/ending-rules.ts';
+import { healRule } from './rules/heal-rule.ts';
+import { probePeerRule } from './rules/probe-peer-rule.ts';
+import { proveExpansionRule } from './rules/proof-rule.ts';
+import { fixLayoutRule, rebalanceRule } from './rules/rebalance-rules.ts';
 import {
   rebalanceStopRule,
   removeBrickCommitRule,
   removeBrickStartRule,
   removeBrickStopRule,
-} from './remove-brick-rules.ts';
-import { levelCopiesRule, repairFilesRule } from './repair-files-rule.ts';
-import { savedRules } from './saved-rules.ts';
+} from './rules/remove-brick-rules.ts';
+import { levelCopiesRule, repairFilesRule } from './rules/repair-files-rule.ts';
+import { savedRules } from './rules/saved-rules.ts';
 import {
   formatDiskRule,
   growFilesystemRule,
@@ -28,14 +28,14 @@ import {
   restartGlusterdRule,
   restorePeersRule,
   serverRule,
-} from './server-rules.ts';
-import { createSessionRule, startSessionRule } from './session-rules.ts';
-import { setShareRule } from './set-share-rule.ts';
-import { setOptionRule, setThrottleRule, startVolumeRule } from './setting-rules.ts';
-import { createSnapshotRule, deleteSnapshotRule } from './snapshot-rules.ts';
+} from './rules/server-rules.ts';
+import { createSessionRule, startSessionRule } from './rules/session-rules.ts';
+import { setShareRule } from './rules/set-share-rule.ts';
+import { setOptionRule, setThrottleRule, startVolumeRule } from './rules/setting-rules.ts';
+import { createSnapshotRule, deleteSnapshotRule } from './rules/snapshot-rules.ts';
+import { upkeepRules } from './rules/upkeep-rules.ts';
+import { wasteRules } from './rules/waste-rules.ts';
 import type { StepRule } from './step-rule.ts';
-import { upkeepRules } from './upkeep-rules.ts';
-import { wasteRules } from './waste-rules.ts';
 
 export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'make-brick-directory': makeBrickDirectoryRule,

@@ -5,7 +5,7 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { estimateFiles } from '../../../shared/model/report/brick.ts';
 import { lacksInodes } from '../../../shared/model/report/filesystem.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
-import { sumSpace } from '../cluster/volume-space.ts';
+import { sumSpace } from '../cluster/space/volume-space.ts';
 
 /** A subvolume that is only planned has no bricks yet. */
 export type Receiver = Pick<Subvolume, 'sizeBytes' | 'freeBytes' | 'bricks'>;

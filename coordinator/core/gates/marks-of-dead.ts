@@ -3,7 +3,7 @@ import { lingeringMs } from '../../../shared/model/report/brick.ts';
 import type { HealEntry } from '../../../shared/model/report/heal-entries.ts';
 import type { VolumeKind } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type ClusterBrick } from '../cluster/cluster.ts';
-import { lostDiskOf } from '../cluster/lost-disks.ts';
+import { lostDiskOf } from '../cluster/disks/lost-disks.ts';
 import type { BrickInSet } from '../redundancy/brick-in-set.ts';
 import { healBacklog, marksApart } from './heal-backlog.ts';
 

@@ -2,7 +2,7 @@
 import { isTaskActive } from '../../../shared/model/volume/volume.ts';
 import { mostSnapshots } from '../../../shared/model/volume/volume-snapshot.ts';
 import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
-import { thinPoolUnder, whyPoolShort } from '../cluster/thin-pools.ts';
+import { thinPoolUnder, whyPoolShort } from '../cluster/space/thin-pools.ts';
 import { replicasOf } from '../cluster/volume-replicas.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
 import { describeUnknownSnapshots, snapshotsOf } from '../cluster/volume-snapshots.ts';

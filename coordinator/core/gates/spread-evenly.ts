@@ -1,7 +1,7 @@
 // Estimates how full the subvolumes of a volume are after a rebalance. Gluster gives each subvolume a share of the files by its size, and
 // moves a file only to a subvolume with a larger free share. At best all have the same free share.
 import type { Subvolume } from '../cluster/cluster.ts';
-import { freeInodesPercentOf, sumSpace } from '../cluster/volume-space.ts';
+import { freeInodesPercentOf, sumSpace } from '../cluster/space/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
 import type { Spread } from '../hazards/hazard.ts';
 

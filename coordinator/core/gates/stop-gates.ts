@@ -2,7 +2,7 @@
 import { areClientsKnown } from '../clients/lost-clients.ts';
 import { usersOf } from '../clients/volume-users.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
-import { sharesIn } from '../cluster/share-use.ts';
+import { sharesIn } from '../cluster/space/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { replicasOf } from '../cluster/volume-replicas.ts';
 import {

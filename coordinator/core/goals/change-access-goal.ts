@@ -16,15 +16,15 @@ import {
 import { accessOf, admitsAll, knownNames, mayMount } from '../clients/volume-access.ts';
 import { entriesOfClients } from '../cluster/declared-access.ts';
 import { declaredVolume } from '../cluster/declared-options.ts';
-import { sharesIn } from '../cluster/share-use.ts';
+import { sharesIn } from '../cluster/space/share-use.ts';
 import { listNames } from '../cluster/wording.ts';
 import { closedAccessGates } from '../gates/volume-gates.ts';
-import { cutOffBy, whyNotConsented } from '../plans/access-risks.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import type { GoalRule, Preview } from '../plans/goal-rule.ts';
 import type { PlanRequestOf } from '../plans/plan-request.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
-import { optionStep } from '../plans/step-hazards.ts';
+import { cutOffBy, whyNotConsented } from '../plans/risks/access-risks.ts';
+import { optionStep } from '../plans/risks/step-hazards.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
 import { gateInputOf, obstacleOfVolume, previewOfVolume, whyAmbiguous } from './rule-parts.ts';

@@ -4,15 +4,15 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { GoalOf } from '../../../shared/model/plan/goal.ts';
 import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { existingDisks } from '../cluster/disk-supply.ts';
+import { existingDisks } from '../cluster/disks/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 import { whyDiskNeeded } from '../gates/unused-disk.ts';
 import { type Cost, costOf } from '../growth/disk-cost.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
-import { checkSteps } from '../plans/check-steps.ts';
+import { checkSteps } from '../plans/checks/check-steps.ts';
+import { broken, type Violation } from '../plans/checks/violation.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
-import { broken, type Violation } from '../plans/violation.ts';
 import { writePlan } from '../plans/write-plan.ts';
 import { gatesOfDisks } from './rule-parts.ts';
 

@@ -6,12 +6,12 @@ import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { checkNewSubvolumes } from '../plans/check-growth.ts';
-import { checkRoot } from '../plans/check-root.ts';
-import { capacityOf, checkSpace, filesystemOf, sizeWith } from '../plans/check-space.ts';
-import { checkSteps, isPlacing } from '../plans/check-steps.ts';
+import { checkNewSubvolumes } from '../plans/checks/check-growth.ts';
+import { checkRoot } from '../plans/checks/check-root.ts';
+import { capacityOf, checkSpace, filesystemOf, sizeWith } from '../plans/checks/check-space.ts';
+import { checkSteps, isPlacing } from '../plans/checks/check-steps.ts';
+import { broken, brokenIf, type Violation } from '../plans/checks/violation.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { broken, brokenIf, type Violation } from '../plans/violation.ts';
 import { volumeToBe } from './volume-to-be.ts';
 
 /** Every violation of a law by `plan` in `cluster` under `policy`; empty if it may run. */

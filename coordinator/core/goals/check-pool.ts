@@ -2,9 +2,9 @@
 // for, or whose glusterd was not started before.
 import { probedServer, type StepOf } from '../../../shared/model/plan/step.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
-import { checkSteps } from '../plans/check-steps.ts';
+import { checkSteps } from '../plans/checks/check-steps.ts';
+import { broken, type Violation } from '../plans/checks/violation.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { broken, type Violation } from '../plans/violation.ts';
 
 /** Every violation of a law by `plan`; empty if it may run. */
 export function checkPool(plan: PlanFor<'form-pool'>, cluster: Cluster): Violation[] {

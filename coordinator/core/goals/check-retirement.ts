@@ -4,21 +4,21 @@
 import { type GoalOf, includesBrick, placeOf } from '../../../shared/model/plan/goal.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, serverNamed, volumeById } from '../cluster/cluster.ts';
-import { checkDisks } from '../plans/check-disks.ts';
+import { checkDisks } from '../plans/checks/check-disks.ts';
 import {
   checkRemovalOptions,
   checkThrottle,
   withoutFinalChecks,
   withoutOptionOff,
   withoutThrottle,
-} from '../plans/check-move.ts';
-import { diskKeyOf } from '../plans/check-slot.ts';
-import { checkReplacedSpace } from '../plans/check-space.ts';
-import { checkSteps } from '../plans/check-steps.ts';
+} from '../plans/checks/check-move.ts';
+import { diskKeyOf } from '../plans/checks/check-slot.ts';
+import { checkReplacedSpace } from '../plans/checks/check-space.ts';
+import { checkSteps } from '../plans/checks/check-steps.ts';
+import { broken, brokenIf, type Violation } from '../plans/checks/violation.ts';
 import { exchangesOf, leavingBricks } from '../plans/exchanges.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import type { PolicyOf } from '../plans/policy-of.ts';
-import { broken, brokenIf, type Violation } from '../plans/violation.ts';
 import { findBrick, sourceOf } from '../redundancy/brick-in-set.ts';
 import { bytesBrought, checkReplaceStep, wholeReplacement } from './check-replace-step.ts';
 import { checkResumed, checkSuccession, wholeRemoval, wholeSuccession } from './check-succession.ts';

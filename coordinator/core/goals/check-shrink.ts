@@ -11,12 +11,12 @@ import {
   withoutLimitLowered,
   withoutOptionOff,
   withoutThrottle,
-} from '../plans/check-move.ts';
-import { checkSpace, sizeWithout } from '../plans/check-space.ts';
-import { checkSteps } from '../plans/check-steps.ts';
+} from '../plans/checks/check-move.ts';
+import { checkSpace, sizeWithout } from '../plans/checks/check-space.ts';
+import { checkSteps } from '../plans/checks/check-steps.ts';
+import { broken, brokenIf, type Violation } from '../plans/checks/violation.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import type { VolumeInCluster } from '../plans/policy-of.ts';
-import { broken, brokenIf, type Violation } from '../plans/violation.ts';
 
 /** Every violation of a law by `plan`; empty if it may run. */
 export function checkShrink(

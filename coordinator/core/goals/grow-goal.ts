@@ -13,10 +13,10 @@ import { gatesOfGrowth, planGrowth } from '../growth/plan-growth.ts';
 import { previewGrowth } from '../growth/preview-growth.ts';
 import { describeTarget, freePercentOf, hasTarget } from '../growth/size-growth.ts';
 import { isLowByWaste } from '../growth/weigh-waste.ts';
-import { checkGrowth } from '../plans/check-growth.ts';
+import { checkGrowth } from '../plans/checks/check-growth.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
-import { assessSteps } from '../plans/step-hazards.ts';
+import { assessSteps } from '../plans/risks/step-hazards.ts';
 import { checkOfVolume, obstacleOfVolume, volumeOfPlan } from './rule-parts.ts';
 
 export const growGoal: GoalRule<'grow'> = {

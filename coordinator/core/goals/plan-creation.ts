@@ -24,7 +24,7 @@ import {
   type WantedOption,
 } from '../cluster/declared-options.ts';
 import { openPlans } from '../cluster/plan-index.ts';
-import { reserveOption } from '../cluster/root-reserve.ts';
+import { reserveOption } from '../cluster/space/root-reserve.ts';
 import type { State } from '../cluster/state.ts';
 import { type BrickSet, shapeOf } from '../placement/brick-set.ts';
 import { placeLargest, placeVolume, type Sized } from '../placement/place-bricks.ts';

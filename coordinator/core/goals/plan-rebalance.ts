@@ -13,7 +13,7 @@ import { expectedMoveMs } from '../growth/past-rebalances.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { moveSteps } from '../plans/move-steps.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
-import { settingNotes, withSettings } from '../plans/step-hazards.ts';
+import { settingNotes, withSettings } from '../plans/risks/step-hazards.ts';
 import { layoutStep, serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
 
 /** The plan for `goal`, dated `cluster.now`; `reasons` precede its own. */

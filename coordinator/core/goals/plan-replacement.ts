@@ -13,7 +13,7 @@ import type { ChosenBrick } from '../placement/brick-set.ts';
 import { type Placement, placeReplacement } from '../placement/place-bricks.ts';
 import { type PlacementInput, type Reservation, requestReplacement } from '../placement/placement-request.ts';
 import { reservationsFor } from '../placement/reservations.ts';
-import { sharesFilesystem } from '../plans/check-place.ts';
+import { sharesFilesystem } from '../plans/checks/check-place.ts';
 import type { Target } from '../plans/plan-request.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { reserveFor } from '../plans/root-steps.ts';

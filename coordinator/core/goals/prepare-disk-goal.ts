@@ -8,11 +8,11 @@ import { slotAt, slotsOfServer } from '../cluster/cluster-index.ts';
 import { noSuchServer } from '../cluster/unknown-names.ts';
 import { whyStepsAwaitUpgrade } from '../execution/release-hold.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
-import { checkDisk } from '../plans/check-disks.ts';
-import { checkSteps } from '../plans/check-steps.ts';
+import { checkDisk } from '../plans/checks/check-disks.ts';
+import { checkSteps } from '../plans/checks/check-steps.ts';
+import { broken, type Violation } from '../plans/checks/violation.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
-import { broken, type Violation } from '../plans/violation.ts';
 import { formatStep, writePlan } from '../plans/write-plan.ts';
 import { gatesOfDisks } from './rule-parts.ts';
 

@@ -5,10 +5,10 @@ import type { Step } from '../../../shared/model/plan/step.ts';
 import { type Cluster, serverNamed, volumeById, volumeByName } from '../cluster/cluster.ts';
 import { deletedVolumes } from '../cluster/deleted-volumes.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
-import { checkSteps } from '../plans/check-steps.ts';
+import { checkSteps } from '../plans/checks/check-steps.ts';
+import { brokenIf, type Violation } from '../plans/checks/violation.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
-import { brokenIf, type Violation } from '../plans/violation.ts';
 import { writePlan } from '../plans/write-plan.ts';
 import { gatesOfDisks } from './rule-parts.ts';
 

@@ -16,13 +16,13 @@ import {
   withoutLimitLowered,
   withoutOptionOff,
   withoutThrottle,
-} from '../plans/check-move.ts';
-import { checkSpace } from '../plans/check-space.ts';
-import { checkSteps } from '../plans/check-steps.ts';
+} from '../plans/checks/check-move.ts';
+import { checkSpace } from '../plans/checks/check-space.ts';
+import { checkSteps } from '../plans/checks/check-steps.ts';
+import { brokenIf, type Violation } from '../plans/checks/violation.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import type { VolumeContext, VolumeInCluster } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
-import { brokenIf, type Violation } from '../plans/violation.ts';
 import { planRebalance } from './plan-rebalance.ts';
 import { checkOfVolume, gateInputOf, obstacleOfVolume, previewOfVolume } from './rule-parts.ts';
 

@@ -14,16 +14,16 @@ import {
   whyIncomplete,
   whyNotRestorable,
 } from '../cluster/saved-copies.ts';
-import { whyNotWritable } from '../execution/saved-rules.ts';
+import { whyNotWritable } from '../execution/rules/saved-rules.ts';
 import { closedPoolGates } from '../gates/pool-gates.ts';
 import { questionOf } from '../gates/volume-gates.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
-import { checkSteps } from '../plans/check-steps.ts';
+import { checkSteps } from '../plans/checks/check-steps.ts';
+import { brokenIf, type Violation } from '../plans/checks/violation.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
 import type { PlanRequestOf } from '../plans/plan-request.ts';
 import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
-import { brokenIf, type Violation } from '../plans/violation.ts';
 import { spaceNow, writePlan } from '../plans/write-plan.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import { gateInputOf, obstacleOfVolume } from './rule-parts.ts';

@@ -12,9 +12,9 @@ import { noSuchVolume } from '../cluster/unknown-names.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { closedPoolGates } from '../gates/pool-gates.ts';
 import type { GateInput } from '../gates/volume-gates.ts';
+import { broken, type Violation } from '../plans/checks/violation.ts';
 import type { NotFound, Preview } from '../plans/goal-rule.ts';
 import { contextOf, type PolicyOf, type VolumeContext, type VolumeInCluster } from '../plans/policy-of.ts';
-import { broken, type Violation } from '../plans/violation.ts';
 
 /** A plan for an existing volume, or for a declared one if its id is null. */
 type OfVolume = { readonly goal: { readonly volume: VolumeName; readonly volumeId: VolumeId | null } };

@@ -4,7 +4,7 @@ import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { State } from '../cluster/state.ts';
 import { areFilesHidden, lookupOption } from '../hazards/files-hidden.ts';
-import { optionStep } from '../plans/step-hazards.ts';
+import { optionStep } from '../plans/risks/step-hazards.ts';
 
 export const aggregateOption = 'performance.aggregate-size';
 

@@ -10,12 +10,12 @@ import { closedPoolGates } from '../gates/pool-gates.ts';
 import { whyNoSnapshot, whySnapshotsUnchangeable } from '../gates/snapshot-gates.ts';
 import { questionOf } from '../gates/volume-gates.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
-import { checkSteps } from '../plans/check-steps.ts';
+import { checkSteps } from '../plans/checks/check-steps.ts';
+import { brokenIf, type Violation } from '../plans/checks/violation.ts';
 import type { GoalRule, NotFound, PlanFor, Preview } from '../plans/goal-rule.ts';
 import type { PlanRequestOf } from '../plans/plan-request.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
-import { brokenIf, type Violation } from '../plans/violation.ts';
 import { spaceNow, writePlan } from '../plans/write-plan.ts';
 import {
   gateInputOf,

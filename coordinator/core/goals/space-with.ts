@@ -4,7 +4,6 @@ import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/plan/
 import type { Space } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume/volume.ts';
-import { brickSpace } from '../cluster/brick-space.ts';
 import {
   brickSpec,
   type Cluster,
@@ -13,7 +12,8 @@ import {
   type Subvolume,
 } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
-import { viewSubvolume } from '../cluster/volume-space.ts';
+import { brickSpace } from '../cluster/space/brick-space.ts';
+import { viewSubvolume } from '../cluster/space/volume-space.ts';
 import { noSpace } from '../placement/brick-set.ts';
 import { droppedAmong, exchangesOf } from '../plans/exchanges.ts';
 

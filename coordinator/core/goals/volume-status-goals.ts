@@ -7,12 +7,12 @@ import { closedDeletionGates, closedStopGates, findUses } from '../gates/stop-ga
 import { whyBrickVersionsDiffer } from '../hazards/mixed-versions.ts';
 import { noSpace } from '../placement/brick-set.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
-import { checkSteps } from '../plans/check-steps.ts';
+import { checkSteps } from '../plans/checks/check-steps.ts';
+import { brokenIf, type Violation } from '../plans/checks/violation.ts';
 import type { GoalRule, PlanFor, Preview, RecordFor } from '../plans/goal-rule.ts';
 import type { PlanRequestOf } from '../plans/plan-request.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
-import { brokenIf, type Violation } from '../plans/violation.ts';
 import { serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
 import { gateInputOf, obstacleOfVolume, previewOfVolume, volumeOfPlan, whyAmbiguous } from './rule-parts.ts';
 import { gatesOfOptions } from './set-options-goal.ts';

@@ -1,6 +1,6 @@
 // The monthly cost of provided disks, by the price that the provider reports, and its limit.
 import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
-import { type DiskSupply, existingDisks, type Listing } from '../cluster/disk-supply.ts';
+import { type DiskSupply, existingDisks, type Listing } from '../cluster/disks/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 
 type Price = NonNullable<Listing['price']>;

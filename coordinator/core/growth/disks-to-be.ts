@@ -5,12 +5,12 @@ import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import type { Slot } from '../../../shared/model/report/slot.ts';
 import { withinPool } from '../../../shared/model/report/thin-space.ts';
-import { filesystemToBe } from '../cluster/blank-disk.ts';
 import type { Cluster, ClusterServer, ClusterSlot } from '../cluster/cluster.ts';
 import { slotsOfServer } from '../cluster/cluster-index.ts';
-import { type DiskSupply, existingDisks } from '../cluster/disk-supply.ts';
+import { filesystemToBe } from '../cluster/disks/blank-disk.ts';
+import { type DiskSupply, existingDisks } from '../cluster/disks/disk-supply.ts';
+import { limitOf, thinPoolNamed } from '../cluster/space/thin-pools.ts';
 import type { State } from '../cluster/state.ts';
-import { limitOf, thinPoolNamed } from '../cluster/thin-pools.ts';
 
 export type NewDisk = StepOf<'provide-disk'> & { readonly sizeBytes: number };
 

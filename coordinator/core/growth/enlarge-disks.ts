@@ -16,7 +16,7 @@ import {
   type ClusterVolume,
   type Subvolume,
 } from '../cluster/cluster.ts';
-import { type DiskSupply, offeredDisks } from '../cluster/disk-supply.ts';
+import { type DiskSupply, offeredDisks } from '../cluster/disks/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 import { directoryMsOf } from '../plans/directory-time.ts';
 import type { ChosenDisks, NoDisks } from './choose-disks.ts';

@@ -4,9 +4,9 @@ import { aimPercentOf } from '../../../shared/model/policy/policy-problems.ts';
 import { hasRoom, percentFree } from '../../../shared/model/report/thin-pool.ts';
 import { isLimitedByPool } from '../../../shared/model/report/thin-space.ts';
 import type { ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
-import { existingDisks } from '../cluster/disk-supply.ts';
+import { existingDisks } from '../cluster/disks/disk-supply.ts';
+import { thinPoolUnder } from '../cluster/space/thin-pools.ts';
 import type { State } from '../cluster/state.ts';
-import { thinPoolUnder } from '../cluster/thin-pools.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { allowsPool } from './pool-extension.ts';
 

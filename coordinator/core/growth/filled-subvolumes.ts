@@ -3,7 +3,7 @@
 import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
 import { isSharded } from '../../../shared/model/volume/volume.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
-import { knownPartOf } from '../cluster/volume-space.ts';
+import { knownPartOf } from '../cluster/space/volume-space.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { isDiverted } from './expansions.ts';
 import { type Headroom, judgeHeadroom } from './judge-headroom.ts';

@@ -5,7 +5,7 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
-import { freeInodesPercentOf, knownPartOf } from '../cluster/volume-space.ts';
+import { freeInodesPercentOf, knownPartOf } from '../cluster/space/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { isFromClockAhead } from './past-growths.ts';
 import { coversShares, describePromised } from './promised-space.ts';

@@ -3,7 +3,7 @@
 import type { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
 import { isMadeByKernel, leastDiskBytes, type SeenDisk } from '../../../shared/model/report/disk.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { freeDisks } from '../cluster/server-disks.ts';
+import { freeDisks } from '../cluster/disks/server-disks.ts';
 import { offersOf } from './choose-disks.ts';
 import { withDisks } from './disks-to-be.ts';
 import { planGrowth } from './plan-growth.ts';

@@ -2,8 +2,8 @@
 // files until it reaches cluster.min-free-disk. Only the growth of its own files continues from there, and can fill it.
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
-import { parseSpaceLimit } from '../cluster/brick-space.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
+import { parseSpaceLimit } from '../cluster/space/brick-space.ts';
 import { subvolumeKeyAt } from '../cluster/subvolume-key.ts';
 import { type History, noHistory } from '../forecast/fold-history.ts';
 import type { Sample } from '../forecast/sample.ts';

@@ -5,7 +5,7 @@ import type { Space } from '../../../shared/model/plan/plan.ts';
 import { mostPromisedPercent, type Policy } from '../../../shared/model/policy/policy.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
 import { type Cluster, type ClusterVolume, type Promises, volumeByName } from '../cluster/cluster.ts';
-import { promisesAmong } from '../cluster/share-promises.ts';
+import { promisesAmong } from '../cluster/space/share-promises.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { policyOf } from '../plans/policy-of.ts';

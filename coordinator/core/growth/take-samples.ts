@@ -5,8 +5,9 @@ import type { VolumeId } from '../../../shared/model/names.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
 import { dataBricksPerSubvolume, hasQuota } from '../../../shared/model/volume/volume.ts';
 import { bricksOf, type Cluster, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
-import { areQuotasKnown, directoryQuotasOf } from '../cluster/directory-quotas.ts';
-import { shareUseOf } from '../cluster/share-use.ts';
+import { areQuotasKnown, directoryQuotasOf } from '../cluster/space/directory-quotas.ts';
+import { shareUseOf } from '../cluster/space/share-use.ts';
+import { viewSubvolume } from '../cluster/space/volume-space.ts';
 import {
   directoryKey,
   isShareKey,
@@ -16,7 +17,6 @@ import {
   subvolumeKey,
 } from '../cluster/subvolume-key.ts';
 import { hiddenVolumes } from '../cluster/unread.ts';
-import { viewSubvolume } from '../cluster/volume-space.ts';
 import type { Sample } from '../forecast/sample.ts';
 
 /** The most subvolumes that are sampled at one time. No real pool has that many, but an agent could invent them. */

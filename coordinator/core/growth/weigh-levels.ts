@@ -7,7 +7,7 @@ import type { Space } from '../../../shared/model/plan/plan.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { aimPercentOf } from '../../../shared/model/policy/policy-problems.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
-import { freeInodesPercentOf } from '../cluster/volume-space.ts';
+import { freeInodesPercentOf } from '../cluster/space/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { directoryMsOf } from '../plans/directory-time.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';

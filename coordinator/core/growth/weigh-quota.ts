@@ -3,7 +3,7 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { ClusterVolume, SetQuota } from '../cluster/cluster.ts';
-import { freeInodesPercentOf } from '../cluster/volume-space.ts';
+import { freeInodesPercentOf } from '../cluster/space/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
 
 /** Why clients could not write more if `volume` had more bricks, as a clause after "but"; null if they could. */

@@ -1,10 +1,10 @@
 // What an expansion onto a root slot does to the space of a volume: its storage.reserve applies to all bricks, old and new.
 import type { Space } from '../../../shared/model/plan/plan.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
-import { brickSpace } from '../cluster/brick-space.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
-import { freeFor, reserveOption } from '../cluster/root-reserve.ts';
-import { fullestOf, spaceOf, viewSubvolume } from '../cluster/volume-space.ts';
+import { brickSpace } from '../cluster/space/brick-space.ts';
+import { freeFor, reserveOption } from '../cluster/space/root-reserve.ts';
+import { fullestOf, spaceOf, viewSubvolume } from '../cluster/space/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { addSpace } from '../placement/brick-set.ts';
 import type { Placement } from '../placement/place-bricks.ts';

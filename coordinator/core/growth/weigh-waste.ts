@@ -1,8 +1,8 @@
 // Only files are demand. A volume that would have enough room without its waste is not expanded, except once in an emergency.
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { bricksOf } from '../cluster/cluster.ts';
+import { hasMuchWaste, withoutWaste } from '../cluster/space/waste.ts';
 import { subvolumeKeyAt } from '../cluster/subvolume-key.ts';
-import { hasMuchWaste, withoutWaste } from '../cluster/waste.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import type { CrossedVolume, Wait } from './hold-and-cooldown.ts';
 import { endedGrowths } from './past-growths.ts';

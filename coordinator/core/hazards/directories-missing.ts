@@ -1,7 +1,7 @@
 // GlusterFS does not create the existing directories on new bricks, but a client that mounts a directory needs it on every brick.
 
 import { hasDirectoryMounts } from '../clients/directory-mounts.ts';
-import { sharesIn } from '../cluster/share-use.ts';
+import { sharesIn } from '../cluster/space/share-use.ts';
 import { type Hazard, warn } from './hazard.ts';
 
 const risk = warn('directories-missing', ({ state, cluster, volume: { volume }, steps }) => {

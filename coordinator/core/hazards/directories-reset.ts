@@ -1,5 +1,5 @@
 // When a client creates a directory on new bricks, it can copy an empty owner and mode back to the old ones. The add-brick step itself
-// protects the directories (agent/privileged/directories), so plans need no precaution.
+// protects the directories (agent/privileged/work/directories), so plans need no precaution.
 
 import { describeDirectoryJob } from '../../../shared/model/report/directory-job.ts';
 import { bricksOf, type ClusterVolume } from '../cluster/cluster.ts';

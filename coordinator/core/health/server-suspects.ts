@@ -10,7 +10,7 @@ import { probedHost } from '../cluster/seen-view.ts';
 import { concludeMesh } from '../pool/mesh/conclude-mesh.ts';
 import { relevantEvidence } from '../pool/mesh/relevant-evidence.ts';
 import { lostQuorumFor } from '../pool/server-quorum.ts';
-import { type DoubtedPeer, findDoubtedPeers } from './peer-findings.ts';
+import { type DoubtedPeer, findDoubtedPeers } from './findings/peer-findings.ts';
 
 /** The first existing finding of each list is a cause. If several causes must occur together, each has its own list. */
 export type Suspects = readonly (readonly FindingName[])[];

@@ -26,7 +26,8 @@ import { needsHostName } from '../pool/ipv6.ts';
 import { concludeMesh } from '../pool/mesh/conclude-mesh.ts';
 import type { MeshConclusion } from '../pool/mesh/mesh-conclusion.ts';
 import { bricksWithoutDaemon, volumesWithoutDaemon } from '../redundancy/heal-daemons.ts';
-import { findDoubtedPeers } from './peer-findings.ts';
+import { findDoubtedPeers } from './findings/peer-findings.ts';
+import { serversWithout } from './findings/volume-findings.ts';
 import {
   type FindSuspects,
   missingForQuorum,
@@ -37,7 +38,6 @@ import {
   troublesOfMachine,
 } from './server-suspects.ts';
 import { limitingPools, troublesOfPool } from './thin-pool-suspects.ts';
-import { serversWithout } from './volume-findings.ts';
 
 /** By the code of the possible consequence. The entries must not form a cycle. */
 export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {

@@ -3,7 +3,7 @@
 // as its goal, and then with several arbiters on a slot that could hold data.
 
 import type { Space } from '../../../shared/model/plan/plan.ts';
-import { freeFor } from '../cluster/root-reserve.ts';
+import { freeFor } from '../cluster/space/root-reserve.ts';
 import { withArbiterDisk } from './arbiter-slots.ts';
 import { addSpace, noSpace } from './brick-set.ts';
 import { chooseSet, type SlotSet } from './choose-set.ts';

@@ -4,7 +4,7 @@ import { counted } from '../../../shared/lib/counted.ts';
 import type { Candidate } from '../../../shared/model/plan/plan.ts';
 import { isBlankDisk } from '../../../shared/model/report/slot.ts';
 import type { ClusterSlot } from '../cluster/cluster.ts';
-import { freeFor } from '../cluster/root-reserve.ts';
+import { freeFor } from '../cluster/space/root-reserve.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeDisconnected } from '../pool/disconnected.ts';
 import { awaitedServers, describeAwaited } from './awaited-servers.ts';

@@ -3,7 +3,6 @@
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
-import { brickSpace } from '../cluster/brick-space.ts';
 import {
   bricksOf,
   type Cluster,
@@ -11,8 +10,9 @@ import {
   type ClusterSlot,
   type ClusterVolume,
 } from '../cluster/cluster.ts';
-import { areThin } from '../cluster/thin-pools.ts';
-import { inodesToCopy, mostInodesPerBrick } from '../cluster/used-inodes.ts';
+import { brickSpace } from '../cluster/space/brick-space.ts';
+import { areThin } from '../cluster/space/thin-pools.ts';
+import { inodesToCopy, mostInodesPerBrick } from '../cluster/space/used-inodes.ts';
 import { livingMembers, type PoolMember, poolOf } from '../pool/pool.ts';
 import { type Shape, shapeOf } from './brick-set.ts';
 

@@ -5,7 +5,7 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { isBlankDisk } from '../../../shared/model/report/slot.ts';
 import { isSameDisk } from '../../../shared/model/report/zfs-pool.ts';
 import type { ClusterBrick, ClusterSlot } from '../cluster/cluster.ts';
-import { freeFor } from '../cluster/root-reserve.ts';
+import { freeFor } from '../cluster/space/root-reserve.ts';
 import type { PlacementGround, PlacementRequest, Reservation } from './placement-request.ts';
 import type { TreeLeaf, TreeSlot, ZoneTree } from './zone-tree.ts';
 

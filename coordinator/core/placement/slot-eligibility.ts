@@ -2,9 +2,14 @@
 // slots.
 
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import { unusedOverhead } from '../cluster/brick-space.ts';
 import { brickSpec, type ClusterBrick, type ClusterSlot } from '../cluster/cluster.ts';
-import { freeFor, leastUsablePercent, postponesReserve, whyNoReserve } from '../cluster/root-reserve.ts';
+import { unusedOverhead } from '../cluster/space/brick-space.ts';
+import {
+  freeFor,
+  leastUsablePercent,
+  postponesReserve,
+  whyNoReserve,
+} from '../cluster/space/root-reserve.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { findDisconnected } from '../pool/disconnected.ts';
 import { freePortsOn } from '../pool/free-ports.ts';

@@ -4,8 +4,8 @@ import type { VolumeName } from '../../../shared/model/names.ts';
 import { volumeOf } from '../../../shared/model/plan/goal.ts';
 import type { Candidate, Plan } from '../../../shared/model/plan/plan.ts';
 import type { Verdict } from '../../../shared/model/policy/decision.ts';
+import { describeViolation, type Violation } from './checks/violation.ts';
 import type { Preview } from './goal-rule.ts';
-import { describeViolation, type Violation } from './violation.ts';
 
 export interface Refusal {
   /** Left out if the preview is about a server. */

@@ -7,9 +7,9 @@ import type { Guidance } from '../../../shared/model/plan/repair.ts';
 import type { Verdict } from '../../../shared/model/policy/decision.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
+import type { Violation } from './checks/violation.ts';
 import type { PlanRequestOf } from './plan-request.ts';
 import type { PolicyOf } from './policy-of.ts';
-import type { Violation } from './violation.ts';
 
 export type PlanWith<G extends Goal> = Plan & { readonly goal: G };
 export type PlanFor<K extends GoalKind> = PlanWith<GoalOf<K>>;

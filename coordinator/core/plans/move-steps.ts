@@ -9,7 +9,7 @@ import type { Subvolume } from '../cluster/cluster.ts';
 import { type Room, spreadOver } from '../gates/shrink-gates.ts';
 import type { Situation } from '../hazards/hazard.ts';
 import type { VolumeContext } from './policy-of.ts';
-import { withSettings } from './step-hazards.ts';
+import { withSettings } from './risks/step-hazards.ts';
 import { censusSteps } from './verified-moves.ts';
 
 /** A full rebalance of the volume. */

@@ -12,7 +12,7 @@ import { upToDateServer, whyBrickOutdated } from '../gates/outdated-brick.ts';
 import { shapeOf } from '../placement/brick-set.ts';
 import type { PlacementInput } from '../placement/placement-request.ts';
 import { judgeSlots } from '../placement/slot-eligibility.ts';
-import { checkGrowth } from './check-growth.ts';
+import { checkGrowth } from './checks/check-growth.ts';
 import type { RecordFor } from './goal-rule.ts';
 
 /**

@@ -3,7 +3,7 @@ import type { Step } from '../../../shared/model/plan/step.ts';
 import { isRootSlot } from '../../../shared/model/report/slot.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, bricksOf, type ClusterVolume } from '../cluster/cluster.ts';
-import { missingReserve, postponesReserve, reserveOption } from '../cluster/root-reserve.ts';
+import { missingReserve, postponesReserve, reserveOption } from '../cluster/space/root-reserve.ts';
 import { listed } from '../cluster/wording.ts';
 import type { ChosenBrick } from '../placement/brick-set.ts';
 

@@ -8,8 +8,8 @@ import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/pl
 import type { Cluster } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
-import { differencesFrom, whyStakesChanged } from './find-stakes.ts';
 import type { PlanWith } from './goal-rule.ts';
+import { differencesFrom, whyStakesChanged } from './risks/find-stakes.ts';
 
 /**
  * More than an operator reviews, and enough for one proposal for each brick of a large server. Mortar itself proposes only one plan per

@@ -4,7 +4,7 @@ import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
-import { isOfCensus } from './check-move.ts';
+import { isOfCensus } from './checks/check-move.ts';
 
 /** The steps before and after a move; both lists are empty if it cannot be verified. */
 export function censusSteps(volume: ClusterVolume, server: ServerName): { record: Step[]; verify: Step[] } {

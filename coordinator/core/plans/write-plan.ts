@@ -19,16 +19,16 @@ import { type ChosenBrick, noSpace } from '../placement/brick-set.ts';
 import { copysetsOf, scatterWidthOf } from '../placement/copysets.ts';
 import { brickHost } from '../pool/brick-host.ts';
 import { serversOf } from '../view/view-volumes.ts';
-import { findRisks } from './find-risks.ts';
-import { findStakes } from './find-stakes.ts';
 import type { PlanWith } from './goal-rule.ts';
-import { harmOf } from './harm-table.ts';
 import { hashPlan } from './hash-plan.ts';
 import { moveSteps } from './move-steps.ts';
 import type { VolumeContext, VolumeInCluster } from './policy-of.ts';
+import { findRisks } from './risks/find-risks.ts';
+import { findStakes } from './risks/find-stakes.ts';
+import { harmOf } from './risks/harm-table.ts';
+import { withSettings } from './risks/step-hazards.ts';
 import { forceFor, reserveForAdded, rootNotes } from './root-steps.ts';
 import { stepsForNewServers } from './session-steps.ts';
-import { withSettings } from './step-hazards.ts';
 
 /** What a plan states besides its goal and its steps. */
 export interface PlanNotes {

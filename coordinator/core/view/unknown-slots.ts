@@ -3,7 +3,7 @@
 import { slotsOf } from '../../../shared/model/declared/declared-disks.ts';
 import { hasFailed, seen } from '../../../shared/model/report/section.ts';
 import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
-import { offeredDisks } from '../cluster/disk-supply.ts';
+import { offeredDisks } from '../cluster/disks/disk-supply.ts';
 import type { State } from '../cluster/state.ts';
 
 /** The names of those `servers` whose slots could not be read, or lack a declared slot or a disk of the provider. */

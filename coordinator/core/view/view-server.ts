@@ -15,7 +15,7 @@ import type { ClusterServer, ServerState } from '../cluster/cluster.ts';
 import { roleOf } from '../cluster/role.ts';
 import type { SeenView } from '../cluster/seen-view.ts';
 import { ageOf } from '../cluster/server-clock.ts';
-import { withThinPool } from '../cluster/thin-pools.ts';
+import { withThinPool } from '../cluster/space/thin-pools.ts';
 
 /** Cached: a server without new messages is the same object in successive clusters. */
 export const viewServer = memoize(

@@ -8,10 +8,10 @@ import type { Slot } from '../../../shared/model/report/slot.ts';
 import { withinPool } from '../../../shared/model/report/thin-space.ts';
 import { diskOf } from '../../../shared/model/report/zfs-pool.ts';
 import type { Volume, VolumeBrick } from '../../../shared/model/volume/volume.ts';
-import { filesystemToBe } from '../cluster/blank-disk.ts';
 import type { ClusterServer, ClusterSlot, ClusterVolume } from '../cluster/cluster.ts';
 import { bricksOf } from '../cluster/cluster.ts';
-import { withThinPool } from '../cluster/thin-pools.ts';
+import { filesystemToBe } from '../cluster/disks/blank-disk.ts';
+import { withThinPool } from '../cluster/space/thin-pools.ts';
 import { filesystemOf, type Inventory, inventoryOf } from './brick-places.ts';
 
 /** The bricks on one peer, as glusterd lists them. */

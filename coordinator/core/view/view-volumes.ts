@@ -10,13 +10,13 @@ import {
   type Volume,
   type VolumeBrick,
 } from '../../../shared/model/volume/volume.ts';
-import { brickSpace, unknownSpace } from '../cluster/brick-space.ts';
 import { brickKey, isBrickUp, type PoolCondition } from '../cluster/brick-up.ts';
 import type { ClusterBrick, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
-import { withPartOfPool } from '../cluster/share-pools.ts';
-import { quotaOf } from '../cluster/volume-quota.ts';
+import { brickSpace, unknownSpace } from '../cluster/space/brick-space.ts';
+import { withPartOfPool } from '../cluster/space/share-pools.ts';
+import { quotaOf } from '../cluster/space/volume-quota.ts';
+import { fullestOf, mountedSpace, spaceOf, viewSubvolume } from '../cluster/space/volume-space.ts';
 import { type MergedVolume, mergeVolumes } from '../cluster/volume-reports.ts';
-import { fullestOf, mountedSpace, spaceOf, viewSubvolume } from '../cluster/volume-space.ts';
 import { type Owner, type Owners, placeOf } from './brick-places.ts';
 
 /** All volumes that the glusterds of `servers` (sorted by name) know; sorted by name, then id. */

@@ -8,7 +8,7 @@ import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Advance } from '../execution/advance-plan.ts';
 import { withStep } from '../execution/step-progress.ts';
 import { waitsForWindow } from '../execution/step-rules.ts';
-import { isOfCensus } from '../plans/check-move.ts';
+import { isOfCensus } from '../plans/checks/check-move.ts';
 import {
   addSubvolume,
   makeDirectory,

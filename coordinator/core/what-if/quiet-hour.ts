@@ -2,8 +2,8 @@
 // then need only the new space of the volumes, and not a new view of all servers, which takes most of the time in a large cluster.
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
+import { fullestOf, spaceOf } from '../cluster/space/volume-space.ts';
 import type { State } from '../cluster/state.ts';
-import { fullestOf, spaceOf } from '../cluster/volume-space.ts';
 import { decideAlone } from '../decisions/decide-growth.ts';
 import { leastFree } from './sample-pool.ts';
 import type { SyntheticPool, SyntheticVolume } from './synthetic-pool.ts';

@@ -1,8 +1,9 @@
 // Samples every subvolume of a synthetic pool for one hour, directly from its numbers. The result is identical to
 // growth/take-samples.ts with the view of the pool's reports. This is faster: a year has 8,760 hours, and each view includes every
 // disk.
-import { brickSpace } from '../cluster/brick-space.ts';
+
 import type { ServerState } from '../cluster/cluster.ts';
+import { brickSpace } from '../cluster/space/brick-space.ts';
 import type { SubvolumeKey } from '../cluster/subvolume-key.ts';
 import type { Sample } from '../forecast/sample.ts';
 import { mostSubvolumes } from '../growth/take-samples.ts';

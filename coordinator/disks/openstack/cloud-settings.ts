@@ -6,7 +6,7 @@ import { describeError, errorCodeOf, MortarError } from '../../../shared/lib/err
 import { isRecord, mergePatch } from '../../../shared/lib/merge-patch.ts';
 import { readInputText } from '../../../shared/runtime/input/read-input.ts';
 import { readYaml } from '../../../shared/runtime/input/read-yaml.ts';
-import { currentPath } from '../../adopted-files.ts';
+import { currentPath } from '../../settings/adopted-files.ts';
 
 type Table = Readonly<Record<string, unknown>>;
 

@@ -1,8 +1,8 @@
 // Reads one cloud of clouds.yaml, the file in which all OpenStack tools find their credentials. Errors never quote its values.
 import { dirname, resolve } from 'node:path';
 import { createSecureContext } from 'node:tls';
-import { originalPath, pathNamedBy } from '../../adopted-files.ts';
 import type { TlsFiles } from '../../outbound/send-request.ts';
+import { originalPath, pathNamedBy } from '../../settings/adopted-files.ts';
 import { type CloudSettings, readCloudSettings, readCloudText } from './cloud-settings.ts';
 import { type EndpointChoice, type Service, services } from './find-endpoint.ts';
 import { type Login, writeLogin } from './write-login.ts';

@@ -7,10 +7,10 @@ import { Compile } from 'typebox/compile';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { type JoinEndpoint, Refusal } from '../../../shared/protocol/joining.ts';
 import { exchange, noCoordinator } from '../../../shared/runtime/ask-coordinator.ts';
-import { fingerprintOf } from '../../certificate.ts';
-import { storedCertificate } from '../../kept-certificate.ts';
 import { Coordinator, CoordinatorPlace } from '../../store/group.ts';
 import type { Store } from '../../store/open-store.ts';
+import { fingerprintOf } from '../../trust/certificate.ts';
+import { storedCertificate } from '../../trust/kept-certificate.ts';
 import { MemberCredentials, type OwnMember } from '../own-member.ts';
 
 export const joinQuestion = {

@@ -3,8 +3,8 @@
 import { describeError, errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
 import { createInTurn } from '../../../shared/lib/in-turn.ts';
 import type { GroupMember } from '../../core/cluster/coordinator-group.ts';
-import { type Questions, question } from '../../join-questions.ts';
 import type { Leadership } from '../../loop/leadership.ts';
+import { type Questions, question } from '../../trust/join-questions.ts';
 import type { GroupRequests } from '../group-requests.ts';
 import { admitCoordinator, createGroupToken } from './admit-coordinator.ts';
 import { type PeerAnswers, serveCopies } from './database-copies.ts';

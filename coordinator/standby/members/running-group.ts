@@ -2,9 +2,9 @@
 // the backup names.
 import { existsSync } from 'node:fs';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { fingerprintOf } from '../../certificate.ts';
 import { hostsOfBackup } from '../../store/backup-hosts.ts';
 import { groupAdvice, howToStartEmpty, memberFilePath } from '../../store/group.ts';
+import { fingerprintOf } from '../../trust/certificate.ts';
 import { askGroup, groupQuestion } from './group-questions.ts';
 
 /** A restore ends the whole group, which is no remedy for one damaged member. Throws MortarError('conflict'). */

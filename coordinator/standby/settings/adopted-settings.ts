@@ -10,10 +10,10 @@ import { parseToml } from '../../../shared/runtime/config-file.ts';
 import { syncPath, unlessMissing, writeFileDurably } from '../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
 import { readInputText } from '../../../shared/runtime/input/read-input.ts';
-import { copyPath, originalPath } from '../../adopted-files.ts';
 import { CoordinatorConfig, readCoordinatorConfig } from '../../config.ts';
 import { DisksConfig } from '../../disks/disks-config.ts';
 import { NotifyConfig } from '../../notify/notify-config.ts';
+import { copyPath, originalPath } from '../../settings/adopted-files.ts';
 import { rowReaderOf } from '../../store/stored-json.ts';
 
 /** By their names for users. Paths are as in the coordinator.toml that they are from. */

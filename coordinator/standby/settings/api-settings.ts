@@ -2,9 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import { type Static, Type } from 'typebox';
 import { Nullable } from '../../../shared/model/schema.ts';
-import { fingerprintOf } from '../../certificate.ts';
 import type { CoordinatorConfig } from '../../config.ts';
-import { isLoopbackHost } from '../../host-setting.ts';
+import { isLoopbackHost } from '../../settings/host-setting.ts';
+import { fingerprintOf } from '../../trust/certificate.ts';
 
 export const ApiSettings = Type.Object({
   /** Whether other hosts can reach the API. */

@@ -5,9 +5,9 @@ import { type Static, Type } from 'typebox';
 import { describeError, errorCodeOf } from '../../../shared/lib/errors.ts';
 import { readFileBytes } from '../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
-import { copyPath, currentPath, originalPath } from '../../adopted-files.ts';
 import type { CoordinatorConfig } from '../../config.ts';
 import { findTlsFiles, readCloud } from '../../disks/openstack/clouds-file.ts';
+import { copyPath, currentPath, originalPath } from '../../settings/adopted-files.ts';
 import type { Joined } from '../group-requests.ts';
 import {
   type OwnSettings,

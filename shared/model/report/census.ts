@@ -1,4 +1,4 @@
-// A census lists the files of a volume before and after a move, and compares the lists (agent/privileged/census/README.md).
+// A census lists the files of a volume before and after a move, and compares the lists (agent/privileged/work/census/README.md).
 import { type Static, Type } from 'typebox';
 import { AbsolutePath, VolumeId, VolumeName } from '../names.ts';
 import { Nullable, OneOf } from '../schema.ts';

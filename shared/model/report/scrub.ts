@@ -1,4 +1,4 @@
-// A scrub compares the copies in one subvolume, in rounds (agent/privileged/scrub/README.md). This is what its bricks report.
+// A scrub compares the copies in one subvolume, in rounds (agent/privileged/work/scrub/README.md). This is what its bricks report.
 import { type Static, Type } from 'typebox';
 import { AbsolutePath, VolumeId, VolumeName } from '../names.ts';
 import { Nullable, OneOf } from '../schema.ts';

@@ -5,7 +5,7 @@ import { observeThinPools, thinPoolsPeriodMs } from '../../../agent/observe/thin
 import {
   lookAtThinPools,
   lookAtVolumeGroups,
-} from '../../../agent/privileged/root-observers/look-at-thin-pools.ts';
+} from '../../../agent/privileged/observers/look-at-thin-pools.ts';
 import { createOneAtATime } from '../../../shared/runtime/one-at-a-time.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { createFakeServer } from '../../support/agent/fake-server.ts';

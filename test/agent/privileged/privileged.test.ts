@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { systemDisks } from '../../../agent/privileged/disks/disk-edges.ts';
+import { lookAtPorts } from '../../../agent/privileged/host/look-at-ports.ts';
+import { createUnixSocket } from '../../../agent/privileged/orders/socket/unix-socket.ts';
 import { createPrivileged, releaseLimitMs } from '../../../agent/privileged/privileged.ts';
-import { lookAtPorts } from '../../../agent/privileged/root-observers/look-at-ports.ts';
-import { createUnixSocket } from '../../../agent/privileged/socket/unix-socket.ts';
 import type { PrivilegedResponse } from '../../../shared/protocol/privileged.ts';
 import {
   generateSigningKeys,

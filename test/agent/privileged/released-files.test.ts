@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readIdentity } from '../../../agent/link/identity.ts';
 import { openBundleStore } from '../../../agent/privileged/configuration/bundle-store.ts';
-import { listCrashedBricks } from '../../../agent/privileged/crash/crash-watch.ts';
 import { withDeadDisks } from '../../../agent/privileged/disks/dead-disks.ts';
 import { readKnownDisks } from '../../../agent/privileged/disks/known-disks.ts';
-import { openStateDirectory } from '../../../agent/privileged/open-state-directory.ts';
-import { openEpochStore } from '../../../agent/privileged/orders/epoch-store.ts';
+import { openEpochStore } from '../../../agent/privileged/host/epoch-store.ts';
+import { openStateDirectory } from '../../../agent/privileged/host/open-state-directory.ts';
 import { openJournal } from '../../../agent/privileged/orders/journal.ts';
-import { readFolder } from '../../../agent/privileged/saved/read-folder.ts';
+import { listCrashedBricks } from '../../../agent/privileged/work/crash/crash-watch.ts';
+import { readFolder } from '../../../agent/privileged/work/saved/read-folder.ts';
 import { systemFilesystem as filesystem } from '../../../shared/runtime/filesystem.ts';
 import { releasedState, releases } from '../../support/runtime/released-state.ts';
 

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { closeSync, mkdirSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setAttribute } from '../../../agent/privileged/reader/system-calls.ts';
+import { setAttribute } from '../../../agent/privileged/brick/system-calls.ts';
 import { assert } from '../../../shared/lib/assert.ts';
 import type { ReaderProgram } from '../../support/agent/reader-program.ts';
 import { makeScrubBricks } from '../../support/agent/scrub-bricks.ts';

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { portCertificate, portUrl } from '../../../coordinator/api/port-certificate.ts';
-import { type Certificate, ownCertificate } from '../../../coordinator/certificate.ts';
 import { CoordinatorConfig } from '../../../coordinator/config.ts';
+import { type Certificate, ownCertificate } from '../../../coordinator/trust/certificate.ts';
 import { parseConfig } from '../../../shared/runtime/config-file.ts';
 
 let directory: string;

@@ -8,8 +8,8 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { fingerprintOf, makeCertificate, type PemPair } from '../../../coordinator/certificate.ts';
 import { splitAddresses } from '../../../coordinator/cli/read-access.ts';
+import { fingerprintOf, makeCertificate, type PemPair } from '../../../coordinator/trust/certificate.ts';
 import { runMortar } from './run-mortar.ts';
 
 async function serve(pair: PemPair | null, named: readonly { url: string }[] = []) {

@@ -7,11 +7,11 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { ownCertificate } from '../../../coordinator/certificate.ts';
 import { createClient } from '../../../coordinator/cli/client.ts';
 import { MortarCommand } from '../../../coordinator/cli/mortar-command.ts';
 import { readAddress, readToken } from '../../../coordinator/cli/read-access.ts';
 import { ownTerminal } from '../../../coordinator/cli/terminal.ts';
+import { ownCertificate } from '../../../coordinator/trust/certificate.ts';
 import { runMortar } from './run-mortar.ts';
 
 test.each([

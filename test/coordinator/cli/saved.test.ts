@@ -4,7 +4,7 @@ import { savedCopies } from '../../../coordinator/core/cluster/saved-copies.ts';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import { startPlan, whyNotStarted } from '../../../coordinator/core/decisions/approve-plan.ts';
 import { previewRequest } from '../../../coordinator/core/goals/goal-rules.ts';
-import { savedFindings } from '../../../coordinator/core/health/saved-findings.ts';
+import { savedFindings } from '../../../coordinator/core/health/findings/saved-findings.ts';
 import type { Preview } from '../../../coordinator/core/plans/goal-rule.ts';
 import type { PlanRequest } from '../../../coordinator/core/plans/plan-request.ts';
 import { proposePlan } from '../../../coordinator/core/plans/propose-plan.ts';

@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { renderExport } from '../../../agent/privileged/nfs/ganesha-config.ts';
+import { renderExport } from '../../../agent/privileged/configuration/nfs/ganesha-config.ts';
 import { unknownVolumes } from '../../../coordinator/core/configuration/compile-mounts.ts';
 import { compileNfs } from '../../../coordinator/core/configuration/compile-nfs.ts';
 import type { ServerName } from '../../../shared/model/names.ts';

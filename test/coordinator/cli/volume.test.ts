@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import { startPlan } from '../../../coordinator/core/decisions/approve-plan.ts';
 import { previewRequest } from '../../../coordinator/core/goals/goal-rules.ts';
-import { diskSupplyFindings } from '../../../coordinator/core/health/disk-supply-findings.ts';
+import { diskSupplyFindings } from '../../../coordinator/core/health/findings/disk-supply-findings.ts';
 import type { Preview } from '../../../coordinator/core/plans/goal-rule.ts';
 import type { PlanRequest } from '../../../coordinator/core/plans/plan-request.ts';
 import { proposePlan } from '../../../coordinator/core/plans/propose-plan.ts';

@@ -1,6 +1,6 @@
 // Orders for a provider whose list contradicts its exit codes or the stored disks.
 import { expect, onTestFinished, test } from 'vitest';
-import type { ListedDisk } from '../../../coordinator/core/cluster/disk-supply.ts';
+import type { ListedDisk } from '../../../coordinator/core/cluster/disks/disk-supply.ts';
 import { createDisks } from '../../../coordinator/disks/create-disks.ts';
 import type { DiskProvider } from '../../../coordinator/disks/provider.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';

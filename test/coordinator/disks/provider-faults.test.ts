@@ -2,7 +2,7 @@
 // is restarted in between. Every disk must be created once, and the volume must be expanded onto it or say why not.
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { createCoordinator } from '../../../coordinator/coordinator.ts';
-import type { ListedDisk } from '../../../coordinator/core/cluster/disk-supply.ts';
+import type { ListedDisk } from '../../../coordinator/core/cluster/disks/disk-supply.ts';
 import type { PlanRequest } from '../../../coordinator/core/plans/plan-request.ts';
 import type { DiskProvider, WantedDisk } from '../../../coordinator/disks/provider.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';

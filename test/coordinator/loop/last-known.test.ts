@@ -1,6 +1,6 @@
 // What the coordinator keeps about a brick that no longer answers.
 import { expect, test } from 'vitest';
-import { findStakes } from '../../../coordinator/core/plans/find-stakes.ts';
+import { findStakes } from '../../../coordinator/core/plans/risks/find-stakes.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import { createHeardState } from '../../../coordinator/loop/heard-state.ts';
 import { withLastKnown } from '../../../coordinator/loop/last-known.ts';

@@ -1,8 +1,8 @@
 // Enlarges a disk while its filesystem is in use, with the real programs on a real server, and checks the reports.
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { isStepDone, runStep } from '../../../agent/privileged/verbs/run-step.ts';
-import type { StepEdges } from '../../../agent/privileged/verbs/verb.ts';
+import { isStepDone, runStep } from '../../../agent/privileged/orders/run-step.ts';
+import type { VerbEdges } from '../../../agent/privileged/orders/table.ts';
 import { createMountTable } from '../../../shared/lib/mount-table.ts';
 import type { AbsolutePath, ServerName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
@@ -31,7 +31,7 @@ for (const distribution of distributions) {
     beforeAll(() => lab.start(), 120_000);
     afterAll(() => lab.stop());
 
-    function edgesOn(): StepEdges {
+    function edgesOn(): VerbEdges {
       const server = lab.server(1);
       return {
         readMounts: async () => createMountTable(await server.readFile('/proc/self/mountinfo')),
@@ -39,7 +39,7 @@ for (const distribution of distributions) {
           ...(await server.run([file, ...args])),
           isTimedOut: false,
         }),
-      } as unknown as StepEdges;
+      } as unknown as VerbEdges;
     }
 
     test.each([

@@ -3,8 +3,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { runStep } from '../../../agent/privileged/verbs/run-step.ts';
-import type { StepEdges } from '../../../agent/privileged/verbs/verb.ts';
+import { runStep } from '../../../agent/privileged/orders/run-step.ts';
+import type { VerbEdges } from '../../../agent/privileged/orders/table.ts';
 import { present } from '../../../shared/lib/assert.ts';
 import type { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
 import type { Command } from '../../../shared/runtime/run-command.ts';
@@ -67,7 +67,7 @@ describeLab('a server with its own kernel', () => {
           ...{ kind: 'provide-disk', server: 'any' as ServerName, name: 'mortar-any-1', volumeGroup },
           ...{ mountPoint: '/bricks/any' as AbsolutePath, sizeBytes },
         },
-        { runCommand } as unknown as StepEdges,
+        { runCommand } as unknown as VerbEdges,
       );
     const deviceBytes = async (): Promise<number> =>
       Number(await guest.sh('blockdev --getsize64 /dev/bricks/mortar-any-1'));

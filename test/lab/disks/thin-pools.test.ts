@@ -3,8 +3,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { runStep } from '../../../agent/privileged/verbs/run-step.ts';
-import type { StepEdges } from '../../../agent/privileged/verbs/verb.ts';
+import { runStep } from '../../../agent/privileged/orders/run-step.ts';
+import type { VerbEdges } from '../../../agent/privileged/orders/table.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Command } from '../../../shared/runtime/run-command.ts';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
@@ -100,7 +100,7 @@ describeLab('thin pools', () => {
     };
     const edges = {
       runCommand: ({ file, args }: Command) => guest.run([file, ...args]),
-    } as unknown as StepEdges;
+    } as unknown as VerbEdges;
     expect(await runStep(step as Step, edges)).toMatchObject({ kind: 'done' });
     expect(await runStep(step as Step, edges)).toMatchObject({ message: 'already done' });
     expect(await sizeOf('vg/pool', 'lv_metadata_size')).toBe(16 * MiB);

@@ -2,9 +2,9 @@
 // remedies/half-moved.test.ts has a real kill.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findMarked, stillMarked } from '../../../agent/privileged/half-moved/marked-files.ts';
-import { runInUnit } from '../../../agent/privileged/run-in-unit.ts';
-import { allMoved, findUnmoved } from '../../../agent/privileged/verbs/find-unmoved.ts';
+import { runInUnit } from '../../../agent/privileged/host/run-in-unit.ts';
+import { findMarked, stillMarked } from '../../../agent/privileged/work/half-moved/marked-files.ts';
+import { allMoved, findUnmoved } from '../../../agent/privileged/work/volumes/find-unmoved.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { describeLab } from '../machinery/describe-lab.ts';

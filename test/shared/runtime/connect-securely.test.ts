@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createServer, type Server } from 'node:tls';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type Certificate, ownCertificate } from '../../../coordinator/certificate.ts';
+import { type Certificate, ownCertificate } from '../../../coordinator/trust/certificate.ts';
 import { connectSecurely } from '../../../shared/runtime/connect-securely.ts';
 
 let directory: string;

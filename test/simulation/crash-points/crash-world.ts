@@ -1,7 +1,7 @@
 // Three servers with a volume of two subvolumes. The privileged process of the first server can be killed at any of its actions, with or
 // without a power failure of the machine.
 import type { DeclaredDisk } from '../../../agent/privileged/disks/disk-edges.ts';
-import type { Answers } from '../../../agent/privileged/socket/answer-request.ts';
+import type { Answers } from '../../../agent/privileged/orders/socket/answer-request.ts';
 import { present } from '../../../shared/lib/assert.ts';
 import type { AbsolutePath, ServerName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import type { AgentConfig } from '../../../shared/protocol/agent-config.ts';

@@ -3,7 +3,7 @@
 // declaration must succeed.
 import { describe, expect, test } from 'vitest';
 import { renderRules, rulesOf } from '../../../agent/privileged/configuration/firewall/firewall-rules.ts';
-import { parseGlusterdPorts } from '../../../agent/privileged/glusterd-ports.ts';
+import { parseGlusterdPorts } from '../../../agent/privileged/gluster/glusterd-ports.ts';
 import type { Bundle, FirewallContent } from '../../../shared/model/configuration/bundle.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { signBundle } from '../../../shared/protocol/signing.ts';

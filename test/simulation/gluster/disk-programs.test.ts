@@ -1,10 +1,10 @@
 // Formats and mounts blank disks of a simulated machine with the code for whole disks.
 import { expect, test } from 'vitest';
+import { renderMountUnit } from '../../../agent/privileged/configuration/mounts/mount-unit-text.ts';
 import { judgeDisk } from '../../../agent/privileged/disks/judge-disk.ts';
 import { writeMountUnit } from '../../../agent/privileged/disks/mount-unit.ts';
-import { renderMountUnit } from '../../../agent/privileged/mounts/mount-unit-text.ts';
-import { readMounts } from '../../../agent/privileged/read-mounts.ts';
-import { createSystemctl } from '../../../agent/privileged/systemctl.ts';
+import { readMounts } from '../../../agent/privileged/host/read-mounts.ts';
+import { createSystemctl } from '../../../agent/privileged/host/systemctl.ts';
 import type { BundleMount } from '../../../shared/model/configuration/bundle.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import { writeFileDurably } from '../../../shared/runtime/files.ts';

@@ -1,8 +1,8 @@
 // Tests behaviour of the simulated pool that the contract cannot cover: power failures, network failures, failed disks, and reproducible
 // runs.
 import { describe, expect, test } from 'vitest';
+import { readBrickShares } from '../../../agent/privileged/brick/read-brick-attributes.ts';
 import { parseOutcome } from '../../../agent/privileged/gluster/parse-outcome.ts';
-import { readBrickShares } from '../../../agent/privileged/root-observers/read-brick-attributes.ts';
 import { readTextFile, writeFileDurably } from '../../../shared/runtime/files.ts';
 import { createManualClock } from '../../support/runtime/manual-clock.ts';
 import { isBrickUp } from './bricks.ts';

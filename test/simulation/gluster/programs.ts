@@ -1,11 +1,11 @@
 // The `RunCommand` edge on a simulated machine: gluster, and the few other programs that Mortar runs as root.
 
 import { basename } from 'node:path';
-import { shutdownUnit } from '../../../agent/privileged/crash/note-shutdown.ts';
-import { searched } from '../../../agent/privileged/half-moved/marked-files.ts';
-import { readerProgram } from '../../../agent/privileged/reader/run-reader.ts';
-import { endOfSearch } from '../../../agent/privileged/verbs/check-emptied.ts';
-import { allMoved } from '../../../agent/privileged/verbs/find-unmoved.ts';
+import { readerProgram } from '../../../agent/privileged/brick/run-reader.ts';
+import { shutdownUnit } from '../../../agent/privileged/work/crash/note-shutdown.ts';
+import { searched } from '../../../agent/privileged/work/half-moved/marked-files.ts';
+import { endOfSearch } from '../../../agent/privileged/work/volumes/check-emptied.ts';
+import { allMoved } from '../../../agent/privileged/work/volumes/find-unmoved.ts';
 import { assert } from '../../../shared/lib/assert.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import type { Command, CommandResult, RunCommand } from '../../../shared/runtime/run-command.ts';

@@ -1,5 +1,5 @@
 // `volume quota` of the simulated Gluster, and the directories of shares, which clients create through a mount.
-import { finished } from '../../../agent/privileged/verbs/share-directory.ts';
+import { finished } from '../../../agent/privileged/work/shares/share-directory.ts';
 import { type Answer, plainText, reply } from './answer.ts';
 import { setOption } from './change-volume.ts';
 import type { Daemon } from './daemon.ts';

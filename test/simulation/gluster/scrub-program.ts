@@ -1,6 +1,6 @@
 // The tasks of a scrub on a simulated machine. Its bricks have no files, so their copies are equal.
-import { readerProgram } from '../../../agent/privileged/reader/run-reader.ts';
-import type { ScrubTask } from '../../../agent/privileged/scrub/program/workspace.ts';
+import { readerProgram } from '../../../agent/privileged/brick/run-reader.ts';
+import type { ScrubTask } from '../../../agent/privileged/work/scrub/program/workspace.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { ScrubResult } from '../../../shared/model/report/scrub.ts';
 import { type Answer, plainText } from './answer.ts';

@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
 import { appendFileSync, closeSync, constants, openSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { asDigits } from '../../../agent/privileged/reader/handles.ts';
-import { attributeOf, pathOnly, setAttribute } from '../../../agent/privileged/reader/system-calls.ts';
+import { asDigits } from '../../../agent/privileged/brick/handles.ts';
+import { attributeOf, pathOnly, setAttribute } from '../../../agent/privileged/brick/system-calls.ts';
 import { type CensusTask, type Comparison, censusLists } from '../../../shared/model/report/census.ts';
 import type { Cost, ReaderProgram } from './reader-program.ts';
 

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readerArguments, readerOptions } from '../../../agent/privileged/reader/run-reader.ts';
+import { readerArguments, readerOptions } from '../../../agent/privileged/brick/run-reader.ts';
 import type { InputOf, ResultOf, TaskName } from '../../../agent/privileged/reader/tasks.ts';
 import { bundlePrograms } from '../../../packaging/bundle.ts';
 

@@ -1,5 +1,5 @@
 // A disk provider that works, and disks that it has created.
-import type { DiskSupply } from '../../../coordinator/core/cluster/disk-supply.ts';
+import type { DiskSupply } from '../../../coordinator/core/cluster/disks/disk-supply.ts';
 import type { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
 import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
 import { GiB, morning } from './cluster-builder.ts';

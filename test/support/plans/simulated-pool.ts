@@ -2,7 +2,7 @@
 // description from which cluster-builder.ts builds reports.
 
 import type { Reconciliation, State } from '../../../coordinator/core/cluster/state.ts';
-import { isOfCensus } from '../../../coordinator/core/plans/check-move.ts';
+import { isOfCensus } from '../../../coordinator/core/plans/checks/check-move.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
 import { type BrickName, type NewBrick, placeOf } from '../../../shared/model/plan/goal.ts';
 import type { Order, Outcome } from '../../../shared/model/plan/order.ts';

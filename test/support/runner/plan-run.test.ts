@@ -15,7 +15,7 @@ import { gateSeconds, type Suite, selectTests } from './select-tests.ts';
 const files = listTests();
 const slow = files.filter(({ tier }) => tier !== 'main' && tier !== 'manual');
 const halfMoved = pathOf('lab/remedies/half-moved');
-const settleMoves = 'agent/privileged/file-repair/settle-moves.ts';
+const settleMoves = 'agent/privileged/work/copies/settle-moves.ts';
 let root: string;
 
 const git = (...words: string[]) =>
@@ -53,7 +53,7 @@ beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'mortar-gate-'));
   git('init', '--quiet');
   appendFileSync(join(root, '.git/info/exclude'), '.cache\n');
-  commit(settleMoves, 'agent/privileged/file-repair/heal-copies.ts', 'coordinator/cli/commands/df.ts');
+  commit(settleMoves, 'agent/privileged/work/copies/heal-copies.ts', 'coordinator/cli/commands/df.ts');
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
@@ -134,7 +134,7 @@ test('a file that failed comes first until it passes, in other clones too', () =
 test('what covers a change is owed until it has passed, even without git', () => {
   rmSync(join(root, '.git'), { recursive: true });
   pass(slow);
-  edit('agent/privileged/verbs/thin-pool.ts');
+  edit('agent/privileged/work/slots/thin-pool.ts');
   expect(chosen('owed')).toContain(pathOf('lab/disks/thin-pools'));
   expect(chosen('owed')).not.toContain(halfMoved);
   pass(select('gate'), 2);

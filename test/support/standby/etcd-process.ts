@@ -5,9 +5,9 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { ownCertificate } from '../../../coordinator/certificate.ts';
 import { connectEtcd } from '../../../coordinator/standby/etcd-client.ts';
 import { keyRange } from '../../../coordinator/standby/etcd-keys.ts';
+import { ownCertificate } from '../../../coordinator/trust/certificate.ts';
 import { findProgram } from '../../../packaging/find-program.ts';
 import { freePort } from '../bus/nats-server-process.ts';
 

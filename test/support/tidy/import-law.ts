@@ -17,28 +17,59 @@ const coreFolders = [
   ...['reconcile.ts', 'what-if'],
 ].map((name) => `coordinator/core/${name}`);
 
+/** The same for the root process. The files that stand directly in `work/` are below all its folders. */
+const privilegedFolders = [
+  ...['host', 'gluster', 'brick', 'mount', 'jobs', 'disks', 'configuration'],
+  ...[
+    'verb.ts',
+    'volume-of-step.ts',
+    'scan',
+    'half-moved',
+    'crash',
+    'saved',
+    'copies',
+    'heals',
+    'directories',
+  ]
+    .concat('proof', 'replication', 'glusterd', 'volumes', 'scrub', 'census', 'waste', 'shares', 'slots')
+    .map((name) => `work/${name}`),
+  ...['observers', 'orders', 'reader'],
+].map((name) => `agent/privileged/${name}`);
+
 /** What each folder may import from the rest of the coordinator. The core, the store, the command and the page have stricter laws below. */
 const coordinatorFolders: Record<string, string[]> = {
   outbound: [],
-  disks: ['core', 'outbound', 'adopted-files.ts'],
-  notify: ['core', 'store', 'outbound', 'host-setting.ts', 'adopted-files.ts'],
+  settings: [],
+  trust: ['store'],
+  disks: ['core', 'outbound', 'settings'],
+  notify: ['core', 'store', 'outbound', 'settings'],
   loop: ['core', 'store', 'notify'],
-  standby: [
-    ...['types of core', 'types of loop', 'store', 'disks', 'notify', 'adopted-files.ts'],
-    ...['config.ts', 'host-setting.ts', 'certificate.ts', 'kept-certificate.ts', 'join-questions.ts'],
-  ],
-  link: [
-    ...['core', 'store', 'types of loop', 'standby'],
-    ...['types of config.ts', 'types of certificate.ts', 'kept-certificate.ts', 'join-questions.ts'],
-  ],
+  standby: ['types of core', 'types of loop', 'store', 'disks', 'notify', 'settings', 'trust', 'config.ts'],
+  link: ['core', 'store', 'types of loop', 'standby', 'trust', 'types of config.ts'],
   api: [
-    ...['core', 'store', 'notify', 'types of loop', 'standby'],
-    ...['types of config.ts', 'types of certificate.ts', 'host-setting.ts'],
+    'core',
+    'store',
+    'notify',
+    'types of loop',
+    'standby',
+    'settings',
+    'types of trust',
+    'types of config.ts',
   ],
 };
 
 const laws: Law[] = [
   ...coreFolders.map((folder, at) => ({ folder, only: [...coreFolders.slice(0, at), 'shared'] })),
+  ...privilegedFolders.map((folder, at) => ({
+    folder,
+    only: [
+      ...privilegedFolders.slice(0, at),
+      'types of agent/privileged/reader/tasks.ts',
+      'shared',
+      'node:',
+      'npm:',
+    ],
+  })),
   { folder: 'shared/lib', only: ['node:crypto', '@exodus/bytes', 'jsonc-parser'] },
   { folder: 'shared/model', only: ['shared/lib', 'typebox'] },
   { folder: 'shared/protocol', only: ['shared/model', 'shared/lib', 'typebox', 'node:crypto', 'node:zlib'] },
@@ -154,12 +185,12 @@ const packageHomes: Record<string, string[]> = {
   fastify: ['coordinator/api'],
   helmet: ['coordinator/api'],
   'jsonc-parser': ['shared/lib/parse-json.ts'],
-  koffi: ['agent/privileged/reader/system-calls.ts'],
+  koffi: ['agent/privileged/brick/system-calls.ts'],
   nats: ['shared/runtime'],
   nodemailer: ['coordinator/notify'],
   pino: ['shared/runtime'],
   preact: ['coordinator/dashboard'],
-  'prom-client': ['coordinator/meters.ts'],
+  'prom-client': ['coordinator/link/meters.ts'],
   'smol-toml': ['shared/runtime'],
   'systemd-notify': ['shared/runtime'],
   uplot: ['coordinator/dashboard'],
@@ -195,7 +226,7 @@ function reasonAgainst({ path }: Source, target: Import): string | null {
   if (toolPackages.includes(target.to)) return 'that is for tests';
   const homes = packageHomes[target.to];
   if (homes !== undefined && !homes.some((home) => isIn(path, home))) return `only ${homes.join(', ')} may`;
-  const home = /^coordinator\/[^/]+(?=\/)/.exec(path)?.[0];
+  const home = /^(coordinator\/[^/]+(?=\/)|agent\/privileged\/(work\/[^/]+|[^/]+(?=\/)))/.exec(path)?.[0];
   if (home !== undefined && !laws.some(({ folder }) => folder === home)) return `${home} has no law yet`;
   for (const { folder, except, only, never } of laws) {
     if (!isIn(path, folder) || except?.some((name) => isIn(path, name))) continue;

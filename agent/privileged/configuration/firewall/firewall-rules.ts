@@ -3,7 +3,7 @@
 // rejected, because the mesh counts a rejection as a response.
 import type { FirewallContent } from '../../../../shared/model/configuration/bundle.ts';
 import { nfsPort } from '../../../../shared/model/declared/declared-nfs.ts';
-import type { PortRange } from '../../glusterd-ports.ts';
+import type { PortRange } from '../../gluster/glusterd-ports.ts';
 
 export interface FirewallRules {
   /** Allowed addresses and networks, sorted. */

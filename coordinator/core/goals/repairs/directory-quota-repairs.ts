@@ -3,7 +3,7 @@
 import { formatAmount } from '../../../../shared/lib/format-amount.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { type QuotaUnit, quotaArgument } from '../../../../shared/model/report/directory-quota.ts';
-import { directoryQuotasOf, quotaSubject } from '../../cluster/directory-quotas.ts';
+import { directoryQuotasOf, quotaSubject } from '../../cluster/space/directory-quotas.ts';
 import { fullPercent } from '../../growth/level.ts';
 import type { Repair } from './repair.ts';
 import { draftForVolume, proofInVolume } from './volume-parts.ts';

@@ -4,12 +4,12 @@ import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import type { SeenDisk } from '../../../../shared/model/report/disk.ts';
 import { isBlankDisk } from '../../../../shared/model/report/slot.ts';
-import { filesystemToBe } from '../../cluster/blank-disk.ts';
 import type { Cluster, ClusterSlot } from '../../cluster/cluster.ts';
 import { slotAt } from '../../cluster/cluster-index.ts';
-import { whyFormerDisk } from '../../cluster/former-disks.ts';
-import type { DiskWithBricks } from '../../cluster/lost-disks.ts';
-import { findDisk, freeDisks } from '../../cluster/server-disks.ts';
+import { filesystemToBe } from '../../cluster/disks/blank-disk.ts';
+import { whyFormerDisk } from '../../cluster/disks/former-disks.ts';
+import type { DiskWithBricks } from '../../cluster/disks/lost-disks.ts';
+import { findDisk, freeDisks } from '../../cluster/disks/server-disks.ts';
 import { listed } from '../../cluster/wording.ts';
 import { formatStep } from '../../plans/write-plan.ts';
 

@@ -4,7 +4,12 @@ import { defaultKeepFreePercent } from '../../../../shared/model/declared/root-s
 import { isSameValue } from '../../../../shared/model/volume/volume-options.ts';
 import { bricksOf } from '../../cluster/cluster.ts';
 import { asDeclared } from '../../cluster/declared-options.ts';
-import { fullWithReserve, keepsFree, keptPercentOn, reserveOption } from '../../cluster/root-reserve.ts';
+import {
+  fullWithReserve,
+  keepsFree,
+  keptPercentOn,
+  reserveOption,
+} from '../../cluster/space/root-reserve.ts';
 import { listBricks } from '../../cluster/wording.ts';
 import { lookupOption } from '../../hazards/files-hidden.ts';
 import type { Draft, NoDraft, Repair } from './repair.ts';

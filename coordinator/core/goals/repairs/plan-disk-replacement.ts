@@ -3,15 +3,15 @@
 import { whyNoPlaceForBricks } from '../../../../shared/model/declared/mount-rules.ts';
 import type { Step, StepOf } from '../../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster } from '../../cluster/cluster.ts';
-import { isStillAttached } from '../../cluster/former-disks.ts';
-import { type BrickOfDisk, type DiskWithBricks, lostDisks } from '../../cluster/lost-disks.ts';
+import { isStillAttached } from '../../cluster/disks/former-disks.ts';
+import { type BrickOfDisk, type DiskWithBricks, lostDisks } from '../../cluster/disks/lost-disks.ts';
 import type { State } from '../../cluster/state.ts';
 import { closedReplacementGates } from '../../gates/replacement-gates.ts';
 import { whyUnsupported } from '../../gates/unsupported-volume.ts';
 import type { Reservation } from '../../placement/placement-request.ts';
-import { releaseStakes } from '../../plans/disk-stakes.ts';
 import type { Target } from '../../plans/plan-request.ts';
 import { contextOf, policyOf } from '../../plans/policy-of.ts';
+import { releaseStakes } from '../../plans/risks/disk-stakes.ts';
 import { findBrick, sourceOf } from '../../redundancy/brick-in-set.ts';
 import { planReplacement, type Replacement } from '../plan-replacement.ts';
 import { candidatesOf, type RetiringBrick, takenBeside, takenBy } from '../plan-retirement.ts';

@@ -2,8 +2,8 @@
 import { isWithin } from '../../../../shared/lib/mount-table.ts';
 import { describeDevice } from '../../../../shared/model/report/lost-disk.ts';
 import { brickSpec, bricksOf } from '../../cluster/cluster.ts';
-import { type DiskWithBricks, lostDisks } from '../../cluster/lost-disks.ts';
-import { thinPoolsOn, whyPoolShort } from '../../cluster/thin-pools.ts';
+import { type DiskWithBricks, lostDisks } from '../../cluster/disks/lost-disks.ts';
+import { thinPoolsOn, whyPoolShort } from '../../cluster/space/thin-pools.ts';
 import { listBricks } from '../../cluster/wording.ts';
 import type { Repair } from './repair.ts';
 import { startStep } from './start-repairs.ts';

@@ -6,9 +6,9 @@ import type { ChoiceName, Details, RepairChoices } from '../../../../shared/mode
 import type { Step, StepKind } from '../../../../shared/model/plan/step.ts';
 import type { Cluster, ClusterVolume } from '../../cluster/cluster.ts';
 import type { State } from '../../cluster/state.ts';
+import type { Violation } from '../../plans/checks/violation.ts';
 import type { PlanFor } from '../../plans/goal-rule.ts';
 import type { PolicyOf } from '../../plans/policy-of.ts';
-import type { Violation } from '../../plans/violation.ts';
 import type { PlanNotes } from '../../plans/write-plan.ts';
 
 export interface RepairContext {

@@ -7,7 +7,7 @@ import { plansFor } from '../../cluster/plan-index.ts';
 import { listed } from '../../cluster/wording.ts';
 import { closedGates, gatesWithoutOptions, whyRemovalOpen } from '../../gates/volume-gates.ts';
 import { areFilesHidden, lookupOption } from '../../hazards/files-hidden.ts';
-import { findRisks } from '../../plans/find-risks.ts';
+import { findRisks } from '../../plans/risks/find-risks.ts';
 import { rebalanceGoal } from '../rebalance-goal.ts';
 import { draftOption } from './option-repairs.ts';
 import type { Repair, RepairContext } from './repair.ts';

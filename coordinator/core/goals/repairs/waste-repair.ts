@@ -9,7 +9,7 @@ import { wasteUsersOf } from '../../clients/waste-users.ts';
 import { brickBySpec } from '../../cluster/brick-by-spec.ts';
 import { brickSpec, bricksOf, type ClusterBrick } from '../../cluster/cluster.ts';
 import { listBricks } from '../../cluster/wording.ts';
-import { brickOfStep } from '../../execution/waste-rules.ts';
+import { brickOfStep } from '../../execution/rules/waste-rules.ts';
 import type { PlanFor } from '../../plans/goal-rule.ts';
 import type { Draft, NoDraft, Repair } from './repair.ts';
 import { draftForVolume, type VolumeRepairContext } from './volume-parts.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { createFirewallPart } from '../../../../agent/privileged/configuration/firewall/firewall-part.ts';
 import { createHostsFile } from '../../../../agent/privileged/configuration/hosts-file.ts';
 import type { Part } from '../../../../agent/privileged/configuration/part.ts';
-import type { HostEdges } from '../../../../agent/privileged/host-edges.ts';
+import type { HostEdges } from '../../../../agent/privileged/host/host-edges.ts';
 import type { PartFacts } from '../../../../shared/model/configuration/configuration-state.ts';
 import type { PartKind } from '../../../../shared/model/configuration/part-kinds.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';

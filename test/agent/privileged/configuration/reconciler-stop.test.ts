@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { startConfigurationReconciler } from '../../../../agent/privileged/configuration/reconciler.ts';
-import { openEpochStore } from '../../../../agent/privileged/orders/epoch-store.ts';
+import { openEpochStore } from '../../../../agent/privileged/host/epoch-store.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createFakeNft } from '../../../support/agent/fake-nft.ts';
 import { createManualClock } from '../../../support/runtime/manual-clock.ts';

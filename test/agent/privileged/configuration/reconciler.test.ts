@@ -8,7 +8,7 @@ import {
   type ConfigurationReconciler,
   startConfigurationReconciler,
 } from '../../../../agent/privileged/configuration/reconciler.ts';
-import { openEpochStore } from '../../../../agent/privileged/orders/epoch-store.ts';
+import { openEpochStore } from '../../../../agent/privileged/host/epoch-store.ts';
 import { type Bundle, hashOfContent } from '../../../../shared/model/configuration/bundle.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';

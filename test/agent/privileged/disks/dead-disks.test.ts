@@ -6,11 +6,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { withDeadDisks } from '../../../../agent/privileged/disks/dead-disks.ts';
 import { judgeDisk } from '../../../../agent/privileged/disks/judge-disk.ts';
-import { readMounts } from '../../../../agent/privileged/read-mounts.ts';
-import {
-  type LostDiskEdges,
-  watchLostDisks,
-} from '../../../../agent/privileged/root-observers/lost-disks.ts';
+import { readMounts } from '../../../../agent/privileged/host/read-mounts.ts';
+import { type LostDiskEdges, watchLostDisks } from '../../../../agent/privileged/observers/lost-disks.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import type { Brick } from '../../../../shared/model/report/brick.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';

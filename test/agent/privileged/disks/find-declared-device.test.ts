@@ -9,7 +9,7 @@ import {
   findDeclaredDevice,
   whyDeclaredTwice,
 } from '../../../../agent/privileged/disks/find-declared-device.ts';
-import { readMounts } from '../../../../agent/privileged/read-mounts.ts';
+import { readMounts } from '../../../../agent/privileged/host/read-mounts.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createRandom } from '../../../simulation/gluster/create-random.ts';

@@ -12,8 +12,8 @@ import {
 } from '../../../../agent/privileged/disks/disk-edges.ts';
 import { judgeDisk } from '../../../../agent/privileged/disks/judge-disk.ts';
 import { writeMountUnit } from '../../../../agent/privileged/disks/mount-unit.ts';
-import { readMounts } from '../../../../agent/privileged/read-mounts.ts';
-import { lookAtDisks } from '../../../../agent/privileged/root-observers/look-at-disks.ts';
+import { readMounts } from '../../../../agent/privileged/host/read-mounts.ts';
+import { lookAtDisks } from '../../../../agent/privileged/observers/look-at-disks.ts';
 import { mountUnitName } from '../../../../shared/lib/mount-unit-name.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';

@@ -4,15 +4,15 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { systemDisks } from '../../../../agent/privileged/disks/disk-edges.ts';
-import { createLateBrickStarter } from '../../../../agent/privileged/disks/late-bricks.ts';
 import { watchLateDisks } from '../../../../agent/privileged/disks/late-disks.ts';
 import { writeMountUnit } from '../../../../agent/privileged/disks/mount-unit.ts';
-import { createSystemctl } from '../../../../agent/privileged/systemctl.ts';
+import { createSystemctl } from '../../../../agent/privileged/host/systemctl.ts';
+import { createLateBrickStarter } from '../../../../agent/privileged/work/crash/late-bricks.ts';
 import { createMountTable } from '../../../../shared/lib/mount-table.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
 import { createManualClock } from '../../../support/runtime/manual-clock.ts';
-import { noCrashes } from '../crash/no-crashes.ts';
+import { noCrashes } from '../work/crash/no-crashes.ts';
 
 export const uuid = '11111111-2222-4333-8444-555555555555';
 const path = '/bricks/b1/films';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { judgeDisk } from '../../../../agent/privileged/disks/judge-disk.ts';
 import { withNewDisks } from '../../../../agent/privileged/disks/new-disks.ts';
-import { readMounts } from '../../../../agent/privileged/read-mounts.ts';
+import { readMounts } from '../../../../agent/privileged/host/read-mounts.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';

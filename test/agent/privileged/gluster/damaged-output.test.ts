@@ -4,11 +4,11 @@
 // New bytes are never digits, decimal or of a UUID: 3 for 8 makes a true-looking number that no parser can tell.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { parseVersion } from '../../../../agent/privileged/gluster/gluster-cli.ts';
 import { parseGetState } from '../../../../agent/privileged/gluster/parse-get-state.ts';
 import { parseOutcome } from '../../../../agent/privileged/gluster/parse-outcome.ts';
 import { parseCksum, parseVolumeStore } from '../../../../agent/privileged/gluster/parse-store.ts';
 import { parseVolumeInfo } from '../../../../agent/privileged/gluster/parse-volume-info.ts';
-import { parseVersion } from '../../../../agent/privileged/gluster-cli.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import { randomCases } from '../../../support/random/random-cases.ts';
 import { fixtureNames, readFixture, versions } from './fixtures.ts';

@@ -1,6 +1,6 @@
 // The first line of the CLI's own version.
 import { describe, expect, it } from 'vitest';
-import { parseVersion } from '../../../../agent/privileged/gluster-cli.ts';
+import { parseVersion } from '../../../../agent/privileged/gluster/gluster-cli.ts';
 import { readFixture, versions } from './fixtures.ts';
 
 describe('gluster --version', () => {

@@ -3,8 +3,8 @@
 // standard input; its outcome, if it gets so far, goes to standard output.
 
 import { readFileSync, writeSync } from 'node:fs';
-import { createGlusterCli } from '../../../../agent/privileged/gluster-cli.ts';
-import { type EpochStore, openEpochStore } from '../../../../agent/privileged/orders/epoch-store.ts';
+import { createGlusterCli } from '../../../../agent/privileged/gluster/gluster-cli.ts';
+import { type EpochStore, openEpochStore } from '../../../../agent/privileged/host/epoch-store.ts';
 import { type Journal, openJournal } from '../../../../agent/privileged/orders/journal.ts';
 import { createObeyer } from '../../../../agent/privileged/orders/obey-order.ts';
 import { createMountTable } from '../../../../shared/lib/mount-table.ts';
@@ -12,12 +12,12 @@ import type { SignedOrder } from '../../../../shared/protocol/messages.ts';
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
-import { noCensuses } from '../census/no-censuses.ts';
-import { noCrashes } from '../crash/no-crashes.ts';
-import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
-import { noScrubs } from '../scrub/no-scrubs.ts';
-import { noWaste } from '../waste/no-waste.ts';
+import { noCensuses } from '../work/census/no-censuses.ts';
+import { noCrashes } from '../work/crash/no-crashes.ts';
+import { noDirectories } from '../work/directories/no-directories.ts';
+import { noScrubs } from '../work/scrub/no-scrubs.ts';
+import { noWaste } from '../work/waste/no-waste.ts';
 import { lastingTicket, self } from './make-order.ts';
 
 const [directory = '', command = '', keyPath = '', place = ''] = process.argv.slice(2);

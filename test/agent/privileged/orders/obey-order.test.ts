@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { openEpochStore } from '../../../../agent/privileged/orders/epoch-store.ts';
+import { openEpochStore } from '../../../../agent/privileged/host/epoch-store.ts';
 import { generateSigningKeys, signOrder } from '../../../../shared/protocol/signing.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { self } from './make-order.ts';

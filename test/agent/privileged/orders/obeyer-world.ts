@@ -3,12 +3,12 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createGlusterCli } from '../../../../agent/privileged/gluster-cli.ts';
-import { openEpochStore } from '../../../../agent/privileged/orders/epoch-store.ts';
+import { createGlusterCli } from '../../../../agent/privileged/gluster/gluster-cli.ts';
+import { openEpochStore } from '../../../../agent/privileged/host/epoch-store.ts';
 import { openJournal } from '../../../../agent/privileged/orders/journal.ts';
 import { createObeyer, type Obeyer } from '../../../../agent/privileged/orders/obey-order.ts';
+import type { VerbEdges } from '../../../../agent/privileged/orders/table.ts';
 import { createTickets, type Tickets } from '../../../../agent/privileged/orders/tickets.ts';
-import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
 import { createMountTable } from '../../../../shared/lib/mount-table.ts';
 import type { Order } from '../../../../shared/model/plan/order.ts';
 import { generateSigningKeys, signOrder } from '../../../../shared/protocol/signing.ts';
@@ -16,9 +16,6 @@ import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { type LogRecord, recordLog } from '../../../support/runtime/log-recorder.ts';
-import { noCensuses } from '../census/no-censuses.ts';
-import { noCrashes } from '../crash/no-crashes.ts';
-import { noDirectories } from '../directories/no-directories.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import {
   createGlusterStandIn,
@@ -26,8 +23,11 @@ import {
   glusterFixture,
   withBricks,
 } from '../gluster-stand-in.ts';
-import { noScrubs } from '../scrub/no-scrubs.ts';
-import { noWaste } from '../waste/no-waste.ts';
+import { noCensuses } from '../work/census/no-censuses.ts';
+import { noCrashes } from '../work/crash/no-crashes.ts';
+import { noDirectories } from '../work/directories/no-directories.ts';
+import { noScrubs } from '../work/scrub/no-scrubs.ts';
+import { noWaste } from '../work/waste/no-waste.ts';
 import { addBrickStep, lastingTicket, makeOrder, self } from './make-order.ts';
 
 const keys = generateSigningKeys();
@@ -55,7 +55,7 @@ export interface ObeyerWorld {
   readonly directory: string;
   readonly gluster: GlusterStandIn;
   /** Starts the obeyer over what is in the directory. */
-  open(now?: () => number, elapsed?: () => number, step?: Partial<StepEdges>): Promise<Opened>;
+  open(now?: () => number, elapsed?: () => number, step?: Partial<VerbEdges>): Promise<Opened>;
   remove(): Promise<void>;
 }
 

@@ -9,7 +9,7 @@ import { type ApiOptions, buildApi } from '../../../../coordinator/api/build-api
 import { recogniseByToken, recogniseLocal } from '../../../../coordinator/api/callers.ts';
 import type { RequestLimits } from '../../../../coordinator/api/limit-requests.ts';
 import { createCoordinator } from '../../../../coordinator/coordinator.ts';
-import { createMeters } from '../../../../coordinator/meters.ts';
+import { createMeters } from '../../../../coordinator/link/meters.ts';
 import { openStore } from '../../../../coordinator/store/open-store.ts';
 import type { Report } from '../../../../shared/model/report/report.ts';
 import { encodeMessage } from '../../../../shared/protocol/messages.ts';

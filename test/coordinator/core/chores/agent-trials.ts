@@ -5,12 +5,20 @@ import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { renderBlock } from '../../../../agent/privileged/configuration/hosts-block.ts';
 import { createHostsFile } from '../../../../agent/privileged/configuration/hosts-file.ts';
-import { compare, type Directory } from '../../../../agent/privileged/directories/directory.ts';
+import { compare, type Directory } from '../../../../agent/privileged/work/directories/directory.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { two } from '../../../agent/privileged/configuration/make-bundle.ts';
+import {
+  createMachine,
+  keep,
+  wanted,
+} from '../../../agent/privileged/configuration/mounts/part-on-stand-in.ts';
+import {
+  connected,
+  createService,
+  missed,
+} from '../../../agent/privileged/configuration/nfs/layout-service.ts';
 import { boot, mount, start } from '../../../agent/privileged/disks/late-boot.ts';
-import { createMachine, keep, wanted } from '../../../agent/privileged/mounts/part-on-stand-in.ts';
-import { connected, createService, missed } from '../../../agent/privileged/nfs/layout-service.ts';
 
 async function mounted() {
   const machine = createMachine();

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { closedReplacementGates } from '../../../../coordinator/core/gates/replacement-gates.ts';
 import { closedGates } from '../../../../coordinator/core/gates/volume-gates.ts';
-import { replacementStakes } from '../../../../coordinator/core/plans/brick-stakes.ts';
+import { replacementStakes } from '../../../../coordinator/core/plans/risks/brick-stakes.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { findBrick } from '../../../../coordinator/core/redundancy/brick-in-set.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';

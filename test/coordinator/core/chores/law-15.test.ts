@@ -10,8 +10,8 @@ import {
 } from '../../../../coordinator/core/chores/unasked-table.ts';
 import type { Chores } from '../../../../coordinator/core/cluster/chore.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
-import { movesFiles } from '../../../../coordinator/core/plans/check-move.ts';
-import { findRisks } from '../../../../coordinator/core/plans/find-risks.ts';
+import { movesFiles } from '../../../../coordinator/core/plans/checks/check-move.ts';
+import { findRisks } from '../../../../coordinator/core/plans/risks/find-risks.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';

@@ -7,7 +7,7 @@ import { stepAsOrdered } from '../../../../coordinator/core/execution/step-as-or
 import { compareVolume } from '../../../../coordinator/core/goals/compare-volume.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { assess } from '../../../../coordinator/core/hazards/assess.ts';
-import { assessSteps } from '../../../../coordinator/core/plans/step-hazards.ts';
+import { assessSteps } from '../../../../coordinator/core/plans/risks/step-hazards.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';

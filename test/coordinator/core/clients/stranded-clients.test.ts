@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { whyStranded } from '../../../../coordinator/core/clients/stranded-clients.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
-import { assessSteps } from '../../../../coordinator/core/plans/step-hazards.ts';
+import { assessSteps } from '../../../../coordinator/core/plans/risks/step-hazards.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { mostConnected } from '../../../../shared/model/report/network.ts';

@@ -1,8 +1,8 @@
 // A repair of waste asks the hosts that mount the volume for their open files, and is refused while it cannot ask one.
 import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
+import { withSpared } from '../../../../coordinator/core/execution/rules/waste-rules.ts';
 import { ruleOf } from '../../../../coordinator/core/execution/step-rules.ts';
-import { withSpared } from '../../../../coordinator/core/execution/waste-rules.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import type { OpenFiles } from '../../../../shared/model/report/waste.ts';

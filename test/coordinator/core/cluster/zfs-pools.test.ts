@@ -1,9 +1,9 @@
 // Datasets of one ZFS pool, from the mount table to placement and sums.
 import { expect, test } from 'vitest';
-import { totalSpace } from '../../../../coordinator/core/cluster/counted-space.ts';
-import { spaceUnder } from '../../../../coordinator/core/cluster/server-space.ts';
+import { totalSpace } from '../../../../coordinator/core/cluster/space/counted-space.ts';
+import { spaceUnder } from '../../../../coordinator/core/cluster/space/server-space.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
-import { checkGrowth } from '../../../../coordinator/core/plans/check-growth.ts';
+import { checkGrowth } from '../../../../coordinator/core/plans/checks/check-growth.ts';
 import type { PlanFor, Preview } from '../../../../coordinator/core/plans/goal-rule.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';

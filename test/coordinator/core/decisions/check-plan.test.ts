@@ -1,8 +1,8 @@
 // The independent judge: a plan as the core writes it passes, and each way of spoiling it is named.
 import { expect, test } from 'vitest';
 import { checkPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
+import type { Violation } from '../../../../coordinator/core/plans/checks/violation.ts';
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
-import type { Violation } from '../../../../coordinator/core/plans/violation.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { AbsolutePath, ServerName, VolumeId, VolumeName } from '../../../../shared/model/names.ts';
 import type { Plan } from '../../../../shared/model/plan/plan.ts';

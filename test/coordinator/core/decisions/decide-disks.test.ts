@@ -1,6 +1,6 @@
 // New disks for a volume without free slots: which ones, within which limits, and why not.
 import { describe, expect, test } from 'vitest';
-import type { DiskSupply } from '../../../../coordinator/core/cluster/disk-supply.ts';
+import type { DiskSupply } from '../../../../coordinator/core/cluster/disks/disk-supply.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Cluster, ClusterVolume } from '../../../../coordinator/core/cluster/cluster.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
-import { detachPeerRule } from '../../../../coordinator/core/execution/detach-peer-rule.ts';
+import { detachPeerRule } from '../../../../coordinator/core/execution/rules/detach-peer-rule.ts';
 import { closedOf, type Gates, gateTable } from '../../../../coordinator/core/gates/gate-table.ts';
 import type { ObservationName } from '../../../../coordinator/core/gates/observations.ts';
 import { creationGates, poolGates } from '../../../../coordinator/core/gates/pool-gates.ts';

@@ -1,6 +1,6 @@
 // Declared volumes on servers without slots: the provider creates their disks, as the dry run has shown, and within its limits.
 import { expect, test } from 'vitest';
-import type { DiskSupply } from '../../../../coordinator/core/cluster/disk-supply.ts';
+import type { DiskSupply } from '../../../../coordinator/core/cluster/disks/disk-supply.ts';
 import { consentsIn, previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { DeclaredVolume } from '../../../../shared/model/declared/declared-volumes.ts';

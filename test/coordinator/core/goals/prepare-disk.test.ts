@@ -4,7 +4,7 @@ import { checkPlan } from '../../../../coordinator/core/decisions/approve-plan.t
 import { declaredWork } from '../../../../coordinator/core/declared/declared-work.ts';
 import { previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
-import { diskFindings } from '../../../../coordinator/core/health/disk-findings.ts';
+import { diskFindings } from '../../../../coordinator/core/health/findings/disk-findings.ts';
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { DeclaredCluster, DeclaredServer } from '../../../../shared/model/declared/declared-cluster.ts';

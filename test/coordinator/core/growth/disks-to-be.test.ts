@@ -1,6 +1,6 @@
 // The next attempt for a disk whose creation has failed.
 import { expect, test } from 'vitest';
-import type { DiskSupply } from '../../../../coordinator/core/cluster/disk-supply.ts';
+import type { DiskSupply } from '../../../../coordinator/core/cluster/disks/disk-supply.ts';
 import { disksFor } from '../../../../coordinator/core/growth/disks-to-be.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ProvidedDisk } from '../../../../shared/model/plan/provided-disk.ts';

@@ -1,6 +1,6 @@
 // A volume on disks of the provider, without a free slot: its disks are enlarged if that is sufficient, allowed, and takes no more than new ones.
 import { describe, expect, test } from 'vitest';
-import type { DiskSupply } from '../../../../coordinator/core/cluster/disk-supply.ts';
+import type { DiskSupply } from '../../../../coordinator/core/cluster/disks/disk-supply.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import {
   approvePlan,

@@ -1,8 +1,8 @@
 // Space and inodes that no file holds: when they are counted, that they cause no expansion, and their repair.
 import { describe, expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
+import { withSpared } from '../../../../coordinator/core/execution/rules/waste-rules.ts';
 import { ruleOf } from '../../../../coordinator/core/execution/step-rules.ts';
-import { withSpared } from '../../../../coordinator/core/execution/waste-rules.ts';
 import { areInodesEven } from '../../../../coordinator/core/gates/spread-evenly.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';

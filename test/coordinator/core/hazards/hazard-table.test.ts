@@ -10,8 +10,8 @@ import { withStep } from '../../../../coordinator/core/execution/step-progress.t
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { applies } from '../../../../coordinator/core/hazards/assess.ts';
 import { hazardTable } from '../../../../coordinator/core/hazards/hazard-table.ts';
-import { harmTable } from '../../../../coordinator/core/plans/harm-table.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
+import { harmTable } from '../../../../coordinator/core/plans/risks/harm-table.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import type { StateSpec } from '../../../support/clusters/cluster-builder.ts';

@@ -1,7 +1,7 @@
 // An unsafe option counts when it is declared, and when it is set after the approval of a plan.
 import { expect, test } from 'vitest';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
-import { assessSteps } from '../../../../coordinator/core/plans/step-hazards.ts';
+import { assessSteps } from '../../../../coordinator/core/plans/risks/step-hazards.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';

@@ -1,5 +1,5 @@
 // What each finding about a list that is as long as it may be follows from.
-import { serverFindings } from '../../../../coordinator/core/health/server-findings.ts';
+import { serverFindings } from '../../../../coordinator/core/health/findings/server-findings.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import { mostBricks } from '../../../../shared/model/report/brick.ts';

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { placeVolume } from '../../../../coordinator/core/placement/place-bricks.ts';
-import { checkGrowth } from '../../../../coordinator/core/plans/check-growth.ts';
+import { checkGrowth } from '../../../../coordinator/core/plans/checks/check-growth.ts';
 import type { PlanFor, Preview } from '../../../../coordinator/core/plans/goal-rule.ts';
 import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';

@@ -5,7 +5,7 @@ import { checkPlan } from '../../../../coordinator/core/decisions/approve-plan.t
 import { exportCluster } from '../../../../coordinator/core/declared/export-cluster.ts';
 import { spreadEvenly } from '../../../../coordinator/core/gates/spread-evenly.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
-import { checkRoot } from '../../../../coordinator/core/plans/check-root.ts';
+import { checkRoot } from '../../../../coordinator/core/plans/checks/check-root.ts';
 import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';

@@ -1,6 +1,6 @@
 // What people ask for and then leave lying is bounded: the caller is told, and the lists show it.
 import { expect, onTestFinished, test } from 'vitest';
-import { planFindings } from '../../../../coordinator/core/health/plan-findings.ts';
+import { planFindings } from '../../../../coordinator/core/health/findings/plan-findings.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { mostAskedProposals, whyTooManyProposals } from '../../../../coordinator/core/plans/stored-plans.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';

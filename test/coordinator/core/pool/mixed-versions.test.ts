@@ -1,7 +1,7 @@
 // What is refused while GlusterFS 10 and 11 would share a pool.
 import { expect, test } from 'vitest';
-import { createVolumeRule } from '../../../../coordinator/core/execution/brick-rules.ts';
-import { probePeerRule } from '../../../../coordinator/core/execution/probe-peer-rule.ts';
+import { createVolumeRule } from '../../../../coordinator/core/execution/rules/brick-rules.ts';
+import { probePeerRule } from '../../../../coordinator/core/execution/rules/probe-peer-rule.ts';
 import { compareVolume } from '../../../../coordinator/core/goals/compare-volume.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { assess } from '../../../../coordinator/core/hazards/assess.ts';

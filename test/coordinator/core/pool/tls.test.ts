@@ -1,9 +1,9 @@
 // Nothing may make clients connect again while a server of their volume accepts no TLS connections.
 import { expect, test } from 'vitest';
-import { setOptionRule } from '../../../../coordinator/core/execution/setting-rules.ts';
+import { setOptionRule } from '../../../../coordinator/core/execution/rules/setting-rules.ts';
 import { closedGates } from '../../../../coordinator/core/gates/volume-gates.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
-import { glusterFindings } from '../../../../coordinator/core/health/gluster-findings.ts';
+import { glusterFindings } from '../../../../coordinator/core/health/findings/gluster-findings.ts';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { NewBrick } from '../../../../shared/model/plan/goal.ts';

@@ -1,7 +1,7 @@
 // Which clients count as not connected to new bricks, and when that is a finding.
 import { expect, test } from 'vitest';
 import { cutOffLimitMs, followCutOff } from '../../../../coordinator/core/clients/cut-off-clients.ts';
-import { portFindings } from '../../../../coordinator/core/health/port-findings.ts';
+import { portFindings } from '../../../../coordinator/core/health/findings/port-findings.ts';
 import { whyNewBricksMissed } from '../../../../coordinator/core/reach/missed-new-bricks.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { alikeServers, buildState, morning, onServer } from '../../../support/clusters/cluster-builder.ts';

@@ -7,10 +7,10 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { ownCertificate } from '../../../../coordinator/certificate.ts';
 import { type Call, connectCloud } from '../../../../coordinator/disks/openstack/cloud-client.ts';
 import type { Cloud } from '../../../../coordinator/disks/openstack/clouds-file.ts';
 import type { EndpointChoice } from '../../../../coordinator/disks/openstack/find-endpoint.ts';
+import { ownCertificate } from '../../../../coordinator/trust/certificate.ts';
 import { cloudAt } from '../../../support/cloud/openstack-contract.ts';
 import { createHurriedClock } from '../../../support/runtime/hurried-clock.ts';
 

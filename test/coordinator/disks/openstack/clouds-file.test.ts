@@ -3,8 +3,8 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { ownCertificate } from '../../../../coordinator/certificate.ts';
 import { readCloud } from '../../../../coordinator/disks/openstack/clouds-file.ts';
+import { ownCertificate } from '../../../../coordinator/trust/certificate.ts';
 import { cloudAt } from '../../../support/cloud/openstack-contract.ts';
 
 async function read(text: string, beside: Readonly<Record<string, string>> = {}) {

@@ -4,7 +4,6 @@ import { existsSync, globSync, mkdtempSync, readFileSync, rmSync, symlinkSync } 
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { fingerprintOf } from '../../../../coordinator/certificate.ts';
 import { CoordinatorConfig } from '../../../../coordinator/config.ts';
 import type { SubvolumeKey } from '../../../../coordinator/core/cluster/subvolume-key.ts';
 import { commonSettings } from '../../../../coordinator/standby/common-settings.ts';
@@ -14,6 +13,7 @@ import { askGroup, joinQuestion } from '../../../../coordinator/standby/members/
 import type { MutualTls } from '../../../../coordinator/standby/own-member.ts';
 import { requestPeer } from '../../../../coordinator/standby/peer-request.ts';
 import { openStore, type Store } from '../../../../coordinator/store/open-store.ts';
+import { fingerprintOf } from '../../../../coordinator/trust/certificate.ts';
 import { bundlePrograms } from '../../../../packaging/bundle.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
 import { version } from '../../../../shared/lib/version.ts';

@@ -3,7 +3,6 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { ownCertificate } from '../../../../coordinator/certificate.ts';
 import { readCloud } from '../../../../coordinator/disks/openstack/clouds-file.ts';
 import { readSecret } from '../../../../coordinator/notify/read-secret.ts';
 import { commonSettings } from '../../../../coordinator/standby/common-settings.ts';
@@ -15,6 +14,7 @@ import { acceptOffer, makeOffer } from '../../../../coordinator/standby/settings
 import { openOwnApi } from '../../../../coordinator/standby/settings/own-api.ts';
 import { openStore } from '../../../../coordinator/store/open-store.ts';
 import { restoreBackup } from '../../../../coordinator/store/restore-backup.ts';
+import { ownCertificate } from '../../../../coordinator/trust/certificate.ts';
 import { generateSigningKeys } from '../../../../shared/protocol/signing.ts';
 import { recordLog } from '../../../support/runtime/log-recorder.ts';
 

@@ -22,14 +22,14 @@ export const plantedBugs = {
   },
   // An expansion leaves out a brick, so GlusterFS refuses it.
   expansion: {
-    file: 'agent/privileged/verbs/add-brick.ts',
+    file: 'agent/privileged/work/volumes/add-brick.ts',
     find: 'const bricks = step.bricks.map(specOf);',
     replace: 'const bricks = step.bricks.slice(1).map(specOf);',
     faults: [],
   },
   // The marks for the heal change their files on all bricks alike, so no scrub notices it.
   'crash-heal': {
-    file: 'agent/privileged/crash/blame-bricks.ts',
+    file: 'agent/privileged/work/crash/blame-bricks.ts',
     find: "await run('sync', [], marks.content);",
     replace: "await run('truncate', ['--size=+1'], marks.content);",
     faults: ['power-cut'],

@@ -2,9 +2,9 @@
 // Reads { step, declared, killAfter } as JSON from standard input, and prints the result of the step as JSON.
 import { readFileSync } from 'node:fs';
 import { systemDisks } from '../../../../agent/privileged/disks/disk-edges.ts';
-import { readMounts } from '../../../../agent/privileged/read-mounts.ts';
-import { runStep } from '../../../../agent/privileged/verbs/run-step.ts';
-import type { StepEdges } from '../../../../agent/privileged/verbs/verb.ts';
+import { readMounts } from '../../../../agent/privileged/host/read-mounts.ts';
+import { runStep } from '../../../../agent/privileged/orders/run-step.ts';
+import type { VerbEdges } from '../../../../agent/privileged/orders/table.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 
@@ -31,5 +31,5 @@ const disks = {
     rename: (from: string, to: string) => countDeed(systemFilesystem.rename(from, to)),
   },
 };
-const result = await runStep(step, { disks } as unknown as StepEdges);
+const result = await runStep(step, { disks } as unknown as VerbEdges);
 process.stdout.write(JSON.stringify({ ...result, deeds }));

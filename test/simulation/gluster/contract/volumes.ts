@@ -1,6 +1,6 @@
 // The contract: probing servers, and creating, starting, changing and refusing volumes.
 import { expect } from 'vitest';
-import { parseVersion } from '../../../../agent/privileged/gluster-cli.ts';
+import { parseVersion } from '../../../../agent/privileged/gluster/gluster-cli.ts';
 import {
   bricks,
   type ContractCase,

@@ -1,7 +1,7 @@
 // Which copies the repairs of split-brain and stuck heals give up, and when they refuse.
 import { describe, expect, test } from 'vitest';
 import type { State } from '../../../../../coordinator/core/cluster/state.ts';
-import { discardCopiesRule } from '../../../../../coordinator/core/execution/copy-rules.ts';
+import { discardCopiesRule } from '../../../../../coordinator/core/execution/rules/copy-rules.ts';
 import { withStep } from '../../../../../coordinator/core/execution/step-progress.ts';
 import { resolveSplitBrain } from '../../../../../coordinator/core/goals/repairs/split-brain-repair.ts';
 import type { PlanFor, Preview } from '../../../../../coordinator/core/plans/goal-rule.ts';

@@ -1,0 +1,120 @@
+// The table of verbs: all changes that the privileged process makes for a coordinator. The compiler reports a kind of step that is missing
+// here.
+
+import type { StepKind } from '../../../shared/model/plan/step.ts';
+import { recordFiles, takeCensus, verifyFiles } from '../work/census/census.ts';
+import type { CensusTaker } from '../work/census/census-taker.ts';
+import { healEntries } from '../work/copies/heal-entries.ts';
+import { levelCopies } from '../work/copies/level-copies.ts';
+import { discardCopies, saveCopies } from '../work/copies/losing-copies.ts';
+import { repairFiles } from '../work/copies/repair-files.ts';
+import type { CrashWatch } from '../work/crash/crash-watch.ts';
+import { crashVerbs } from '../work/crash/crashes.ts';
+import type { Marker } from '../work/crash/marker.ts';
+import type { DirectoryGuard } from '../work/directories/directory-guard.ts';
+import { markDirectories } from '../work/directories/mark-directories.ts';
+import { detachPeer, probePeer } from '../work/glusterd/peers.ts';
+import { restartGlusterd } from '../work/glusterd/restart-glusterd.ts';
+import { restorePeers } from '../work/glusterd/restore-peers.ts';
+import { startGlusterd } from '../work/glusterd/start-glusterd.ts';
+import { resumeHeals } from '../work/heals/resume-heals.ts';
+import { proveExpansion } from '../work/proof/prove-expansion.ts';
+import type { TryVolume } from '../work/proof/trial.ts';
+import { createSession, startSession } from '../work/replication/session.ts';
+import { savedVerbs } from '../work/saved/saved.ts';
+import { scrubBrick } from '../work/scrub/scrub-brick.ts';
+import type { Scrubber } from '../work/scrub/scrubber.ts';
+import { setShare } from '../work/shares/set-share.ts';
+import { formatDisk } from '../work/slots/format-disk.ts';
+import { growFilesystem } from '../work/slots/grow-filesystem.ts';
+import { mountDisk } from '../work/slots/mount-disk.ts';
+import { provideDisk } from '../work/slots/provide-disk.ts';
+import { reclaimSpace } from '../work/slots/reclaim-space.ts';
+import { releaseDisk } from '../work/slots/release-disk.ts';
+import { extendThinPool, trimThinPool } from '../work/slots/thin-pool.ts';
+import type { StepEdges, Verb } from '../work/verb.ts';
+import { addBrick } from '../work/volumes/add-brick.ts';
+import { addCopies } from '../work/volumes/add-copies.ts';
+import { checkEmptied } from '../work/volumes/check-emptied.ts';
+import { createVolume } from '../work/volumes/create-volume.ts';
+import { deleteVolume, stopVolume } from '../work/volumes/end-volume.ts';
+import { heal } from '../work/volumes/heal.ts';
+import { makeBrickDirectory } from '../work/volumes/make-brick-directory.ts';
+import { purgeBrick } from '../work/volumes/purge-brick.ts';
+import { fixLayout, rebalance, rebalanceStop } from '../work/volumes/rebalance.ts';
+import { removeBrickCommit, removeBrickStart, removeBrickStop } from '../work/volumes/remove-brick.ts';
+import { replaceBrick } from '../work/volumes/replace-brick.ts';
+import { setOption, setThrottle } from '../work/volumes/set-option.ts';
+import { createSnapshot, deleteSnapshot } from '../work/volumes/snapshots.ts';
+import { startVolume } from '../work/volumes/start-volume.ts';
+import { upkeepVerbs } from '../work/volumes/upkeep.ts';
+import { wasteVerbs } from '../work/waste/waste.ts';
+import type { WasteKeeper } from '../work/waste/waste-keeper.ts';
+
+/** What all verbs together need. */
+export interface VerbEdges extends StepEdges {
+  directories: DirectoryGuard;
+  censuses: CensusTaker;
+  scrubs: Scrubber;
+  /** Replaces the real mounts of a proof. */
+  tryVolume?: TryVolume | undefined;
+  waste: WasteKeeper;
+  crashes: CrashWatch;
+  marker: Marker;
+}
+
+export const verbs: { [K in StepKind]: Verb<K, VerbEdges> } = {
+  'make-brick-directory': makeBrickDirectory,
+  'add-brick': addBrick,
+  'add-copies': addCopies,
+  'fix-layout': fixLayout,
+  rebalance,
+  'grow-filesystem': growFilesystem,
+  'replace-brick': replaceBrick,
+  heal,
+  'repair-files': repairFiles,
+  'level-copies': levelCopies,
+  'remove-brick-start': removeBrickStart,
+  'record-files': recordFiles,
+  'verify-files': verifyFiles,
+  'take-census': takeCensus,
+  'scrub-brick': scrubBrick,
+  'check-emptied': checkEmptied,
+  'remove-brick-commit': removeBrickCommit,
+  'remove-brick-stop': removeBrickStop,
+  'rebalance-stop': rebalanceStop,
+  'set-throttle': setThrottle,
+  'format-disk': formatDisk,
+  'release-disk': releaseDisk,
+  'mount-disk': mountDisk,
+  'provide-disk': provideDisk,
+  'detach-peer': detachPeer,
+  'start-glusterd': startGlusterd,
+  'restore-peers': restorePeers,
+  'restart-glusterd': restartGlusterd,
+  'probe-peer': probePeer,
+  'create-volume': createVolume,
+  'start-volume': startVolume,
+  'stop-volume': stopVolume,
+  'delete-volume': deleteVolume,
+  'purge-brick': purgeBrick,
+  'set-option': setOption,
+  'set-share': setShare,
+  'create-session': createSession,
+  'start-session': startSession,
+  'create-snapshot': createSnapshot,
+  'delete-snapshot': deleteSnapshot,
+  'save-copies': saveCopies,
+  'discard-copies': discardCopies,
+  'heal-entries': healEntries,
+  'reclaim-space': reclaimSpace,
+  'trim-thin-pool': trimThinPool,
+  'extend-thin-pool': extendThinPool,
+  'mark-directories': markDirectories,
+  'resume-heals': resumeHeals,
+  'prove-expansion': proveExpansion,
+  ...upkeepVerbs,
+  ...savedVerbs,
+  ...crashVerbs,
+  ...wasteVerbs,
+};

@@ -1,0 +1,145 @@
+// Notices the crashes of this server's bricks, and keeps each on disk until the coordinator settles it. A new boot without a note of an
+// orderly shutdown is a crash. A container gets a new boot ID at each start, although it shares the kernel.
+
+import { join } from 'node:path';
+import { MortarError } from '../../../../shared/lib/errors.ts';
+import { createInTurn } from '../../../../shared/lib/in-turn.ts';
+import { Compile } from '../../../../shared/model/compile.ts';
+import type { Brick } from '../../../../shared/model/report/brick.ts';
+import type { BrickCrash } from '../../../../shared/model/report/crash.ts';
+import { parseOrExplain } from '../../../../shared/protocol/valid-json.ts';
+import { warnOfFailure } from '../../../../shared/runtime/failures.ts';
+import { readTextOrNull, writeFileDurably } from '../../../../shared/runtime/files.ts';
+import type { HostEdges } from '../../host/host-edges.ts';
+import {
+  afterBoot,
+  afterLook,
+  CrashRecord,
+  keyOf,
+  lostRecord,
+  marginOf,
+  mayHaveLostWrites,
+  type Noted,
+} from './follow-crashes.ts';
+import { awaitShutdown, readOrderlyBoot, type ShutdownEdges } from './note-shutdown.ts';
+
+type RecordEdges = Pick<HostEdges, 'filesystem' | 'stateDirectory' | 'procDirectory'>;
+type OfBrick = Pick<Noted, 'volumeId' | 'path'>;
+
+export interface CrashWatch {
+  of(brick: OfBrick): Noted | undefined;
+  /** Takes each look at the bricks, and adds `crash` and `restartedAt`. Its errors are only logged. */
+  withCrashes(bricks: Brick[]): Promise<Brick[]>;
+  /** Replaces the crash of a brick, or with null ends it. Resolves when that is on disk. */
+  change(brick: OfBrick, crash: BrickCrash | null): Promise<void>;
+}
+
+/** The time of the last look is stored this often. It tells whether another brick was restarted before or after a crash. */
+const storeEveryMs = 20_000;
+/** The servers of a new volume notice it up to this long after each other. */
+const noticedWithinMs = 30_000;
+const bootFile = 'sys/kernel/random/boot_id';
+const validator = Compile(CrashRecord);
+
+export async function openCrashWatch(
+  edges: ShutdownEdges & Pick<HostEdges, 'clock' | 'log' | 'procDirectory'>,
+): Promise<CrashWatch> {
+  const { clock, log, filesystem } = edges;
+  const file = recordPath(edges);
+  const warn = warnOfFailure(log, 'cannot watch for crashes');
+  const readKernel = async (name: string): Promise<string> =>
+    (await readTextOrNull(filesystem, join(edges.procDirectory, name), 1024).catch(warn))?.trim() ?? '';
+  const boot = await readKernel(bootFile);
+  const marginMs = marginOf(Number(await readKernel('sys/vm/dirty_expire_centisecs')));
+  const last = await readRecord(edges).catch((error: unknown) => {
+    warn(error);
+    return lostRecord(marginMs, clock.now());
+  });
+  let record: CrashRecord = last ?? { boot, seenAt: clock.now(), marginMs, bricks: [] };
+  let stored = last ?? null;
+  let crashed: CrashRecord | undefined;
+  let isAwaiting = false;
+  const inTurn = createInTurn();
+  // An earlier agent would not have noticed if they crashed at this boot.
+  let bootedAt = last
+    ? null
+    : clock.now() - Math.floor(1_000 * Number.parseFloat(await readKernel('uptime')));
+
+  function save(): Promise<void> {
+    return inTurn(async () => {
+      const current = record;
+      await writeFileDurably(filesystem, file, JSON.stringify(current), { mode: 0o600 });
+      stored = current;
+    });
+  }
+
+  async function keep(): Promise<void> {
+    const isOld = record.bricks.length > 0 && Math.abs(record.seenAt - (stored?.seenAt ?? 0)) >= storeEveryMs;
+    if (isOld || outlineOf(record) !== outlineOf(stored)) await save();
+    if (!isAwaiting) await awaitShutdown(edges);
+    isAwaiting = true;
+  }
+
+  if (last && boot !== '' && last.boot !== boot) {
+    const isOrderly = (await readOrderlyBoot(edges).catch(warn)) === last.boot;
+    if (!isOrderly) log.warn({ boot: last.boot }, 'the last boot has ended without an orderly shutdown');
+    crashed = isOrderly ? undefined : last;
+    record = { ...afterBoot(last, boot, isOrderly, clock.now()), marginMs };
+    // The bricks of a lost record are only known at the first look.
+    if (!last.isLost) await keep().catch(warn);
+  }
+
+  return {
+    of: (brick) => record.bricks.find((noted) => keyOf(noted) === keyOf(brick)),
+
+    async withCrashes(bricks) {
+      if (boot === '') return bricks;
+      const now = clock.now();
+      const newSince = Math.max(0, bootedAt || now - noticedWithinMs);
+      if (crashed?.isLost && bricks.length === 0) return bricks;
+      record = afterLook(record, { bricks, now, newSince, crashed });
+      [bootedAt, crashed] = [null, undefined];
+      await keep().catch(warn);
+      const byKey = new Map(record.bricks.map((noted) => [keyOf(noted), noted]));
+      return bricks.map((brick) => {
+        const { crash, restartedAt } = byKey.get(keyOf(brick)) ?? {};
+        return { ...brick, ...(crash && { crash }), ...(restartedAt !== undefined && { restartedAt }) };
+      });
+    },
+
+    change(brick, crash) {
+      const bricks = record.bricks.map((noted) => {
+        const { crash: _, ...rest } = noted;
+        return keyOf(noted) === keyOf(brick) ? { ...rest, ...(crash && { crash }) } : noted;
+      });
+      record = { ...record, bricks };
+      return save();
+    },
+  };
+}
+
+/** The paths of the crashed bricks that are not running. It changes nothing, and also works before or during the start of the watch. */
+export async function listCrashedBricks(edges: RecordEdges): Promise<string[]> {
+  // The watch deletes this note after it has stored the new boot.
+  const orderlyBoot = await readOrderlyBoot(edges);
+  const last = await readRecord(edges);
+  if (last === null) return [];
+  const boot = (await readTextOrNull(edges.filesystem, join(edges.procDirectory, bootFile), 1024))?.trim();
+  const { bricks } = boot && boot !== last.boot ? afterBoot(last, boot, orderlyBoot === last.boot, 0) : last;
+  return bricks.filter((noted) => noted.pid === null && mayHaveLostWrites(noted)).map(({ path }) => path);
+}
+
+function outlineOf(record: CrashRecord | null): string {
+  return JSON.stringify(record, (key, value) => (key === 'seenAt' ? undefined : value));
+}
+
+function recordPath({ stateDirectory }: RecordEdges): string {
+  return join(stateDirectory, 'crashes.json');
+}
+
+async function readRecord(edges: RecordEdges): Promise<CrashRecord | null> {
+  const text = await readTextOrNull(edges.filesystem, recordPath(edges), 4 * 1024 ** 2);
+  const parsed = text === null ? null : parseOrExplain('crashes', validator, text);
+  if (parsed?.ok === false) throw new MortarError('bad-input', parsed.sentence);
+  return parsed?.value ?? null;
+}

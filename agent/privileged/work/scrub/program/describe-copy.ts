@@ -1,0 +1,96 @@
+// What is compared of an entry: as a short line for the first round, and in full for closer looks. PURE.
+import { hash } from 'node:crypto';
+import { constants } from 'node:fs';
+import type { ScrubCopy } from '../../../../../shared/model/report/scrub.ts';
+import { type Entry, isFile, isLinkFile } from '../../../brick/entry.ts';
+import { asUuid } from '../../../brick/handles.ts';
+import { isShort } from './find-aspects.ts';
+import type { Look } from './judge-name.ts';
+
+/** Each server has its own labels and seals. */
+const compared = /^(user\.|system\.posix_acl_|security\.(?!selinux$|evm$))/;
+const shardSize = 'trusted.glusterfs.shard.file-size';
+export const listedAttributes = new RegExp(
+  `${compared.source}|^trusted\\.(ec\\.(version|size)|glusterfs\\.(dht\\.linkto|shard\\.file-size))$`,
+);
+
+/** In place of the fields of a line: its content, or the entry itself, could not be read. */
+export const [unreadContent, unlisted] = ['?', '!'];
+
+/** The last field is what an arbiter lacks. A short fragment counts as unread, so that equal lines do not prove it. */
+export function lineOf(entry: Entry, whole: string, neededFragments: number): string {
+  const { mode, uid, gid } = entry.status;
+  const [version, size] = [versionOf(entry), isFile(entry) ? entry.status.size : 0];
+  const doubt = isShort({ size, version }, neededFragments) ? `/${unreadContent}` : '';
+  const rest = `${attributesOf(entry)}/${version}/${size}:${whole}${doubt}`;
+  return `${entry.name}/${entry.gfid ?? ''}/${mode}/${uid}/${gid}/${rest}`;
+}
+
+/** `lines` are joined by NUL. */
+export function withoutData(lines: string): string {
+  return lines.replace(/\/\d+:[0-9a-f]*(?=\0|$)/g, '');
+}
+
+/** `fields` follow the name in a line. They have no times, so they never prove that a copy is unchanged. */
+export function lookOfLine(fields: string): Look {
+  if (fields === unreadContent || fields === unlisted) return { copy: null, isUnreadable: true };
+  const [gfid, mode, uid, gid, attributes = '', version, size, whole] = fields.split(/[/:]/);
+  const copy: ScrubCopy = {
+    ...{ ...typeAndMode(Number(mode)), gfid: gfid ? asUuid(gfid) : null, size: Number(size) },
+    ...{ uid: Number(uid), gid: Number(gid), attributes, digest: null, mtime: 0, ctime: 0 },
+    ...(version && { version }),
+  };
+  return whole ? { copy, whole } : { copy };
+}
+
+export function copyOf(entry: Entry, digest: string | null): ScrubCopy {
+  const { mode, uid, gid, size, mtimeMs, ctimeMs } = entry.status;
+  const version = versionOf(entry);
+  const fileSize = numberIn(entry.attributes.get(shardSize) ?? entry.attributes.get('trusted.ec.size'), 0);
+  // A version and flags, then seconds and nanoseconds of ctime, mtime and atime.
+  const times = entry.attributes.get('trusted.glusterfs.mdata');
+  const [seconds, nanoseconds] = [numberIn(times, 25), numberIn(times, 33)];
+  return {
+    ...{ ...typeAndMode(mode), gfid: entry.gfid && asUuid(entry.gfid), size: isFile(entry) ? size : 0 },
+    ...{ uid, gid, attributes: attributesOf(entry), digest, ctime: ctimeMs },
+    mtime: seconds ? seconds * 1000 + (nanoseconds ?? 0) / 1e6 : mtimeMs,
+    ...(version && { version }),
+    ...(fileSize !== null && { fileSize }),
+    ...(isLinkFile(entry) && { isLinkFile: true }),
+  };
+}
+
+const types = new Map<number, ScrubCopy['type']>([
+  [constants.S_IFREG, 'file'],
+  [constants.S_IFDIR, 'directory'],
+  [constants.S_IFLNK, 'link'],
+]);
+
+function typeAndMode(mode: number): Pick<ScrubCopy, 'type' | 'mode'> {
+  return { type: types.get(mode & constants.S_IFMT) ?? 'special', mode: mode & 0o7777 };
+}
+
+function attributesOf({ attributes, target, status }: Entry): string {
+  const isSpecial = !types.has(status.mode & constants.S_IFMT);
+  if (attributes.size === 0 && target === null && !isSpecial) return '';
+  const values = isSpecial ? [`${status.mode & constants.S_IFMT} ${status.device}`] : [];
+  if (target !== null) values.push(target);
+  for (const [name, value] of attributes)
+    if (compared.test(name)) values.push(`${name}=${value}`);
+    else if (name === shardSize) values.push(value.slice(0, 16));
+  return values.length === 0 ? '' : hash('sha256', values.sort().join('\0')).slice(0, 32);
+}
+
+/** GlusterFS takes a missing attribute for zero. */
+function versionOf({ attributes }: Entry): string {
+  if (attributes.size === 0) return '';
+  const version = (attributes.get('trusted.ec.version') ?? '').padStart(32, '0').slice(0, 32);
+  const both = version + (attributes.get('trusted.ec.size') ?? '').padStart(16, '0').slice(0, 16);
+  return /[^0]/.test(both) ? both : '';
+}
+
+/** Eight bytes at `offset`. Null if they are missing, or too large for a size or time. */
+function numberIn(hex: string | undefined, offset: number): number | null {
+  const number = Number.parseInt(hex?.slice(2 * offset, 2 * offset + 16) ?? '', 16);
+  return Number.isSafeInteger(number) ? number : null;
+}

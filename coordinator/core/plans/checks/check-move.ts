@@ -1,0 +1,161 @@
+// Checks how a plan moves files between subvolumes. Files may move only if Gluster neither loses them nor hides them from clients, and at the
+// speed that is wanted now, which is set right before each move.
+
+import type { VolumeName } from '../../../../shared/model/names.ts';
+import { type BrickName, isSameBrick } from '../../../../shared/model/plan/goal.ts';
+import type { Plan } from '../../../../shared/model/plan/plan.ts';
+import type { Step, StepOf } from '../../../../shared/model/plan/step.ts';
+import { losesDataInRebalance } from '../../../../shared/model/report/gluster-version.ts';
+import type { Throttle } from '../../../../shared/model/volume/throttles.ts';
+import { isOptionOn, type Volume } from '../../../../shared/model/volume/volume.ts';
+import { bricksOf, type ClusterVolume } from '../../cluster/cluster.ts';
+import { broken, brokenIf, type Violation } from './violation.ts';
+
+/** Violations by `steps`, without those that set a throttle, as a move of files in `volume`. */
+export function checkMove(steps: readonly Step[], volume: ClusterVolume): Violation[] {
+  const [move, ...others] = withoutOptionOff(steps);
+  const isAlone = move?.kind === 'rebalance' && others.length === 0;
+  const unsafe = `not every server of ${volume.volume.name} is known to run a GlusterFS version that moves files without loss`;
+  return [
+    ...checkFindable(steps, volume.volume),
+    ...brokenIf(
+      !isAlone,
+      'form',
+      'a rebalance may only turn off cluster.lookup-optimize, and then move files',
+    ),
+    ...brokenIf(!isMoveSafe(volume), 6, unsafe),
+  ];
+}
+
+/** Violations by the options that `plan` sets or leaves while it removes bricks of the volume. */
+export function checkRemovalOptions({ steps }: Plan, { volume }: ClusterVolume): Violation[] {
+  return [...checkFindable(steps, volume), ...checkLimit(steps, volume)];
+}
+
+/** Whether `steps` check exactly `bricks` for remaining files, each on its own server, which may have another name among its peers. */
+export function areAllChecked(
+  steps: readonly Step[],
+  bricks: readonly BrickName[],
+  volume: ClusterVolume,
+): boolean {
+  const members = bricksOf(volume);
+  const wanted = bricks.map((brick) => {
+    const member = members.find((other) => isSameBrick(other.brick, brick));
+    return `${member?.server?.name ?? brick.host}:${brick.path}`;
+  });
+  const checked = steps.map((step) =>
+    step.kind === 'check-emptied' && !step.isRemoved ? `${step.server}:${step.path}` : step.kind,
+  );
+  return checked.sort().join('\n') === wanted.sort().join('\n');
+}
+
+/** The steps without the checks of bricks that the previous commit has removed. Plans of earlier versions have none. */
+export function withoutFinalChecks(steps: readonly Step[]): Step[] {
+  return steps.filter((step, index) => {
+    if (step.kind !== 'check-emptied' || !step.isRemoved) return true;
+    const commit = steps.slice(0, index).findLast(({ kind }) => kind !== 'check-emptied');
+    return (
+      commit?.kind !== 'remove-brick-commit' ||
+      commit.volumeId !== step.volumeId ||
+      !commit.bricks.some(({ path }) => path === step.path)
+    );
+  });
+}
+
+/** Violations if `steps` move files of `volume` that clients could not find afterwards. */
+function checkFindable(steps: readonly Step[], volume: Volume): Violation[] {
+  const isOurs = (step: Step): boolean => 'volumeId' in step && step.volumeId === volume.id;
+  const move = steps.findIndex((step) => isOurs(step) && movesFiles(step));
+  const isOff = steps
+    .slice(0, Math.max(0, move))
+    .some((step) => isOurs(step) && turnsLookupOptimizeOff(step));
+  return isOff || move < 0 || !isOptionOn(volume, 'cluster.lookup-optimize', true)
+    ? []
+    : [broken('form', `clients would not find some files of ${volume.name} that have moved`)];
+}
+
+/** The steps without those that turn off cluster.lookup-optimize before files move or the layout changes. */
+export function withoutOptionOff(steps: readonly Step[]): Step[] {
+  const last = steps.findLastIndex((step) => movesFiles(step) || step.kind === 'fix-layout');
+  return steps.filter((step, index) => !turnsLookupOptimizeOff(step) || index > last);
+}
+
+/**
+ * The steps without those that lower cluster.min-free-disk at the beginning and restore its default at the end. Both or neither is valid,
+ * because the fill changes while a plan waits.
+ */
+export function withoutLimitLowered(steps: readonly Step[]): readonly Step[] {
+  return setsLimit(steps[0], '1%') && setsLimit(steps.at(-1), '10%') ? steps.slice(1, -1) : steps;
+}
+
+export function setsLimit(step: Step | undefined, value: string): boolean {
+  return step?.kind === 'set-option' && step.option === 'cluster.min-free-disk' && step.value === value;
+}
+
+/** Violations if `steps` replace the cluster.min-free-disk that an operator has set for `volume`. */
+export function checkLimit(steps: readonly Step[], { id, name, options }: Volume): Violation[] {
+  const value = options['cluster.min-free-disk'] ?? '10%';
+  const isLowered = steps.some((step) => setsLimit(step, '1%') && 'volumeId' in step && step.volumeId === id);
+  if (value === '10%' || !isLowered) return [];
+  return [broken('form', `cluster.min-free-disk of ${name} is now ${value}, which the plan would overwrite`)];
+}
+
+export function turnsLookupOptimizeOff(step: Step): boolean {
+  return step.kind === 'set-option' && step.option === 'cluster.lookup-optimize' && step.value === 'off';
+}
+
+export function movesFiles(step: Step): step is Extract<Step, { kind: 'rebalance' | 'remove-brick-start' }> {
+  return step.kind === 'rebalance' || step.kind === 'remove-brick-start';
+}
+
+/** Whether all servers with a brick of `volume` are known to run a version that moves files without data loss. */
+function isMoveSafe(volume: ClusterVolume): boolean {
+  return bricksOf(volume).every(
+    ({ server }) => server?.gluster != null && !losesDataInRebalance(server.gluster.version),
+  );
+}
+
+/** Violations by the throttles that `plan` sets, given the wanted one of each volume; empty if there are none. */
+export function checkThrottle({ steps }: Plan, wanted: (volume: VolumeName) => Throttle | null): Violation[] {
+  return steps.flatMap((step, index): Violation[] => {
+    if (step.kind === 'set-throttle') {
+      const next = steps[index + 1];
+      const isMeant = next !== undefined && movesFiles(next) && next.volumeId === step.volumeId;
+      return brokenIf(!isMeant, 'form', 'a throttle is set, and no file is moved right after it');
+    }
+    if (!movesFiles(step)) return [];
+    const before = steps[index - 1];
+    const planned = before?.kind === 'set-throttle' ? before.throttle : null;
+    const throttle = wanted(step.volume);
+    if (planned === throttle) return [];
+    const sentence = `the policy of ${step.volume} now says longWork.throttle ${throttle ?? 'none'}, but the plan uses ${planned ?? 'none'}`;
+    return [broken('form', sentence)];
+  });
+}
+
+/** The steps of `plan` without those that set a throttle or verify a move, which have checks of their own. */
+export function withoutThrottle({ steps }: Plan): Step[] {
+  return steps.filter((step) => step.kind !== 'set-throttle' && !isOfCensus(step));
+}
+
+export function isOfCensus(step: Step): step is StepOf<'record-files' | 'verify-files'> {
+  return step.kind === 'record-files' || step.kind === 'verify-files';
+}
+
+/** Violations unless each record of files is followed by one move of its volume, and that by the verification. A move may have neither. */
+export function checkCensus(plan: Plan): Violation[] {
+  const steps = plan.steps.filter(({ kind }) => kind !== 'set-option' && kind !== 'set-throttle');
+  const isWhole = steps.every((step, index) => {
+    if (!isOfCensus(step)) return true;
+    const [record, move, verify] = steps.slice(step.kind === 'record-files' ? index : index - 2);
+    return (
+      record?.kind === 'record-files' &&
+      verify?.kind === 'verify-files' &&
+      !verify.isSkipped &&
+      move !== undefined &&
+      movesFiles(move) &&
+      move.volumeId === step.volumeId
+    );
+  });
+  return brokenIf(!isWhole, 'form', 'files are listed right before a move, and verified right after it');
+}

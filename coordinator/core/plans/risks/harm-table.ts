@@ -1,0 +1,183 @@
+// What each kind of step can destroy, its other risks, and its operations in the table of hazards. The compiler demands a row for each kind.
+
+import type { Step, StepKind, StepOf } from '../../../../shared/model/plan/step.ts';
+import { unverifiedRisks } from '../verified-moves.ts';
+import { accessRisks } from './access-risks.ts';
+import { detachRisks, mixedTypeRisks, restartRisks, thickBrickRisks } from './brick-risks.ts';
+import { commitStakes, replacementStakes } from './brick-stakes.ts';
+import { discardStakes, mixtureRisks, repairStakes } from './copy-risks.ts';
+import { crashStakes } from './crash-stakes.ts';
+import { differingRisks } from './differing-risks.ts';
+import { formatRisks } from './disk-risks.ts';
+import { formatStakes, releaseStakes, removalStakes } from './disk-stakes.ts';
+import { stopRisks } from './ending-risks.ts';
+import { deletionStakes, purgeStakes, shareStakes, snapshotStakes } from './ending-stakes.ts';
+import { peerStakes, restartStakes } from './glusterd-stakes.ts';
+import { levelRisks, levelStakes } from './level-risks.ts';
+import { reserveRisks } from './reserve-risks.ts';
+import { overwriteStakes, replacingRisks, savedStakes } from './saved-risks.ts';
+import { startRisks } from './start-risks.ts';
+import type { StepHarm } from './step-harm.ts';
+import { emptyDirectoryRisks, wasteStakes } from './waste-stakes.ts';
+
+const harmless = { destroys: null, risks: [], operations: [] } as const;
+
+/** Risks are shown in the order of the rows. */
+export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
+  // Bricks
+  'replace-brick': {
+    destroys: { what: 'the copies on the old brick', stakes: replacementStakes },
+    risks: [mixedTypeRisks, thickBrickRisks, reserveRisks],
+    operations: ['replace'],
+  },
+  'add-brick': { destroys: null, risks: [mixedTypeRisks, reserveRisks], operations: ['add'] },
+  // The command is add-brick, and the new bricks are then restarted and healed like replaced ones.
+  'add-copies': {
+    destroys: null,
+    risks: [mixedTypeRisks, thickBrickRisks, reserveRisks, differingRisks],
+    operations: ['add', 'replace'],
+  },
+  'fix-layout': { destroys: null, risks: [], operations: ['layout'] },
+  rebalance: { destroys: null, risks: [unverifiedRisks, differingRisks], operations: ['move'] },
+  'remove-brick-start': {
+    destroys: null,
+    risks: [unverifiedRisks, mixedTypeRisks, differingRisks],
+    operations: ['remove'],
+  },
+  'remove-brick-commit': {
+    destroys: { what: 'the files that are left on the leaving bricks', stakes: commitStakes },
+    risks: [],
+    operations: ['commit'],
+  },
+  'force-start': { destroys: null, risks: [startRisks], operations: [] },
+  'make-brick-directory': harmless,
+  heal: harmless,
+  'request-heal': harmless,
+  'check-emptied': harmless,
+  'remove-brick-stop': harmless,
+  'rebalance-stop': harmless,
+  'set-throttle': harmless,
+  'record-files': harmless,
+  'verify-files': harmless,
+  'take-census': harmless,
+  'scrub-brick': harmless,
+  'mark-directories': harmless,
+  'resume-heals': harmless,
+  'prove-expansion': harmless,
+
+  // Files
+  'discard-copies': {
+    destroys: { what: 'the losing copies of files', stakes: discardStakes },
+    risks: [mixtureRisks],
+    operations: [],
+  },
+  'repair-files': {
+    destroys: { what: 'bad copies, and old copies of moved files', stakes: repairStakes },
+    risks: [],
+    operations: [],
+  },
+  'level-copies': {
+    destroys: { what: 'the losing copies of files that differ', stakes: levelStakes },
+    risks: [levelRisks],
+    operations: [],
+  },
+  'restore-saved': {
+    destroys: { what: 'the owner, mode and attributes of an entry', stakes: overwriteStakes },
+    risks: [replacingRisks],
+    operations: [],
+  },
+  'delete-saved': { destroys: { what: 'saved copies', stakes: savedStakes }, risks: [], operations: [] },
+  'free-waste': {
+    destroys: { what: 'the remains of files without a name', stakes: wasteStakes },
+    risks: [emptyDirectoryRisks],
+    operations: [],
+  },
+  'count-waste': harmless,
+  'check-waste': harmless,
+  'check-open-files': harmless,
+  'stage-saved': harmless,
+  'clear-restore': harmless,
+  'approve-heal': {
+    destroys: { what: 'the recent changes on a crashed brick', stakes: crashStakes },
+    risks: [],
+    operations: [],
+  },
+  // Only after that step, or if the other bricks are known to be complete.
+  'mark-changes': harmless,
+  'settle-crash': harmless,
+  'save-copies': harmless,
+  'heal-entries': harmless,
+
+  // Disks
+  'format-disk': {
+    destroys: { what: 'the content of the disk', stakes: formatStakes },
+    risks: [formatRisks],
+    operations: [],
+  },
+  'release-disk': {
+    destroys: { what: 'the access to the content of the disk', stakes: releaseStakes },
+    risks: [],
+    operations: [],
+  },
+  'provide-disk': {
+    destroys: { what: 'a disk that is removed', stakes: removalStakes },
+    risks: [],
+    operations: [],
+  },
+  'mount-disk': harmless,
+  'grow-filesystem': harmless,
+  'reclaim-space': harmless,
+  'trim-thin-pool': harmless,
+  'extend-thin-pool': harmless,
+
+  // The pool
+  'restart-glusterd': {
+    destroys: { what: 'the configuration of volumes on the server', stakes: restartStakes },
+    risks: [restartRisks],
+    operations: [],
+  },
+  'restore-peers': {
+    destroys: { what: 'damaged peer files', stakes: peerStakes },
+    risks: [],
+    operations: [],
+  },
+  'detach-peer': { destroys: null, risks: [detachRisks], operations: [] },
+  'start-glusterd': harmless,
+  'probe-peer': harmless,
+
+  // Volumes
+  'set-option': { destroys: null, risks: [accessRisks, reserveRisks], operations: [] },
+  'stop-volume': { destroys: null, risks: [stopRisks], operations: [] },
+  'delete-volume': {
+    destroys: { what: 'the configuration of the volume', stakes: deletionStakes },
+    risks: [],
+    operations: [],
+  },
+  'purge-brick': {
+    destroys: { what: 'the files of a deleted volume', stakes: purgeStakes },
+    risks: [],
+    operations: [],
+  },
+  'set-share': {
+    destroys: { what: 'the files of a deleted share', stakes: shareStakes },
+    risks: [],
+    operations: [],
+  },
+  'delete-snapshot': {
+    destroys: { what: 'the files of the snapshot', stakes: snapshotStakes },
+    risks: [],
+    operations: [],
+  },
+  'create-snapshot': harmless,
+  'create-volume': harmless,
+  'start-volume': harmless,
+  'set-quota': harmless,
+  'set-directory-quota': harmless,
+  'create-session': harmless,
+  'start-session': harmless,
+  'change-session': harmless,
+};
+
+export function harmOf<K extends StepKind>({ kind }: StepOf<K> & Step): StepHarm<K> {
+  return harmTable[kind] as StepHarm<K>;
+}

@@ -1,0 +1,82 @@
+// Reading many bricks, or the shares on one, with one program. What it cannot answer is left for one program per brick, or is unknown.
+
+import { Readable } from 'node:stream';
+import { describe, expect, test } from 'vitest';
+import {
+  readAllBrickAttributes,
+  readBrickShares,
+} from '../../../../agent/privileged/brick/read-brick-attributes.ts';
+import { MortarError } from '../../../../shared/lib/errors.ts';
+import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
+import type { CommandResult, RunCommand } from '../../../../shared/runtime/run-command.ts';
+
+const volumeId = '748d9401-d47a-491c-9951-64c83628e3cf';
+const attribute = `trusted.glusterfs.volume-id=0x${volumeId.replaceAll('-', '')}\n`;
+const result = (over: Partial<CommandResult>): CommandResult => ({
+  ...{ code: 0, signal: null, stdout: '', stderr: '', isTimedOut: false, durationMs: 1 },
+  ...over,
+});
+
+test('returns the bricks that getfattr could read, by path', async () => {
+  const commands: (readonly string[])[] = [];
+  const found = await readAllBrickAttributes(['/b/1', '/b/a\\b', '/b/gone'], async ({ args }) => {
+    commands.push(args);
+    const stdout = `# file: /b/1\ntrusted.afr.dirty=0x000001\n${attribute}\n# file: /b/a\\134b\n${attribute}\n`;
+    return result({ code: 1, stdout });
+  });
+  expect(commands).toHaveLength(1);
+  expect([...found]).toMatchObject([
+    ['/b/1', { kind: 'read', volumeId, isRootDirty: true }],
+    ['/b/a\\b', { kind: 'read', volumeId, isRootDirty: false }],
+  ]);
+});
+
+test.each([
+  [
+    'if a disk does not respond',
+    async () => result({ isTimedOut: true, stdout: `# file: /b/1\n${attribute}` }),
+  ],
+  [
+    'without getfattr',
+    async () => {
+      throw new MortarError('command-failed', 'cannot run getfattr');
+    },
+  ],
+])('returns nothing %s', async (_, runCommand) => {
+  expect([...(await readAllBrickAttributes(['/b/1', '/b/2'], runCommand))]).toEqual([]);
+});
+
+describe('readBrickShares', () => {
+  const names = (found: readonly string[]) => ({
+    ...systemFilesystem,
+    opendir: async () => Readable.from(found.map((name) => ({ name }))),
+  });
+  const printing =
+    (stdout: string): RunCommand =>
+    async () => ({ code: 0, signal: null, stdout, stderr: '', isTimedOut: false, durationMs: 1 });
+  const brick = '# file: /b\ntrusted.glusterfs.quota.size.1=0x0000000000000001\n\n';
+
+  test('returns limit and use', async () => {
+    const share =
+      '# file: /b/shares/photos\ntrusted.glusterfs.quota.limit-set.1=0x0000000001400000ffffffffffffffff\ntrusted.glusterfs.quota.size.1=0x0000000000001000000000000000000000000000000000001\n';
+    expect(await readBrickShares('/b', names(['photos']), printing(brick + share))).toEqual([
+      { name: 'photos', limitBytes: 20 * 1024 ** 2, usedBytes: 4096 },
+    ]);
+  });
+
+  test('starts no program without shares', async () => {
+    const run: RunCommand = () => Promise.reject(new Error('started'));
+    expect(await readBrickShares('/b', names([]), run)).toEqual([]);
+    expect(await readBrickShares('/b', names(['No share', '# file: x\n']), run)).toEqual([]);
+    expect(await readBrickShares('/no/brick', systemFilesystem, run)).toEqual([]);
+  });
+
+  test('returns null if clients have filled the directory', async () => {
+    const many = Array.from({ length: 10_001 }, (_, at) => `file${at}`);
+    expect(await readBrickShares('/b', names(many), printing(brick))).toBeNull();
+  });
+
+  test('returns null if nothing could be read', async () => {
+    expect(await readBrickShares('/b', names(['photos']), printing(''))).toBeNull();
+  });
+});

@@ -1,9 +1,0 @@
-// A census taker for tests of other verbs.
-import type { CensusTaker } from '../../../../agent/privileged/census/census-taker.ts';
-
-export const noCensuses: CensusTaker = {
-  of: () => undefined,
-  take: () => Promise.resolve(),
-  withCensuses: (gluster) => gluster,
-  stop: () => Promise.resolve(),
-};

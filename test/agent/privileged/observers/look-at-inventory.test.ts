@@ -1,0 +1,100 @@
+// What is reported of undeclared disks: real loop devices with real signatures, and how often they are read.
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { systemDisks } from '../../../../agent/privileged/disks/disk-edges.ts';
+import { readMounts } from '../../../../agent/privileged/host/read-mounts.ts';
+import { chooseDisks, createInventory } from '../../../../agent/privileged/observers/look-at-inventory.ts';
+import type { SeenDisk } from '../../../../shared/model/report/disk.ts';
+import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
+import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
+import { runCommand } from '../../../../shared/runtime/run-command.ts';
+import { createManualClock } from '../../../support/runtime/manual-clock.ts';
+import { canMakeLoopDisks, type LoopDisk, makeLoopDisk, run } from '../disks/loop-disk.ts';
+
+const sizeBytes = 64 * 1024 ** 2;
+
+describe.skipIf(!canMakeLoopDisks())('the inventory', () => {
+  let root: string;
+  let disk: LoopDisk;
+  /** How often the disk was read. */
+  let reads: number;
+  let look: () => Promise<SeenDisk[]>;
+  beforeEach(() => {
+    root = mkdtempSync(join(tmpdir(), 'mortar-inventory-'));
+    disk = makeLoopDisk(sizeBytes);
+    run('ln', '-s', disk.device, join(root, 'scsi-ACME'));
+    reads = 0;
+    look = createInventory(
+      {
+        ...{ ...systemDisks, procDirectory: '/proc', fstabPath: join(root, 'fstab'), byIdDirectory: root },
+        declared: () => [],
+        filesystem: systemFilesystem,
+        readMounts: () => readMounts(systemFilesystem),
+        runCommand: ((command) => {
+          if (command.args.at(-1) === disk.device) reads += 1;
+          return runCommand(command);
+        }) as typeof runCommand,
+      },
+      createOneAtATime(createManualClock()),
+    );
+  });
+  afterEach(() => {
+    disk.close();
+    rmSync(root, { recursive: true });
+  });
+
+  const own = async () => (await look()).find(({ device }) => device === disk.device);
+
+  test('names a blank disk with its size and its links', async () => {
+    expect(await own()).toEqual({
+      ...{ device: disk.device, links: [join(root, 'scsi-ACME')], sizeBytes, serials: [], mountPoints: [] },
+      ...{ isBlank: true, sentence: `${disk.device} is blank` },
+    });
+  });
+
+  test('reads a disk again only when something was written to it', async () => {
+    await own();
+    await own();
+    expect(reads).toBe(1);
+    run('mkfs.ext4', '-q', '-L', 'data', disk.device);
+    expect(await own()).toMatchObject({
+      isBlank: false,
+      sentence: expect.stringMatching(/not blank: it has ext4 “data”/),
+    });
+    expect(reads).toBe(2);
+  });
+
+  test('does not take a disk that cannot be read for a blank one', async () => {
+    const broken = makeLoopDisk(sizeBytes, true);
+    try {
+      const found = (await look()).find(({ device }) => device === broken.device);
+      expect(found).toMatchObject({ isBlank: null, sentence: expect.stringContaining('cannot read') });
+    } finally {
+      broken.close();
+    }
+  });
+
+  test('says who uses a disk, without reading it', async () => {
+    run('mkfs.ext4', '-q', disk.device);
+    run('mkdir', join(root, 'mnt'));
+    run('mount', disk.device, join(root, 'mnt'));
+    try {
+      expect(await own()).toMatchObject({
+        isBlank: false,
+        sentence: `${disk.device} is mounted on ${join(root, 'mnt')}`,
+        mountPoints: [join(root, 'mnt')],
+      });
+      expect(reads).toBe(0);
+    } finally {
+      run('umount', join(root, 'mnt'));
+    }
+  });
+});
+
+test('hundreds of logical volumes do not displace the disks', () => {
+  const volumes = Array.from({ length: 600 }, (_, at) => ({ path: `/dev/dm-${at}` }));
+  const disks = [{ path: '/dev/nvme0n1' }, { path: '/dev/sda' }];
+  expect(chooseDisks([...volumes, ...disks])).toEqual([...volumes.slice(0, 510), ...disks]);
+});

@@ -1,0 +1,48 @@
+// Which quotas of glusterd's list are read from a scratch brick, and whether it is said that some are left out.
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { gfidLink } from '../../../../agent/privileged/brick/entries/gfid-paths.ts';
+import { uuidOf } from '../../../../agent/privileged/brick/read-brick-attributes.ts';
+import { readDirectoryQuotas } from '../../../../agent/privileged/observers/read-directory-quotas.ts';
+import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
+import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
+
+const hexOf = (number: number): string => number.toString(16).padStart(32, '0');
+
+/** Reads a brick with `count` limited directories, which are nested or all in the root, and a limit of a deleted one. */
+function read(count: number, isNested: boolean) {
+  const storeDirectory = mkdtempSync(join(tmpdir(), 'mortar-quotas-'));
+  onTestFinished(() => rmSync(storeDirectory, { recursive: true }));
+  const brick = join(storeDirectory, 'brick');
+  const linkOf = (number: number): string => join(brick, gfidLink(uuidOf(hexOf(number))));
+  mkdirSync(dirname(linkOf(1)), { recursive: true });
+  symlinkSync('../../..', linkOf(1));
+  const numbers = Array.from({ length: count }, (_, at) => at + 2);
+  let directory = brick;
+  for (const number of numbers) {
+    directory = join(isNested ? directory : brick, `d${number}`);
+    mkdirSync(directory);
+    symlinkSync(`../../00/00/${uuidOf(hexOf(isNested ? number - 1 : 1))}/d${number}`, linkOf(number));
+  }
+  const records = [...numbers, count + 2].map((number) => Buffer.from(`${hexOf(number)}01`, 'hex'));
+  mkdirSync(join(storeDirectory, 'vols/films'), { recursive: true });
+  const head = Buffer.from('GlusterFS Quota conf | version: v1.2\n');
+  writeFileSync(join(storeDirectory, 'vols/films/quota.conf'), Buffer.concat([head, ...records]));
+  const runCommand: RunCommand = async () => ({
+    ...{ code: 0, signal: null, stderr: '', isTimedOut: false, durationMs: 1 },
+    stdout: `# file: ${brick}\ntrusted.glusterfs.quota.size.1=0x${'00'.repeat(24)}\n\n`,
+  });
+  return readDirectoryQuotas('films', brick, { filesystem: systemFilesystem, runCommand, storeDirectory });
+}
+
+test.each([
+  [1000, 'side by side', 1000, false],
+  [1001, 'side by side', 1000, true],
+  [39, 'nested', 39, false],
+  [45, 'nested', 39, true],
+])('of %s directories %s, %s are read', async (count, shape, length, isPartial) => {
+  const found = await read(count, shape === 'nested');
+  expect([found?.quotas.length, found?.isPartial]).toEqual([length, isPartial]);
+});

@@ -1,0 +1,9 @@
+// For tests whose steps concern no crash.
+import type { VerbEdges } from '../../../../../agent/privileged/orders/table.ts';
+
+const nothing = async (): Promise<void> => undefined;
+
+export const noCrashes: Pick<VerbEdges, 'crashes' | 'marker'> = {
+  crashes: { of: () => undefined, withCrashes: async (bricks) => bricks, change: nothing },
+  marker: { allow: nothing, withMarkings: (look) => look(), stop: nothing },
+};

@@ -1,0 +1,252 @@
+// The removal of bricks on the stand-in, which answers each question of Gluster's from a file of its own.
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { runStep } from '../../../../../agent/privileged/orders/run-step.ts';
+import type { VerbEdges } from '../../../../../agent/privileged/orders/table.ts';
+import type { AbsolutePath, ServerName, VolumeId, VolumeName } from '../../../../../shared/model/names.ts';
+import type { StepOf } from '../../../../../shared/model/plan/step.ts';
+import type { CommandResult } from '../../../../../shared/runtime/run-command.ts';
+import { type GlusterStandIn, glusterFixture } from '../../gluster-stand-in.ts';
+import { self } from '../../orders/make-order.ts';
+import { diskAt, openVerbs } from '../verbs-on-stand-in.ts';
+
+let gluster: GlusterStandIn;
+let found: Partial<CommandResult>;
+/** The result of the second search, which skips old copies. */
+let unmoved: Partial<CommandResult>;
+/** What getfattr says of the brick. */
+let attributes: string;
+let edges: VerbEdges;
+let close: () => Promise<void>;
+beforeEach(async () => {
+  found = { code: 0, stdout: '', stderr: '', isTimedOut: false, durationMs: 1 };
+  unmoved = { ...found, stdout: '/d/f' };
+  attributes = `trusted.glusterfs.volume-id=0x${of.volumeId.replaceAll('-', '')}\n`;
+  ({ gluster, edges, close } = await openVerbs(
+    { version: 'glusterfs 10.3\n' },
+    {
+      readMounts: () => diskAt('/b/b'),
+      runCommand: async ({ file }) =>
+        (({ getfattr: { code: 0, stdout: attributes }, '/usr/bin/find': found })[file] ??
+          unmoved) as CommandResult,
+    },
+  ));
+});
+afterEach(() => close());
+
+const info = glusterFixture('volume-info-after-busy.xml');
+const gone = info.replace(/<brick uuid="29ab[^\n]*\n/, '').replace('<brickCount>2', '<brickCount>1');
+const none = glusterFixture('remove-brick-status-none.xml');
+const running = glusterFixture('remove-brick-status-running.xml');
+const done = glusterFixture('remove-brick-status-done.xml');
+const of = {
+  server: self,
+  volume: 'dist' as VolumeName,
+  volumeId: '428170b9-ae3c-412e-93d4-375eb2e34b6b' as VolumeId,
+  brickCountBefore: 2,
+  bricks: [{ host: 'fx2' as ServerName, path: '/b/b/dist' as AbsolutePath }],
+};
+const start: StepOf<'remove-brick-start'> = { kind: 'remove-brick-start', ...of, taskIdBefore: null };
+const commit: StepOf<'remove-brick-commit'> = { kind: 'remove-brick-commit', ...of };
+const stop: StepOf<'remove-brick-stop'> = { kind: 'remove-brick-stop', ...of };
+const command = (word: string) => `--mode=script --xml volume remove-brick dist fx2:/b/b/dist ${word}`;
+
+const node = /<node>.*?<\/node>/s;
+/** The status of a completed removal, with one server for each count. */
+const withFailures = (...counts: number[]): string =>
+  done.replace(node, (one) =>
+    counts.map((count) => one.replace('<failures>0', `<failures>${count}`)).join(''),
+  );
+
+describe('a removal', () => {
+  test('is begun once', async () => {
+    gluster.set({
+      info,
+      task: none,
+      answer: glusterFixture('remove-brick-start.xml'),
+      'task-after': running,
+    });
+    expect(await runStep(start, edges)).toMatchObject({
+      kind: 'done',
+      message: expect.stringMatching(/started to move/),
+    });
+    expect(await runStep(start, edges)).toEqual({ kind: 'done', message: 'already done' });
+    expect(gluster.changes()).toEqual([command('start')]);
+  });
+
+  test('that has failed is started again, if the order names it', async () => {
+    const task = done.replaceAll('<status>3', '<status>4').replaceAll('>completed<', '>failed<');
+    gluster.set({ info, task, answer: glusterFixture('remove-brick-start.xml'), 'task-after': running });
+    expect(await runStep(start, edges)).toEqual({ kind: 'done', message: 'already done' });
+    const [, taskIdBefore = ''] = /<task-id>([^<]+)/.exec(task) ?? [];
+    expect(await runStep({ ...start, taskIdBefore }, edges)).toMatchObject({ kind: 'done' });
+    expect(gluster.changes()).toEqual([command('stop'), command('start')]);
+  });
+
+  test('is stopped although the number of bricks has changed', async () => {
+    gluster.set({ info, task: done, answer: glusterFixture('remove-brick-start.xml'), 'task-after': none });
+    expect(await runStep({ ...stop, brickCountBefore: 3 }, edges)).toMatchObject({ kind: 'done' });
+    expect(gluster.changes()).toEqual([command('stop')]);
+  });
+
+  test('is not begun on a version that loses files in it', async () => {
+    gluster.set({
+      version: 'glusterfs 11.0\n',
+      info,
+      task: none,
+      answer: glusterFixture('remove-brick-start.xml'),
+    });
+    expect(await runStep(start, edges)).toMatchObject({
+      kind: 'refused',
+      message: expect.stringMatching(/can delete files/),
+    });
+    expect(gluster.changes()).toEqual([]);
+  });
+
+  test.each<[string, string, Partial<typeof start>, RegExp]>([
+    ['the volume has grown', info, { brickCountBefore: 4 }, /has 2 bricks now/],
+    [
+      'a brick is gone',
+      info,
+      { bricks: [{ ...of.bricks[0]!, path: '/x' as AbsolutePath }] },
+      /is not a brick of dist/,
+    ],
+    [
+      'half a subvolume would go',
+      info.replace('<replicaCount>1', '<replicaCount>2'),
+      {},
+      /not whole subvolumes of 2/,
+    ],
+    [
+      'nothing would stay',
+      info,
+      { bricks: [...of.bricks, { ...of.bricks[0]!, host: 'fx1' as ServerName }] },
+      /would have no bricks left/,
+    ],
+  ])('is refused where %s', async (_, text, change, message) => {
+    gluster.set({ info: text, task: none, answer: glusterFixture('remove-brick-start.xml') });
+    expect(await runStep({ ...start, ...change }, edges)).toMatchObject({
+      kind: 'refused',
+      message: expect.stringMatching(message),
+    });
+    expect(gluster.changes()).toEqual([]);
+  });
+
+  test('is committed once, when all files have moved', async () => {
+    gluster.set({ info, task: done, answer: glusterFixture('remove-brick-commit.xml'), after: gone });
+    expect(await runStep(commit, edges)).toMatchObject({
+      kind: 'done',
+      message: expect.stringMatching(/^removed fx2/),
+    });
+    expect(await runStep(commit, edges)).toEqual({ kind: 'done', message: 'already done' });
+    expect(gluster.changes()).toEqual([command('commit')]);
+  });
+
+  test.each([
+    ['files still move', running, 'busy', /not all files have been moved: started/],
+    ['it was never begun', none, 'failed', /no removal of these bricks/],
+    ['files failed', done.replaceAll('<failures>0', '<failures>3'), 'failed', /3 files could not be moved/],
+    ['files failed on one of three servers', withFailures(0, 2, 0), 'failed', /^2 files could not be moved/],
+    ['files failed on several servers', withFailures(1, 0, 4), 'failed', /^5 files could not be moved/],
+    [
+      'files still move on the second server',
+      done.replace(node, `$&${node.exec(running)?.[0]}`),
+      'busy',
+      /moved: started$/,
+    ],
+  ])('is not committed where %s', async (_, task, kind, message) => {
+    gluster.set({ info, task, answer: glusterFixture('remove-brick-commit.xml') });
+    expect(await runStep(commit, edges)).toMatchObject({
+      kind,
+      message: expect.stringMatching(message),
+    });
+    expect(gluster.changes()).toEqual([]);
+  });
+
+  test('is stopped once', async () => {
+    gluster.set({ info, task: running, answer: glusterFixture('remove-brick-stop.xml'), 'task-after': none });
+    expect(await runStep(stop, edges)).toMatchObject({
+      kind: 'done',
+      message: expect.stringMatching(/^stopped/),
+    });
+    expect(await runStep(stop, edges)).toEqual({ kind: 'done', message: 'already done' });
+    expect(gluster.changes()).toEqual([command('stop')]);
+  });
+});
+
+describe('a brick that is to go', () => {
+  const { server, volume, volumeId } = of;
+  const check: StepOf<'check-emptied'> = {
+    kind: 'check-emptied',
+    server,
+    volume,
+    volumeId,
+    path: '/b/b/dist' as AbsolutePath,
+  };
+
+  test.each<[string, Partial<CommandResult>, string, RegExp]>([
+    ['has no file left', { stdout: '/dev/null\n' }, 'done', /no files are left/],
+    ['has a file left', { stdout: '/b/b/dist/d/f\n' }, 'failed', /has not moved: \/b\/b\/dist\/d\/f/],
+    ['cannot be read', { code: 1, stderr: 'Input/output error' }, 'busy', /Input\/output error/],
+    ['takes too long', { isTimedOut: true }, 'unknown', /took longer than 10 min/],
+  ])('%s', async (_, result, kind, message) => {
+    gluster.set({ info });
+    Object.assign(found, result);
+    expect(await runStep(check, edges)).toMatchObject({ kind, message: expect.stringMatching(message) });
+  });
+
+  test.each<[string, Partial<CommandResult>, string, RegExp]>([
+    ['no result', { stdout: '' }, 'unknown', /cannot check/],
+    ['nothing else', { stdout: 'all-moved' }, 'done', /only old copies .* \/b\/b\/dist\/old$/],
+    ['another file', {}, 'failed', /has not moved: \/b\/b\/dist\/d\/f$/],
+    ['no mount', { code: 1, stdout: '', stderr: 'refused' }, 'unknown', /dist\/old has moved: refused/],
+    ['no time left', { isTimedOut: true, stdout: '' }, 'unknown', /dist\/old .*did not finish/],
+  ])('has an old copy and %s', async (_, result, kind, message) => {
+    gluster.set({ info });
+    found.stdout = '/b/b/dist/old\n';
+    Object.assign(unmoved, result);
+    expect(await runStep(check, edges)).toMatchObject({ kind, message: expect.stringMatching(message) });
+  });
+
+  test('is searched after its removal only if the step says so', async () => {
+    gluster.set({ info: info.replaceAll('/b/b/dist', '/c/dist') });
+    Object.assign(found, { stdout: '/b/b/dist/d/f\n' });
+    expect(await runStep(check, edges)).toMatchObject({ kind: 'refused' });
+    expect(await runStep({ ...check, isRemoved: true }, edges)).toMatchObject({
+      kind: 'failed',
+      message: expect.stringMatching(/were removed, .*:\/b\/b\/dist\/d\/f\. Do not wipe them/),
+    });
+  });
+
+  test('is not looked through where only a disk above its mount point is mounted', async () => {
+    gluster.set({ info });
+    attributes = '';
+    expect(await runStep(check, edges)).toMatchObject({
+      kind: 'refused',
+      message: 'the disk of /b/b/dist is not mounted',
+    });
+  });
+
+  test('is not looked through where its disk is not mounted', async () => {
+    gluster.set({ info: info.replaceAll('/b/b/dist', '/c/dist') });
+    const path = '/c/dist' as AbsolutePath;
+    expect(await runStep({ ...check, path }, edges)).toMatchObject({
+      kind: 'refused',
+      message: expect.stringMatching(/not mounted/),
+    });
+  });
+});
+
+test.each([
+  ['rebalance-status-running.xml', 'done', 1],
+  ['rebalance-status-never.xml', 'done', 0],
+])('a rebalance whose status is %s is stopped where it runs', async (fixture, kind, calls) => {
+  gluster.set({
+    info,
+    task: glusterFixture(fixture),
+    answer: glusterFixture('rebalance-stop.xml'),
+    'task-after': glusterFixture('rebalance-status-stopped.xml'),
+  });
+  const { server, volume, volumeId } = of;
+  expect(await runStep({ kind: 'rebalance-stop', server, volume, volumeId }, edges)).toMatchObject({ kind });
+  expect(gluster.changes()).toHaveLength(calls);
+});

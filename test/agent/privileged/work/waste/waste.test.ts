@@ -1,0 +1,114 @@
+// Counts and deletes waste on a real directory. Another directory stands in for the mount of the second brick: it has the named gfids.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { expect, onTestFinished, test } from 'vitest';
+import {
+  deleteWaste,
+  removeEmptyDirectories,
+} from '../../../../../agent/privileged/work/waste/delete-waste.ts';
+import { findUnlinked } from '../../../../../agent/privileged/work/waste/find-in-use.ts';
+import type { WasteWork } from '../../../../../agent/privileged/work/waste/find-named.ts';
+import { listWaste } from '../../../../../agent/privileged/work/waste/list-waste.ts';
+import { partsOf } from '../../../../../agent/privileged/work/waste/waste-list.ts';
+import { runCommand } from '../../../../../shared/runtime/run-command.ts';
+import { describeWithAttributes, scratchBrick } from '../../brick/entries/scratch-brick.ts';
+
+const gfid = (number: number): string => `00000000-0000-0000-0000-${`${number}`.padStart(12, '0')}`;
+
+function brickWith(setup: string) {
+  const { brick, sh } =
+    scratchBrick(`mkdir -p ../proc ../other/.gfid .shard/.remove_me .glusterfs/{unlink,landfill}
+    ln -s ../../.. .glusterfs/00/00/$(gfid 1)
+    file() { head -c \${3:-4096} /dev/urandom >"$1"; adopt "$1" $2; }
+    ${setup}`);
+  const bricks = ['own', 'other'].map((client) => ({ client, subvolume: 'set', spec: '', isArbiter: false }));
+  const work: WasteWork = {
+    ...{ root: brick, position: 0, procDirectory: `${brick}/../proc`, runCommand },
+    graph: { path: '', top: 'set', distribute: 'set', bricks },
+    rootOf: async (part) => `${brick}/../${part}`,
+  };
+  const links = (): number[] =>
+    sh('ls .glusterfs/00/00')
+      .split('\n')
+      .map((name) => Number(name.slice(-12)));
+  const kinds = async () => partsOf(await listWaste(work)).map(({ kind, inodes }) => `${inodes} ${kind}`);
+  return { brick, sh, work, links, kinds };
+}
+
+describeWithAttributes('the waste of a brick', () => {
+  test('is found in every place, and all of it is deleted', async () => {
+    const { sh, work, links, kinds } =
+      brickWith(`file kept 2; file .shard/$(gfid 2).1 3; mkdir here; adopt here 4
+      file "$odd" 10; ln -s /nowhere link; adopt link 11; rm -- "$odd" link
+      mkdir -p a/b; adopt a 12; adopt a/b 13 12; rm -r a
+      file .shard/$(gfid 99).1 14; file .shard/.remove_me/$(gfid 99) 15
+      mkdir .glusterfs/landfill/tree; file .glusterfs/landfill/tree/file 16; echo closed >.glusterfs/unlink/$(gfid 17)`);
+    expect(await kinds()).toEqual(['2 orphans', '2 shards', '1 deleted', '2 landfill', '2 links']);
+    await deleteWaste((await listWaste(work)).entries, [], work);
+    expect([await kinds(), links()]).toEqual([[], [1, 2, 3, 4]]);
+    expect(sh('find .shard .glusterfs/landfill .glusterfs/unlink -type f')).toBe(`.shard/${gfid(2)}.1`);
+  });
+
+  test('is not what belongs to a file with a name anywhere', async () => {
+    const { kinds } =
+      brickWith(`file remains 2; file .shard/$(gfid 3).1 4; touch ../other/.gfid/{$(gfid 2),$(gfid 3)}
+      file image 5; file .shard/$(gfid 5).1 6; rm remains .shard/$(gfid 5).1
+      file copied 9; cp -a copied new; mv new copied
+      mkdir -p a/b; adopt a 7; adopt a/b 8 7; rm .glusterfs/00/00/$(gfid 7)`);
+    expect(await kinds()).toEqual([]);
+  });
+
+  test('is not the shards of a file with two names on a brick that was restored without its links', async () => {
+    const { kinds } = brickWith(
+      'file image 2; ln image second; file .shard/$(gfid 2).1 3; rm .glusterfs/00/00/{$(gfid 2),$(gfid 3)}',
+    );
+    expect(await kinds()).toEqual([]);
+  });
+
+  test('is judged again before its deletion', async () => {
+    const { brick, sh, work, links } = brickWith(
+      'for n in 2 3 4 5 6 7; do file f $n; rm f; done; file later 8',
+    );
+    const { entries } = await listWaste(work);
+    sh(`touch ../other/.gfid/$(gfid 2); ln .glusterfs/00/00/$(gfid 3) named; head -c 1M /dev/zero >>.glusterfs/00/00/$(gfid 4)
+      rm later; cp /bin/sleep ../glusterfsd`);
+    const script = `exec 3<.glusterfs/00/00/${gfid(5)}; exec ../glusterfsd 60`;
+    const holder = spawn('sh', ['-c', script], { cwd: brick, stdio: 'ignore' });
+    onTestFinished(() => void holder.kill());
+    await once(holder, 'spawn');
+    await expect.poll(() => sh(`cat /proc/${holder.pid}/comm`)).toBe('glusterfsd');
+    sh(`ln -s /proc/${holder.pid} ../proc`);
+    await deleteWaste(entries, [gfid(6)], work);
+    expect(links()).toEqual([1, 2, 3, 4, 5, 6, 8]);
+  });
+
+  test('stays if another brick does not respond', async () => {
+    const { sh, work, links } = brickWith('file f 2; rm f');
+    const { entries } = await listWaste(work);
+    sh('rm -r ../other');
+    await expect(deleteWaste(entries, [], work)).rejects.toThrow();
+    expect(links()).toEqual([1, 2]);
+  });
+
+  test('that does not fit in the list is still counted', async () => {
+    const { work } = brickWith('for n in 2 3 4 5 6; do file f$n $n $((n * 8192)); rm f$n; done');
+    const { entries, unlisted } = await listWaste(work, 2);
+    expect([entries.map(({ name }) => name), unlisted.inodes]).toEqual([['f6', 'f5'], 3]);
+  });
+
+  test('includes only the empty directories of the second level', async () => {
+    const { sh, work } = brickWith('mkdir -p .glusterfs/{00/01,ab/cd,ef,indices/ab} empty');
+    expect(await removeEmptyDirectories(work)).toBe(2);
+    expect(sh('echo .glusterfs/?? .glusterfs/*/?? empty*')).toBe(
+      '.glusterfs/00 .glusterfs/ab .glusterfs/ef .glusterfs/00/00 .glusterfs/indices/ab empty',
+    );
+  });
+
+  test('does not include the shards of a file without its link', async () => {
+    const { work } = brickWith(
+      'file kept 2; file restored 3; rm .glusterfs/00/00/$(gfid 3); file f 4; rm f; touch foreign',
+    );
+    expect(await findUnlinked(work)).toEqual([gfid(3)]);
+  });
+});
