@@ -1,23 +1,19 @@
-// New mounts of a volume, or of one of its bricks, for the time of one step. This process has no network, so a unit holds each mount, and
-// it is used through /proc, with the same care as a brick. The unit ends automatically if this process is killed.
-import { randomUUID } from 'node:crypto';
-import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
-import { minuteMs } from '../../../shared/lib/time.ts';
+// New mounts of parts of a volume, for the time of one step: a brick, a subvolume, or all of it. They cache nothing, and also show each
+// entry as `.gfid/GFID`. A mount of the whole volume hides marks and shards, and cannot tell where a file is.
+import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import type { BrickCopy } from '../brick/entries/entry-attributes.ts';
 import { gfidIn, readAttributes } from '../brick/entries/entry-attributes.ts';
 import { inodeInMount } from '../brick/entries/entry-parts.ts';
 import { withEntry } from '../brick/entries/open-entry.ts';
-import { type MountEdges, mountArguments, mountScript, partLog, partMount } from './volume-graph.ts';
-import { readOnlyHost } from './volume-script.ts';
+import { asGluster, openMounts } from './mount.ts';
+import type { MountEdges } from './volume-graph.ts';
 
 export interface MountWork extends MountEdges {
   /** The directory that shows the translator `part`. Throws MortarError unless all its bricks respond. */
   rootOf(part: string): Promise<string>;
 }
 
-/** A call that hangs ends with the mount, before the order does. */
-const lifeMs = 10 * minuteMs;
-const limits = { timeoutMs: minuteMs, maxOutputBytes: 64 * 1024 };
+const partOptions = [asGluster, '--aux-gfid-mount', '--acl', '--attribute-timeout=0', '--entry-timeout=0'];
 
 /** A mount lists some others that it refuses to read. */
 export const neededAttributes =
@@ -30,43 +26,14 @@ export async function withMounts<Edges extends MountEdges, T>(
   options: readonly string[] = [],
 ): Promise<T> {
   const { graph, runCommand } = edges;
-  const units: string[] = [];
+  await using mounts = openMounts(runCommand);
   const roots = new Map<string, Promise<string>>();
 
   async function mount(part: string): Promise<string> {
-    const unit = `mortar-mount-${randomUUID()}.service`;
-    units.push(unit);
     // A file that was put on a brick is rarely on the subvolume that its name selects.
     const search = part === graph.distribute ? [`--xlator-option=${part}.lookup-optimize=off`] : [];
-    const settings = [
-      `Description=Mortar: mount of ${part} for a repair`,
-      'Type=forking',
-      'PrivateMounts=yes',
-      `RuntimeMaxSec=${lifeMs / 1_000}`,
-      'TimeoutStopSec=5',
-      ...readOnlyHost,
-    ];
-    await runCommand({
-      file: '/usr/bin/systemd-run',
-      args: [
-        ...['--quiet', '--collect', `--unit=${unit}`, ...settings.map((setting) => `--property=${setting}`)],
-        ...[
-          '/bin/sh',
-          '-c',
-          mountScript,
-          'sh',
-          ...mountArguments(graph, part, ['--no-root-squash', ...search, ...options]),
-        ],
-      ],
-      ...limits,
-    });
-    const args = ['show', '--value', '--property=MainPID', unit];
-    const pid = Number((await runCommand({ file: '/usr/bin/systemctl', args, ...limits })).stdout);
-    if (pid > 0) return `/proc/${pid}/root${partMount}`;
-    throw new MortarError(
-      'command-failed',
-      `cannot mount ${part}, or a brick does not respond; see ${partLog}`,
-    );
+    const source = { volfile: graph.path, part };
+    return (await mounts.add({ source, options: [...partOptions, ...search, ...options] })).root;
   }
 
   function rootOf(part: string): Promise<string> {
@@ -75,12 +42,7 @@ export async function withMounts<Edges extends MountEdges, T>(
     return root;
   }
 
-  try {
-    return await use({ ...edges, rootOf: edges.rootOf ?? rootOf });
-  } finally {
-    if (units.length > 0)
-      await runCommand({ file: '/usr/bin/systemctl', args: ['stop', '--no-block', ...units], ...limits });
-  }
+  return await use({ ...edges, rootOf: edges.rootOf ?? rootOf });
 }
 
 /** The option of a mount whose lookups create each missing name. With a quorum they skip one that most bricks have (afr_lookup_entry_heal). */

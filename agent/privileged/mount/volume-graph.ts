@@ -56,11 +56,11 @@ unconnected() {
   done
 }`;
 
-export const partMount = '/run/mortar-part/mount';
-export const partLog = '/var/log/glusterfs/mortar-repair.log';
+const partMount = '/run/mortar-part/mount';
+const partLog = '/var/log/glusterfs/mortar-repair.log';
 
 /** Mounts a part on `partMount`. Its arguments are those of `mountArguments`. The volfile contains a password. */
-export const mountScript = `${listUnconnected}
+const mountScript = `${listUnconnected}
   set -e; export LC_ALL=C; graph=$1 part=$2 writer=$3 options=$4 top=$(dirname ${partMount})
   fail() { echo "$1" >&2; exit 1; }
   mkdir -p $top; mount -t tmpfs -o mode=700,size=8m tmpfs $top; cd $top; mkdir mount
@@ -73,7 +73,7 @@ export const mountScript = `${listUnconnected}
     sleep 0.2
   done`;
 
-export function mountArguments({ path }: VolumeGraph, part: string, options: readonly string[]): string[] {
+function mountArguments({ path }: VolumeGraph, part: string, options: readonly string[]): string[] {
   return [path, part, `${graphWriter}\nEND { write(part, "part.vol") }`, options.join(' ')];
 }
 

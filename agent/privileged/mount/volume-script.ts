@@ -3,6 +3,7 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { onOneLine, type RunCommand } from '../../../shared/runtime/run-command.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import { runInUnit } from '../host/run-in-unit.ts';
+import { readOnlyHost } from './mount.ts';
 import { listUnconnected } from './volume-graph.ts';
 
 /**
@@ -30,15 +31,6 @@ await_bricks() {
     sleep 0.2
   done
 }`;
-
-/** Clients can replace a directory by a link to one of this server at any time, so the server's own disks are read-only. */
-export const readOnlyHost: readonly string[] = [
-  'ProtectSystem=strict',
-  'PrivateTmp=yes',
-  'ProtectHome=read-only',
-  'ReadWritePaths=/run -/var/log/glusterfs',
-  'IgnoreSIGPIPE=no',
-];
 
 const maxOutputBytes = 64 * 1024;
 

@@ -11,7 +11,7 @@ import { type OpenEntry, placeOf } from '../../brick/entries/open-entry.ts';
 import { removeName } from '../../brick/entries/remove-copy.ts';
 import { runInUnit } from '../../host/run-in-unit.ts';
 import { type MountWork, withMounted } from '../../mount/fresh-mounts.ts';
-import { readOnlyHost } from '../../mount/volume-script.ts';
+import { readOnlyHost } from '../../mount/mount.ts';
 import { expectAllForeign } from './bad-copies.ts';
 import { filesBelow, lastLinks, offerLinks, withLinks } from './copied-links.ts';
 import { leave, type WholeWork, withCopy } from './file-work.ts';

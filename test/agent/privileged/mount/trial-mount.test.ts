@@ -62,15 +62,16 @@ test.each([
       bricks,
       options: { 'server.ssl': 'on', 'cluster.quorum-type': quorum, 'cluster.quorum-count': '2' },
     };
-    const args: string[] = [];
-    await runStep(step, {
-      ...edges,
-      gluster: { ...edges.gluster, readVolume: async () => volume },
-      runCommand(command) {
-        args.push(...command.args);
-        return runCommand({ ...command, file: 'false' });
-      },
-    });
-    expect(args.filter((word) => word.endsWith(':/b'))).toEqual(expected);
+    const refusals: string[] = [];
+    for (const spec of bricks.map((brick) => `${brick.host}:/b`)) {
+      const { message } = await runStep(step, {
+        ...edges,
+        gluster: { ...edges.gluster, readVolume: async () => volume },
+        runCommand: (command) =>
+          runCommand({ ...command, file: 'echo', args: [`MainPID=1\nStatusText=${spec.toUpperCase()}`] }),
+      });
+      if (message.endsWith(`no connection to ${spec}`)) refusals.push(spec);
+    }
+    expect(refusals).toEqual(expected);
   },
 );

@@ -14,8 +14,6 @@ export interface Source extends ListSource {
   readonly lists: readonly ('before' | 'after' | 'changes')[];
 }
 
-const log = '/var/log/glusterfs/mortar-census.log';
-
 export function compareLists(
   brick: string,
   sources: readonly Source[],
@@ -28,7 +26,7 @@ export function compareLists(
     CREATE TABLE changes (${changesList.columns}, subvolume); CREATE TABLE bricks (subvolume, is_leaving, has_restarted)`);
   for (const source of sources) {
     const [subvolume, isLeaving] = [Number(source.subvolume), Number(source.isLeaving)];
-    visitBrick(source, source.lists, { volfile, log }, (paths) => {
+    visitBrick(source, source.lists, { volfile }, (paths) => {
       for (const [at, path] of paths.entries()) {
         attachList(database, path, 'brick');
         exec(`INSERT INTO "${source.lists[at]}" SELECT *, ${subvolume} FROM brick.list;

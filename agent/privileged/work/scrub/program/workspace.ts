@@ -24,8 +24,6 @@ export interface ScrubTask extends OnBrick {
   readonly progressFile: string;
 }
 
-const log = '/var/log/glusterfs/mortar-scrub.log';
-
 export function folderOf(brick: string): string {
   return join(brick, '.glusterfs/mortar-scrub');
 }
@@ -85,7 +83,7 @@ export function withLists<T>(
   if (position === undefined) return use([]);
   const { host, path, key } = present(task.scope.bricks[position], `brick ${position} of the subvolume`);
   const source = { host, path, key: present(key, `the key of ${host}:${path}`) };
-  const visit = { volfile: task.volfile, log, scratch: storeOf(task.brick, task.key).directory };
+  const visit = { volfile: task.volfile, scratch: storeOf(task.brick, task.key).directory };
   return visitBrick(source, [name], visit, ([file = '']) => {
     const list = new DatabaseSync(':memory:');
     try {
