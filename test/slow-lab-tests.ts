@@ -24,7 +24,7 @@ export const slowLabTests = {
     ['lab/expansion/brick-ports', 20, 'turn', 'brick-port glusterd-ports'],
     ['lab/expansion/busy-clients', 275, 'turn', 'add-brick protect-clients deleted-files deleted-open-files'],
     ['lab/expansion/closed-ports', 240, 'turn', 'core/reach/ check-ports range-blocks work/proof/ prove-expansion'],
-    ['lab/expansion/full-volume', 14, 'turn', 'mark-directories directory-guard volume-script'],
+    ['lab/expansion/full-volume', 14, 'turn', 'mark-directories directory-guard privileged/mount/'],
     ['lab/expansion/growth', 400, 'gate', 'core/growth/ core/placement/ core/forecast/ agent/link/ agent/agent.ts agent/main.ts coordinator/link/ shared/lib/ shared/runtime/ lab/machinery/ lab/mortar.ts'],
     ['lab/expansion/half-added', 69, 'turn', 'half-added added-bricks'],
     ['lab/expansion/hand-made-volumes', 73, 'turn', 'thin-arbiter allow-list bricks-need-names'],
@@ -49,7 +49,7 @@ export const slowLabTests = {
     ['lab/installation/gluster-upgrade', 15, 'turn', 'mixed-versions guide/gluster-upgrade'],
     ['lab/installation/release-upgrade', 150, 'turn', 'packaging/debian/ core/pool/one-release core/execution/release-hold shared/protocol/ shared/model/report/ coordinator/store/migrations'],
     ['lab/installation/installed-cluster', 240, 'gate', 'README.md packaging/ coordinator/cli/ agent/doctor/ host/config.ts host-edges run-in-unit systemctl coordinator/main coordinator/config coordinator/coordinator'],
-    ['lab/installation/joining', 90, 'turn', 'join membership keyring coordinator/certificate host-setting'],
+    ['lab/installation/joining', 90, 'turn', 'join membership keyring coordinator/trust/ host-setting'],
     ['lab/installation/layouts', 900, 'turn', 'observe/names used-hosts brick-by-spec server-space'],
     ['lab/installation/packages', 330, 'turn', 'packaging/debian packaging/packages/ packaging/systemd/'],
     ['lab/installation/root-disks', 300, 'turn', 'root-reserve root-steps root-usage check-root'],
@@ -109,7 +109,7 @@ export const slowLabTests = {
   ],
   // These use the pool of shared-pool.ts.
   'lab-shared': [
-    ['lab/health/agent', 120, 'turn', 'agent/observe/ privileged/observers/ agent/quiet gluster-cli read-mounts read-store'],
+    ['lab/health/agent', 120, 'turn', 'agent/observe/ privileged/host/ privileged/observers/ agent/quiet gluster-cli read-mounts read-store'],
     ['lab/health/space', 80, 'turn', '-space.ts'],
     ['lab/resilience/recovery', 100, 'turn', 'privileged/orders/ orders/socket/ privileged/privileged.ts privileged-client orders/admit privileged/main open-state-directory prove-alive loop/activate'],
   ],
