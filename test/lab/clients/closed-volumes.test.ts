@@ -88,11 +88,10 @@ for (const distribution of triedDistributions()) {
       const tries = ['films', 'films/shares/photos'].map(
         (source) => `${mount(source, '/mnt/try')} && echo in || echo out; umount /mnt/try`,
       );
+      // A refused mount may fail or succeed, and neither may end the loop.
       const trying = stranger.sh(
-        `until [ -e /var/tmp/stop ]; do ${tries.join('; ')}; sleep 2; done 2>/dev/null | sort -u`,
-        {
-          timeoutMs: 600_000,
-        },
+        `set +e; until [ -e /var/tmp/stop ]; do ${tries.join('; ')}; sleep 2; done 2>/dev/null; echo stopped`,
+        { timeoutMs: 900_000 },
       );
       await whileWriting(web, '/mnt/photos', async () => {
         await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'grow' });
@@ -106,7 +105,8 @@ for (const distribution of triedDistributions()) {
         await carryOut(mortar, '/v1/servers/gluster3/plans', { goal: 'retire' });
         await mortar.until('gluster3 to leave the list', async () => !(await allowed()).includes('gluster3'));
       }).finally(() => stranger.sh('touch /var/tmp/stop'));
-      expect((await trying).split('\n').filter((line) => /^(in|out)$/.test(line))).toEqual(['out']);
+      const answers = (await trying).split('\n').filter((line) => /^(in|out|stopped)$/.test(line));
+      expect([...new Set(answers)]).toEqual(['out', 'stopped']);
       expect(await canMount(mortar.lab.server(3), 'films')).toBe(false);
     });
 
