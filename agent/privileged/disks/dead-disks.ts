@@ -1,56 +1,50 @@
 // Keeps dead disks from counting as blank. A damaged first sector hides the signature of a filesystem that xfs_repair could restore. While
 // its bricks are in their volumes, such a disk is known by its serial number or name. The UUID in its other blocks also shows it later, and
 // the copies of its superblock show any damaged filesystem.
-import { join } from 'node:path';
+
 import { Type } from 'typebox';
-import { Compile } from '../../../shared/model/compile.ts';
 import { describeSameDisk, mayBeSameDisk } from '../../../shared/model/report/lost-disk.ts';
-import { parseIfValid } from '../../../shared/protocol/valid-json.ts';
-import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
-import type { HostEdges } from '../host/host-edges.ts';
+import { openStateFile, type StateEdges } from '../host/state-file.ts';
 import type { Devices } from './devices.ts';
 import type { DeadDisk, DiskEdges } from './disk-edges.ts';
 import { findRemains } from './filesystem-remains.ts';
 import type { BlockDevice } from './find-block-device.ts';
 import { type KnownDisk, readKnownDisks } from './known-disks.ts';
 
-type StoreEdges = Pick<HostEdges, 'filesystem' | 'stateDirectory'>;
-
-const validator = Compile(Type.Array(Type.Object({ mountPoint: Type.String(), uuid: Type.String() })));
-const fileName = 'dead-disks.json';
+const Remembered = Type.Array(Type.Object({ mountPoint: Type.String(), uuid: Type.String() }));
+const stateFile = { name: 'dead-disks.json', schema: Remembered, ifDamaged: 'ignore' } as const;
 const mostRemembered = 64;
-const maxBytes = 1024 ** 2;
 /** XFS has its UUID in each block of metadata. Partitions and logical volumes begin at 1 MiB. */
 const searchedMebibytes = 4;
 
 /** Returns `edges` with `dead`. Any disk of bricks that is not mounted counts, so no disk has to be read, which could hang. */
-export function withDeadDisks<E extends DiskEdges & StoreEdges>(edges: E): E {
+export function withDeadDisks<E extends DiskEdges & StateEdges>(edges: E): E {
   async function dead(): Promise<DeadDisk[]> {
     const mounts = await edges.readMounts();
     const absent = (await readKnownDisks(edges)).filter(
       ({ mountPoint }) => mounts.mountAt(mountPoint) === null,
     );
+    const remembered = (await openStateFile(edges, stateFile).read()) ?? [];
     return [
       ...absent.map(({ mountPoint, uuid, device, serial, disks = [] }) => ({
         mountPoint,
         uuid,
         devices: [{ device, serial }, ...disks],
       })),
-      ...(await readRemembered(edges)).map((disk) => ({ ...disk, devices: [] })),
+      ...remembered.map((disk) => ({ ...disk, devices: [] })),
     ];
   }
   return { ...edges, dead };
 }
 
 /** Remembers the filesystems of `disks` beyond the replacement of their bricks. */
-export async function rememberDead(disks: readonly KnownDisk[], edges: StoreEdges): Promise<void> {
-  const before = await readRemembered(edges);
+export async function rememberDead(disks: readonly KnownDisk[], edges: StateEdges): Promise<void> {
+  const file = openStateFile(edges, stateFile);
+  const before = (await file.read()) ?? [];
   const added = disks.flatMap(({ mountPoint, uuid }) =>
     uuid === null || before.some((disk) => disk.uuid === uuid) ? [] : { mountPoint, uuid },
   );
-  if (added.length === 0) return;
-  const text = JSON.stringify([...before, ...added].slice(-mostRemembered));
-  await writeFileDurably(edges.filesystem, join(edges.stateDirectory, fileName), text, { mode: 0o600 });
+  if (added.length > 0) await file.write([...before, ...added].slice(-mostRemembered));
 }
 
 /** Returns why a disk without signatures is not blank, as a part of a sentence; null if it is none of `dead` and has no damaged filesystem. */
@@ -79,10 +73,4 @@ export async function whyDeadDisk(
 function hasUuid(bytes: Buffer, { uuid }: DeadDisk): boolean {
   const wanted = Buffer.from(uuid?.replaceAll('-', '') ?? '', 'hex');
   return wanted.length === 16 && bytes.includes(wanted);
-}
-
-/** A damaged file counts as empty. */
-async function readRemembered({ filesystem, stateDirectory }: StoreEdges) {
-  const text = await readTextOrNull(filesystem, join(stateDirectory, fileName), maxBytes);
-  return parseIfValid(validator, text ?? '[]') ?? [];
 }

@@ -4,13 +4,10 @@
 import { join } from 'node:path';
 import { type Static, Type } from 'typebox';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
-import { Compile } from '../../../shared/model/compile.ts';
 import { LastKnown } from '../../../shared/model/report/brick.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
-import { parseIfValid } from '../../../shared/protocol/valid-json.ts';
-import { readTextOrNull, writeFileDurably } from '../../../shared/runtime/files.ts';
 import { readFstab } from '../host/fstab-mounts.ts';
-import type { HostEdges } from '../host/host-edges.ts';
+import { openStateFile, type StateEdges } from '../host/state-file.ts';
 import { readDeviceStack } from './device-stack.ts';
 import type { DiskEdges } from './disk-edges.ts';
 import { readSignatures } from './read-signatures.ts';
@@ -33,24 +30,17 @@ const KnownDisk = Type.Object({
 });
 export type KnownDisk = Static<typeof KnownDisk>;
 
-type StoreEdges = Pick<HostEdges, 'filesystem' | 'stateDirectory'>;
-
-const validator = Compile(Type.Array(KnownDisk));
-const fileName = 'brick-disks.json';
-/** Enough for a disk under each brick of a report. */
-const maxBytes = 4 * 1024 * 1024;
+/** A damaged file counts as empty: working disks are identified again. */
+const stateFile = { name: 'brick-disks.json', schema: Type.Array(KnownDisk), ifDamaged: 'ignore' } as const;
 /** heketi's container mounts bricks from this file, which systemd does not read. */
 const heketiFstab = '/var/lib/heketi/fstab';
 
-/** A damaged file counts as empty: working disks are identified again. */
-export async function readKnownDisks({ filesystem, stateDirectory }: StoreEdges): Promise<KnownDisk[]> {
-  const text = await readTextOrNull(filesystem, join(stateDirectory, fileName), maxBytes);
-  return parseIfValid(validator, text ?? '[]') ?? [];
+export async function readKnownDisks(edges: StateEdges): Promise<KnownDisk[]> {
+  return (await openStateFile(edges, stateFile).read()) ?? [];
 }
 
-export function writeKnownDisks(disks: readonly KnownDisk[], edges: StoreEdges): Promise<void> {
-  const path = join(edges.stateDirectory, fileName);
-  return writeFileDurably(edges.filesystem, path, JSON.stringify(disks), { mode: 0o600 });
+export function writeKnownDisks(disks: KnownDisk[], edges: StateEdges): Promise<void> {
+  return openStateFile(edges, stateFile).write(disks);
 }
 
 /** The disks that /etc/fstab and heketi list. */

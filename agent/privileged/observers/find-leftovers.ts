@@ -1,7 +1,7 @@
 // Finds former bricks on the disks of the present ones. GlusterFS keeps the files of a deleted volume, and of a removed or replaced brick.
 
 import { dirname } from 'node:path';
-import { createInTurn } from '../../../shared/lib/in-turn.ts';
+import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
@@ -9,8 +9,8 @@ import { type Leftover, maxUsagePathChars, mostUsageRows } from '../../../shared
 import type { BrickWalkConfig } from '../../../shared/protocol/agent-config.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { readBrickAttributes } from '../brick/read-brick-attributes.ts';
-import type { HostEdges } from '../host/host-edges.ts';
-import { bytesIn, inBackground } from '../host/measure-quietly.ts';
+import { bytesIn } from '../host/measure-quietly.ts';
+import type { WithRunner } from '../jobs/runner.ts';
 
 /** Leftovers appear when the list of bricks changes, which starts a search at once. Repeating it only notices that they were deleted. */
 const rest = { factor: 500, leastMs: 10 * minuteMs };
@@ -21,45 +21,53 @@ const systemDirectories = ['/etc', '/usr', '/var/cache', '/var/log'];
 export interface LeftoverFinder {
   /** Adds the leftovers of each filesystem to its first running brick. */
   withLeftovers(bricks: Brick[]): Brick[];
-  stop(): void;
+}
+
+interface Disk {
+  readonly mountPoint: string;
+  /** All of the server. */
+  readonly bricks: readonly Brick[];
 }
 
 /** It is turned off together with the walk. */
 export function createLeftoverFinder(
-  edges: Pick<HostEdges, 'clock' | 'log' | 'runCommand'>,
+  { runner }: WithRunner,
   { entriesPerSecond }: BrickWalkConfig,
 ): LeftoverFinder {
-  const stopping = new AbortController();
-  const run: RunCommand = (command) => edges.runCommand({ ...command, signal: stopping.signal });
-  /** By mount point. A disk keeps its result while its bricks are down. */
-  const results = new Map<string, ReturnType<typeof inBackground<Leftover[] | null>>>();
-  const inTurn = createInTurn();
-
-  /** One disk at a time. */
-  function search(mountPoint: string, bricks: readonly Brick[]): Promise<Leftover[] | null> {
-    return inTurn(() => findLeftovers(mountPoint, bricks, run));
-  }
+  const jobs = runner.add<Disk, Leftover[] | null>({
+    failure: 'cannot search a disk for former bricks',
+    logLevel: 'debug',
+    isSerial: true,
+    keyOf,
+    run: ({ mountPoint, bricks }, { runCommand }) => findLeftovers(mountPoint, bricks, runCommand),
+    ifFailed: () => null,
+    restMs: ({ tookMs }) => Math.max(rest.leastMs, rest.factor * tookMs),
+  });
 
   return {
     withLeftovers(bricks) {
       if (entriesPerSecond === 0) return bricks;
       const disks = Map.groupBy(bricks, (brick): string | null => brick.mountPoint);
-      for (const mountPoint of results.keys()) if (!disks.has(mountPoint)) results.delete(mountPoint);
-      // A brick on any mount point may be a former leftover of this disk, through a bind mount.
-      const places = bricks.map(({ path, mountPoint }) => `${path} ${mountPoint}`).join('\n');
+      // A disk keeps its result while its bricks are down.
+      jobs.keepOnly(
+        [...disks.keys()].flatMap((mountPoint) => (mountPoint ? keyOf({ mountPoint, bricks }) : [])),
+      );
       return bricks.map((brick) => {
         const { mountPoint } = brick;
         // A search would keep a failed disk from being unmounted.
         const running = disks.get(mountPoint)?.find(({ isUp, hasVolumeId }) => isUp && hasVolumeId);
         if (mountPoint === null || brick !== running) return brick;
-        const latest = results.get(mountPoint) ?? inBackground<Leftover[] | null>(edges, rest);
-        results.set(mountPoint, latest);
-        const leftovers = latest(places, () => search(mountPoint, bricks));
+        const leftovers = jobs.startIfDue({ mountPoint, bricks });
         return leftovers ? { ...brick, leftovers } : brick;
       });
     },
-    stop: () => stopping.abort(),
   };
+}
+
+/** A brick on any mount point may be a former leftover of this disk, through a bind mount. */
+function keyOf({ mountPoint, bricks }: Disk): string {
+  const places = bricks.map((brick) => `${brick.path} ${brick.mountPoint}`);
+  return `${mountPoint} ${sha256Hex(places.join('\n'))}`;
 }
 
 /**

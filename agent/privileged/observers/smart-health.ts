@@ -1,5 +1,6 @@
 // Adds the SMART health to the inventory, if smartctl is installed. The disks are asked once an hour in the background, and a sleeping one
 // keeps its last result, except its heat. smartctl runs in a unit of its own, so this process needs no right to send raw commands to disks.
+
 import { basename } from 'node:path';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
@@ -9,12 +10,10 @@ import { isThere } from '../../../shared/runtime/files.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
 import { textAt } from '../disks/find-block-device.ts';
 import { parseSmart, powerStatuses, smartOf, withoutHeat } from '../disks/parse-smart.ts';
-import type { HostEdges } from '../host/host-edges.ts';
-import { inBackground } from '../host/measure-quietly.ts';
 import { runInUnit } from '../host/run-in-unit.ts';
+import type { WithRunner } from '../jobs/runner.ts';
 
-type SmartEdges = Pick<HostEdges, 'clock' | 'log'> &
-  Pick<DiskEdges, 'runCommand' | 'filesystem' | 'sysDirectory'>;
+type SmartEdges = Pick<DiskEdges, 'runCommand' | 'filesystem' | 'sysDirectory'>;
 
 export const smartctlPath = '/usr/sbin/smartctl';
 
@@ -31,16 +30,25 @@ const confinement = [
   'LogLevelMax=warning',
 ];
 
-export function createSmartHealth(edges: SmartEdges): (disks: SeenDisk[]) => Promise<SeenDisk[]> {
+export function createSmartHealth(
+  edges: SmartEdges & WithRunner,
+): (disks: SeenDisk[]) => Promise<SeenDisk[]> {
   const known = new Map<string, Smart>();
-  const whenDue = inBackground<void>(edges, { factor: 10, leastMs: hourMs });
+  const jobs = edges.runner.add<readonly SeenDisk[], void>({
+    failure: 'cannot ask the disks for their health',
+    logLevel: 'debug',
+    keyOf: () => 'disks',
+    run: (disks, { runCommand }) => renew(disks, { ...edges, runCommand }),
+    restMs: ({ input, tookMs }, disks) =>
+      input.map(keyOf).join() === disks.map(keyOf).join() ? Math.max(hourMs, 10 * tookMs) : 0,
+  });
 
-  async function renew(disks: readonly SeenDisk[]): Promise<void> {
+  async function renew(disks: readonly SeenDisk[], stoppable: SmartEdges): Promise<void> {
     const keys = new Set(disks.map(keyOf));
     for (const key of known.keys()) if (!keys.has(key)) known.delete(key);
     for (const disk of disks) {
       const before = known.get(keyOf(disk));
-      const now = await readSmart(disk.device, edges);
+      const now = await readSmart(disk.device, stoppable);
       // A failing disk that stops answering has not recovered.
       const isKept = now.health === 'asleep' || (now.health === 'unknown' && before?.health === 'failing');
       known.set(keyOf(disk), isKept ? withoutHeat(before ?? now) : now);
@@ -52,7 +60,7 @@ export function createSmartHealth(edges: SmartEdges): (disks: SeenDisk[]) => Pro
       ({ device }) => !isMadeByKernel(device) && !/^\/dev\/(loop|sr|ram)/.test(device),
     );
     if (drives.length === 0 || !(await isThere(edges.filesystem, smartctlPath))) return disks;
-    whenDue(drives.map(keyOf).join(), () => renew(drives));
+    jobs.startIfDue(drives);
     return disks.map((disk) => {
       const smart = known.get(keyOf(disk));
       return smart === undefined ? disk : { ...disk, smart };

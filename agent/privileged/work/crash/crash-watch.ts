@@ -2,15 +2,12 @@
 // orderly shutdown is a crash. A container gets a new boot ID at each start, although it shares the kernel.
 
 import { join } from 'node:path';
-import { MortarError } from '../../../../shared/lib/errors.ts';
-import { createInTurn } from '../../../../shared/lib/in-turn.ts';
-import { Compile } from '../../../../shared/model/compile.ts';
 import type { Brick } from '../../../../shared/model/report/brick.ts';
 import type { BrickCrash } from '../../../../shared/model/report/crash.ts';
-import { parseOrExplain } from '../../../../shared/protocol/valid-json.ts';
 import { warnOfFailure } from '../../../../shared/runtime/failures.ts';
-import { readTextOrNull, writeFileDurably } from '../../../../shared/runtime/files.ts';
+import { readTextOrNull } from '../../../../shared/runtime/files.ts';
 import type { HostEdges } from '../../host/host-edges.ts';
+import { openStateFile } from '../../host/state-file.ts';
 import {
   afterBoot,
   afterLook,
@@ -39,19 +36,19 @@ const storeEveryMs = 20_000;
 /** The servers of a new volume notice it up to this long after each other. */
 const noticedWithinMs = 30_000;
 const bootFile = 'sys/kernel/random/boot_id';
-const validator = Compile(CrashRecord);
+const stateFile = { name: 'crashes.json', schema: CrashRecord, ifDamaged: 'throw' } as const;
 
 export async function openCrashWatch(
   edges: ShutdownEdges & Pick<HostEdges, 'clock' | 'log' | 'procDirectory'>,
 ): Promise<CrashWatch> {
   const { clock, log, filesystem } = edges;
-  const file = recordPath(edges);
+  const file = openStateFile(edges, stateFile);
   const warn = warnOfFailure(log, 'cannot watch for crashes');
   const readKernel = async (name: string): Promise<string> =>
     (await readTextOrNull(filesystem, join(edges.procDirectory, name), 1024).catch(warn))?.trim() ?? '';
   const boot = await readKernel(bootFile);
   const marginMs = marginOf(Number(await readKernel('sys/vm/dirty_expire_centisecs')));
-  const last = await readRecord(edges).catch((error: unknown) => {
+  const last = await file.read().catch((error: unknown) => {
     warn(error);
     return lostRecord(marginMs, clock.now());
   });
@@ -59,18 +56,15 @@ export async function openCrashWatch(
   let stored = last ?? null;
   let crashed: CrashRecord | undefined;
   let isAwaiting = false;
-  const inTurn = createInTurn();
   // An earlier agent would not have noticed if they crashed at this boot.
   let bootedAt = last
     ? null
     : clock.now() - Math.floor(1_000 * Number.parseFloat(await readKernel('uptime')));
 
-  function save(): Promise<void> {
-    return inTurn(async () => {
-      const current = record;
-      await writeFileDurably(filesystem, file, JSON.stringify(current), { mode: 0o600 });
-      stored = current;
-    });
+  async function save(): Promise<void> {
+    const current = record;
+    await file.write(current);
+    stored = current;
   }
 
   async function keep(): Promise<void> {
@@ -122,7 +116,7 @@ export async function openCrashWatch(
 export async function listCrashedBricks(edges: RecordEdges): Promise<string[]> {
   // The watch deletes this note after it has stored the new boot.
   const orderlyBoot = await readOrderlyBoot(edges);
-  const last = await readRecord(edges);
+  const last = await openStateFile(edges, stateFile).read();
   if (last === null) return [];
   const boot = (await readTextOrNull(edges.filesystem, join(edges.procDirectory, bootFile), 1024))?.trim();
   const { bricks } = boot && boot !== last.boot ? afterBoot(last, boot, orderlyBoot === last.boot, 0) : last;
@@ -131,15 +125,4 @@ export async function listCrashedBricks(edges: RecordEdges): Promise<string[]> {
 
 function outlineOf(record: CrashRecord | null): string {
   return JSON.stringify(record, (key, value) => (key === 'seenAt' ? undefined : value));
-}
-
-function recordPath({ stateDirectory }: RecordEdges): string {
-  return join(stateDirectory, 'crashes.json');
-}
-
-async function readRecord(edges: RecordEdges): Promise<CrashRecord | null> {
-  const text = await readTextOrNull(edges.filesystem, recordPath(edges), 4 * 1024 ** 2);
-  const parsed = text === null ? null : parseOrExplain('crashes', validator, text);
-  if (parsed?.ok === false) throw new MortarError('bad-input', parsed.sentence);
-  return parsed?.value ?? null;
 }

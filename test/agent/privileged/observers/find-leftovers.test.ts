@@ -1,4 +1,5 @@
 // The search for former bricks in a real directory.
+
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,8 +11,7 @@ import {
 import type { Brick } from '../../../../shared/model/report/brick.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { agentConfig } from '../../../support/agent/agent-config.ts';
-import { recordLog } from '../../../support/runtime/log-recorder.ts';
-import { createManualClock } from '../../../support/runtime/manual-clock.ts';
+import { withRunner } from '../../../support/agent/job-runner.ts';
 
 test('a present brick is never a leftover, also under another name, or if it was not read', async () => {
   const disk = mkdtempSync(join(tmpdir(), 'mortar-leftovers-'));
@@ -36,7 +36,7 @@ test('a disk is searched once, however often bricks start and stop, and again fo
   const paths = ['a/films', 'b/films', 'a/photos'].map((path) => join(root, path));
   for (const path of paths) mkdirSync(`${path}/.glusterfs`, { recursive: true });
   const run = vi.fn(runCommand);
-  const edges = { clock: createManualClock(), log: recordLog().log, runCommand: run };
+  const edges = withRunner({ runCommand: run });
   const finder = createLeftoverFinder(edges, { ...agentConfig().brickWalk, entriesPerSecond: 50 });
   const brickAt = (path: string, isUp: boolean) =>
     ({ path, mountPoint: join(path, '..'), isUp, hasVolumeId: true }) as Brick;

@@ -1,4 +1,5 @@
 // The measurement of bricks on the root filesystem, with the real `du`.
+
 import { randomBytes } from 'node:crypto';
 import { linkSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,9 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createRootMeter } from '../../../../agent/privileged/observers/root-usage.ts';
 import { createMountTable } from '../../../../shared/lib/mount-table.ts';
 import type { Brick } from '../../../../shared/model/report/brick.ts';
-import { runCommand } from '../../../../shared/runtime/run-command.ts';
-import { recordLog } from '../../../support/runtime/log-recorder.ts';
-import { createManualClock } from '../../../support/runtime/manual-clock.ts';
+import { withRunner } from '../../../support/agent/job-runner.ts';
 
 const mebibyte = 1024 ** 2;
 const table = createMountTable('1 0 8:1 / / rw - ext4 /dev/sda1 rw\n2 1 8:2 / /var rw - xfs /dev/sdb rw');
@@ -20,13 +19,7 @@ test('a file counts once, other disks do not count, and other bricks need a new 
   mkdirSync(join(path, '.glusterfs'));
   writeFileSync(join(path, 'file'), randomBytes(mebibyte));
   linkSync(join(path, 'file'), join(path, '.glusterfs/gfid'));
-  const meter = createRootMeter({
-    clock: createManualClock(),
-    log: recordLog().log,
-    runCommand,
-    readMounts: async () => table,
-  });
-  onTestFinished(meter.stop);
+  const meter = createRootMeter(withRunner({ readMounts: async () => table }));
 
   meter.noteBricks([
     { path, mountPoint: '/' },

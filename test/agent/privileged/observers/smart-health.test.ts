@@ -1,4 +1,5 @@
 // When disks are asked for their health, and which results are kept.
+
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,8 +7,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createSmartHealth } from '../../../../agent/privileged/observers/smart-health.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
+import { withRunner } from '../../../support/agent/job-runner.ts';
 import { seenDisk } from '../../../support/clusters/seen-disks.ts';
-import { recordLog } from '../../../support/runtime/log-recorder.ts';
 import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 
 /** smartctl exits with each of `statuses` in turn, or prints it. */
@@ -19,21 +20,22 @@ function setUp(statuses: (number | object)[], { power = 'active', isInstalled = 
   writeFileSync(join(root, 'block/sda/device/power/runtime_status'), `${power}\n`);
   const clock = createManualClock();
   const commands: string[] = [];
-  const withSmart = createSmartHealth({
-    clock,
-    log: recordLog().log,
-    sysDirectory: root,
-    filesystem: {
-      ...systemFilesystem,
-      lstat: () => systemFilesystem.lstat(isInstalled ? root : join(root, 'missing')),
-    },
-    async runCommand({ args }) {
-      commands.push(args.join(' '));
-      const next = statuses.shift();
-      const stdout = JSON.stringify(typeof next === 'object' ? next : { smartctl: { exit_status: next } });
-      return { code: 0, signal: null, stdout, stderr: '', isTimedOut: false, durationMs: 0 };
-    },
-  });
+  const withSmart = createSmartHealth(
+    withRunner({
+      clock,
+      sysDirectory: root,
+      filesystem: {
+        ...systemFilesystem,
+        lstat: () => systemFilesystem.lstat(isInstalled ? root : join(root, 'missing')),
+      },
+      async runCommand({ args }) {
+        commands.push(args.join(' '));
+        const next = statuses.shift();
+        const stdout = JSON.stringify(typeof next === 'object' ? next : { smartctl: { exit_status: next } });
+        return { code: 0, signal: null, stdout, stderr: '', isTimedOut: false, durationMs: 0 };
+      },
+    }),
+  );
   const smart = async (serial = 'A') =>
     (await withSmart([seenDisk('sda', { serials: [serial] }), seenDisk('dm-0'), seenDisk('loop0')]))[0]
       ?.smart;
