@@ -35,6 +35,7 @@ import type { HostEdges } from './host/host-edges.ts';
 import { openStateDirectory } from './host/open-state-directory.ts';
 import { readMounts } from './host/read-mounts.ts';
 import { createSystemctl } from './host/systemctl.ts';
+import { createJobRunner, type WithRunner } from './jobs/runner.ts';
 import { createDirectoryCounter } from './observers/count-directories.ts';
 import { type CountInodes, createHeldCounter } from './observers/count-held.ts';
 import { createLeftoverFinder } from './observers/find-leftovers.ts';
@@ -111,7 +112,8 @@ export interface Privileged {
 export function createPrivileged(edges: PrivilegedEdges): Privileged {
   const { config, log, clock, runCommand, filesystem, storeDirectory, runDirectory, procDirectory } = edges;
   const { server, stateDirectory } = config;
-  const host: HostEdges = {
+  const host: HostEdges & WithRunner = {
+    runner: createJobRunner({ clock, log, runCommand }),
     clock,
     log,
     filesystem,
@@ -141,6 +143,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const disks = withNewDisks(withDeadDisks({ ...edges.disks, ...host, declared }));
     const readPublicKey = createKeyring(filesystem, config.publicKeyPath, stateDirectory);
     const tickets = createTickets(clock, filesystem.randomName);
+    stack.defer('the jobs', () => host.runner.stop());
     const directories = createDirectoryGuard(host, gluster);
     await directories.resume();
     stack.defer('the work on directories', () => directories.stop());
@@ -213,9 +216,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const markProcesses = watchTaskProcesses(host);
     const checkTls = watchTls(host);
     const rootMeter = createRootMeter(host);
-    stack.defer('the measuring of the root filesystem', () => rootMeter.stop());
     const leftovers = createLeftoverFinder(host, config.brickWalk);
-    stack.defer('the search for leftovers', () => leftovers.stop());
     const listDisks = createInventory(disks, host.oneAtATime);
     const withSmart = createSmartHealth({ ...host, ...disks });
     const looks = {
