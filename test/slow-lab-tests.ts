@@ -12,6 +12,7 @@ export const slowLabTests = {
     ['lab/clients/closed-volumes', 300, 'turn', 'kept-access seen-clients access-repairs change-access refused-hosts'],
     ['lab/clients/gateway-firewall', 150, 'turn', 'configuration/firewall/ gateway-needs keepalived'],
     ['lab/clients/nfs', 380, 'turn', 'nfs gateway-findings'],
+    ['lab/clients/own-mounts', 40, 'turn', 'privileged/mount/'],
     ['lab/clients/s3', 380, 'turn', 'agent/s3/ configuration/s3/ compare-s3 share-key'],
     ['lab/clients/shares', 113, 'turn', 'set-share share-directory shares.ts share-promises'],
     ['lab/clients/stranded-clients', 55, 'turn', 'stranded core/clients/'],
