@@ -39,6 +39,7 @@ export type RunCommand = typeof runCommand;
 
 /** Debian's PATH for root, because mkfs, ip and nft are in sbin. */
 const commandPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+export const commandEnvironment = { PATH: commandPath, LC_ALL: 'C' };
 /** The time between SIGTERM and SIGKILL. */
 const graceMs = 2_000;
 /** How often a stopping group is checked. Most programs exit within a few ms of SIGTERM. */
@@ -53,7 +54,7 @@ export async function runCommand(command: Command): Promise<CommandResult> {
   const startedAt = performance.now();
   const child = spawn(command.file, [...command.args], {
     cwd: '/',
-    env: { PATH: commandPath, LC_ALL: 'C', ...command.env },
+    env: { ...commandEnvironment, ...command.env },
     detached: true,
     stdio: [
       command.input === undefined ? 'ignore' : 'pipe',
@@ -176,7 +177,7 @@ function collectOutput(child: ChildProcess, maxBytes: number) {
  * Sends SIGTERM to the whole group `pid`, and after a delay SIGKILL to the rest. The ID cannot belong to other processes: the kernel does
  * not reuse the ID of an existing group, and an empty group ends the loop.
  */
-async function stopGroup(pid: number): Promise<void> {
+export async function stopGroup(pid: number): Promise<void> {
   const killAt = performance.now() + graceMs;
   let isThere = signalGroup(pid, 'SIGTERM');
   while (isThere && performance.now() < killAt) {

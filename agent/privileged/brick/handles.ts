@@ -1,16 +1,40 @@
-// A brick has a handle for each gfid: a hard link to a file, or a symbolic link to a name in the handle of the parent directory.
+// A brick has a handle for each gfid: a hard link to a file, or a symbolic link to a name in the handle of the parent directory. PURE.
+// A gfid is a UUID or its 32 hexadecimal digits.
 
 export const rootGfid = '1'.padStart(32, '0');
 
-/** `gfid` has 32 hexadecimal digits. */
+/** The path of a handle, relative to its brick. */
+export function gfidLink(gfid: string): string {
+  return `.glusterfs/${gfid.slice(0, 2)}/${gfid.slice(2, 4)}/${asUuid(gfid)}`;
+}
+
 export function handleOf(brick: string, gfid: string): string {
-  return `${brick}/.glusterfs/${gfid.slice(0, 2)}/${gfid.slice(2, 4)}/${asUuid(gfid)}`;
+  return `${brick}/${gfidLink(gfid)}`;
 }
 
 export function asUuid(gfid: string): string {
-  return gfid.replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+  return gfid.replace(/^(\w{8})(\w{4})(\w{4})(\w{4})/, '$1-$2-$3-$4-');
 }
 
-export function asDigits(uuid: string): string {
-  return uuid.replaceAll('-', '');
+export function asDigits(gfid: string): string {
+  return gfid.replaceAll('-', '');
+}
+
+/** The inode number that a mount shows: the second half of the gfid. */
+export function inodeInMount(gfid: string): bigint {
+  return BigInt(`0x${asDigits(gfid).slice(16)}`);
+}
+
+export interface RecordedPlace {
+  /** A UUID. */
+  readonly parent: string;
+  /** With one letter for each byte. */
+  readonly name: string;
+}
+
+/** Reads `UUID/NAME`, as which GlusterFS records the name of a file or directory. Null for any other text. */
+export function recordedPlaceIn(letters: string): RecordedPlace | null {
+  const [, parent, name] =
+    /^([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\/(?!\.\.?$)([^/\0]+)$/.exec(letters) ?? [];
+  return parent === undefined || name === undefined ? null : { parent, name };
 }

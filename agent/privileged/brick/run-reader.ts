@@ -3,19 +3,9 @@
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { onOneLine, type RunCommand } from '../../../shared/runtime/run-command.ts';
 import { runInUnit } from '../host/run-in-unit.ts';
-import type { InputOf, ResultOf, TaskName } from '../reader/tasks.ts';
+import { type InputOf, type ResultOf, readerOptions, readerProgram, type TaskName } from './run-task.ts';
 
-export const readerProgram = '/usr/lib/mortar/reader.mjs';
-
-/** These keep it small: else the engine takes a batch of entries for long-lived. Early versions of Node 24 warn of their SQLite. */
-export const readerOptions = [
-  '--max-semi-space-size=1',
-  '--max-old-space-size=256',
-  '--heap-growing-percent=25',
-  '--no-allocation-site-pretenuring',
-  '--single-threaded',
-  '--no-warnings',
-];
+export { readerProgram };
 
 export interface ReaderLimits {
   readonly timeoutMs: number;

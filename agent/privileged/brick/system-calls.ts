@@ -4,6 +4,7 @@ import { constants } from 'node:fs';
 import { getSystemErrorMessage, getSystemErrorName } from 'node:util';
 import koffi from 'koffi';
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
+import type { Status } from './entry.ts';
 
 /** O_PATH: it also opens links, and neither waits for a pipe nor touches a device. */
 export const pathOnly = 0o10000000;
@@ -24,9 +25,14 @@ const c = {
   getxattr: libc.func('long getxattr(void *, void *, void *, size_t)'),
   lgetxattr: libc.func('long lgetxattr(void *, void *, void *, size_t)'),
   setxattr: libc.func('int setxattr(void *, void *, void *, size_t, int)'),
+  removexattr: libc.func('int removexattr(void *, void *)'),
+  unlinkat: libc.func('int unlinkat(int, void *, int)'),
+  syncfs: libc.func('int syncfs(int)'),
 };
 
 const closeOnExec = 0o2000000;
+/** AT_REMOVEDIR */
+const asDirectory = 0x200;
 /** AT_SYMLINK_NOFOLLOW, AT_NO_AUTOMOUNT and AT_EMPTY_PATH */
 const statusFlags = 0x100 | 0x800 | 0x1000;
 const basicStatus = 0x7ff;
@@ -35,22 +41,6 @@ const [usualBytes, mostBytes] = [512, 65_536];
 const [path, key, answer] = [Buffer.alloc(4097), Buffer.alloc(257), Buffer.alloc(mostBytes)];
 const [asPath, asKey] = [writerTo(path), writerTo(key)];
 const numbers = new DataView(answer.buffer, answer.byteOffset);
-
-export interface Status {
-  readonly mode: number;
-  readonly uid: number;
-  readonly gid: number;
-  readonly links: number;
-  readonly inode: number;
-  readonly size: number;
-  /** What it occupies on the disk. */
-  readonly usedBytes: number;
-  /** With fractions. */
-  readonly ctimeMs: number;
-  readonly mtimeMs: number;
-  /** The number of a device file, or 0. */
-  readonly device: number;
-}
 
 export interface Listed {
   readonly name: string;
@@ -74,10 +64,12 @@ export function statusAt(directory: number, name: string): Status {
     gid: numbers.getUint32(24, true),
     links: numbers.getUint32(16, true),
     inode: long(32),
+    filesystem: deviceOf(numbers.getUint32(136, true), numbers.getUint32(140, true)),
     size: long(40),
     usedBytes: long(48) * 512,
     ctimeMs: long(96) * 1000 + numbers.getUint32(104, true) / 1e6,
-    mtimeMs: long(112) * 1000 + numbers.getUint32(120, true) / 1e6,
+    // With nanoseconds, the sum could be rounded up to the next millisecond.
+    mtimeMs: long(112) * 1000 + Math.floor(numbers.getUint32(120, true) / 1e3) / 1e3,
     device: deviceOf(numbers.getUint32(128, true), numbers.getUint32(132, true)),
   };
 }
@@ -142,6 +134,19 @@ export function attributeOf(file: number | string, name: string): string | null 
 export function setAttribute(file: number, name: string, hex: string): void {
   const value = Buffer.from(hex, 'hex');
   checked(c.setxattr(placeOf(file), asKey(name), value, value.length, 0));
+}
+
+export function removeAttribute(file: number, name: string): void {
+  checked(c.removexattr(placeOf(file), asKey(name)));
+}
+
+export function unlinkAt(directory: number, name: string, isDirectory: boolean): void {
+  checked(c.unlinkat(directory, asPath(name), isDirectory ? asDirectory : 0));
+}
+
+/** Writes all changes of a filesystem to its disk. `file` must not be opened with `pathOnly`. */
+export function syncFilesystem(file: number): void {
+  checked(c.syncfs(file));
 }
 
 /** Returns null if a client has deleted what `call` needs, or has replaced it by something of another type. */

@@ -1,18 +1,38 @@
-// The reader of bricks, which mortar-privileged starts for each task (README.md). Usage: main.ts TASK JSON-IN-PARTS...
-import { writeFileSync } from 'node:fs';
+// The reader of bricks, which mortar-privileged starts (brick/README.md). It runs the task in each line of its input, and answers it.
+import { readdirSync } from 'node:fs';
 import { getPriority, setPriority } from 'node:os';
-import { describeError } from '../../../shared/lib/errors.ts';
-import { type TaskName, tasks } from './tasks.ts';
+import { createInterface } from 'node:readline';
+import { describeError, MortarError } from '../../../shared/lib/errors.ts';
+import type { Answer, TaskName } from '../brick/run-task.ts';
+import { tasks } from './tasks.ts';
 
-const [name = '', ...parts] = process.argv.slice(2);
+const countOpen = (): number => readdirSync('/proc/self/fd').length;
+
+async function answer(line: string): Promise<Answer> {
+  try {
+    const { task, input }: { task: TaskName; input: never } = JSON.parse(line);
+    if (!Object.hasOwn(tasks, task)) throw new Error(`the reader has no task "${task}"`);
+    process.title = `reader.mjs ${task}`;
+    const open = countOpen();
+    const result: unknown = (await tasks[task](input)) ?? null;
+    return { result, isReusable: countOpen() <= open };
+  } catch (error) {
+    const code = error instanceof MortarError ? error.code : 'command-failed';
+    return { error: { code, message: describeError(error).slice(0, 500) }, isReusable: false };
+  }
+}
+
 process.umask(0o077);
 // The priority of its reads follows from this.
 setPriority(Math.max(getPriority(), 10));
-try {
-  if (!Object.hasOwn(tasks, name)) throw new Error(`usage: reader.mjs ${Object.keys(tasks).join('|')} JSON`);
-  const result: unknown = await tasks[name as TaskName](JSON.parse(parts.join('')) as never);
-  process.stdout.write(`${JSON.stringify(result ?? null)}\n`);
-} catch (error) {
-  writeFileSync(2, `${describeError(error)}\n`);
-  process.exitCode = 1;
-}
+const { stdin, stdout } = process;
+const [name, ...parts] = process.argv.slice(2);
+// For `runReader`.
+if (name !== undefined) {
+  const { result, error } = await answer(`{"task":"${name}","input":${parts.join('')}}`);
+  if (error === undefined) stdout.write(`${JSON.stringify(result)}\n`);
+  else process.stderr.write(`${error.message}\n`);
+  process.exitCode = error === undefined ? 0 : 1;
+} else
+  for await (const line of createInterface({ input: stdin }))
+    stdout.write(`${JSON.stringify(await answer(line))}\n`);

@@ -1,5 +1,6 @@
 // What the reader can be asked to do. A task takes one value and returns one, both as JSON. It may be killed at any line and run again.
 
+import { describeEntries } from '../brick/describe-entries.ts';
 import { takeCensusTask } from '../work/census/program/census-task.ts';
 import { listChanges } from '../work/crash/list-changes.ts';
 import { countUsage } from '../work/scan/count-usage.ts';
@@ -9,6 +10,7 @@ import { fetchSuspects, lookAgain } from '../work/scrub/program/look-again.ts';
 import { closeWorkspace } from '../work/scrub/program/workspace.ts';
 
 export const tasks = {
+  describe: describeEntries,
   census: takeCensusTask,
   'list-changes': listChanges,
   'scrub-close': closeWorkspace,
@@ -19,6 +21,9 @@ export const tasks = {
   usage: countUsage,
 } satisfies Record<string, (input: never) => unknown>;
 
-export type TaskName = keyof typeof tasks;
-export type InputOf<Name extends TaskName> = Parameters<(typeof tasks)[Name]>[0];
-export type ResultOf<Name extends TaskName> = Awaited<ReturnType<(typeof tasks)[Name]>>;
+type Table = typeof tasks;
+
+// This gives `runTask` the types of all tasks, without an import from above.
+declare module '../brick/run-task.ts' {
+  interface Tasks extends Table {}
+}

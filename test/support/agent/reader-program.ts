@@ -3,8 +3,13 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readerArguments, readerOptions } from '../../../agent/privileged/brick/run-reader.ts';
-import type { InputOf, ResultOf, TaskName } from '../../../agent/privileged/reader/tasks.ts';
+import {
+  type Answer,
+  type InputOf,
+  type ResultOf,
+  readerOptions,
+  type TaskName,
+} from '../../../agent/privileged/brick/run-task.ts';
 import { bundlePrograms } from '../../../packaging/bundle.ts';
 
 export interface Cost {
@@ -15,6 +20,7 @@ export interface Cost {
 }
 
 export interface ReaderProgram {
+  readonly path: string;
   /** Throws what the task says if it fails. Adds what it has used to `cost`. */
   run<Name extends TaskName>(task: Name, input: InputOf<Name>, cost?: Cost): ResultOf<Name>;
   remove(): void;
@@ -33,17 +39,21 @@ export async function bundleReader(): Promise<ReaderProgram> {
   symlinkSync(join(import.meta.dirname, '../../../node_modules'), join(directory, 'node_modules'));
   const options = [...readerOptions, `--import=data:text/javascript,${encodeURIComponent(meter)}`];
   return {
+    path: join(directory, 'reader.mjs'),
     run(task, input, cost = { seconds: 0, mebibytes: 0 }) {
-      const args = [...options, join(directory, 'reader.mjs'), task, ...readerArguments(input)];
+      const args = [...options, join(directory, 'reader.mjs')];
       const { status, stdout, stderr, output } = spawnSync(process.execPath, args, {
         encoding: 'utf8',
-        stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+        input: `${JSON.stringify({ task, input })}\n`,
+        stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
       });
       if (status !== 0) throw new Error(stderr);
       const [microseconds = 0, kibibytes = 0] = (output[3] ?? '').split(' ').map(Number);
       cost.seconds += microseconds / 1e6;
       cost.mebibytes = Math.max(cost.mebibytes, kibibytes / 1024);
-      return JSON.parse(stdout);
+      const { result, error }: Answer = JSON.parse(stdout);
+      if (error !== undefined) throw new Error(error.message);
+      return result as never;
     },
     remove: () => rmSync(directory, { recursive: true }),
   };

@@ -2,10 +2,10 @@
 import { isUtf8 } from 'node:buffer';
 import { statfsSync } from 'node:fs';
 import { type BrickUsage, maxUsagePathChars } from '../../../../shared/model/report/brick-usage.ts';
-import { bytesOf, type Entry, isDirectory, linkAttribute, textOf } from '../../brick/entry.ts';
-import { requireBrick } from '../../brick/find-entry.ts';
+import { attribute } from '../../brick/attributes.ts';
+import { bytesOf, type Entry, isDirectory, noAttributes, textOf } from '../../brick/entry.ts';
 import { kindOfMode, shardsIn, shownBytesOf } from '../../brick/parse-entries.ts';
-import { readBrick } from '../../brick/read-brick.ts';
+import { openTree, requireBrick } from '../../brick/tree.ts';
 import { addToTally, type Counted, emptyTally, type TallyRules } from './tally-usage.ts';
 import type { BrickKey } from './walk-store.ts';
 import { placeOf } from './walk-tree.ts';
@@ -32,8 +32,8 @@ function* countedIn(brick: string): Generator<Counted> {
   const roleOf = (entry: Entry) => placeOf(directoryOf(entry).slice(0, decidingChars), entry.name);
   const skips = (entry: Entry): boolean => roleOf(entry) === 'ignored';
   for (const walk of [
-    readBrick(brick, { attributes, skips }),
-    readBrick(brick, { top: '.glusterfs', skips }),
+    openTree(brick).walk({ attributes, skips }),
+    openTree(brick).walk({ top: '.glusterfs', skips }),
   ]) {
     for (const entry of walk) {
       if (entry.parent === null) continue;
@@ -49,9 +49,9 @@ function asCounted({ status, attributes }: Entry, path: string, place: Counted['
   const { type, hasMoveBits } = kindOfMode(status.mode);
   const { links, size, usedBytes: diskBytes } = status;
   const identity =
-    attributes.size === 0
+    attributes === noAttributes
       ? null
-      : { isPointer: attributes.has(linkAttribute), ...shardsIn(attributes.get(shardAttribute)) };
+      : { isPointer: attribute.linkTo in attributes, ...shardsIn(attributes[shardAttribute]) };
   return {
     path,
     place,

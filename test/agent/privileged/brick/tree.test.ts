@@ -6,10 +6,10 @@ import { mkdirSync, mkdtempSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { pathOf, textOf } from '../../../../agent/privileged/brick/entry.ts';
-import { withEntryAt } from '../../../../agent/privileged/brick/find-entry.ts';
+import { noAttributes, pathOf, textOf } from '../../../../agent/privileged/brick/entry.ts';
 import { limitRate } from '../../../../agent/privileged/brick/limit-rate.ts';
-import { type Position, readBrick, type WalkOptions } from '../../../../agent/privileged/brick/read-brick.ts';
+import { openTree } from '../../../../agent/privileged/brick/tree.ts';
+import type { Position, WalkOptions } from '../../../../agent/privileged/brick/walk-tree.ts';
 import { readBlocks, readWhole } from '../../../../agent/privileged/work/scrub/program/read-digests.ts';
 
 function makeBrick(script: string): { brick: string; sh: (script: string) => string } {
@@ -22,7 +22,7 @@ function makeBrick(script: string): { brick: string; sh: (script: string) => str
 }
 
 function pathsIn(brick: string, options?: WalkOptions): string[] {
-  return Array.from(readBrick(brick, options), (entry) => textOf(pathOf(entry))).sort();
+  return Array.from(openTree(brick).walk(options), (entry) => textOf(pathOf(entry))).sort();
 }
 
 describe.each([
@@ -57,24 +57,23 @@ describe.each([
     expect(pathsIn(brick, { skips: ({ name }) => name.length > 1 || name > 'd' })).toEqual(['.', 'd']);
     expect(pathsIn(brick, { top: 'link/secret' })).toEqual([]);
     expect(() => pathsIn(brick, { top: '../outside' })).toThrow('is not a relative path');
-    // The reader may keep its first working directory open.
-    expect(readdirSync('/proc/self/fd').length).toBeLessThanOrEqual(open + 1);
+    expect(readdirSync('/proc/self/fd').length).toBeLessThanOrEqual(open);
   });
 
   test('has the status of stat, and the selected attributes', () => {
     const { brick, sh } =
       aged(`echo text >file; chmod 640 file; ln file second; touch -d @-1.5 file; ln -s file link
       setfattr -n user.short -v 0x01 file; setfattr -n user.long -v ${'a'.repeat(900)} file; setfattr -n user.other file`);
-    const entries = [...readBrick(brick, { attributes: /^user\.(short|long)/ })];
+    const entries = [...openTree(brick).walk({ attributes: /^user\.(short|long)/ })];
     const [file, link] = ['file', 'link'].map((name) => entries.find((entry) => entry.name === name));
     const [uid, inode, ctime = 0] = sh("stat -c '%u %i %.6Z' file").split(' ').map(Number);
     expect(file?.status).toMatchObject({ mode: 0o100640, uid, inode, links: 2, size: 5, mtimeMs: -1500 });
     expect(file?.status.ctimeMs).toBeCloseTo(ctime * 1000, 1);
-    expect(Object.fromEntries(file?.attributes ?? [])).toEqual({
+    expect(file?.attributes).toEqual({
       'user.short': '01',
       'user.long': hash('sha256', 'a'.repeat(900)),
     });
-    expect([link?.target, link?.attributes.size]).toEqual(['file', 0]);
+    expect([link?.target, link?.attributes]).toEqual(['file', {}]);
   });
 
   test('is continued from any position, with each entry once', () => {
@@ -83,7 +82,7 @@ describe.each([
     let after: Position | undefined;
     for (let count = -1; count < seen.length; ) {
       count = seen.length;
-      const walk = readBrick(brick, after === undefined ? {} : { after });
+      const walk = openTree(brick).walk(after === undefined ? {} : { after });
       for (const entry of walk) {
         seen.push(pathOf(entry));
         after = JSON.parse(JSON.stringify(walk.position()));
@@ -95,7 +94,7 @@ describe.each([
 
   test('is continued after the directory of the position has become a link', () => {
     const { brick, sh } = aged('mkdir d; touch d/{1..5} f{1..20}');
-    const walk = readBrick(brick);
+    const walk = openTree(brick).walk();
     const seen: string[] = [];
     let after: Position = [];
     for (const entry of walk) {
@@ -117,8 +116,8 @@ describe.each([
     const seen = new Set<string>();
     try {
       for (let round = 0; round < 3_000; round += 1)
-        for (const { name, status, attributes } of readBrick(brick, { attributes: /^user/ }))
-          seen.add(attributes.size === 0 ? name : `${status.size}:${attributes.get('user.size')}`);
+        for (const { name, status, attributes } of openTree(brick).walk({ attributes: /^user/ }))
+          seen.add(attributes === noAttributes ? name : `${status.size}:${attributes['user.size']}`);
     } finally {
       swapper.kill();
       await once(swapper, 'exit');
@@ -138,15 +137,38 @@ test('a tree can be deeper than the longest path', () => {
   const { brick } = makeBrick(
     `perl -e 'for (1..900) { mkdir "directory"; chdir "directory" } mkdir "x" x 255'`,
   );
-  const entries = [...readBrick(brick)];
+  const entries = [...openTree(brick).walk()];
   expect(entries).toHaveLength(902);
   expect(entries.slice(-1).map(pathOf)).toEqual([`${'directory/'.repeat(900)}${'x'.repeat(255)}`]);
+});
+
+const nest = (levels: number): string =>
+  `perl -e 'for (1..${levels}) { for $name ("a", "z") { open $file, ">", $name } mkdir "d"; chdir "d" }'`;
+
+test('a tree can be deeper than the descriptors that a process has', { timeout: 120_000 }, () => {
+  const { brick } = makeBrick(nest(6_000));
+  const before = readdirSync('/proc/self/fd').length;
+  let [entries, left, mostOpen] = [0, 0, 0];
+  for (const _ of openTree(brick).walk({ onLeft: () => (left += 1) }))
+    if (++entries % 1_000 === 0) mostOpen = Math.max(mostOpen, readdirSync('/proc/self/fd').length);
+  expect([entries, left]).toEqual([18_001, 6_000]);
+  expect(mostOpen - before).toBeLessThan(100);
+});
+
+test('a deep directory that is moved away does not lead the walk out, or hide what was above it', () => {
+  const { brick, sh } = makeBrick(nest(100));
+  const expected = pathsIn(brick);
+  const seen: string[] = [];
+  for (const entry of openTree(brick).walk())
+    if (seen.push(pathOf(entry)) && seen.at(-1) === 'd/'.repeat(100).slice(0, -1))
+      sh(`mv ${'d/'.repeat(10)} ../outside`);
+  expect(seen.sort()).toEqual(expected);
 });
 
 test('content is read in parts, and not from what has taken the place of a file', () => {
   const { brick, sh } = makeBrick('seq 100000 >file');
   const text = sh('cat file');
-  withEntryAt(brick, 'file', {}, (entry) => {
+  openTree(brick).at('file', {}, (entry) => {
     let paced = 0;
     const reading = { isFragment: false, pace: (bytes: number) => (paced += bytes) };
     expect(readWhole(entry, reading)).toBe(hash('sha256', text));

@@ -1,0 +1,15 @@
+// Runs the real tasks of the reader in the process of a test.
+import type { RunTask } from '../../../agent/privileged/brick/run-task.ts';
+import { tasks } from '../../../agent/privileged/reader/tasks.ts';
+import { describeError, MortarError } from '../../../shared/lib/errors.ts';
+
+const throughJson = (value: unknown): never => JSON.parse(JSON.stringify(value ?? null)) as never;
+
+export const runTaskHere: RunTask = async (task, input, { signal }) => {
+  if (signal?.aborted) throw new MortarError('command-failed', 'the program was stopped');
+  try {
+    return throughJson(await tasks[task](throughJson(input)));
+  } catch (error) {
+    throw new MortarError(error instanceof MortarError ? error.code : 'command-failed', describeError(error));
+  }
+};
