@@ -10,6 +10,7 @@ import { runDaemon } from '../../shared/runtime/lifecycle.ts';
 import { createLogger } from '../../shared/runtime/logger.ts';
 import { createReload } from '../../shared/runtime/reload.ts';
 import { runCommand } from '../../shared/runtime/run-command.ts';
+import { createTaskRunner } from './brick/run-task.ts';
 import { probeMount } from './configuration/mounts/probe-mount.ts';
 import { systemDisks } from './disks/disk-edges.ts';
 import { readPrivilegedConfig } from './host/config.ts';
@@ -55,6 +56,7 @@ void runDaemon({
       log,
       clock: systemClock,
       runCommand,
+      runTask: createTaskRunner(runCommand),
       ...files,
       entrance: createUnixSocket({ path: config.socket, group: 'mortar', log }),
       lookAtPorts: () => lookAtPorts('/proc', socketOwners).then(withFreePorts),

@@ -11,6 +11,7 @@ import { createOneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import type { ReleaseStack } from '../../shared/runtime/release-stack.ts';
 import { createHealMarks } from './brick/heal-marks.ts';
 import { createHealIndexReader } from './brick/read-heal-index.ts';
+import type { WithReader } from './brick/run-task.ts';
 import { createFirewallPart } from './configuration/firewall/firewall-part.ts';
 import { createHostsFile } from './configuration/hosts-file.ts';
 import { createDeadContainerFinder } from './configuration/mounts/dead-containers.ts';
@@ -84,9 +85,10 @@ export const releaseLimitMs = 35_000;
 
 export interface PrivilegedEdges
   extends Pick<
-    HostEdges,
-    'log' | 'clock' | 'runCommand' | 'filesystem' | 'storeDirectory' | 'runDirectory' | 'procDirectory'
-  > {
+      HostEdges,
+      'log' | 'clock' | 'runCommand' | 'filesystem' | 'storeDirectory' | 'runDirectory' | 'procDirectory'
+    >,
+    WithReader {
   config: PrivilegedConfig;
   entrance: Entrance;
   lookAtPorts: () => Promise<ListeningPort[]>;
@@ -112,12 +114,13 @@ export interface Privileged {
 export function createPrivileged(edges: PrivilegedEdges): Privileged {
   const { config, log, clock, runCommand, filesystem, storeDirectory, runDirectory, procDirectory } = edges;
   const { server, stateDirectory } = config;
-  const host: HostEdges & WithRunner = {
+  const host: HostEdges & WithRunner & WithReader = {
     runner: createJobRunner({ clock, log, runCommand }),
     clock,
     log,
     filesystem,
     runCommand,
+    runTask: edges.runTask,
     systemctl: createSystemctl(runCommand),
     oneAtATime: createOneAtATime(clock, maxHungReads),
     readMounts: () => readMounts(filesystem, join(procDirectory, 'self/mountinfo')),

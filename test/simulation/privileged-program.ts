@@ -48,6 +48,7 @@ export function runPrivileged(process: SimulatedProcess, edges: PrivilegedEdges)
     },
     log,
     clock: process.clock,
+    runTask: (task) => Promise.reject(new Error(`the simulated reader has no task ${task}`)),
     filesystem: gateFilesystem(
       edges.filesystem,
       process,

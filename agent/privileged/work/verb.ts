@@ -3,6 +3,7 @@
 
 import type { StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import type { OfferedSlot } from '../../../shared/model/report/offered-slot.ts';
+import type { WithReader } from '../brick/run-task.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
 import type { GlusterCli } from '../gluster/gluster-cli.ts';
 import type { HostEdges } from '../host/host-edges.ts';
@@ -10,16 +11,17 @@ import type { HostEdges } from '../host/host-edges.ts';
 /** The verbs' access to the machine; main.ts creates the real edges. */
 export interface StepEdges
   extends Pick<
-    HostEdges,
-    | 'readMounts'
-    | 'filesystem'
-    | 'stateDirectory'
-    | 'storeDirectory'
-    | 'runDirectory'
-    | 'procDirectory'
-    | 'runCommand'
-    | 'clock'
-  > {
+      HostEdges,
+      | 'readMounts'
+      | 'filesystem'
+      | 'stateDirectory'
+      | 'storeDirectory'
+      | 'runDirectory'
+      | 'procDirectory'
+      | 'runCommand'
+      | 'clock'
+    >,
+    WithReader {
   gluster: GlusterCli;
   /** The disks that may be formatted, and access to the machine's disks. */
   disks: DiskEdges;

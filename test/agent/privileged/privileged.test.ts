@@ -1,4 +1,5 @@
 // The whole process but its main file: real socket, real state directory, real mounts, a stand-in for gluster.
+
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -22,6 +23,7 @@ import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
 import { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
 import { runCommand } from '../../../shared/runtime/run-command.ts';
 import { noWalk } from '../../support/agent/agent-config.ts';
+import { runTaskHere } from '../../support/agent/run-task.ts';
 import { makeBundle } from './configuration/make-bundle.ts';
 import { createGlusterStandIn, type GlusterStandIn, glusterFixture, withBricks } from './gluster-stand-in.ts';
 import { makeGlusterdStore } from './glusterd-store.ts';
@@ -62,6 +64,7 @@ function start(): Promise<void> {
     // The bricks of the stand-in do not exist, so they have no directories to list.
     runCommand: (command) =>
       runCommand(command.file === '/bin/sh' ? { ...command, args: ['-c', 'echo end'] } : command),
+    runTask: runTaskHere,
     filesystem: systemFilesystem,
     entrance: createUnixSocket({ path: join(root, 'socket'), group: ownGroup(), log }),
     lookAtPorts: () => lookAtPorts('/proc'),

@@ -5,8 +5,8 @@ import { closeSync, constants, mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathOf } from '../../../agent/privileged/brick/entry.ts';
 import { asDigits, rootGfid } from '../../../agent/privileged/brick/handles.ts';
-import { readBrick } from '../../../agent/privileged/brick/read-brick.ts';
 import { openAt, pathOnly, setAttribute } from '../../../agent/privileged/brick/system-calls.ts';
+import { openTree } from '../../../agent/privileged/brick/tree.ts';
 import { tasks } from '../../../agent/privileged/reader/tasks.ts';
 import type { ScrubTask } from '../../../agent/privileged/work/scrub/program/workspace.ts';
 import { present } from '../../../shared/lib/assert.ts';
@@ -69,7 +69,7 @@ export function makeScrubBricks(
       set(openSync(join(directory, path), pathOnly | constants.O_NOFOLLOW), name, hex),
     stamp() {
       for (const { path } of bricks)
-        for (const entry of readBrick(path, { gfid: true }))
+        for (const entry of openTree(path).walk({ gfid: true }))
           if (entry.gfid === null)
             set(openAt(entry.directory, entry.name, pathOnly), 'trusted.gfid', gfidOf(pathOf(entry)));
     },

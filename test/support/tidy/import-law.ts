@@ -62,13 +62,7 @@ const laws: Law[] = [
   ...coreFolders.map((folder, at) => ({ folder, only: [...coreFolders.slice(0, at), 'shared'] })),
   ...privilegedFolders.map((folder, at) => ({
     folder,
-    only: [
-      ...privilegedFolders.slice(0, at),
-      'types of agent/privileged/reader/tasks.ts',
-      'shared',
-      'node:',
-      'npm:',
-    ],
+    only: [...privilegedFolders.slice(0, at), 'shared', 'node:', 'npm:'],
   })),
   { folder: 'shared/lib', only: ['node:crypto', '@exodus/bytes', 'jsonc-parser'] },
   { folder: 'shared/model', only: ['shared/lib', 'typebox'] },

@@ -2,10 +2,10 @@
 // name to a directory that the walk has passed.
 import { constants } from 'node:fs';
 import { type Entry, isDirectory, isFile } from '../../brick/entry.ts';
-import { pathOfDirectory, requireBrick, withEntryAt } from '../../brick/find-entry.ts';
 import { asDigits } from '../../brick/handles.ts';
 import { isGfidOfList } from '../../brick/list-store.ts';
-import { type Position, readBrick } from '../../brick/read-brick.ts';
+import { openTree, requireBrick } from '../../brick/tree.ts';
+import type { Position } from '../../brick/walk-tree.ts';
 
 export interface Change {
   /** As a UUID. */
@@ -36,7 +36,7 @@ export function listChanges({ brick, volumeId, since, after, most }: ChangeQuery
   requireBrick(brick, volumeId);
   const skips = (entry: Entry): boolean =>
     entry.name !== '.glusterfs' && !(isDirectory(entry) ? /^[0-9a-f]{2}$/ : isHandle).test(entry.name);
-  const walk = readBrick(brick, { top: '.glusterfs', skips, ...(after && { after }) });
+  const walk = openTree(brick).walk({ top: '.glusterfs', skips, ...(after && { after }) });
   const endsAt = performance.now() + pageMs;
   const changes: Change[] = [];
   for (const entry of walk) {
@@ -53,8 +53,8 @@ function kindIfChanged(brick: string, handle: Entry, since: number): Change['kin
   if (links > 1) return ctimeMs < since ? null : isFile(handle) ? 'file' : 'other';
   // Any other handle without a second link has no name.
   if ((mode & constants.S_IFMT) !== constants.S_IFLNK) return null;
-  const path = pathOfDirectory(brick, asDigits(handle.name));
-  const changedAt = path === null ? null : withEntryAt(brick, path, {}, ({ status }) => status.ctimeMs);
+  const path = openTree(brick).pathOfDirectory(asDigits(handle.name));
+  const changedAt = path === null ? null : openTree(brick).at(path, {}, ({ status }) => status.ctimeMs);
   // It may just be moved.
   return changedAt === null || changedAt >= since ? 'directory' : null;
 }

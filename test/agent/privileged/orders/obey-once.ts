@@ -12,6 +12,7 @@ import type { SignedOrder } from '../../../../shared/protocol/messages.ts';
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
+import { runTaskHere } from '../../../support/agent/run-task.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import { noCensuses } from '../work/census/no-censuses.ts';
 import { noCrashes } from '../work/crash/no-crashes.ts';
@@ -45,6 +46,7 @@ const obeyer = createObeyer({
     filesystem: systemFilesystem,
     storeDirectory: directory,
     disks: noDisks,
+    runTask: runTaskHere,
     directories: noDirectories,
     stateDirectory: '/nonexistent',
     censuses: noCensuses,

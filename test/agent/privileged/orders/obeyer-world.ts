@@ -15,6 +15,7 @@ import { generateSigningKeys, signOrder } from '../../../../shared/protocol/sign
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
+import { runTaskHere } from '../../../support/agent/run-task.ts';
 import { type LogRecord, recordLog } from '../../../support/runtime/log-recorder.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import {
@@ -99,6 +100,7 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           filesystem: systemFilesystem,
           storeDirectory: directory,
           disks: noDisks,
+          runTask: runTaskHere,
           directories: noDirectories,
           stateDirectory: '/nonexistent',
           censuses: noCensuses,

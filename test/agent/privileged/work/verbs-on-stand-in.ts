@@ -9,6 +9,7 @@ import { createMountTable } from '../../../../shared/lib/mount-table.ts';
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
+import { runTaskHere } from '../../../support/agent/run-task.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import { createGlusterStandIn, type GlusterStandIn } from '../gluster-stand-in.ts';
 import { noCensuses } from './census/no-censuses.ts';
@@ -44,6 +45,7 @@ export async function openVerbs(
       filesystem: systemFilesystem,
       storeDirectory: workDirectory,
       disks: noDisks,
+      runTask: runTaskHere,
       directories: noDirectories,
       stateDirectory: '/nonexistent',
       censuses: noCensuses,

@@ -1,8 +1,8 @@
 // One task of a census on one brick, as the reader runs it (../README.md). The files on the brick have the format of version 0.2, so a
 // census continues through an upgrade, and servers of both versions read each other's lists.
 import type { CensusTask, Comparison } from '../../../../../shared/model/report/census.ts';
-import { requireBrick } from '../../../brick/find-entry.ts';
 import { isDiskFull, tooFull } from '../../../brick/list-store.ts';
+import { requireBrick } from '../../../brick/tree.ts';
 import { readChanges } from './changelog.ts';
 import { compareLists, type Source } from './compare-lists.ts';
 import { listNames } from './list-names.ts';

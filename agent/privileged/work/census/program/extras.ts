@@ -1,7 +1,7 @@
 // The digest of what a census compares besides owner, mode and size: extended attributes, and the target of a link or the number of a
 // device. Lists of version 0.2 are compared with newer ones, so its text and its hash must not change: `[0, (b'user.tag', b'a')]`.
 import { closeSync } from 'node:fs';
-import type { Entry } from '../../../brick/entry.ts';
+import { type Entry, noAttributes } from '../../../brick/entry.ts';
 import { attributeOf, openAt, pathOnly, statusAt, unlessGone } from '../../../brick/system-calls.ts';
 import { shortBlake2b } from './short-blake2b.ts';
 
@@ -12,11 +12,13 @@ const escapes: Readonly<Record<string, string>> = { '\t': '\\t', '\n': '\\n', '\
 /** Null if a client has taken the entry away meanwhile. */
 export function extrasOf(entry: Entry): string | null {
   const { attributes, target, status } = entry;
-  if (attributes.size === 0 && target === null && status.device === 0) return ofPlainEntry;
-  const names = [...attributes.keys()].filter((name) => !name.startsWith('trusted.')).sort();
+  if (attributes === noAttributes && target === null && status.device === 0) return ofPlainEntry;
+  const names = Object.keys(attributes)
+    .filter((name) => !name.startsWith('trusted.'))
+    .sort();
   if (names.length === 0 && target === null && status.device === 0) return ofPlainEntry;
-  if (names.every((name) => attributes.get(name)?.length !== sha256Digits))
-    return shortBlake2b(textOf(entry, names, (name) => attributes.get(name) ?? null));
+  if (names.every((name) => attributes[name]?.length !== sha256Digits))
+    return shortBlake2b(textOf(entry, names, (name) => attributes[name] ?? null));
   // The reader may have replaced a long value by its digest.
   const file = unlessGone(() => openAt(entry.directory, entry.name, pathOnly));
   if (file === null) return null;

@@ -1,9 +1,10 @@
 // Lists the names on a brick while clients change it. A directory that a client moves into a finished part of the tree is found through
 // the changelog.
-import { type Entry, isDirectory, isFile, isLinkFile } from '../../../brick/entry.ts';
-import { pathOfDirectory } from '../../../brick/find-entry.ts';
+
+import { isLinkFile } from '../../../brick/attributes.ts';
+import { type Entry, isDirectory, isFile } from '../../../brick/entry.ts';
 import { openDatabase } from '../../../brick/list-store.ts';
-import { readBrick } from '../../../brick/read-brick.ts';
+import { openTree } from '../../../brick/tree.ts';
 import { readChanges } from './changelog.ts';
 import { extrasOf } from './extras.ts';
 import type { Name } from './lists.ts';
@@ -31,7 +32,7 @@ export function* listNames(brick: string): Generator<Name> {
 
   function* below(top: string | null): Generator<Name> {
     if (top === null) return;
-    for (const entry of readBrick(brick, { top, gfid: true, attributes, skips })) {
+    for (const entry of openTree(brick).walk({ top, gfid: true, attributes, skips })) {
       const extras = extrasOf(entry);
       if (extras !== null) yield { entry, size: sizeOf(entry), extras };
     }
@@ -43,14 +44,14 @@ export function* listNames(brick: string): Generator<Name> {
     const changes = readChanges(brick, since);
     [known, since] = [directories, nowSeconds()];
     for (const { kind, gfid } of changes)
-      if (kind === 'renamed-to') yield* below(pathOfDirectory(brick, gfid));
+      if (kind === 'renamed-to') yield* below(openTree(brick).pathOfDirectory(gfid));
   }
   visited.close();
 }
 
 function sizeOf(entry: Entry): number | bigint {
   const size = isFile(entry) ? entry.status.size : 0;
-  const whole = entry.attributes.get('trusted.ec.size');
+  const whole = entry.attributes['trusted.ec.size'];
   return size > 0 && whole !== undefined ? BigInt.asIntN(64, BigInt(`0x0${whole}`)) : size;
 }
 

@@ -2,7 +2,8 @@
 import { hash } from 'node:crypto';
 import { constants } from 'node:fs';
 import type { ScrubCopy } from '../../../../../shared/model/report/scrub.ts';
-import { type Entry, isFile, isLinkFile } from '../../../brick/entry.ts';
+import { isLinkFile } from '../../../brick/attributes.ts';
+import { type Entry, isFile, noAttributes } from '../../../brick/entry.ts';
 import { asUuid } from '../../../brick/handles.ts';
 import { isShort } from './find-aspects.ts';
 import type { Look } from './judge-name.ts';
@@ -46,9 +47,9 @@ export function lookOfLine(fields: string): Look {
 export function copyOf(entry: Entry, digest: string | null): ScrubCopy {
   const { mode, uid, gid, size, mtimeMs, ctimeMs } = entry.status;
   const version = versionOf(entry);
-  const fileSize = numberIn(entry.attributes.get(shardSize) ?? entry.attributes.get('trusted.ec.size'), 0);
+  const fileSize = numberIn(entry.attributes[shardSize] ?? entry.attributes['trusted.ec.size'], 0);
   // A version and flags, then seconds and nanoseconds of ctime, mtime and atime.
-  const times = entry.attributes.get('trusted.glusterfs.mdata');
+  const times = entry.attributes['trusted.glusterfs.mdata'];
   const [seconds, nanoseconds] = [numberIn(times, 25), numberIn(times, 33)];
   return {
     ...{ ...typeAndMode(mode), gfid: entry.gfid && asUuid(entry.gfid), size: isFile(entry) ? size : 0 },
@@ -72,10 +73,10 @@ function typeAndMode(mode: number): Pick<ScrubCopy, 'type' | 'mode'> {
 
 function attributesOf({ attributes, target, status }: Entry): string {
   const isSpecial = !types.has(status.mode & constants.S_IFMT);
-  if (attributes.size === 0 && target === null && !isSpecial) return '';
+  if (attributes === noAttributes && target === null && !isSpecial) return '';
   const values = isSpecial ? [`${status.mode & constants.S_IFMT} ${status.device}`] : [];
   if (target !== null) values.push(target);
-  for (const [name, value] of attributes)
+  for (const [name, value] of Object.entries(attributes))
     if (compared.test(name)) values.push(`${name}=${value}`);
     else if (name === shardSize) values.push(value.slice(0, 16));
   return values.length === 0 ? '' : hash('sha256', values.sort().join('\0')).slice(0, 32);
@@ -83,9 +84,9 @@ function attributesOf({ attributes, target, status }: Entry): string {
 
 /** GlusterFS takes a missing attribute for zero. */
 function versionOf({ attributes }: Entry): string {
-  if (attributes.size === 0) return '';
-  const version = (attributes.get('trusted.ec.version') ?? '').padStart(32, '0').slice(0, 32);
-  const both = version + (attributes.get('trusted.ec.size') ?? '').padStart(16, '0').slice(0, 16);
+  if (attributes === noAttributes) return '';
+  const version = (attributes['trusted.ec.version'] ?? '').padStart(32, '0').slice(0, 32);
+  const both = version + (attributes['trusted.ec.size'] ?? '').padStart(16, '0').slice(0, 16);
   return /[^0]/.test(both) ? both : '';
 }
 

@@ -6,10 +6,12 @@ import type { DatabaseSync } from 'node:sqlite';
 import { systemCodeOf } from '../../../../../shared/lib/errors.ts';
 import { scrubBytesPerEntry } from '../../../../../shared/model/plan/scrub-steps.ts';
 import { mostDamagedFiles } from '../../../../../shared/model/report/damaged-files.ts';
-import { bytesOf, type Entry, isFile, isLinkFile, pathOf } from '../../../brick/entry.ts';
+import { isLinkFile } from '../../../brick/attributes.ts';
+import { bytesOf, type Entry, isFile, pathOf } from '../../../brick/entry.ts';
 import { limitRate } from '../../../brick/limit-rate.ts';
 import { openDatabase, requireRoom } from '../../../brick/list-store.ts';
-import { type Position, readBrick } from '../../../brick/read-brick.ts';
+import { openTree } from '../../../brick/tree.ts';
+import type { Position } from '../../../brick/walk-tree.ts';
 import { placeOf as roleOf } from '../../scan/walk-tree.ts';
 import { lineOf, listedAttributes, unlisted, unreadContent, withoutData } from './describe-copy.ts';
 import { holdsData } from './find-aspects.ts';
@@ -90,7 +92,7 @@ export function listBrick(task: ScrubTask): Listed | null {
     [dueMs, isDue] = [performance.now() + checkpointMs, false];
   }
 
-  const walk = readBrick(brick, {
+  const walk = openTree(brick).walk({
     ...{ gfid: true, attributes: listedAttributes, skips: isLinkFile, ...(after && { after }) },
     pace: (entries) => pace(entries * scrubBytesPerEntry),
     onUnreadable: (path) => parts.write(path === '.' ? '' : dirname(path), [`${basename(path)}/${unlisted}`]),

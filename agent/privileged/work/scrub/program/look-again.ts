@@ -4,10 +4,10 @@ import { dirname } from 'node:path';
 import { systemCodeOf } from '../../../../../shared/lib/errors.ts';
 import { scrubBytesPerEntry } from '../../../../../shared/model/plan/scrub-steps.ts';
 import { type Entry, isFile } from '../../../brick/entry.ts';
-import { withEntryAt } from '../../../brick/find-entry.ts';
 import { asUuid } from '../../../brick/handles.ts';
 import { limitRate } from '../../../brick/limit-rate.ts';
 import { openDatabase, renameDurably, watchRoom } from '../../../brick/list-store.ts';
+import { openTree } from '../../../brick/tree.ts';
 import { copyOf, listedAttributes } from './describe-copy.ts';
 import { holdsData } from './find-aspects.ts';
 import { tracesOf } from './follow-name.ts';
@@ -95,12 +95,12 @@ function lookAt(
   reading: Reading,
 ): Look {
   try {
-    const read = withEntryAt(brick, path, {}, (entry) => ({
+    const read = openTree(brick).at(path, {}, (entry) => ({
       status: entry.status,
       ...(wanted !== null && isFile(entry) ? readBlocks(entry, wanted, reading) : {}),
     }));
     // The status is read last, so its ctime also shows a write during the reading.
-    const look = withEntryAt(brick, path, { gfid: true, attributes }, (entry): Look => {
+    const look = openTree(brick).at(path, { gfid: true, attributes }, (entry): Look => {
       const { status, blocks, whole } = read?.status.inode === entry.status.inode ? read : unread;
       const isWhole = whole !== undefined && status?.ctimeMs === entry.status.ctimeMs;
       const mark = markOf(brick, entry);
@@ -133,7 +133,7 @@ function movesOf(brick: string, traces: readonly string[], present: readonly str
 function isParentMarked(brick: string, path: string): boolean {
   for (let at = path; at !== '.'; ) {
     at = dirname(at);
-    const parent = withEntryAt(brick, at, { gfid: true, attributes: marks }, (entry) => ({
+    const parent = openTree(brick).at(at, { gfid: true, attributes: marks }, (entry) => ({
       mark: markOf(brick, entry),
     }));
     if (parent !== null) return parent.mark !== undefined;
@@ -143,7 +143,7 @@ function isParentMarked(brick: string, path: string): boolean {
 
 /** A crash can leave a mark without its entry in the index. No daemon heals that. */
 function markOf(brick: string, { gfid, attributes }: Entry): Look['mark'] {
-  const set = [...attributes].flatMap(([name, value]) =>
+  const set = Object.entries(attributes).flatMap(([name, value]) =>
     marks.test(name) && /[^0]/.test(value) ? name : [],
   );
   const isIn = (index: string): boolean =>

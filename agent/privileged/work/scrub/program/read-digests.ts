@@ -2,7 +2,7 @@
 import { createHash, hash } from 'node:crypto';
 import { readSync } from 'node:fs';
 import type { Entry } from '../../../brick/entry.ts';
-import { withContent } from '../../../brick/read-content.ts';
+import { withContent } from '../../../brick/read-entry.ts';
 import type { Look, Wanted } from './judge-name.ts';
 import { createFragmentDigester, type Digester } from './parity.ts';
 

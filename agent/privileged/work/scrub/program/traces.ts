@@ -2,10 +2,10 @@
 import { closeSync, constants, fstatSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Entry, lettersOf } from '../../../brick/entry.ts';
-import { pathOfDirectory, withEntryAt } from '../../../brick/find-entry.ts';
 import { asDigits, handleOf } from '../../../brick/handles.ts';
-import { bookkeeping } from '../../../brick/read-brick.ts';
+import { isBookkeeping } from '../../../brick/own-entries.ts';
 import { attributeNames, attributeOf, pathOnly, unlessGone } from '../../../brick/system-calls.ts';
+import { openTree } from '../../../brick/tree.ts';
 
 /** The trace of a name, by the nearest directory above it that has a gfid. Null for the root. */
 export function placeOf(entry: Entry): string | null {
@@ -20,13 +20,13 @@ export function placeOf(entry: Entry): string | null {
 /** Its present path. Null if it has a name that cannot be found, and undefined if it has none. */
 export function locate(brick: string, trace: string): string | null | undefined {
   const [gfid, below] = [trace.slice(0, 32), trace.slice(33)];
-  const directory = pathOfDirectory(brick, gfid);
+  const directory = openTree(brick).pathOfDirectory(gfid);
   if (directory === null) return below === '' ? locateFile(brick, gfid) : undefined;
   // A heal parks directories there.
-  if (bookkeeping.test(directory.split('/')[0] ?? '')) return null;
+  if (isBookkeeping(directory.split('/')[0] ?? '')) return null;
   const path = join(directory, below);
-  if (withEntryAt(brick, path, { gfid: true }, (entry) => below !== '' || entry.gfid === gfid)) return path;
-  return pathOfDirectory(brick, gfid) === directory ? undefined : null;
+  if (openTree(brick).at(path, { gfid: true }, (entry) => below !== '' || entry.gfid === gfid)) return path;
+  return openTree(brick).pathOfDirectory(gfid) === directory ? undefined : null;
 }
 
 /** The handle of a file names its directory and its name, unless storage.gfid2path was off. */
@@ -38,7 +38,7 @@ function locateFile(brick: string, gfid: string): string | null | undefined {
       const place = lettersOf(Buffer.from(attributeOf(file, attribute) ?? '', 'hex'));
       const [, parent, name] = /^([0-9a-f-]{36})\/(?!\.\.?$)([^/\0]+)$/.exec(place) ?? [];
       const path = parent && locate(brick, `${asDigits(parent)}/${name}`);
-      if (path && withEntryAt(brick, path, { gfid: true }, (entry) => entry.gfid === gfid)) return path;
+      if (path && openTree(brick).at(path, { gfid: true }, (entry) => entry.gfid === gfid)) return path;
     }
     return fstatSync(file).nlink > 1 ? null : undefined;
   } finally {

@@ -5,9 +5,9 @@ import { DatabaseSync } from 'node:sqlite';
 import { present } from '../../../../../shared/lib/assert.ts';
 import type { ScrubScope } from '../../../../../shared/model/plan/scrub-steps.ts';
 import { bytesOf, lettersOf } from '../../../brick/entry.ts';
-import { requireBrick } from '../../../brick/find-entry.ts';
 import { publishInPieces } from '../../../brick/list-pieces.ts';
 import { attachList, deleteList, type ListStore, publishList } from '../../../brick/list-store.ts';
+import { requireBrick } from '../../../brick/tree.ts';
 import { visitBrick } from '../../../mount/visit-brick.ts';
 import { holdsData } from './find-aspects.ts';
 

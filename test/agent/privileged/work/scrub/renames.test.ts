@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { isDirectory, pathOf } from '../../../../../agent/privileged/brick/entry.ts';
 import { asUuid, handleOf } from '../../../../../agent/privileged/brick/handles.ts';
-import { readBrick } from '../../../../../agent/privileged/brick/read-brick.ts';
+import { openTree } from '../../../../../agent/privileged/brick/tree.ts';
 import type { ScrubScope } from '../../../../../shared/model/plan/scrub-steps.ts';
 import type { ScrubResult } from '../../../../../shared/model/report/scrub.ts';
 import { makeScrubBricks } from '../../../../support/agent/scrub-bricks.ts';
@@ -22,7 +22,7 @@ function bricksWith(fault: string, scope: Partial<ScrubScope> = {}, hasPlaces = 
     onAll(script);
     const commands: string[] = [];
     for (const brick of ['0', '1', '2'])
-      for (const entry of readBrick(join(directory, brick), { gfid: true })) {
+      for (const entry of openTree(join(directory, brick)).walk({ gfid: true })) {
         if (!entry.gfid || !entry.parent?.gfid) continue;
         const [path, handle] = [`${brick}/${pathOf(entry)}`, handleOf(brick, entry.gfid)];
         const target = handleOf('', entry.parent.gfid).replace('/.glusterfs', '../..');
