@@ -14,7 +14,7 @@ import type { Filesystem } from '../../../../shared/runtime/filesystem.ts';
 import type { Session } from '../../gluster/parse-store.ts';
 import type { StoredVolume } from '../../gluster/read-store.ts';
 import type { HostEdges } from '../../host/host-edges.ts';
-import type { Comparer } from './comparer.ts';
+import type { Comparisons } from './comparisons.ts';
 
 const maxBytes = 64 * 1024;
 /** A session that has not copied anything for longer is found by its state. */
@@ -109,7 +109,7 @@ export async function findFirstChange(
 export interface ReplicaEdges extends WorkerEdges {
   clock: Clock;
   /** Compares files with their geo-replicated copies. */
-  comparer: Omit<Comparer, 'stop'>;
+  comparisons: Comparisons;
 }
 
 /** Returns the workers of the brick at `path`, one for each session of its volume, with what they have not copied yet. */
@@ -123,7 +123,7 @@ export function readReplicas(
       const { state, syncedAt } = await readWorker(volume, path, session, edges);
       const isCopying = state !== 'passive' && syncedAt !== null;
       if (isCopying && state !== 'active')
-        edges.comparer.noteInterruption({ volume, path, syncedAt }, session);
+        edges.comparisons.noteInterruption({ volume, path, syncedAt }, session);
       return {
         target: targetSpec(session),
         creator: session.creator as PeerUuid,
@@ -134,7 +134,7 @@ export function readReplicas(
           : null,
         check:
           state === 'active' && syncedAt !== null
-            ? edges.comparer.checkOf({ volume, path, syncedAt }, session)
+            ? edges.comparisons.checkOf({ volume, path, syncedAt }, session)
             : null,
       };
     }),

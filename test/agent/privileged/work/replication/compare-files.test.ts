@@ -1,13 +1,15 @@
 // The comparison of files with their copies. Its script runs on directories in place of the two mounts.
+
 import { execFile } from 'node:child_process';
 import { chmodSync, linkSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { compareFiles } from '../../../../../agent/privileged/work/replication/compare-files.ts';
-import { createComparer } from '../../../../../agent/privileged/work/replication/comparer.ts';
+import { createComparisons } from '../../../../../agent/privileged/work/replication/comparisons.ts';
 import type { Clock } from '../../../../../shared/runtime/clock.ts';
 import type { RunCommand } from '../../../../../shared/runtime/run-command.ts';
+import { withRunner } from '../../../../support/agent/job-runner.ts';
 
 const other = { creator: '', user: 'root', host: 'backup1', volume: 'copy' };
 let root: string;
@@ -92,9 +94,9 @@ test('a comparison that cannot run is a problem, and is tried again after five m
     runs += 1;
     return Promise.reject(new Error('systemd-run is missing'));
   };
-  const comparer = createComparer({ clock, runCommand });
+  const comparisons = createComparisons(withRunner({ clock, runCommand }));
   const look = async () => {
-    const check = comparer.checkOf({ volume: 'films', path: '/b', syncedAt: 0 }, other);
+    const check = comparisons.checkOf({ volume: 'films', path: '/b', syncedAt: 0 }, other);
     await new Promise(setImmediate);
     return check;
   };
@@ -114,10 +116,10 @@ test('a difference is compared again when the worker has copied something, and a
     const stdout = `differs ${'a'.repeat(36)} /films/a\n`;
     return { code: 0, isTimedOut: false, stdout, stderr: '' } as never;
   };
-  const comparer = createComparer({ clock, runCommand });
+  const comparisons = createComparisons(withRunner({ clock, runCommand }));
   const runsAt = async (ms: number, syncedAt: number) => {
     elapsed = ms;
-    comparer.checkOf({ volume: 'films', path: '/b', syncedAt }, other);
+    comparisons.checkOf({ volume: 'films', path: '/b', syncedAt }, other);
     await new Promise(setImmediate);
     return runs;
   };
@@ -125,7 +127,7 @@ test('a difference is compared again when the worker has copied something, and a
   expect(await runsAt(60_000, 1_000)).toBe(1);
   expect(await runsAt(60_000, 2_000)).toBe(2);
   expect(await runsAt(61_000, 3_000)).toBe(2);
-  comparer.noteInterruption({ volume: 'films', path: '/b', syncedAt: 3_000 }, other);
+  comparisons.noteInterruption({ volume: 'films', path: '/b', syncedAt: 3_000 }, other);
   expect(await runsAt(62_000, 3_000)).toBe(2);
   expect(await runsAt(120_000, 3_000)).toBe(3);
   expect(await runsAt(180_000, 3_000)).toBe(3);
