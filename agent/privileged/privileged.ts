@@ -69,7 +69,7 @@ import { createDirectoryGuard } from './work/directories/directory-guard.ts';
 import { startSearcher } from './work/half-moved/start-searcher.ts';
 import { createHealInspector } from './work/heals/heal-inspector.ts';
 import type { TryVolume } from './work/proof/trial.ts';
-import { createComparer } from './work/replication/comparer.ts';
+import { createComparisons } from './work/replication/comparisons.ts';
 import { createSavedLister } from './work/saved/list-parts.ts';
 import { startWalker } from './work/scan/start-walker.ts';
 import { createUsageRefresher } from './work/scan/usage-refresher.ts';
@@ -199,12 +199,10 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     stack.defer('the counts of usage', () => refresher.stop());
     const searcher = await startSearcher(host);
     stack.defer('the search for half-moved files', () => searcher.stop());
-    const comparer = createComparer(host);
-    stack.defer('the comparison of replicas', () => comparer.stop());
     const brickEdges = {
       ...host,
       walkOf: walker.told,
-      comparer,
+      comparisons: createComparisons(host),
       healMarks: createHealMarks(),
       withRefusals: createRefusalReader(host),
       readHealIndex: createHealIndexReader(host),

@@ -40,7 +40,7 @@ beforeEach(() => {
     readHealIndex: createHealIndexReader({ filesystem: systemFilesystem, runCommand }),
     countHeld: (path) => countHeld(path, { filesystem: systemFilesystem, runCommand }),
     walkOf: () => null,
-    comparer: { checkOf: () => null, noteInterruption: () => {} },
+    comparisons: { checkOf: () => null, noteInterruption: () => {} },
   };
 });
 afterEach(() => {
