@@ -66,10 +66,10 @@ export function createWorld(
     server.daemon.version = scenario.glusterVersion;
     if (scenario.thinPoolBytes !== undefined) server.makeThinPool(scenario.thinPoolBytes);
     server.makeDirectory('/etc/systemd/system');
-    const { runCommand, filesystem, lookAtPorts, devices } = server;
+    const { runCommand, runTask, filesystem, lookAtPorts, devices } = server;
     const resolver = resolverOf(server.name);
     servers.set(server.name, {
-      ...{ runCommand, filesystem, files: server.files, lookAtPorts, devices, resolver },
+      ...{ runCommand, runTask, filesystem, files: server.files, lookAtPorts, devices, resolver },
       newUuid: pool.world.newUuid,
       connectTcp: connectFrom(server.name, names, pool, time),
     });

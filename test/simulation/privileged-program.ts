@@ -1,6 +1,7 @@
 // Runs the real privileged process of one server in the simulated world, with the world's files and commands. Each change is an action at
 // which the process may be killed, and is recorded with its order.
 import { AsyncLocalStorage } from 'node:async_hooks';
+import type { RunTask } from '../../agent/privileged/brick/run-task.ts';
 import type { Devices } from '../../agent/privileged/disks/devices.ts';
 import { type DeclaredDisk, systemDisks } from '../../agent/privileged/disks/disk-edges.ts';
 import type { Answers } from '../../agent/privileged/orders/socket/answer-request.ts';
@@ -23,6 +24,7 @@ export interface PrivilegedEdges {
   history: History;
   filesystem: Filesystem;
   runCommand: RunCommand;
+  runTask: RunTask;
   lookAtPorts: () => Promise<ListeningPort[]>;
   socket: PrivilegedSocket;
   /** The disks that it may format, and its access to them. */
@@ -48,7 +50,7 @@ export function runPrivileged(process: SimulatedProcess, edges: PrivilegedEdges)
     },
     log,
     clock: process.clock,
-    runTask: (task) => Promise.reject(new Error(`the simulated reader has no task ${task}`)),
+    runTask: (task, input, limits) => process.slowDeed('', () => edges.runTask(task, input, limits)),
     filesystem: gateFilesystem(
       edges.filesystem,
       process,

@@ -3,6 +3,7 @@
 import type { TcpConnect } from '../../agent/mesh/tcp-probe.ts';
 import type { Files } from '../../agent/observe/files.ts';
 import type { Resolver } from '../../agent/observe/names.ts';
+import type { RunTask } from '../../agent/privileged/brick/run-task.ts';
 import type { Devices } from '../../agent/privileged/disks/devices.ts';
 import type { ListeningPort } from '../../shared/model/report/network.ts';
 import type { Filesystem } from '../../shared/runtime/filesystem.ts';
@@ -14,6 +15,7 @@ export interface WorldServer {
   readonly resolver: Resolver;
   readonly filesystem: Filesystem;
   readonly runCommand: RunCommand;
+  readonly runTask: RunTask;
   readonly lookAtPorts: () => Promise<ListeningPort[]>;
   /** Connects to the other servers and to itself over the storage network. */
   readonly connectTcp: TcpConnect;

@@ -170,6 +170,7 @@ export async function createCrashWorld(): Promise<CrashWorld> {
         history,
         filesystem: gate.filesystem,
         runCommand: gate.runCommand,
+        runTask: gate.gateTasks(server.runTask),
         lookAtPorts: server.lookAtPorts,
         whole: { declared: [blankDisk], devices: server.devices, newUuid: () => pool.world.newUuid() },
         socket: {

@@ -1,5 +1,6 @@
 // Counts the actions of a privileged process that change something, and kills it at one of them. A running command continues after the
 // process is gone, as glusterd does, so it has a third crash point.
+import type { RunTask } from '../../../agent/privileged/brick/run-task.ts';
 import type { Filesystem, OpenFile } from '../../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 
@@ -14,6 +15,8 @@ export interface CrashPoint {
 export interface DeedGate {
   readonly filesystem: Filesystem;
   readonly runCommand: RunCommand;
+  /** Counts each task as an action, except `describe`. */
+  gateTasks(runTask: RunTask): RunTask;
   /** Descriptions of the actions that have started. */
   readonly deeds: readonly string[];
 }
@@ -68,6 +71,10 @@ export function createDeedGate(
       rename: (from, to) => deed(`rename to ${to}`, () => filesystem.rename(from, to)),
       rmdir: (path) => deed(`remove ${path}`, () => filesystem.rmdir(path)),
       rm: (path, options) => deed(`remove ${path}`, () => filesystem.rm(path, options)),
+    },
+    gateTasks: (runTask) => (task, input, limits) => {
+      const run = () => runTask(task, input, limits);
+      return task === 'describe' ? run() : deed(`run the task ${task}`, run);
     },
     runCommand(command) {
       const words = [command.file, ...command.args].join(' ');

@@ -1,6 +1,7 @@
 // A simulated pool of GlusterFS servers behind the edges that Mortar uses: programs, files, and the agent's observers. It is deterministic
 // for a given clock and random numbers, and does not access the real machine.
 import type { Files } from '../../../agent/observe/files.ts';
+import type { RunTask } from '../../../agent/privileged/brick/run-task.ts';
 import type { Devices } from '../../../agent/privileged/disks/devices.ts';
 import { present } from '../../../shared/lib/assert.ts';
 import type { ListeningPort } from '../../../shared/model/report/network.ts';
@@ -17,6 +18,7 @@ import { createMachine, type FilesystemSpec, makeDirectories, writeWhole } from 
 import { createMachineFiles } from './machine-files.ts';
 import { createMachineFilesystem } from './machine-filesystem.ts';
 import { createRunCommand } from './programs.ts';
+import { createRunTask } from './run-task.ts';
 import { storePeers } from './store-files.ts';
 import { thinFreeBytes } from './thin-pool.ts';
 import type { World } from './world.ts';
@@ -24,6 +26,7 @@ import type { World } from './world.ts';
 export interface SimulatedServer {
   readonly name: string;
   readonly runCommand: RunCommand;
+  readonly runTask: RunTask;
   readonly filesystem: Filesystem;
   readonly files: Files;
   lookAtPorts(): Promise<ListeningPort[]>;
@@ -118,6 +121,7 @@ function openServer(world: World, daemon: Daemon): SimulatedServer {
     name,
     daemon,
     runCommand: createRunCommand(world, daemon),
+    runTask: createRunTask({ world, daemon }),
     filesystem: createMachineFilesystem(machine, () => world.newUuid()),
     files: createMachineFiles(machine),
     lookAtPorts: async () => portsOf(daemon),

@@ -1,0 +1,19 @@
+// The answers to the tasks that compare files. Simulated moves lose none, and all copies are equal.
+import type { AbsolutePath } from '../../../shared/model/names.ts';
+import { cleanComparison } from '../../support/reports/comparisons.ts';
+import type { TaskAnswers } from './task-answer.ts';
+
+const none = { count: 0, examples: [] };
+
+export const comparingTasks: TaskAnswers = {
+  census: () => cleanComparison,
+  'scrub-list': () => ({ entries: 1, bytes: 0, foreign: [] }),
+  'scrub-fetch': () => {},
+  'scrub-look': () => {},
+  'scrub-close': () => {},
+  'scrub-compare': ({ brick, scope }) => ({
+    ...{ round: scope.round, names: 1, bytes: 0, suspects: 0, differing: 0, differences: [] },
+    ...{ busy: none, healing: none, unreadable: none },
+    report: `${brick}/.glusterfs/mortar-scrub/differences.txt` as AbsolutePath,
+  }),
+};
