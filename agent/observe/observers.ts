@@ -1,10 +1,14 @@
 // Creates the observation of this server: the sources that its observers share, and the table of observers, one for each section of a
 // report. The compiler reports missing ones.
 
+import { MortarError } from '../../shared/lib/errors.ts';
+import { answering, type Filesystem, isSilent } from '../../shared/model/report/filesystem.ts';
 import { withDeclared } from '../../shared/model/report/offered-slot.ts';
+import type { Sections } from '../../shared/model/report/report.ts';
 import { seen } from '../../shared/model/report/section.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
+import type { OneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import { createOneAtATime } from '../../shared/runtime/one-at-a-time.ts';
 import { observeAccounts } from './accounts.ts';
 import type { Files } from './files.ts';
@@ -14,8 +18,8 @@ import { observeFirewall } from './firewall/firewall.ts';
 import { createMounts, observeNfsMounts } from './mounts.ts';
 import { namesOfPool, observeAddresses, observeNames, type Resolver } from './names.ts';
 import { createObservation, type Observation, type OnSection } from './observation.ts';
+import type { Observer } from './observer.ts';
 import { type Look, type Observers, rootLimitMs, type Sources } from './observer.ts';
-import { withRootUsage } from './root-usage.ts';
 import { observeSlots } from './slots.ts';
 import { observeThinPools } from './thin-pools.ts';
 
@@ -77,4 +81,40 @@ export function observeServer(edges: ObserverEdges, look: Look, onSection: OnSec
   };
   const observation: Observation = createObservation(observers, clock, onSection);
   return { ...observation, files, mounts, oneAtATime, slots };
+}
+
+/** Above the share at which the coordinator warns, so the figures are ready by then. */
+const lowShare = 0.25;
+/** The answer comes from memory. */
+const limitMs = 2_000;
+
+/**
+ * Adds to the root filesystem of a report what takes its space. Only the privileged process can measure that, and it is only asked if the
+ * filesystem holds bricks or is getting full.
+ */
+function withRootUsage(
+  observer: Observer<'filesystems'>,
+  look: Look,
+  oneAtATime: OneAtATime,
+  sections: () => Pick<Sections, 'bricks'>,
+): Observer<'filesystems'> {
+  const isOfInterest = ({ isRoot, mountPoint, freeBytes, sizeBytes }: Filesystem): boolean =>
+    isRoot &&
+    (freeBytes < lowShare * sizeBytes ||
+      (seen(sections().bricks) ?? []).some((brick) => brick.mountPoint === mountPoint));
+  return {
+    ...observer,
+    async look() {
+      const filesystems = await observer.look();
+      if (!answering(filesystems).some(isOfInterest)) return filesystems;
+      try {
+        const usage = await oneAtATime.run('the usage of /', limitMs, () => look('rootUsage'));
+        return filesystems.map((each) => (!isSilent(each) && each.isRoot ? { ...each, usage } : each));
+      } catch (error) {
+        // The free space is worth reporting without it.
+        if (error instanceof MortarError) return filesystems;
+        throw error;
+      }
+    },
+  };
 }

@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { describeError } from '../../shared/lib/errors.ts';
 import { hostInUrl } from '../../shared/lib/ip-address.ts';
 import { keepLast } from '../../shared/lib/memoize.ts';
+import { busUrlOf } from '../../shared/protocol/joining.ts';
 import { maxMessageBytes } from '../../shared/protocol/messages.ts';
 import type { BusAccess } from '../../shared/runtime/bus-access.ts';
 import { systemClock } from '../../shared/runtime/clock.ts';
@@ -23,9 +24,8 @@ import { type Coordinator, groupDirectory } from '../store/group.ts';
 import type { Store } from '../store/open-store.ts';
 import type { Certificate } from '../trust/certificate.ts';
 import { type BusAuthority, tlsLine } from './bus-authority.ts';
-import { endLeftovers } from './nats-leftovers.ts';
+import { endLeftovers, readServerName } from './nats-leftovers.ts';
 import { configPathIn, findNatsBinary, keepingOldConfig, localUrl } from './nats-server.ts';
-import { nearestNats } from './nearest-nats.ts';
 
 const lookEveryMs = 1_000;
 
@@ -143,4 +143,32 @@ function configText(host: string, member: OwnMember, access: readonly string[]):
     `  routes: ${quote(others.map((each) => `nats-route://${routeOf(each)}`))}`,
     '}\n',
   ].join('\n');
+}
+
+/** systemd starts or restarts the server within this time. */
+const patienceMs = 3_000;
+
+/**
+ * Chooses the nats-server that a member of a group connects to. Its own is best, because the loss of another host does not interrupt that
+ * connection. But a leader whose nats-server has failed keeps its lease, and must not stay deaf. Returns a function to call before each
+ * connection. `url` is that of the own server.
+ */
+function nearestNats(
+  url: string,
+  member: OwnMember,
+  login: Omit<BusAccess, 'servers'>,
+): () => Promise<BusAccess> {
+  const own: BusAccess = { ...login, servers: [url], takesTurns: true };
+  const othersIn = keepLast((coordinators: readonly Coordinator[]): BusAccess => {
+    const servers = coordinators.filter(({ name }) => name !== member.self.name).map(busUrlOf);
+    return servers.length === 0 ? own : { ...own, servers };
+  });
+  let missingSince: number | null = null;
+
+  return async () => {
+    const isThere = (await readServerName(new URL(url).hostname, member.self.natsPort)) !== null;
+    missingSince = isThere ? null : (missingSince ?? performance.now());
+    const hasFailed = missingSince !== null && performance.now() - missingSince >= patienceMs;
+    return hasFailed ? othersIn(member.coordinators()) : own;
+  };
 }

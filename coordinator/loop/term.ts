@@ -7,7 +7,6 @@ import type { Clock } from '../../shared/runtime/clock.ts';
 import type { CoordinatorGroup } from '../core/cluster/coordinator-group.ts';
 import { reconnectMs } from '../core/cluster/own-condition.ts';
 import type { JournalEntry } from '../store/store.ts';
-import { watchClock } from './watch-clock.ts';
 
 /** A coordinator that fails again and again must not hold back all alerts. */
 const betweenLossesMs = 2 * minuteMs;
@@ -52,5 +51,26 @@ export function createTerm(clock: Clock) {
       online = members.filter(({ isOnline }) => isOnline).length;
       if (online < before && !isRecent(betweenLossesMs)) lostAt = clock.now();
     },
+  };
+}
+
+/** The two clocks are read one after the other, in whole ms. A difference of up to a second does not affect any conclusion. */
+const steadyWithinMs = 1_000;
+
+/**
+ * Detects when the coordinator's clock was set, by comparing it with the monotonic clock. NTP, administrators and restored virtual machines
+ * may change the clock by seconds or by years, in both directions. Returns a function for the time since when `clock` has not been set, in
+ * ms since 1970; at the earliest the time of this call.
+ */
+export function watchClock(clock: Clock): () => number {
+  const aheadBy = () => clock.now() - clock.elapsed();
+  let since = clock.now();
+  let usualMs = aheadBy();
+  return () => {
+    if (Math.abs(aheadBy() - usualMs) > steadyWithinMs) {
+      since = clock.now();
+      usualMs = aheadBy();
+    }
+    return since;
   };
 }

@@ -17,7 +17,6 @@ import {
   ratesBetween,
   readDiskCounters,
 } from './disk-counters.ts';
-import { type ProcessCounters, readHostMemory, readProcessCounters } from './process-counters.ts';
 
 interface BrickDisk extends CountedDevice {
   readonly mountPoints: AbsolutePath[];
@@ -101,4 +100,40 @@ function findDisks(
       });
   }
   return [...disks.values()];
+}
+
+interface ProcessCounters extends Pick<ProcessLoad, 'start' | 'memoryBytes'> {
+  /** Of all threads, in hundredths of a second. */
+  readonly cpuTicks: number;
+}
+
+/**
+ * Reads memory and CPU time from those files of /proc that all users may read, and that do not block while a process hangs on its disk. See
+ * proc_pid_stat(5). Null if the process has ended, or if another program has its PID.
+ */
+function readProcessCounters(pid: number, read: ReadKernel): ProcessCounters | null {
+  const fields = read(`/proc/${pid}/stat`).split(' ', 22);
+  if (fields[1] !== '(glusterfsd)' && fields[1] !== '(glusterfs)') return null;
+  const status = read(`/proc/${pid}/status`);
+  const residentBytes = bytesIn(status, /^VmRSS:\s+(\d+)/m);
+  if (residentBytes === null) return null;
+  return {
+    start: Number(fields[21]),
+    cpuTicks: Number(fields[13]) + Number(fields[14]),
+    // Leaked memory is never used again, so it is swapped out first.
+    memoryBytes: residentBytes + (bytesIn(status, /^VmSwap:\s+(\d+)/m) ?? 0),
+  };
+}
+
+function readHostMemory(read: ReadKernel): Load['memory'] {
+  const text = read('/proc/meminfo');
+  const totalBytes = bytesIn(text, /^MemTotal:\s+(\d+)/m);
+  const availableBytes = bytesIn(text, /^MemAvailable:\s+(\d+)/m);
+  if (totalBytes === null || availableBytes === null) return null;
+  return { totalBytes, availableBytes: availableBytes + (bytesIn(text, /^SwapFree:\s+(\d+)/m) ?? 0) };
+}
+
+function bytesIn(text: string, kibibytes: RegExp): number | null {
+  const found = kibibytes.exec(text);
+  return found && Number(found[1]) * 1024;
 }

@@ -5,6 +5,7 @@ import type { Notified } from '../../../shared/model/findings/notification.ts';
 import { reaches } from '../../../shared/model/mesh/view.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
+import type { Cluster } from '../../core/cluster/cluster.ts';
 import {
   bricksOf,
   type ClusterBrick,
@@ -14,6 +15,7 @@ import {
   type Subvolume,
 } from '../../core/cluster/cluster.ts';
 import { openPlans } from '../../core/cluster/plan-index.ts';
+import { sessionsOf, type VolumeReplica } from '../../core/cluster/volume-sessions.ts';
 import { conditionOf } from '../../core/health/volume-condition.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
@@ -23,9 +25,8 @@ import { viewForecast } from './forecast-view.ts';
 import { exposeGroup } from './group-metrics.ts';
 import { viewHealth } from './health-view.ts';
 import { exposeLoad } from './load-metrics.ts';
-import { exposeReplicas } from './replica-metrics.ts';
 import { exposeScrubs } from './scrub-view.ts';
-import { exposeShares } from './share-metrics.ts';
+import { viewShares } from './share-view.ts';
 import { type ThinPoolView, viewThinPools } from './thin-pool-view.ts';
 
 const serverGauges: Record<string, Gauge<ClusterServer>> = {
@@ -217,6 +218,53 @@ export function* exposeCluster(snapshot: Snapshot): Generator<string> {
     mortar_mesh_paths: [
       'Probes between servers, by their last result',
       (reach) => readings.filter((reading) => reading.reach === reach).length,
+    ],
+  });
+}
+
+/** Prometheus metrics of geo-replication sessions. */
+export function* exposeReplicas({ volumes, now }: Cluster): Generator<string> {
+  const sessions = volumes.flatMap((each) =>
+    sessionsOf(each).map((replica) => ({ ...replica, volume: each.volume.name })),
+  );
+  yield exposeGauges(sessions, ({ volume, target }) => ({ volume, target }), {
+    mortar_geo_replication_active: [
+      'Whether all subvolumes are being copied',
+      ({ state }) => (state === 'unknown' ? null : state === 'active'),
+    ],
+    mortar_geo_replication_delay_seconds: [
+      'Age of the oldest change that is not copied; missing during the first copy',
+      (session) => seconds(delayMs(session, now)),
+    ],
+    mortar_geo_replication_differing_files: [
+      'Sampled files that differ from their copies',
+      ({ check }) => (check?.problem === null ? check.differing.length : null),
+    ],
+  });
+  yield exposeGauges(sessions, ({ volume, target, state }) => ({ volume, target, state }), {
+    mortar_geo_replication_info: info('State of the worst subvolume'),
+  });
+}
+
+/** Only an active session proves that nothing is left to copy. */
+function delayMs({ state, isFirstCopy, behindSince }: VolumeReplica, now: number): number | null {
+  if (isFirstCopy) return null;
+  if (behindSince !== null) return Math.max(0, now - behindSince);
+  return state === 'active' ? 0 : null;
+}
+
+/** Prometheus metrics of shares. */
+function exposeShares(snapshot: Snapshot): string {
+  return exposeGauges(viewShares(snapshot), ({ volume, name }) => ({ volume, share: name }), {
+    mortar_share_ready: [
+      'Whether the size and the clients of the share are set',
+      ({ state }) => state === 'ready',
+    ],
+    mortar_share_size_bytes: ['Size of the share', ({ sizeBytes }) => sizeBytes],
+    mortar_share_used_bytes: ['Used part of the share', ({ usedBytes }) => usedBytes],
+    mortar_share_full_timestamp_seconds: [
+      'Most likely time when it will be full',
+      ({ fullAt }) => seconds(fullAt?.likely ?? null),
     ],
   });
 }

@@ -26,8 +26,8 @@ import { FullAt, firstFullAt, outOfSpaceAt } from './forecast-view.ts';
 import { glusterMount } from './gluster-mount.ts';
 import { HostsLines, hostsLinesOf } from './hosts-lines.ts';
 import { Amount, Count } from './page.ts';
-import { ReplicaView, viewReplicas } from './replica-view.ts';
 import { ScrubSummaryView, summarizeScrubs } from './scrub-view.ts';
+import { ReplicaView, viewReplicas } from './session-view.ts';
 
 const { id, name, kind, status, replicaCount, arbiterCount, disperseCount, redundancyCount } =
   Volume.properties;

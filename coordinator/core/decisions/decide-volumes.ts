@@ -18,7 +18,11 @@ import {
   turnsPerActivation,
 } from '../cluster/take-turns.ts';
 import { endPlan } from '../execution/cancel-plan.ts';
+import { fillRateOf, lastsForLeadTime } from '../growth/fill-rate.ts';
 import { leastFreePercent } from '../growth/level.ts';
+import { hasTarget } from '../growth/size-growth.ts';
+import { isAtRest } from '../growth/weigh-levels.ts';
+import { directoryMsOf } from '../plans/directory-time.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
@@ -28,7 +32,6 @@ import { whetherCounted } from './decide-waste.ts';
 import type { VolumeQuestion } from './question.ts';
 import { describeCrossing } from './question.ts';
 import { answerAlone, askAbout } from './volume-questions.ts';
-import { withdrawProposals } from './withdraw-proposals.ts';
 
 interface DecidedVolumes {
   /** The plans of the state, with those that start, are proposed or are replaced. */
@@ -204,4 +207,29 @@ function isReplaced({ plan: { goal }, askedBy }: PlanRecord, plan: Plan | null):
   const isForSpace = goal.kind === 'grow' || goal.kind === 'add-disks';
   if (!isForSpace && goal.kind !== 'rebalance') return false;
   return askedBy == null || (isForSpace && plan?.goal.kind !== 'rebalance');
+}
+
+/**
+ * Withdraws the policy's own proposals for a volume that needs nothing. The goals do that only above the threshold, to which an old
+ * subvolume never returns. The records of the proposals that end now.
+ */
+function withdrawProposals(question: VolumeQuestion): PlanRecord[] {
+  const { state, policy, crossings, whyIncomplete, now } = question;
+  const { volume, space } = question.volume;
+  if (!isAtRest(question) || crossings.crossedSince !== null || whyIncomplete !== null || space === null)
+    return [];
+  const isNeedless = ({ plan: { goal } }: PlanRecord): boolean => {
+    if (goal.kind === 'rebalance') return !goal.isLayoutOnly;
+    if (goal.kind !== 'grow' && goal.kind !== 'add-disks') return false;
+    // Without these margins, a volume at a threshold would get a new proposal again and again.
+    return (
+      hasTarget(space, policy) &&
+      lastsForLeadTime(space, policy, 2 * (fillRateOf(question) ?? 0), directoryMsOf(question))
+    );
+  };
+  return openPlansFor(state, volume)
+    .filter((record) => record.status === 'proposed' && record.askedBy == null && isNeedless(record))
+    .map((record) =>
+      endPlan(record, `${volume.name} and the files of each subvolume have room to grow`, now),
+    );
 }

@@ -6,13 +6,15 @@ import type { Order } from '../../../shared/model/plan/order.ts';
 import { type PlanRecord, type StepProgress, stepsOf } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
+import { describeHalfMoved, whyHalfMoved } from '../hazards/files-half-moved.ts';
 import { movesFiles } from '../plans/checks/check-move.ts';
 import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
+import { policyOf } from '../plans/policy-of.ts';
 import { isOfSession } from '../plans/session-steps.ts';
 import { nextTransition, whilePaused } from './advance-step.ts';
 import { whyAfterOthers } from './concurrent-plans.ts';
-import { failInEmergency } from './fail-in-emergency.ts';
 import { countedMoves } from './files-moved.ts';
 import { noteHealProgress } from './heal-progress.ts';
 import { mayRunUntil, progressNow } from './latest-possible-end.ts';
@@ -24,6 +26,7 @@ import { withTimeout } from './retry-and-timeout.ts';
 import { noteVerification, whyRemovalPauses } from './rules/census-rules.ts';
 import { stepAsOrdered } from './step-as-ordered.ts';
 import { awaitingRetry, giveOrder, withRedone, withStep } from './step-progress.ts';
+import type { Transition } from './step-rule.ts';
 import { beginStop, stepsToStop, waitForNews, withFailedStop, withQuiet } from './stop-plan.ts';
 import { taskOn } from './volume-task.ts';
 
@@ -174,4 +177,25 @@ function stopAfterFailure(state: State, record: PlanRecord, sentence: string, no
 function end(state: State, record: PlanRecord, ended: PlanRecord, now: number): Advance {
   const wakeAt = mayRunUntil(state, record.steps, now);
   return { record: wakeAt === null ? { ...ended, endedAt: now } : record, orders: [], wakeAt };
+}
+
+/**
+ * Ends a move that cannot restart because of half-moved files, if its volume must grow: no bricks are added while its plan is in progress.
+ * The failure of `step`, whose plan is not on hold; null if it may wait.
+ */
+function failInEmergency(
+  state: State,
+  cluster: Cluster,
+  step: Step,
+  { status, failedTasks = 0, retryAt }: StepProgress,
+): Transition | null {
+  const isRestartDue = status === 'waiting' && failedTasks > 0 && cluster.now >= (retryAt ?? 0);
+  if (!isRestartDue || !movesFiles(step) || !state.emergencySince.has(step.volume)) return null;
+  const volume = volumeById(cluster, step.volumeId);
+  if (volume === undefined || policyOf(state, step.volume).mode === 'off') return null;
+  // A rebalance frees space, so it may wait for the search.
+  const why = step.kind === 'rebalance' ? describeHalfMoved(volume) : whyHalfMoved(volume);
+  return why === null
+    ? null
+    : { kind: 'fail', sentence: `given up because ${step.volume} needs space now; ${why}` };
 }

@@ -5,17 +5,19 @@ import { atTime } from '../../../shared/lib/time.ts';
 import type { Step, StepKind } from '../../../shared/model/plan/step.ts';
 import { balanceWindowOf } from '../../../shared/model/policy/policy.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
+import { freshReportMs } from '../cluster/state.ts';
 import { listsWholePool } from '../cluster/unknown-volumes.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { whyNotConsented } from '../plans/risks/access-risks.ts';
+import { describeDifference, differencesFrom } from '../plans/risks/find-stakes.ts';
+import { harmTable } from '../plans/risks/harm-table.ts';
 import { assessSteps } from '../plans/risks/step-hazards.ts';
 import { whyPortsClosed, whyPortsUnchecked } from '../reach/port-gate.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
 import { withEarlyLayout } from './early-layout.ts';
-import { nextFollowUp } from './follow-up.ts';
+import { mayRunUntil, onThisClock } from './latest-possible-end.ts';
 import { windowOpensAt } from './long-work-window.ts';
 import type { ObservedStep, StepInput } from './observed-step.ts';
-import { recheckStakes } from './recheck-stakes.ts';
 import { whyCheckFails } from './repeat-checks.ts';
 import { afterFailure, longestRestMs } from './retry-and-timeout.ts';
 import { ticketOf } from './step-progress.ts';
@@ -149,4 +151,55 @@ function waitForWindow<K extends StepKind>(seen: ObservedStep<K>): Transition | 
   if (until === null) return null;
   const message = `waiting for the maintenance window of ${volume}, which opens at ${atTime(until)}`;
   return { kind: 'wait', message, until };
+}
+
+/** A side effect that remains after this many orders needs an operator. */
+const mostFollowUps = 2;
+/** Time for a lock of glusterd to end, and for the reports to show the repair. */
+const pauseMs = 10_000;
+
+/**
+ * Repairs a side effect of a step whose own effect was seen. From then on the step cannot fail, whatever the orders and reports say. The
+ * next order, or the wait for it; null if the step is done.
+ */
+function nextFollowUp<K extends StepKind>(seen: ObservedStep<K>): Transition | null {
+  const { state, cluster, rule, step, progress, now } = seen;
+  const isOnline =
+    serverNamed(cluster, step.server)?.isFresh === true && ticketOf(cluster, step.server) !== undefined;
+  const followUp = rule.followUp?.(step);
+  const order: Transition | null = followUp && isOnline ? { kind: 'order', followUp } : null;
+  if (progress.followUps === undefined) return order;
+
+  const openUntil = mayRunUntil(state, [progress], now);
+  if (openUntil !== null) return { kind: 'wait', message: null, until: openUntil };
+  if (order === null || progress.followUps >= mostFollowUps) return null;
+  const outcome = state.outcomes.get(progress.orderId ?? '');
+  if (outcome === undefined) return order;
+  const until = onThisClock(outcome.endedAt, state, now) + pauseMs;
+  return now < until ? { kind: 'wait', message: outcome.message, until } : order;
+}
+
+/**
+ * Law 17: before every attempt, a destructive step must put no more at stake than its plan has shown, and a policy accepts no loss. Null if
+ * the step may be ordered.
+ */
+function recheckStakes<K extends StepKind>(seen: ObservedStep<K>): Transition | null {
+  const { state, cluster, plan, step, progress, now, isUnattended } = seen;
+  const { destroys } = harmTable[step.kind as K];
+  if (plan === undefined || destroys === null) return null;
+  const stakes = destroys.stakes(step, { cluster, state, steps: plan.steps, pending: [] });
+  const differences = differencesFrom(plan, stakes);
+  // Under a writer, the reports of the remaining bricks can disagree until the next ones arrive.
+  const certain = differences.find(({ loss }) => loss?.code !== 'heal-incomplete');
+  const difference = certain ?? differences[0];
+  if (difference !== undefined) {
+    const isSettled = certain !== undefined || now - (progress.stalled?.since ?? now) >= freshReportMs;
+    return isSettled
+      ? { kind: 'fail', sentence: describeDifference(difference) }
+      : { kind: 'wait', message: `waiting: ${difference.sentence}`, until: null };
+  }
+  const [loss] = isUnattended ? stakes.flatMap(({ losses }) => losses) : [];
+  return loss === undefined
+    ? null
+    : { kind: 'fail', sentence: `only an operator can accept this loss: ${loss.sentence}` };
 }

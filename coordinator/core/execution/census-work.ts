@@ -13,7 +13,7 @@ import {
   type ClusterVolume,
 } from '../cluster/cluster.ts';
 import { allMembersAmong } from '../cluster/members.ts';
-import { replicasOf } from '../cluster/volume-replicas.ts';
+import { sessionsOf } from '../cluster/volume-sessions.ts';
 import { listed } from '../cluster/wording.ts';
 import { isOutdated } from '../gates/outdated-brick.ts';
 import { running, type StepObservation, unknown } from './step-rule.ts';
@@ -97,7 +97,7 @@ export function censusWork(
 
 /** Whether Mortar has turned the changelog on, and no geo-replication has come to need it. */
 export function mustStopChangelog(volume: ClusterVolume): boolean {
-  return hasOwnChangelog(volume.volume) && replicasOf(volume).length === 0;
+  return hasOwnChangelog(volume.volume) && sessionsOf(volume).length === 0;
 }
 
 function setsOf({ census: id }: CensusStep, { volume, subvolumes }: ClusterVolume): Member[][] {

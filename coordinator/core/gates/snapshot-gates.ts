@@ -3,8 +3,8 @@ import { isTaskActive } from '../../../shared/model/volume/volume.ts';
 import { mostSnapshots } from '../../../shared/model/volume/volume-snapshot.ts';
 import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
 import { thinPoolUnder, whyPoolShort } from '../cluster/space/thin-pools.ts';
-import { replicasOf } from '../cluster/volume-replicas.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
+import { sessionsOf } from '../cluster/volume-sessions.ts';
 import { describeUnknownSnapshots, snapshotsOf } from '../cluster/volume-snapshots.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { serversOf } from '../view/view-volumes.ts';
@@ -53,7 +53,7 @@ function whyBusy(volume: ClusterVolume): string | null {
   const reports = freshReportsOf(serversOf(volume), volume.volume);
   if (reports.some((report) => isTaskActive(report.volume.rebalance.status)))
     return `a rebalance of ${name} is running`;
-  const replica = replicasOf(volume).find(({ state }) => ['active', 'starting', 'faulty'].includes(state));
+  const replica = sessionsOf(volume).find(({ state }) => ['active', 'starting', 'faulty'].includes(state));
   if (replica === undefined) return whyRemovalOpen(volume.volume);
   return `GlusterFS takes no snapshot until the geo-replication of ${name} to ${replica.target} is paused`;
 }

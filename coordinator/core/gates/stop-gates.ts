@@ -4,7 +4,7 @@ import { usersOf } from '../clients/volume-users.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { sharesIn } from '../cluster/space/share-use.ts';
 import type { State } from '../cluster/state.ts';
-import { replicasOf } from '../cluster/volume-replicas.ts';
+import { sessionsOf } from '../cluster/volume-sessions.ts';
 import {
   describeUnknownSnapshots,
   hasSnapshots,
@@ -26,7 +26,7 @@ export function closedStopGates(input: GateInput): string[] {
       'brick-filesystems-mounted',
       'heals-done',
     ]),
-    ...replicasOf(input.volume)
+    ...sessionsOf(input.volume)
       .filter(({ isStopped }) => !isStopped)
       .map(
         ({ target }) =>
@@ -66,7 +66,7 @@ export function findUses({ declaration, shares }: State, cluster: Cluster, volum
     hasSnapshots(volume) && `${name} has snapshots, which must be deleted first: mortar snapshots ${name}`,
     restoredBricksOf(volume).length > 0 &&
       `the bricks of ${name} come from a snapshot, so its files could not be kept`,
-    ...replicasOf(volume).map(
+    ...sessionsOf(volume).map(
       ({ target }) =>
         `${name} is geo-replicated. Stop that, then run: gluster volume geo-replication ${name} ${target} delete`,
     ),

@@ -4,7 +4,7 @@
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { targetSpec } from '../../../shared/model/report/replication.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { replicasOf } from '../cluster/volume-replicas.ts';
+import { sessionsOf } from '../cluster/volume-sessions.ts';
 import { gatesWithoutSession } from '../execution/rules/session-rules.ts';
 import { closedGates } from '../gates/volume-gates.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
@@ -61,7 +61,7 @@ function stepsFor(
   { cluster, volume }: VolumeContext,
   { target, from }: PlanRequestOf<'geo-replicate'>,
 ): Step[] {
-  const replica = replicasOf(volume).find((each) => each.target === targetSpec(target));
+  const replica = sessionsOf(volume).find((each) => each.target === targetSpec(target));
   const server = from ?? (replica && creatorOf(cluster, replica)) ?? serverFor(volume);
   if (server === undefined) return [];
   const steps = sessionSteps(volume, target, server);

@@ -3,17 +3,23 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import { growableTypes, type Step, type StepOf } from '../../../shared/model/plan/step.ts';
+import { aimPercentOf } from '../../../shared/model/policy/policy-problems.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import { hasRoom, percentFree } from '../../../shared/model/report/thin-pool.ts';
+import { isLimitedByPool } from '../../../shared/model/report/thin-space.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
 import { bricksOf, type ClusterBrick, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { xfsOverheadBytes } from '../cluster/disks/blank-disk.ts';
+import { existingDisks } from '../cluster/disks/disk-supply.ts';
 import { brickSpace } from '../cluster/space/brick-space.ts';
+import { thinPoolUnder } from '../cluster/space/thin-pools.ts';
 import { fullestOf, spaceOf, viewSubvolume } from '../cluster/space/volume-space.ts';
 import type { State } from '../cluster/state.ts';
 import type { PlanFor, RecordFor } from '../plans/goal-rule.ts';
+import { policyOf } from '../plans/policy-of.ts';
 import { writePlan } from '../plans/write-plan.ts';
-import { largerThinVolume } from './enlarge-thin-volume.ts';
 import { plansOfKind } from './past-growths.ts';
+import { allowsPool } from './pool-extension.ts';
 import { type Growth, judgeGrowthsPerDay } from './size-growth.ts';
 
 type GrowFilesystem = StepOf<'grow-filesystem'>;
@@ -165,4 +171,37 @@ export function withGrownFilesystems(whole: ClusterVolume, steps: readonly Enlar
   const data = dataBricksPerSubvolume(volume);
   const after = subvolumes.map(({ index, bricks }) => viewSubvolume(index, bricks.map(grown), data));
   return { ...whole, subvolumes: after, fullest: fullestOf(after), space: spaceOf(volume, after) };
+}
+
+/** Coarse, so that a proposal stays the same while the volume fills. */
+const factors = [1.5, 2, 3, 4];
+
+/**
+ * Chooses a larger size for the thin volume under a brick. That takes nothing from its pool at once, so it comes before new bricks. Null if
+ * the brick has enough space, or if its pool is not allowed or could not fill a larger volume.
+ */
+function largerThinVolume(
+  state: State,
+  { volume, fullest }: ClusterVolume,
+  member: ClusterBrick,
+): Required<Pick<StepOf<'grow-filesystem'>, 'deviceBytes' | 'thinPool'>> | null {
+  const { brick, server, filesystem } = member;
+  const under = thinPoolUnder(member);
+  if (under.kind !== 'thin' || !under.isVolume || brick.isArbiter || filesystem?.deviceBytes == null)
+    return null;
+  const policy = policyOf(state, volume.name);
+  if (!allowsPool(policy, under.pool.name) || !hasRoom(under.pool) || isLimitedByPool(filesystem))
+    return null;
+  // The provider enlarges its own disks, within its limits.
+  if (
+    existingDisks(state).some(
+      (disk) => disk.server === server?.name && disk.mountPoint === filesystem.mountPoint,
+    )
+  )
+    return null;
+  const reachesTarget = (factor: number): boolean =>
+    100 - (100 - percentFree(filesystem)) / factor >= aimPercentOf(policy);
+  if (reachesTarget(1) && !fullest?.bricks.includes(member)) return null;
+  const factor = factors.find(reachesTarget) ?? Math.max(...factors);
+  return { deviceBytes: Math.ceil(filesystem.deviceBytes * factor), thinPool: under.pool.name };
 }

@@ -2,10 +2,15 @@
 // offline servers are not treated as current.
 
 import type { Finding } from '../../../shared/model/findings/finding.ts';
+import { hasFailed } from '../../../shared/model/report/section.ts';
+import { brickBySpec } from '../cluster/brick-by-spec.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { type ClusterServer, volumesNamed } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
+import { isKnownToPeer } from '../cluster/unknown-volumes.ts';
 import type { AppliedDeclaration } from '../declared/apply-declaration.ts';
+import { inMixedPools } from '../pool/mixed-versions.ts';
 import { withoutEarlySilences } from './awaited-servers.ts';
 import { markExpected } from './expected-findings.ts';
 import { accessFindings } from './findings/access-findings.ts';
@@ -39,10 +44,9 @@ import { systemDiskFindings } from './findings/system-disk-findings.ts';
 import { thinPoolFindings } from './findings/thin-pool-findings.ts';
 import { unreadFindings } from './findings/unread-findings.ts';
 import { volumeFindings } from './findings/volume-findings.ts';
-import { holdRemovals } from './hold-removals.ts';
-import { holdStarts } from './hold-starts.ts';
 import { makeFinding, sortFindings } from './make-finding.ts';
 import { traceCauses } from './trace-causes.ts';
+import { serverIn } from './trouble-by-server.ts';
 
 /**
  * All findings about `cluster`, which is the view of `state`, and about the `waiting` parts of the declaration, sorted by severity, code
@@ -93,4 +97,58 @@ export function collectFindings(
   const certain = withoutEarlySilences(current, state, cluster);
   const traced = traceCauses([...certain, ...coordinatorFindings(state, cluster.now)], cluster);
   return sortFindings(markExpected(traced, state.intent.maintenance, cluster));
+}
+
+/**
+ * Some remedies remove the configuration of the one server that disagrees with its pool. A server that cannot be read might agree with it.
+ * Replaces these remedies while the glusterd of an online member cannot be read.
+ */
+function holdRemovals(findings: Finding[], cluster: Cluster): Finding[] {
+  if (!findings.some((finding) => isByComparison(finding, cluster))) return findings;
+  const unread = cluster.servers.find((server) => isUnread(server) && isKnownToPeer(cluster, server));
+  if (unread === undefined) return findings;
+  return findings.map((finding) => {
+    const { code, subject, sentence } = finding;
+    if (!isByComparison(finding, cluster)) return finding;
+    const doubt = `${subject} may have left the pool: no readable server lists it as a peer`;
+    return makeFinding(code, subject, code === 'peer-outside' ? doubt : sentence, {
+      as: 'unread-pool',
+      SERVER: unread.name,
+    });
+  });
+}
+
+/** The advice for a pool with mixed versions removes nothing, and has a more urgent warning. */
+function isByComparison({ code, subject }: Finding, cluster: Cluster): boolean {
+  if (code !== 'volume-diverged') return code === 'peer-outside';
+  const mixed = inMixedPools(cluster.servers);
+  return !volumesNamed(cluster, subject).some(({ knownBy }) => knownBy.some((name) => mixed.has(name)));
+}
+
+/** A volume with half-added bricks is listed as unread, although it was read. */
+function isUnread({ isFresh, gluster, state }: ClusterServer): boolean {
+  const isPartlyRead =
+    gluster?.unread?.some(({ listedBrickCount }) => listedBrickCount === undefined) === true;
+  return isFresh && (isPartlyRead || hasFailed(state.report.sections.gluster));
+}
+
+/** The servers of a volume report its start seconds apart. Meanwhile the bricks of the slower ones seem to be down. */
+export const reportedWithinMs = 15_000;
+
+/** Leaves out the stopped bricks and subvolumes of the volumes that a plan has just started. */
+export function holdStarts(findings: Finding[], { plans }: State, cluster: Cluster): Finding[] {
+  const isStopped = ({ code }: Finding): boolean => code === 'brick-down' || code === 'subvolume-down';
+  if (!findings.some(isStopped)) return findings;
+  const isRecent = (at?: number | null): boolean =>
+    at != null && Math.abs(cluster.now - at) < reportedWithinMs;
+  const starting = [...plans.values()].flatMap(({ plan, steps }) =>
+    plan.steps.flatMap((step, at) =>
+      step.kind === 'start-volume' && isRecent(steps[at]?.orderedAt) ? step.volume : [],
+    ),
+  );
+  const volumeOf = ({ subject }: Finding): string =>
+    brickBySpec(cluster, subject)?.volume.volume.name ?? serverIn(subject);
+  return findings.filter(
+    (finding) => !isStopped(finding) || !starting.some((name) => name === volumeOf(finding)),
+  );
 }

@@ -4,7 +4,7 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { parseTarget, type ReplicaTarget, targetSpec } from '../../../shared/model/report/replication.ts';
 import { bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
-import { replicasOf, type VolumeReplica } from '../cluster/volume-replicas.ts';
+import { sessionsOf, type VolumeReplica } from '../cluster/volume-sessions.ts';
 import { isHostInPool } from '../pool/known-names.ts';
 import { poolOf } from '../pool/pool.ts';
 import type { VolumeInCluster } from './policy-of.ts';
@@ -32,7 +32,7 @@ export function stepsForNewServers(
 ): Step[] {
   const known = new Set(bricksOf(volume).map(({ server }) => server?.name));
   if (servers.every((server) => known.has(server))) return [];
-  return replicasOf(volume).flatMap((replica) => {
+  return sessionsOf(volume).flatMap((replica) => {
     const server = creatorOf(cluster, replica);
     const target = parseTarget(replica.target);
     return server === undefined || target === null || replica.isStopped
@@ -65,7 +65,7 @@ export function withoutSessions(steps: readonly Step[]): Step[] {
 
 /** The plan's note that bricks of `volume` cannot leave while it is geo-replicated. */
 export function sessionNote(volume: ClusterVolume): string[] {
-  return replicasOf(volume)
+  return sessionsOf(volume)
     .filter(({ isStopped }) => !isStopped)
     .map(
       ({ target }) =>

@@ -1,8 +1,12 @@
 // Combines the reports of all servers into a Cluster (cluster.ts). The last data of an offline server is still shown, so code that makes
 // changes must check `isFresh`.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
+import { slotsOf } from '../../../shared/model/declared/declared-disks.ts';
 import { isUnderWay } from '../../../shared/model/plan/plan.ts';
+import { hasFailed, seen } from '../../../shared/model/report/section.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
+import { offeredDisks } from '../cluster/disks/disk-supply.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import { promisesAmong } from '../cluster/space/share-promises.ts';
 import { isUseKnown } from '../cluster/space/share-use.ts';
@@ -12,7 +16,6 @@ import { lastingUnfilled } from '../redundancy/unfilled-bricks.ts';
 import { ownersAmong } from './brick-places.ts';
 import { markCutOff } from './cut-off-bricks.ts';
 import { isFresh } from './server-online.ts';
-import { findUnknownSlots } from './unknown-slots.ts';
 import { viewServer } from './view-server.ts';
 import { viewSlots } from './view-slots.ts';
 import { viewVolumes } from './view-volumes.ts';
@@ -70,4 +73,22 @@ function withPromises(volumes: readonly ClusterVolume[], shares: State['shares']
   );
   const promisesOf = promisesAmong([...known.keys()], [...known.values()].flat());
   return volumes.map((volume) => (known.has(volume) ? { ...volume, promised: promisesOf(volume) } : volume));
+}
+
+/**
+ * Finds the servers that may have more slots than they report. An agent that has just started offers only those of agent.toml, until it has
+ * read the configuration that was pushed to it. The names of those `servers` whose slots could not be read, or lack a declared slot or a
+ * disk of the provider.
+ */
+function findUnknownSlots(state: State, servers: readonly ClusterServer[]): ReadonlySet<string> {
+  const declared = (state.declaration?.cluster.servers ?? []).flatMap((machine) =>
+    slotsOf(machine).map(({ mountPoint }) => ({ server: machine.name, mountPoint })),
+  );
+  const unoffered = [...declared, ...offeredDisks(state)].filter(({ server, mountPoint }) => {
+    const slots = seen(serverNamed({ servers }, server)?.state.report.sections.slots) ?? [];
+    // A slot of agent.toml takes the place of a pushed one on the same mount.
+    return !slots.some((slot) => slot.mountPoint === mountPoint || slot.path === mountPoint);
+  });
+  const unread = servers.filter((server) => hasFailed(server.state.report.sections.slots));
+  return new Set([...unoffered.map(({ server }) => server), ...unread.map(({ name }) => name)]);
 }

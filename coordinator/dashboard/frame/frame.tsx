@@ -3,6 +3,7 @@ import { useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { isAllowed } from '../../../shared/model/access-roles.ts';
 import type { GroupView } from '../../api/views/group-view.ts';
+import type { HealthView } from '../../api/views/health-view.ts';
 import { CallerContext } from '../client/caller.ts';
 import { hasToken, signInWith } from '../client/client.ts';
 import { useLoss } from '../client/follow-changes.ts';
@@ -14,9 +15,9 @@ import { keptTimeZone, TimeZoneContext } from '../client/time-zone.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { NoLeaderBanner, OtherCoordinators } from '../components/cluster/coordinators.tsx';
 import { Answered } from '../components/elements/answered.tsx';
+import type { Screen } from '../screens.ts';
 import { screens } from '../screens.ts';
 import { FreezeBanner, FreezeButton } from './freeze.tsx';
-import { Navigation } from './navigation.tsx';
 import { Search } from './search.tsx';
 import { Settings } from './settings.tsx';
 
@@ -134,5 +135,38 @@ function ConnectionBanner({ group }: { group: GroupView | undefined }) {
         </p>
       )}
     </div>
+  );
+}
+
+interface Props {
+  readonly screens: readonly Screen[];
+  readonly shown: Screen;
+  readonly health: HealthView | null;
+  readonly onChoose: () => void;
+}
+
+/** The links to all screens, in their groups. */
+function Navigation({ screens, shown, health, onChoose }: Props) {
+  function entry({ path, title, countIn }: Screen) {
+    const count = health === null ? 0 : (countIn?.(health) ?? 0);
+    return (
+      <li key={path}>
+        <a href={linkTo(path)} aria-current={path === shown.path ? 'page' : undefined} onClick={onChoose}>
+          {title}
+          {count > 0 && <span class="count">{count}</span>}
+        </a>
+      </li>
+    );
+  }
+
+  return (
+    <nav aria-label="Screens">
+      {[...new Set(screens.map(({ group }) => group))].map((name) => (
+        <div key={name}>
+          {name !== undefined && <p aria-hidden="true">{name}</p>}
+          <ul aria-label={name}>{screens.filter(({ group }) => group === name).map(entry)}</ul>
+        </div>
+      ))}
+    </nav>
   );
 }

@@ -1,23 +1,28 @@
 // Wires everything about standby coordinators. For a single coordinator nothing runs: it only answers the requests that begin a group.
 
+import { timingSafeEqual } from 'node:crypto';
 import { describeError, errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
 import { createInTurn } from '../../../shared/lib/in-turn.ts';
+import { dayMs } from '../../../shared/lib/time.ts';
 import type { GroupMember } from '../../core/cluster/coordinator-group.ts';
 import type { Leadership } from '../../loop/leadership.ts';
+import { groupAdvice } from '../../store/group.ts';
 import { type Questions, question } from '../../trust/join-questions.ts';
 import type { GroupRequests } from '../group-requests.ts';
 import { admitCoordinator, createGroupToken } from './admit-coordinator.ts';
 import { type PeerAnswers, serveCopies } from './database-copies.ts';
-import { giveWay, hasEndedFor, isBesideGroup, mayGiveWay } from './give-way.ts';
 import type { GroupHost } from './group-host.ts';
 import {
   type Candidate,
   groupQuestion,
   type JoinAnswer,
   joinQuestion,
+  proofOf,
+  type RemovalQuestion,
   removalQuestion,
 } from './group-questions.ts';
 import { joinGroup } from './join-group.ts';
+import { prepareRemoval } from './open-state.ts';
 import { hasOldKeys } from './renew-keys.ts';
 import { beginRemoval } from './settle-members.ts';
 import { type MemberEdges, startMember } from './start-member.ts';
@@ -104,4 +109,39 @@ export async function openGroup(
     },
     peerAnswers: member === null ? {} : await serveCopies(host),
   };
+}
+
+/**
+ * A restore cannot find a group whose members it does not know. They still call the address of their first member, and a coordinator that
+ * was just restored there gives way. Whether the caller was removed, or its group has ended. A group that began after the last `restore
+ * --alone` has inherited its time, so an old snapshot of this host cannot end it.
+ */
+function hasEndedFor(
+  { store }: GroupHost,
+  { identity, fingerprint, aloneSince = 0 }: RemovalQuestion,
+): boolean {
+  const { group } = store;
+  if ([identity, fingerprint].some(group.hasEnded)) return true;
+  return identity !== group.load()?.identity && aloneSince < group.aloneSince();
+}
+
+/** Whether the caller, whose group has not ended, is in a working group of this cluster that this single coordinator does not know. */
+function isBesideGroup({ store }: GroupHost, { identity, proof }: RemovalQuestion): boolean {
+  if (store.group.load() !== null || proof === undefined) return false;
+  return timingSafeEqual(Buffer.from(proof), Buffer.from(proofOf(identity, store)));
+}
+
+/** A day after its restore, a coordinator has its own history, and only an operator can choose. */
+function mayGiveWay({ store, clock }: GroupHost): boolean {
+  return clock.now() - store.group.unsureSince() <= dayMs;
+}
+
+async function giveWay({ config, log, restart }: GroupHost): Promise<void> {
+  const why = `it was restored from a backup of a cluster that now has a group of coordinators. ${groupAdvice}`;
+  await prepareRemoval(
+    config.state_directory,
+    log,
+    `this coordinator has set its state aside, because ${why}`,
+  );
+  restart(why);
 }

@@ -1,6 +1,6 @@
 // Since when a clock is steady: the time that passes is no step, however much of it, and a step in either direction is one.
 import { expect, test } from 'vitest';
-import { watchClock } from '../../../coordinator/loop/watch-clock.ts';
+import { watchClock } from '../../../coordinator/loop/term.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import { createManualClock } from '../../support/runtime/manual-clock.ts';
 

@@ -7,7 +7,7 @@ import { describeVerification, isAccountedFor } from '../../../../shared/model/p
 import { changelogOption, hasOwnChangelog } from '../../../../shared/model/volume/changelog.ts';
 import { isOptionOn } from '../../../../shared/model/volume/volume.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { replicasOf } from '../../cluster/volume-replicas.ts';
+import { sessionsOf } from '../../cluster/volume-sessions.ts';
 import { gatesWithoutOptions } from '../../gates/volume-gates.ts';
 import { censusWork } from '../census-work.ts';
 import { observeChange, observeVolume } from '../observe-change.ts';
@@ -60,7 +60,7 @@ export const verifyFilesRule: StepRule<'verify-files'> = {
       const shown = { kind: 'shown', note: result ? describeVerification(result) : null } as const;
       // A stop does not wait for the pool. A later plan turns the changelog off (decisions/restore-limit.ts).
       const isPostponed = step.isSkipped && status === 'waiting' && whyNotOff(step, cluster) !== null;
-      if (isPostponed || replicasOf(volume).length > 0) return shown;
+      if (isPostponed || sessionsOf(volume).length > 0) return shown;
       const off = observeChange(step, cluster, {
         what: 'the end of the changelog',
         isIn: (each) => !hasOwnChangelog(each),

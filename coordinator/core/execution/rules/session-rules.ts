@@ -6,7 +6,7 @@ import type { VolumeId } from '../../../../shared/model/names.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { targetSpec } from '../../../../shared/model/report/replication.ts';
 import { type Cluster, volumeById } from '../../cluster/cluster.ts';
-import { type ReplicaState, replicasOf, shortDelayMs } from '../../cluster/volume-replicas.ts';
+import { type ReplicaState, sessionsOf, shortDelayMs } from '../../cluster/volume-sessions.ts';
 import { listed } from '../../cluster/wording.ts';
 import type { VolumeGateName } from '../../gates/volume-gates.ts';
 import { creatorOf } from '../../plans/session-steps.ts';
@@ -33,7 +33,7 @@ function ruleOf<K extends SessionStep>(before: readonly ReplicaState[]): StepRul
     observe({ volume: name, volumeId, target }: StepOf<SessionStep>, cluster: Cluster) {
       const volume = volumeById(cluster, volumeId);
       if (volume === undefined) return unknown(`no server knows ${name}`);
-      const replica = replicasOf(volume).find((each) => each.target === targetSpec(target));
+      const replica = sessionsOf(volume).find((each) => each.target === targetSpec(target));
       if (replica === undefined) return { kind: 'absent' };
       const { state, silent } = replica;
       if (silent.length > 0) return unknown(`no recent data about the session from ${listed(silent)}`);
@@ -82,5 +82,5 @@ export function whyNotCopied({ volume: name, volumeId }: StepOfVolume, cluster: 
 
 function runningSession(volumeId: VolumeId, cluster: Cluster) {
   const volume = volumeById(cluster, volumeId);
-  return volume && replicasOf(volume).find(({ isStopped }) => !isStopped);
+  return volume && sessionsOf(volume).find(({ isStopped }) => !isStopped);
 }

@@ -3,7 +3,7 @@
 import type { UpkeepStep } from '../../../../shared/model/plan/upkeep-steps.ts';
 import { targetSpec } from '../../../../shared/model/report/replication.ts';
 import { serverNamed } from '../../cluster/cluster.ts';
-import { replicasOf } from '../../cluster/volume-replicas.ts';
+import { sessionsOf } from '../../cluster/volume-sessions.ts';
 import { listed } from '../../cluster/wording.ts';
 import { whyNoForcedStart } from '../../gates/forced-start.ts';
 import {
@@ -54,7 +54,7 @@ export const upkeepRules: { readonly [K in UpkeepStep['kind']]: StepRule<K> } = 
     ...changeByCommand,
     observe(step, cluster) {
       const volume = volumeOfStep(step, cluster);
-      const replica = volume && replicasOf(volume).find(({ target }) => target === targetSpec(step.target));
+      const replica = volume && sessionsOf(volume).find(({ target }) => target === targetSpec(step.target));
       if (replica === undefined) return unknown(`no server knows the session of ${step.volume}`);
       if (replica.silent.length > 0)
         return unknown(`no recent data about the session from ${listed(replica.silent)}`);

@@ -4,7 +4,7 @@ import { minuteMs } from '../../../../shared/lib/time.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
 import { parseTarget } from '../../../../shared/model/report/replication.ts';
 import type { ClusterVolume } from '../../cluster/cluster.ts';
-import { replicaSubject, replicasOf, type VolumeReplica } from '../../cluster/volume-replicas.ts';
+import { replicaSubject, sessionsOf, type VolumeReplica } from '../../cluster/volume-sessions.ts';
 import { creatorOf } from '../../plans/session-steps.ts';
 import type { Repair } from './repair.ts';
 import { draftForVolume, proofInVolume } from './volume-parts.ts';
@@ -35,5 +35,5 @@ export const restartSession: Repair = {
 };
 
 function sessionOf(volume: ClusterVolume, subject: string): VolumeReplica | undefined {
-  return replicasOf(volume).find(({ target }) => replicaSubject(volume.volume.name, target) === subject);
+  return sessionsOf(volume).find(({ target }) => replicaSubject(volume.volume.name, target) === subject);
 }

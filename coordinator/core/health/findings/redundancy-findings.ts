@@ -1,11 +1,13 @@
 // Findings about the redundancy of volumes: sets that have lost too many bricks, copies on one server, and pending heals.
 
+import { counted } from '../../../../shared/lib/counted.ts';
 import type { Finding } from '../../../../shared/model/findings/finding.ts';
+import { describeEntry } from '../../../../shared/model/report/heal-entries.ts';
 import type { Volume } from '../../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, type ClusterVolume, type Subvolume } from '../../cluster/cluster.ts';
 import { belongsOnRoot } from '../../cluster/space/root-reserve.ts';
 import type { State } from '../../cluster/state.ts';
-import { listBricks, subvolumeSubject } from '../../cluster/wording.ts';
+import { listBricks, listed, subvolumeSubject } from '../../cluster/wording.ts';
 import { describeUnknownBacklog, healBacklog } from '../../gates/heal-backlog.ts';
 import { whyUnsupported } from '../../gates/unsupported-volume.ts';
 import {
@@ -15,12 +17,13 @@ import {
   needsHealDaemon,
   volumesWithoutDaemon,
 } from '../../redundancy/heal-daemons.ts';
+import { isFullyInspected } from '../../redundancy/heals/compared-entries.ts';
+import { type FaultyEntry, splitEntries, stuckEntries } from '../../redundancy/heals/faulty-entries.ts';
 import { neededBricks } from '../../redundancy/needed-bricks.ts';
 import { hasAllFiles, unevenSets, unfilledBricks } from '../../redundancy/unfilled-bricks.ts';
 import { describeCrash } from '../crashed-processes.ts';
 import { makeFinding } from '../make-finding.ts';
 import { quorumOfSet } from '../volume-condition.ts';
-import { healFindings } from './heal-findings.ts';
 import { hasAdvancingPlan, newlyHealing } from './plan-findings.ts';
 
 export function redundancyFindings(state: State, cluster: Cluster): Finding[] {
@@ -159,4 +162,32 @@ function findPairs({ volume }: ClusterVolume): Finding[] {
   if (!isPair || volume.unsupported?.length !== 0) return [];
   const sentence = `${volume.name} has two copies of each file and no arbiter`;
   return [makeFinding('two-copies', volume.name, sentence)];
+}
+
+/** `mortar heals` has the whole paths. */
+const longestPath = 120;
+
+/** Findings about entries that waiting does not heal. */
+function healFindings(volume: ClusterVolume): Finding[] {
+  return [
+    ...findEntries('split-brain', 'in split-brain', volume, splitEntries(volume)),
+    ...findEntries('heals-stuck', 'that cannot heal', volume, stuckEntries(volume)),
+  ];
+}
+
+function findEntries(
+  code: Finding['code'],
+  state: string,
+  whole: ClusterVolume,
+  entries: readonly FaultyEntry[],
+): Finding[] {
+  if (entries.length === 0) return [];
+  const { name } = whole.volume;
+  const count = `${isFullyInspected(whole) ? '' : 'at least '}${counted(entries.length, 'entry', 'entries')}`;
+  const paths = entries.map(describeEntry).sort().map(shorten);
+  return [makeFinding(code, name, `${name} has ${count} ${state}: ${listed(paths)}`)];
+}
+
+function shorten(path: string): string {
+  return path.length > longestPath ? `…${path.slice(-longestPath).toWellFormed()}` : path;
 }

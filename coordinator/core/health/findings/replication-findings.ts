@@ -8,10 +8,10 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import {
   type ReplicaState,
   replicaSubject,
-  replicasOf,
+  sessionsOf,
   shortDelayMs,
   type VolumeReplica,
-} from '../../cluster/volume-replicas.ts';
+} from '../../cluster/volume-sessions.ts';
 import { listed } from '../../cluster/wording.ts';
 import { makeFinding } from '../make-finding.ts';
 
@@ -26,7 +26,7 @@ const brokenStates: Readonly<Partial<Record<ReplicaState, { as?: string; is: str
 export function replicationFindings({ volumes, now }: Cluster): Finding[] {
   return volumes.flatMap((volume) => {
     if (volume.volume.status !== 'started') return [];
-    return replicasOf(volume).flatMap((replica) => findingsAbout(volume.volume, replica, now));
+    return sessionsOf(volume).flatMap((replica) => findingsAbout(volume.volume, replica, now));
   });
 }
 

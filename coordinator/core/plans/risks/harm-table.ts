@@ -1,6 +1,13 @@
 // What each kind of step can destroy, its other risks, and its operations in the table of hazards. The compiler demands a row for each kind.
 
+import { formatBytes } from '../../../../shared/lib/bytes.ts';
+import { type Risk, riskOf } from '../../../../shared/model/plan/risk.ts';
 import type { Step, StepKind, StepOf } from '../../../../shared/model/plan/step.ts';
+import { brickBySpec } from '../../cluster/brick-by-spec.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { brickSpec, volumeById } from '../../cluster/cluster.ts';
+import { slotAt } from '../../cluster/cluster-index.ts';
+import { listed } from '../../cluster/wording.ts';
 import { unverifiedRisks } from '../verified-moves.ts';
 import { accessRisks } from './access-risks.ts';
 import { detachRisks, mixedTypeRisks, restartRisks, thickBrickRisks } from './brick-risks.ts';
@@ -8,7 +15,6 @@ import { commitStakes, replacementStakes } from './brick-stakes.ts';
 import { discardStakes, mixtureRisks, repairStakes } from './copy-risks.ts';
 import { crashStakes } from './crash-stakes.ts';
 import { differingRisks } from './differing-risks.ts';
-import { formatRisks } from './disk-risks.ts';
 import { formatStakes, releaseStakes, removalStakes } from './disk-stakes.ts';
 import { stopRisks } from './ending-risks.ts';
 import { deletionStakes, purgeStakes, shareStakes, snapshotStakes } from './ending-stakes.ts';
@@ -16,7 +22,6 @@ import { peerStakes, restartStakes } from './glusterd-stakes.ts';
 import { levelRisks, levelStakes } from './level-risks.ts';
 import { reserveRisks } from './reserve-risks.ts';
 import { overwriteStakes, replacingRisks, savedStakes } from './saved-risks.ts';
-import { startRisks } from './start-risks.ts';
 import type { StepHarm } from './step-harm.ts';
 import { emptyDirectoryRisks, wasteStakes } from './waste-stakes.ts';
 
@@ -180,4 +185,28 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
 
 export function harmOf<K extends StepKind>({ kind }: StepOf<K> & Step): StepHarm<K> {
   return harmTable[kind] as StepHarm<K>;
+}
+
+/** The risk of formatting a disk. Each one is named. */
+function formatRisks(steps: readonly StepOf<'format-disk'>[], cluster: Cluster): Risk[] {
+  return steps.flatMap((step) => riskOf('disk-formatted', warnOfFormat(step, cluster)));
+}
+
+/** The step only mounts a disk that Mortar has formatted before. */
+function warnOfFormat(step: StepOf<'format-disk'>, cluster: Cluster): string | null {
+  const { server, mountPoint, device, sizeBytes, serial } = step;
+  const state = slotAt(cluster, server, mountPoint)?.slot.disk?.state;
+  if (state === 'unmounted' || state === 'mounted') return null;
+  const facts = `${formatBytes(sizeBytes)}${serial === null ? '' : `, serial ${serial}`}`;
+  return `${device} on ${server} (${facts}) will be formatted for ${mountPoint}: any data on it is lost`;
+}
+
+/** The risk of starting bricks. Unless a brick has crashed, an operator may have stopped it on purpose. */
+function startRisks(steps: readonly StepOf<'force-start'>[], cluster: Cluster): Risk[] {
+  const copies = steps
+    .flatMap((step) => (volumeById(cluster, step.volumeId)?.volume.kind === 'replicate' ? step.bricks : []))
+    .filter((brick) => brickBySpec(cluster, brickSpec(brick))?.member.seen?.fatalSignal === undefined);
+  if (copies.length === 0) return [];
+  const sentence = `if you have stopped ${listed(copies.map(brickSpec))} after a power failure, a start lets clients read outdated copies again: use mortar volume replace-brick instead`;
+  return [{ code: 'outdated-copies', sentence }];
 }

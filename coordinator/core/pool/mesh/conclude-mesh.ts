@@ -1,17 +1,22 @@
 // Draws conclusions from the views of all servers, in sentences. Larger causes come first and include their consequences: a connection is
 // not reported as blocked if a dead server, a changed address or a split network explains it.
+
+import { sortedByText } from '../../../../shared/lib/compare-text.ts';
+import { isLoopbackAddress, normalizeAddress } from '../../../../shared/lib/ip-address.ts';
 import { memoize } from '../../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import { seen } from '../../../../shared/model/report/section.ts';
+import type { Cluster, ClusterServer } from '../../cluster/cluster.ts';
+import { serverNamed } from '../../cluster/cluster.ts';
+import { probedHost, type SeenReading } from '../../cluster/seen-view.ts';
+import { listed } from '../../cluster/wording.ts';
 import { withRules } from './blocking-rules.ts';
 import { type Evidence, gatherEvidence, withoutServers } from './evidence.ts';
 import { findBlocks } from './find-blocks.ts';
 import { findClosedBricks } from './find-closed-bricks.ts';
 import { findGone } from './find-gone.ts';
 import type { Misled } from './find-misled.ts';
-import { findReaddressed } from './find-readdressed.ts';
 import { findSplit } from './find-split.ts';
-import { findUnresolved } from './find-unresolved.ts';
 import type { MeshConclusion } from './mesh-conclusion.ts';
 import { relevantEvidence } from './relevant-evidence.ts';
 
@@ -63,4 +68,59 @@ function describeMisled({ observer, name, host, address, expected, leadsTo }: Mi
   const whose = leadsTo === null ? '' : ` (${leadsTo})`;
   const sentence = `on ${observer}, the name ${host} resolves to ${address}${whose} instead of ${expected}`;
   return { code: 'name-disagrees', subject: host, servers: [name, observer], sentence };
+}
+
+/**
+ * Finds servers that no longer have the address at which GlusterFS looks for them. A server behind NAT never has it, so probes must fail
+ * too.
+ */
+function findReaddressed({ servers }: Cluster, evidence: Evidence): MeshConclusion[] {
+  return servers.flatMap((server): MeshConclusion[] => {
+    const { name, isFresh, state } = server;
+    const addresses = seen(state.report.sections.addresses);
+    if (addresses === null || !isFresh || !evidence.heard.has(name) || !evidence.hosts.has(name)) return [];
+    const reading = probeOfLostAddress(server, addresses, evidence);
+    if (reading === undefined) return [];
+    const host = probedHost(reading);
+    const used = host === reading.address ? host : `${reading.address} (${host})`;
+    const sentence = `${name} now has ${listed(addresses, 8) || 'no address'}, but its peers and bricks use ${used}`;
+    return [{ code: 'address-changed', subject: name, servers: [name], sentence }];
+  });
+}
+
+function probeOfLostAddress(
+  { name, gluster }: ClusterServer,
+  addresses: readonly string[],
+  { own, about }: Evidence,
+): SeenReading | undefined {
+  const isLost = ({ address }: SeenReading): boolean =>
+    address !== null &&
+    !isLoopbackAddress(address) &&
+    !addresses.includes(normalizeAddress(address) ?? address);
+  // A refusal while glusterd runs comes from another host that has taken the address.
+  const hasFailed = ({ reach, result }: SeenReading): boolean =>
+    reach === 'unreachable' || (result === 'refused' && gluster !== null);
+  const ofItself = own.get(name);
+  if (ofItself !== undefined && hasFailed(ofItself) && isLost(ofItself)) return ofItself;
+  const ofOthers = (about.get(name) ?? []).map(({ reading }) => reading);
+  return ofOthers.every((reading) => reading.result !== 'open' && isLost(reading))
+    ? ofOthers.find(hasFailed)
+    : undefined;
+}
+
+/** Finds names that GlusterFS needs on a host which cannot resolve them. */
+function findUnresolved(cluster: Cluster, { unresolved, hosts }: Evidence): MeshConclusion[] {
+  const usesGluster = (name: ServerName): boolean =>
+    hosts.has(name) || (seen(serverNamed(cluster, name)?.state.report.sections.mounts)?.length ?? 0) > 0;
+  const needed = unresolved.filter(
+    ({ observer, reading }) =>
+      usesGluster(observer) && hosts.get(reading.server)?.includes(probedHost(reading)),
+  );
+  const byHost = Map.groupBy(needed, ({ reading }) => probedHost(reading));
+  return sortedByText(byHost, ([host]) => host).map(([host, witnesses]) => {
+    const observers = witnesses.map(({ observer }) => observer);
+    const owners = [...new Set(witnesses.map(({ reading }) => reading.server))];
+    const sentence = `${listed(observers)} cannot resolve ${host}, the name by which GlusterFS reaches ${listed(owners)}`;
+    return { code: 'name-unresolved', subject: host, servers: [...owners, ...observers], sentence };
+  });
 }

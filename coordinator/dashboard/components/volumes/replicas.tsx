@@ -1,6 +1,6 @@
 // The geo-replication sessions of a volume: state, delay, the last comparison, and the findings with their remedies.
 import { describeCheck, replicaWords } from '../../../../shared/model/report/replica-words.ts';
-import type { ReplicaView } from '../../../api/views/replica-view.ts';
+import type { ReplicaView } from '../../../api/views/session-view.ts';
 import { Badge } from '../elements/badge.tsx';
 import { Section } from '../elements/headings.tsx';
 import { Since } from '../elements/quantities.tsx';

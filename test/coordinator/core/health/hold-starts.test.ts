@@ -1,7 +1,7 @@
 // A volume that is being started raises nothing, but only for a moment.
 import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
-import { holdStarts, reportedWithinMs } from '../../../../coordinator/core/health/hold-starts.ts';
+import { holdStarts, reportedWithinMs } from '../../../../coordinator/core/health/collect-findings.ts';
 import { makeFinding } from '../../../../coordinator/core/health/make-finding.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';

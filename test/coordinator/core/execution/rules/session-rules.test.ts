@@ -1,6 +1,6 @@
 // Geo-replication and the plans of its volume: when a session is complete, what waits until it is stopped, and what does not need it.
 import { describe, expect, test } from 'vitest';
-import { replicasOf } from '../../../../../coordinator/core/cluster/volume-replicas.ts';
+import { sessionsOf } from '../../../../../coordinator/core/cluster/volume-sessions.ts';
 import { isChangingPool } from '../../../../../coordinator/core/execution/concurrent-plans.ts';
 import { stepRules } from '../../../../../coordinator/core/execution/step-rules.ts';
 import { previewRequest } from '../../../../../coordinator/core/goals/goal-rules.ts';
@@ -71,7 +71,7 @@ describe('a session', () => {
 
 describe('the comparison of a volume', () => {
   const check = { at: morning, files: 16, differing: [], problem: null };
-  const checkWith = (workers: Workers) => replicasOf(viewWith(workers).volume)[0]?.check;
+  const checkWith = (workers: Workers) => sessionsOf(viewWith(workers).volume)[0]?.check;
 
   test('is there when all subvolumes were compared', () => {
     expect(checkWith({ gluster1: { check }, gluster2: {} })).toBe(null);

@@ -50,7 +50,7 @@ export function replicaSubject(volume: string, target: string): string {
 type Part = VolumeReplica;
 
 /** Returns the sessions of the volume, sorted by their first brick. */
-export function replicasOf(volume: ClusterVolume): VolumeReplica[] {
+export function sessionsOf(volume: ClusterVolume): VolumeReplica[] {
   const parts = volume.subvolumes.map(partsIn);
   const targets = new Set(parts.flat().map(({ target }) => target));
   return [...targets].map((target) => {

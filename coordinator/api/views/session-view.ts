@@ -4,7 +4,7 @@ import { ListedFinding } from '../../../shared/model/findings/finding.ts';
 import { ReplicaCheck } from '../../../shared/model/report/replication.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import type { ClusterVolume } from '../../core/cluster/cluster.ts';
-import { replicaStates, replicaSubject, replicasOf } from '../../core/cluster/volume-replicas.ts';
+import { replicaStates, replicaSubject, sessionsOf } from '../../core/cluster/volume-sessions.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 
 export const ReplicaView = Type.Object({
@@ -27,7 +27,7 @@ export const ReplicaView = Type.Object({
 export type ReplicaView = Static<typeof ReplicaView>;
 
 export function viewReplicas({ findings }: Snapshot, volume: ClusterVolume): ReplicaView[] {
-  return replicasOf(volume).map(({ target, state, servers, isFirstCopy, behindSince, check }) => {
+  return sessionsOf(volume).map(({ target, state, servers, isFirstCopy, behindSince, check }) => {
     const subject = replicaSubject(volume.volume.name, target);
     const own = findings.filter((finding) => finding.subject === subject);
     return { target, state, servers: [...servers], isFirstCopy, behindSince, check, findings: own };
