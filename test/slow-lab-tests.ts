@@ -40,7 +40,7 @@ export const slowLabTests = {
     ['lab/expansion/zones', 112, 'turn', 'core/placement/'],
     ['lab/health/hanging-volumes', 89, 'turn', 'hanging-disks lookups-hang process-activity'],
     ['lab/health/quotas', 100, 'turn', 'quota'],
-    ['lab/health/scrub', 400, 'turn', 'scrub privileged/brick/ privileged/reader/'],
+    ['lab/health/scrub', 400, 'turn', 'scrub privileged/jobs/ privileged/brick/ privileged/reader/'],
     ['lab/health/tampering', 120, 'turn', 'work/scan/ read-quarantine'],
     ['lab/health/usage', 150, 'turn', 'work/scan/ privileged/brick/ privileged/reader/ find-leftovers usage.ts'],
     ['lab/installation/adoption', 43, 'turn', 'declared/export- coordinator/store/'],
@@ -128,6 +128,6 @@ export const slowLabTests = {
   'lab-virtual': [
     ['lab/disks/own-kernel', 360, 'long', 'disks/lvm device-stack machinery/virtual-machines/'],
     ['lab/disks/snapshots', 330, 'long', 'snapshots.ts snapshot-'],
-    ['lab/disks/thin-pools', 600, 'long', 'thin-pool thin-volume pool-extension'],
+    ['lab/disks/thin-pools', 600, 'long', 'thin-pool grow-in-place pool-extension'],
   ],
 } as const;
