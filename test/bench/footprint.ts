@@ -4,13 +4,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { quietAfterMs } from '../../agent/quiet.ts';
 import type { Server } from '../lab/machinery/servers/server.ts';
 import type { Bench, BenchRow } from './bench.ts';
-import { spreadOf, withoutGoals } from './bench.ts';
+import { medianOf, withoutGoals } from './bench.ts';
 import { markForHeal, startFullServer } from './footprint/full-server.ts';
 
 const windows = 5;
 const shortWindows = 1;
 const degradedWindows = 2;
-/** Each window must contain a full round of a quiet agent, or the median would hide its cost. */
+/** Each window contains a full round of a quiet agent, and all together one turn of the scan. */
 const windowSeconds = 60;
 /** The first reports and the first look at each brick are over by then. */
 const settleSeconds = 40;
@@ -20,6 +20,8 @@ const scrapeSeconds = 15;
 /** As some hours after another server has failed. */
 const pendingHeals = 20_000;
 const mostMebibytes = 85;
+/** Of the CPU time of node-exporter. */
+const mostCpuRatio = 4;
 
 interface Cost {
   mebibytes: number;
@@ -39,7 +41,8 @@ export const footprint: Bench = {
       await sleep(settleSeconds * 1000);
       const [awake] = await Promise.all([measure(server, 1, say), sleep(untilQuietMs)]);
       const healthy = await measure(server, isShort ? shortWindows : windows, say);
-      if (isShort) return healthy;
+      // One window can miss the turn of the scan, or have all of it.
+      if (isShort) return [...healthy.slice(0, 1), ...withoutGoals(healthy.slice(1))];
       await markForHeal(server, pendingHeals);
       await sleep(untilQuietMs);
       const degraded = await measure(server, degradedWindows, say);
@@ -92,23 +95,34 @@ async function measure(server: Server, windows: number, say: (line: string) => v
       `  window ${window}: agent ${figures.agent.pss.at(-1)?.toFixed(1)} MiB PSS (${after.agent.anonymousMebibytes.toFixed(1)} anonymous), ${figures.agent.core.at(-1)?.toFixed(2)} % of a core`,
     );
   }
+  const { agent, exporter } = figures;
+  // The median of the windows would hide the turn of the scan.
+  const [core, exporterCore] = [meanOf(agent.core), meanOf(exporter.core)];
   return [
-    row('memory of both processes', 'MiB PSS', figures.agent.pss, figures.exporter.pss, mostMebibytes),
-    row('CPU of both processes and their children', '% of a core', figures.agent.core, figures.exporter.core),
+    row('memory of both processes', 'MiB PSS', agent.pss, exporter.pss, {
+      sentence: `at most ${mostMebibytes} MiB PSS`,
+      isMet: medianOf({ unit: 'MiB PSS', values: agent.pss }) <= mostMebibytes,
+    }),
+    row('CPU of both processes and their children', '% of a core', [core], [exporterCore], {
+      sentence: `at most ${mostCpuRatio} times node-exporter`,
+      isMet: core <= mostCpuRatio * exporterCore,
+    }),
   ];
 }
 
-function row(what: string, unit: string, agent: number[], exporter: number[], most?: number) {
-  const samples = { unit, values: agent };
-  return {
-    what,
-    samples,
-    besides: { what: 'node-exporter', samples: { unit, values: exporter } },
-    goal:
-      most === undefined
-        ? null
-        : { sentence: `at most ${most} ${unit}`, isMet: spreadOf(samples).median <= most },
-  };
+function meanOf(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / values.length;
+}
+
+function row(
+  what: string,
+  unit: string,
+  agent: number[],
+  exporter: number[],
+  goal: BenchRow['goal'],
+): BenchRow {
+  const besides = { what: 'node-exporter', samples: { unit, values: exporter } };
+  return { what, samples: { unit, values: agent }, besides, goal };
 }
 
 async function costs(server: Server): Promise<{ agent: Cost; exporter: Cost }> {

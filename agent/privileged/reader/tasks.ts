@@ -3,7 +3,8 @@
 import { describeEntries } from '../brick/describe-entries.ts';
 import { takeCensusTask } from '../work/census/program/census-task.ts';
 import { listChanges } from '../work/crash/list-changes.ts';
-import { countUsage } from '../work/scan/count-usage.ts';
+import { findMarked } from '../work/half-moved/marked-files.ts';
+import { scanTasks } from '../work/scan/tasks.ts';
 import { compareLists } from '../work/scrub/program/compare-lists.ts';
 import { listBrick } from '../work/scrub/program/list-brick.ts';
 import { fetchSuspects, lookAgain } from '../work/scrub/program/look-again.ts';
@@ -12,13 +13,14 @@ import { closeWorkspace } from '../work/scrub/program/workspace.ts';
 export const tasks = {
   describe: describeEntries,
   census: takeCensusTask,
+  'half-moved': findMarked,
   'list-changes': listChanges,
   'scrub-close': closeWorkspace,
   'scrub-compare': compareLists,
   'scrub-fetch': fetchSuspects,
   'scrub-list': listBrick,
   'scrub-look': lookAgain,
-  usage: countUsage,
+  ...scanTasks,
 } satisfies Record<string, (input: never) => unknown>;
 
 type Table = typeof tasks;

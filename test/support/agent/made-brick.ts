@@ -27,6 +27,8 @@ export interface MadeBrick {
   sh(script: string): string;
   /** The same as a client: each entry without a gfid then gets one, and its handle. */
   asClient(script: string): void;
+  /** Covers an entry with one of a filesystem whose attributes cannot be read. Returns a function that uncovers it. */
+  damage(path: string): () => void;
   /** The UUID of an entry. */
   gfidOf(path: string): string;
 }
@@ -78,6 +80,13 @@ export function makeBrick(volumeId = '748d9401-d47a-491c-9951-64c83628e3cf'): Ma
         inodes.add(status.inode);
         withPinned(entry, (file) => stamp(entry, parent, file));
       }
+    },
+    damage(entry) {
+      sh(`mkdir -p ../ramfs; mount -t ramfs none ../ramfs; cp -dr --preserve=mode ${entry} ../ramfs/cover
+        mount --bind ../ramfs/cover ${entry}; umount ../ramfs`);
+      const uncover = (): void => void sh(`! mountpoint -q ${entry} || umount ${entry}`);
+      onTestFinished(uncover);
+      return uncover;
     },
     gfidOf: (entryPath) => asUuid(openTree(path).at(entryPath, { gfid: true }, ({ gfid }) => gfid) ?? ''),
   };

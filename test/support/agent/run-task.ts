@@ -13,3 +13,9 @@ export const runTaskHere: RunTask = async (task, input, { signal }) => {
     throw new MortarError(error instanceof MortarError ? error.code : 'command-failed', describeError(error));
   }
 };
+
+/** As on a disk that does not respond. */
+export const runHangingTask: RunTask = async (_task, _input, { signal }) => {
+  if (!signal?.aborted) await new Promise((resolve) => signal?.addEventListener('abort', resolve));
+  throw new MortarError('command-failed', 'the program was stopped');
+};

@@ -9,7 +9,9 @@ import {
   type UsageTally,
   usageLevels,
 } from '../../../../shared/model/report/brick-usage.ts';
-import type { Entry, Identity } from '../../brick/judge-entry.ts';
+import { shardDirectory } from '../../../../shared/model/report/file-parts.ts';
+import { attribute, hasMoveBits, shardedBytesOf } from '../../brick/attributes.ts';
+import { type Attributes, isDirectory, isFile, type Status } from '../../brick/entry.ts';
 import type { VolumeShape } from '../../gluster/read-store.ts';
 
 export interface TallyRules extends VolumeShape {
@@ -17,10 +19,17 @@ export interface TallyRules extends VolumeShape {
   readonly rows: number;
 }
 
-export interface Counted
-  extends Pick<Entry, 'path' | 'place' | 'type' | 'hasMoveBits' | 'links' | 'diskBytes' | 'shownBytes'> {
-  readonly identity?: Pick<Identity, 'isPointer' | 'shardedBytes'> | null;
+export interface Counted {
+  /** For people; relative to the brick. */
+  readonly path: string;
+  readonly isHandle: boolean;
+  readonly entry: {
+    readonly status: Pick<Status, 'mode' | 'links' | 'size' | 'usedBytes'>;
+    readonly attributes: Attributes;
+  };
 }
+
+export const countedAttributes = [attribute.linkTo, attribute.shardSize];
 
 /** For the lists of all bricks together, which are a part of every report. */
 const rowsPerServer = 200;
@@ -43,54 +52,82 @@ export const emptyTally: UsageTally = {
 /** With several subvolumes, clients see this size for every directory. */
 const distributedDirectoryBytes = 4_096;
 
-/** `entries` are the next ones in the order of the walk. */
-export function addToTally(before: UsageTally, entries: readonly Counted[], rules: TallyRules): UsageTally {
-  const tally = structuredClone(before);
-  const directories = new Map(tally.directories.map((row) => [row.path, row]));
-  for (const entry of entries) {
-    addBlocks(tally, entry, rules);
-    const row = rowOf(entry, rules);
-    if (row === null) continue;
-    const share = entry.type === 'directory' ? row.bytes : row.bytes / Math.max(1, entry.links - 1);
-    tally.namedBytes += share;
-    tally.files += row.files;
-    if (entry.type === 'file') tally.largestFiles.push(row);
-    for (const path of listedParents(entry.path)) {
-      const { bytes = 0, files = 0 } = directories.get(path) ?? {};
-      directories.set(path, { path, bytes: bytes + share, files: files + row.files });
-    }
-  }
-  const current = entries.at(-1)?.path;
-  if (current === undefined) return before;
-  tally.directories = keepLargest([...directories.values()], current, rules.rows);
-  tally.hasMoreDirectories ||= tally.directories.length < directories.size;
-  tally.largestFiles = largestFirst(tally.largestFiles).slice(0, rules.rows);
-  // A path is a part of a program's whole output, which it would keep in memory.
-  return structuredClone(tally);
+const blockBytes = 512;
+/** The lists are cut back after this many entries. */
+const batchLength = 256;
+
+export interface Tally {
+  /** Takes the next entry in the order of the walk. */
+  add(counted: Counted): void;
+  sum(): UsageTally;
 }
 
-/** Each file has exactly one gfid link, whatever its names are. That of a directory is a symbolic link. */
-function addBlocks(tally: UsageTally, entry: Counted, { dataBricks }: TallyRules): void {
-  if (entry.place === 'names' && entry.type !== 'directory') return;
-  tally.diskBytes += entry.diskBytes;
-  if (entry.type !== 'file') return;
-  if (entry.links > 1) tally.linkedBytes += entry.shownBytes * dataBricks;
-  else tally.orphans = { count: tally.orphans.count + 1, bytes: tally.orphans.bytes + entry.diskBytes };
+export function createTally(before: UsageTally, rules: TallyRules): Tally {
+  const tally = structuredClone(before);
+  const byPath = (rows: readonly UsageRow[]) => new Map(rows.map((row) => [row.path, row]));
+  let directories = byPath(tally.directories);
+  let [added, current] = [0, ''];
+
+  function sum(): UsageTally {
+    if (added === 0) return tally;
+    tally.directories = keepLargest([...directories.values()], current, rules.rows);
+    tally.hasMoreDirectories ||= tally.directories.length < directories.size;
+    tally.largestFiles = largestFirst(tally.largestFiles).slice(0, rules.rows);
+    [added, directories] = [0, byPath(tally.directories)];
+    return tally;
+  }
+
+  function addRow({ path, entry }: Counted, row: UsageRow): void {
+    const share = isDirectory(entry) ? row.bytes : row.bytes / Math.max(1, entry.status.links - 1);
+    tally.namedBytes += share;
+    tally.files += row.files;
+    if (isFile(entry)) tally.largestFiles.push(row);
+    for (const parent of listedParents(path)) {
+      const { bytes = 0, files = 0 } = directories.get(parent) ?? {};
+      directories.set(parent, { path: parent, bytes: bytes + share, files: files + row.files });
+    }
+  }
+
+  return {
+    sum,
+    add(counted) {
+      addBlocks(tally, counted, rules);
+      const row = rowOf(counted, rules);
+      if (row !== null) addRow(counted, row);
+      [added, current] = [added + 1, counted.path];
+      if (added === batchLength) sum();
+    },
+  };
+}
+
+/** Each file has exactly one handle, whatever its names are. That of a directory is a symbolic link. */
+function addBlocks(tally: UsageTally, { isHandle, entry }: Counted, { dataBricks }: TallyRules): void {
+  if (!isHandle && !isDirectory(entry)) return;
+  const { usedBytes, links } = entry.status;
+  tally.diskBytes += usedBytes;
+  if (!isFile(entry)) return;
+  if (links > 1) tally.linkedBytes += shownBytesOf(entry) * dataBricks;
+  else tally.orphans = { count: tally.orphans.count + 1, bytes: tally.orphans.bytes + usedBytes };
 }
 
 /** The entry as a client sees it; null if it sees none. Shards count for their file. */
-function rowOf(entry: Counted, { dataBricks, subvolumes }: TallyRules): UsageRow | null {
-  if (entry.place === 'links' || isWithin(entry.path, '.shard')) return null;
-  const { type, identity, hasMoveBits, shownBytes } = entry;
-  if (identity?.isPointer && !hasMoveBits) return null;
-  const path = entry.path.slice(0, maxUsagePathChars);
-  if (type === 'directory' && subvolumes > 1)
+function rowOf(counted: Counted, { dataBricks, subvolumes }: TallyRules): UsageRow | null {
+  const { entry } = counted;
+  if (counted.isHandle || isWithin(counted.path, shardDirectory)) return null;
+  if (attribute.linkTo in entry.attributes && !hasMoveBits(entry)) return null;
+  const path = counted.path.slice(0, maxUsagePathChars);
+  if (isDirectory(entry) && subvolumes > 1)
     return { path, bytes: distributedDirectoryBytes / subvolumes, files: 0 };
   return {
     path,
-    bytes: identity?.shardedBytes ?? shownBytes * dataBricks,
-    files: type === 'directory' ? 0 : 1,
+    bytes: shardedBytesOf(entry) ?? shownBytesOf(entry) * dataBricks,
+    files: isDirectory(entry) ? 0 : 1,
   };
+}
+
+/** GlusterFS shows clients no blocks beyond the end of a file. */
+function shownBytesOf({ status: { size, usedBytes } }: Counted['entry']): number {
+  return Math.min(usedBytes, Math.ceil(size / blockBytes) * blockBytes);
 }
 
 function listedParents(path: string): string[] {

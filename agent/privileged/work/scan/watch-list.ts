@@ -1,23 +1,18 @@
 // Tracks entries that show a sign of tampering or of an interrupted move. PURE. An entry is confirmed if it shows the same sign at a second
 // look some time later. All are checked repeatedly and removed once they are fixed.
 import { type Static, Type } from 'typebox';
-import { pathText } from '../../../../shared/lib/path-text.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
-import {
-  type BrickWalk,
-  type FoundFiles,
-  foundFiles,
-  mostWatched,
-} from '../../../../shared/model/report/brick-walk.ts';
-import {
-  type DamagedFile,
-  firstDamaged,
-  tamperKinds,
-} from '../../../../shared/model/report/damaged-files.ts';
+import { type BrickWalk, foundFiles, mostWatched } from '../../../../shared/model/report/brick-walk.ts';
+import { firstDamaged, tamperKinds } from '../../../../shared/model/report/damaged-files.ts';
 import { OneOf } from '../../../../shared/model/schema.ts';
-import { type Entry, type Sign, signs } from '../../brick/judge-entry.ts';
+import { lettersOfText, plainTextOf } from '../../brick/entry.ts';
+import { type Sign, signs } from './judge-entry.ts';
+
+/** That of `EntryPath`. */
+const longestDamagedPath = 16_384;
 
 export const Watched = Type.Object({
+  /** A text of `pathText`, relative to the brick. */
   path: Type.String(),
   kind: OneOf(signs),
   inode: Type.Integer(),
@@ -28,18 +23,22 @@ export const Watched = Type.Object({
 });
 export type Watched = Static<typeof Watched>;
 
-/** The result of a look; null if the entry is missing or shows no sign. */
-export type Found = { entry: Entry; kind: Sign } | null;
+export type Suspect = Pick<Watched, 'path' | 'kind' | 'inode' | 'modifiedAt'>;
+/** What a look finds at a path; null if the entry is missing or shows no sign. */
+export type Found = Suspect | null | 'unreadable';
 
-/** Adds the first look at `found` to `watched`. Returns the same list if it is known or the list is full. */
-export function addSuspect(
-  watched: readonly Watched[],
-  { entry, kind }: NonNullable<Found>,
+/** Adds the first look at each new suspect. `wasFull` says that some had no room. */
+export function addSuspects(
+  before: readonly Watched[],
+  suspects: readonly Suspect[],
   now: number,
-): { watched: readonly Watched[]; wasFull: boolean } {
-  if (watched.some(({ path }) => path === entry.path)) return { watched, wasFull: false };
-  if (watched.length >= mostWatched) return { watched, wasFull: true };
-  return { watched: [...watched, suspect(entry, kind, now)], wasFull: false };
+): { watched: Watched[]; wasFull: boolean } {
+  const known = new Set(before.map(({ path }) => path));
+  const all = [
+    ...before,
+    ...suspects.filter(({ path }) => !known.has(path)).map((each) => firstLook(each, now)),
+  ];
+  return { watched: all.slice(0, mostWatched), wasFull: all.length > mostWatched };
 }
 
 /** Returns the entries whose next look is due, `againMs` after the last. Confirmed ones are due each minute, which shows a repair. */
@@ -49,7 +48,7 @@ export function dueForLook(watched: readonly Watched[], againMs: number, now: nu
   );
 }
 
-/** Updates `watched` with another look at the entries in `found`, by path. */
+/** Updates `watched` with another look at the entries in `found`, by path. An unreadable one is neither confirmed nor cleared. */
 export function lookedAgain(
   watched: readonly Watched[],
   found: ReadonlyMap<string, Found>,
@@ -57,31 +56,39 @@ export function lookedAgain(
 ): Watched[] {
   return watched.flatMap((item) => {
     const again = found.get(item.path);
-    if (again === undefined) return [item];
+    if (again === undefined) return item;
     if (again === null) return [];
-    const { entry, kind } = again;
-    if (!isSame(item, entry, kind)) return [suspect(entry, kind, now)];
-    return [{ ...item, lookedAt: now, isBelieved: true }];
+    if (again === 'unreadable') return { ...item, lookedAt: Math.round(now) };
+    return isSame(item, again)
+      ? { ...item, lookedAt: Math.round(now), isBelieved: true }
+      : firstLook(again, now);
   });
 }
 
-/** Returns the confirmed signs of tampering for the report. */
-export function summarize(watched: readonly Watched[]): BrickWalk['tampered'] {
-  return tamperKinds.flatMap((kind) => {
-    const files = confirmedFiles(watched, kind);
-    return files === null ? [] : [{ kind, ...files }];
-  });
-}
-
-/** Returns the number and the first paths of the confirmed entries with a sign, or null if there are none. */
-export function confirmedFiles(watched: readonly Watched[], kind: Sign): FoundFiles | null {
-  return foundFiles(watched.filter((item) => item.isBelieved && item.kind === kind).map(({ path }) => path));
-}
-
-/** Returns the confirmed entries for a repair. */
-export function listDamaged(watched: readonly Watched[]): DamagedFile[] {
+/** The confirmed entries, as a report has them. */
+export function summarize(
+  watched: readonly Watched[],
+): Pick<BrickWalk, 'tampered' | 'halfMoved' | 'damaged'> {
   const confirmed = watched.filter(({ isBelieved }) => isBelieved);
-  return firstDamaged(confirmed.map(({ kind, path }) => ({ sign: kind, path: pathText(Buffer.from(path)) })));
+  const filesWith = (sign: Sign) =>
+    foundFiles(
+      confirmed.filter(({ kind }) => kind === sign).map(({ path }) => plainTextOf(lettersOfText(path))),
+    );
+  const halfMoved = filesWith('half-moved');
+  const damaged = firstDamaged(
+    // A longer path fits in no report, and must not keep the others out of it.
+    confirmed
+      .filter(({ path }) => path.length <= longestDamagedPath)
+      .map(({ kind, path }) => ({ sign: kind, path })),
+  );
+  return {
+    tampered: tamperKinds.flatMap((kind) => {
+      const files = filesWith(kind);
+      return files === null ? [] : { kind, ...files };
+    }),
+    ...(halfMoved !== null && { halfMoved }),
+    ...(damaged.length > 0 && { damaged }),
+  };
 }
 
 /** Whether `ms` have passed since `at`; also true if the clock was set back. */
@@ -89,13 +96,11 @@ export function isOver(at: number, ms: number, now: number): boolean {
   return now < at || now - at >= ms;
 }
 
-function suspect(entry: Entry, kind: Sign, now: number): Watched {
-  const { path, inode, modifiedAt } = entry;
-  return { path, kind, inode, modifiedAt, lookedAt: now, isBelieved: false };
+function firstLook(suspect: Suspect, now: number): Watched {
+  return { ...suspect, lookedAt: Math.round(now), isBelieved: false };
 }
 
 /** A file that is being written gets its time at the end, so the time must match. For other signs the same file is enough. */
-function isSame(item: Watched, entry: Entry, kind: Sign): boolean {
-  if (item.kind !== kind || item.inode !== entry.inode) return false;
-  return kind !== 'changed' || item.modifiedAt === entry.modifiedAt;
+function isSame(item: Watched, { kind, inode, modifiedAt }: Suspect): boolean {
+  return item.kind === kind && item.inode === inode && (kind !== 'changed' || item.modifiedAt === modifiedAt);
 }

@@ -1,22 +1,32 @@
 // The sums of a walk, whose lists stay short for any number of entries.
 import { expect, test } from 'vitest';
-import type { Entry } from '../../../../../agent/privileged/brick/judge-entry.ts';
-import { addToTally, emptyTally } from '../../../../../agent/privileged/work/scan/tally-usage.ts';
+import { attribute, numberAttribute } from '../../../../../agent/privileged/brick/attributes.ts';
+import {
+  type Counted,
+  createTally,
+  emptyTally,
+} from '../../../../../agent/privileged/work/scan/tally-usage.ts';
 
 const rules = { subvolumes: 1, dataBricks: 1, rows: 2 };
-const identity = { gfid: 'g', link: 'same', notedAt: null, isPointer: false };
-const file = (path: string, bytes: number, other = {}) =>
-  ({
-    path,
-    type: 'file',
-    links: 2,
-    diskBytes: bytes,
-    shownBytes: bytes,
-    place: 'names',
-    identity,
-    ...other,
-  }) as Entry;
-const link = (bytes: number, links: number) => file('.glusterfs/aa/bb/g', bytes, { place: 'links', links });
+const file = (
+  path: string,
+  bytes: number,
+  { attributes = {}, links = 2, mode = 0o100644 } = {},
+): Counted => ({
+  path,
+  isHandle: false,
+  entry: { status: { mode, links, size: bytes, usedBytes: bytes }, attributes },
+});
+const link = (bytes: number, links: number) => ({
+  ...file('.glusterfs/aa/bb/g', bytes, { links }),
+  isHandle: true,
+});
+
+function addToTally(before: typeof emptyTally, entries: readonly Counted[], shape: typeof rules) {
+  const tally = createTally(before, shape);
+  for (const entry of entries) tally.add(entry);
+  return tally.sum();
+}
 
 test('a directory of many small files overtakes earlier ones, and the lists stay short', () => {
   const early = Array.from({ length: 50 }, (_, at) => file(`d${at}/sub/f`, 100 + at));
@@ -46,7 +56,12 @@ test.each([
     {},
     { namedBytes: 600 },
   ],
-  ['a link file is no file', [file('a', 512, { identity: { isPointer: true } })], {}, { files: 0 }],
+  [
+    'a link file is no file',
+    [file('a', 512, { attributes: { [attribute.linkTo]: '00' } })],
+    {},
+    { files: 0 },
+  ],
   [
     'a fragment stands for its file',
     [file('a', 512), link(512, 2)],
@@ -55,13 +70,16 @@ test.each([
   ],
   [
     'shards count for their file',
-    [file('a', 1, { identity: { shardedBytes: 9 } }), file('.shard/g.1', 8)],
+    [
+      file('a', 1, { attributes: { [attribute.shardSize]: numberAttribute(9).repeat(4) } }),
+      file('.shard/g.1', 8),
+    ],
     {},
-    { namedBytes: 9, directories: [] },
+    { namedBytes: 9 * 512, directories: [] },
   ],
   [
     'subvolumes share a directory',
-    [file('d', 0, { type: 'directory' })],
+    [file('d', 0, { mode: 0o40755 })],
     { subvolumes: 4 },
     { namedBytes: 1_024, files: 0 },
   ],

@@ -1,18 +1,23 @@
-// When a brick is searched, and what is reported. The programs are stood in for, because trusted attributes need root; the lab runs them.
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
-import { expect, onTestFinished, test } from 'vitest';
-import { searched } from '../../../../../agent/privileged/work/half-moved/marked-files.ts';
-import { startSearcher } from '../../../../../agent/privileged/work/half-moved/start-searcher.ts';
+// When a brick is searched, and what is reported. The brick is a real directory with real attributes.
+
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { test as always, expect, vi } from 'vitest';
+import { gfidLink } from '../../../../../agent/privileged/brick/handles.ts';
+import type { RunTask } from '../../../../../agent/privileged/brick/run-task.ts';
+import { openHalfMovedSearch } from '../../../../../agent/privileged/work/half-moved/half-moved-search.ts';
+import { keyOfBrick } from '../../../../../agent/privileged/work/scan/own-bricks.ts';
 import type { Gluster } from '../../../../../shared/model/report/gluster.ts';
 import type { Volume } from '../../../../../shared/model/volume/volume.ts';
 import { systemFilesystem } from '../../../../../shared/runtime/filesystem.ts';
-import type { Command, CommandResult } from '../../../../../shared/runtime/run-command.ts';
+import { withRunner } from '../../../../support/agent/job-runner.ts';
+import { canMakeBricks, makeBrick } from '../../../../support/agent/made-brick.ts';
+import { runHangingTask, runTaskHere } from '../../../../support/agent/run-task.ts';
 import { sampleGluster, sampleVolume } from '../../../../support/reports/sample-sections.ts';
 import { recordLog } from '../../../../support/runtime/log-recorder.ts';
 import { createManualClock } from '../../../../support/runtime/manual-clock.ts';
+
+const test = always.runIf(canMakeBricks);
 
 function withTask(task: Partial<Volume['rebalance']>): Gluster {
   const rebalance = { taskId: 'a', status: 'started', failures: 0, skipped: 0, ...task } as const;
@@ -23,34 +28,41 @@ const [failed, stopped] = [withTask({ status: 'failed' }), withTask({ status: 'f
 const searching = [{ path: '/bricks/b1/vol1', halfMoved: null, problem: null }];
 const found = [{ halfMoved: { count: 1, examples: ['d/file'] } }];
 
+const mark = (files: string): string =>
+  `chmod 3644 ${files}; setfattr -n trusted.glusterfs.dht.linkto -v other ${files}`;
+
 async function server() {
-  const stateDirectory = mkdtempSync(join(tmpdir(), 'mortar-search-'));
-  onTestFinished(() => rmSync(stateDirectory, { recursive: true, force: true }));
-  const brick = { isMounted: true, isMarked: true, searches: 0, end: {} as Partial<CommandResult> };
-  function answer({ file, args }: Command): Partial<CommandResult> {
-    if (!brick.isMounted) return { code: 1 };
-    if (file === 'getfattr')
-      return { stdout: `trusted.glusterfs.volume-id=0x${sampleVolume().id.replaceAll('-', '')}` };
-    if (args.includes('stat'))
-      return { stdout: `${brick.isMarked ? '87a4' : '81a4'} 7 2 0 0 1.0 ${args.at(-1)}\0`, ...brick.end };
-    brick.searches += 1;
-    return {
-      stdout: brick.isMarked ? `# file: d/file\ntrusted.gfid=0x${'1'.repeat(32)}\n${searched}` : searched,
-      ...brick.end,
-    };
-  }
-  const success = { code: 0, signal: null, stdout: '', stderr: '', isTimedOut: false, durationMs: 0 };
-  const runCommand = async (command: Command) => ({ ...success, ...answer(command) });
+  const brick = { ...makeBrick(sampleVolume().id), isMounted: true, isHanging: false, searches: 0 };
+  brick.asClient(`mkdir d; touch d/file d/own-bits; chmod 3644 d/own-bits; ${mark('d/file')}`);
+  const stateDirectory = join(dirname(brick.path), 'state');
+  mkdirSync(stateDirectory);
+  const runTask: RunTask = (task, input, limits) => {
+    if (brick.isHanging) return runHangingTask(task, input, limits);
+    if (Object(input).files === null) brick.searches += 1;
+    return runTaskHere(task, { ...input, brick: brick.isMounted ? brick.path : stateDirectory }, limits);
+  };
   const edges = {
     ...recordLog(),
     clock: createManualClock(),
     filesystem: systemFilesystem,
     stateDirectory,
     storeDirectory: stateDirectory,
-    runCommand,
+    runTask,
   };
-  let searcher = await startSearcher(edges);
-  const look = async (gluster: Gluster) => setImmediate((await searcher.withMoves(gluster)).interruptedMoves);
+  async function open() {
+    const { runner } = withRunner(edges);
+    const added = vi.spyOn(runner, 'addStored');
+    const search = await openHalfMovedSearch({ ...edges, runner });
+    return { search, stop: runner.stop, jobs: await added.mock.results[0]?.value };
+  }
+  let opened = await open();
+  /** Returns the report, when the reads that it has started are over. */
+  async function look(gluster: Gluster) {
+    const { interruptedMoves } = await opened.search.withMoves(gluster);
+    for (const move of interruptedMoves ?? [])
+      if (!brick.isHanging) await opened.jobs.waitFor(keyOfBrick(move));
+    return interruptedMoves;
+  }
   return {
     ...edges,
     brick,
@@ -58,8 +70,8 @@ async function server() {
     /** The report with the result of the read that `gluster` starts. */
     result: (gluster: Gluster) => look(gluster).then(() => look(gluster)),
     async restart() {
-      await searcher.stop();
-      searcher = await startSearcher(edges);
+      await opened.stop();
+      opened = await open();
     },
   };
 }
@@ -69,7 +81,7 @@ test('the first report of a failed task has the search, and later ones have the 
   expect(await look(running)).toBeUndefined();
   expect(await look(failed)).toMatchObject(searching);
   expect(await result(failed)).toMatchObject(found);
-  brick.isMarked = false;
+  brick.sh('chmod 644 d/file');
   expect(await result(failed)).toBeUndefined();
   await restart();
   expect([await look(failed), brick.searches]).toEqual([undefined, 1]);
@@ -77,9 +89,11 @@ test('the first report of a failed task has the search, and later ones have the 
 });
 
 test('a search and its files outlast the task and a restart', async () => {
-  const { look, restart } = await server();
+  const { look, restart, brick } = await server();
+  brick.isHanging = true;
   await look(failed);
   await restart();
+  brick.isHanging = false;
   expect(await look(stopped)).toMatchObject(searching);
   expect(await look(stopped)).toMatchObject(found);
   await restart();
@@ -102,7 +116,7 @@ test('an unmounted disk is neither searched nor repaired', async () => {
   const { result, brick } = await server();
   brick.isMounted = false;
   expect(await result(failed)).toMatchObject([
-    { halfMoved: null, problem: expect.stringContaining('no brick') },
+    { halfMoved: null, problem: expect.stringContaining('is not mounted') },
   ]);
   brick.isMounted = true;
   expect(await result(failed)).toMatchObject([{ ...found[0], problem: null }]);
@@ -125,50 +139,36 @@ test('a failed fix-layout has moved no files', async () => {
   expect(await look(failed)).toBeUndefined();
 });
 
-test('an unreadable file is not repaired', async () => {
+test('an unreadable file neither ends a search nor is repaired', async () => {
   const { result, brick } = await server();
-  await result(failed);
-  brick.end = { code: 1, stdout: '', stderr: "stat: cannot statx 'a': Input/output error\n" };
+  const gfid = brick.gfidOf('d/file');
+  const mend = brick.damage('d/file');
+  expect(await result(failed)).toMatchObject([
+    { halfMoved: null, problem: expect.stringContaining('not supported') },
+  ]);
+  mend();
+  expect(await result(failed)).toMatchObject([{ damaged: [{ gfid }], problem: null }]);
+  brick.damage(gfidLink(gfid));
   expect(await result(failed)).toMatchObject(found);
 });
 
-test('a file is not repaired by lost output', async () => {
+test('a file is found at any path, followed when it is renamed, and repaired by its deletion', async () => {
   const { result, brick } = await server();
-  await result(failed);
-  brick.end = { stdout: '' };
-  expect(await result(failed)).toMatchObject(found);
+  brick.sh(`for _ in {1..18}; do mkdir t; mv d t/${'n'.repeat(250)}; mv t d; done; mv d $'\\xff'`);
+  expect(await result(failed)).toMatchObject([{ halfMoved: { count: 1 } }]);
+  brick.sh('mv * other');
+  expect(await result(failed)).toMatchObject([{ halfMoved: { count: 1 } }]);
+  brick.sh('rm -r other');
+  expect(await result(failed)).toBeUndefined();
 });
 
 test('the repair of a full list is followed by another search', async () => {
   const { look, result, brick } = await server();
-  const file = (_: unknown, n: number) => `# file: ${n}\ntrusted.gfid=0x${String(n).padStart(32, '0')}\n`;
-  brick.end = { stdout: Array.from({ length: 256 }, file).join('\n') + searched };
+  brick.asClient(`touch {1..300}; ${mark('{1..300}')}`);
+  expect(await result(failed)).toMatchObject([{ halfMoved: { count: 256 } }]);
+  brick.sh('rm -r {1..300} d');
   await look(failed);
-  brick.end = {
-    code: 1,
-    stdout: '',
-    stderr: "stat: cannot statx 'a': No such file or directory\n".repeat(256),
-  };
-  expect(await result(failed)).toMatchObject(searching);
-});
-
-const deleted = "find: './old': No such file or directory\n";
-
-test.each<[Partial<CommandResult>, string | undefined]>([
-  [{ code: 1, stderr: deleted }, undefined],
-  [{ code: 1, stderr: `${deleted}find: './d': Input/output error\n` }, "find: './d': Input/output error"],
-  [
-    { stderr: "find: 'getfattr': No such file or directory\n" },
-    "find: 'getfattr': No such file or directory",
-  ],
-  [{ code: 137, stderr: deleted }, 'the search did not finish'],
-  [{ stdout: '' }, 'the search did not finish'],
-  [{ code: null }, 'the search did not finish'],
-  [{ code: 1 }, 'the search did not finish'],
-])('a search that ends with %j has the problem %s', async (end, problem) => {
-  const { result, brick } = await server();
-  Object.assign(brick, { isMarked: false, end });
-  expect((await result(failed))?.[0]?.problem).toBe(problem);
+  expect(await look(failed)).toMatchObject(searching);
 });
 
 test('files are remembered while their volume is unreadable, and forgotten when it is deleted', async () => {
