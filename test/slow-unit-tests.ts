@@ -39,7 +39,7 @@ export const slowUnitTests = [
   ['agent/privileged/orders/hostile-texts', 8, 'gate', 'agent/privileged/work/'],
   ['agent/privileged/work/volumes/purge-brick', 2, 'main'],
   ['agent/privileged/orders/run-step', 3, 'main'],
-  ['agent/privileged/work/scan/start-walker', 3, 'main'],
+  ['agent/privileged/work/scan/scanner', 3, 'main'],
   ['bench/forecast/mortar-rule', 14, 'gate', 'core/forecast/'],
   ['coordinator/api/', 10, 'main'],
   ['coordinator/api/access', 3, 'main'],

@@ -66,12 +66,12 @@ import { createHealHolder } from './work/crash/hold-heals.ts';
 import { createLateBrickStarter } from './work/crash/late-bricks.ts';
 import { createMarker } from './work/crash/marker.ts';
 import { createDirectoryGuard } from './work/directories/directory-guard.ts';
-import { startSearcher } from './work/half-moved/start-searcher.ts';
+import { openHalfMovedSearch } from './work/half-moved/half-moved-search.ts';
 import { createHealInspector } from './work/heals/heal-inspector.ts';
 import type { TryVolume } from './work/proof/trial.ts';
 import { createComparisons } from './work/replication/comparisons.ts';
 import { createSavedLister } from './work/saved/list-parts.ts';
-import { startWalker } from './work/scan/start-walker.ts';
+import { startScanner } from './work/scan/scanner.ts';
 import { createUsageRefresher } from './work/scan/usage-refresher.ts';
 import { openScrubber } from './work/scrub/scrubber.ts';
 import { createWasteKeeper } from './work/waste/waste-keeper.ts';
@@ -152,9 +152,8 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     stack.defer('the work on directories', () => directories.stop());
     const censuses = await openCensusTaker(host);
     stack.defer('the verification of moves', () => censuses.stop());
-    const walker = await startWalker({ ...host, config: config.brickWalk });
-    stack.defer('the walk of the bricks', () => walker.stop());
-    const scrubs = await openScrubber({ ...host, suspect: walker.suspect });
+    const scanner = startScanner({ ...host, config: config.brickWalk });
+    const scrubs = await openScrubber({ ...host, suspect: scanner.suspect });
     stack.defer('the scrubs', () => scrubs.stop());
     const waste = createWasteKeeper(host, config.brickWalk.entriesPerSecond > 0);
     stack.defer('the counts of waste', () => waste.stop());
@@ -196,12 +195,10 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     lateDisks.start();
     stack.defer('the late disks', () => lateDisks.stop());
     const refresher = createUsageRefresher(host);
-    stack.defer('the counts of usage', () => refresher.stop());
-    const searcher = await startSearcher(host);
-    stack.defer('the search for half-moved files', () => searcher.stop());
+    const halfMoved = await openHalfMovedSearch(host);
     const brickEdges = {
       ...host,
-      walkOf: walker.told,
+      walkOf: scanner.told,
       comparisons: createComparisons(host),
       healMarks: createHealMarks(),
       withRefusals: createRefusalReader(host),
@@ -227,7 +224,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
           lookAtGluster({ ...host, gluster })
             .then(markProcesses)
             .then(checkTls)
-            .then(searcher.withMoves)
+            .then(halfMoved.withMoves)
             .then(censuses.withCensuses)
             .then(scrubs.withScrubs)
             .then(directories.withJobs),

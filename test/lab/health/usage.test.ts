@@ -52,8 +52,8 @@ describeLab('the usage of volumes', () => {
   test.concurrent.each(['arbiter', 'dispersed', 'sharded'])('%s: within 2 percent of du', async (name) => {
     const usage = await nextScan(name);
     expect(usage.directories.map(({ path }) => path)).toEqual(['/films', '/films/2026', '/small files']);
-    // No directory accounts for the name that is not UTF-8.
-    expect(usage.directories[0]?.isPartial).toBe(true);
+    // The name that is not UTF-8 was read too.
+    expect(usage.directories[0]?.isPartial).toBe(false);
     expect(usage.largestFiles[0]?.path).toBe('/films/2026/a/long.mkv');
     for (const { path, bytes } of [{ path: '/', bytes: usage.files?.bytes ?? 0 }, ...usage.directories]) {
       const du = Number.parseInt(await sh(`du -sB1 '/mnt/${name}${path}'`), 10);

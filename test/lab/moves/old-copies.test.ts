@@ -3,7 +3,6 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runInUnit } from '../../../agent/privileged/host/run-in-unit.ts';
-import { findMarked, stillMarked } from '../../../agent/privileged/work/half-moved/marked-files.ts';
 import { allMoved, findUnmoved } from '../../../agent/privileged/work/volumes/find-unmoved.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
@@ -47,22 +46,6 @@ for (const distribution of triedDistributions()) {
     ])('a unit that is %s has not succeeded', async (_, script, timeoutMs) => {
       const result = await runInUnit({ script, args: [], timeoutMs, maxOutputBytes: 1024 }, runCommand);
       expect(result.ok).toBe(false);
-    });
-
-    test('marked files are found under any name, and followed until their repair', async () => {
-      const root = '/bricks/[a]';
-      await sh(`mkdir -p '${root}/d' '${root}/.glusterfs/00/00'; cd '${root}/d'; n=0
-        for file in ${oddName} deleted unmarked own-bits; do
-          n=$((n + 1)); install -m 3644 /dev/null "$file"; setfattr -n trusted.gfid -v $(printf 0x%032d $n) "$file"
-          ln "$file" ../.glusterfs/00/00/00000000-0000-0000-0000-00000000000$n
-          [ "$file" = own-bits ] || setfattr -n trusted.glusterfs.dht.linkto -v other "$file"
-        done`);
-      const files = await findMarked(root, runCommand);
-      const odd = 'd/a \ufffd\n$b*';
-      expect(files.map(({ path }) => path).sort()).toEqual([odd, 'd/deleted', 'd/unmarked']);
-      await sh(`cd '${root}'; rm d/deleted; chmod 644 d/unmarked; mv d renamed`);
-      expect(await stillMarked(root, files, runCommand)).toMatchObject([{ path: odd }]);
-      await expect(findMarked('/bricks/none', runCommand)).rejects.toThrow('No such file or directory');
     });
 
     describe.each(volumes)('of the volume $name', ({ name, words, size, target }) => {

@@ -2,5 +2,6 @@
 import type { TaskAnswers } from './task-answer.ts';
 
 export const brickTasks: TaskAnswers = {
+  'half-moved': () => [],
   'list-changes': () => ({ changes: [], next: null }),
 };

@@ -3,7 +3,6 @@
 import { basename } from 'node:path';
 import { readerProgram } from '../../../agent/privileged/brick/run-reader.ts';
 import { shutdownUnit } from '../../../agent/privileged/work/crash/note-shutdown.ts';
-import { searched } from '../../../agent/privileged/work/half-moved/marked-files.ts';
 import { endOfSearch } from '../../../agent/privileged/work/volumes/check-emptied.ts';
 import { allMoved } from '../../../agent/privileged/work/volumes/find-unmoved.ts';
 import { assert } from '../../../shared/lib/assert.ts';
@@ -130,11 +129,6 @@ const programs: Readonly<Record<string, Program>> = {
     return plainText('');
   },
   xfs_spaceman: () => plainText(''),
-  /** Searches a brick for half-moved files, which are not simulated. */
-  chrt(_, args) {
-    assert(args.includes('bash'), 'the scan of the bricks is not simulated');
-    return plainText(searched);
-  },
   getfattr(machine, args) {
     const path = args.at(-1) ?? '';
     if (mountOf(machine, path).disk.state === 'hanging') return never;

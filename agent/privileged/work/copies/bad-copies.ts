@@ -27,7 +27,7 @@ import { quarantine } from '../../brick/read-quarantine.ts';
 import { partnersOf, subvolumesIn } from '../../gluster/parse-client-graph.ts';
 import { type MountWork, withMounted, withMounts } from '../../mount/fresh-mounts.ts';
 import { partsAt } from '../../mount/volume-graph.ts';
-import { isLinkPath } from '../scan/walk-tree.ts';
+import { isLinkPath } from '../scan/judge-entry.ts';
 import type { Applied } from '../verb.ts';
 import {
   conclude,

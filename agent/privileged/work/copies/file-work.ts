@@ -11,7 +11,7 @@ import { gfidLink, pathsOfFile } from '../../brick/entries/gfid-paths.ts';
 import { isSameInode, withEntry } from '../../brick/entries/open-entry.ts';
 import type { SaveEdges } from '../../brick/entries/save-copy.ts';
 import type { GraphEdges, MountEdges, WholeGraph } from '../../mount/volume-graph.ts';
-import { isLinkPath } from '../scan/walk-tree.ts';
+import { isLinkPath } from '../scan/judge-entry.ts';
 import type { Applied, StepEdges } from '../verb.ts';
 
 export interface FileWork extends SaveEdges, GraphEdges {

@@ -9,7 +9,7 @@ import { isLinkFile } from '../../brick/entries/entry-parts.ts';
 import { withEntry } from '../../brick/entries/open-entry.ts';
 import { subvolumesIn } from '../../gluster/parse-client-graph.ts';
 import { hasGfid, type MountWork, withMounted } from '../../mount/fresh-mounts.ts';
-import { isLinkPath } from '../scan/walk-tree.ts';
+import { isLinkPath } from '../scan/judge-entry.ts';
 import { leave, tryEach } from './file-work.ts';
 
 export interface Proof {

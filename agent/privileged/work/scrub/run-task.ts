@@ -6,10 +6,10 @@ import type { ScrubBrick } from '../../../../shared/model/plan/scrub-steps.ts';
 import { type BrickScrub, mostDifferenceBytes } from '../../../../shared/model/report/scrub.ts';
 import { runReader } from '../../brick/run-reader.ts';
 import type { HostEdges } from '../../host/host-edges.ts';
-import type { Walker } from '../scan/start-walker.ts';
+import type { Scanner } from '../scan/scanner.ts';
 
 export interface TaskEdges extends Pick<HostEdges, 'runCommand' | 'stateDirectory' | 'storeDirectory'> {
-  readonly suspect: Walker['suspect'];
+  readonly suspect: Scanner['suspect'];
 }
 
 /** Just below the longest timer of Node. The next attempt goes on from there. */

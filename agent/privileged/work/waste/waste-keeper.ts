@@ -15,7 +15,7 @@ import {
   type WasteCount,
 } from '../../../../shared/model/report/waste.ts';
 import type { HostEdges } from '../../host/host-edges.ts';
-import type { BrickKey } from '../scan/walk-store.ts';
+import type { BrickKey } from '../scan/own-bricks.ts';
 import { showsInodes } from './open-inodes.ts';
 import { partsOf, type WasteList } from './waste-list.ts';
 

@@ -7,12 +7,12 @@ import { systemCodeOf } from '../../../../../shared/lib/errors.ts';
 import { scrubBytesPerEntry } from '../../../../../shared/model/plan/scrub-steps.ts';
 import { mostDamagedFiles } from '../../../../../shared/model/report/damaged-files.ts';
 import { isLinkFile } from '../../../brick/attributes.ts';
-import { bytesOf, type Entry, isFile, pathOf } from '../../../brick/entry.ts';
+import { bytesOf, type Entry, isFile, pathOf, textOf } from '../../../brick/entry.ts';
 import { limitRate } from '../../../brick/limit-rate.ts';
 import { openDatabase, requireRoom } from '../../../brick/list-store.ts';
+import { isOwnPath } from '../../../brick/own-entries.ts';
 import { openTree } from '../../../brick/tree.ts';
 import type { Position } from '../../../brick/walk-tree.ts';
-import { placeOf as roleOf } from '../../scan/walk-tree.ts';
 import { lineOf, listedAttributes, unlisted, unreadContent, withoutData } from './describe-copy.ts';
 import { holdsData } from './find-aspects.ts';
 import { type Counts, createProgress } from './progress.ts';
@@ -100,8 +100,7 @@ export function listBrick(task: ScrubTask): Listed | null {
   for (const entry of walk) {
     parts.add(entry.parent, describe(entry));
     counts.entries += 1;
-    if (isForeign(entry) && foreign.length < mostDamagedFiles)
-      foreign.push(bytesOf(pathOf(entry)).toString());
+    if (isForeign(entry) && foreign.length < mostDamagedFiles) foreign.push(textOf(pathOf(entry)));
     if (isDue) commit(walk.position());
   }
   commit([]);
@@ -113,7 +112,7 @@ export function listBrick(task: ScrubTask): Listed | null {
 /** Not what lacks a gfid by design, such as lost+found. */
 function isForeign(entry: Entry): boolean {
   if (entry.gfid !== null || entry.parent === null) return false;
-  return roleOf('', pathOf(entry).split('/', 1).join()) === 'entry';
+  return !isOwnPath(pathOf(entry));
 }
 
 interface Parts {
