@@ -5,7 +5,7 @@ import { errorCodeOf } from '../../shared/lib/errors.ts';
 import { memoize } from '../../shared/lib/memoize.ts';
 import type { MountTable } from '../../shared/lib/mount-table.ts';
 import type { OutcomeKind } from '../../shared/model/plan/order.ts';
-import type { StepKind } from '../../shared/model/plan/step.ts';
+import { type StepKind, sectionsOf } from '../../shared/model/plan/step.ts';
 import type { Brick } from '../../shared/model/report/brick.ts';
 import type { Beat, SectionName } from '../../shared/model/report/report.ts';
 import { seen } from '../../shared/model/report/section.ts';
@@ -33,22 +33,9 @@ const storeLimitMs = 1_000;
 /** A failing probe repeats every second, and printing the rules of a large firewall takes 100 ms. */
 const rulesRestMs = 5_000;
 
-const savingSteps: readonly StepKind[] = ['save-copies', 'discard-copies', 'repair-files', 'level-copies'];
-
 /** The sections that an order may have changed. A needless look at Gluster would delay the order that follows a new directory. */
 export function sectionsChangedBy(step: StepKind, outcome: OutcomeKind): readonly SectionName[] {
-  if (step === 'make-brick-directory' && outcome === 'done') return ['slots'];
-  if (step === 'trim-thin-pool' || step === 'extend-thin-pool') return ['thinPools'];
-  if (step === 'prove-expansion') return [];
-  if (step === 'take-census' || step === 'scrub-brick') return ['gluster'];
-  // An expansion may follow, which depends on the deleted files of the bricks.
-  if (step === 'reclaim-space') return ['filesystems', 'bricks'];
-  if (step === 'count-waste' || step === 'check-waste') return ['bricks'];
-  if (step === 'mark-changes' || step === 'approve-heal' || step === 'settle-crash') return ['bricks'];
-  if (step === 'check-open-files') return ['mounts'];
-  if (step === 'delete-saved') return ['savedCopies'];
-  const usual = ['gluster', 'slots', 'bricks', 'filesystems', 'ports'] as const;
-  return savingSteps.includes(step) ? [...usual, 'savedCopies'] : usual;
+  return step === 'make-brick-directory' && outcome === 'done' ? ['slots'] : sectionsOf(step);
 }
 
 /**

@@ -2,9 +2,9 @@
 // journal contains only real changes.
 
 import type { VolumeName } from '../../shared/model/names.ts';
-import { describeStep } from '../../shared/model/plan/describe-step.ts';
 import { volumeOf } from '../../shared/model/plan/goal.ts';
 import { type PlanRecord, type StepProgress, stepsOf } from '../../shared/model/plan/plan.ts';
+import { describeStep } from '../../shared/model/plan/step.ts';
 import type { Decision } from '../../shared/model/policy/decision.ts';
 import type { Policy } from '../../shared/model/policy/policy.ts';
 import { changedSettings } from '../../shared/model/policy/policy-settings.ts';

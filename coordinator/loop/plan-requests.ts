@@ -2,7 +2,7 @@
 
 import { type ErrorCode, MortarError } from '../../shared/lib/errors.ts';
 import type { PlanId } from '../../shared/model/names.ts';
-import { volumeOf } from '../../shared/model/plan/goal.ts';
+import { type PlanRequest, volumeOf } from '../../shared/model/plan/goal.ts';
 import type { PlanRecord } from '../../shared/model/plan/plan.ts';
 import { approvePlan } from '../core/decisions/approve-plan.ts';
 import { cancelPlan } from '../core/execution/cancel-plan.ts';
@@ -10,7 +10,6 @@ import { pausePlan, resumePlan } from '../core/execution/pause-plan.ts';
 import { previewRequest } from '../core/goals/goal-rules.ts';
 import type { PlanChange } from '../core/plans/change-plan.ts';
 import type { Preview } from '../core/plans/goal-rule.ts';
-import type { PlanRequest } from '../core/plans/plan-request.ts';
 import { proposePlan } from '../core/plans/propose-plan.ts';
 import { whyTooManyProposals } from '../core/plans/stored-plans.ts';
 import type { JournalEntry } from '../store/store.ts';

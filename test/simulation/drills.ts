@@ -1,8 +1,8 @@
 // A drill is a small, fixed world whose jobs need certain kinds of steps, whatever the seed. The seed only chooses the timing, and the fault
 // that hits each of these steps. Only types are imported from Mortar, because bugs are planted after this file is loaded.
-import type { PlanRequest } from '../../coordinator/core/plans/plan-request.ts';
 import type { FindingCode } from '../../shared/model/findings/finding.ts';
 import type { HostName, ServerName, VolumeName } from '../../shared/model/names.ts';
+import type { PlanRequest } from '../../shared/model/plan/goal.ts';
 import type { StepKind } from '../../shared/model/plan/step.ts';
 import type { ShareName } from '../../shared/model/share/share.ts';
 import { declare } from '../support/clusters/declare.ts';

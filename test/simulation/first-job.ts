@@ -1,6 +1,6 @@
 // Chooses the job with which a random world starts. The last choice is an expansion, which jobs.ts can always make possible.
-import type { PlanRequest } from '../../coordinator/core/plans/plan-request.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../shared/model/names.ts';
+import type { PlanRequest } from '../../shared/model/plan/goal.ts';
 import type { Random } from './random.ts';
 import type { Job, Scenario, ScenarioVolume } from './scenario.ts';
 

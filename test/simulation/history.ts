@@ -3,8 +3,8 @@
 import type { StoredIntents } from '../../coordinator/store/store.ts';
 import { describeError } from '../../shared/lib/errors.ts';
 import type { PlanId, VolumeName } from '../../shared/model/names.ts';
-import { describeStep } from '../../shared/model/plan/describe-step.ts';
 import type { Order, Outcome } from '../../shared/model/plan/order.ts';
+import { describeStep } from '../../shared/model/plan/step.ts';
 import type { ClusterRequest } from '../../shared/model/policy/cluster-intent.ts';
 import type { Policy } from '../../shared/model/policy/policy.ts';
 import type { SavedChange } from './gated-store.ts';

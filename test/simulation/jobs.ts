@@ -1,7 +1,7 @@
 // The work with which a world starts. Unlike the random operators, the one here insists: it repeats a request until Mortar sends an order
 // for it. A world with a job that never begins does not come to rest, so no run can pass by doing nothing.
-import type { PlanRequest } from '../../coordinator/core/plans/plan-request.ts';
 import type { Coordination } from '../../coordinator/loop/coordination.ts';
+import type { PlanRequest } from '../../shared/model/plan/goal.ts';
 import { isUnderWay, type PlanRecord } from '../../shared/model/plan/plan.ts';
 import type { FaultEdges } from './fault.ts';
 import type { Happening } from './history.ts';

@@ -1,10 +1,9 @@
 // Simulates the operators. They approve, cancel, pause and resume plans, freeze and thaw the cluster, and change policies. The times are
 // random, but most actions follow right after the coordinator has saved something, which is the most critical moment.
 import { requireVersion, withVersion } from '../../coordinator/api/versions.ts';
-import type { PlanRequest } from '../../coordinator/core/plans/plan-request.ts';
 import type { Coordination } from '../../coordinator/loop/coordination.ts';
 import type { PlanId, ServerName, VolumeName } from '../../shared/model/names.ts';
-import { volumesOf } from '../../shared/model/plan/goal.ts';
+import { type PlanRequest, volumesOf } from '../../shared/model/plan/goal.ts';
 import { isUnderWay, type PlanRecord } from '../../shared/model/plan/plan.ts';
 import type { Policy } from '../../shared/model/policy/policy.ts';
 import { nextOpening } from '../../shared/model/policy/window.ts';

@@ -1,9 +1,9 @@
 // The calls of operators to the coordinator. Each is recorded with its answer, for the laws.
-import type { PlanRequest } from '../../coordinator/core/plans/plan-request.ts';
 import type { Coordination } from '../../coordinator/loop/coordination.ts';
 import type { PlanAnswer } from '../../coordinator/loop/plan-requests.ts';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import type { PlanId } from '../../shared/model/names.ts';
+import type { PlanRequest } from '../../shared/model/plan/goal.ts';
 import type { Plan } from '../../shared/model/plan/plan.ts';
 import type { History, Intent } from './history.ts';
 import { Killed } from './process.ts';

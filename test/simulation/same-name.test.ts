@@ -2,9 +2,9 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { viewExport } from '../../coordinator/api/views/declaration-view.ts';
 import { volumeByName } from '../../coordinator/core/cluster/cluster.ts';
-import type { PlanRequest } from '../../coordinator/core/plans/plan-request.ts';
 import { dayMs } from '../../shared/lib/time.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
+import type { PlanRequest } from '../../shared/model/plan/goal.ts';
 import { defaultPolicy } from '../../shared/model/policy/policy.ts';
 import { readClusterFile, writeClusterToml } from '../../shared/runtime/cluster-toml.ts';
 import { parseToml } from '../../shared/runtime/config-file.ts';

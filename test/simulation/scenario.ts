@@ -1,7 +1,7 @@
 // The initial world of a seed, and what is asked of Mortar in it.
 
-import type { PlanRequest } from '../../coordinator/core/plans/plan-request.ts';
 import type { DeclaredCluster } from '../../shared/model/declared/declared-cluster.ts';
+import type { PlanRequest } from '../../shared/model/plan/goal.ts';
 import type { StepKind } from '../../shared/model/plan/step.ts';
 import type { Policy } from '../../shared/model/policy/policy.ts';
 import type { VolumeKind } from '../../shared/model/volume/volume.ts';

@@ -5,11 +5,10 @@ import { Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { isDeletion } from '../../../shared/model/access-roles.ts';
 import { PlanId, ServerName, VolumeName } from '../../../shared/model/names.ts';
-import { volumesOf } from '../../../shared/model/plan/goal.ts';
+import { cutsOffClients, type PlanRequest, volumesOf } from '../../../shared/model/plan/goal.ts';
 import { isUnderWay, Plan, type PlanRecord, type PlanStatus } from '../../../shared/model/plan/plan.ts';
 import { planStatuses } from '../../../shared/model/plan/plan-statuses.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
-import type { PlanRequest } from '../../core/plans/plan-request.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import type { PlanAnswer } from '../../loop/plan-requests.ts';
 import { RefusedError } from '../errors.ts';
@@ -70,7 +69,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination) {
       response: { 200: PreviewView, 201: PreviewView },
       preValidation: coordination.renewReports,
       async handler(request, reply) {
-        if (['change-access', 'set-options'].includes(request.body.goal)) await coordination.renewClients();
+        if (cutsOffClients({ kind: request.body.goal })) await coordination.renewClients();
         const { name } = findVolume(coordination.snapshot(), request.params.name).volume;
         return answerRequest(coordination, planRequestIn(name, request.body), request, reply);
       },

@@ -1,8 +1,8 @@
 // A declaration as the API returns it: its changes, the reasons for a refusal, and an export of undeclared state.
 import { type Static, Type } from 'typebox';
 import { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
-import { describeStep } from '../../../shared/model/plan/describe-step.ts';
 import { Risk } from '../../../shared/model/plan/risk.ts';
+import { describeStep } from '../../../shared/model/plan/step.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { withPolicies } from '../../core/declared/declared-policies.ts';
 import { withShares } from '../../core/declared/declared-shares.ts';

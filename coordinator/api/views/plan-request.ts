@@ -10,14 +10,14 @@ import {
   volumeProblems,
 } from '../../../shared/model/declared/declared-volumes.ts';
 import { AbsolutePath, ServerName, VolumeId, type VolumeName } from '../../../shared/model/names.ts';
-import { BrickName } from '../../../shared/model/plan/goal.ts';
+import { BrickName } from '../../../shared/model/plan/brick-name.ts';
+import type { PlanRequest } from '../../../shared/model/plan/goal.ts';
 import { ReplicaTarget } from '../../../shared/model/report/replication.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import { AllowedClient, mostAllowedClients } from '../../../shared/model/volume/allowed-clients.ts';
 import { throttles } from '../../../shared/model/volume/throttles.ts';
 import { longestOptionValue } from '../../../shared/model/volume/volume-options.ts';
 import { whyNoSnapshotName } from '../../../shared/model/volume/volume-snapshot.ts';
-import type { PlanRequest } from '../../core/plans/plan-request.ts';
 
 const propose = Type.Optional(Type.Boolean({ description: 'Create the plan, pending approval' }));
 const confirm = Type.Optional(

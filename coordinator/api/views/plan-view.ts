@@ -2,11 +2,10 @@
 import { type Static, Type } from 'typebox';
 import { FindingName } from '../../../shared/model/findings/finding.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
-import { describeStep } from '../../../shared/model/plan/describe-step.ts';
 import { describeGoal, goalKinds, volumeOf } from '../../../shared/model/plan/goal.ts';
 import { Balance, Plan, PlanRecord, StepProgress, stepsOf } from '../../../shared/model/plan/plan.ts';
 import { Guidance } from '../../../shared/model/plan/repair.ts';
-import { Step } from '../../../shared/model/plan/step.ts';
+import { describeStep, Step } from '../../../shared/model/plan/step.ts';
 import { Verdict } from '../../../shared/model/policy/decision.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { whyNotStarted } from '../../core/decisions/approve-plan.ts';

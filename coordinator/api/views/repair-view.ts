@@ -3,14 +3,13 @@ import { type Static, Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { Consequence, type FindingCode } from '../../../shared/model/findings/finding.ts';
 import { PlanId } from '../../../shared/model/names.ts';
-import { repairsFinding } from '../../../shared/model/plan/goal.ts';
+import { type PlanRequest, repairsFinding } from '../../../shared/model/plan/goal.ts';
 import { RepairChoices } from '../../../shared/model/plan/repair.ts';
 import { choiceNames, typedChoices } from '../../../shared/model/plan/typed-choices.ts';
 import { Nullable, OneOf, Strict } from '../../../shared/model/schema.ts';
 import { openPlans } from '../../core/cluster/plan-index.ts';
 import { listed } from '../../core/cluster/wording.ts';
 import { repairOf, repairTable } from '../../core/goals/repairs/repair-table.ts';
-import type { PlanRequest } from '../../core/plans/plan-request.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 
 export const RepairView = Type.Object({

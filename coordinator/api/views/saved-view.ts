@@ -3,12 +3,12 @@ import { type Static, Type } from 'typebox';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { pathBytes, pathText } from '../../../shared/lib/path-text.ts';
 import { ServerName } from '../../../shared/model/names.ts';
+import type { PlanRequest } from '../../../shared/model/plan/goal.ts';
 import { mostCopiesToDelete } from '../../../shared/model/plan/saved-names.ts';
 import { SavedCopyId } from '../../../shared/model/plan/saved-steps.ts';
 import { savedTypes } from '../../../shared/model/report/saved-part.ts';
 import { Nullable, OneOf, Strict } from '../../../shared/model/schema.ts';
 import { type JoinedCopy, whyIncomplete, whyNotRestorable } from '../../core/cluster/saved-copies.ts';
-import type { PlanRequest } from '../../core/plans/plan-request.ts';
 import { Count, Page } from './page.ts';
 
 export const SavedCopyView = Type.Object({

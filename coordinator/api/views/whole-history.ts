@@ -1,5 +1,5 @@
 // The usage history of a whole volume, PURE: the sum of its subvolumes.
-import { includesBrick } from '../../../shared/model/plan/goal.ts';
+import { includesBrick } from '../../../shared/model/plan/brick-name.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import { plansFor } from '../../core/cluster/plan-index.ts';

@@ -2,8 +2,8 @@
 
 import { sha256Hex } from '../../../shared/lib/hash.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
-import { laneOf } from '../../../shared/model/plan/chore-steps.ts';
 import { type Order, ticketLifeMs } from '../../../shared/model/plan/order.ts';
+import { laneOf } from '../../../shared/model/plan/step.ts';
 import {
   type Chore,
   type ChoreStep,

@@ -1,7 +1,7 @@
 // Decides when a heal needs help. GlusterFS tries again only every ten minutes, and never heals a dispersed directory whose times differ on
 // too many bricks. Until then, a dispersed set survives no further outage. Replicas can wait, unless a repair has requested their heal.
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
-import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { type StepOf, startsHeals } from '../../../shared/model/plan/step.ts';
 import { type ChoreStep, type Chores, isRested, subjectOf } from '../cluster/chore.ts';
 import { bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
@@ -44,10 +44,7 @@ function needsHelp(state: State, { volume }: ClusterVolume): boolean {
 }
 
 function awaitsHeal(record: PlanRecord): boolean {
-  return (
-    onlyAwaitsEnd(record) &&
-    record.plan.steps.some(({ kind }) => kind === 'request-heal' || kind === 'heal-entries')
-  );
+  return onlyAwaitsEnd(record) && record.plan.steps.some(startsHeals);
 }
 
 /** GlusterFS refuses a request while a brick of the volume is down. */

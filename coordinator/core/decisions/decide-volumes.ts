@@ -2,7 +2,7 @@
 // most urgent volume is decided first.
 
 import { isSameJson } from '../../../shared/lib/same-json.ts';
-import { volumeOf } from '../../../shared/model/plan/goal.ts';
+import { isGrowth, volumeOf } from '../../../shared/model/plan/goal.ts';
 import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { type GrowthConclusion, whyHeldBack } from '../cluster/conclusion.ts';
@@ -204,7 +204,7 @@ function adoptPlan(question: VolumeQuestion, { plan, changed, isAuto }: GrowthCo
 
 /** A growth replaces any other growth. A requested plan is not replaced by a plan of the other kind (growth or rebalance). */
 function isReplaced({ plan: { goal }, askedBy }: PlanRecord, plan: Plan | null): boolean {
-  const isForSpace = goal.kind === 'grow' || goal.kind === 'add-disks';
+  const isForSpace = isGrowth(goal);
   if (!isForSpace && goal.kind !== 'rebalance') return false;
   return askedBy == null || (isForSpace && plan?.goal.kind !== 'rebalance');
 }
@@ -220,7 +220,7 @@ function withdrawProposals(question: VolumeQuestion): PlanRecord[] {
     return [];
   const isNeedless = ({ plan: { goal } }: PlanRecord): boolean => {
     if (goal.kind === 'rebalance') return !goal.isLayoutOnly;
-    if (goal.kind !== 'grow' && goal.kind !== 'add-disks') return false;
+    if (!isGrowth(goal)) return false;
     // Without these margins, a volume at a threshold would get a new proposal again and again.
     return (
       hasTarget(space, policy) &&

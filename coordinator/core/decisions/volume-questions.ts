@@ -1,8 +1,8 @@
 // The first questions of the decision about a volume's space. They need only the volume itself, its history and its plans.
 
-import { describeStep } from '../../../shared/model/plan/describe-step.ts';
 import { describeGoal } from '../../../shared/model/plan/goal.ts';
 import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
+import { describeStep } from '../../../shared/model/plan/step.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { isSharedStorage } from '../../../shared/model/volume/shared-storage.ts';
 import { waitForReclaim } from '../chores/reclaim-space.ts';

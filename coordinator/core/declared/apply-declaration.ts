@@ -3,7 +3,7 @@
 // shares.
 
 import type { VolumeName } from '../../../shared/model/names.ts';
-import { volumeOf } from '../../../shared/model/plan/goal.ts';
+import { type PlanRequest, volumeOf } from '../../../shared/model/plan/goal.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
@@ -13,7 +13,6 @@ import { approvePlan, startPlan } from '../decisions/approve-plan.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { previewIn } from '../goals/goal-rules.ts';
 import { bytesOf } from '../growth/disks-to-be.ts';
-import type { PlanRequest } from '../plans/plan-request.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
 import { whyNotConsented } from '../plans/risks/access-risks.ts';
 import { runningPlans } from '../plans/stored-plans.ts';

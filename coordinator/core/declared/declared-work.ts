@@ -3,6 +3,7 @@
 
 import { pointerOf } from '../../../shared/lib/json-pointer.ts';
 import type { Declaration } from '../../../shared/model/declared/declared-cluster.ts';
+import type { PlanRequest } from '../../../shared/model/plan/goal.ts';
 import { ownHostsOption } from '../../../shared/model/volume/unsettable-options.ts';
 import { allowOption } from '../clients/allow-list.ts';
 import { type Cluster, volumesNamed } from '../cluster/cluster.ts';
@@ -11,7 +12,6 @@ import { compareVolume } from '../goals/compare-volume.ts';
 import { disksToPrepare } from '../goals/disks-to-prepare.ts';
 import { creationOf, describeDeclared } from '../goals/plan-creation.ts';
 import { poolChanges } from '../goals/plan-pool.ts';
-import type { PlanRequest } from '../plans/plan-request.ts';
 import type { DeclaredWork } from './piece-of-work.ts';
 import { shareWork } from './share-work.ts';
 import { whyMayExist } from './why-may-exist.ts';

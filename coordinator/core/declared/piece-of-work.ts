@@ -1,6 +1,6 @@
 // One difference between the declared and the real cluster, with the request that removes it.
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
-import type { PlanRequest } from '../plans/plan-request.ts';
+import type { PlanRequest } from '../../../shared/model/plan/goal.ts';
 
 export interface DeclaredWork {
   /** The object of the piece as one word: `alpha:/bricks/b1`, `pool`, a volume's name, or `films/shares`. */

@@ -1,13 +1,12 @@
 // Why a piece of the declaration is not worked on now: its last plan failed or has just ended, or the difference is a manual change that is
 // only to be reported.
-import { volumeOf } from '../../../shared/model/plan/goal.ts';
+import { type PlanRequest, volumeOf } from '../../../shared/model/plan/goal.ts';
 import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { plansNaming } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { endedSince } from '../goals/ended-since.ts';
 import { poolToForm } from '../goals/plan-pool.ts';
-import type { PlanRequest } from '../plans/plan-request.ts';
 import { type Held, whySharesWait } from './why-shares-wait.ts';
 
 /** The wait after a successful plan. It gives all servers time to report the result before the next plan for the same subject. */

@@ -1,6 +1,6 @@
 // Updates the expected number of bricks in the steps of a retirement. Its volumes may be expanded while it runs (concurrent-plans.ts), and
 // the expansion puts its bricks at the end of the volume. Any other change of the bricks still ends the plan.
-import { type BrickName, includesBrick } from '../../../shared/model/plan/goal.ts';
+import { type BrickName, includesBrick } from '../../../shared/model/plan/brick-name.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';

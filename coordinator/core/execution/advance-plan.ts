@@ -4,15 +4,13 @@
 
 import type { Order } from '../../../shared/model/plan/order.ts';
 import { type PlanRecord, type StepProgress, stepsOf } from '../../../shared/model/plan/plan.ts';
-import type { Step } from '../../../shared/model/plan/step.ts';
+import { isOfSession, movesFiles, type Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { describeHalfMoved, whyHalfMoved } from '../hazards/files-half-moved.ts';
-import { movesFiles } from '../plans/checks/check-move.ts';
 import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { policyOf } from '../plans/policy-of.ts';
-import { isOfSession } from '../plans/session-steps.ts';
 import { nextTransition, whilePaused } from './advance-step.ts';
 import { whyAfterOthers } from './concurrent-plans.ts';
 import { countedMoves } from './files-moved.ts';

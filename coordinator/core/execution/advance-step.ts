@@ -2,7 +2,7 @@
 // nothing.
 
 import { atTime } from '../../../shared/lib/time.ts';
-import type { Step, StepKind } from '../../../shared/model/plan/step.ts';
+import { isDoneWithoutVolume, type Step, type StepKind } from '../../../shared/model/plan/step.ts';
 import { balanceWindowOf } from '../../../shared/model/policy/policy.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { freshReportMs } from '../cluster/state.ts';
@@ -10,7 +10,7 @@ import { listsWholePool } from '../cluster/unknown-volumes.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { whyNotConsented } from '../plans/risks/access-risks.ts';
 import { describeDifference, differencesFrom } from '../plans/risks/find-stakes.ts';
-import { harmTable } from '../plans/risks/harm-table.ts';
+import { harmOf } from '../plans/risks/harm-table.ts';
 import { assessSteps } from '../plans/risks/step-hazards.ts';
 import { whyPortsClosed, whyPortsUnchecked } from '../reach/port-gate.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
@@ -68,8 +68,7 @@ function observeDeleted(step: Step, cluster: Cluster): StepObservation | null {
   if (!('volumeId' in step) || step.volumeId === null) return null;
   if (!listsWholePool(cluster, step.server) || volumeById(cluster, step.volumeId) !== undefined) return null;
   const sentence = `${step.volume} was deleted`;
-  return ['rebalance-stop', 'remove-brick-stop', 'delete-volume'].includes(step.kind) ||
-    (step.kind === 'verify-files' && step.isSkipped)
+  return isDoneWithoutVolume(step) || (step.kind === 'verify-files' && step.isSkipped)
     ? { kind: 'shown', note: sentence }
     : failed(sentence);
 }
@@ -185,7 +184,7 @@ function nextFollowUp<K extends StepKind>(seen: ObservedStep<K>): Transition | n
  */
 function recheckStakes<K extends StepKind>(seen: ObservedStep<K>): Transition | null {
   const { state, cluster, plan, step, progress, now, isUnattended } = seen;
-  const { destroys } = harmTable[step.kind as K];
+  const { destroys } = harmOf<K>(step);
   if (plan === undefined || destroys === null) return null;
   const stakes = destroys.stakes(step, { cluster, state, steps: plan.steps, pending: [] });
   const differences = differencesFrom(plan, stakes);

@@ -7,10 +7,9 @@
 // has listed, has to wait for it.
 
 import { minuteMs } from '../../../shared/lib/time.ts';
-import { hasOwnLane } from '../../../shared/model/plan/chore-steps.ts';
 import { concerns, volumeOf } from '../../../shared/model/plan/goal.ts';
 import { type PlanRecord, type StepProgress, stepsOf } from '../../../shared/model/plan/plan.ts';
-import type { Step, StepKind } from '../../../shared/model/plan/step.ts';
+import { hasOwnLane, isRearranging, isSetting, type Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { whyHalfAdded } from '../cluster/unread.ts';
@@ -103,21 +102,13 @@ export function isRetirement({ plan }: PlanRecord): boolean {
   return plan.goal.kind === 'retire';
 }
 
-/** Steps that must not begin while another plan expands or rebalances their volume. */
-const rearranging: ReadonlySet<StepKind> = new Set([
-  'add-brick',
-  'fix-layout',
-  'remove-brick-start',
-  'replace-brick',
-]);
-
 /**
  * Why the step at `index` of a retirement must wait for another plan, in one sentence; null if it need not. The server leaves the pool only
  * when no other plan is in progress.
  */
 export function whyAfterOthers(state: State, record: PlanRecord, index: number): string | null {
   const step = isRetirement(record) ? changeAt(stepsOf(record), index) : undefined;
-  if (step === undefined || !(rearranging.has(step.kind) || step.kind === 'detach-peer')) return null;
+  if (step === undefined || !isRearranging(step)) return null;
   const other = runningPlans(state).find(
     ({ plan }) =>
       plan.id !== record.plan.id && (!('volumeId' in step) || concerns(plan.goal, step.volumeId ?? '')),
@@ -127,9 +118,7 @@ export function whyAfterOthers(state: State, record: PlanRecord, index: number):
 
 /** The step at `index`, or the task that it prepares: they begin together. */
 function changeAt(steps: readonly Step[], index: number): Step | undefined {
-  const next = steps
-    .slice(index)
-    .find(({ kind }) => !['set-option', 'set-throttle', 'record-files'].includes(kind));
+  const next = steps.slice(index).find((step) => !isSetting(step) && step.kind !== 'record-files');
   return next?.kind === 'remove-brick-start' || next?.kind === 'fix-layout' ? next : steps[index];
 }
 

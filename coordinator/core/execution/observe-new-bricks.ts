@@ -1,7 +1,7 @@
 // Checks the servers and filesystems of new bricks right before they join a volume. A plan can be paused or wait for days, and a brick that an operator replaces
 // meanwhile does not change the number of bricks.
 
-import { placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import { placeOf, slotPathOf } from '../../../shared/model/plan/brick-name.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { isSameDisk } from '../../../shared/model/report/zfs-pool.ts';
 import { isArbiterAt } from '../../../shared/model/volume/volume.ts';

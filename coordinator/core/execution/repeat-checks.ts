@@ -1,14 +1,14 @@
 // Repeats the checks of an approval that prevent harm and are not gates, right before the order. The checks of a whole plan cannot be
 // repeated, because its earlier steps have changed what they expect.
 
-import { placeOf } from '../../../shared/model/plan/goal.ts';
+import { placeOf } from '../../../shared/model/plan/brick-name.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
-import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import { movesFiles, type Step, type StepOf } from '../../../shared/model/plan/step.ts';
 import { isArbiterAt } from '../../../shared/model/volume/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { checkCopies } from '../plans/checks/check-copies.ts';
-import { checkLimit, movesFiles } from '../plans/checks/check-move.ts';
+import { checkLimit } from '../plans/checks/check-move.ts';
 import { checkPlace, sharesFilesystem } from '../plans/checks/check-place.ts';
 import { checkRoot } from '../plans/checks/check-root.ts';
 import { checkSlot, type SlotContext } from '../plans/checks/check-slot.ts';

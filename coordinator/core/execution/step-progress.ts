@@ -4,10 +4,9 @@
 import { present } from '../../../shared/lib/assert.ts';
 import { type Order, ticketLifeMs } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
-import type { Step } from '../../../shared/model/plan/step.ts';
+import { movesFiles, type Step } from '../../../shared/model/plan/step.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { directoriesIn } from '../cluster/directory-jobs.ts';
-import { movesFiles } from '../plans/checks/check-move.ts';
 import { heldNow } from './files-moved.ts';
 import type { Transition } from './step-rule.ts';
 import { stepRules } from './step-rules.ts';

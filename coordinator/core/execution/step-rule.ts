@@ -1,5 +1,4 @@
-// What each kind of step defines: how its effect is detected, when it may be ordered, what its outcome proves and how it is stopped. All
-// other code asks here, so a new kind needs only one file.
+// The rule of a kind of step: how its effect is detected, when it may be ordered, what its outcome proves and how it is stopped.
 
 import type { VolumeId } from '../../../shared/model/names.ts';
 import type { RefusalCode } from '../../../shared/model/plan/order.ts';

@@ -1,7 +1,8 @@
 // Replacing a brick of a volume without a quota stops the quota daemons of all servers. On GlusterFS 10 it can also crash a self-heal
 // daemon. Each serves all volumes, so the heal after a replacement starts them again, also for the other volumes of the pool.
+import { mostDaemonsToStart } from '../../../shared/model/plan/brick-steps.ts';
 import type { StepProgress } from '../../../shared/model/plan/plan.ts';
-import { mostDaemonsToStart, type StepOf } from '../../../shared/model/plan/step.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { hasQuota } from '../../../shared/model/volume/volume.ts';
 import {
   bricksOf,

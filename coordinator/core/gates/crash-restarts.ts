@@ -1,7 +1,7 @@
 // Whether Mortar starts a crashed brick or self-heal daemon without a request. The command starts all stopped bricks of the volume, so each
 // of them must have crashed and be within its limit. The stored plans are the count.
 import { dayMs } from '../../../shared/lib/time.ts';
-import { includesBrick } from '../../../shared/model/plan/goal.ts';
+import { includesBrick } from '../../../shared/model/plan/brick-name.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { brickSpec, type Cluster, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';

@@ -3,7 +3,7 @@
 import { followUpgradeGuide } from '../../../shared/model/findings/catalogue/mixed-versions.ts';
 import type { Maintenance } from '../../../shared/model/maintenance.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { placeOf } from '../../../shared/model/plan/goal.ts';
+import { placeOf } from '../../../shared/model/plan/brick-name.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { ClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
 import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';

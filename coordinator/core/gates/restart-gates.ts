@@ -1,6 +1,6 @@
 // Whether one glusterd may restart. When it is back, it exchanges all volumes with its peers, and GlusterFS resumes interrupted moves. So
 // the whole pool must be known, and differ in nothing but the volumes that this server copies.
-import type { RestartGlusterd } from '../../../shared/model/plan/glusterd-steps.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { type Cluster, type ClusterServer, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import { describeUnread, isSavedByPeers } from '../cluster/unread.ts';
 import { describeDisconnected } from '../pool/disconnected.ts';
@@ -12,7 +12,7 @@ import { type SharedSet, setsOn, whyUnavailable } from './lost-access.ts';
 import { closedOutageGates, whyRebalancing } from './outage-gates.ts';
 
 /** The sentences of all closed gates; empty if the step may run. */
-export function closedRestartGates(step: RestartGlusterd, cluster: Cluster): string[] {
+export function closedRestartGates(step: StepOf<'restart-glusterd'>, cluster: Cluster): string[] {
   const pool = poolWith(cluster, step.uuid);
   const server = serverNamed(cluster, step.server);
   const unknown = whyPoolUnknown(pool, cluster.volumes);
@@ -31,7 +31,7 @@ export function closedRestartGates(step: RestartGlusterd, cluster: Cluster): str
 }
 
 /** The same while its glusterd is stopped. The others must be known and agree, and have the bricks that take over from its own. */
-export function closedRetryGates(step: RestartGlusterd, cluster: Cluster): string[] {
+export function closedRetryGates(step: StepOf<'restart-glusterd'>, cluster: Cluster): string[] {
   const others = poolWith(cluster, step.uuid).filter(({ uuid }) => uuid !== step.uuid);
   const server = serverNamed(cluster, step.server);
   const unknown = whyPoolUnknown(others, cluster.volumes);
@@ -75,7 +75,7 @@ export function volumesIn({ volumes }: Cluster, pool: readonly PoolMember[]): Cl
 
 /** The subvolumes whose bricks on the server restart. A glusterd that starts lacks its server quorum until enough peers have connected. */
 export function interruptedSets(
-  { copied }: RestartGlusterd,
+  { copied }: StepOf<'restart-glusterd'>,
   cluster: Cluster,
   server: ClusterServer,
 ): SharedSet[] {
@@ -112,7 +112,7 @@ function describeInterruptedMoves({ name, server }: Pick<PoolMember, 'name' | 's
 }
 
 function whyNotAsPlanned(
-  { server, copied }: RestartGlusterd,
+  { server, copied }: StepOf<'restart-glusterd'>,
   pool: readonly PoolMember[],
   name: string,
 ): string | null {

@@ -1,6 +1,6 @@
 // The gates of shrinking a volume, in addition to those of every change: the moved files must fit elsewhere.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import type { BrickName } from '../../../shared/model/plan/goal.ts';
+import type { BrickName } from '../../../shared/model/plan/brick-name.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';

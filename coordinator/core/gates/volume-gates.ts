@@ -2,7 +2,7 @@
 // operator sees all obstacles at once. Unknown state closes a gate. The sentences contain no ages or counters, which would make a waiting
 // volume look busy.
 
-import { placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import { placeOf, slotPathOf } from '../../../shared/model/plan/brick-name.ts';
 import { versionNumbers } from '../../../shared/model/report/gluster-version.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { isBlankDisk, isRootSlot } from '../../../shared/model/report/slot.ts';

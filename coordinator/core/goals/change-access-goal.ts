@@ -1,7 +1,7 @@
 // Adds, removes or replaces the clients of a whole volume at an operator's request. From then on, Mortar keeps its list current.
 
 import { isSameJson } from '../../../shared/lib/same-json.ts';
-import { describeGoal } from '../../../shared/model/plan/goal.ts';
+import { describeGoal, type PlanRequestOf } from '../../../shared/model/plan/goal.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { allowOption } from '../clients/allow-list.ts';
 import { describeHosts, otherHostsOf, whyNoClients } from '../clients/describe-access.ts';
@@ -21,7 +21,6 @@ import { listNames } from '../cluster/wording.ts';
 import { closedAccessGates } from '../gates/volume-gates.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import type { GoalRule, Preview } from '../plans/goal-rule.ts';
-import type { PlanRequestOf } from '../plans/plan-request.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { cutOffBy, whyNotConsented } from '../plans/risks/access-risks.ts';
 import { optionStep } from '../plans/risks/step-hazards.ts';

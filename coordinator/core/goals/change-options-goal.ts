@@ -1,7 +1,7 @@
 // Sets options of a volume at an operator's request, whether it is declared or not, with the guards of a declaration.
 
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import { describeGoal } from '../../../shared/model/plan/goal.ts';
+import { describeGoal, type PlanRequestOf } from '../../../shared/model/plan/goal.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { storedValue } from '../../../shared/model/volume/volume-options.ts';
 import { allowOption } from '../clients/allow-list.ts';
@@ -12,7 +12,6 @@ import { closedGates, gatesWithoutOptions } from '../gates/volume-gates.ts';
 import { unsafeOptions } from '../hazards/unsafe-options.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import type { GoalRule, Preview } from '../plans/goal-rule.ts';
-import type { PlanRequestOf } from '../plans/plan-request.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { cutOffBy, whyNotConsented } from '../plans/risks/access-risks.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';

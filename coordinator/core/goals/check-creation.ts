@@ -1,15 +1,15 @@
 // Checks a plan that creates a volume: whole sets on separate servers and zones, enough space for the declared size, and no disk with two
 // bricks of the volume. It shares no code with placement.
 
-import { placeOf } from '../../../shared/model/plan/goal.ts';
-import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { placeOf } from '../../../shared/model/plan/brick-name.ts';
+import { isPlacing, type StepOf } from '../../../shared/model/plan/step.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { checkNewSubvolumes } from '../plans/checks/check-growth.ts';
 import { checkRoot } from '../plans/checks/check-root.ts';
 import { capacityOf, checkSpace, filesystemOf, sizeWith } from '../plans/checks/check-space.ts';
-import { checkSteps, isPlacing } from '../plans/checks/check-steps.ts';
+import { checkSteps } from '../plans/checks/check-steps.ts';
 import { broken, brokenIf, type Violation } from '../plans/checks/violation.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { volumeToBe } from './volume-to-be.ts';

@@ -1,7 +1,7 @@
 // Checks the replacement of one brick, in a plan of its own or when a server is retired.
 
 import type { ServerName } from '../../../shared/model/names.ts';
-import { isSameBrick, placeOf } from '../../../shared/model/plan/goal.ts';
+import { isSameBrick, placeOf } from '../../../shared/model/plan/brick-name.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type ClusterVolume } from '../cluster/cluster.ts';

@@ -1,7 +1,8 @@
 // Checks the retirement of a server. Each replacement must satisfy the policy of its volume, all must fit on their shared filesystems, and
 // no filesystem may get two bricks of one volume. All bricks of the server must be included, and it must leave the pool last.
 
-import { type GoalOf, includesBrick, placeOf } from '../../../shared/model/plan/goal.ts';
+import { includesBrick, placeOf } from '../../../shared/model/plan/brick-name.ts';
+import type { GoalOf } from '../../../shared/model/plan/goal.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { checkDisks } from '../plans/checks/check-disks.ts';

@@ -1,6 +1,6 @@
 // Checks a removal of bricks: whole subvolumes leave, each of their bricks is checked for remaining files before the commit, and the stated
 // space is right. It shares no code with the planner.
-import { isSameBrick } from '../../../shared/model/plan/goal.ts';
+import { isSameBrick } from '../../../shared/model/plan/brick-name.ts';
 import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import { brickSpec } from '../cluster/cluster.ts';
 import {

@@ -1,6 +1,6 @@
 // Checks a subvolume that moves to new bricks: the new one is complete before the old one begins to leave, each old brick is checked for
 // remaining files before the commit, and the new places are allowed.
-import { includesBrick, placeOf } from '../../../shared/model/plan/goal.ts';
+import { includesBrick, placeOf } from '../../../shared/model/plan/brick-name.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { whyNoRoom } from '../gates/shrink-gates.ts';

@@ -3,7 +3,8 @@
 
 import { mostVolumes } from '../../../shared/model/declared/declared-volumes.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
-import { type GoalOf, placeOf } from '../../../shared/model/plan/goal.ts';
+import { placeOf } from '../../../shared/model/plan/brick-name.ts';
+import type { GoalOf } from '../../../shared/model/plan/goal.ts';
 import { whyNoClients } from '../clients/describe-access.ts';
 import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { declaredVolume } from '../cluster/declared-options.ts';

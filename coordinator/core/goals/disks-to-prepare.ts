@@ -3,6 +3,7 @@
 import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import { slotsOf } from '../../../shared/model/declared/declared-disks.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
+import type { PlanRequestOf } from '../../../shared/model/plan/goal.ts';
 import { declaresAnother } from '../../../shared/model/report/disk.ts';
 import { hasFailed, seen } from '../../../shared/model/report/section.ts';
 import type { Slot } from '../../../shared/model/report/slot.ts';
@@ -10,7 +11,6 @@ import { type Cluster, onlineServers, serverNamed } from '../cluster/cluster.ts'
 import { slotAt } from '../cluster/cluster-index.ts';
 import type { State } from '../cluster/state.ts';
 import { lateDisks } from '../growth/choose-disks.ts';
-import type { PlanRequestOf } from '../plans/plan-request.ts';
 import { policyOf } from '../plans/policy-of.ts';
 
 interface DiskToPrepare {

@@ -1,6 +1,7 @@
 // Copies all changes of a volume to a volume of another cluster, with geo-replication of GlusterFS. Also adds new servers to a session, and
 // starts a stopped one.
 
+import type { PlanRequestOf } from '../../../shared/model/plan/goal.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { targetSpec } from '../../../shared/model/report/replication.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -11,7 +12,6 @@ import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkSteps } from '../plans/checks/check-steps.ts';
 import { brokenIf, type Violation } from '../plans/checks/violation.ts';
 import type { GoalRule, NotFound, PlanFor, Preview } from '../plans/goal-rule.ts';
-import type { PlanRequestOf } from '../plans/plan-request.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { creatorOf, sessionSteps, whyOntoItself } from '../plans/session-steps.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';

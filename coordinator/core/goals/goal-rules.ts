@@ -1,6 +1,7 @@
 // The rules of all kinds of goals. The compiler reports a new kind that is missing in this table.
 
-import { type GoalKind, includesBrick, volumesOf } from '../../../shared/model/plan/goal.ts';
+import { includesBrick } from '../../../shared/model/plan/brick-name.ts';
+import { type GoalKind, type PlanRequest, volumesOf } from '../../../shared/model/plan/goal.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById, volumeByName } from '../cluster/cluster.ts';
@@ -10,7 +11,6 @@ import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { answerWithoutPlan } from '../plans/answer-preview.ts';
 import { leavingBricks } from '../plans/exchanges.ts';
 import type { GoalRule, NotFound, Preview } from '../plans/goal-rule.ts';
-import type { PlanRequest } from '../plans/plan-request.ts';
 import { newestProposal } from '../plans/stored-plans.ts';
 import { viewCluster } from '../view/view-cluster.ts';
 import { addDisksGoal } from './add-disks-goal.ts';

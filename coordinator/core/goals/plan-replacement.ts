@@ -4,6 +4,7 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
+import type { Target } from '../../../shared/model/plan/space-goals.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { isRootSlot } from '../../../shared/model/report/slot.ts';
 import { brickSpec, type ClusterSlot } from '../cluster/cluster.ts';
@@ -14,7 +15,6 @@ import { type Placement, placeReplacement } from '../placement/place-bricks.ts';
 import { type PlacementInput, type Reservation, requestReplacement } from '../placement/placement-request.ts';
 import { reservationsFor } from '../placement/reservations.ts';
 import { sharesFilesystem } from '../plans/checks/check-place.ts';
-import type { Target } from '../plans/plan-request.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { reserveFor } from '../plans/root-steps.ts';
 import { sessionNote } from '../plans/session-steps.ts';

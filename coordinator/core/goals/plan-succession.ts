@@ -2,7 +2,7 @@
 // only then the old one leaves. Replacing a live brick would drop its copy at once.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { PlanId, ServerName } from '../../../shared/model/names.ts';
-import { includesBrick, isSameBrick } from '../../../shared/model/plan/goal.ts';
+import { includesBrick, isSameBrick } from '../../../shared/model/plan/brick-name.ts';
 import type { PlanRecord, Space } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';

@@ -1,14 +1,14 @@
 // Replaces one brick. A proposal is kept while its place is usable, even if a new placement would prefer another one.
 import { misspeltFor } from '../../../shared/lib/did-you-mean.ts';
-import { slotPathOf } from '../../../shared/model/plan/goal.ts';
+import { slotPathOf } from '../../../shared/model/plan/brick-name.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
+import type { Target } from '../../../shared/model/plan/space-goals.ts';
 import { brickSpec, bricksOf, volumeById } from '../cluster/cluster.ts';
 import { noSuchServer } from '../cluster/unknown-names.ts';
 import { closedReplacementGates } from '../gates/replacement-gates.ts';
 import { assess } from '../hazards/assess.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
-import type { Target } from '../plans/plan-request.ts';
 import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
 import { completeProposal } from '../plans/stored-plans.ts';
 import { writePlan } from '../plans/write-plan.ts';

@@ -1,6 +1,6 @@
 // Restores one saved copy through a mount.
 import { atTime } from '../../../shared/lib/time.ts';
-import { describeGoal } from '../../../shared/model/plan/goal.ts';
+import { describeGoal, type PlanRequestOf } from '../../../shared/model/plan/goal.ts';
 import { nameBeside } from '../../../shared/model/plan/saved-names.ts';
 import { mostPartsToRestore } from '../../../shared/model/plan/saved-steps.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
@@ -21,7 +21,6 @@ import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkSteps } from '../plans/checks/check-steps.ts';
 import { brokenIf, type Violation } from '../plans/checks/violation.ts';
 import type { GoalRule, PlanFor } from '../plans/goal-rule.ts';
-import type { PlanRequestOf } from '../plans/plan-request.ts';
 import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { spaceNow, writePlan } from '../plans/write-plan.ts';

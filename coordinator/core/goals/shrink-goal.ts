@@ -2,7 +2,8 @@
 // committed. Until then it can be stopped, and a crash loses nothing.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
-import type { BrickName, GoalOf } from '../../../shared/model/plan/goal.ts';
+import type { BrickName } from '../../../shared/model/plan/brick-name.ts';
+import type { GoalOf } from '../../../shared/model/plan/goal.ts';
 import type { Space } from '../../../shared/model/plan/plan.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { closedShrinkGates } from '../gates/shrink-gates.ts';

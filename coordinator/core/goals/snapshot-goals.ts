@@ -1,7 +1,7 @@
 // Creates or deletes one snapshot at the request of an operator.
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import { atTime } from '../../../shared/lib/time.ts';
-import { describeGoal } from '../../../shared/model/plan/goal.ts';
+import { describeGoal, type PlanRequestOf } from '../../../shared/model/plan/goal.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { isGlusterWord } from '../../../shared/model/volume/volume-snapshot.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -13,7 +13,6 @@ import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkSteps } from '../plans/checks/check-steps.ts';
 import { brokenIf, type Violation } from '../plans/checks/violation.ts';
 import type { GoalRule, NotFound, PlanFor, Preview } from '../plans/goal-rule.ts';
-import type { PlanRequestOf } from '../plans/plan-request.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { spaceNow, writePlan } from '../plans/write-plan.ts';

@@ -1,6 +1,6 @@
 // The space of a volume before and after bricks are replaced, as stated in a plan. The size of a dead brick is unknown, so the other bricks
 // of its set determine the space.
-import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/plan/brick-name.ts';
 import type { Space } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume/volume.ts';

@@ -1,5 +1,5 @@
 // Starts, stops or deletes a volume. One that is started or stopped already gets a plan too, because the declaration follows the plans.
-import { describeGoal, type GoalOf } from '../../../shared/model/plan/goal.ts';
+import { describeGoal, type GoalOf, type PlanRequestOf } from '../../../shared/model/plan/goal.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import type { FormerBrick } from '../../../shared/model/plan/volume-steps.ts';
 import { bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
@@ -10,7 +10,6 @@ import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkSteps } from '../plans/checks/check-steps.ts';
 import { brokenIf, type Violation } from '../plans/checks/violation.ts';
 import type { GoalRule, PlanFor, Preview, RecordFor } from '../plans/goal-rule.ts';
-import type { PlanRequestOf } from '../plans/plan-request.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { proposedBefore } from '../plans/stored-plans.ts';
 import { serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';

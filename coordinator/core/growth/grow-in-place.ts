@@ -2,7 +2,8 @@
 // slot, moves no files and needs no new layout. A thin volume is enlarged by the same step.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
-import { growableTypes, type Step, type StepOf } from '../../../shared/model/plan/step.ts';
+import { growableTypes } from '../../../shared/model/plan/brick-steps.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { aimPercentOf } from '../../../shared/model/policy/policy-problems.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import { hasRoom, percentFree } from '../../../shared/model/report/thin-pool.ts';

@@ -1,10 +1,12 @@
 // New files in existing directories only reach new bricks after a fix-layout. Until then, an empty subvolume does not relieve a full one.
-import type { StepKind } from '../../../shared/model/plan/step.ts';
+import { renewsLayout, type Step } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 
-const aboutLayout: readonly StepKind[] = ['add-brick', 'fix-layout', 'rebalance', 'remove-brick-commit'];
+function changesLayout(step: Step): boolean {
+  return renewsLayout(step) || step.kind === 'add-brick' || step.kind === 'remove-brick-commit';
+}
 
 /** Whether an ended plan has added bricks to the volume, and no plan has completed a new layout since. Changes by hand are not known. */
 export function lacksLayout(state: Pick<State, 'plans'>, volume: Volume): boolean {
@@ -12,6 +14,6 @@ export function lacksLayout(state: Pick<State, 'plans'>, volume: Volume): boolea
     .filter(({ endedAt }) => endedAt !== null)
     .sort((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0))
     .flatMap(({ plan, steps }) => plan.steps.filter((_, index) => steps[index]?.status === 'done'))
-    .findLast((step) => aboutLayout.includes(step.kind) && 'volumeId' in step && step.volumeId === volume.id);
+    .findLast((step) => changesLayout(step) && 'volumeId' in step && step.volumeId === volume.id);
   return last?.kind === 'add-brick';
 }

@@ -2,6 +2,7 @@
 
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { PlanRecord, Space } from '../../../shared/model/plan/plan.ts';
+import { renewsLayout } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import { plansFor } from '../cluster/plan-index.ts';
@@ -39,7 +40,7 @@ export function lastRefusedRebalance(state: State, volume: Volume, now: number):
 /** The growth that failed at its rebalance, unless a later plan has tried to fix the layout or was refused. Undefined if there is none. */
 export function growthWithoutLayout(state: State, volume: Volume): PlanRecord | undefined {
   const last = plansFor(state, volume)
-    .filter(({ plan }) => plan.steps.some(({ kind }) => kind === 'rebalance' || kind === 'fix-layout'))
+    .filter(({ plan }) => plan.steps.some(renewsLayout))
     .filter(({ endedAt, startedAt, cancelledBy }) => endedAt !== null && (startedAt ?? cancelledBy) != null)
     .sort((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0))
     .at(-1);

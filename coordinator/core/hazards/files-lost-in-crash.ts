@@ -1,7 +1,7 @@
 // The new copy of a file is synced while it is still marked as a link. The mark and the old copy are then removed without a sync. If the mark
 // is back after a crash, a lookup deletes the file as a stale link. A heal can first copy the mark to intact replicas.
 
-import { placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import { placeOf, slotPathOf } from '../../../shared/model/plan/brick-name.ts';
 import { isBlankDisk } from '../../../shared/model/report/slot.ts';
 import { brickSpec, bricksOf } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';

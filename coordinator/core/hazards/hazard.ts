@@ -2,7 +2,7 @@
 // Conditions that would also hold for a flawless GlusterFS, such as online servers, are gates.
 
 import type { FindingCode } from '../../../shared/model/findings/finding.ts';
-import type { BrickName } from '../../../shared/model/plan/goal.ts';
+import type { BrickName } from '../../../shared/model/plan/brick-name.ts';
 import type { Balance } from '../../../shared/model/plan/plan.ts';
 import type { RiskCode } from '../../../shared/model/plan/risk.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';

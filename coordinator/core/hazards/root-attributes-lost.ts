@@ -1,6 +1,6 @@
 // `gluster volume add-brick` copies neither the ACL nor the quota limit of the root directory. They are lost with the last subvolume that has them.
 
-import { includesBrick } from '../../../shared/model/plan/goal.ts';
+import { includesBrick } from '../../../shared/model/plan/brick-name.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import { hasQuota } from '../../../shared/model/volume/volume.ts';
 import type { ClusterBrick, ClusterVolume, Subvolume } from '../cluster/cluster.ts';

@@ -1,6 +1,6 @@
 // The servers of a pool whose slots are unknown. Bricks are placed without them, but their zones count for law 3, and no disk is bought
 // instead of a slot that they may have.
-import { type BrickName, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import { type BrickName, slotPathOf } from '../../../shared/model/plan/brick-name.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { listNames } from '../cluster/wording.ts';

@@ -2,10 +2,10 @@
 // new plans could choose the same slot.
 
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
-import { concerns, type NewBrick, placeOf, volumeOf, volumesOf } from '../../../shared/model/plan/goal.ts';
-import { isAdding } from '../../../shared/model/plan/new-bricks.ts';
+import { type NewBrick, placeOf } from '../../../shared/model/plan/brick-name.ts';
+import { concerns, volumeOf, volumesOf } from '../../../shared/model/plan/goal.ts';
 import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/plan/plan.ts';
-import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
+import { completesBricks, isAdding, type Step, type StepOf } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
 import { type BrickInSet, findBrick, sourceOf } from '../redundancy/brick-in-set.ts';
@@ -64,14 +64,12 @@ function subjectOf({ goal }: Plan): string {
   return volumeOf(goal) ?? volumesOf(goal)[0]?.volume ?? '';
 }
 
-/** The last step of a retirement for each brick or subvolume. The disks then show what the new bricks hold. Of adjacent heals, the last counts. */
-const filling: ReadonlySet<StepKind> = new Set(['heal', 'remove-brick-commit']);
-
 /** The places of the bricks that the plan has yet to create or to fill, with their expected content. */
 function placesOf({ plan, steps }: PlanRecord, isProposal: boolean, cluster: Cluster): Reservation[] {
+  // Of adjacent heals, the last counts.
   const filled = plan.steps.findLastIndex(
-    ({ kind }, at) =>
-      filling.has(kind) && plan.steps[at + 1]?.kind !== 'heal' && steps[at]?.status === 'done',
+    (step, at) =>
+      completesBricks(step) && plan.steps[at + 1]?.kind !== 'heal' && steps[at]?.status === 'done',
   );
   const other = { volume: subjectOf(plan), bytes: bytesOfAdded(plan) };
   const bricks = new Map(plan.steps.flatMap((step) => bricksMadeBy(step, plan, cluster)));

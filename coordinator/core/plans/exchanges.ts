@@ -1,5 +1,5 @@
 // Finds which new brick replaces which old one in a plan, for single bricks and for whole subvolumes.
-import type { BrickName, NewBrick } from '../../../shared/model/plan/goal.ts';
+import type { BrickName, NewBrick } from '../../../shared/model/plan/brick-name.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
 

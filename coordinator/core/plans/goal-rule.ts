@@ -1,14 +1,13 @@
 // What each kind of goal defines: its preview, whether a plan for it may start now, the independent check of the plan, and when a proposal
 // is obsolete.
 
-import type { Goal, GoalKind, GoalOf } from '../../../shared/model/plan/goal.ts';
+import type { Goal, GoalKind, GoalOf, PlanRequestOf } from '../../../shared/model/plan/goal.ts';
 import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Guidance } from '../../../shared/model/plan/repair.ts';
 import type { Verdict } from '../../../shared/model/policy/decision.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import type { Violation } from './checks/violation.ts';
-import type { PlanRequestOf } from './plan-request.ts';
 import type { PolicyOf } from './policy-of.ts';
 
 export type PlanWith<G extends Goal> = Plan & { readonly goal: G };

@@ -3,7 +3,7 @@
 // whenever two slots swap ranks.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import { type BrickName, placeOf, slotPathOf } from '../../../shared/model/plan/brick-name.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { filesystemAt } from '../cluster/cluster.ts';

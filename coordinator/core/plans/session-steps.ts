@@ -1,7 +1,7 @@
 // The steps that keep the geo-replication of a volume complete when it gets bricks on more servers: GlusterFS itself does not add them to a
 // session.
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import { isOfSession, type Step, type StepWith } from '../../../shared/model/plan/step.ts';
 import { parseTarget, type ReplicaTarget, targetSpec } from '../../../shared/model/report/replication.ts';
 import { bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import { sessionsOf, type VolumeReplica } from '../cluster/volume-sessions.ts';
@@ -9,7 +9,7 @@ import { isHostInPool } from '../pool/known-names.ts';
 import { poolOf } from '../pool/pool.ts';
 import type { VolumeInCluster } from './policy-of.ts';
 
-type SessionStep = StepOf<'create-session' | 'start-session'>;
+type SessionStep = StepWith<'isOfSession'>;
 
 /** Creates and starts the session with `target`, by orders to `server`. */
 export function sessionSteps(
@@ -52,10 +52,6 @@ export function whyOntoItself({ cluster, volume }: VolumeInCluster, target: Repl
   return target.volume === name && isHostInPool(cluster, poolOf(cluster, volume), target.host)
     ? `${targetSpec(target)} is ${name} itself, because ${target.host} is in its pool: name a volume of another cluster`
     : null;
-}
-
-export function isOfSession({ kind }: Step): boolean {
-  return kind === 'create-session' || kind === 'start-session';
 }
 
 /** The steps without those at the end that add new servers to sessions. */

@@ -2,9 +2,8 @@
 import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
 import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
-import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import { isOfCensus, type Step, type StepOf, type StepWith } from '../../../shared/model/plan/step.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
-import { isOfCensus } from './checks/check-move.ts';
 
 /** The steps before and after a move; both lists are empty if it cannot be verified. */
 export function censusSteps(volume: ClusterVolume, server: ServerName): { record: Step[]; verify: Step[] } {
@@ -19,7 +18,7 @@ function whyUnverifiable({ volume: { options } }: ClusterVolume): string | null 
 }
 
 export function unverifiedRisks(
-  moves: readonly StepOf<'rebalance' | 'remove-brick-start'>[],
+  moves: readonly StepWith<'movesFiles'>[],
   cluster: Cluster,
   _: unknown,
   steps: readonly Step[],
@@ -34,7 +33,7 @@ export function unverifiedRisks(
 }
 
 /** The ID of the census to which `step`, one of those of `plan`, belongs. A retirement can have several. */
-export function censusIdOf({ id, steps }: Plan, step: StepOf<'record-files' | 'verify-files'>): string {
+export function censusIdOf({ id, steps }: Plan, step: StepWith<'isOfCensus'>): string {
   const begun = steps.slice(0, steps.indexOf(step) + 1).filter(({ kind }) => kind === 'record-files');
   return begun.length > 1 ? `${id}.${begun.length}` : id;
 }

@@ -6,7 +6,8 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import type { PlanId, ServerName } from '../../../shared/model/names.ts';
-import { type Goal, type GoalKind, type NewBrick, volumeOf } from '../../../shared/model/plan/goal.ts';
+import type { NewBrick } from '../../../shared/model/plan/brick-name.ts';
+import { type Goal, goalTable, volumeOf } from '../../../shared/model/plan/goal.ts';
 import type { Plan, Space } from '../../../shared/model/plan/plan.ts';
 import type { Risk } from '../../../shared/model/plan/risk.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
@@ -42,34 +43,6 @@ export interface PlanNotes {
   /** The considered slots and the effect of their choice; left out if no brick is placed. */
   readonly placement?: Pick<Plan, 'candidates' | 'copysets' | 'scatterWidth'> | undefined;
 }
-
-/** The first word in the ids of plans. */
-const prefixes: { readonly [K in GoalKind]: string } = {
-  grow: 'grow',
-  'replace-brick': 'replace',
-  shrink: 'shrink',
-  rebalance: 'rebalance',
-  retire: 'retire',
-  'form-pool': 'pool',
-  'prepare-disk': 'disk',
-  'add-disks': 'disks',
-  'change-disk': 'disk',
-  'create-volume': 'create',
-  'set-options': 'options',
-  'change-options': 'options',
-  'change-access': 'access',
-  'start-volume': 'start',
-  'stop-volume': 'stop',
-  'delete-volume': 'delete',
-  'purge-volume': 'purge',
-  'set-shares': 'shares',
-  'geo-replicate': 'replicate',
-  'create-snapshot': 'snapshot',
-  'delete-snapshot': 'snapshot',
-  'restore-saved': 'restore',
-  'delete-saved': 'delete-saved',
-  repair: 'repair',
-};
 
 /** The plan that reaches `goal` by `steps`, dated `cluster.now`. */
 export function writePlan<G extends Goal>(
@@ -204,7 +177,8 @@ const longestName = 100;
 /** `grow-vol1-20261121t104500z`, with the time in UTC; `-2`, `-3`, … follows if another plan of the same second has it. */
 function freeId(goal: Goal, now: number, taken: { has(id: PlanId): boolean }): PlanId {
   const subject = volumeOf(goal) ?? ('server' in goal ? goal.server.replaceAll('.', '-') : null);
-  const name = subject === null ? prefixes[goal.kind] : `${prefixes[goal.kind]}-${subject}`;
+  const { prefix } = goalTable[goal.kind];
+  const name = subject === null ? prefix : `${prefix}-${subject}`;
   const digits = atTime(now).replaceAll(/\D/g, '');
   const id = `${name.slice(0, longestName)}-${digits.slice(0, 8)}t${digits.slice(8)}z`;
   let free = id;

@@ -4,7 +4,7 @@ import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { networkAround, parseNetwork } from '../../../shared/lib/ip-network.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { HostName, ServerName } from '../../../shared/model/names.ts';
-import { isHost, type NewBrick, placeOf } from '../../../shared/model/plan/goal.ts';
+import { isHost, type NewBrick, placeOf } from '../../../shared/model/plan/brick-name.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, serverNamed } from '../cluster/cluster.ts';
 import { needsHostName } from './ipv6.ts';

@@ -3,7 +3,7 @@
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { HostName, PeerUuid, ServerName } from '../../../shared/model/names.ts';
-import { isHost } from '../../../shared/model/plan/goal.ts';
+import { isHost } from '../../../shared/model/plan/brick-name.ts';
 import type { ClusterServer } from '../cluster/cluster.ts';
 import { allMembersAmong } from '../cluster/members.ts';
 import { type MergedVolume, mergeVolumes } from '../cluster/volume-reports.ts';

@@ -1,5 +1,5 @@
 // Finds the clients that have not connected to the bricks which an expansion has added.
-import { includesBrick } from '../../../shared/model/plan/goal.ts';
+import { includesBrick } from '../../../shared/model/plan/brick-name.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { type MissedBricks, missedBricks } from '../clients/cut-off-clients.ts';
 import { brickSpec, type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';

@@ -1,10 +1,9 @@
 // Holds back a step with new bricks until all hosts have shown that they reach the ports of these bricks, and says what stays unproved.
 // A client that misses one subvolume can lose access to the old directories too.
 import { glusterdPort } from '../../../shared/model/mesh/roster.ts';
-import { type AddingStep, isAdding } from '../../../shared/model/plan/new-bricks.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
-import type { Step } from '../../../shared/model/plan/step.ts';
+import { isAdding, isPlacing, type Step, type StepWith } from '../../../shared/model/plan/step.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, type ClusterServer, volumeById } from '../cluster/cluster.ts';
 import { listed, listNames } from '../cluster/wording.ts';
@@ -19,7 +18,7 @@ import {
   probersOf,
   rangeOf,
 } from './port-needs.ts';
-import { isBeforeCheck, judgedAddresses, sampleOf } from './write-port-inquiries.ts';
+import { judgedAddresses, sampleOf } from './write-port-inquiries.ts';
 
 /** The time in which all hosts must have answered one of the inquiries. */
 const validMs = 15_000;
@@ -36,9 +35,7 @@ export function whyPortsClosed(step: Step, cluster: Cluster): string | null {
 export function whyPortsUnchecked(step: Step, record: PlanRecord, cluster: Cluster): string | null {
   if (!isAdding(step)) return null;
   const { now } = cluster;
-  const changes = record.plan.steps.map((each, at) =>
-    isBeforeCheck(each) ? null : record.steps[at]?.endedAt,
-  );
+  const changes = record.plan.steps.map((each, at) => (isPlacing(each) ? null : record.steps[at]?.endedAt));
   // A time in the future was recorded before the clock was set back.
   const isPast = (time: number | null | undefined): time is number => time != null && time <= now;
   const changedAt = Math.max(...[record.startedAt, ...changes].filter(isPast));
@@ -77,7 +74,7 @@ export function portRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
   ];
 }
 
-function gapsOf(step: AddingStep, cluster: Cluster): string[] {
+function gapsOf(step: StepWith<'isAdding'>, cluster: Cluster): string[] {
   const volume = step.kind === 'create-volume' ? undefined : volumeById(cluster, step.volumeId);
   if (volume !== undefined && !arePortsChecked(volume))
     return [`the ports of the new bricks are not checked, because ${checkOption} is off`];

@@ -4,8 +4,8 @@ import { nearestAddress } from '../../../shared/lib/ip-network.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { BrickRange } from '../../../shared/model/mesh/port-check.ts';
 import type { HostName } from '../../../shared/model/names.ts';
-import { placeOf } from '../../../shared/model/plan/goal.ts';
-import { type AddingStep, newBricksOf } from '../../../shared/model/plan/new-bricks.ts';
+import { placeOf } from '../../../shared/model/plan/brick-name.ts';
+import { newBricksOf, type StepWith } from '../../../shared/model/plan/step.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { isOptionOn } from '../../../shared/model/volume/volume.ts';
 import { clientAtIn, connectionsIn } from '../clients/client-connections.ts';
@@ -63,7 +63,7 @@ export function onlineAmong(members: readonly PoolMember[]): ClusterServer[] {
 }
 
 /** One for each host of the new bricks. */
-export function needsOfStep(step: AddingStep, cluster: Cluster): PortNeed[] {
+export function needsOfStep(step: StepWith<'isAdding'>, cluster: Cluster): PortNeed[] {
   const volume = step.kind === 'create-volume' ? undefined : volumeById(cluster, step.volumeId);
   const uuid = serverNamed(cluster, step.server)?.gluster?.uuid;
   if (uuid === undefined || (volume !== undefined && !arePortsChecked(volume))) return [];

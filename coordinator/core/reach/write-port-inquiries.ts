@@ -8,9 +8,8 @@ import {
   type PortTarget,
 } from '../../../shared/model/mesh/port-check.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { isAdding } from '../../../shared/model/plan/new-bricks.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
-import type { Step } from '../../../shared/model/plan/step.ts';
+import { isAdding, isPlacing } from '../../../shared/model/plan/step.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { bricksOf, type Cluster, type ClusterServer, onlineServers } from '../cluster/cluster.ts';
 import { freePortsIn } from '../pool/free-ports.ts';
@@ -36,14 +35,9 @@ const mostRoutineTargets = 8;
 /** The ports that a routine check leaves for bricks that start meanwhile. */
 const routineReserve = 8;
 
-/** Whether a step only prepares the place of a brick. The ports are checked meanwhile. */
-export function isBeforeCheck({ kind }: Step): boolean {
-  return kind === 'make-brick-directory' || kind === 'format-disk';
-}
-
 /** The index of the first other step that is not done. */
 export function nextChangeOf({ plan, steps }: PlanRecord): number {
-  return plan.steps.findIndex((step, at) => steps[at]?.status !== 'done' && !isBeforeCheck(step));
+  return plan.steps.findIndex((step, at) => steps[at]?.status !== 'done' && !isPlacing(step));
 }
 
 /** For the running plans `records`. If clients seem to miss the bricks that one has added, the servers look at their connections again. */

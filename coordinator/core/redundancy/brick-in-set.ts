@@ -1,7 +1,7 @@
 // Finds a brick with the others of its set, and whether it is alive, dead or unknown. A brick is dead only if its own server reports it as
 // down, or if neither the agent nor any peer can reach that server. An offline agent alone proves nothing.
 import { counted } from '../../../shared/lib/counted.ts';
-import { type BrickName, isSameBrick } from '../../../shared/model/plan/goal.ts';
+import { type BrickName, isSameBrick } from '../../../shared/model/plan/brick-name.ts';
 import type { Peer } from '../../../shared/model/report/gluster.ts';
 import { dataBricksPerSubvolume, type Volume } from '../../../shared/model/volume/volume.ts';
 import {

@@ -1,14 +1,13 @@
 // Simulates the effect of orders on a synthetic pool: immediate and always successful. The core decides whether an order is allowed.
 import { present } from '../../../shared/lib/assert.ts';
 import type { VolumeId } from '../../../shared/model/names.ts';
-import { placeOf } from '../../../shared/model/plan/goal.ts';
+import { placeOf } from '../../../shared/model/plan/brick-name.ts';
 import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
-import type { Step } from '../../../shared/model/plan/step.ts';
+import { isOfCensus, type Step } from '../../../shared/model/plan/step.ts';
 import type { Advance } from '../execution/advance-plan.ts';
 import { withStep } from '../execution/step-progress.ts';
 import { waitsForWindow } from '../execution/step-rules.ts';
-import { isOfCensus } from '../plans/checks/check-move.ts';
 import {
   addSubvolume,
   makeDirectory,

@@ -1,7 +1,8 @@
 // Activates the core repeatedly at one moment until it has nothing more to do. Its orders are carried out at once, and proposals are
 // approved after the configured wait.
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
-import { concerns, slotPathOf } from '../../../shared/model/plan/goal.ts';
+import { slotPathOf } from '../../../shared/model/plan/brick-name.ts';
+import { concerns } from '../../../shared/model/plan/goal.ts';
 import { isUnderWay, type Plan, type PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Decision } from '../../../shared/model/policy/decision.ts';
 import type { Cluster } from '../cluster/cluster.ts';

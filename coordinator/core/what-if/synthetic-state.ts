@@ -11,7 +11,7 @@ import type {
   VolumeId,
   VolumeName,
 } from '../../../shared/model/names.ts';
-import { slotPathOf } from '../../../shared/model/plan/goal.ts';
+import { slotPathOf } from '../../../shared/model/plan/brick-name.ts';
 import { defaultClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';

@@ -1,26 +1,26 @@
 // The step that gives each subvolume of a replica 2 volume a third brick. GlusterFS does this only for all subvolumes at once.
 import { type Static, Type } from 'typebox';
-import { ServerName, VolumeId, VolumeName } from '../names.ts';
-import { KeepFreePercent } from '../report/slot.ts';
-import { NewBrick } from './goal.ts';
+import { NewBrick, specsOf } from './brick-name.ts';
+import { defineStep } from './define-step.ts';
+import { isForced, onVolume, reservePercent } from './step-fields.ts';
 
-export const AddCopies = Type.Object({
-  kind: Type.Literal('add-copies'),
-  server: ServerName,
-  volume: VolumeName,
-  volumeId: VolumeId,
-  brickCountBefore: Type.Integer({ minimum: 2 }),
-  /** One for each subvolume, in their order. */
-  bricks: Type.Array(NewBrick, { minItems: 1, maxItems: 1000 }),
-  isArbiter: Type.Boolean(),
-  /** Both are for new bricks in a root slot, as in an add-brick step. */
-  isForced: Type.Optional(Type.Literal(true)),
-  reservePercent: Type.Optional(KeepFreePercent),
+export const addCopies = defineStep('add-copies', {
+  fields: {
+    ...onVolume,
+    brickCountBefore: Type.Integer({ minimum: 2 }),
+    /** One for each subvolume, in their order. */
+    bricks: Type.Array(NewBrick, { minItems: 1, maxItems: 1000 }),
+    isArbiter: Type.Boolean(),
+    isForced,
+    reservePercent,
+  },
+  describe: (step) => `change ${step.volume} to ${typeWithCopies(step)} by adding ${specsOf(step.bricks)}`,
+  traits: ['isAdding'],
 });
-export type AddCopies = Static<typeof AddCopies>;
+export type AddCopies = Static<typeof addCopies.schema>;
 
 /** Returns the type of the volume afterwards, in the words of GlusterFS and of a declaration. */
-export function typeWithCopies({ isArbiter }: Pick<AddCopies, 'isArbiter'>): string {
+export function typeWithCopies({ isArbiter }: { isArbiter: boolean }): string {
   return isArbiter ? 'replica 3 arbiter 1' : 'replica 3';
 }
 

@@ -3,11 +3,12 @@
 import { type Static, Type } from 'typebox';
 import { counted } from '../../lib/counted.ts';
 import { EntryPath, Gfid } from '../entry-names.ts';
-import { AbsolutePath, ServerName, VolumeId, VolumeName } from '../names.ts';
 import { ShardedSize, Tree } from '../report/file-parts.ts';
 import { EntryName } from '../report/heal-entries.ts';
 import { Nullable, OneOf } from '../schema.ts';
+import { defineStep, sectionsOfSaving } from './define-step.ts';
 import { describeSavedPlace } from './saved-copies.ts';
+import { onBrick, onVolume } from './step-fields.ts';
 
 /** As many as the coordinator follows in one set. */
 export const mostEntriesPerPlan = 128;
@@ -58,17 +59,12 @@ const LosingCopy = Type.Object({
 });
 export type LosingCopy = Static<typeof LosingCopy>;
 
-const forVolume = { server: ServerName, volume: VolumeName, volumeId: VolumeId };
-const onBrick = {
-  ...forVolume,
-  path: AbsolutePath,
+const ofCopies = {
+  ...onBrick,
   /** Counts the bricks of the volume from 0. An agent refuses a step without it, which only ended plans have. */
   position: Type.Optional(Type.Integer({ minimum: 0 })),
   copies: Type.Array(LosingCopy, { minItems: 1, maxItems: mostEntriesPerPlan }),
 };
-
-export const SaveCopies = Type.Object({ kind: Type.Literal('save-copies'), ...onBrick });
-export const DiscardCopies = Type.Object({ kind: Type.Literal('discard-copies'), ...onBrick });
 
 /** A fresh mount must list `path` once, and show what `brick` has with this gfid. */
 const ChosenFile = Type.Object({
@@ -81,21 +77,29 @@ const ChosenFile = Type.Object({
 });
 export type ChosenFile = Static<typeof ChosenFile>;
 
-/** Looks up `paths` through a mount, which creates them on the bricks that lack them, starts an index heal, and proves the result. */
-export const HealEntries = Type.Object({
-  kind: Type.Literal('heal-entries'),
-  ...forVolume,
-  paths: Type.Array(EntryPath, { maxItems: mostEntriesPerPlan }),
-  chosen: Type.Optional(Type.Array(ChosenFile, { maxItems: mostEntriesPerPlan })),
-});
-
-export function describeCopyStep(
-  step: Static<typeof SaveCopies> | Static<typeof DiscardCopies> | Static<typeof HealEntries>,
-): string {
-  if (step.kind === 'heal-entries')
-    return `heal the repaired entries of ${step.volume}${step.chosen?.length ? ', and read them through a new mount' : ''}`;
-  const copies = `${counted(step.copies.length, 'copy', 'copies')} on ${step.server}:${step.path}`;
-  return step.kind === 'save-copies'
-    ? `save ${copies} in ${step.server}:${describeSavedPlace(step.volume)}`
-    : `discard ${copies}`;
-}
+export const copySteps = [
+  defineStep('save-copies', {
+    fields: ofCopies,
+    describe: ({ server, path, volume, copies }) =>
+      `save ${counted(copies.length, 'copy', 'copies')} on ${server}:${path} in ${server}:${describeSavedPlace(volume)}`,
+    traits: ['isHarmless'],
+    changes: sectionsOfSaving,
+  }),
+  defineStep('discard-copies', {
+    fields: ofCopies,
+    describe: ({ server, path, copies }) =>
+      `discard ${counted(copies.length, 'copy', 'copies')} on ${server}:${path}`,
+    changes: sectionsOfSaving,
+  }),
+  /** Looks up `paths` through a mount, which creates them on the bricks that lack them, starts an index heal, and proves the result. */
+  defineStep('heal-entries', {
+    fields: {
+      ...onVolume,
+      paths: Type.Array(EntryPath, { maxItems: mostEntriesPerPlan }),
+      chosen: Type.Optional(Type.Array(ChosenFile, { maxItems: mostEntriesPerPlan })),
+    },
+    describe: ({ volume, chosen }) =>
+      `heal the repaired entries of ${volume}${chosen?.length ? ', and read them through a new mount' : ''}`,
+    traits: ['isHarmless', 'startsHeals'],
+  }),
+];

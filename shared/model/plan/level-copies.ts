@@ -4,10 +4,11 @@
 import { type Static, Type } from 'typebox';
 import { counted } from '../../lib/counted.ts';
 import { EntryPath, Gfid } from '../entry-names.ts';
-import { AbsolutePath, ServerName, VolumeId, VolumeName } from '../names.ts';
 import { mostBricksInSet, ScrubCopy } from '../report/scrub.ts';
 import { Nullable, OneOf } from '../schema.ts';
+import { defineStep, sectionsOfSaving } from './define-step.ts';
 import { describeSavedPlace } from './saved-copies.ts';
+import { onBrick } from './step-fields.ts';
 
 /** Names in one plan. */
 export const mostLevelledNames = 400;
@@ -81,32 +82,29 @@ const LevelName = Type.Object({
 });
 export type LevelName = Static<typeof LevelName>;
 
-export const LevelCopies = Type.Object({
-  kind: Type.Literal('level-copies'),
-  stage: OneOf(['save', 'discard', 'heal'] as const),
-  server: ServerName,
-  volume: VolumeName,
-  volumeId: VolumeId,
-  path: AbsolutePath,
-  position: Count,
-  /** A name can have a new content, and take two renames. */
-  changes: Type.Array(CopyChange, { maxItems: 3 * mostLevelledNames }),
-  sharded: Type.Array(ShardedFile, { maxItems: mostBricksInSet * mostLevelledNames }),
-  names: Type.Array(LevelName, { maxItems: mostLevelledNames }),
+export const levelCopies = defineStep('level-copies', {
+  fields: {
+    stage: OneOf(['save', 'discard', 'heal'] as const),
+    ...onBrick,
+    position: Count,
+    /** A name can have a new content, and take two renames. */
+    changes: Type.Array(CopyChange, { maxItems: 3 * mostLevelledNames }),
+    sharded: Type.Array(ShardedFile, { maxItems: mostBricksInSet * mostLevelledNames }),
+    names: Type.Array(LevelName, { maxItems: mostLevelledNames }),
+  },
+  describe({ stage, server, path, volume, changes, sharded, names }) {
+    const brick = `${server}:${path}`;
+    const place = `${server}:${describeSavedPlace(volume)}`;
+    const saved = [
+      ...(changes.length > 0 ? [counted(changes.length, 'copy', 'copies')] : []),
+      ...(sharded.length > 0 ? [`the parts of ${counted(sharded.length, 'sharded file')}`] : []),
+    ];
+    return {
+      save: `save ${saved.join(' and ')} of ${brick} to ${place}`,
+      discard: `overwrite, rename or delete ${counted(changes.length, 'entry', 'entries')} on ${brick}, after saving to ${place}`,
+      heal: `heal ${counted(names.length, 'name')} in the subvolume of ${brick}, compare their copies, and read them through a new mount`,
+    }[stage];
+  },
+  changes: sectionsOfSaving,
 });
-export type LevelCopies = Static<typeof LevelCopies>;
-
-export function describeLevelStep(step: LevelCopies): string {
-  const { server, path, volume, changes, sharded, names } = step;
-  const brick = `${server}:${path}`;
-  const place = `${server}:${describeSavedPlace(volume)}`;
-  const saved = [
-    ...(changes.length > 0 ? [counted(changes.length, 'copy', 'copies')] : []),
-    ...(sharded.length > 0 ? [`the parts of ${counted(sharded.length, 'sharded file')}`] : []),
-  ];
-  return {
-    save: `save ${saved.join(' and ')} of ${brick} to ${place}`,
-    discard: `overwrite, rename or delete ${counted(changes.length, 'entry', 'entries')} on ${brick}, after saving to ${place}`,
-    heal: `heal ${counted(names.length, 'name')} in the subvolume of ${brick}, compare their copies, and read them through a new mount`,
-  }[step.stage];
-}
+export type LevelCopies = Static<typeof levelCopies.schema>;

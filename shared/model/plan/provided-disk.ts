@@ -4,7 +4,6 @@ import { type Static, Type } from 'typebox';
 import { AbsolutePath, ServerName } from '../names.ts';
 import { PlainPath } from '../report/disk.ts';
 import type { OfferedSlot } from '../report/offered-slot.ts';
-import { ThinPoolName } from '../report/thin-pool.ts';
 import { Nullable, OneOf } from '../schema.ts';
 
 /** A name that is valid for clouds, storage systems and LVM. */
@@ -39,23 +38,6 @@ export const ProvidedDisk = Type.Object({
   isNew: Type.Optional(Type.Literal(true)),
 });
 export type ProvidedDisk = Static<typeof ProvidedDisk>;
-
-/** Ensures that a disk of the disk provider has this size: creates it, enlarges it, or removes it. */
-export const ProvideDisk = Type.Object({
-  kind: Type.Literal('provide-disk'),
-  /** The server to which the disk belongs. */
-  server: ServerName,
-  name: DiskName,
-  mountPoint: AbsolutePath,
-  /** Null removes the disk. */
-  sizeBytes: Nullable(Type.Integer({ minimum: 1 })),
-  /** For a logical volume: its volume group on the server, which runs the step. Null if the coordinator calls the provider. */
-  volumeGroup: Nullable(VolumeGroup),
-  /** Set to create a thin volume. */
-  thinPool: Type.Optional(ThinPoolName),
-  /** Set for an enlargement, which must not create the disk: an empty one of the same name would hide that the data is gone. */
-  mustExist: Type.Optional(Type.Literal(true)),
-});
 
 /** Returns the slot that `disk` is on its server: the permission to format it while it is blank. */
 export function slotOfDisk({

@@ -1,10 +1,11 @@
 // The chore by which a brick takes part in a scrub (report/scrub.ts), and the order of its tasks.
 import { type Static, Type } from 'typebox';
-import { AbsolutePath, ServerName, VolumeId, VolumeName } from '../names.ts';
 import { CensusId, CensusKey } from '../report/census.ts';
 import { type BrickScrub, mostBricksInSet, type ScrubResult } from '../report/scrub.ts';
 import { Nullable, OneOf } from '../schema.ts';
-import { BrickName } from './goal.ts';
+import { BrickName } from './brick-name.ts';
+import { defineStep } from './define-step.ts';
+import { onBrick } from './step-fields.ts';
 
 /** What an entry counts for the rate, besides its content. */
 export const scrubBytesPerEntry = 32 * 1024;
@@ -31,20 +32,28 @@ export const ScrubScope = Type.Object({
 });
 export type ScrubScope = Static<typeof ScrubScope>;
 
-export const ScrubBrick = Type.Object({
-  kind: Type.Literal('scrub-brick'),
-  server: ServerName,
-  volume: VolumeName,
-  volumeId: VolumeId,
-  path: AbsolutePath,
-  /** The first `list` of another scrub replaces that of the brick. */
-  scrub: CensusId,
-  /** After `pause` or a restart, the same task goes on where it was. */
-  task: OneOf(['list', 'compare', 'pause', 'close']),
-  /** For `list` and `compare`. */
-  scope: Type.Optional(ScrubScope),
+const tasks = {
+  list: 'read the copies',
+  compare: 'compare the lists of copies',
+  pause: 'pause the scrub',
+  close: 'delete the lists of the scrub',
+};
+
+export const scrubBrick = defineStep('scrub-brick', {
+  fields: {
+    ...onBrick,
+    /** The first `list` of another scrub replaces that of the brick. */
+    scrub: CensusId,
+    /** After `pause` or a restart, the same task goes on where it was. */
+    task: OneOf(['list', 'compare', 'pause', 'close']),
+    /** For `list` and `compare`. */
+    scope: Type.Optional(ScrubScope),
+  },
+  describe: ({ task, server, path }) => `${tasks[task]} on ${server}:${path}`,
+  traits: ['isHarmless', 'isChore'],
+  changes: ['gluster'],
 });
-export type ScrubBrick = Static<typeof ScrubBrick>;
+export type ScrubBrick = Static<typeof scrubBrick.schema>;
 
 export type ScrubStage =
   | { readonly task: 'list' | 'compare'; readonly round: number; readonly positions: readonly number[] }
@@ -62,15 +71,4 @@ export function scrubStage(parts: readonly (BrickScrub | undefined)[], leastRoun
   return positions.length > 0
     ? { task: 'list', round, positions }
     : { task: 'compare', round, positions: [0] };
-}
-
-const tasks: { readonly [T in ScrubBrick['task']]: string } = {
-  list: 'read the copies',
-  compare: 'compare the lists of copies',
-  pause: 'pause the scrub',
-  close: 'delete the lists of the scrub',
-};
-
-export function describeScrubStep({ task, server, path }: ScrubBrick): string {
-  return `${tasks[task]} on ${server}:${path}`;
 }

@@ -30,3 +30,16 @@ test('approvals and changes of the declaration, disks and shares renew the repor
     expect(renewReports, `${method} ${url}`).toHaveBeenCalledOnce();
   }
 });
+
+test.each([
+  [{ goal: 'change-access', allow: ['10.0.0.7'] }, 1],
+  [{ goal: 'change-options', options: { 'auth.allow': '10.0.0.7' } }, 1],
+  [{ goal: 'grow' }, 0],
+])('the preview of %j asks for the connected clients %i times', async (payload, times) => {
+  const { apiOptions } = await serveState(buildState(cluster(50)));
+  const renewClients = vi.fn(async () => {});
+  const api = buildApi({ ...apiOptions, coordination: { ...apiOptions.coordination, renewClients } });
+  onTestFinished(() => api.close());
+  const { statusCode } = await api.inject({ method: 'POST', url: '/v1/volumes/vol1/plans', payload });
+  expect([statusCode, renewClients.mock.calls.length]).toEqual([200, times]);
+});

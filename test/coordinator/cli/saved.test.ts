@@ -6,11 +6,11 @@ import { startPlan, whyNotStarted } from '../../../coordinator/core/decisions/ap
 import { previewRequest } from '../../../coordinator/core/goals/goal-rules.ts';
 import { savedFindings } from '../../../coordinator/core/health/findings/saved-findings.ts';
 import type { Preview } from '../../../coordinator/core/plans/goal-rule.ts';
-import type { PlanRequest } from '../../../coordinator/core/plans/plan-request.ts';
 import { proposePlan } from '../../../coordinator/core/plans/propose-plan.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { AccessRole } from '../../../shared/model/access-roles.ts';
+import type { PlanRequest } from '../../../shared/model/plan/goal.ts';
 import type { SavedPart } from '../../../shared/model/report/saved-part.ts';
 import {
   alikeServers,

@@ -5,13 +5,13 @@ import { startPlan } from '../../../coordinator/core/decisions/approve-plan.ts';
 import { previewRequest } from '../../../coordinator/core/goals/goal-rules.ts';
 import { diskSupplyFindings } from '../../../coordinator/core/health/findings/disk-supply-findings.ts';
 import type { Preview } from '../../../coordinator/core/plans/goal-rule.ts';
-import type { PlanRequest } from '../../../coordinator/core/plans/plan-request.ts';
 import { proposePlan } from '../../../coordinator/core/plans/propose-plan.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
 import type { AccessRole } from '../../../shared/model/access-roles.ts';
 import type { DeclaredMount } from '../../../shared/model/declared/declared-mounts.ts';
 import type { AbsolutePath, VolumeName } from '../../../shared/model/names.ts';
+import type { PlanRequest } from '../../../shared/model/plan/goal.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
 import { volumeIdOf } from '../../support/clusters/build-gluster.ts';
 import {

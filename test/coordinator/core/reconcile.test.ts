@@ -4,8 +4,8 @@ import { soundCondition } from '../../../coordinator/core/cluster/own-condition.
 import { unreadOutUntil } from '../../../coordinator/core/execution/orders-to-send.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
 import type { PlanId, VolumeName } from '../../../shared/model/names.ts';
-import { describeStep } from '../../../shared/model/plan/describe-step.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import { describeStep } from '../../../shared/model/plan/step.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import {
   alikeServers,

@@ -3,12 +3,12 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { createCoordinator } from '../../../coordinator/coordinator.ts';
 import type { ListedDisk } from '../../../coordinator/core/cluster/disks/disk-supply.ts';
-import type { PlanRequest } from '../../../coordinator/core/plans/plan-request.ts';
 import type { DiskProvider, WantedDisk } from '../../../coordinator/disks/provider.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../../shared/model/names.ts';
+import type { PlanRequest } from '../../../shared/model/plan/goal.ts';
 import { decodeMessage, encodeMessage } from '../../../shared/protocol/messages.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
 import { type Clock, wait } from '../../../shared/runtime/clock.ts';

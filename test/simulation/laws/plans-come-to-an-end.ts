@@ -1,7 +1,7 @@
 // Law 7: after any crash a plan finishes, or fails with a reason, without manual work. If a plan is "done", every glusterd has its bricks,
 // and each one with a part of the volume has finished a rebalance of that time.
 import { brickSpec } from '../../../coordinator/core/cluster/cluster.ts';
-import type { BrickName } from '../../../shared/model/plan/goal.ts';
+import type { BrickName } from '../../../shared/model/plan/brick-name.ts';
 import type { Order } from '../../../shared/model/plan/order.ts';
 import { isUnderWay, type PlanRecord, type StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';

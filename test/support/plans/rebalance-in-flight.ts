@@ -1,9 +1,9 @@
 // The preview of a rebalance, and an approved one, to test how it is carried out.
 import { approvePlan } from '../../../coordinator/core/decisions/approve-plan.ts';
 import { previewRequest } from '../../../coordinator/core/goals/goal-rules.ts';
-import type { PlanRequest } from '../../../coordinator/core/plans/plan-request.ts';
 import { proposePlan } from '../../../coordinator/core/plans/propose-plan.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
+import type { PlanRequest } from '../../../shared/model/plan/goal.ts';
 import {
   alikeServers,
   buildState,

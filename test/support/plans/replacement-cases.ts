@@ -2,10 +2,10 @@
 
 import { previewRequest } from '../../../coordinator/core/goals/goal-rules.ts';
 import type { Preview } from '../../../coordinator/core/plans/goal-rule.ts';
-import type { Target } from '../../../coordinator/core/plans/plan-request.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../../shared/model/names.ts';
-import type { BrickName } from '../../../shared/model/plan/goal.ts';
+import type { BrickName } from '../../../shared/model/plan/brick-name.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
+import type { Target } from '../../../shared/model/plan/space-goals.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
 import {

@@ -2,12 +2,11 @@
 // description from which cluster-builder.ts builds reports.
 
 import type { Reconciliation, State } from '../../../coordinator/core/cluster/state.ts';
-import { isOfCensus } from '../../../coordinator/core/plans/checks/check-move.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
-import { type BrickName, type NewBrick, placeOf } from '../../../shared/model/plan/goal.ts';
+import { type BrickName, type NewBrick, placeOf } from '../../../shared/model/plan/brick-name.ts';
 import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
-import { probedServer } from '../../../shared/model/plan/step.ts';
+import { isOfCensus, probedServer } from '../../../shared/model/plan/step.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
 import { changelogOption, ownChangelogValue } from '../../../shared/model/volume/changelog.ts';
 import {

@@ -1,7 +1,7 @@
 // Restarts glusterd while its bricks keep running. To make it copy a volume, its own version of it is set to 0, as if it had missed a
 // change. Deleting the volume's directory instead would leave its bricks running unchanged, and its snapshots without a parent.
 import { describeError, MortarError } from '../../../../shared/lib/errors.ts';
-import type { RestartGlusterd } from '../../../../shared/model/plan/glusterd-steps.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import type { Store } from '../../gluster/read-store.ts';
 import { runInUnit } from '../../host/run-in-unit.ts';
 import { type Applied, refused, type Verb } from '../verb.ts';
@@ -54,7 +54,7 @@ export const restartGlusterd: Verb<'restart-glusterd'> = {
   },
 };
 
-function volumeChanges({ copied, recounted }: RestartGlusterd, store: Store): LineChange[] {
+function volumeChanges({ copied, recounted }: StepOf<'restart-glusterd'>, store: Store): LineChange[] {
   const bricks = ownBricks(store).filter(({ volume }) => recounted.some((name) => name === volume));
   return [
     ...copied.map(({ volume }) => ({ path: `vols/${volume}/info`, line: 'version=0' })),

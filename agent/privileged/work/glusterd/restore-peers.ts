@@ -1,7 +1,7 @@
 // Writes the lost and damaged peer files of a stopped glusterd. Intact files stay as they are.
 import { join } from 'node:path';
 import { counted } from '../../../../shared/lib/counted.ts';
-import type { RestorePeers } from '../../../../shared/model/plan/glusterd-steps.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { sweepUnfinished, syncPath } from '../../../../shared/runtime/files.ts';
 import { type Applied, refused, type StepEdges, type Verb } from '../verb.ts';
 import { readStoreOf, saveFromStore, writeToStore } from './change-store.ts';
@@ -33,12 +33,12 @@ export const restorePeers: Verb<'restore-peers'> = {
   },
 };
 
-function findBad({ peers }: RestorePeers, edges: StepEdges): Promise<string[]> {
+function findBad({ peers }: StepOf<'restore-peers'>, edges: StepEdges): Promise<string[]> {
   const needed = peers.map(({ uuid }) => uuid);
   return findBadPeerFiles(needed, edges);
 }
 
-function textOf({ uuid, hostNames }: RestorePeers['peers'][number]): string {
+function textOf({ uuid, hostNames }: StepOf<'restore-peers'>['peers'][number]): string {
   const names = hostNames.map((name, index) => `hostname${index + 1}=${name}\n`);
   return `uuid=${uuid}\n${acceptedState}\n${names.join('')}`;
 }

@@ -1,7 +1,7 @@
 // Sets up a geo-replication session. glusterd logs in to the other cluster, because this process has no network. Only the reports of all
 // servers show whether each of them takes part in the session, so both steps always run. They keep what exists.
 
-import type { CreateSession, StartSession } from '../../../../shared/model/plan/session-steps.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { targetSpec } from '../../../../shared/model/report/replication.ts';
 import { readSessions } from '../../gluster/read-store.ts';
 import { type Applied, refused, type StepEdges, type Verb } from '../verb.ts';
@@ -40,18 +40,18 @@ export const startSession: Verb<'start-session'> = {
  * With rsync, the default, GlusterFS was seen to leave copies empty. A change while the session is running can stop it unnoticed, so the
  * method is only chosen before the first start.
  */
-async function chooseMethod(step: CreateSession, edges: StepEdges): Promise<Applied | null> {
+async function chooseMethod(step: StepOf<'create-session'>, edges: StepEdges): Promise<Applied | null> {
   const isStarted = (await readSession(step.volume, step.target, edges)) !== 'Created';
   return isStarted ? null : session(step, ['config', 'sync-method', 'tarssh'], edges);
 }
 
-async function hasSession({ volume, target }: CreateSession, edges: StepEdges): Promise<boolean> {
+async function hasSession({ volume, target }: StepOf<'create-session'>, edges: StepEdges): Promise<boolean> {
   const sessions = await readSessions(volume, edges);
   return sessions.some((each) => targetSpec(each) === targetSpec(target));
 }
 
 function session(
-  { volume, target }: CreateSession | StartSession,
+  { volume, target }: StepOf<'create-session'> | StepOf<'start-session'>,
   words: readonly string[],
   edges: StepEdges,
 ): Promise<Applied | null> {

@@ -1,7 +1,7 @@
 // The verbs that are one command of GlusterFS for a running volume. Only the reports of all servers show their effect, so they always run.
 // Repeating them does no harm.
 
-import { includesBrick } from '../../../../shared/model/plan/goal.ts';
+import { includesBrick } from '../../../../shared/model/plan/brick-name.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import type { UpkeepStep } from '../../../../shared/model/plan/upkeep-steps.ts';
 import { quotaArgument } from '../../../../shared/model/report/directory-quota.ts';

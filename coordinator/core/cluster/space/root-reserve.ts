@@ -2,7 +2,7 @@
 // volume. Arbiters store no content, so they need none.
 
 import { defaultKeepFreePercent } from '../../../../shared/model/declared/root-slot.ts';
-import { slotPathOf } from '../../../../shared/model/plan/goal.ts';
+import { slotPathOf } from '../../../../shared/model/plan/brick-name.ts';
 import type { Filesystem } from '../../../../shared/model/report/filesystem.ts';
 import { seen } from '../../../../shared/model/report/section.ts';
 import { isRootSlot, type Slot } from '../../../../shared/model/report/slot.ts';

@@ -1,6 +1,6 @@
 // The rules of the steps that create a volume, add bricks to it or replace one of them. They are done when every server that must show the
 // change shows it, with one configuration. If the volume has other bricks than the plan expects, the plan fails.
-import { type BrickName, includesBrick, placeOf } from '../../../../shared/model/plan/goal.ts';
+import { type BrickName, includesBrick, placeOf } from '../../../../shared/model/plan/brick-name.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../../shared/model/volume/volume.ts';
 import { brickSpec, type Cluster, serverNamed, volumeById } from '../../cluster/cluster.ts';

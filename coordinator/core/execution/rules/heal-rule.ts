@@ -4,7 +4,7 @@
 
 import { backoffMs } from '../../../../shared/lib/backoff.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
-import { includesBrick } from '../../../../shared/model/plan/goal.ts';
+import { includesBrick } from '../../../../shared/model/plan/brick-name.ts';
 import { ticketLifeMs } from '../../../../shared/model/plan/order.ts';
 import type { StepProgress } from '../../../../shared/model/plan/plan.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';

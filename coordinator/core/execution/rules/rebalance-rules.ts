@@ -4,7 +4,7 @@
 
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { StepProgress } from '../../../../shared/model/plan/plan.ts';
-import type { Step, StepOf } from '../../../../shared/model/plan/step.ts';
+import type { Step, StepWith } from '../../../../shared/model/plan/step.ts';
 import { isTaskActive, type RebalanceStatus, type Volume } from '../../../../shared/model/volume/volume.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterServer, volumeById } from '../../cluster/cluster.ts';
 import { changesSeenAt } from '../../cluster/server-clock.ts';
@@ -20,7 +20,7 @@ import { listServers } from '../observe-change.ts';
 import { failed, running, type StepObservation, type StepRule, unknown } from '../step-rule.ts';
 import { describeStandstill, observeForeignTask, startedTask } from '../volume-task.ts';
 
-type RebalanceTask = StepOf<'fix-layout' | 'rebalance'>;
+type RebalanceTask = StepWith<'renewsLayout'>;
 
 const completedStates = ['completed', 'fix-layout-completed'] as const;
 const failedStates = ['failed', 'fix-layout-failed'] as const;

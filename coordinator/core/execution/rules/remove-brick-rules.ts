@@ -2,7 +2,7 @@
 // others always show its id and "not started". Gluster reports a removal as complete even if some files could not be moved, so failures end
 // the plan and the removal is stopped: the bricks stay and accept files again. A task that fails without a failed file is started again.
 import { isSameJson } from '../../../../shared/lib/same-json.ts';
-import { includesBrick } from '../../../../shared/model/plan/goal.ts';
+import { includesBrick } from '../../../../shared/model/plan/brick-name.ts';
 import type { StepProgress } from '../../../../shared/model/plan/plan.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { isTaskActive, type Volume } from '../../../../shared/model/volume/volume.ts';

@@ -1,7 +1,7 @@
 // The rules of steps that concern one server alone: its disks, its directories and its glusterd. Their commands are cheap to repeat and
 // continue where they were interrupted, so the outcome of a command finishes the step.
 
-import { slotPathOf } from '../../../../shared/model/plan/goal.ts';
+import { slotPathOf } from '../../../../shared/model/plan/brick-name.ts';
 import type { StepKind } from '../../../../shared/model/plan/step.ts';
 import { type Cluster, filesystemAt, serverNamed } from '../../cluster/cluster.ts';
 import { slotAt } from '../../cluster/cluster-index.ts';

@@ -3,7 +3,7 @@
 
 import { atTime } from '../../../../shared/lib/time.ts';
 import type { VolumeId } from '../../../../shared/model/names.ts';
-import type { StepOf } from '../../../../shared/model/plan/step.ts';
+import type { KindWith, StepOf } from '../../../../shared/model/plan/step.ts';
 import { targetSpec } from '../../../../shared/model/report/replication.ts';
 import { type Cluster, volumeById } from '../../cluster/cluster.ts';
 import { type ReplicaState, sessionsOf, shortDelayMs } from '../../cluster/volume-sessions.ts';
@@ -12,7 +12,7 @@ import type { VolumeGateName } from '../../gates/volume-gates.ts';
 import { creatorOf } from '../../plans/session-steps.ts';
 import { poolServers, type StepRule, unknown, whyVolumeClosed } from '../step-rule.ts';
 
-type SessionStep = 'create-session' | 'start-session';
+type SessionStep = KindWith<'isOfSession'>;
 type StepOfVolume = { readonly volume: string; readonly volumeId: VolumeId };
 
 /** A session changes no brick, and files may move or heal meanwhile. */

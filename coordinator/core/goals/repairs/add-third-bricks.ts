@@ -1,8 +1,8 @@
 // The repair of a replica 2 volume: each subvolume gets an arbiter or a third copy, which is then healed like a replaced brick.
 import { typeOf } from '../../../../shared/model/declared/declared-volumes.ts';
 import { type AddCopies, typeWithCopies } from '../../../../shared/model/plan/add-copies.ts';
-import { isSameBrick, placeOf } from '../../../../shared/model/plan/goal.ts';
-import type { Step } from '../../../../shared/model/plan/step.ts';
+import { isSameBrick, placeOf } from '../../../../shared/model/plan/brick-name.ts';
+import { isPlacing, type Step } from '../../../../shared/model/plan/step.ts';
 import { describeVolumeType } from '../../../../shared/model/volume/volume-type.ts';
 import { type Cluster, serverNamed, volumeById } from '../../cluster/cluster.ts';
 import { noSuchServer } from '../../cluster/unknown-names.ts';
@@ -11,7 +11,6 @@ import type { ChosenBrick } from '../../placement/brick-set.ts';
 import { placeCopies } from '../../placement/place-copies.ts';
 import { checkCopies } from '../../plans/checks/check-copies.ts';
 import { checkDisks } from '../../plans/checks/check-disks.ts';
-import { isPlacing } from '../../plans/checks/check-steps.ts';
 import { broken, brokenIf, type Violation } from '../../plans/checks/violation.ts';
 import type { PlanFor } from '../../plans/goal-rule.ts';
 import { type PolicyOf, policiesOf } from '../../plans/policy-of.ts';

@@ -1,6 +1,6 @@
 // Checks the replacement of a dead disk: only that disk is released, only blank disks are formatted, and only its bricks are replaced.
 
-import { isSameBrick, placeOf } from '../../../../shared/model/plan/goal.ts';
+import { isSameBrick, placeOf } from '../../../../shared/model/plan/brick-name.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster } from '../../cluster/cluster.ts';
 import { slotAt } from '../../cluster/cluster-index.ts';

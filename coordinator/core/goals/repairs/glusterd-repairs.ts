@@ -1,7 +1,7 @@
 // The repairs of a glusterd that does not run, and of one that has miscounted its bricks.
 import type { HostName, PeerUuid } from '../../../../shared/model/names.ts';
-import type { RestartGlusterd, RestorePeers } from '../../../../shared/model/plan/glusterd-steps.ts';
-import { isHost } from '../../../../shared/model/plan/goal.ts';
+import { isHost } from '../../../../shared/model/plan/brick-name.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import {
   brickSpec,
   bricksOf,
@@ -49,7 +49,7 @@ export const startGlusterd: Repair = {
     serverNamed(cluster, goal.subject)?.gluster ? null : `glusterd on ${goal.subject} does not respond`,
 };
 
-function restoreStep(cluster: Cluster, { name }: ClusterServer, uuid: PeerUuid): RestorePeers {
+function restoreStep(cluster: Cluster, { name }: ClusterServer, uuid: PeerUuid): StepOf<'restore-peers'> {
   const others = poolWith(cluster, uuid).filter((member) => member.uuid !== uuid);
   const peers = others.map((member) => ({
     uuid: member.uuid,
@@ -103,11 +103,15 @@ export function whyNotHealing(volumes: readonly ClusterVolume[], server: string 
   return null;
 }
 
-export function plainRestart({ name }: ClusterServer, uuid: PeerUuid): RestartGlusterd {
+export function plainRestart({ name }: ClusterServer, uuid: PeerUuid): StepOf<'restart-glusterd'> {
   return { kind: 'restart-glusterd', server: name, uuid, copied: [], recounted: [] };
 }
 
-export function noteOnBricks(step: RestartGlusterd, cluster: Cluster, server: ClusterServer): string {
+export function noteOnBricks(
+  step: StepOf<'restart-glusterd'>,
+  cluster: Cluster,
+  server: ClusterServer,
+): string {
   const names = new Set(interruptedSets(step, cluster, server).map(({ volume }) => volume.volume.name));
   const except = names.size === 0 ? '' : `, but those of ${listed([...names])} can stop for some seconds`;
   return `the bricks of ${server.name} keep running${except}; glusterd also starts those that are down`;

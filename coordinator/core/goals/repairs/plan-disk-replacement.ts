@@ -1,6 +1,7 @@
 // Writes the steps that replace a dead disk: each of its bricks is replaced and healed before the next. A new disk in its place is formatted
 // first. With spare slots, the dead disk is released last, because it may still be readable.
 import { whyNoPlaceForBricks } from '../../../../shared/model/declared/mount-rules.ts';
+import type { Target } from '../../../../shared/model/plan/space-goals.ts';
 import type { Step, StepOf } from '../../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster } from '../../cluster/cluster.ts';
 import { isStillAttached } from '../../cluster/disks/former-disks.ts';
@@ -9,7 +10,6 @@ import type { State } from '../../cluster/state.ts';
 import { closedReplacementGates } from '../../gates/replacement-gates.ts';
 import { whyUnsupported } from '../../gates/unsupported-volume.ts';
 import type { Reservation } from '../../placement/placement-request.ts';
-import type { Target } from '../../plans/plan-request.ts';
 import { contextOf, policyOf } from '../../plans/policy-of.ts';
 import { releaseStakes } from '../../plans/risks/disk-stakes.ts';
 import { findBrick, sourceOf } from '../../redundancy/brick-in-set.ts';

@@ -1,8 +1,8 @@
 // The repair of a server that differs from its peers, or that they reject. It copies all volumes that differ at once, because a single
 // difference keeps glusterd from copying any.
 import { compareText } from '../../../../shared/lib/compare-text.ts';
-import type { RestartGlusterd } from '../../../../shared/model/plan/glusterd-steps.ts';
 import type { Details } from '../../../../shared/model/plan/repair.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../../shared/model/volume/volume.ts';
 import {
   brickSpec,
@@ -120,7 +120,7 @@ function draftRejoin(
   diverged: readonly ClusterVolume[],
 ): Draft | NoDraft {
   if (server === null) return { refusal: `no agent reports from ${name}` };
-  const copied: RestartGlusterd['copied'] = [];
+  const copied: StepOf<'restart-glusterd'>['copied'] = [];
   for (const { volume } of diverged) {
     const source = configurationFor(name, configurationsIn(pool, volume.name), volume.name);
     if (typeof source === 'string') return { refusal: `${source}. ${byHand}` };

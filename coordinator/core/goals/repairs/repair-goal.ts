@@ -1,8 +1,8 @@
 // The goal of all repairs. It turns the draft of a row of repair-table.ts into a plan, and drafts again to tell whether a plan still holds.
 import { isSameJson } from '../../../../shared/lib/same-json.ts';
 import type { Finding } from '../../../../shared/model/findings/finding.ts';
-import { hasOwnLane } from '../../../../shared/model/plan/chore-steps.ts';
 import { type GoalOf, repairsFinding } from '../../../../shared/model/plan/goal.ts';
+import { hasOwnLane } from '../../../../shared/model/plan/step.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../../cluster/cluster.ts';
 import { withRecords } from '../../cluster/plan-index.ts';
 import type { State } from '../../cluster/state.ts';

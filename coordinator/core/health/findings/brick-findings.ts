@@ -4,7 +4,7 @@
 import { counted } from '../../../../shared/lib/counted.ts';
 import { isWithin } from '../../../../shared/lib/mount-table.ts';
 import type { Finding } from '../../../../shared/model/findings/finding.ts';
-import { slotPathOf } from '../../../../shared/model/plan/goal.ts';
+import { slotPathOf } from '../../../../shared/model/plan/brick-name.ts';
 import type { Brick } from '../../../../shared/model/report/brick.ts';
 import type { BrickWalk } from '../../../../shared/model/report/brick-walk.ts';
 import type { TamperKind } from '../../../../shared/model/report/damaged-files.ts';

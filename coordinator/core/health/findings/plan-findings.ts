@@ -1,7 +1,7 @@
 // Findings about plans: the last plan of a volume failed recently, a plan is stuck, a freeze blocks all plans, or too many proposals wait.
 import { atTime, dayMs, minuteMs } from '../../../../shared/lib/time.ts';
 import type { Finding, FindingCode } from '../../../../shared/model/findings/finding.ts';
-import { includesBrick } from '../../../../shared/model/plan/goal.ts';
+import { includesBrick } from '../../../../shared/model/plan/brick-name.ts';
 import { isUnderWay, type PlanRecord, type StepProgress } from '../../../../shared/model/plan/plan.ts';
 import type { Step, StepOf } from '../../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../../shared/model/volume/volume.ts';

@@ -2,6 +2,7 @@
 
 import type { Finding } from '../../../../shared/model/findings/finding.ts';
 import type { PlanId } from '../../../../shared/model/names.ts';
+import { isGrowth } from '../../../../shared/model/plan/goal.ts';
 import { isUnbalanced } from '../../../../shared/model/policy/is-unbalanced.ts';
 import { isSharedStorage } from '../../../../shared/model/volume/shared-storage.ts';
 import { isSharded } from '../../../../shared/model/volume/volume.ts';
@@ -163,7 +164,7 @@ function detailsOfPlan(
   const isDoubtful = status === 'proposed' && decision?.kind !== 'proposed';
   if (isDoubtful && checkPlan(plan, cluster, policiesOf(state)).length > 0) return null;
   const isOpen = status === 'proposed' || status === 'running' || status === 'paused';
-  const givesSpace = ['grow', 'add-disks', 'rebalance'].includes(plan.goal.kind);
+  const givesSpace = isGrowth(plan.goal) || plan.goal.kind === 'rebalance';
   if (status === 'proposed' && givesSpace && plan.risks.length > 0) {
     const isMove = plan.goal.kind === 'rebalance' && !plan.goal.isLayoutOnly;
     return { as: isMove ? 'move-proposed' : 'risk-proposed', PLAN: plan.id };

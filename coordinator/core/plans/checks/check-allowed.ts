@@ -2,7 +2,7 @@
 // placement, so it catches errors there.
 
 import type { HostName, ServerName } from '../../../../shared/model/names.ts';
-import { type BrickName, type NewBrick, slotPathOf } from '../../../../shared/model/plan/goal.ts';
+import { type BrickName, type NewBrick, slotPathOf } from '../../../../shared/model/plan/brick-name.ts';
 import type { Policy } from '../../../../shared/model/policy/policy.ts';
 import { seen } from '../../../../shared/model/report/section.ts';
 import type { Slot } from '../../../../shared/model/report/slot.ts';

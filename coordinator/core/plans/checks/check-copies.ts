@@ -1,6 +1,6 @@
 // Checks the places of the third bricks of a replica 2 volume, at the approval and again at the order.
 import type { AddCopies } from '../../../../shared/model/plan/add-copies.ts';
-import { placeOf } from '../../../../shared/model/plan/goal.ts';
+import { placeOf } from '../../../../shared/model/plan/brick-name.ts';
 import { poolOf } from '../../pool/pool.ts';
 import { checkAllowed, checkHostNames } from './check-allowed.ts';
 import { checkSet, needsOfCopy } from './check-place.ts';

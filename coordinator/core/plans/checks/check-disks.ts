@@ -1,7 +1,7 @@
 // Checks law 4: every disk that a plan formats is blank in the newest report, is the disk that the step names, and gets exactly one brick.
 // It shares no code with placement.
 
-import { type BrickName, slotPathOf } from '../../../../shared/model/plan/goal.ts';
+import { type BrickName, slotPathOf } from '../../../../shared/model/plan/brick-name.ts';
 import type { Plan } from '../../../../shared/model/plan/plan.ts';
 import type { Step, StepOf } from '../../../../shared/model/plan/step.ts';
 import type { DiskState } from '../../../../shared/model/report/disk.ts';

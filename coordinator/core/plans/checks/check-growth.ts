@@ -2,9 +2,9 @@
 // placement errors before anything is ordered.
 
 import type { ServerName } from '../../../../shared/model/names.ts';
-import { type BrickName, placeOf } from '../../../../shared/model/plan/goal.ts';
+import { type BrickName, placeOf } from '../../../../shared/model/plan/brick-name.ts';
 import type { Plan } from '../../../../shared/model/plan/plan.ts';
-import type { Step } from '../../../../shared/model/plan/step.ts';
+import { isPlacing, type Step } from '../../../../shared/model/plan/step.ts';
 import { isArbiterAt, subvolumeSize } from '../../../../shared/model/volume/volume.ts';
 import { brickSpec, bricksOf, type ClusterVolume, serverNamed } from '../../cluster/cluster.ts';
 import { whyNoInodesToBalance } from '../../gates/inode-room.ts';
@@ -20,7 +20,7 @@ import { checkFilesystemPlan } from './check-filesystem-plan.ts';
 import { checkMove, checkThrottle, withoutOptionOff, withoutThrottle } from './check-move.ts';
 import { checkSlot, earlierOnDisk, type SlotContext } from './check-slot.ts';
 import { checkLimits, checkSpace, sizeWith } from './check-space.ts';
-import { checkBrickCount, checkSteps, isPlacing } from './check-steps.ts';
+import { checkBrickCount, checkSteps } from './check-steps.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
 
 type NewMember = BrickName & { readonly isArbiter: boolean };

@@ -1,7 +1,7 @@
 // Checks the place of a brick that joins a subvolume: it must hold what the heal copies to it, and be apart from the other bricks.
 
 import type { ServerName } from '../../../../shared/model/names.ts';
-import { type NewBrick, placeOf } from '../../../../shared/model/plan/goal.ts';
+import { type NewBrick, placeOf } from '../../../../shared/model/plan/brick-name.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { brickSpec, type ClusterBrick, type ClusterVolume, serverNamed } from '../../cluster/cluster.ts';
 import { inodesToCopy } from '../../cluster/space/used-inodes.ts';

@@ -1,7 +1,6 @@
 // Checks the new bricks of a step that are on root filesystems: `force` is used only for them, and the system keeps its space.
-import { placeOf, slotPathOf } from '../../../../shared/model/plan/goal.ts';
-import { type AddingStep, isAdding, newBricksOf } from '../../../../shared/model/plan/new-bricks.ts';
-import type { Step } from '../../../../shared/model/plan/step.ts';
+import { placeOf, slotPathOf } from '../../../../shared/model/plan/brick-name.ts';
+import { isAdding, newBricksOf, type Step, type StepWith } from '../../../../shared/model/plan/step.ts';
 import { isRootSlot } from '../../../../shared/model/report/slot.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterVolume } from '../../cluster/cluster.ts';
 import { slotAt } from '../../cluster/cluster-index.ts';
@@ -39,7 +38,7 @@ export function checkRoot(step: Step, volume: ClusterVolume, cluster: Cluster): 
   ];
 }
 
-function isArbiterAt(at: number, step: AddingStep, volume: ClusterVolume): boolean {
+function isArbiterAt(at: number, step: StepWith<'isAdding'>, volume: ClusterVolume): boolean {
   if (step.kind === 'replace-brick') return findBrick(volume, step.old)?.member.brick.isArbiter === true;
   if (step.kind === 'add-copies') return step.isArbiter;
   const { replicaCount, arbiterCount } = volume.volume;

@@ -2,7 +2,7 @@
 // check independent.
 
 import { formatBytes } from '../../../../shared/lib/bytes.ts';
-import { type BrickName, isSameBrick, slotPathOf } from '../../../../shared/model/plan/goal.ts';
+import { type BrickName, isSameBrick, slotPathOf } from '../../../../shared/model/plan/brick-name.ts';
 import type { Policy } from '../../../../shared/model/policy/policy.ts';
 import { isRootSlot } from '../../../../shared/model/report/slot.ts';
 import { diskOf, isSameDisk } from '../../../../shared/model/report/zfs-pool.ts';

@@ -2,7 +2,7 @@
 // space computed here, never with the numbers that the plan states.
 import { formatBytes, formatSizes } from '../../../../shared/lib/bytes.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
-import { type BrickName, placeOf, slotPathOf } from '../../../../shared/model/plan/goal.ts';
+import { type BrickName, placeOf, slotPathOf } from '../../../../shared/model/plan/brick-name.ts';
 import type { Plan, Space } from '../../../../shared/model/plan/plan.ts';
 import type { Policy } from '../../../../shared/model/policy/policy.ts';
 import type { Filesystem } from '../../../../shared/model/report/filesystem.ts';

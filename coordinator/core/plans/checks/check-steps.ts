@@ -2,11 +2,11 @@
 // refused, even if it looks harmless.
 
 import { counted } from '../../../../shared/lib/counted.ts';
-import { type GoalKind, placeOf, slotPathOf, volumesOf } from '../../../../shared/model/plan/goal.ts';
-import { newBricksOf } from '../../../../shared/model/plan/new-bricks.ts';
+import { placeOf, slotPathOf } from '../../../../shared/model/plan/brick-name.ts';
+import { goalTable, volumesOf } from '../../../../shared/model/plan/goal.ts';
 import { mostSteps, type Plan } from '../../../../shared/model/plan/plan.ts';
 import { hasPlanForm } from '../../../../shared/model/plan/plan-form.ts';
-import type { Step, StepKind, StepOf } from '../../../../shared/model/plan/step.ts';
+import { newBricksOf, type Step, type StepOf } from '../../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../../shared/model/volume/volume.ts';
 import { longestOptionValue } from '../../../../shared/model/volume/volume-options.ts';
 import { brickSpec, type Cluster, serverNamed, volumeById } from '../../cluster/cluster.ts';
@@ -17,55 +17,12 @@ import { checkCensus } from './check-move.ts';
 import { checkRoot } from './check-root.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
 
-const placing = ['format-disk', 'make-brick-directory'] as const;
-const replacing = ['replace-brick', 'heal'] as const;
-const setting = ['set-option', 'set-throttle'] as const;
-const replicating = ['create-session', 'start-session'] as const;
-const verifying = ['record-files', 'verify-files'] as const;
-const rebalancing = [...verifying, 'rebalance'] as const;
-const removing = [...verifying, 'remove-brick-start', 'check-emptied', 'remove-brick-commit'] as const;
-
-/** The steps that each goal may use. The goal's own check covers their order and number. */
-const stepsFor: { readonly [K in GoalKind]: readonly StepKind[] } = {
-  grow: [
-    'grow-filesystem',
-    ...placing,
-    'add-brick',
-    'fix-layout',
-    ...setting,
-    ...rebalancing,
-    'prove-expansion',
-    ...replicating,
-  ],
-  'replace-brick': [...placing, ...replacing],
-  shrink: [...setting, ...removing],
-  rebalance: [...setting, 'fix-layout', ...rebalancing],
-  // A brick is replaced, or its whole subvolume moves to new bricks.
-  retire: [...placing, ...replacing, 'add-brick', 'fix-layout', ...setting, ...removing, 'detach-peer'],
-  'form-pool': ['start-glusterd', 'probe-peer'],
-  'prepare-disk': ['format-disk'],
-  'add-disks': ['provide-disk'],
-  'change-disk': ['provide-disk'],
-  'create-volume': [...placing, 'create-volume', 'set-option', 'start-volume'],
-  'set-options': ['set-option', 'start-volume'],
-  'change-options': ['set-option'],
-  'change-access': ['set-option'],
-  'start-volume': ['start-volume'],
-  'stop-volume': ['stop-volume'],
-  'delete-volume': ['stop-volume', 'delete-volume'],
-  'purge-volume': ['purge-brick'],
-  'set-shares': ['set-share', 'set-option'],
-  'geo-replicate': replicating,
-  'create-snapshot': ['create-snapshot'],
-  'delete-snapshot': ['delete-snapshot'],
-  'restore-saved': ['stage-saved', 'restore-saved', 'clear-restore'],
-  'delete-saved': ['delete-saved'],
-  // Each repair names its own.
-  repair: [],
-};
-
 /** Violations by the steps of `plan` in form, hash, servers and volumes, and by directories without a brick. */
-export function checkSteps(plan: Plan, cluster: Cluster, allowed = stepsFor[plan.goal.kind]): Violation[] {
+export function checkSteps(
+  plan: Plan,
+  cluster: Cluster,
+  allowed = goalTable[plan.goal.kind].steps,
+): Violation[] {
   const count = plan.steps.length;
   if (count > mostSteps) {
     const sentence = `it would have ${count} steps, and a plan has ${mostSteps} at most: do a part of it first, as a plan of its own`;
@@ -143,11 +100,6 @@ function checkMountPoint(
   const seen = slotAt(cluster, server, slotPathOf(path))?.slot.mountPoint;
   if (seen === undefined) return [broken(6, `${spec} does not lie directly in a slot`)];
   return brokenIf(seen !== mountPoint, 'form', `${spec} lies below ${seen}, and the step says ${mountPoint}`);
-}
-
-/** Whether the step prepares the place of a new brick. */
-export function isPlacing({ kind }: Step): boolean {
-  return placing.some((other) => other === kind);
 }
 
 /** Law 6: the volume must have as many bricks as the step expects. */

@@ -1,10 +1,9 @@
 // The risks of detaching a server or restarting its glusterd, and of new bricks.
 
 import { compareText } from '../../../../shared/lib/compare-text.ts';
-import { includesBrick, placeOf, slotPathOf } from '../../../../shared/model/plan/goal.ts';
-import { newBricksOf } from '../../../../shared/model/plan/new-bricks.ts';
+import { includesBrick, placeOf, slotPathOf } from '../../../../shared/model/plan/brick-name.ts';
 import { type Risk, riskOf } from '../../../../shared/model/plan/risk.ts';
-import type { StepOf } from '../../../../shared/model/plan/step.ts';
+import { newBricksOf, type StepOf } from '../../../../shared/model/plan/step.ts';
 import { seen } from '../../../../shared/model/report/section.ts';
 import { bricksOf, type Cluster, serverNamed, volumeById } from '../../cluster/cluster.ts';
 import { slotAt } from '../../cluster/cluster-index.ts';

@@ -1,7 +1,7 @@
 // What exists only on a brick that is replaced or removed. A doubt about the remaining copies counts as a loss, and closes no gate, because
 // a missing copy is worse.
 import { counted } from '../../../../shared/lib/counted.ts';
-import { includesBrick } from '../../../../shared/model/plan/goal.ts';
+import { includesBrick } from '../../../../shared/model/plan/brick-name.ts';
 import { type Loss, lossOf, type Stake } from '../../../../shared/model/plan/stake.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { isRead } from '../../../../shared/model/report/brick.ts';

@@ -1,6 +1,6 @@
 // What exists only on a disk that is formatted, released or deleted.
 import { isWithin } from '../../../../shared/lib/mount-table.ts';
-import { includesBrick } from '../../../../shared/model/plan/goal.ts';
+import { includesBrick } from '../../../../shared/model/plan/brick-name.ts';
 import { type Loss, lossOf, type Stake } from '../../../../shared/model/plan/stake.ts';
 import type { Step, StepOf } from '../../../../shared/model/plan/step.ts';
 import { describeDevice } from '../../../../shared/model/report/lost-disk.ts';

@@ -2,15 +2,15 @@
 
 import type { Plan } from '../../../../shared/model/plan/plan.ts';
 import type { Risk } from '../../../../shared/model/plan/risk.ts';
-import type { Step, StepKind, StepOf } from '../../../../shared/model/plan/step.ts';
+import type { Step, StepOf } from '../../../../shared/model/plan/step.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { State } from '../../cluster/state.ts';
 import { portRisks } from '../../reach/port-gate.ts';
 import { findStakes } from './find-stakes.ts';
-import { harmTable } from './harm-table.ts';
+import { type HarmfulKind, harmTable } from './harm-table.ts';
 import { assessSteps } from './step-hazards.ts';
 
-const kinds = Object.keys(harmTable) as StepKind[];
+const kinds = Object.keys(harmTable) as HarmfulKind[];
 
 /** The risks of running `steps` now, each once. Losses come first, then hazards. */
 export function findRisks(steps: readonly Step[], cluster: Cluster, state: State): Risk[] {
@@ -23,7 +23,7 @@ export function findRisks(steps: readonly Step[], cluster: Cluster, state: State
   return [...new Map(risks.map(({ code, sentence }) => [sentence, { code, sentence }])).values()];
 }
 
-function risksOfKind<K extends StepKind>(
+function risksOfKind<K extends HarmfulKind>(
   kind: K,
   steps: readonly Step[],
   cluster: Cluster,

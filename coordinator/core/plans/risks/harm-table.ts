@@ -1,8 +1,9 @@
-// What each kind of step can destroy, its other risks, and its operations in the table of hazards. The compiler demands a row for each kind.
+// What each kind of step can destroy, its other risks, and its operations in the table of hazards. The compiler demands a row for
+// each kind that does not have the trait `isHarmless`.
 
 import { formatBytes } from '../../../../shared/lib/bytes.ts';
 import { type Risk, riskOf } from '../../../../shared/model/plan/risk.ts';
-import type { Step, StepKind, StepOf } from '../../../../shared/model/plan/step.ts';
+import type { KindWith, Step, StepKind, StepOf } from '../../../../shared/model/plan/step.ts';
 import { brickBySpec } from '../../cluster/brick-by-spec.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { brickSpec, volumeById } from '../../cluster/cluster.ts';
@@ -25,10 +26,12 @@ import { overwriteStakes, replacingRisks, savedStakes } from './saved-risks.ts';
 import type { StepHarm } from './step-harm.ts';
 import { emptyDirectoryRisks, wasteStakes } from './waste-stakes.ts';
 
+export type HarmfulKind = Exclude<StepKind, KindWith<'isHarmless'>>;
+
 const harmless = { destroys: null, risks: [], operations: [] } as const;
 
 /** Risks are shown in the order of the rows. */
-export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
+export const harmTable: { readonly [K in HarmfulKind]: StepHarm<K> } = {
   // Bricks
   'replace-brick': {
     destroys: { what: 'the copies on the old brick', stakes: replacementStakes },
@@ -55,20 +58,6 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
     operations: ['commit'],
   },
   'force-start': { destroys: null, risks: [startRisks], operations: [] },
-  'make-brick-directory': harmless,
-  heal: harmless,
-  'request-heal': harmless,
-  'check-emptied': harmless,
-  'remove-brick-stop': harmless,
-  'rebalance-stop': harmless,
-  'set-throttle': harmless,
-  'record-files': harmless,
-  'verify-files': harmless,
-  'take-census': harmless,
-  'scrub-brick': harmless,
-  'mark-directories': harmless,
-  'resume-heals': harmless,
-  'prove-expansion': harmless,
 
   // Files
   'discard-copies': {
@@ -97,21 +86,11 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
     risks: [emptyDirectoryRisks],
     operations: [],
   },
-  'count-waste': harmless,
-  'check-waste': harmless,
-  'check-open-files': harmless,
-  'stage-saved': harmless,
-  'clear-restore': harmless,
   'approve-heal': {
     destroys: { what: 'the recent changes on a crashed brick', stakes: crashStakes },
     risks: [],
     operations: [],
   },
-  // Only after that step, or if the other bricks are known to be complete.
-  'mark-changes': harmless,
-  'settle-crash': harmless,
-  'save-copies': harmless,
-  'heal-entries': harmless,
 
   // Disks
   'format-disk': {
@@ -129,11 +108,6 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
     risks: [],
     operations: [],
   },
-  'mount-disk': harmless,
-  'grow-filesystem': harmless,
-  'reclaim-space': harmless,
-  'trim-thin-pool': harmless,
-  'extend-thin-pool': harmless,
 
   // The pool
   'restart-glusterd': {
@@ -147,8 +121,6 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
     operations: [],
   },
   'detach-peer': { destroys: null, risks: [detachRisks], operations: [] },
-  'start-glusterd': harmless,
-  'probe-peer': harmless,
 
   // Volumes
   'set-option': { destroys: null, risks: [accessRisks, reserveRisks], operations: [] },
@@ -173,18 +145,11 @@ export const harmTable: { readonly [K in StepKind]: StepHarm<K> } = {
     risks: [],
     operations: [],
   },
-  'create-snapshot': harmless,
-  'create-volume': harmless,
-  'start-volume': harmless,
-  'set-quota': harmless,
-  'set-directory-quota': harmless,
-  'create-session': harmless,
-  'start-session': harmless,
-  'change-session': harmless,
 };
 
 export function harmOf<K extends StepKind>({ kind }: StepOf<K> & Step): StepHarm<K> {
-  return harmTable[kind] as StepHarm<K>;
+  const rows: { readonly [Kind in StepKind]?: StepHarm<Kind> } = harmTable;
+  return rows[kind as K] ?? harmless;
 }
 
 /** The risk of formatting a disk. Each one is named. */

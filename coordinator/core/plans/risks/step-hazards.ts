@@ -8,12 +8,12 @@ import { volumeById } from '../../cluster/cluster.ts';
 import { assess, effectsIn } from '../../hazards/assess.ts';
 import { type Operation, type Situation, setsOption } from '../../hazards/hazard.ts';
 import { hazardTable } from '../../hazards/hazard-table.ts';
-import { harmTable } from './harm-table.ts';
+import { harmOf } from './harm-table.ts';
 
 type World = Pick<Situation, 'state' | 'cluster' | 'isOrdering'>;
 
 function operationsIn(steps: readonly Step[]): Operation[] {
-  return steps.flatMap(({ kind }) => harmTable[kind].operations);
+  return steps.flatMap((step) => harmOf(step).operations);
 }
 
 /** Assesses each volume that `steps` change for the operations among them. */

@@ -10,13 +10,12 @@ import {
 } from '../../../../coordinator/core/chores/unasked-table.ts';
 import type { Chores } from '../../../../coordinator/core/cluster/chore.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
-import { movesFiles } from '../../../../coordinator/core/plans/checks/check-move.ts';
 import { findRisks } from '../../../../coordinator/core/plans/risks/find-risks.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Risk } from '../../../../shared/model/plan/risk.ts';
-import type { Step } from '../../../../shared/model/plan/step.ts';
+import { movesFiles, type Step } from '../../../../shared/model/plan/step.ts';
 import { type ClusterIntent, defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
 import { autoPolicy, morning, type PolicyChange } from '../../../support/clusters/cluster-builder.ts';
 import { agentTrials } from './agent-trials.ts';

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import type { Reconciliation, State } from '../../../../coordinator/core/cluster/state.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import type { Preview } from '../../../../coordinator/core/plans/goal-rule.ts';
-import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { AbsolutePath, VolumeName } from '../../../../shared/model/names.ts';
+import type { PlanRequest } from '../../../../shared/model/plan/goal.ts';
 import type { OutcomeKind } from '../../../../shared/model/plan/order.ts';
 import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
 import {

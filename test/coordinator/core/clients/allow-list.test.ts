@@ -13,7 +13,7 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import type { BrickName } from '../../../../shared/model/plan/goal.ts';
+import type { BrickName } from '../../../../shared/model/plan/brick-name.ts';
 import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,

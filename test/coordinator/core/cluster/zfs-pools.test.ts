@@ -9,7 +9,7 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import { parseMountinfo } from '../../../../shared/lib/parse-mountinfo.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { newBricksOf } from '../../../../shared/model/plan/new-bricks.ts';
+import { newBricksOf } from '../../../../shared/model/plan/step.ts';
 import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import { answering } from '../../../../shared/model/report/filesystem.ts';
 import {

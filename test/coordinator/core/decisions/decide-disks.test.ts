@@ -6,8 +6,8 @@ import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
+import { describeStep } from '../../../../shared/model/plan/step.ts';
 import { autoPolicy, buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
 import { diskSupply, providedDisk } from '../../../support/clusters/disk-supply.ts';
 import { cluster, crossing, decide, decideIn } from '../../../support/plans/decided-growth.ts';

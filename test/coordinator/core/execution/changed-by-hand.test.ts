@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { progressOf } from '../../../../coordinator/core/execution/job-progress.ts';
 import { closedGrowthGates } from '../../../../coordinator/core/gates/volume-gates.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { NewBrick } from '../../../../shared/model/plan/goal.ts';
+import type { NewBrick } from '../../../../shared/model/plan/brick-name.ts';
 import { alikeServers, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
 import { fillingCluster, fixLayout, policies, poolAt } from '../../../support/plans/plan-in-flight.ts';
 import { cancel, ordered, removalApproved, wide } from '../../../support/plans/removal-in-flight.ts';

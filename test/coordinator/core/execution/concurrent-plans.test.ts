@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
-import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
+import type { PlanRequest } from '../../../../shared/model/plan/goal.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import type { Policy } from '../../../../shared/model/policy/policy.ts';
 import {

@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest';
 import { startPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
-import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
+import type { PlanRequest } from '../../../../shared/model/plan/goal.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import { defaultPolicy, type Policy } from '../../../../shared/model/policy/policy.ts';
 import {

@@ -22,7 +22,7 @@ import { findBrick } from '../../../../coordinator/core/redundancy/brick-in-set.
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
-import type { NewBrick } from '../../../../shared/model/plan/goal.ts';
+import type { NewBrick } from '../../../../shared/model/plan/brick-name.ts';
 import type { Report } from '../../../../shared/model/report/report.ts';
 import type { VolumeKind } from '../../../../shared/model/volume/volume.ts';
 import {

@@ -5,7 +5,7 @@ import { whyDiskNeeded } from '../../../../coordinator/core/gates/unused-disk.ts
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
-import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
+import { describeStep } from '../../../../shared/model/plan/step.ts';
 import { buildState, GiB, morning, onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
 import { diskSupply, providedDisk } from '../../../support/clusters/disk-supply.ts';

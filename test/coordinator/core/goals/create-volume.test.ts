@@ -10,8 +10,7 @@ import { present } from '../../../../shared/lib/assert.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { DeclaredVolume } from '../../../../shared/model/declared/declared-volumes.ts';
 import type { AbsolutePath, VolumeName } from '../../../../shared/model/names.ts';
-import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
-import type { Step } from '../../../../shared/model/plan/step.ts';
+import { describeStep, type Step } from '../../../../shared/model/plan/step.ts';
 import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,

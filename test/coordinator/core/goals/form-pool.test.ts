@@ -7,8 +7,7 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { PeerUuid, ServerName } from '../../../../shared/model/names.ts';
-import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
-import type { Step } from '../../../../shared/model/plan/step.ts';
+import { describeStep, type Step } from '../../../../shared/model/plan/step.ts';
 import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import type { HostName, ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
+import { describeStep } from '../../../../shared/model/plan/step.ts';
 import type { WorkerState } from '../../../../shared/model/report/replication.ts';
 import { uuidOf } from '../../../support/clusters/build-gluster.ts';
 import {

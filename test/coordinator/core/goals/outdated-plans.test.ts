@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
-import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { DeclaredVolume } from '../../../../shared/model/declared/declared-volumes.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
+import type { PlanRequest } from '../../../../shared/model/plan/goal.ts';
 import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,

@@ -5,8 +5,8 @@ import { consentsIn, previewDeclared } from '../../../../coordinator/core/declar
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { DeclaredVolume } from '../../../../shared/model/declared/declared-volumes.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
 import type { ProvidedDisk } from '../../../../shared/model/plan/provided-disk.ts';
+import { describeStep } from '../../../../shared/model/plan/step.ts';
 import {
   alikeServers,
   buildState,

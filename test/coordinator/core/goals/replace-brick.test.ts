@@ -5,7 +5,7 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import { type NewBrick, placeOf } from '../../../../shared/model/plan/goal.ts';
+import { type NewBrick, placeOf } from '../../../../shared/model/plan/brick-name.ts';
 import type { Plan } from '../../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
 import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';

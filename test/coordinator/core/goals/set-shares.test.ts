@@ -11,7 +11,7 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import type { Declaration } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
+import { describeStep } from '../../../../shared/model/plan/step.ts';
 import type { ShareName } from '../../../../shared/model/share/share.ts';
 import { alikeServers, buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';

@@ -1,10 +1,10 @@
 // A volume with a thin arbiter: whatever is asked for, the answer is one sentence and no plan.
 import { expect, test } from 'vitest';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
-import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import type { BrickName } from '../../../../shared/model/plan/goal.ts';
+import type { BrickName } from '../../../../shared/model/plan/brick-name.ts';
+import type { PlanRequest } from '../../../../shared/model/plan/goal.ts';
 import {
   alikeServers,
   autoPolicy,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
+import { describeStep } from '../../../../shared/model/plan/step.ts';
 import {
   alikeServers,
   autoPolicy,

@@ -11,7 +11,7 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { applies } from '../../../../coordinator/core/hazards/assess.ts';
 import { hazardTable } from '../../../../coordinator/core/hazards/hazard-table.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
-import { harmTable } from '../../../../coordinator/core/plans/risks/harm-table.ts';
+import { harmOf, harmTable } from '../../../../coordinator/core/plans/risks/harm-table.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import type { StateSpec } from '../../../support/clusters/cluster-builder.ts';
@@ -123,7 +123,7 @@ function expectOrdered(name: PlanName, { of, appears, warns }: HazardCase): void
     runUntil(
       pool,
       spec,
-      steps.findLastIndex(({ kind }) => harmTable[kind].operations.length > 0),
+      steps.findLastIndex((step) => harmOf(step).operations.length > 0),
       60,
     ),
   ).toBe(true);

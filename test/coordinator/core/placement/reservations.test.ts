@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { plannedPlaces, reservationsFor } from '../../../../coordinator/core/placement/reservations.ts';
-import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type {
@@ -12,6 +11,7 @@ import type {
   VolumeId,
   VolumeName,
 } from '../../../../shared/model/names.ts';
+import type { PlanRequest } from '../../../../shared/model/plan/goal.ts';
 import type { PlanRecord, PlanStatus } from '../../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../../shared/model/volume/volume.ts';

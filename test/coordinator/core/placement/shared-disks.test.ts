@@ -5,11 +5,11 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { placeVolume } from '../../../../coordinator/core/placement/place-bricks.ts';
 import { checkGrowth } from '../../../../coordinator/core/plans/checks/check-growth.ts';
 import type { PlanFor, Preview } from '../../../../coordinator/core/plans/goal-rule.ts';
-import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import { newBricksOf } from '../../../../shared/model/plan/new-bricks.ts';
+import type { PlanRequest } from '../../../../shared/model/plan/goal.ts';
+import { newBricksOf } from '../../../../shared/model/plan/step.ts';
 import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,

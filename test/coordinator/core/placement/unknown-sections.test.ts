@@ -4,11 +4,11 @@ import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { checkPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
-import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { policiesOf } from '../../../../coordinator/core/plans/policy-of.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
+import type { PlanRequest } from '../../../../shared/model/plan/goal.ts';
 import type { Plan } from '../../../../shared/model/plan/plan.ts';
 import {
   autoBalance,

@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { exportCluster } from '../../../../coordinator/core/declared/export-cluster.ts';
 import { consentsIn, previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
-import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../../../shared/model/names.ts';
+import type { PlanRequest } from '../../../../shared/model/plan/goal.ts';
 import type { Report, SectionName } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,

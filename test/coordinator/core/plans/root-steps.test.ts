@@ -6,9 +6,9 @@ import { exportCluster } from '../../../../coordinator/core/declared/export-clus
 import { spreadEvenly } from '../../../../coordinator/core/gates/spread-evenly.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { checkRoot } from '../../../../coordinator/core/plans/checks/check-root.ts';
-import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
+import type { PlanRequest } from '../../../../shared/model/plan/goal.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
 import { readClusterFile, writeClusterToml } from '../../../../shared/runtime/cluster-toml.ts';
 import { parseToml } from '../../../../shared/runtime/config-file.ts';

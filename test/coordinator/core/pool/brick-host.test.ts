@@ -6,7 +6,7 @@ import { brickHost } from '../../../../coordinator/core/pool/brick-host.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
-import type { BrickName } from '../../../../shared/model/plan/goal.ts';
+import type { BrickName } from '../../../../shared/model/plan/brick-name.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
 import {
   alikeServers,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { closedGates } from '../../../../coordinator/core/gates/volume-gates.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { NewBrick } from '../../../../shared/model/plan/goal.ts';
+import type { NewBrick } from '../../../../shared/model/plan/brick-name.ts';
 import {
   alikeServers,
   buildState,

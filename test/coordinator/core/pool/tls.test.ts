@@ -6,7 +6,7 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { glusterFindings } from '../../../../coordinator/core/health/findings/gluster-findings.ts';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { NewBrick } from '../../../../shared/model/plan/goal.ts';
+import type { NewBrick } from '../../../../shared/model/plan/brick-name.ts';
 import type { TlsProblem } from '../../../../shared/model/report/gluster.ts';
 import {
   alikeServers,

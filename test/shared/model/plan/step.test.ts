@@ -2,8 +2,8 @@
 import { Value } from 'typebox/value';
 import { expect, test } from 'vitest';
 import type { AbsolutePath, ServerName, VolumeId, VolumeName } from '../../../../shared/model/names.ts';
-import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
-import { Step } from '../../../../shared/model/plan/step.ts';
+import { goalKinds, goalTable } from '../../../../shared/model/plan/goal.ts';
+import { describeStep, Step } from '../../../../shared/model/plan/step.ts';
 
 const server = 'g1' as ServerName;
 const volume = 'vol1' as VolumeName;
@@ -52,4 +52,14 @@ test.each([
   ['no server', { ...steps[2]?.[0], server: undefined }],
 ])('a step with %s does not fit', (_, step) => {
   expect(Value.Check(Step, step)).toBe(false);
+});
+
+test('no two records define the same kind of step', () => {
+  const { anyOf } = Step as unknown as { anyOf: { properties: { kind: { const: string } } }[] };
+  const kinds = anyOf.map(({ properties }) => properties.kind.const);
+  expect(kinds).toEqual([...new Set(kinds)]);
+});
+
+test('the API lists each kind of goal once', () => {
+  expect(goalKinds.toSorted()).toEqual(Object.keys(goalTable).sort());
 });

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import type { State } from '../../../../../coordinator/core/cluster/state.ts';
 import type { ServerName } from '../../../../../shared/model/names.ts';
-import { newBricksOf } from '../../../../../shared/model/plan/new-bricks.ts';
 import type { RepairChoices } from '../../../../../shared/model/plan/repair.ts';
+import { newBricksOf } from '../../../../../shared/model/plan/step.ts';
 import {
   alikeServers,
   buildState,

@@ -5,7 +5,7 @@ import { repairTable } from '../../../../../coordinator/core/goals/repairs/repai
 import type { FindingKind } from '../../../../../shared/model/findings/catalogue/finding-kind.ts';
 import { type FindingCode, findingCatalogue } from '../../../../../shared/model/findings/finding.ts';
 import type { VolumeName } from '../../../../../shared/model/names.ts';
-import { describeStep } from '../../../../../shared/model/plan/describe-step.ts';
+import { describeStep } from '../../../../../shared/model/plan/step.ts';
 import type { BrickReplica } from '../../../../../shared/model/report/replication.ts';
 import { buildState, GiB, morning, type VolumeSpec } from '../../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../../support/clusters/declare.ts';
