@@ -2,8 +2,8 @@
 // Verification and admission are separate, because a repeated order is answered from the journal even after its ticket has expired.
 import { Compile } from '../../../shared/model/compile.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { describeStep } from '../../../shared/model/plan/describe-step.ts';
 import { Order } from '../../../shared/model/plan/order.ts';
+import { describeStep } from '../../../shared/model/plan/step.ts';
 import type { SignedOrder } from '../../../shared/protocol/messages.ts';
 import { isSignedBy } from '../../../shared/protocol/signing.ts';
 import { parseOrExplain } from '../../../shared/protocol/valid-json.ts';

@@ -1,6 +1,6 @@
 // Orders the tasks that the census of a running plan waits for, and closes the censuses that no plan needs any more.
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
-import type { StepOf } from '../../../shared/model/plan/step.ts';
+import { isOfCensus, type StepOf } from '../../../shared/model/plan/step.ts';
 import { type Chores, isPending, subjectOf } from '../cluster/chore.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { membersAmong } from '../cluster/members.ts';
@@ -9,7 +9,6 @@ import { censusWork, mustStopChangelog } from '../execution/census-work.ts';
 import { whyPaused } from '../execution/pause-plan.ts';
 import { whyAwaitsUpgrade } from '../execution/release-hold.ts';
 import { observeChangelog } from '../execution/rules/census-rules.ts';
-import { isOfCensus } from '../plans/checks/check-move.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { censusIdOf, openCensusOf } from '../plans/verified-moves.ts';
 import { unaskedTable } from './unasked-table.ts';

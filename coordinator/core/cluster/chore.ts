@@ -4,23 +4,10 @@
 import { minuteMs } from '../../../shared/lib/time.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
 import { type Order, type Outcome, ticketLifeMs } from '../../../shared/model/plan/order.ts';
-import type { StepOf } from '../../../shared/model/plan/step.ts';
+import type { StepWith } from '../../../shared/model/plan/step.ts';
 import { poolSubject } from './pools-in-use.ts';
 
-type PoolChoreKind = 'trim-thin-pool' | 'extend-thin-pool';
-export type ChoreStep = StepOf<
-  | 'mark-changes'
-  | 'settle-crash'
-  | 'resume-heals'
-  | 'reclaim-space'
-  | 'mark-directories'
-  | 'create-snapshot'
-  | 'delete-snapshot'
-  | 'take-census'
-  | 'count-waste'
-  | 'scrub-brick'
-  | PoolChoreKind
->;
+export type ChoreStep = StepWith<'isChore'>;
 
 export interface Chore {
   readonly order: Order & { readonly step: ChoreStep };
@@ -42,7 +29,7 @@ export const usualRestMs = 5 * minuteMs;
 /** What the orders of chores have in place of a plan. */
 export const noPlan = 'no-plan' as PlanId;
 
-export function poolChoreSubject(kind: PoolChoreKind, pool: string): string {
+export function poolChoreSubject(kind: Extract<ChoreStep, { pool: string }>['kind'], pool: string): string {
   return `${kind} ${pool}`;
 }
 

@@ -1,7 +1,7 @@
 // Derives from the reports what is left of a census. It has rounds, and each begins when all bricks have finished the one before: a client's
 // rename is logged on one subvolume but can delete a name on another, so no changelog may be read before the last list is complete.
 import type { CensusSource } from '../../../shared/model/plan/census-steps.ts';
-import type { StepOf } from '../../../shared/model/plan/step.ts';
+import type { StepOf, StepWith } from '../../../shared/model/plan/step.ts';
 import type { Verification } from '../../../shared/model/plan/verification.ts';
 import { type BrickCensus, type CensusTask, censusLists } from '../../../shared/model/report/census.ts';
 import { hasOwnChangelog } from '../../../shared/model/volume/changelog.ts';
@@ -18,7 +18,7 @@ import { listed } from '../cluster/wording.ts';
 import { isOutdated } from '../gates/outdated-brick.ts';
 import { running, type StepObservation, unknown } from './step-rule.ts';
 
-type CensusStep = StepOf<'record-files' | 'verify-files'>;
+type CensusStep = StepWith<'isOfCensus'>;
 
 export type CensusWork =
   | { readonly kind: 'left'; readonly due: StepOf<'take-census'>[]; readonly observed: StepObservation }

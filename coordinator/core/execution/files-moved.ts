@@ -1,6 +1,6 @@
 // How much a rebalance or removal has moved. glusterd updates its counters only at the end of the task, or for a `status` command, which
 // takes a lock on all servers. Until then, the space that was freed on the subvolumes is the measure.
-import { includesBrick } from '../../../shared/model/plan/goal.ts';
+import { includesBrick } from '../../../shared/model/plan/brick-name.ts';
 import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';

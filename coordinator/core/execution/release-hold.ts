@@ -1,7 +1,6 @@
 // Holds a plan while a server of its pool has another release than the coordinator (pool/one-release.ts).
-import { hasOwnLane } from '../../../shared/model/plan/chore-steps.ts';
 import { type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
-import { probedServer, type Step } from '../../../shared/model/plan/step.ts';
+import { hasOwnLane, isSetting, probedServer, type Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { outdatedHosts, whyOtherRelease } from '../pool/one-release.ts';
 
@@ -37,7 +36,7 @@ export function whyAwaitsUpgrade(
  * shares (hazards/directories-missing.ts), so these steps are ordered from an agent of any release.
  */
 function protectsAddBrick(steps: readonly Step[], index: number): boolean {
-  const isChange = ({ kind }: Step): boolean => kind !== 'set-option' && kind !== 'set-throttle';
+  const isChange = (step: Step): boolean => !isSetting(step);
   return (
     steps.slice(0, index).findLast(isChange)?.kind === 'add-brick' &&
     steps.slice(index).find(isChange)?.kind === 'fix-layout'

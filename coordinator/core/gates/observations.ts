@@ -3,7 +3,7 @@
 import { normalizeAddress } from '../../../shared/lib/ip-address.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { type NewBrick, placeOf } from '../../../shared/model/plan/goal.ts';
+import { type NewBrick, placeOf } from '../../../shared/model/plan/brick-name.ts';
 import { isSilent } from '../../../shared/model/report/filesystem.ts';
 import { glusterdStore, type Peer } from '../../../shared/model/report/gluster.ts';
 import type { NameResolution } from '../../../shared/model/report/network.ts';

@@ -2,9 +2,9 @@
 // speed that is wanted now, which is set right before each move.
 
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { type BrickName, isSameBrick } from '../../../../shared/model/plan/goal.ts';
+import { type BrickName, isSameBrick } from '../../../../shared/model/plan/brick-name.ts';
 import type { Plan } from '../../../../shared/model/plan/plan.ts';
-import type { Step, StepOf } from '../../../../shared/model/plan/step.ts';
+import { isOfCensus, isSetting, movesFiles, type Step } from '../../../../shared/model/plan/step.ts';
 import { losesDataInRebalance } from '../../../../shared/model/report/gluster-version.ts';
 import type { Throttle } from '../../../../shared/model/volume/throttles.ts';
 import { isOptionOn, type Volume } from '../../../../shared/model/volume/volume.ts';
@@ -104,10 +104,6 @@ export function turnsLookupOptimizeOff(step: Step): boolean {
   return step.kind === 'set-option' && step.option === 'cluster.lookup-optimize' && step.value === 'off';
 }
 
-export function movesFiles(step: Step): step is Extract<Step, { kind: 'rebalance' | 'remove-brick-start' }> {
-  return step.kind === 'rebalance' || step.kind === 'remove-brick-start';
-}
-
 /** Whether all servers with a brick of `volume` are known to run a version that moves files without data loss. */
 function isMoveSafe(volume: ClusterVolume): boolean {
   return bricksOf(volume).every(
@@ -138,13 +134,9 @@ export function withoutThrottle({ steps }: Plan): Step[] {
   return steps.filter((step) => step.kind !== 'set-throttle' && !isOfCensus(step));
 }
 
-export function isOfCensus(step: Step): step is StepOf<'record-files' | 'verify-files'> {
-  return step.kind === 'record-files' || step.kind === 'verify-files';
-}
-
 /** Violations unless each record of files is followed by one move of its volume, and that by the verification. A move may have neither. */
 export function checkCensus(plan: Plan): Violation[] {
-  const steps = plan.steps.filter(({ kind }) => kind !== 'set-option' && kind !== 'set-throttle');
+  const steps = plan.steps.filter((step) => !isSetting(step));
   const isWhole = steps.every((step, index) => {
     if (!isOfCensus(step)) return true;
     const [record, move, verify] = steps.slice(step.kind === 'record-files' ? index : index - 2);

@@ -10,11 +10,11 @@ import { whyDiskNeeded } from '../../../../coordinator/core/gates/unused-disk.ts
 import { previewRequest, whyObsolete } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { goneSubvolumes, takeSamples } from '../../../../coordinator/core/growth/take-samples.ts';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
-import type { PlanRequest } from '../../../../coordinator/core/plans/plan-request.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
+import type { PlanRequest } from '../../../../shared/model/plan/goal.ts';
 import type { DeletedShare } from '../../../../shared/model/share/share-intents.ts';
 import {
   alikeServers,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { describeStep } from '../../../../shared/model/plan/describe-step.ts';
+import { describeStep } from '../../../../shared/model/plan/step.ts';
 import {
   alikeServers,
   buildState,
