@@ -58,6 +58,8 @@ export interface Turn {
   /** Null at the end of the brick. */
   readonly cursor: Cursor | null;
   readonly entries: number;
+  /** With the directories that hold the handles. The rate counts these. */
+  readonly reads: number;
   /** Of the whole pass so far. */
   readonly tally: UsageTally;
   readonly holeBytes: number;

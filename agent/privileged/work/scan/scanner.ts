@@ -124,23 +124,23 @@ export function startScanner(edges: ScannerEdges): Scanner {
   async function takeTurn(signal: AbortSignal): Promise<void> {
     const due = ready().filter(({ state }) => isPassDue(state, restMs(state), clock.now()));
     const [beganAt, allowed] = [clock.elapsed(), (config.entriesPerSecond * turnEveryMs) / 1_000];
-    let entries = 0;
+    let reads = 0;
     for (const [at, scanned] of due.entries()) {
       const share = {
-        mostEntries: Math.ceil((allowed - entries) / (due.length - at)),
+        mostReads: Math.ceil((allowed - reads) / (due.length - at)),
         mostMs: longestTurnMs / due.length,
       };
-      entries += (await goOn(scanned, share, signal).catch(pauseBrick(scanned, signal))) ?? 0;
+      reads += (await goOn(scanned, share, signal).catch(pauseBrick(scanned, signal))) ?? 0;
     }
     const tookMs = clock.elapsed() - beganAt;
-    const periodMs = Math.max((entries * 1_000) / config.entriesPerSecond, tookMs / config.busyShare);
+    const periodMs = Math.max((reads * 1_000) / config.entriesPerSecond, tookMs / config.busyShare);
     turnAt = beganAt + Math.min(periodMs, tookMs + longestPauseMs);
   }
 
   /** Returns the number of entries that it has read. */
   async function goOn(
     scanned: Scanned,
-    share: { mostEntries: number; mostMs: number },
+    share: { mostReads: number; mostMs: number },
     signal: AbortSignal,
   ): Promise<number> {
     const { path, volumeId, hasTimes, rules } = scanned.brick;
@@ -151,7 +151,7 @@ export function startScanner(edges: ScannerEdges): Scanner {
     if (turn.gap !== null && !state.hasGap)
       log.warn({ error: turn.gap }, `the scan of ${path} is not complete`);
     await save(scanned, afterTurn(state, turn, clock.now()));
-    return turn.entries;
+    return turn.reads;
   }
 
   function restMs({ entries }: ScanState): number {

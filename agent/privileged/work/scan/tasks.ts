@@ -23,7 +23,7 @@ interface TurnTask extends OfBrick {
   readonly rules: TallyRules;
   readonly cursor: Cursor;
   readonly tally: UsageTally;
-  readonly mostEntries: number;
+  readonly mostReads: number;
   readonly mostMs: number;
 }
 
@@ -37,13 +37,13 @@ const mostLinkedAtOnce = 64;
 
 /** Reads the next entries of a pass. An entry that cannot be read shows no sign, and does not end the turn. */
 function readTurn(task: TurnTask): Turn {
-  const { brick, volumeId, hasTimes, mostEntries } = task;
+  const { brick, volumeId, hasTimes, mostReads } = task;
   const tree = openTree(brick, volumeId);
   const [usedAtStart, endsAt] = [usedBytesAt(brick), performance.now() + task.mostMs];
   const tally = createTally(task.tally, task.rules);
   const hardLinks = watchHardLinks(tree);
   const suspects: Suspect[] = [];
-  let [entries, holeBytes] = [0, 0];
+  let [entries, reads, holeBytes] = [0, 0, 0];
   let [cursor, gap]: [Cursor | null, string | null] = [null, null];
   const onUnreadable = (path: string, error: unknown, mayBeDirectory: boolean): void => {
     if (mayBeDirectory)
@@ -53,6 +53,7 @@ function readTurn(task: TurnTask): Turn {
   for (const walked of walk) {
     const { entry, isHandle, depth } = walked;
     entries += 1;
+    reads = walked.reads;
     tally.add(walked);
     hardLinks.add(entry);
     // A file may have many names, but has only one handle.
@@ -61,7 +62,7 @@ function readTurn(task: TurnTask): Turn {
     const found =
       suspects.length > mostWatched ? null : orUnreadable(() => judge(tree, entry, isHandle, hasTimes));
     if (found !== null && found !== 'unreadable') suspects.push(found);
-    if (entries < mostEntries && performance.now() < endsAt) continue;
+    if (reads < mostReads && performance.now() < endsAt) continue;
     if (depth >= mostCursorLevels && performance.now() < endsAt + overtimeMs) continue;
     cursor = walk.cursor();
     if (cursor.after?.splice(mostCursorLevels).length)
@@ -74,6 +75,7 @@ function readTurn(task: TurnTask): Turn {
   return {
     cursor,
     entries,
+    reads,
     holeBytes,
     suspects,
     gap,

@@ -10,6 +10,8 @@ import type { Counted } from './tally-usage.ts';
 export interface Walked extends Counted {
   readonly entry: Entry;
   readonly depth: number;
+  /** How many entries were read so far, with the directories that hold the handles. */
+  readonly reads: number;
 }
 
 export interface BrickWalker extends Iterable<Walked> {
@@ -42,6 +44,7 @@ export function walkBrick(
     names: { ...options, skips: isOwnEntry },
     handles: { ...common, top: '.glusterfs', skips: isNoHandle },
   };
+  let reads = 0;
   let cursor = (): Cursor => from;
   return {
     cursor: () => cursor(),
@@ -53,7 +56,8 @@ export function walkBrick(
         const isHandle = part === 'handles';
         for (const entry of walk) {
           const { path, depth } = trailOf(entry);
-          if (depth >= (isHandle ? handleDepth : 1)) yield { entry, path, depth, isHandle };
+          reads += 1;
+          if (depth >= (isHandle ? handleDepth : 1)) yield { entry, path, depth, reads, isHandle };
         }
       }
     },

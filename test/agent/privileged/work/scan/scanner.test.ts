@@ -128,19 +128,20 @@ describe.runIf(canMakeBricks)('the scan', { timeout: 120_000 }, () => {
     for (const { asClient } of bricks) asClient('mkdir {a,b}; touch {a,b}/{1..100}');
     const slow = { ...onePass, entriesPerSecond: 1 };
     const times: number[] = [];
-    const counted: RunTask = (...task) => {
-      times.push(clock.elapsed());
-      return runTaskHere(...task);
-    };
-    const before = start(slow, (...task) => (times.length < 4 ? counted : runHangingTask)(...task));
+    const before = start(slow, (...task) =>
+      (times.push(clock.elapsed()) <= 2 ? runTaskHere : runHangingTask)(...task),
+    );
     const entries = ({ told }: typeof before) => bricks.map((brick) => told(brick)?.entries);
-    await before.until(() => expect(entries(before)).toEqual([300, 300]));
+    await before.until(() => expect(times).toHaveLength(3));
+    // The root is read, but not counted.
+    expect(entries(before)).toEqual([149, 149]);
     expect(Number(times[2]) - Number(times[0])).toBeGreaterThanOrEqual(300_000);
     await before.stop();
-    const after = start(slow, counted);
+    const after = start(onePass);
+    const restartedAt = clock.now();
     await after.until(() => expect(entries(after)).toEqual([405, 405]));
     expect(after.told()?.usage?.files).toBe(200);
-    expect(times).toHaveLength(6);
+    expect(after.told()?.passedFrom).toBeLessThan(restartedAt);
   });
 
   test('opens the state of release 0.4 with all its results, and repeats the pass in progress', async () => {
