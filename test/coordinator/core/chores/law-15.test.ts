@@ -124,12 +124,12 @@ test('all code that starts a plan, or has a timer as root, is known to the table
     'goals/repairs/task-repairs.ts': ['renew-task'],
     'declared/apply-declaration.ts': ['keep-declared'],
     'configuration/reconciler.ts': ['keep-configuration'],
-    'mounts/lock-other-mounts.ts': ['lock-mount-point'],
-    'mounts/mounts-part.ts': ['remount', 'lock-mount-point'],
-    'nfs/nfs-part.ts': ['restart-gateway'],
-    's3/s3-part.ts': ['restart-gateway'],
+    'configuration/mounts/lock-other-mounts.ts': ['lock-mount-point'],
+    'configuration/mounts/mounts-part.ts': ['remount', 'lock-mount-point'],
+    'configuration/nfs/nfs-part.ts': ['restart-gateway'],
+    'configuration/s3/s3-part.ts': ['restart-gateway'],
     'disks/late-disks.ts': ['mount-late-disk'],
-    'prove-alive.ts': [],
+    'host/prove-alive.ts': [],
   };
   const found = [
     ...calling('coordinator/core', /\bstartPlan\(|^ +unattended\??[(:]/m),
