@@ -18,7 +18,7 @@ export function refreshUsage(whole: ClusterVolume, askedAt: number, inquire: Inq
     if (able.length > 0) return able;
     throw new MortarError(
       'conflict',
-      `no data brick of subvolume ${index} of ${name} can be scanned now; that needs an agent that is online, and a mounted disk`,
+      `no data brick of subvolume ${index + 1} of ${name} can be scanned now; that needs an agent that is online, and a mounted disk`,
     );
   });
   inquire(
