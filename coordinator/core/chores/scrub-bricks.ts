@@ -1,12 +1,12 @@
 // Orders the tasks of the scrubs that have their turn, pauses the others, and deletes lists that are no longer needed. It also ends the
 // crashes that a scrub has proved harmless.
+
 import { hourMs } from '../../../shared/lib/time.ts';
 import { type ScrubBrick, scrubStage } from '../../../shared/model/plan/scrub-steps.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { EndedJob } from '../../../shared/model/volume/scrub-record.ts';
-import { type Chores, isPending, isRested, scrubSubject, subjectOf } from '../cluster/chore.ts';
-import { type Cluster, volumeById } from '../cluster/cluster.ts';
-import { membersAmong } from '../cluster/members.ts';
+import { type Chores, isRested } from '../cluster/chore.ts';
+import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { countUnjudged, isProof, partsOf, scrubsOf } from '../cluster/scrubs.ts';
 import type { State } from '../cluster/state.ts';
 import {
@@ -18,19 +18,24 @@ import {
 } from '../redundancy/crashed-bricks.ts';
 import { hasAll } from '../scrubs/next-job.ts';
 import { rateOf, scrubTurns, type Turn } from '../scrubs/scrub-turns.ts';
+import { isSent, unneeded } from './brick-jobs.ts';
 import { isHealed } from './heal-crashes.ts';
 import { unaskedTable } from './unasked-table.ts';
 
-const { rests } = unaskedTable['scrub-brick'];
 /** Nothing can be checked without copies. The finding lasts long enough for every kind of alert. */
 const withoutCopiesMs = hourMs;
 
 export function dueScrubTasks(state: State, cluster: Cluster, chores: Chores): ScrubBrick[] {
-  const tasks = scrubTurns(state, cluster).flatMap((turn) => tasksOf(turn, state, chores));
-  return [...tasks, ...unneeded(state, cluster)].filter((task) => !isSent(task, chores, cluster.now));
+  const tasks = scrubTurns(state, cluster).flatMap((turn) => tasksOf(turn, state));
+  const closes = unneeded(
+    cluster,
+    ({ scrubs }) => scrubs,
+    ({ id }, whole) => whole !== undefined && isNeeded(id, whole, state),
+  ).map(({ id, ...close }): ScrubBrick => ({ kind: 'scrub-brick', ...close, scrub: id }));
+  return [...tasks, ...closes].filter((task) => !isSent(task, chores, cluster.now));
 }
 
-function tasksOf(turn: Turn, state: State, chores: Chores): ScrubBrick[] {
+function tasksOf(turn: Turn, state: State): ScrubBrick[] {
   const { subvolume, job, whyWaits } = turn;
   const { name, id, arbiterCount, redundancyCount } = turn.volume.volume;
   const bytesPerSecond = rateOf(state, turn.volume.volume, job.reason);
@@ -44,11 +49,8 @@ function tasksOf(turn: Turn, state: State, chores: Chores): ScrubBrick[] {
   return subvolume.bricks.flatMap(({ server, brick: { path } }, position): ScrubBrick[] => {
     if (!server?.isFresh || stage.task === null) return [];
     const step = { kind: 'scrub-brick', server: server.name, volume: name, volumeId: id, path } as const;
-    const running = parts[position]?.running;
+    const { running, bytesPerSecond: rate = bytesPerSecond } = parts[position] ?? {};
     if (running) {
-      // A task keeps the rate that it was ordered with.
-      const ordered = chores.get(scrubSubject(server.name, path))?.order.step;
-      const rate = ordered?.kind === 'scrub-brick' ? ordered.scope?.bytesPerSecond : undefined;
       const mustStop =
         whyWaits !== null || (running === 'list' && stage.round === 1 && rate !== bytesPerSecond);
       return mustStop && running !== 'close' ? [{ ...step, scrub: job.id, task: 'pause' }] : [];
@@ -62,39 +64,17 @@ function tasksOf(turn: Turn, state: State, chores: Chores): ScrubBrick[] {
 }
 
 /** The lists stay while a repair or a crash needs another look at them. */
-function unneeded(state: State, cluster: Cluster): ScrubBrick[] {
-  return membersAmong(cluster.servers).flatMap(({ name: server, gluster: { scrubs = [] } }) =>
-    scrubs.flatMap(({ id, volume, volumeId, path, running }): ScrubBrick[] => {
-      const whole = volumeById(cluster, volumeId);
-      const isNeeded =
-        whole !== undefined &&
-        scrubsOf(state, whole.volume).sets.some(({ job, last, found }, at) => {
-          if (job?.id === id) return true;
-          if (last?.id !== id || last.result === null) return false;
-          return found !== null || (!isProof(last) && last.crashes.length > 0 && mayHaveCrash(whole, at));
-        });
-      if (isNeeded || running === 'close') return [];
-      return [{ kind: 'scrub-brick', server, volume, volumeId, path, scrub: id, task: 'close' }];
-    }),
-  );
+function isNeeded(id: string, whole: ClusterVolume, state: State): boolean {
+  return scrubsOf(state, whole.volume).sets.some(({ job, last, found }, at) => {
+    if (job?.id === id) return true;
+    if (last?.id !== id || last.result === null) return false;
+    return found !== null || (!isProof(last) && last.crashes.length > 0 && mayHaveCrash(whole, at));
+  });
 }
 
 function mayHaveCrash(volume: CrashedSet['volume'], index: number): boolean {
   const isUnknown = volume.subvolumes[index]?.bricks.some(({ seen }) => seen === null);
   return isUnknown === true || crashedSetsOf(volume).some(({ set }) => set.index === index);
-}
-
-/** Whether the brick has this order already, and its report may not show that yet. */
-function isSent(task: ScrubBrick, chores: Chores, now: number): boolean {
-  const last = chores.get(subjectOf(task));
-  if (last?.order.step.kind !== 'scrub-brick') return false;
-  const { step, issuedAt } = last.order;
-  if (step.scrub !== task.scrub || step.task !== task.task || step.scope?.round !== task.scope?.round)
-    return false;
-  // No job gives up for it.
-  const isInVain = task.task === 'close' && last.outcome !== null && last.outcome.kind !== 'busy';
-  const restMs = isInVain ? rests.failed : rests.unfinished;
-  return isPending(last, now) || now - issuedAt < restMs;
 }
 
 export function dueSettlements(state: State, cluster: Cluster, chores: Chores): StepOf<'settle-crash'>[] {

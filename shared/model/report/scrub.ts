@@ -108,6 +108,8 @@ export const BrickScrub = Type.Object({
   /** The round of its newest complete list, or 0. */
   listed: Count,
   running: Nullable(OneOf(['list', 'compare', 'close'])),
+  /** The rate that the running task was ordered with, and keeps. Null for no limit. */
+  bytesPerSecond: Type.Optional(Nullable(Type.Integer({ minimum: 1 }))),
   progress: Nullable(ScrubProgress),
   /** Why the last task has failed. Another order tries it again. */
   problem: Nullable(Type.String({ maxLength: 512 })),

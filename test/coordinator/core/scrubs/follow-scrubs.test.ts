@@ -117,6 +117,12 @@ test('a new rate applies to the scrub in progress', () => {
   expect(pool.tasks()).toEqual(['list 1', 'pause', 'list 1']);
 });
 
+test('a list that takes days is never interrupted, also not by a restart of the coordinator', () => {
+  const pool = slow();
+  expect(pool.run(60, hourMs).tasks()).toEqual(['list 1']);
+  expect(pool.restartCoordinator().run().tasks()).toEqual([]);
+});
+
 test('after restarts of the coordinator and an agent, the same scrub goes on', () => {
   const pool = slow();
   for (const [brick, part] of pool.parts) pool.parts.set(brick, { ...part, running: null });

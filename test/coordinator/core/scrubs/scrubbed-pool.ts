@@ -133,6 +133,7 @@ export class ScrubbedPool {
   private obey(step: ScrubBrick): void {
     const { server, scrub: id, volume, volumeId, path, task, scope } = step;
     const [brick, round] = [`${server}:${path}`, scope?.round ?? 0];
+    const bytesPerSecond = scope?.bytesPerSecond ?? null;
     const known = this.parts.get(brick);
     const fresh = {
       id,
@@ -154,7 +155,7 @@ export class ScrubbedPool {
     else
       this.parts.set(
         brick,
-        this.isSlow ? { ...part, running: 'list', progress } : { ...part, listed: round },
+        this.isSlow ? { ...part, running: 'list', progress, bytesPerSecond } : { ...part, listed: round },
       );
   }
 }
