@@ -1,7 +1,7 @@
 // Lists the names on a brick while clients change it. A directory that a client moves into a finished part of the tree is found through
 // the changelog.
 
-import { isLinkFile } from '../../../brick/attributes.ts';
+import { anyOf, attribute, isLinkFile } from '../../../brick/attributes.ts';
 import { type Entry, isDirectory, isFile } from '../../../brick/entry.ts';
 import { openDatabase } from '../../../brick/list-store.ts';
 import { openTree } from '../../../brick/tree.ts';
@@ -13,8 +13,11 @@ import { workspaceOf } from './workspace.ts';
 /** Clients that keep renaming new directories would never let the list end. */
 const mostPasses = 20;
 /** Each server labels its own disks for SELinux. */
-const attributes =
-  /^(user\.|security\.(?!selinux$)|system\.posix_acl_|trusted\.(ec\.size|glusterfs\.dht\.linkto)$)/;
+const attributes = anyOf(
+  /^(user\.|security\.(?!selinux$)|system\.posix_acl_)/,
+  attribute.fragmentSize,
+  attribute.linkTo,
+);
 
 export function* listNames(brick: string): Generator<Name> {
   const visited = openDatabase(workspaceOf(brick), null);
@@ -51,7 +54,7 @@ export function* listNames(brick: string): Generator<Name> {
 
 function sizeOf(entry: Entry): number | bigint {
   const size = isFile(entry) ? entry.status.size : 0;
-  const whole = entry.attributes['trusted.ec.size'];
+  const whole = entry.attributes[attribute.fragmentSize];
   return size > 0 && whole !== undefined ? BigInt.asIntN(64, BigInt(`0x0${whole}`)) : size;
 }
 

@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto';
 import { constants } from 'node:fs';
 import type { ScrubCopy } from '../../../../../shared/model/report/scrub.ts';
-import { isLinkFile } from '../../../brick/attributes.ts';
+import { anyOf, attribute, isLinkFile, msOf, numberIn, timesIn } from '../../../brick/attributes.ts';
 import { type Entry, isFile, noAttributes } from '../../../brick/entry.ts';
 import { asUuid } from '../../../brick/handles.ts';
 import { isShort } from './find-aspects.ts';
@@ -10,9 +10,12 @@ import type { Look } from './judge-name.ts';
 
 /** Each server has its own labels and seals. */
 const compared = /^(user\.|system\.posix_acl_|security\.(?!selinux$|evm$))/;
-const shardSize = 'trusted.glusterfs.shard.file-size';
-export const listedAttributes = new RegExp(
-  `${compared.source}|^trusted\\.(ec\\.(version|size)|glusterfs\\.(dht\\.linkto|shard\\.file-size))$`,
+export const listedAttributes = anyOf(
+  compared,
+  attribute.fragmentVersion,
+  attribute.fragmentSize,
+  attribute.linkTo,
+  attribute.shardSize,
 );
 
 /** In place of the fields of a line: its content, or the entry itself, could not be read. */
@@ -47,16 +50,17 @@ export function lookOfLine(fields: string): Look {
 export function copyOf(entry: Entry, digest: string | null): ScrubCopy {
   const { mode, uid, gid, size, mtimeMs, ctimeMs } = entry.status;
   const version = versionOf(entry);
-  const fileSize = numberIn(entry.attributes[shardSize] ?? entry.attributes['trusted.ec.size'], 0);
-  // A version and flags, then seconds and nanoseconds of ctime, mtime and atime.
-  const times = entry.attributes['trusted.glusterfs.mdata'];
-  const [seconds, nanoseconds] = [numberIn(times, 25), numberIn(times, 33)];
+  const fileSize = numberIn(
+    entry.attributes[attribute.shardSize] ?? entry.attributes[attribute.fragmentSize],
+  );
+  const times = timesIn(entry.attributes);
   return {
     ...{ ...typeAndMode(mode), gfid: entry.gfid && asUuid(entry.gfid), size: isFile(entry) ? size : 0 },
     ...{ uid, gid, attributes: attributesOf(entry), digest, ctime: ctimeMs },
-    mtime: seconds ? seconds * 1000 + (nanoseconds ?? 0) / 1e6 : mtimeMs,
+    mtime: (times && msOf(times.mtime)) || mtimeMs,
     ...(version && { version }),
-    ...(fileSize !== null && { fileSize }),
+    // A damaged attribute can hold any number.
+    ...(fileSize !== null && fileSize >= 0 && Number.isSafeInteger(fileSize) && { fileSize }),
     ...(isLinkFile(entry) && { isLinkFile: true }),
   };
 }
@@ -78,20 +82,14 @@ function attributesOf({ attributes, target, status }: Entry): string {
   if (target !== null) values.push(target);
   for (const [name, value] of Object.entries(attributes))
     if (compared.test(name)) values.push(`${name}=${value}`);
-    else if (name === shardSize) values.push(value.slice(0, 16));
+    else if (name === attribute.shardSize) values.push(value.slice(0, 16));
   return values.length === 0 ? '' : hash('sha256', values.sort().join('\0')).slice(0, 32);
 }
 
 /** GlusterFS takes a missing attribute for zero. */
 function versionOf({ attributes }: Entry): string {
   if (attributes === noAttributes) return '';
-  const version = (attributes['trusted.ec.version'] ?? '').padStart(32, '0').slice(0, 32);
-  const both = version + (attributes['trusted.ec.size'] ?? '').padStart(16, '0').slice(0, 16);
+  const version = (attributes[attribute.fragmentVersion] ?? '').padStart(32, '0').slice(0, 32);
+  const both = version + (attributes[attribute.fragmentSize] ?? '').padStart(16, '0').slice(0, 16);
   return /[^0]/.test(both) ? both : '';
-}
-
-/** Eight bytes at `offset`. Null if they are missing, or too large for a size or time. */
-function numberIn(hex: string | undefined, offset: number): number | null {
-  const number = Number.parseInt(hex?.slice(2 * offset, 2 * offset + 16) ?? '', 16);
-  return Number.isSafeInteger(number) ? number : null;
 }

@@ -1,5 +1,6 @@
 // The first round: lists all names of a brick. The lines of a directory are stored together with their digest, so the comparison only
 // unpacks directories that differ. A large directory, or one that is open at a checkpoint, has several such parts.
+
 import { hash } from 'node:crypto';
 import { basename, dirname } from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
@@ -10,7 +11,7 @@ import { isLinkFile } from '../../../brick/attributes.ts';
 import { bytesOf, type Entry, isFile, pathOf, textOf } from '../../../brick/entry.ts';
 import { limitRate } from '../../../brick/limit-rate.ts';
 import { openDatabase, requireRoom } from '../../../brick/list-store.ts';
-import { isOwnPath } from '../../../brick/own-entries.ts';
+import { isOwnEntry } from '../../../brick/own-entries.ts';
 import { openTree } from '../../../brick/tree.ts';
 import type { Position } from '../../../brick/walk-tree.ts';
 import { lineOf, listedAttributes, unlisted, unreadContent, withoutData } from './describe-copy.ts';
@@ -93,26 +94,22 @@ export function listBrick(task: ScrubTask): Listed | null {
   }
 
   const walk = openTree(brick).walk({
-    ...{ gfid: true, attributes: listedAttributes, skips: isLinkFile, ...(after && { after }) },
+    ...{ gfid: true, attributes: listedAttributes, ...(after && { after }) },
+    skips: (entry) => isLinkFile(entry) || isOwnEntry(entry),
     pace: (entries) => pace(entries * scrubBytesPerEntry),
     onUnreadable: (path) => parts.write(path === '.' ? '' : dirname(path), [`${basename(path)}/${unlisted}`]),
   });
   for (const entry of walk) {
     parts.add(entry.parent, describe(entry));
     counts.entries += 1;
-    if (isForeign(entry) && foreign.length < mostDamagedFiles) foreign.push(textOf(pathOf(entry)));
+    const isForeign = entry.gfid === null && entry.parent !== null;
+    if (isForeign && foreign.length < mostDamagedFiles) foreign.push(textOf(pathOf(entry)));
     if (isDue) commit(walk.position());
   }
   commit([]);
   database.close();
   publishLooks(task, partial, 'list-1');
   return { ...counts, foreign };
-}
-
-/** Not what lacks a gfid by design, such as lost+found. */
-function isForeign(entry: Entry): boolean {
-  if (entry.gfid !== null || entry.parent === null) return false;
-  return !isOwnPath(pathOf(entry));
 }
 
 interface Parts {

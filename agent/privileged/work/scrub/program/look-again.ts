@@ -1,12 +1,15 @@
 // The later rounds: a brick fetches the suspects from the first brick, and looks at each of them.
+
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { systemCodeOf } from '../../../../../shared/lib/errors.ts';
 import { scrubBytesPerEntry } from '../../../../../shared/model/plan/scrub-steps.ts';
+import { anyOf, attribute, isPending, markAttributes } from '../../../brick/attributes.ts';
 import { type Entry, isFile } from '../../../brick/entry.ts';
 import { asUuid } from '../../../brick/handles.ts';
 import { limitRate } from '../../../brick/limit-rate.ts';
 import { openDatabase, renameDurably, watchRoom } from '../../../brick/list-store.ts';
+import { bookkeepingPaths, isOwnPath } from '../../../brick/own-entries.ts';
 import { openTree } from '../../../brick/tree.ts';
 import { copyOf, listedAttributes } from './describe-copy.ts';
 import { holdsData } from './find-aspects.ts';
@@ -26,8 +29,7 @@ import {
 
 const unread = { status: undefined, blocks: undefined, whole: undefined };
 const checkpointMs = 10_000;
-const marks = /^trusted\.(afr\.|ec\.dirty$)/;
-const attributes = new RegExp(`${listedAttributes.source}|${marks.source}|^trusted\\.glusterfs\\.mdata$`);
+const attributes = anyOf(listedAttributes, markAttributes, attribute.times);
 
 /** After a final result, all names that it does not call equal are due. */
 export const dueNames = `names WHERE suspect IS NOT NULL
@@ -94,6 +96,8 @@ function lookAt(
   traces: readonly string[],
   reading: Reading,
 ): Look {
+  // What a client has moved to the trash counts as deleted.
+  if (isOwnPath(path)) return { copy: null };
   try {
     const read = openTree(brick).at(path, {}, (entry) => ({
       status: entry.status,
@@ -133,7 +137,7 @@ function movesOf(brick: string, traces: readonly string[], present: readonly str
 function isParentMarked(brick: string, path: string): boolean {
   for (let at = path; at !== '.'; ) {
     at = dirname(at);
-    const parent = openTree(brick).at(at, { gfid: true, attributes: marks }, (entry) => ({
+    const parent = openTree(brick).at(at, { gfid: true, attributes: markAttributes }, (entry) => ({
       mark: markOf(brick, entry),
     }));
     if (parent !== null) return parent.mark !== undefined;
@@ -143,11 +147,11 @@ function isParentMarked(brick: string, path: string): boolean {
 
 /** A crash can leave a mark without its entry in the index. No daemon heals that. */
 function markOf(brick: string, { gfid, attributes }: Entry): Look['mark'] {
-  const set = Object.entries(attributes).flatMap(([name, value]) =>
-    marks.test(name) && /[^0]/.test(value) ? name : [],
+  const set = Object.keys(attributes).filter(
+    (name) => markAttributes.test(name) && isPending(attributes, name),
   );
-  const isIn = (index: string): boolean =>
-    existsSync(`${brick}/.glusterfs/indices/${index}/${asUuid(gfid ?? '')}`);
-  if (gfid === null || set.length === 0 || !(isIn('xattrop') || isIn('dirty'))) return undefined;
+  if (gfid === null || set.length === 0) return undefined;
+  const indices = [bookkeepingPaths.healIndex, bookkeepingPaths.dirtyIndex];
+  if (!indices.some((index) => existsSync(`${brick}/${index}/${asUuid(gfid)}`))) return undefined;
   return set.every((name) => name.endsWith('.dirty')) ? 'dirty' : 'pending';
 }

@@ -87,6 +87,14 @@ describe.runIf(process.getuid?.() === 0)('a scrub', { timeout: 120_000 }, () => 
     expect(linesOf(bricks.scrub())).toEqual(['/a metadata [2]', '/link metadata [1]']);
   });
 
+  test('ignores the trash and lost+found, but only at the top', () => {
+    const bricks = bricksWith(`${tree}; mkdir .trashcan d/.trashcan`);
+    bricks.sh('touch {0,1}/.trashcan/a_2027-01-05-112820 2/.trashcan/a_2027-01-05-112821 2/d/.trashcan/x');
+    bricks.stamp();
+    bricks.sh('mkdir {0,1}/lost+found 0/d/lost+found; touch 1/lost+found/#12');
+    expect(linesOf(bricks.scrub())).toEqual(['/d/.trashcan/x name [2]', '/d/lost+found name [0]']);
+  });
+
   test('of metadata reads only differing files, and says what each brick has', () => {
     const bricks = bricksWith(tree, { readsContent: false });
     bricks.sh(`${overwrite('1/d/b')}; echo more >>1/a; rm -r 2/d/e`);

@@ -33,7 +33,7 @@ function bricksWith(fault: string, scope: Partial<ScrubScope> = {}, hasPlaces = 
       }
     bricks.sh(commands.join('\n'));
   };
-  onAll('mkdir d; echo text >d/f');
+  onAll('mkdir d .trashcan; echo text >d/f');
   bricks.stamp();
   client('true');
   bricks.sh(fault);
@@ -56,6 +56,7 @@ describe.runIf(process.getuid?.() === 0)('between two looks', { timeout: 120_000
       ['is missing on a brick, and moves', 'rm 1/d/f', 'mv d e', ['/e/f name']],
       ['has no gfid, and moves', 'mkdir 1/d/x; touch 1/d/x/y', 'mv d e', ['/e/x name']],
       ['is a directory, and is renamed', 'chown 7 1/d', 'mv d e', ['/e metadata']],
+      ['goes to the trash', changeByte, 'mv d/f .trashcan/f_$((brick / 2))', []],
       ['is deleted', changeByte, 'rm d/f', []],
       ['is deleted with its directory', changeByte, 'rm -r d', []],
       ['is rewritten and renamed', changeByte, 'echo new >d/f; mv d/f g', []],
