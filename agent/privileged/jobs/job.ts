@@ -1,7 +1,9 @@
 // What a kind of background work declares, and the tools that its jobs get from the runner.
+
 import type { Clock } from '../../../shared/runtime/clock.ts';
 import { describeFailure } from '../../../shared/runtime/failures.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
+import type { RunTask } from '../brick/run-task.ts';
 
 export interface JobKind<Input, Result, Progress = never> {
   /** The line of the log for a failure. */
@@ -21,8 +23,9 @@ export interface JobKind<Input, Result, Progress = never> {
 }
 
 export interface JobTools<Result = unknown, Progress = never> {
-  /** This and `pause` throw when the job is stopped. A command with a signal of its own ends only with that, as a clean-up must. */
+  /** These two and `pause` throw when the job is stopped. A signal of their own replaces that of the job, as for a clean-up. */
   readonly runCommand: RunCommand;
+  readonly runTask: RunTask;
   readonly signal: AbortSignal;
   /** The result of the key when the job began. */
   readonly last: Result | undefined;
@@ -53,7 +56,7 @@ export function problemOf(error: unknown): string {
 
 /** The tools that end with `signal`. `onRetry` gets the problem of each attempt that another one follows. */
 export function stoppableTools(
-  { clock, runCommand }: { clock: Clock; runCommand: RunCommand },
+  { clock, runCommand, runTask }: { clock: Clock; runCommand: RunCommand; runTask: RunTask },
   signal: AbortSignal,
   onRetry: (problem: string) => void,
 ): Omit<JobTools, 'last' | 'report'> {
@@ -82,5 +85,11 @@ export function stoppableTools(
     return attempt();
   }
 
-  return { signal, pause, retry, runCommand: (command) => runCommand({ signal, ...command }) };
+  return {
+    signal,
+    pause,
+    retry,
+    runCommand: (command) => runCommand({ signal, ...command }),
+    runTask: (task, input, limits) => runTask(task, input, { signal, ...limits }),
+  };
 }

@@ -1,8 +1,10 @@
 // Runs all background work of this process. A job that a stop or a restart has interrupted leaves no result, and only a new order or look
 // starts it again.
+
 import { once } from 'node:events';
 import { waitAtMost } from '../../../shared/runtime/clock.ts';
 import { warnOfFailure } from '../../../shared/runtime/failures.ts';
+import type { WithReader } from '../brick/run-task.ts';
 import type { HostEdges } from '../host/host-edges.ts';
 import type { StateFile } from '../host/state-file.ts';
 import { type Job, type JobKind, problemOf, stoppableTools } from './job.ts';
@@ -48,7 +50,7 @@ export interface Jobs<Input, Result, Progress = never> {
   setResult(key: string, result: Result): Promise<void>;
 }
 
-type RunnerEdges = Pick<HostEdges, 'clock' | 'log' | 'runCommand'>;
+type RunnerEdges = Pick<HostEdges, 'clock' | 'log' | 'runCommand'> & WithReader;
 
 /** What lets a job be stopped and awaited. */
 interface Handle {
@@ -65,8 +67,9 @@ interface Pool extends RunnerEdges {
   isStopped: boolean;
 }
 
-export function createJobRunner({ clock, log, runCommand }: RunnerEdges): JobRunner {
-  const pool: Pool = { clock, log, runCommand, active: new Set(), isStopped: false };
+export function createJobRunner(edges: RunnerEdges): JobRunner {
+  const { log } = edges;
+  const pool: Pool = { ...edges, active: new Set(), isStopped: false };
   return {
     add: (kind) => createJobs(kind, pool, new Map(), async () => {}),
 
