@@ -9,9 +9,9 @@ import {
 import { type Applied, refused, type Verb } from '../verb.ts';
 import { volumeOfStep } from '../volume-of-step.ts';
 import { setOption } from '../volumes/set-option.ts';
-import type { CensusTaker } from './census-taker.ts';
+import type { Censuses } from './censuses.ts';
 
-type Own = { censuses: CensusTaker };
+type Own = { censuses: Censuses };
 
 /** A changelog that is on keeps its value. */
 export const recordFiles: Verb<'record-files', Own> = {

@@ -21,6 +21,7 @@ export const crashVerbs: { [K in CrashStep['kind']]: Verb<K, Own> } = {
         mark: (work, signal) =>
           markChanges(step, work, {
             ...edges,
+            runTask: (task, input, limits) => edges.runTask(task, input, { signal, ...limits }),
             // The units of mounts must still be stopped.
             runCommand: (command) =>
               edges.runCommand(command.file.endsWith('/systemctl') ? command : { ...command, signal }),

@@ -4,7 +4,6 @@ import { counted } from '../../../../shared/lib/counted.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
 import { wait } from '../../../../shared/runtime/clock.ts';
-import { runReader } from '../../brick/run-reader.ts';
 import { partnersOf } from '../../gluster/parse-client-graph.ts';
 import { readStore } from '../../gluster/read-store.ts';
 import { withMounts } from '../../mount/fresh-mounts.ts';
@@ -30,12 +29,7 @@ export async function markChanges(step: MarkStep, work: MarkWork, edges: CrashEd
   let example = '';
   do {
     const input = { brick, volumeId, since, after, most: mostMarks };
-    const page: ChangePage = await runReader(
-      'list-changes',
-      input,
-      { timeoutMs: 30 * minuteMs },
-      edges.runCommand,
-    );
+    const page: ChangePage = await edges.runTask('list-changes', input, { timeoutMs: 30 * minuteMs });
     const failed = await markPage(step, page.changes, work, edges);
     for (const [gfid, error] of failed) example = `the gfid ${gfid}: ${error}`;
     unmarked += failed.size;

@@ -2,9 +2,9 @@
 
 import { type Applied, refused, type Verb } from '../verb.ts';
 import { volumeOfStep } from '../volume-of-step.ts';
-import type { Scrubber } from './scrubber.ts';
+import type { Scrubs } from './scrubs.ts';
 
-type Own = { scrubs: Scrubber };
+type Own = { scrubs: Scrubs };
 
 export const scrubBrick: Verb<'scrub-brick', Own> = {
   async isDone({ scrub, path, task, scope }, { scrubs }) {

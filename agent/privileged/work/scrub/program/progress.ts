@@ -1,5 +1,7 @@
 // Counts the work of the first round, and estimates the rest from what the filesystem holds.
-import { statfsSync, writeFileSync } from 'node:fs';
+
+import { renameSync, statfsSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { systemCodeOf } from '../../../../../shared/lib/errors.ts';
 import { scrubBytesPerEntry } from '../../../../../shared/model/plan/scrub-steps.ts';
 import type { ScrubProgress } from '../../../../../shared/model/report/scrub.ts';
@@ -20,6 +22,8 @@ export function createProgress({ brick, scope, progressFile }: ScrubTask, counts
     entries * scrubBytesPerEntry + (readsAll ? bytes : 0);
   const total = costOf({ entries: files - ffree, bytes: (blocks - bfree) * bsize });
   const [before, startMs] = [costOf(counts), performance.now()];
+  // The next start of mortar-privileged deletes a file with such a name.
+  const unfinished = join(dirname(progressFile), `.${basename(progressFile)}.tmp`);
   let dueMs = startMs + periodMs;
   return () => {
     const nowMs = performance.now();
@@ -33,7 +37,8 @@ export function createProgress({ brick, scope, progressFile }: ScrubTask, counts
       leftMs: isKnown ? Math.round(((total - done) * (nowMs - startMs)) / (done - before)) : null,
     };
     try {
-      writeFileSync(progressFile, JSON.stringify(progress));
+      writeFileSync(unfinished, JSON.stringify(progress));
+      renameSync(unfinished, progressFile);
     } catch (error) {
       // A full system disk does not stop the scrub.
       if (systemCodeOf(error) === null) throw error;

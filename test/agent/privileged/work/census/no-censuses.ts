@@ -1,9 +1,8 @@
-// A census taker for tests of other verbs.
-import type { CensusTaker } from '../../../../../agent/privileged/work/census/census-taker.ts';
+// Censuses for tests of other verbs.
+import type { Censuses } from '../../../../../agent/privileged/work/census/censuses.ts';
 
-export const noCensuses: CensusTaker = {
+export const noCensuses: Censuses = {
   of: () => undefined,
   take: () => Promise.resolve(),
   withCensuses: (gluster) => gluster,
-  stop: () => Promise.resolve(),
 };

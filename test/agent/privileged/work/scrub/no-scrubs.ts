@@ -1,9 +1,8 @@
-// A scrubber for tests of other verbs.
-import type { Scrubber } from '../../../../../agent/privileged/work/scrub/scrubber.ts';
+// Scrubs for tests of other verbs.
+import type { Scrubs } from '../../../../../agent/privileged/work/scrub/scrubs.ts';
 
-export const noScrubs: Scrubber = {
+export const noScrubs: Scrubs = {
   of: () => undefined,
   take: () => Promise.resolve(),
   withScrubs: (gluster) => Promise.resolve(gluster),
-  stop: () => Promise.resolve(),
 };
