@@ -60,7 +60,7 @@ import { createKeyring } from './orders/keyring.ts';
 import { createObeyer } from './orders/obey-order.ts';
 import type { Entrance } from './orders/socket/unix-socket.ts';
 import { createTickets } from './orders/tickets.ts';
-import { openCensusTaker } from './work/census/census-taker.ts';
+import { openCensuses } from './work/census/censuses.ts';
 import { openCrashWatch } from './work/crash/crash-watch.ts';
 import { createHealHolder } from './work/crash/hold-heals.ts';
 import { createLateBrickStarter } from './work/crash/late-bricks.ts';
@@ -73,7 +73,7 @@ import { createComparisons } from './work/replication/comparisons.ts';
 import { createSavedLister } from './work/saved/list-parts.ts';
 import { startScanner } from './work/scan/scanner.ts';
 import { createUsageRefresher } from './work/scan/usage-refresher.ts';
-import { openScrubber } from './work/scrub/scrubber.ts';
+import { openScrubs } from './work/scrub/scrubs.ts';
 import { createWasteKeeper } from './work/waste/waste-keeper.ts';
 
 /** The unit allows 16 threads, and a hanging read blocks one forever. Four remain for orders. */
@@ -115,7 +115,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
   const { config, log, clock, runCommand, filesystem, storeDirectory, runDirectory, procDirectory } = edges;
   const { server, stateDirectory } = config;
   const host: HostEdges & WithRunner & WithReader = {
-    runner: createJobRunner({ clock, log, runCommand }),
+    runner: createJobRunner(edges),
     clock,
     log,
     filesystem,
@@ -150,11 +150,9 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const directories = createDirectoryGuard(host, gluster);
     await directories.resume();
     stack.defer('the work on directories', () => directories.stop());
-    const censuses = await openCensusTaker(host);
-    stack.defer('the verification of moves', () => censuses.stop());
+    const censuses = await openCensuses(host);
     const scanner = startScanner({ ...host, config: config.brickWalk });
-    const scrubs = await openScrubber({ ...host, suspect: scanner.suspect });
-    stack.defer('the scrubs', () => scrubs.stop());
+    const scrubs = await openScrubs({ ...host, suspect: scanner.suspect });
     const waste = createWasteKeeper(host, config.brickWalk.entriesPerSecond > 0);
     stack.defer('the counts of waste', () => waste.stop());
     const crashes = await openCrashWatch(host);

@@ -3,7 +3,7 @@
 
 import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { recordFiles, takeCensus, verifyFiles } from '../work/census/census.ts';
-import type { CensusTaker } from '../work/census/census-taker.ts';
+import type { Censuses } from '../work/census/censuses.ts';
 import { healEntries } from '../work/copies/heal-entries.ts';
 import { levelCopies } from '../work/copies/level-copies.ts';
 import { discardCopies, saveCopies } from '../work/copies/losing-copies.ts';
@@ -23,7 +23,7 @@ import type { TryVolume } from '../work/proof/trial.ts';
 import { createSession, startSession } from '../work/replication/session.ts';
 import { savedVerbs } from '../work/saved/saved.ts';
 import { scrubBrick } from '../work/scrub/scrub-brick.ts';
-import type { Scrubber } from '../work/scrub/scrubber.ts';
+import type { Scrubs } from '../work/scrub/scrubs.ts';
 import { setShare } from '../work/shares/set-share.ts';
 import { formatDisk } from '../work/slots/format-disk.ts';
 import { growFilesystem } from '../work/slots/grow-filesystem.ts';
@@ -54,8 +54,8 @@ import type { WasteKeeper } from '../work/waste/waste-keeper.ts';
 /** What all verbs together need. */
 export interface VerbEdges extends StepEdges {
   directories: DirectoryGuard;
-  censuses: CensusTaker;
-  scrubs: Scrubber;
+  censuses: Censuses;
+  scrubs: Scrubs;
   /** Replaces the real mounts of a proof. */
   tryVolume?: TryVolume | undefined;
   waste: WasteKeeper;

@@ -1,6 +1,7 @@
 // What the reader can be asked to do. A task takes one value and returns one, both as JSON. It may be killed at any line and run again.
 
 import { describeEntries } from '../brick/describe-entries.ts';
+import { findFormerBricks } from '../observers/find-former-bricks.ts';
 import { takeCensusTask } from '../work/census/program/census-task.ts';
 import { listChanges } from '../work/crash/list-changes.ts';
 import { findMarked } from '../work/half-moved/marked-files.ts';
@@ -14,6 +15,7 @@ export const tasks = {
   describe: describeEntries,
   census: takeCensusTask,
   'half-moved': findMarked,
+  'find-former-bricks': findFormerBricks,
   'list-changes': listChanges,
   'scrub-close': closeWorkspace,
   'scrub-compare': compareLists,

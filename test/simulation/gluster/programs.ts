@@ -1,14 +1,12 @@
 // The `RunCommand` edge on a simulated machine: gluster, and the few other programs that Mortar runs as root.
 
 import { basename } from 'node:path';
-import { readerProgram } from '../../../agent/privileged/brick/run-reader.ts';
 import { shutdownUnit } from '../../../agent/privileged/work/crash/note-shutdown.ts';
 import { endOfSearch } from '../../../agent/privileged/work/volumes/check-emptied.ts';
 import { allMoved } from '../../../agent/privileged/work/volumes/find-unmoved.ts';
 import { assert } from '../../../shared/lib/assert.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import type { Command, CommandResult, RunCommand } from '../../../shared/runtime/run-command.ts';
-import { cleanComparison } from '../../support/reports/comparisons.ts';
 import { type Answer, plainText } from './answer.ts';
 import { dirtyAttribute, volumeIdAttribute } from './bricks.ts';
 import type { Daemon } from './daemon.ts';
@@ -20,7 +18,6 @@ import { lvmPrograms } from './lvm-programs.ts';
 import { directoryAt, locate, type Machine, mountOf } from './machine.ts';
 import { nftOf } from './nft-program.ts';
 import { changeDirectory } from './quota.ts';
-import { answerToScrub } from './scrub-program.ts';
 import { limitAttribute, sizeAttribute } from './share-attributes.ts';
 import { extendLayout } from './tasks.ts';
 import type { World } from './world.ts';
@@ -72,13 +69,6 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
     const { code, ...said } = await nftOf(machine).runCommand(command);
     return { ...said, code: code ?? 1 };
   }
-  const scrubbed = answerToScrub(args);
-  if (scrubbed !== null) return machine.isOn ? scrubbed : never;
-  if (args[args.indexOf(readerProgram) + 1] === 'list-changes')
-    return machine.isOn ? plainText(JSON.stringify({ changes: [], next: null })) : never;
-  // Simulated moves lose no files.
-  if (args[args.indexOf(readerProgram) + 1] === 'census')
-    return machine.isOn ? plainText(JSON.stringify(cleanComparison)) : never;
   if (program === 'systemd-run') return machine.isOn ? runUnit(world, machine, args) : never;
   const run = programs[program];
   assert(run !== undefined, `the simulated machine has no program ${file}`);
