@@ -1,20 +1,20 @@
 // The coordinator's public key that the privileged process trusts: the key pinned when the server joined, or its newest successor. Older
 // keys are rejected once a successor is known.
-import { join } from 'node:path';
+
 import { Type } from 'typebox';
-import { errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
-import { Compile } from '../../../shared/model/compile.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
 import type { SignedOrder } from '../../../shared/protocol/messages.ts';
 import { signerOf } from '../../../shared/protocol/signing.ts';
-import { readTextFile, writeFileDurably } from '../../../shared/runtime/files.ts';
+import { readTextFile } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
+import { openStateFile } from '../host/state-file.ts';
 
 /** The PEM of an Ed25519 key has 113 bytes; some files have a comment above it. */
 const maxKeyBytes = 16 * 1024;
 
 /** The successor is only valid while the key it followed is still pinned; joining again pins a new key. */
 const Followed = Type.Object({ pinned: Type.String(), newest: Type.String() });
-const validFollowed = Compile(Followed);
+const stateFile = { name: 'coordinator-key', schema: Followed, ifDamaged: 'throw' } as const;
 
 /**
  * The returned function finds the key to verify `signed` with. It reads the files each time, because a server can join while this process
@@ -25,30 +25,17 @@ export function createKeyring(
   pinnedPath: string,
   stateDirectory: string,
 ): (signed: SignedOrder) => Promise<string> {
-  const path = join(stateDirectory, 'coordinator-key');
-
-  async function readNewest(pinned: string): Promise<string> {
-    try {
-      const followed: unknown = JSON.parse(
-        await readTextFile(filesystem, path, { maxBytes: 4 * maxKeyBytes }),
-      );
-      return validFollowed.Check(followed) && followed.pinned === pinned ? followed.newest : pinned;
-    } catch (error) {
-      if (errorCodeOf(error) === 'not-found') return pinned;
-      throw new MortarError('order-refused', `cannot read ${path}; join this server again`, {
-        cause: error,
-      });
-    }
-  }
-
   return async (signed) => {
     const pinned = await readPinned(filesystem, pinnedPath);
-    const trusted = await readNewest(pinned);
+    const file = openStateFile({ filesystem, stateDirectory }, stateFile);
+    const followed = await file.read().catch((cause: unknown) => {
+      throw new MortarError('order-refused', `cannot read ${file.path}; join this server again`, { cause });
+    });
+    const trusted = followed?.pinned === pinned ? followed.newest : pinned;
     const signer = signerOf(signed, trusted);
     if (signer === null || signer === trusted) return trusted;
     // Stored before it is used, so the older key stays invalid after a crash.
-    const text = `${JSON.stringify({ pinned, newest: signer })}\n`;
-    await writeFileDurably(filesystem, path, text, { mode: 0o600 });
+    await file.write({ pinned, newest: signer });
     return signer;
   };
 }

@@ -35,7 +35,7 @@ export interface FirewallPart extends Part<'firewall'> {
 /** Creates the firewall part of this machine; does no I/O. */
 export function createFirewallPart(edges: FirewallEdges): FirewallPart {
   const { clock, log } = edges;
-  const store = createFirewallStore(edges.filesystem, edges.stateDirectory);
+  const store = createFirewallStore(edges);
   const nft = createNft(edges.runCommand);
   const turns = createTurns(maxWaiting);
   let timer: Timer | null = null;

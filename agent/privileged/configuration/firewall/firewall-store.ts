@@ -1,15 +1,12 @@
 // Stores the firewall rules that were confirmed, are on trial, or have failed. The record is written before the kernel is changed, so the
 // next process knows what to revert.
-import { join } from 'node:path';
+
 import { type Static, Type } from 'typebox';
-import { MortarError } from '../../../../shared/lib/errors.ts';
-import { Compile } from '../../../../shared/model/compile.ts';
+import { errorCodeOf, MortarError } from '../../../../shared/lib/errors.ts';
 import { Generation } from '../../../../shared/model/configuration/bundle.ts';
 import { Reverted } from '../../../../shared/model/configuration/configuration-state.ts';
 import { Nullable } from '../../../../shared/model/schema.ts';
-import { parseIfValid } from '../../../../shared/protocol/valid-json.ts';
-import { readTextOrNull, writeFileDurably } from '../../../../shared/runtime/files.ts';
-import type { Filesystem } from '../../../../shared/runtime/filesystem.ts';
+import { openStateFile, type StateEdges } from '../../host/state-file.ts';
 
 const InForce = Type.Object({
   generation: Generation,
@@ -33,10 +30,6 @@ export const FirewallRecord = Type.Object({
 });
 export type FirewallRecord = Static<typeof FirewallRecord>;
 
-const validRecord = Compile(FirewallRecord);
-/** Enough for two texts with thousands of addresses and their listings. */
-const maxBytes = 4 * 1024 * 1024;
-
 export interface FirewallStore {
   /** Returns the stored record. Throws MortarError('bad-input') if the file is invalid. */
   read(): Promise<FirewallRecord>;
@@ -46,29 +39,27 @@ export interface FirewallStore {
 
 export const nothingKept: FirewallRecord = { confirmed: null, trial: null, reverted: null };
 
-/** Creates the store in `directory`; the file is read once. */
-export function createFirewallStore(filesystem: Filesystem, directory: string): FirewallStore {
-  const path = join(directory, 'firewall');
+/** The file is read once. */
+export function createFirewallStore(edges: StateEdges): FirewallStore {
+  const file = openStateFile(edges, { name: 'firewall', schema: FirewallRecord, ifDamaged: 'throw' });
   let newest: FirewallRecord | null = null;
+
+  function withAdvice(error: unknown): never {
+    if (errorCodeOf(error) !== 'bad-input') throw error;
+    throw new MortarError(
+      'bad-input',
+      `${file.path} does not contain a valid record of rules; check the active rules with "nft list table inet mortar", and remove the file`,
+    );
+  }
+
   return {
     async read() {
-      newest ??= await readRecord(filesystem, path);
+      newest ??= (await file.read().catch(withAdvice)) ?? nothingKept;
       return newest;
     },
     async keep(record) {
-      await writeFileDurably(filesystem, path, `${JSON.stringify(record)}\n`, { mode: 0o600 });
+      await file.write(record);
       newest = record;
     },
   };
-}
-
-async function readRecord(filesystem: Filesystem, path: string): Promise<FirewallRecord> {
-  const text = await readTextOrNull(filesystem, path, maxBytes);
-  if (text === null) return nothingKept;
-  const record = parseIfValid(validRecord, text);
-  if (record !== null) return record;
-  throw new MortarError(
-    'bad-input',
-    `${path} does not contain a valid record of rules; check the active rules with "nft list table inet mortar", and remove the file`,
-  );
 }
