@@ -67,6 +67,8 @@ export function createTally(before: UsageTally, rules: TallyRules): Tally {
   const byPath = (rows: readonly UsageRow[]) => new Map(rows.map((row) => [row.path, row]));
   let directories = byPath(tally.directories);
   let [added, current] = [0, ''];
+  /** The directory that was last entered. It is listed with its first entry. */
+  let entered: UsageRow | undefined;
 
   function sum(): UsageTally {
     if (added === 0) return tally;
@@ -83,9 +85,10 @@ export function createTally(before: UsageTally, rules: TallyRules): Tally {
     tally.files += row.files;
     if (isFile(entry)) tally.largestFiles.push(row);
     for (const parent of listedParents(path)) {
-      const { bytes = 0, files = 0 } = directories.get(parent) ?? {};
+      const { bytes = 0, files = 0 } = directories.get(parent) ?? (entered?.path === parent ? entered : {});
       directories.set(parent, { path: parent, bytes: bytes + share, files: files + row.files });
     }
+    if (isDirectory(entry)) entered = row;
   }
 
   return {

@@ -78,6 +78,12 @@ test.each([
     { namedBytes: 9 * 512, directories: [] },
   ],
   [
+    'a directory counts itself, as du does, but an empty one is not listed',
+    [file('empty', 512, { mode: 0o40755 }), file('d', 4_096, { mode: 0o40755 }), file('d/f', 512)],
+    {},
+    { namedBytes: 5_120, directories: [{ path: 'd', bytes: 4_608 }] },
+  ],
+  [
     'subvolumes share a directory',
     [file('d', 0, { mode: 0o40755 })],
     { subvolumes: 4 },
