@@ -25,14 +25,7 @@ async function answer(line: string): Promise<Answer> {
 process.umask(0o077);
 // The priority of its reads follows from this.
 setPriority(Math.max(getPriority(), 10));
+// The descriptors of both streams are opened now, so that no task seems to have left them.
 const { stdin, stdout } = process;
-const [name, ...parts] = process.argv.slice(2);
-// For `runReader`.
-if (name !== undefined) {
-  const { result, error } = await answer(`{"task":"${name}","input":${parts.join('')}}`);
-  if (error === undefined) stdout.write(`${JSON.stringify(result)}\n`);
-  else process.stderr.write(`${error.message}\n`);
-  process.exitCode = error === undefined ? 0 : 1;
-} else
-  for await (const line of createInterface({ input: stdin }))
-    stdout.write(`${JSON.stringify(await answer(line))}\n`);
+for await (const line of createInterface({ input: stdin }))
+  stdout.write(`${JSON.stringify(await answer(line))}\n`);

@@ -69,6 +69,16 @@ test('an error keeps its code and its sentence, and so does a result that is too
   expect(await ask(runTask)).toEqual([null]);
 });
 
+test('a task for a unit gets its input, and the reader ends after its answer', async () => {
+  const runTask = createTaskRunner(({ args, ...command }) => {
+    expect([command.file, ...args]).toEqual(
+      expect.arrayContaining(['/usr/bin/systemd-run', '--property=Nice=5']),
+    );
+    return runCommand({ ...command, file: '/bin/sh', args: args.slice(args.indexOf('/bin/sh') + 1) });
+  }, reader.path);
+  expect(await ask(runTask, { unit: ['Nice=5'] })).toEqual([null]);
+});
+
 test('a reader that does not answer is ended, and one that dies says why', async () => {
   const program = join(directory, 'reader.mjs');
   const runTask = createTaskRunner(runCommand, program);
