@@ -203,7 +203,8 @@ describe.runIf(process.getuid?.() === 0)('a scrub', { timeout: 120_000 }, () => 
     bricks.sh('chown 7 1/??/5');
     const task = bricks.taskOf(0, 1);
     const slow = { ...task, scope: { ...task.scope, bytesPerSecond: 20 * 32_768 } };
-    const child = spawn(process.execPath, [main, 'scrub-list', JSON.stringify(slow)]);
+    const child = spawn(process.execPath, [main]);
+    child.stdin.end(`${JSON.stringify({ task: 'scrub-list', input: slow })}\n`);
     const entries = () => JSON.parse(readFileSync(task.progressFile, 'utf8')).entries;
     const startMs = performance.now();
     await expect.poll(entries, { timeout: 90_000, interval: 200 }).toBeGreaterThan(250);
