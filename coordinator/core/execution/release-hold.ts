@@ -32,8 +32,8 @@ export function whyAwaitsUpgrade(
 }
 
 /**
- * Whether the step is the fix-layout after an add-brick, or a setting for it. Until then, clients may be unable to mount directories and
- * shares (hazards/directories-missing.ts), so these steps are ordered from an agent of any release.
+ * Whether the step is the fix-layout after an add-brick, or a setting for it. It moves no files, so it is ordered from an agent of any
+ * release. The add-brick needs no further order: its agent creates the directories on the new bricks, and restores their owners and modes.
  */
 function protectsAddBrick(steps: readonly Step[], index: number): boolean {
   const isChange = (step: Step): boolean => !isSetting(step);

@@ -137,6 +137,36 @@ describe('a plan under way', () => {
     expect(JSON.stringify(recordOf(pool).steps)).not.toContain('on hold');
   });
 
+  test('waits for a server that goes offline as for any other, and the hold does not count', () => {
+    const pool = createPool(withThird);
+    activate(pool, { policies });
+    passHours(pool, outdated('gluster2'));
+    const statusAfter = (minutes: number) => {
+      for (let minute = 0; minute < minutes; minute += 1) {
+        activate(pool, { ...outdated('gluster2'), silentMs: { gluster2: 60_000 } });
+        pool.now += 60_000;
+      }
+      return recordOf(pool).status;
+    };
+    expect([statusAfter(29), statusAfter(10)]).toEqual(['running', 'failed']);
+    expect(recordOf(pool).message).toMatch(/^given up after 30 min.*gluster2/);
+  });
+
+  test('sees its add-brick to the end, but moves no files', () => {
+    const pool = createPool(withThird);
+    const moving = { policies: { vol1: { ...autoPolicy, rebalance: 'data' } } } as const;
+    while (!ordered(pool).includes('add-brick')) activate(pool, moving);
+    passHours(pool, { ...outdated('gluster1'), ...moving });
+    const { plan, steps } = recordOf(pool);
+    const held = steps.findIndex(({ status }) => status !== 'done');
+    expect([plan.steps[held - 1]?.kind, steps[held]?.message]).toEqual([
+      'add-brick',
+      `on hold: ${why('gluster1')}`,
+    ]);
+    expect(runToEnd(pool, moving).status).toBe('done');
+    expect(ordered(pool)).toContain('rebalance');
+  });
+
   test('holds back no plan of another pool', () => {
     const vol2 = { ...fillingCluster.volumes.vol1!, bricks: ['gluster3:b1/vol2-1', 'gluster4:b1/vol2-1'] };
     const pool = createPool({
