@@ -94,7 +94,7 @@ export function createClient(address: string, settings: Credentials = {}, limitM
   }
 
   let caller: Promise<Answered> | undefined;
-  /** Any program may answer with JSON. A coordinator names itself, but older ones do not, and proxies replace the name. Throws if it is unclear. */
+  /** Any program may answer with JSON. A coordinator names itself, but proxies replace the name. Throws if it is unclear. */
   async function isCoordinator({ server }: Answered): Promise<boolean> {
     if (server === 'mortar') return true;
     caller ??= ask('GET', '/v1/caller');

@@ -1,5 +1,6 @@
 // Converts what Mortar 0.3.0 and earlier stored: the rows of intents.db up to format 11, and the entries in etcd up to format 2. It uses no
 // clock, because every coordinator of a group must get the same result.
+
 import { plainBytesIn } from '../../shared/lib/bytes.ts';
 import { sortedByText } from '../../shared/lib/compare-text.ts';
 import type { Declaration } from '../../shared/model/declared/declared-cluster.ts';
@@ -9,6 +10,7 @@ import type { Risk } from '../../shared/model/plan/risk.ts';
 import { withFreeId } from '../../shared/model/share/export-ids.ts';
 import type { Share } from '../../shared/model/share/share.ts';
 import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
+import { whyNeverSet } from '../../shared/model/volume/unsettable-options.ts';
 import type { StoreChange } from './store.ts';
 
 export function upgradeChange(change: StoreChange): StoreChange {
@@ -47,12 +49,16 @@ const risksOfMoves: Risk[] = [
 
 /**
  * The first plans had no risks. Repairs did not name the copy that must remain, and proposed moves did not verify the files. These plans end,
- * because the hash allows no change of a step.
+ * because the hash allows no change of a step. The first stops had no time.
  */
 export function upgradePlan(stored: PlanRecord): PlanRecord {
-  const { plan, status, steps, startedAt, endedAt } = stored;
+  const { plan, status, steps, startedAt, endedAt, stop } = stored;
   const moves = plan.steps.some(({ kind }) => kind === 'rebalance' || kind === 'remove-brick-start');
-  const record = { ...stored, plan: { ...plan, risks: plan.risks ?? (moves ? risksOfMoves : []) } };
+  const record = {
+    ...stored,
+    plan: { ...plan, risks: plan.risks ?? (moves ? risksOfMoves : []) },
+    ...(stop && { stop: { ...stop, beganAt: stop.beganAt ?? stop.quietAt ?? startedAt ?? plan.writtenAt } }),
+  };
   const isUnproved = plan.steps.some(
     (step, at) =>
       step.kind === 'discard-copies' && step.position === undefined && steps[at]?.status !== 'done',
@@ -70,21 +76,25 @@ export function upgradePlan(stored: PlanRecord): PlanRecord {
   };
 }
 
-/** Any number without a unit was a size in bytes. */
+/** Any number without a unit was a size in bytes. Options that no single volume can have were accepted, and had no effect. */
 export function upgradeDeclaration(stored: Declaration): Declaration {
   const volumes = (stored.cluster.volumes ?? []).map((volume) => {
     const size = volume.size?.trim() ?? '';
-    return /^[\d.]+$/.test(size) && plainBytesIn(size) === null ? { ...volume, size: `${size}B` } : volume;
+    const lacksUnit = /^[\d.]+$/.test(size) && plainBytesIn(size) === null;
+    const options = Object.entries(volume.options).filter(
+      (each) => whyNeverSet(volume.name, ...each) === null,
+    );
+    return { ...volume, ...(lacksUnit && { size: `${size}B` }), options: Object.fromEntries(options) };
   });
   return { ...stored, cluster: { ...stored.cluster, volumes } };
 }
 
-/** The IDs of exports were not stored: in the order of their names, each exported share had the next free one. */
+/** The IDs of exports were not stored: in the order of their names, each exported share had the next free one. Root was not squashed. */
 export function upgradeSharing(stored: ShareIntents): ShareIntents {
   const known = new Map<Share, Share>();
   const byName = sortedByText(stored.shares, ({ name }) => name);
   for (const share of [...byName.filter(({ nfs }) => nfs), ...byName.filter(({ nfs }) => !nfs)])
-    known.set(share, withFreeId(share, [...known.values()]));
+    known.set(share, withFreeId({ ...share, rootSquash: share.rootSquash ?? false }, [...known.values()]));
   return { ...stored, shares: stored.shares.map((share) => known.get(share) ?? share) };
 }
 

@@ -6,6 +6,7 @@ import { existsSync, renameSync, rmSync } from 'node:fs';
 import type { Database } from 'better-sqlite3';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import type { ServerName } from '../../shared/model/names.ts';
+import { withAllSections } from '../../shared/model/report/keep-report.ts';
 import { Report } from '../../shared/model/report/report.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import type { KnownFinding } from '../core/health/follow-findings.ts';
@@ -22,7 +23,7 @@ const maxReports = 10_000;
 /** A file that is damaged repeatedly is on a failing disk, which the copies must not fill. */
 const mostAside = 10;
 
-const readReport = rowReaderOf(Report);
+const readReport = rowReaderOf(Report, withAllSections);
 
 /** Opens the cache in the file `path` (or ':memory:'). If that fails, the cache is in memory until the next start. */
 export function openReportCache(path: string, log: Log) {

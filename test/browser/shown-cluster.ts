@@ -120,7 +120,7 @@ const shares: State['shares'] = [
   {
     name: 'photos' as ShareName,
     volume: 'home' as VolumeName,
-    ...{ size: 200 * GiB, allow: ['10.0.5.0/24'], nfs: false },
+    ...{ size: 200 * GiB, allow: ['10.0.5.0/24'], nfs: false, rootSquash: false },
   },
 ];
 

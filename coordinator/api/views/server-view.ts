@@ -7,7 +7,7 @@ import { Filesystem, isSilent, SilentFilesystem } from '../../../shared/model/re
 import { Peer } from '../../../shared/model/report/gluster.ts';
 import { ListeningPort, NameResolution } from '../../../shared/model/report/network.ts';
 import { type Report, type SectionName, sectionValues } from '../../../shared/model/report/report.ts';
-import { type FailedSection, hasFailed, type Section, seen } from '../../../shared/model/report/section.ts';
+import { hasFailed, seen } from '../../../shared/model/report/section.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import type { ClusterServer } from '../../core/cluster/cluster.ts';
 import { slotsOfServer } from '../../core/cluster/cluster-index.ts';
@@ -128,7 +128,7 @@ export function summarizeServer(
     space: spaceOn(cluster, [name]),
     ...(thinPools.length > 0 && { thinPools }),
     findings: trouble,
-    failedSections: sectionNames.filter((section) => isFailed(report.sections[section])),
+    failedSections: sectionNames.filter((section) => hasFailed(report.sections[section])),
   };
 }
 
@@ -150,28 +150,14 @@ export function viewServer(server: ClusterServer, snapshot: Snapshot, trouble?: 
   };
 }
 
-/** A section that the agent does not support has not failed. */
-function isFailed(section: Section<unknown> | undefined): boolean {
-  return section !== undefined && hasFailed(section);
-}
-
 /** Counts the `bricks` that are up and down. The state of the others is unknown. */
 export function countBricks(bricks: readonly Brick[]): Static<typeof BrickCounts> {
   const { up, down } = countStates(bricks);
   return { total: bricks.length, up, down };
 }
 
-/** For agents that do not support the section yet. */
-const notReported: FailedSection = {
-  kind: 'failed',
-  failedAt: 0,
-  lastSeenAt: null,
-  code: 'unsupported',
-  message: 'this version of the agent does not collect it',
-};
-
 function viewSection(name: SectionName, { state }: ClusterServer, now: number): SectionView {
-  const section = state.report.sections[name] ?? notReported;
+  const section = state.report.sections[name];
   const seenAt = section.kind === 'seen' ? section.seenAt : section.lastSeenAt;
   return {
     name,

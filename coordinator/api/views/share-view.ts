@@ -98,11 +98,10 @@ export function viewShares(snapshot: Snapshot): ShareView[] {
     const real = volumes.get(share.volume);
     const use = real === undefined ? null : shareUseOf(real, share.name);
     const isReady = real !== undefined && use?.limitBytes === share.size && admits(real, share);
-    const { size, keys, rootSquash = false, owner = null, ...settings } = share;
+    const { size, keys, owner = null, ...settings } = share;
     const nfs = share.nfs && state.declaration !== null ? nfsMount(state.declaration.cluster, share) : null;
     return {
       ...settings,
-      rootSquash,
       owner,
       sizeBytes: size,
       usedBytes: use?.usedBytes ?? null,

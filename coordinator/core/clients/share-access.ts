@@ -1,6 +1,11 @@
 // The clients of shares in auth.allow. It is one value for the whole volume, so everything else in it is kept.
 import { memoize } from '../../../shared/lib/memoize.ts';
-import { filesOfShare, pathOfShare, type Share } from '../../../shared/model/share/share.ts';
+import {
+  filesOfShare,
+  pathOfShare,
+  type RequestedShare,
+  type Share,
+} from '../../../shared/model/share/share.ts';
 import { patternsOf } from '../../../shared/model/share/share-clients.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { allowOption, joinAllowLists, readAllowList, withPeerNames, writeAllowList } from './allow-list.ts';
@@ -44,7 +49,7 @@ export function withPresentAccess(
   return write(cluster, volume, new Map([...others, ...shares]));
 }
 
-const patternsFor = memoize(({ allow }: Share) => new Set(allow.flatMap(patternsOf)));
+const patternsFor = memoize(({ allow }: RequestedShare) => new Set(allow.flatMap(patternsOf)));
 
 function presentIn({ volume }: ClusterVolume): string {
   return volume.options[allowOption] ?? '*';
@@ -84,7 +89,7 @@ export function withoutShareAccess(value: string): string {
 }
 
 /** Whether auth.allow of the volume has exactly the clients of `share` for its directory. */
-export function admits({ volume }: ClusterVolume, share: Share): boolean {
+export function admits({ volume }: ClusterVolume, share: RequestedShare): boolean {
   const wanted = patternsFor(share);
   const present = readAllowList(volume.options[allowOption] ?? '').get(filesOfShare(share)) ?? new Set();
   return wanted.size === present.size && wanted.isSubsetOf(present);

@@ -4,7 +4,6 @@ import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import { type DeclaredVolume, typeOf } from '../../../shared/model/declared/declared-volumes.ts';
-import { whyNeverSet } from '../../../shared/model/volume/unsettable-options.ts';
 import { storedValue } from '../../../shared/model/volume/volume-options.ts';
 import { entriesOfClients, entriesOfServers, mountHostsOf } from './declared-access.ts';
 import type { State } from './state.ts';
@@ -14,9 +13,7 @@ export interface WantedOption {
   readonly value: string;
 }
 
-/**
- * All declared options that can be set, in Gluster's format, sorted by name. Others may remain from an earlier version that accepted them.
- */
+/** The declared options in Gluster's format, sorted by name. */
 export function declaredOptions(cluster: DeclaredCluster, volume: DeclaredVolume): readonly WantedOption[] {
   return optionsOf(volume, cluster);
 }
@@ -25,9 +22,10 @@ const optionsOf = memoize((volume: DeclaredVolume, cluster: DeclaredCluster): re
   const options = new Map(Object.entries(volume.options));
   if (typeOf(volume).isSharded && !options.has('features.shard')) options.set('features.shard', 'on');
   if (volume.allow !== undefined) options.set('auth.allow', authAllow(cluster, volume.name, volume.allow));
-  return sortedByText(options, ([option]) => option)
-    .filter(([option, value]) => whyNeverSet(volume.name, option, value) === null)
-    .map(([option, value]) => ({ option, value: storedValue(option, value) }));
+  return sortedByText(options, ([option]) => option).map(([option, value]) => ({
+    option,
+    value: storedValue(option, value),
+  }));
 });
 
 function authAllow(cluster: DeclaredCluster, volume: string, allow: readonly string[]): string {

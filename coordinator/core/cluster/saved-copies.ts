@@ -29,7 +29,7 @@ export interface JoinedCopy {
   readonly savedAt: number;
 }
 
-/** Earlier versions did not record which parts belong together. Those of one directory were saved by plans that followed each other. */
+/** Parts without a group, such as the attributes that the copies of a directory have lost, belong together if they are saved within this time. */
 const sameRepairMs = dayMs;
 
 const usefulness: readonly SavedPart['holds'][] = [

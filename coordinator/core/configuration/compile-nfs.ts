@@ -40,7 +40,7 @@ function exportsOf(shares: readonly Share[], volumes: MountableVolumes): NfsExpo
     const { name, volume, allow, keys } = share;
     const { waits } = volumeForGateway(volume, volumes);
     const directory = keys === undefined ? {} : { directory: filesOfShare(share) };
-    const squash = share.rootSquash === true ? { rootSquash: true as const } : {};
+    const squash = share.rootSquash ? { rootSquash: true as const } : {};
     return { id: exportIdOf(share), share: name, volume, allow, waits, ...directory, ...squash };
   });
   return fittingIn(mostNfsChars, exports);

@@ -12,6 +12,7 @@ import {
   mostShareKeys,
   mostShares,
   pathOfShare,
+  type RequestedShare,
   type Share,
   type ShareKey,
   type ShareName,
@@ -37,7 +38,7 @@ export type ShareChange =
    */
   | {
       readonly kind: 'create';
-      readonly share: Share;
+      readonly share: RequestedShare;
       readonly mayHaveFiles: boolean;
       readonly isRestored?: boolean;
     }
@@ -218,29 +219,37 @@ function create(
 }
 
 /** The share `known` with what was requested. It keeps its clients if none are named, and its export. Its files keep their owner. */
-function withSettings({ owner: _owner, ...known }: Share, { allow, nfs, keys: _, ...rest }: Share): Share {
+function withSettings(
+  { owner: _owner, ...known }: Share,
+  { allow, nfs, keys: _, ...rest }: RequestedShare,
+): Share {
   return { ...known, ...rest, allow: allow.length === 0 ? known.allow : allow, nfs: nfs || known.nfs };
 }
 
-function isSamePlace(known: Share | undefined, { volume, keys }: Share): boolean {
+function isSamePlace(known: Share | undefined, { volume, keys }: RequestedShare): boolean {
   return known?.volume === volume && (known.keys === undefined) === (keys === undefined);
 }
 
-function commandFor({ name, volume, size, allow, nfs, keys, rootSquash }: Share): string {
+function commandFor({ name, volume, size, allow, nfs, keys, rootSquash }: RequestedShare): string {
   const clients = allow.length === 0 ? '' : ` --allow ${allow.join(',')}`;
   const protocols = `${nfs ? ' --nfs' : ''}${keys === undefined ? '' : ' --s3'}`;
   return `mortar share create ${name} --volume ${volume} --size ${formatExactBytes(size)}${clients}${protocols}${rootSquash === false ? ' --no-root-squash' : ''}`;
 }
 
 /** Whether the directory of the share was limited or shared by hand. A restored share has its own limit. */
-function isTaken(real: ClusterVolume, share: Share, limitBytes: number | null, isRestored: boolean): boolean {
+function isTaken(
+  real: ClusterVolume,
+  share: RequestedShare,
+  limitBytes: number | null,
+  isRestored: boolean,
+): boolean {
   const clients = readAllowList(real.volume.options[allowOption] ?? '').get(filesOfShare(share));
   const isOwnLimit = limitBytes === null || (isRestored && limitBytes === share.size);
   return (clients !== undefined && !admits(real, share)) || !isOwnLimit;
 }
 
 /** Whether a plan has limited the directory for an earlier share. The reports may still show that limit after its removal. */
-function wasLimited({ plans }: State, { name, volume }: Share): boolean {
+function wasLimited({ plans }: State, { name, volume }: RequestedShare): boolean {
   return [...plans.values()].some(({ plan }) =>
     plan.steps.some((step) => step.kind === 'set-share' && step.share === name && step.volume === volume),
   );

@@ -8,7 +8,7 @@ import type { DeclaredCluster } from '../../../shared/model/declared/declared-cl
 import { type DeclaredShare, shareOf } from '../../../shared/model/declared/declared-shares.ts';
 import { changedSettings } from '../../../shared/model/policy/policy-settings.ts';
 import { exportIdOf } from '../../../shared/model/share/export-ids.ts';
-import type { Share } from '../../../shared/model/share/share.ts';
+import type { RequestedShare, Share } from '../../../shared/model/share/share.ts';
 import type { ShareIntents } from '../../../shared/model/share/share-intents.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
@@ -86,7 +86,7 @@ export function declaredShares(
 }
 
 /** Why the share cannot have the ID that is declared for its export; null if it can. */
-function whyNotThisId(share: Share, shares: readonly Share[]): string | null {
+function whyNotThisId(share: RequestedShare, shares: readonly Share[]): string | null {
   const id = exportIdOf(share);
   const known = shares.find(({ name }) => name === share.name);
   if (known !== undefined) {
@@ -98,23 +98,23 @@ function whyNotThisId(share: Share, shares: readonly Share[]): string | null {
   return other === undefined ? null : `${id} is the ID of the export of ${other.name}: remove export_id`;
 }
 
-/** A file of an earlier version does not have the key, and may restore a share whose clients rely on root. */
-function squashNote({ nfs, rootSquash }: Share): string {
+/** Names the default, because a file can restore a share whose clients rely on root. */
+function squashNote({ nfs, rootSquash }: RequestedShare): string {
   return nfs && rootSquash === undefined
     ? '; root on NFS clients is squashed, unless root_squash = false'
     : '';
 }
 
-function comparable({ exportId: _, rootSquash = false, ...share }: Share): Omit<Share, 'exportId'> {
-  return { ...share, rootSquash, keys: [] };
+function comparable({ exportId: _, ...share }: Share): Omit<Share, 'exportId'> {
+  return { ...share, keys: [] };
 }
 
 /** The settings of both shares, with sizes that can be told apart. */
 function shown(known: Share, share: Share) {
   const [before, after] = formatSizes(known.size, share.size);
   return [
-    { size: before, allow: known.allow, nfs: known.nfs, root_squash: known.rootSquash === true },
-    { size: after, allow: share.allow, nfs: share.nfs, root_squash: share.rootSquash === true },
+    { size: before, allow: known.allow, nfs: known.nfs, root_squash: known.rootSquash },
+    { size: after, allow: share.allow, nfs: share.nfs, root_squash: share.rootSquash },
   ] as const;
 }
 
@@ -128,7 +128,7 @@ export function withShares(cluster: DeclaredCluster, shares: readonly Share[]): 
   if (shares.length === 0) return cluster;
   return {
     ...cluster,
-    shares: shares.map(({ keys, size, exportId, rootSquash = false, owner, ...share }) => ({
+    shares: shares.map(({ keys, size, exportId, rootSquash, owner, ...share }) => ({
       ...share,
       size: formatExactBytes(size),
       root_squash: rootSquash,

@@ -74,10 +74,7 @@ function unknownParts(cluster: Cluster): string[] {
   return cluster.servers.flatMap((server) => {
     const { name, state } = server;
     const why = whyVolumesUnknown(cluster, server);
-    const unread = (['slots', 'mounts'] as const).filter((part) => {
-      const section = state.report.sections[part];
-      return section !== undefined && hasFailed(section);
-    });
+    const unread = (['slots', 'mounts'] as const).filter((part) => hasFailed(state.report.sections[part]));
     return [
       ...unread.map((part) => `${part} of ${name} may be left out: they could not be read`),
       ...(why === null ? [] : [`volumes may be left out: ${why}`]),

@@ -38,7 +38,7 @@ export function followVolumes(
     );
 
   for (const [name, known] of knownVolumes) if (isGone(known)) changes.set(name, null);
-  // An earlier release kept no known volumes, but has left its plans.
+  // Where the record of a volume is missing or unreadable, a plan can still show that it was deleted.
   for (const name of state.policies.keys()) {
     if (knownVolumes.has(name) || isDeclaredVolume(state, name)) continue;
     const steps = plansNaming(state, name).findLast(({ status }) => status === 'done')?.plan.steps;

@@ -17,7 +17,7 @@ export function whyNoShare(
   state: State,
   cluster: Cluster,
   real: ClusterVolume | undefined,
-  { volume, keys }: Share,
+  { volume, keys }: Pick<Share, 'volume' | 'keys'>,
 ): string | null {
   return (
     (real && (whyUnsupported(real.volume) ?? whyNotStarted(state, real))) ??

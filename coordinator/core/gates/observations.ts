@@ -106,7 +106,7 @@ function targetsOf({ cluster, adding = [] }: Asked): ClusterServer[] {
 
 function unseen(section: SectionName, what: string, servers: readonly ClusterServer[]): string | null {
   const failed = servers.filter(
-    ({ isFresh, state }) => isFresh && state.report.sections[section]?.kind === 'failed',
+    ({ isFresh, state }) => isFresh && state.report.sections[section].kind === 'failed',
   );
   const [first] = failed;
   return first === undefined

@@ -3,11 +3,7 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared/declared-volumes.ts';
-import {
-  whyNeverSet,
-  whyNotAfterStart,
-  whyNotWithoutQuota,
-} from '../../../shared/model/volume/unsettable-options.ts';
+import { whyNotAfterStart, whyNotWithoutQuota } from '../../../shared/model/volume/unsettable-options.ts';
 import { hasQuota } from '../../../shared/model/volume/volume.ts';
 import { isSameValue } from '../../../shared/model/volume/volume-options.ts';
 import { describeVolumeType } from '../../../shared/model/volume/volume-type.ts';
@@ -63,11 +59,6 @@ export function compareVolume(situation: AccessSituation, declared: DeclaredVolu
   if (volume.status === 'stopped' && !declared.stopped) {
     const when = whyBrickVersionsDiffer(real) === null ? '' : ' once all its servers run GlusterFS 11';
     told.push(`${name} is stopped; to start it${when}: mortar volume start ${name}`);
-  }
-  // An earlier version accepted these options.
-  for (const [option, value] of Object.entries(declared.options)) {
-    const why = whyNeverSet(name, option, value);
-    if (why !== null) told.push(why);
   }
   const whole = declaredIn(state);
   // A creation can fail before it has set the list, and the volume must not be started without one.

@@ -11,7 +11,7 @@ import type { SyntheticPool, SyntheticVolume } from './synthetic-pool.ts';
 export function requestedShares({ volumes }: SyntheticPool): Share[] {
   const shares = volumes.flatMap(({ described }) =>
     described.shares.map(({ name, sizeBytes: size }): Share => {
-      return { name, volume: described.name, size, allow: [], nfs: false };
+      return { name, volume: described.name, size, allow: [], nfs: false, rootSquash: true };
     }),
   );
   return sortedByText(shares, ({ name }) => name);

@@ -177,7 +177,7 @@ function MountState({ mount: { answer, state } }: { mount: MountView }) {
 
 /** Data that the agent failed to collect, with the time of the last success. */
 function CollectionErrors({ sections, at }: { sections: ServerView['sections']; at: number }) {
-  const failed = sections.filter(({ problem }) => problem !== null && problem.code !== 'unsupported');
+  const failed = sections.filter(({ problem }) => problem !== null);
   if (failed.length === 0) return null;
   return (
     <Section title="Data collection errors">

@@ -8,6 +8,7 @@ import {
   lastExportId,
   mostShareClients,
   mostShares,
+  type RequestedShare,
   Share,
   ShareOwner,
 } from '../share/share.ts';
@@ -57,7 +58,7 @@ export const DeclaredShares = Type.Array(DeclaredShare, {
 });
 
 /** Returns the share that a valid declaration describes. */
-export function shareOf(declared: DeclaredShare): Share {
+export function shareOf(declared: DeclaredShare): RequestedShare {
   const { size, allow, s3, export_id: exportId, root_squash: rootSquash, owner, ...share } = declared;
   return {
     ...share,

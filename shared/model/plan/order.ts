@@ -29,7 +29,10 @@ export const Order = Type.Object({
   stepIndex: Type.Integer({ minimum: 0 }),
   server: ServerName,
   issuedAt: Milliseconds,
-  /** By the coordinator's clock, its ticket has expired by then. Only the ticket decides. */
+  /**
+   * By the coordinator's clock, its ticket has expired by then. Only the ticket decides, but the agents of 0.3.0 refuse an order without
+   * this field, and they still get withdrawals and the fix-layout after an add-brick.
+   */
   deadline: Milliseconds,
   step: Step,
   /** From the server's last report. An order without one does not begin. */

@@ -186,8 +186,7 @@ export const PlanRecord = Type.Object({
         /** Empty if only an order has to finish. */
         steps: Type.Array(Step, { maxItems: 16 }),
         ends: Type.Union([Type.Literal('cancelled'), Type.Literal('failed')]),
-        /** Missing in records of older versions. */
-        beganAt: Type.Optional(Milliseconds),
+        beganAt: Milliseconds,
         /** When the last order of the plan itself had finished. Later reports show all its effects. */
         quietAt: Type.Optional(Milliseconds),
       }),

@@ -1,23 +1,32 @@
 // Keeps the known parts of a report from an agent of another release. An unknown volume or peer still exists, so it is listed as unreadable. That
 // prevents changes that could affect it.
 
+import { isRecord } from '../../lib/merge-patch.ts';
 import { type Fitted, keepFitting } from '../keep-fitting.ts';
 import type { Gluster, Unread } from './gluster.ts';
-import { Report, ReportedSections, type SectionName } from './report.ts';
+import { Report, sectionSchemas } from './report.ts';
 import type { Section } from './section.ts';
 
 type Item = Readonly<Record<string, unknown>>;
+
+/** `report` with the sections that its agent does not collect as failed, so that no other code asks for the release. */
+export function withAllSections(report: unknown): unknown {
+  if (!isRecord(report) || !isRecord(report.sections)) return report;
+  const failed = failedSection(report, 'unsupported', 'this version of the agent does not collect it');
+  const all = Object.fromEntries(Object.keys(sectionSchemas).map((name) => [name, failed]));
+  return { ...report, sections: { ...all, ...report.sections } };
+}
 
 /**
  * Returns the known parts of `report`. A section that cannot be interpreted without its unknown parts counts as failed. Throws an Error
  * with the place of the problem if nothing can be kept.
  */
-export function keepFittingReport(report: unknown): Fitted {
+export function keepFittingReport(sent: unknown): Fitted {
+  const report = withAllSections(sent);
+  if (!isRecord(report) || !isRecord(report.sections)) return keepFitting(Report, report);
   const lost: string[] = [];
-  const { sections, ...others } = (report ?? {}) as { sections?: object; sentAt?: number };
-  if (sections === undefined) return keepFitting(Report, report);
-  const entries = Object.entries(sections).map(([name, section]: [string, unknown]) => {
-    const schema = ReportedSections.properties[name as SectionName];
+  const entries = Object.entries(report.sections).map(([name, section]) => {
+    const schema = sectionSchemas[name];
     if (schema === undefined) return [name, section];
     try {
       const fitted = keepFitting(schema, section, `/sections/${name}`);
@@ -27,15 +36,18 @@ export function keepFittingReport(report: unknown): Fitted {
     } catch (error) {
       const { message: problem } = error as Error;
       lost.push(problem);
-      const message = `this coordinator does not understand it: ${problem}`.slice(0, 2048);
       return [
         name,
-        { kind: 'failed', code: 'bad-message', failedAt: others.sentAt, message, lastSeenAt: null },
+        failedSection(report, 'bad-message', `this coordinator does not understand it: ${problem}`),
       ];
     }
   });
-  const rest = keepFitting(Report, { ...others, sections: Object.fromEntries(entries) });
+  const rest = keepFitting(Report, { ...report, sections: Object.fromEntries(entries) });
   return { value: rest.value, lost: [...lost, ...rest.lost] };
+}
+
+function failedSection({ sentAt }: Item, code: string, message: string): Item {
+  return { kind: 'failed', code, failedAt: sentAt, message: message.slice(0, 2048), lastSeenAt: null };
 }
 
 /** Lists the removed items of the section as unreadable. */

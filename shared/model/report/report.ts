@@ -52,29 +52,10 @@ export const sectionValues = {
 export type SectionName = keyof typeof sectionValues;
 export type SectionValue<K extends SectionName> = Static<(typeof sectionValues)[K]>;
 
-/** The sections of an agent of this version. */
 export type Sections = { [K in SectionName]: Section<SectionValue<K>> };
-
-/** The sections of a report. Those of any release are read, so that its hosts are named as outdated. */
-export const ReportedSections = Type.Object({
-  filesystems: Section(sectionValues.filesystems),
-  slots: Section(sectionValues.slots),
-  gluster: Section(sectionValues.gluster),
-  bricks: Section(sectionValues.bricks),
-  ports: Section(sectionValues.ports),
-  names: Section(sectionValues.names),
-  addresses: Type.Optional(Section(sectionValues.addresses)),
-  configuration: Type.Optional(Section(sectionValues.configuration)),
-  firewall: Type.Optional(Section(sectionValues.firewall)),
-  mounts: Type.Optional(Section(sectionValues.mounts)),
-  inventory: Type.Optional(Section(sectionValues.inventory)),
-  accounts: Type.Optional(Section(sectionValues.accounts)),
-  nfsMounts: Type.Optional(Section(sectionValues.nfsMounts)),
-  unmounted: Type.Optional(Section(sectionValues.unmounted)),
-  thinPools: Type.Optional(Section(sectionValues.thinPools)),
-  savedCopies: Type.Optional(Section(sectionValues.savedCopies)),
-});
-export type ReportedSections = Static<typeof ReportedSections>;
+export const sectionSchemas = Object.fromEntries(
+  Object.entries(sectionValues).map(([name, value]) => [name, Section(value)]),
+);
 
 /** The origin of an agent's message. */
 export const Origin = {
@@ -121,7 +102,7 @@ export const Report = Type.Object({
       maxItems: mostBricks,
     }),
   ),
-  sections: ReportedSections,
+  sections: Type.Unsafe<Sections>(Type.Object(sectionSchemas)),
 });
 export type Report = Static<typeof Report>;
 

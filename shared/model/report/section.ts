@@ -22,7 +22,7 @@ export function Section<T extends TSchema>(value: T) {
 
 export type Section<T> = { kind: 'seen'; seenAt: number; value: T } | FailedSection;
 
-/** Returns the value of a section. Null if its observer failed, or if the agent does not have the section. */
+/** Returns the value of a section. Null if its observer failed, or without a report. */
 export function seen<T>(section: Section<T> | undefined): T | null {
   return section?.kind === 'seen' ? section.value : null;
 }

@@ -58,8 +58,8 @@ export const Share = Strict({
   allow: Type.Array(NetworkText, { maxItems: mostShareClients }),
   /** Whether the gateways export it with NFSv4, beside the mount with GlusterFS. */
   nfs: Type.Boolean(),
-  /** Whether root on an NFS client is `squashedId`. Missing in shares of earlier versions, where it is root. */
-  rootSquash: Type.Optional(Type.Boolean()),
+  /** Whether root on an NFS client is `squashedId`. */
+  rootSquash: Type.Boolean(),
   /** The owner that its new directory gets. Clients may have changed that since. */
   owner: Type.Optional(ShareOwner),
   /** The ID of its NFS export, which never changes. Missing if it is the usual one (`exportIdOf`). */
@@ -69,8 +69,11 @@ export const Share = Strict({
 });
 export type Share = Static<typeof Share>;
 
+/** A share as it is requested. Without `rootSquash`, an existing one keeps its value. */
+export type RequestedShare = Omit<Share, 'rootSquash'> & Partial<Pick<Share, 'rootSquash'>>;
+
 /** `share` with the defaults of a new one. Its NFS clients could not write to a directory of root, so squashed root becomes the owner. */
-export function withShareDefaults(share: Share, mayHaveFiles: boolean): Share {
+export function withShareDefaults(share: RequestedShare, mayHaveFiles: boolean): Share {
   const { rootSquash = true, nfs } = share;
   const needsOwner = nfs && rootSquash && !mayHaveFiles && share.owner === undefined;
   return { ...share, rootSquash, ...(needsOwner && { owner: `${squashedId}:${squashedId}` }) };

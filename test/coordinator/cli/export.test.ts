@@ -18,7 +18,7 @@ const mountedAt = (mountPoint: string, source = 'gluster1:/vol1') =>
 const secret = 'x'.repeat(40);
 const photos: Share = {
   ...{ name: 'photos' as ShareName, volume: 'vol2' as VolumeName, size: GiB, allow: ['10.0.5.0/24'] },
-  ...{ nfs: false, keys: [{ name: 'laptop', secret, createdAt: 0, createdBy: 'ann' }] },
+  ...{ nfs: false, rootSquash: false, keys: [{ name: 'laptop', secret, createdAt: 0, createdBy: 'ann' }] },
 };
 
 const state = buildState(

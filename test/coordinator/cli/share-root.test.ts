@@ -16,7 +16,7 @@ import { runMortar } from './run-mortar.ts';
 
 const create = 'share create photos --volume films --size 10GiB --yes';
 const table = '[[shares]]\nname = "photos"\nvolume = "films"\nsize = "10GiB"\nnfs = true\n';
-/** As an earlier version has stored it. */
+/** As the migration leaves a share of an earlier version. */
 const earlier = { ...photos, allow: [], nfs: true };
 
 /** `shares` are set up. */

@@ -75,6 +75,10 @@ function olderForms(state: string) {
   const [declaration] = rowsOf(state, 'SELECT declaration FROM declaration');
   const sizes = ['4096', '1.5', '2097152'];
   for (const [at, size] of sizes.entries()) declaration.cluster.volumes[at].size = size;
+  declaration.cluster.volumes[0].options = {
+    'cluster.brick-multiplex': 'on',
+    'performance.cache-size': '64MB',
+  };
   const [sharing] = rowsOf(state, "SELECT value FROM meta WHERE key = 'shares'");
   // The names have the same hash.
   sharing.shares = ['team-319', 'team-19'].map((name) => ({ ...sharing.shares[0], name, nfs: true }));
@@ -91,6 +95,7 @@ function olderForms(state: string) {
       path: '/bricks/b1',
       copies,
     };
+  plans[1].stop = { steps: [], ends: 'cancelled', quietAt: 7 };
   return { declaration, sharing, mutes: [{ ...mute, code: 'name-on-loopback', subject: 'gluster1' }], plans };
 }
 
@@ -140,6 +145,13 @@ describe.each(Object.entries(ways))('in %s', (_, way) => {
     expect(ended.map(({ status }) => status).sort()).toEqual(['cancelled', 'failed']);
     expect([...plans.values()].filter(({ endedAt }) => endedAt === null)).toEqual([]);
     expect(outbox).toEqual([]);
+  });
+
+  test('shares keep root, stops get a time, and options without an effect are dropped', () => {
+    const { declaration, sharing, plans } = way(releasedState('207a20b')).load();
+    expect(sharing.shares.map(({ rootSquash }) => rootSquash)).toEqual([false, false]);
+    expect([...plans.values()].find(({ stop }) => stop?.quietAt === 7)?.stop?.beganAt).toBe(7);
+    expect(declaration?.cluster.volumes[0]?.options).toEqual({ 'performance.cache-size': '64MB' });
   });
 });
 

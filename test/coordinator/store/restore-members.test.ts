@@ -92,7 +92,9 @@ test('the thaw names the clients and keys of the backup, and waits for a yes', a
   const host = await startHost('shares');
   const file = await backUp(host);
   const keys = [{ name: 'laptop', secret: 'a'.repeat(40), createdAt: 1, createdBy: 'ann' }];
-  const shares = [{ name: 'photos', volume: 'films', size: 1e9, allow: ['10.0.5.7'], nfs: false, keys }];
+  const shares = [
+    { name: 'photos', volume: 'films', size: 1e9, allow: ['10.0.5.7'], nfs: false, rootSquash: false, keys },
+  ];
   const backup = new BetterSqlite(file);
   const sharing = { shares, changes: { deleted: [], adopted: [], changedAt: 1 } };
   backup.prepare("INSERT INTO meta VALUES ('shares', ?)").run(JSON.stringify(sharing));

@@ -3,6 +3,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { emptySections } from '../../../coordinator/core/what-if/synthetic-state.ts';
 import type { JournalEntry, StoreChange } from '../../../coordinator/store/store.ts';
 import { version } from '../../../shared/lib/version.ts';
 import type { AbsolutePath, PlanId, ServerName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
@@ -114,6 +115,7 @@ export function sampleReport(name: string): Report {
     agentVersion: version,
     epoch: 0,
     sections: {
+      ...emptySections(1),
       filesystems: { kind: 'seen', seenAt: 1, value: [] },
       slots: failed,
       gluster: failed,

@@ -4,7 +4,7 @@ import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { present } from '../../../shared/lib/assert.ts';
-import { type Report, ReportedSections } from '../../../shared/model/report/report.ts';
+import { type Report, sectionValues } from '../../../shared/model/report/report.ts';
 import { encodeMessage } from '../../../shared/protocol/messages.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
 import { type BusListener, listenToBus } from '../machinery/cluster/bus-listener.ts';
@@ -15,7 +15,7 @@ import { describeLab } from '../machinery/describe-lab.ts';
 import { type MortarLab, startMortarLab } from '../mortar.ts';
 
 /** The first report, and on a busy machine one more per section, because the looks end one after the other. */
-const mostReports = 1 + Object.keys(ReportedSections.properties).length;
+const mostReports = 1 + Object.keys(sectionValues).length;
 /** An agent first looks at everything, for 3 s at most. The coordinator asks for a report if it only receives beats. */
 const mostBeats = 10;
 

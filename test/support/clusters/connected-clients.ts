@@ -1,6 +1,6 @@
 // Adds clients of the volume `films` to a state. web1 (10.0.5.21) has an agent; the others are only addresses.
 import type { State } from '../../../coordinator/core/cluster/state.ts';
-import type { Report, ReportedSections } from '../../../shared/model/report/report.ts';
+import type { Report, Sections } from '../../../shared/model/report/report.ts';
 import { withClient } from '../reports/client-machine.ts';
 import { withClients } from '../reports/pool-clients.ts';
 import { sampleMount } from '../reports/sample-mount.ts';
@@ -23,7 +23,7 @@ export function withReports(state: State, change: (report: Report) => Report): S
   return { ...state, servers: new Map(servers) };
 }
 
-export function withWeb(state: State, sections: Partial<ReportedSections>): State {
+export function withWeb(state: State, sections: Partial<Sections>): State {
   return withClient(state, 'web1', { sections: { addresses: seen(['10.0.5.21']), ...sections } });
 }
 

@@ -1,7 +1,9 @@
 // Disks in the inventory of a server.
+
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { SeenDisk } from '../../../shared/model/report/disk.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
+import { sampleReport } from '../reports/sample-report.ts';
 import { GiB, morning } from './cluster-builder.ts';
 
 /** Blank, unless it has a `mountPoint`. */
@@ -18,14 +20,13 @@ export function seenDisk(name: string, other: Partial<SeenDisk> = {}, mountPoint
   return { device, links: [], sizeBytes: 100 * GiB, serials: [`WD-${name}`], ...content, ...other };
 }
 
-/** Other servers report no inventory. */
+/** Other servers cannot read their inventory. */
 export function reportingDisks(byServer: Readonly<Record<string, SeenDisk[]>>): (report: Report) => Report {
   return (report) => {
-    const { inventory: _, ...sections } = report.sections;
     const value = byServer[report.server];
-    return {
-      ...report,
-      sections: { ...sections, ...(value && { inventory: { kind: 'seen', seenAt: morning, value } }) },
-    };
+    const inventory = value
+      ? ({ kind: 'seen', seenAt: morning, value } as const)
+      : sampleReport(report.server).sections.inventory;
+    return { ...report, sections: { ...report.sections, inventory } };
   };
 }

@@ -13,7 +13,7 @@ import { alikeServers, buildState, GiB, onServer, seenValue, type VolumeSpec } f
 
 export const photos: Share = {
   ...{ name: 'photos' as ShareName, volume: 'films' as VolumeName },
-  ...{ size: 10 * GiB, allow: ['10.0.5.0/24'], nfs: false },
+  ...{ size: 10 * GiB, allow: ['10.0.5.0/24'], nfs: false, rootSquash: false },
 };
 
 interface Settings {

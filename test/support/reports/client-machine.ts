@@ -1,7 +1,7 @@
 // A machine that only mounts volumes, as its agent reports it: no glusterd, no slots.
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { ReportedSections } from '../../../shared/model/report/report.ts';
+import type { Sections } from '../../../shared/model/report/report.ts';
 import { buildState, morning } from '../clusters/cluster-builder.ts';
 import { beatOf } from './beat-of.ts';
 
@@ -9,7 +9,7 @@ import { beatOf } from './beat-of.ts';
 export function withClient(
   state: State,
   name: string,
-  { sections = {}, silentMs = 0 }: { sections?: Partial<ReportedSections>; silentMs?: number } = {},
+  { sections = {}, silentMs = 0 }: { sections?: Partial<Sections>; silentMs?: number } = {},
 ): State {
   const alone = buildState({ servers: { [name]: {} }, volumes: {} });
   const server = name as ServerName;

@@ -1,4 +1,5 @@
 // A report in which every section has a value, for tests of the bus protocol.
+import { emptySections } from '../../../coordinator/core/what-if/synthetic-state.ts';
 import { version } from '../../../shared/lib/version.ts';
 import type { AbsolutePath, PeerUuid, ServerName } from '../../../shared/model/names.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
@@ -20,6 +21,7 @@ export function makeReport(): Report {
     agentVersion: version,
     epoch: 3,
     sections: {
+      ...emptySections(sentAt),
       filesystems: seen([
         {
           mountPoint,

@@ -1,7 +1,7 @@
 // A minimal report and a minimal beat, for tests in which the content does not matter.
 import { version } from '../../../shared/lib/version.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import type { Beat, Report } from '../../../shared/model/report/report.ts';
+import { type Beat, type Report, type Sections, sectionValues } from '../../../shared/model/report/report.ts';
 import type { FailedSection } from '../../../shared/model/report/section.ts';
 
 /** Returns a report of `server` in which every section has failed; `over` replaces fields. */
@@ -20,14 +20,7 @@ export function sampleReport(server: string, over: Partial<Report> = {}): Report
     sentAt: 0,
     agentVersion: version,
     epoch: 0,
-    sections: {
-      filesystems: failed,
-      slots: failed,
-      gluster: failed,
-      bricks: failed,
-      ports: failed,
-      names: failed,
-    },
+    sections: Object.fromEntries(Object.keys(sectionValues).map((name) => [name, failed])) as Sections,
     ...over,
   };
 }

@@ -10,7 +10,7 @@ import type {
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import type { Gluster } from '../../../shared/model/report/gluster.ts';
 import type { SectionName, Sections, SectionValue } from '../../../shared/model/report/report.ts';
-import type { FailedSection, Section } from '../../../shared/model/report/section.ts';
+import type { Section } from '../../../shared/model/report/section.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { sampleReport } from './sample-report.ts';
 
@@ -86,15 +86,6 @@ export function sampleSections(values: { [K in SectionName]?: SectionValue<K> })
   const { sections } = sampleReport('gluster1');
   return {
     ...sections,
-    ...{ configuration: sections.names as FailedSection, firewall: sections.names as FailedSection },
-    addresses: sections.names as FailedSection,
-    mounts: sections.names as FailedSection,
-    inventory: sections.names as FailedSection,
-    accounts: sections.names as FailedSection,
-    unmounted: sections.names as FailedSection,
-    nfsMounts: sections.names as FailedSection,
-    thinPools: sections.names as FailedSection,
-    savedCopies: sections.names as FailedSection,
     ...(Object.fromEntries(seen) as Record<string, Section<never>>),
   };
 }

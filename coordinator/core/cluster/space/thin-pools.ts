@@ -37,12 +37,9 @@ export function thinPoolUnder({
   if (server?.isFresh !== true) return { kind: 'unknown', why: `${server?.name ?? 'its server'} is offline` };
   if (filesystem === null) return { kind: 'unknown', why: 'its filesystem is unknown' };
   const section = server.state.report.sections.thinPools;
-  if (section?.kind === 'seen') return findInPools(section.value, filesystem) ?? { kind: 'thick' };
+  if (section.kind === 'seen') return findInPools(section.value, filesystem) ?? { kind: 'thick' };
   if (!isMapped(filesystem)) return { kind: 'thick' };
-  return {
-    kind: 'unknown',
-    why: `${server.name} cannot read its thin pools: ${section?.message ?? 'not reported'}`,
-  };
+  return { kind: 'unknown', why: `${server.name} cannot read its thin pools: ${section.message}` };
 }
 
 /** Whether all bricks with a known filesystem are in thin pools. */

@@ -142,8 +142,8 @@ function findBehind(state: State, server: ClusterServer, now: number): Finding[]
   if (!hasOwnRelease(server))
     return finding('its mortar-agent must first have the release of the coordinator');
   if (state.intent.isFrozen) return finding('the cluster is frozen. To resume changes: mortar thaw');
-  if (configuration?.kind === 'failed') return finding(configuration.message);
-  const generation = configuration?.value.generation ?? 0;
+  if (configuration.kind === 'failed') return finding(configuration.message);
+  const { generation } = configuration.value;
   return finding(`it has ${generation === 0 ? 'none' : `generation ${generation}`}`);
 }
 

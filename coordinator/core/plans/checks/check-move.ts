@@ -49,7 +49,7 @@ export function areAllChecked(
   return checked.sort().join('\n') === wanted.sort().join('\n');
 }
 
-/** The steps without the checks of bricks that the previous commit has removed. Plans of earlier versions have none. */
+/** The steps without the checks of bricks that the previous commit has removed. */
 export function withoutFinalChecks(steps: readonly Step[]): Step[] {
   return steps.filter((step, index) => {
     if (step.kind !== 'check-emptied' || !step.isRemoved) return true;

@@ -8,7 +8,7 @@ import { makeRoster } from '../../../../coordinator/core/pool/mesh/make-roster.t
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import type { ReportedSections } from '../../../../shared/model/report/report.ts';
+import type { Sections } from '../../../../shared/model/report/report.ts';
 import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 import { withClient } from '../../../support/reports/client-machine.ts';
@@ -27,7 +27,7 @@ const asClient = declare({ gluster1: '10.0.0.1', 'client:gamma': '10.0.0.9' });
 const slots = [...pool.servers.values()][0]!.report.sections.slots;
 
 describe('the role of a machine', () => {
-  const cases: [string, Partial<ReportedSections>, typeof asServer | null, 'server' | 'client'][] = [
+  const cases: [string, Partial<Sections>, typeof asServer | null, 'server' | 'client'][] = [
     ['without glusterd and slots, and not declared', {}, null, 'client'],
     [
       'of which glusterd cannot be asked, and not declared',

@@ -105,7 +105,7 @@ describe.each([
 
   test('a share is not made smaller', () => {
     const { name, volume } = share;
-    const shares = [{ name, volume, size: 10 * GiB, allow: ['10.1.0.1'], nfs: false }];
+    const shares = [{ name, volume, size: 10 * GiB, allow: ['10.1.0.1'], nfs: false, rootSquash: false }];
     const shareChanges = { adopted: [name], deleted: [], changedAt: morning };
     expect(
       changeShares({ ...state, shares, shareChanges }, cluster, { kind: 'change', name, size: GiB }),

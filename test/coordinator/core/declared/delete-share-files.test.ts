@@ -24,7 +24,14 @@ const twoPools: ClusterSpec = {
     vol2: { kind: 'distribute', bricks: ['gluster2:b1/brick'] },
   },
 };
-const share = { name: 'docs', volume: 'vol1', size: GiB, allow: ['10.1.0.1'], nfs: false } as Share;
+const share = {
+  name: 'docs',
+  volume: 'vol1',
+  size: GiB,
+  allow: ['10.1.0.1'],
+  nfs: false,
+  rootSquash: false,
+} as Share;
 const rest = { shares: [share], shareChanges: { adopted: [share.name], deleted: [], changedAt: 0 } };
 
 const renaming =

@@ -87,7 +87,7 @@ test.each([{ allow: ['10.0.5.1'] }, { allow: ['*'] }, { options: { 'auth.allow':
   },
 );
 
-test('the policy of a volume that an earlier release has deleted ends too', () => {
+test('the policy of a deleted volume ends without a record of that volume too', () => {
   const plan = {
     id: 'p1',
     goal: { kind: 'delete-volume', volume: name, volumeId: known.id, bricks: [] },

@@ -47,23 +47,6 @@ test('what Gluster takes before the first start alone is set on a new volume, an
   ]);
 });
 
-test('what an earlier version took, and no volume can be given, is left out and told', () => {
-  const declared = declaredWith({ 'cluster.brick-multiplex': 'on', 'performance.cache-size': '64 MB' });
-  const pool = createPool(whole);
-  for (let turn = 0; turn < 100; turn += 1) {
-    activate(pool, declaring(declared));
-    pool.now += 1000;
-  }
-  expect([...pool.memory.plans.values()].map(({ status }) => status)).toEqual(['done']);
-  expect(pool.cluster.volumes.vol1).toMatchObject({
-    status: 'started',
-    options: { 'performance.cache-size': '64MB' },
-  });
-  expect(activate(pool, declaring(declared)).findings.map(({ sentence }) => sentence)).toEqual([
-    'Gluster sets cluster.brick-multiplex for all volumes together and not for one: leave it out, and run gluster volume set all cluster.brick-multiplex on',
-  ]);
-});
-
 test.each(['5 GB', '30%'])(
   'a reserve of "%s" is planned as Gluster keeps it, without white space',
   (reserve) => {

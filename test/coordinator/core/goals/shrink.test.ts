@@ -219,7 +219,7 @@ describe('the judge', () => {
   test.each<[string, string[], RegExp | null]>([
     ['nothing in a plan as it was written', judge((plan) => plan), null],
     [
-      'nothing in a plan of an earlier version',
+      'nothing in a plan without the final checks',
       judge((plan) => ({ ...plan, steps: plan.steps.slice(0, 6) })),
       null,
     ],
