@@ -30,8 +30,8 @@ export function createPacer(bus: Bus, clock: Clock, snapshot: () => Snapshot): P
   let sent = { mayBeQuiet: true, at: Number.NEGATIVE_INFINITY };
   let checkedAt = Number.NEGATIVE_INFINITY;
   let findings = new Set<string>();
-  let renewed: PromiseWithResolvers<void> | null = null;
-  const awaitedClients = new Map<() => void, number>();
+  /** The requests that wait, each with what it waits for. */
+  const waiting = new Map<() => void, () => boolean>();
   const isAnyQuiet = (): boolean => quietServers(snapshot().cluster).length > 0;
 
   function send(mayBeQuiet: boolean): void {
@@ -46,21 +46,24 @@ export function createPacer(bus: Bus, clock: Clock, snapshot: () => Snapshot): P
     const isAwaited =
       isAnyQuiet() &&
       (isAtWork(state) ||
-        renewed !== null ||
+        waiting.size > 0 ||
         gatedChores(state, snapshot().cluster, state.chores ?? new Map()).length > 0);
     const mayBeQuiet = !isAtWork(state);
     if (isAwaited || !findings.isSubsetOf(before)) send(false);
     else if (mayBeQuiet !== sent.mayBeQuiet || checkedAt - sent.at >= repeatEveryMs) send(mayBeQuiet);
   }
 
+  async function waitUntil(isMet: () => boolean, limitMs: number): Promise<void> {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    waiting.set(resolve, isMet);
+    await waitAtMost(clock, limitMs, promise);
+    waiting.delete(resolve);
+  }
+
   async function renewReports(): Promise<void> {
     if (!isAnyQuiet()) return;
-    if (renewed !== null) return renewed.promise;
-    renewed = Promise.withResolvers();
-    send(false);
-    await waitAtMost(clock, renewLimitMs, renewed.promise);
-    renewed.resolve();
-    renewed = null;
+    if (waiting.size === 0) send(false);
+    await waitUntil(() => !isAnyQuiet(), renewLimitMs);
   }
 
   const haveReportedSince = (askedAt: number): boolean =>
@@ -70,18 +73,15 @@ export function createPacer(bus: Bus, clock: Clock, snapshot: () => Snapshot): P
 
   return {
     follow(state) {
-      if (renewed !== null && !isAnyQuiet()) renewed.resolve();
-      for (const [resolve, askedAt] of awaitedClients) if (haveReportedSince(askedAt)) resolve();
+      for (const [resolve, isMet] of waiting) if (isMet()) resolve();
       if (clock.elapsed() - checkedAt >= checkEveryMs || (sent.mayBeQuiet && isAtWork(state))) check(state);
     },
     renewReports,
     async renewClients() {
-      if (haveReportedSince(clock.now())) return renewReports();
-      const { promise, resolve } = Promise.withResolvers<void>();
-      awaitedClients.set(resolve, clock.now());
+      const askedAt = clock.now();
+      if (haveReportedSince(askedAt)) return renewReports();
       bus.publish(subjects.pace(), encodeMessage('pace', { mayBeQuiet: false, needsClients: true }));
-      await Promise.all([renewReports(), waitAtMost(clock, clientsLimitMs, promise)]);
-      awaitedClients.delete(resolve);
+      await Promise.all([renewReports(), waitUntil(() => haveReportedSince(askedAt), clientsLimitMs)]);
     },
   };
 }
