@@ -1,7 +1,7 @@
 // Unpacks a program of a Debian package into a cache of this tree. It is not installed, because that would need root, and would start and
 // enable its service. Shared libraries are added if the machine lacks them.
 import { execFile } from 'node:child_process';
-import { mkdir, mkdtemp, readdir, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtempDisposable, readdir, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 
@@ -25,18 +25,14 @@ export interface DebianPackage {
  */
 export async function unpackDebianPackage(wanted: DebianPackage, target: string): Promise<void> {
   await mkdir(dirname(target), { recursive: true });
-  const scratch = await mkdtemp(`${target}.`);
-  try {
-    const root = join(scratch, 'root');
-    await mkdir(root);
-    await downloadInto(root, scratch, wanted);
-    // A parallel run has already moved the same files in.
-    await rename(root, target).catch(async (error: NodeJS.ErrnoException) => {
-      if (error.code !== 'ENOTEMPTY' && error.code !== 'EEXIST') throw error;
-    });
-  } finally {
-    await rm(scratch, { recursive: true, force: true });
-  }
+  await using scratch = await mkdtempDisposable(`${target}.`);
+  const root = join(scratch.path, 'root');
+  await mkdir(root);
+  await downloadInto(root, scratch.path, wanted);
+  // A parallel run has already moved the same files in.
+  await rename(root, target).catch(async (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ENOTEMPTY' && error.code !== 'EEXIST') throw error;
+  });
 }
 
 async function downloadInto(root: string, scratch: string, wanted: DebianPackage): Promise<void> {

@@ -41,15 +41,9 @@ export async function recallAddresses({ url, fingerprint }: Coordinator): Promis
 
 /** With a CA instead of a fingerprint, a line of another user could name a host of theirs. */
 async function readOwn(path: string): Promise<string[]> {
-  const file = await open(path);
-  try {
-    const { uid, mode } = await file.stat();
-    return uid === process.geteuid?.() && (mode & 0o022) === 0
-      ? (await file.readFile('utf8')).split('\n')
-      : [];
-  } finally {
-    await file.close();
-  }
+  await using file = await open(path);
+  const { uid, mode } = await file.stat();
+  return uid === process.geteuid?.() && (mode & 0o022) === 0 ? (await file.readFile('utf8')).split('\n') : [];
 }
 
 async function keep(path: string, urls: readonly string[]): Promise<void> {

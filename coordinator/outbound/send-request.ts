@@ -66,13 +66,11 @@ async function send(
   };
   const { promise, resolve, reject } = Promise.withResolvers<IncomingMessage>();
   client.request(url, options, resolve).on('error', reject).end(body);
-  const listener = addAbortListener(signal, () => reject(new Error('aborted', { cause: signal.reason })));
+  using _listener = addAbortListener(signal, () => reject(new Error('aborted', { cause: signal.reason })));
   try {
     return await promise;
   } catch (error) {
     socket?.destroy();
     throw error;
-  } finally {
-    listener[Symbol.dispose]();
   }
 }

@@ -1,6 +1,6 @@
 // The certificate authority of a group. It signs one certificate for each coordinator and none for an agent, so it alone decides who may use
 // etcd, the routes of NATS and the port between the coordinators.
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { CoordinatorPlace } from '../store/group.ts';
@@ -21,16 +21,12 @@ export async function issueCertificate(
   authority: PemPair,
   { name, host }: Pick<CoordinatorPlace, 'name' | 'host'>,
 ): Promise<PemPair> {
-  const directory = await mkdtemp(join(tmpdir(), 'mortar-authority-'));
-  try {
-    await writeCertificate(directory, authority);
-    const { certificatePath, keyPath } = pathsIn(directory);
-    const options = [
-      ...onlyExtensions('basicConstraints=critical,CA:FALSE', 'extendedKeyUsage=serverAuth,clientAuth'),
-      ...['-CA', certificatePath, '-CAkey', keyPath],
-    ];
-    return await makeCertificate(name, [host, '127.0.0.1'], options);
-  } finally {
-    await rm(directory, { recursive: true, force: true });
-  }
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'mortar-authority-'));
+  await writeCertificate(directory.path, authority);
+  const { certificatePath, keyPath } = pathsIn(directory.path);
+  const options = [
+    ...onlyExtensions('basicConstraints=critical,CA:FALSE', 'extendedKeyUsage=serverAuth,clientAuth'),
+    ...['-CA', certificatePath, '-CAkey', keyPath],
+  ];
+  return await makeCertificate(name, [host, '127.0.0.1'], options);
 }

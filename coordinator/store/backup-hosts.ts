@@ -1,5 +1,5 @@
 // Where the coordinators of a backup's cluster may run now, and how to recognise them.
-import { copyFileSync, existsSync, mkdtempSync, rmSync, statSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdtempDisposableSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import BetterSqlite from 'better-sqlite3';
@@ -18,12 +18,12 @@ const mostServers = 128;
 /** `source` is a backup or a state directory. Null if it names no coordinator or is unreadable, which the restore then explains. */
 export function hostsOfBackup(source: string): BackupHosts | null {
   // SQLite would leave files beside the original.
-  const scratch = mkdtempSync(join(tmpdir(), 'mortar-backup-'));
+  using scratch = mkdtempDisposableSync(join(tmpdir(), 'mortar-backup-'));
   try {
     const file = statSync(source).isDirectory() ? join(source, 'intents.db') : source;
     for (const ending of ['', '-wal'])
-      if (existsSync(file + ending)) copyFileSync(file + ending, join(scratch, `copy${ending}`));
-    return closing(new BetterSqlite(join(scratch, 'copy')), (database) => {
+      if (existsSync(file + ending)) copyFileSync(file + ending, join(scratch.path, `copy${ending}`));
+    return closing(new BetterSqlite(join(scratch.path, 'copy')), (database) => {
       const value = database.prepare<[string], string>('SELECT value FROM meta WHERE key = ?').pluck();
       const [place, certificate] = ['place', 'certificate'].map((key) =>
         JSON.parse(value.get(key) ?? 'null'),
@@ -40,7 +40,5 @@ export function hostsOfBackup(source: string): BackupHosts | null {
     });
   } catch {
     return null;
-  } finally {
-    rmSync(scratch, { recursive: true });
   }
 }

@@ -1,6 +1,6 @@
 // Measures the free space of the state directory's disk, and how long a durable write takes. It runs in the background, so a disk that
 // hangs does not block anything else.
-import { open, rm, statfs } from 'node:fs/promises';
+import { rm, statfs, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describeError } from '../../shared/lib/errors.ts';
 import type { OwnDisk } from '../core/cluster/own-condition.ts';
@@ -11,22 +11,12 @@ const content = Buffer.alloc(4096);
 export async function probeDisk(directory: string): Promise<OwnDisk> {
   const file = join(directory, 'disk-probe');
   const beganAt = performance.now();
-  let problem: string | null = null;
-  try {
-    const handle = await open(file, 'w', 0o600);
-    try {
-      await handle.write(content);
-      await handle.sync();
-    } finally {
-      await handle.close();
-    }
-  } catch (error) {
-    problem = describeError(error);
-  }
+  const failure = await writeFile(file, content, { mode: 0o600, flush: true }).then(
+    () => null,
+    describeError,
+  );
   const tookMs = performance.now() - beganAt;
-  await rm(file, { force: true }).catch((error: unknown) => {
-    problem ??= describeError(error);
-  });
+  const leftover = await rm(file, { force: true }).then(() => null, describeError);
   const { bavail, bsize } = await statfs(directory);
-  return { freeBytes: bavail * bsize, tookMs, problem };
+  return { freeBytes: bavail * bsize, tookMs, problem: failure ?? leftover };
 }

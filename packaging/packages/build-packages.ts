@@ -1,6 +1,6 @@
 // Builds the Debian packages of Mortar from two source trees: mortar-runtime, which only changes with Node and SQLite, and the programs,
 // which are the same for every architecture. Each tree is created in a separate directory from packaging/debian and the staged files.
-import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtempDisposable, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Architecture, type BuildOptions, buildDebianTree, ownArchitecture } from './debhelper.ts';
 import { stagePrograms } from './stage-programs.ts';
@@ -41,13 +41,9 @@ async function build(
   stage: (tree: string) => Promise<void>,
 ): Promise<string[]> {
   await mkdir(options.outDirectory, { recursive: true });
-  const scratch = await mkdtemp(join(options.outDirectory, `.${source}.`));
-  const tree = join(scratch, source);
-  try {
-    await cp(join(import.meta.dirname, '../debian', source), join(tree, 'debian'), { recursive: true });
-    await stage(tree);
-    return await buildDebianTree(tree, options);
-  } finally {
-    await rm(scratch, { recursive: true, force: true });
-  }
+  await using scratch = await mkdtempDisposable(join(options.outDirectory, `.${source}.`));
+  const tree = join(scratch.path, source);
+  await cp(join(import.meta.dirname, '../debian', source), join(tree, 'debian'), { recursive: true });
+  await stage(tree);
+  return await buildDebianTree(tree, options);
 }

@@ -1,5 +1,5 @@
 // Collects a support bundle and packs it into a new file that only its owner can read.
-import { mkdir, mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtempDisposable, rm, stat, writeFile } from 'node:fs/promises';
 import { hostname, tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { describeError, MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
@@ -46,22 +46,18 @@ export async function writeBundle(client: Client, config: string, file?: string)
 
 /** The archive at `path` gets one directory, `top`. */
 async function pack(files: Collection['files'], top: string, path: string): Promise<void> {
-  const directory = await mkdtemp(join(tmpdir(), 'mortar-support-'));
-  try {
-    for (const [name, content] of files) {
-      const place = join(directory, top, name);
-      await mkdir(dirname(place), { recursive: true });
-      await writeFile(place, content);
-    }
-    const args = ['-czf', path, '-C', directory, top];
-    const { code, stderr } = await runCommand({
-      file: 'tar',
-      args,
-      timeoutMs: minuteMs,
-      maxOutputBytes: 65_536,
-    });
-    if (code !== 0) throw new MortarError('command-failed', `tar failed: ${onOneLine(stderr, 300)}`);
-  } finally {
-    await rm(directory, { recursive: true, force: true });
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'mortar-support-'));
+  for (const [name, content] of files) {
+    const place = join(directory.path, top, name);
+    await mkdir(dirname(place), { recursive: true });
+    await writeFile(place, content);
   }
+  const args = ['-czf', path, '-C', directory.path, top];
+  const { code, stderr } = await runCommand({
+    file: 'tar',
+    args,
+    timeoutMs: minuteMs,
+    maxOutputBytes: 65_536,
+  });
+  if (code !== 0) throw new MortarError('command-failed', `tar failed: ${onOneLine(stderr, 300)}`);
 }

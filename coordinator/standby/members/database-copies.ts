@@ -2,7 +2,7 @@
 // there. cache.db has the usage history, without which a takeover would lose the forecasts.
 import { X509Certificate } from 'node:crypto';
 import { createWriteStream } from 'node:fs';
-import { mkdir, mkdtemp, open, rm } from 'node:fs/promises';
+import { mkdir, mkdtempDisposable, open, rm } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
@@ -34,14 +34,10 @@ export async function serveCopies({ store, config, running }: GroupHost): Promis
   /** The file is deleted while it is open, so its space is free as soon as the download ends in any way. */
   async function stream(copy: (file: string) => Promise<unknown>): Promise<Readable> {
     await mkdir(copies, { recursive: true });
-    const directory = await mkdtemp(`${copies}/`);
-    try {
-      const file = join(directory, 'copy.db');
-      await copy(file);
-      return (await open(file)).createReadStream();
-    } finally {
-      await rm(directory, { recursive: true });
-    }
+    await using directory = await mkdtempDisposable(`${copies}/`);
+    const file = join(directory.path, 'copy.db');
+    await copy(file);
+    return (await open(file)).createReadStream();
   }
 
   return {
