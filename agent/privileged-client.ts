@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { createConnection, type Socket } from 'node:net';
 import type { TSchema } from 'typebox';
-import { type ErrorCode, errorCodes, MortarError } from '../shared/lib/errors.ts';
+import { isErrorCode, MortarError } from '../shared/lib/errors.ts';
 import { Compile } from '../shared/model/compile.ts';
 import type { Outcome } from '../shared/model/plan/order.ts';
 import type { HealInquiry } from '../shared/model/report/heal-entries.ts';
@@ -112,11 +112,14 @@ export function createPrivilegedClient(
     const asker = response && waiting.get(response.id);
     // The caller may have stopped waiting. An invalid line has no caller.
     if (!asker) return;
-    if (response.kind === 'error') asker.reject(new MortarError(codeOf(response.code), response.message));
+    if (response.kind === 'error')
+      asker.reject(
+        new MortarError(isErrorCode(response.code) ? response.code : 'internal', response.message),
+      );
     else asker.resolve(response);
   }
 
-  async function ask(request: WithoutId<PrivilegedRequest>, limitMs: number): Promise<Answer> {
+  async function ask(request: Request, limitMs: number): Promise<Answer> {
     if (waiting.size >= maxInFlight)
       throw unavailable(`the limit of ${maxInFlight} pending requests is reached`);
     const id = nextId++;
@@ -139,34 +142,26 @@ export function createPrivilegedClient(
     }
   }
 
+  async function askFor<K extends Answer['kind']>(kind: K, request: Request, limitMs = lookLimitMs) {
+    const answer = await ask(request, limitMs);
+    if (answer.kind === kind) return answer as Answer & { kind: K };
+    const sentence = `unexpected response "${answer.kind}" of the privileged process to "${request.kind}"`;
+    throw new MortarError('bad-output', sentence);
+  }
+
   return {
-    async look(name) {
-      const answer = await ask({ kind: 'look', look: name }, lookLimitMs);
-      return checkLook(name, answer);
-    },
+    look: async (name) => checkLook(name, await ask({ kind: 'look', look: name }, lookLimitMs)),
     ticket: () => ticket,
-    async order(order) {
-      const answer = await ask({ kind: 'order', order }, orderLimitMs);
-      if (answer.kind !== 'outcome') throw unexpected(answer, 'an order');
-      return answer.outcome;
-    },
-    async configure(bundle) {
-      const answer = await ask({ kind: 'bundle', bundle }, lookLimitMs);
-      if (answer.kind !== 'taken') throw unexpected(answer, 'a bundle');
-    },
-    async confirm(generation) {
-      const answer = await ask({ kind: 'confirm', generation }, lookLimitMs);
-      if (answer.kind !== 'taken') throw unexpected(answer);
-    },
-    async inspect(inquiry) {
-      const answer = await ask({ kind: 'inspect', inquiry }, lookLimitMs);
-      if (answer.kind !== 'taken') throw unexpected(answer, 'an inquiry');
-    },
+    order: async (order) => (await askFor('outcome', { kind: 'order', order }, orderLimitMs)).outcome,
+    configure: async (bundle) => void (await askFor('taken', { kind: 'bundle', bundle })),
+    confirm: async (generation) => void (await askFor('taken', { kind: 'confirm', generation })),
+    inspect: async (inquiry) => void (await askFor('taken', { kind: 'inspect', inquiry })),
     close: () => connected?.destroy(),
   };
 }
 
-type WithoutId<R> = R extends unknown ? Omit<R, 'id'> : never;
+/** Without its ID. */
+type Request<R = PrivilegedRequest> = R extends unknown ? Omit<R, 'id'> : never;
 
 async function openSocket(path: string): Promise<Socket> {
   const socket = createConnection(path);
@@ -180,15 +175,6 @@ function checkLook<K extends LookName>(name: K, answer: Answer): LookValue<K> {
   const value = answer.kind === 'seen' ? answer.value : answer;
   const sentence = describeMismatch(`what the privileged process saw as ${name}`, validator, value);
   throw new MortarError('bad-output', sentence);
-}
-
-function unexpected({ kind }: Answer, request?: string): MortarError {
-  const toRequest = request === undefined ? '' : ` to ${request}`;
-  return new MortarError('bad-output', `unexpected response "${kind}" of the privileged process${toRequest}`);
-}
-
-function codeOf(code: string): ErrorCode {
-  return errorCodes.find((known) => known === code) ?? 'internal';
 }
 
 function unavailable(message: string, cause?: unknown): MortarError {

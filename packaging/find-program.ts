@@ -1,9 +1,11 @@
 // Finds a server program. If the machine has none, Debian's package is unpacked into the cache of this tree. It is not installed, because that
 // would start and enable its service.
+
 import { constants } from 'node:fs';
-import { access, rename, rm } from 'node:fs/promises';
+import { rename, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { MortarError } from '../shared/lib/errors.ts';
+import { canAccess } from '../shared/runtime/files.ts';
 import { unpackDebianPackage } from './debian-package.ts';
 
 /** Directories to search, in order, and the directory for a downloaded package. */
@@ -23,7 +25,7 @@ interface Program {
 export async function findProgram(program: Program, places: Places = usualPlaces(program)): Promise<string> {
   const cached = join(places.cache, program.path);
   const candidates = [...places.search.map((directory) => join(directory, basename(program.path))), cached];
-  for (const candidate of candidates) if (await isExecutable(candidate)) return candidate;
+  for (const candidate of candidates) if (await canAccess(candidate, constants.X_OK)) return candidate;
   await download(program, cached);
   return cached;
 }
@@ -31,13 +33,6 @@ export async function findProgram(program: Program, places: Places = usualPlaces
 function usualPlaces(program: Program): Places {
   const path = (process.env.PATH ?? '').split(':').filter((directory) => directory.startsWith('/'));
   return { search: [...path, dirname(program.path)], cache: join(import.meta.dirname, '../.cache/debian') };
-}
-
-async function isExecutable(path: string): Promise<boolean> {
-  return access(path, constants.X_OK).then(
-    () => true,
-    () => false,
-  );
 }
 
 /** Only the program is moved to the cache, in the last step, so parallel or interrupted runs do no harm. */

@@ -3,15 +3,14 @@
 import { stderr, stdout } from 'node:process';
 import { parseArgs, styleText } from 'node:util';
 import {
-  ailing,
+  badConfiguration,
   type Condition,
   conditionColours,
-  type Examined,
   examine,
   exitCodeOf,
   renderExamined,
 } from '../../shared/lib/diagnosis.ts';
-import { describeError, errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
+import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { hostFromUrl } from '../../shared/lib/ip-address.ts';
 import { agentConfigPath } from '../../shared/protocol/agent-config.ts';
 import { defaultJoinPort, parseJoinToken } from '../../shared/protocol/joining.ts';
@@ -28,7 +27,9 @@ const usage = 'usage: mortar-agent doctor [TOKEN | - | --coordinator HOST[:PORT]
 export async function runDoctor(args: string[], terminal: Terminal = { stdout, stderr }): Promise<number> {
   try {
     const { endpoint, config, isJson } = await readArguments(args);
-    const examined = await examineServer(config, endpoint);
+    const examined = await readAgentConfig(config)
+      .then(async (read) => examine(await lookAround(read, endpoint), checks))
+      .catch((error) => badConfiguration(error, 'mortar-agent.toml'));
     terminal.stdout.write(
       isJson ? `${JSON.stringify({ checks: examined }, null, 2)}\n` : renderExamined(examined, paint),
     );
@@ -43,17 +44,6 @@ export async function runDoctor(args: string[], terminal: Terminal = { stdout, s
 interface Terminal {
   stdout: { write(text: string): unknown };
   stderr: { write(text: string): unknown };
-}
-
-async function examineServer(path: string, endpoint: KnownEndpoint | null): Promise<Examined[]> {
-  try {
-    return examine(await lookAround(await readAgentConfig(path), endpoint), checks);
-  } catch (error) {
-    // Without a valid configuration nothing else can be checked.
-    if (errorCodeOf(error) !== 'bad-config') throw error;
-    const remedy = 'For all settings: man 5 mortar-agent.toml';
-    return [{ check: 'configuration', ...ailing('wrong', describeError(error), remedy) }];
-  }
 }
 
 async function readArguments(

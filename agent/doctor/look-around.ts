@@ -1,7 +1,7 @@
 // Collects the facts for `mortar-agent doctor`: the sections of a report, from the same observers, and the state of the connection to the
 // coordinator. It changes and judges nothing.
 
-import { access, constants, readdir } from 'node:fs/promises';
+import { constants, readdir } from 'node:fs/promises';
 import { type Sight, sightOf } from '../../shared/lib/diagnosis.ts';
 import { createInTurn } from '../../shared/lib/in-turn.ts';
 import { glusterdPort } from '../../shared/model/mesh/roster.ts';
@@ -11,7 +11,7 @@ import type { SectionName, Sections } from '../../shared/model/report/report.ts'
 import { seen } from '../../shared/model/report/section.ts';
 import type { AgentConfig } from '../../shared/protocol/agent-config.ts';
 import { systemClock } from '../../shared/runtime/clock.ts';
-import { unlessMissing } from '../../shared/runtime/files.ts';
+import { canAccess, unlessMissing } from '../../shared/runtime/files.ts';
 import { runCommand } from '../../shared/runtime/run-command.ts';
 import { readUnitState, type UnitState } from '../../shared/runtime/unit-state.ts';
 import { type Identity, identityPathOf, readIdentity } from '../link/identity.ts';
@@ -82,10 +82,7 @@ export async function lookAround(config: AgentConfig, endpoint: KnownEndpoint | 
   const [sections, units, hasOrderKey, joinPort, bus] = await Promise.all([
     observe(config),
     lookAtUnits(),
-    access(config.coordinatorPublicKey, constants.R_OK).then(
-      () => true,
-      () => false,
-    ),
+    canAccess(config.coordinatorPublicKey, constants.R_OK),
     coordinator && callJoinPort(coordinator),
     known && callOverBus(known, config),
   ]);

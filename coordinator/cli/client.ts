@@ -1,6 +1,6 @@
 // A client of the API. It turns every failure into one sentence for the user: no connection, not a coordinator, or the error from the
 // coordinator. Responses have the types of the API's views.
-import { type ErrorCode, errorCodes, MortarError } from '../../shared/lib/errors.ts';
+import { isErrorCode, MortarError } from '../../shared/lib/errors.ts';
 import { pathOf } from '../../shared/lib/json-pointer.ts';
 import type { AnswerOf, BodyOf, ChangeMethod, ItemOf, PathOf } from '../api/contract.ts';
 import type { Problem } from '../api/errors.ts';
@@ -199,10 +199,6 @@ function foreign(base: string, { status, server }: Answered, cause?: unknown): M
     ? `the proxy${program} at ${base} cannot reach the coordinator: it returned status ${status}; see: systemctl status mortar-coordinator`
     : `${base} is not a coordinator: another program${program} answered with status ${status}; check --url, MORTAR_URL or your context`;
   return new MortarError('bad-output', sentence, { cause });
-}
-
-function isErrorCode(code: unknown): code is ErrorCode {
-  return errorCodes.some((known) => known === code);
 }
 
 function withQuery(path: string, query: Query): string {

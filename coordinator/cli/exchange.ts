@@ -1,8 +1,10 @@
 // Sends one HTTP request to a port or to a unix socket, which fetch does not support. The command and the test lab use it.
+
 import type { IncomingMessage, RequestOptions } from 'node:http';
 import { userInfo } from 'node:os';
 import { text } from 'node:stream/consumers';
 import { hostFromUrl } from '../../shared/lib/ip-address.ts';
+import { tryOrNull } from '../../shared/runtime/failures.ts';
 import { requestOverHttp } from '../../shared/runtime/http-client.ts';
 
 export interface Request {
@@ -61,7 +63,8 @@ export async function openExchange(
   const { method, path, body, token, fingerprint = null, isStrict = false } = request;
   const isLocal = url.protocol === 'unix:';
   const payload = body === undefined ? undefined : JSON.stringify(body);
-  const user = isLocal ? (process.env.SUDO_USER ?? accountName()) : undefined;
+  // The variable USER is missing in cron jobs, and an account may have no name.
+  const user = isLocal ? (process.env.SUDO_USER ?? tryOrNull(() => userInfo().username)) : null;
   const headers = {
     ...(isStrict ? { prefer: 'handling=strict' } : {}),
     ...(payload === undefined
@@ -69,24 +72,10 @@ export async function openExchange(
       : { 'content-type': 'application/json', 'content-length': Buffer.byteLength(payload) }),
     ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
     // The name for the coordinator's journal. The coordinator accepts it only on its own host.
-    ...(user === undefined ? {} : { 'x-mortar-user': user }),
+    ...(user === null ? {} : { 'x-mortar-user': user }),
   };
   const place = await placeOf(url, fingerprint, signal);
-  return await new Promise((resolve, reject) => {
-    const request = requestOverHttp({ ...place, method, path, headers, signal }, resolve);
-    request.on('error', reject);
-    request.end(payload);
-  });
-}
-
-/** Reads the account instead of the variable USER, which is missing in cron jobs. */
-function accountName(): string | undefined {
-  try {
-    return userInfo().username;
-  } catch {
-    // The account has no name.
-    return undefined;
-  }
+  return requestOverHttp({ ...place, method, path, headers, signal }, payload);
 }
 
 async function placeOf(url: URL, fingerprint: string | null, signal: AbortSignal): Promise<RequestOptions> {

@@ -17,6 +17,7 @@ import { type BusPermissions, permissionsOfAgent } from '../../shared/protocol/b
 import type { RenewRequest } from '../../shared/protocol/joining.ts';
 import { askBus } from '../../shared/runtime/ask-bus.ts';
 import type { BusAccess } from '../../shared/runtime/bus-access.ts';
+import { tryOrNull } from '../../shared/runtime/failures.ts';
 import { createNkey, isSignedByNkey, type Nkey, signWithNkey } from '../../shared/runtime/nkey.ts';
 import type { BusMember, Holder } from '../core/pool/admit-member.ts';
 import type { Certificate } from '../trust/certificate.ts';
@@ -145,7 +146,8 @@ export function createBusAuthority({ operator, system, account }: BusKeys, revok
     admit: (server, publicKey, until) =>
       userJwt(account, { name: server, publicKey, permissions: permissionsOfAgent(server), until }),
     holderOf({ jwt, signature }) {
-      const claims = readClaims(jwt);
+      // This only proves that the issuer has signed it. The caller has to check the issuer.
+      const claims = tryOrNull(() => decode(jwt));
       if (claims === null) return null;
       const isHolder = isSignedByNkey(claims.sub, Buffer.from(jwt), Buffer.from(signature, 'base64'));
       return isHolder
@@ -167,16 +169,6 @@ export function tlsLine({
   keyPath,
 }: Pick<Certificate, 'certificatePath' | 'keyPath'>): string {
   return `tls: { cert_file: ${JSON.stringify(certificatePath)}, key_file: ${JSON.stringify(keyPath)} }`;
-}
-
-/** Returns the claims of `jwt` if its issuer signed it. The caller has to check the issuer. */
-function readClaims(jwt: string) {
-  try {
-    return decode(jwt);
-  } catch {
-    // Not a valid JWT.
-    return null;
-  }
 }
 
 /** The library's key pair, with a faster signature. */

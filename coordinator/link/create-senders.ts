@@ -1,7 +1,9 @@
 // Everything that only a leader sends to the servers, and the key that signs it.
+
 import type { Bundle } from '../../shared/model/configuration/bundle.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import type { Order } from '../../shared/model/plan/order.ts';
+import type { HealInquiry } from '../../shared/model/report/heal-entries.ts';
 import { encodeMessage, type Message } from '../../shared/protocol/messages.ts';
 import {
   generateSigningKeys,
@@ -14,7 +16,6 @@ import type { Store } from '../store/open-store.ts';
 import type { JournalEntry } from '../store/store.ts';
 import { createBundlePusher } from './push-bundles.ts';
 import type { RepeatEdges } from './repeat-messages.ts';
-import { createInquirySender } from './send-inquiries.ts';
 import { createOrderSender } from './send-orders.ts';
 import { createRosterSender } from './send-roster.ts';
 
@@ -47,7 +48,11 @@ export function createSenders(edges: SenderEdges) {
   return {
     sendOrders: asLeader(createOrderSender({ ...edges, sign })),
     pushBundles: asLeader(createBundlePusher({ ...edges, sign })),
-    inquire: asLeader(createInquirySender(bus)),
+    /** Asks servers to inspect their pending heals. A lost inquiry is not repeated, because the next one replaces it. */
+    inquire: asLeader((inquiries: ReadonlyMap<ServerName, HealInquiry>) => {
+      for (const [server, inquiry] of inquiries)
+        bus.publish(subjects.inquiry(server), encodeMessage('inquiry', inquiry));
+    }),
     mesh: { sendRoster: asLeader(sendRoster), answer: asLeader(answer), miss: asLeader(miss) },
     /** `reportAt` is when the last report of the server arrived. */
     answerHail: asLeader((hail: Message<'hail'>, reportAt: number | undefined) => {

@@ -1,5 +1,6 @@
 // The HTTPS port for joining servers and for members that renew their credentials, because neither may have access to the bus yet. It
 // also answers a greeting, and new or removed coordinators. Callers with too many refused requests are blocked for a while.
+
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer } from 'node:https';
 import { AssertionError } from '../../shared/lib/assert.ts';
@@ -11,6 +12,7 @@ import { type Greeting, JoinRequest, RenewRequest } from '../../shared/protocol/
 import type { Clock } from '../../shared/runtime/clock.ts';
 import { keepPortFree } from '../../shared/runtime/keep-port-free.ts';
 import type { Log } from '../../shared/runtime/log.ts';
+import { readBody } from '../../shared/runtime/read-body.ts';
 import type { Membership } from '../loop/membership.ts';
 import type { Certificate } from '../trust/certificate.ts';
 import { type Questions, question } from '../trust/join-questions.ts';
@@ -55,7 +57,8 @@ export async function serveJoins(options: JoinServerOptions): Promise<() => Prom
     if (request.method === 'GET' && request.url === '/') return say(response, 200, greeting());
     try {
       if (ask === undefined) throw new MortarError('not-found', 'there is no such question');
-      say(response, 200, await ask(await readBody(request)));
+      const tooLarge = () => new MortarError('too-large', 'the question is too long');
+      say(response, 200, await ask(await readBody(request, maxBodyBytes, tooLarge)));
     } catch (error) {
       if (error instanceof AssertionError) throw error;
       if (errorCodeOf(error) === 'no-leader') return say(response, 503, { problem: describeError(error) });
@@ -92,16 +95,6 @@ export async function serveJoins(options: JoinServerOptions): Promise<() => Prom
       server.close(() => resolve());
       server.closeAllConnections();
     });
-}
-
-async function readBody(request: IncomingMessage): Promise<string> {
-  let text = '';
-  request.setEncoding('utf8');
-  for await (const part of request) {
-    text += part;
-    if (text.length > maxBodyBytes) throw new MortarError('too-large', 'the question is too long');
-  }
-  return text;
 }
 
 function say(response: ServerResponse, status: number, body: object): void {

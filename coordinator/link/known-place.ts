@@ -1,13 +1,15 @@
 // The address and ports at which servers reach the coordinator. They are stored with the keys: a backup restored on another host keeps the
 // ports, and the address if the host has it. The configuration takes precedence.
+
 import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { type Static, Type } from 'typebox';
 import { isIpv4Address, normalizeAddress, whyUnreachable } from '../../shared/lib/ip-address.ts';
+import { Compile } from '../../shared/model/compile.ts';
 import { CoordinatorAddress, defaultJoinPort } from '../../shared/protocol/joining.ts';
+import { parseIfValid } from '../../shared/protocol/valid-json.ts';
 import type { CoordinatorConfig } from '../config.ts';
 import type { Store } from '../store/open-store.ts';
-import { rowReaderOf } from '../store/stored-json.ts';
 
 /** Not the usual port 4222 of NATS: Debian's package starts an unprotected service there. */
 const defaultNatsPort = 7482;
@@ -16,13 +18,11 @@ const defaultNatsPort = 7482;
 const KeptPlace = Type.Object({ ...CoordinatorAddress.properties, isMoved: Type.Optional(Type.Boolean()) });
 type KeptPlace = Static<typeof KeptPlace>;
 
-const readRow = rowReaderOf(KeptPlace);
+const validPlace = Compile(KeptPlace);
 
 /** Returns null if no place is stored, or only one that this version cannot read: it is then determined again. */
 function keptPlace({ knownSecret }: Pick<Store, 'knownSecret'>): KeptPlace | null {
-  const text = knownSecret('place');
-  const row = text === null ? null : readRow(text);
-  return row !== null && 'value' in row ? row.value : null;
+  return parseIfValid(validPlace, knownSecret('place') ?? '');
 }
 
 /** Returns the place from `config`, completed from `store`, and stores it. */

@@ -3,7 +3,7 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { constants } from 'node:fs';
-import { access, mkdir } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { backoffMs } from '../../shared/lib/backoff.ts';
@@ -11,7 +11,7 @@ import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { hostInUrl } from '../../shared/lib/ip-address.ts';
 import { maxMessageBytes } from '../../shared/protocol/messages.ts';
 import { delay, settlesWithin } from '../../shared/runtime/delay.ts';
-import { sweepUnfinished, writeFileDurably } from '../../shared/runtime/files.ts';
+import { canAccess, sweepUnfinished, writeFileDurably } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { endLeftovers, natsArguments, newServerName, readServerName } from './nats-leftovers.ts';
@@ -124,13 +124,6 @@ export async function findNatsBinary(
   throw new MortarError(
     'bad-config',
     `there is no ${binary}: install the package nats-server, or set nats.binary or nats.url`,
-  );
-}
-
-function canAccess(path: string, mode: number): Promise<boolean> {
-  return access(path, mode).then(
-    () => true,
-    () => false,
   );
 }
 

@@ -6,6 +6,7 @@ import { seen } from '../../shared/model/report/section.ts';
 import type { Volume } from '../../shared/model/volume/volume.ts';
 import { type Decoded, decodeMessage, mostUnpackedBytes } from '../../shared/protocol/messages.ts';
 import { unpack } from '../../shared/protocol/packing.ts';
+import { tryOrNull } from '../../shared/runtime/failures.ts';
 
 /** One list for each large pool. A list can take several hundred kB. */
 const mostLists = 8;
@@ -54,12 +55,8 @@ export function createReportReader(): (data: Uint8Array) => Decoded<'report'> {
  * damaged.
  */
 function unpackLong(data: Uint8Array): Buffer | null {
-  try {
-    const text = unpack(data, mostUnpackedBytes('report'));
-    return text === data ? null : Buffer.from(text.buffer, text.byteOffset, text.byteLength);
-  } catch {
-    return null;
-  }
+  const text = tryOrNull(() => unpack(data, mostUnpackedBytes('report'))) ?? data;
+  return text === data ? null : Buffer.from(text.buffer, text.byteOffset, text.byteLength);
 }
 
 function isAt(text: Buffer, at: number, list: List): boolean {

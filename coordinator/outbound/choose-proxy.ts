@@ -1,8 +1,10 @@
 // Which proxy the environment names for an address. Node has rules of its own, but they ignore what people write for curl and Python: a
 // proxy without "http://", networks in no_proxy, and the hosts below a domain without a leading dot.
+
 import { MortarError } from '../../shared/lib/errors.ts';
 import { hostFromUrl } from '../../shared/lib/ip-address.ts';
 import { isWithinNetwork, networkAround, parseNetwork } from '../../shared/lib/ip-network.ts';
+import { tryOrNull } from '../../shared/runtime/failures.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -47,11 +49,7 @@ function covers(exception: string, url: URL): boolean {
 }
 
 function isProxyAddress({ protocol, username, password, pathname, search, hash }: URL): boolean {
-  try {
-    decodeURIComponent(`${username}:${password}`);
-  } catch {
-    return false;
-  }
+  if (tryOrNull(() => decodeURIComponent(`${username}:${password}`)) === null) return false;
   // A "/" in the password begins a path, and the part before it would be shown as host and port.
   return /^https?:$/.test(protocol) && `${pathname}${search}${hash}` === '/';
 }

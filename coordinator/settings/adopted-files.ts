@@ -1,6 +1,8 @@
 // The copies of secret files that a standby got from its leader. Each is below adopted/files of the state directory, at its original path.
-import { access, constants } from 'node:fs/promises';
+
+import { constants } from 'node:fs/promises';
 import { join } from 'node:path';
+import { canAccess } from '../../shared/runtime/files.ts';
 
 const folder = '/adopted/files/';
 
@@ -21,10 +23,7 @@ export function pathNamedBy(naming: string, original: string): string {
 }
 
 /** Returns the file to read for `path`. A readable original counts instead of its copy, because that is where operators replace a secret. */
-export function currentPath(path: string): Promise<string> {
+export async function currentPath(path: string): Promise<string> {
   const original = originalPath(path);
-  return access(original, constants.R_OK).then(
-    () => original,
-    () => path,
-  );
+  return (await canAccess(original, constants.R_OK)) ? original : path;
 }

@@ -1,5 +1,6 @@
 // Loads intents.db. A row that this version of Mortar cannot read is kept for the version that wrote it, skipped and reported, because one
 // row must not prevent the coordinator from starting. Its replacement is always more restrictive.
+
 import { Value } from 'typebox/value';
 import { isRecord, mergePatch } from '../../shared/lib/merge-patch.ts';
 import { ServerConfiguration } from '../../shared/model/configuration/server-configuration.ts';
@@ -16,6 +17,7 @@ import { Partially } from '../../shared/model/schema.ts';
 import { noShares, ShareIntents } from '../../shared/model/share/share-intents.ts';
 import { KnownVolume } from '../../shared/model/volume/known-volume.ts';
 import { VolumeScrubs } from '../../shared/model/volume/scrub-record.ts';
+import { tryOrNull } from '../../shared/runtime/failures.ts';
 import type { LeftOut } from '../core/cluster/own-condition.ts';
 import { type Statements, scrubsPrefix, sharingKey, volumePrefix } from './intent-statements.ts';
 import type { StoredIntents } from './store.ts';
@@ -155,10 +157,5 @@ function knownIntent(stored: unknown): ClusterIntent {
 
 /** The properties of `stored` that match `schema`. */
 function partsOf(schema: typeof Policy | typeof ClusterIntent, stored: unknown): unknown {
-  try {
-    return keepFitting(Partially(schema), stored).value;
-  } catch {
-    // Not an object.
-    return {};
-  }
+  return tryOrNull(() => keepFitting(Partially(schema), stored).value) ?? {};
 }

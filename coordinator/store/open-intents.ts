@@ -1,12 +1,14 @@
 // Opens intents.db. A lost database is never silently replaced: if it is missing or empty although coordinator.pub exists, that is an error
 // with a remedy, not an empty cluster. Before another version of Mortar writes to it, a backup is made, so each update can be reverted.
+
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Database } from 'better-sqlite3';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { shellWord } from '../../shared/lib/shell-word.ts';
 import { version } from '../../shared/lib/version.ts';
-import { type Backup, listBackups, removeUnfinished, writeBackupNow } from './backups.ts';
+import { tryOrNull } from '../../shared/runtime/failures.ts';
+import { listBackups, removeUnfinished, writeBackupNow } from './backups.ts';
 import { intentsMigrations } from './migrations.ts';
 import { openDatabase } from './open-database.ts';
 
@@ -40,7 +42,8 @@ export function openIntents({ intents: path, backups, publicKey }: IntentsPaths)
     // proves the loss.
     if (publicKey !== null && existsSync(publicKey) && !isFilled(database))
       throw emptyAlthough(path, publicKey);
-    attemptCleanup(backups);
+    // Unreadable backups do not prevent the start. They are reported when the next one is written.
+    tryOrNull(() => removeUnfinished(backups));
     const writer = database.prepare("SELECT value FROM meta WHERE key = 'version'").pluck().get();
     if (writer !== version) {
       if (publicKey !== null && isFilled(database)) backup ??= backUpFirst(database, path, backups);
@@ -48,15 +51,6 @@ export function openIntents({ intents: path, backups, publicKey }: IntentsPaths)
     }
     return { database, backup };
   });
-}
-
-/** Unreadable backups are reported when the next one is written. They do not prevent the start. */
-function attemptCleanup(backups: string): void {
-  try {
-    removeUnfinished(backups);
-  } catch {
-    // The next start tries again.
-  }
 }
 
 /** Returns the result of `open`; closes the database if it fails. */
@@ -102,17 +96,9 @@ function isFilled(database: Database): boolean {
 /** The two remedies for a state directory whose intents.db (at `path`) cannot be used, as the end of a sentence. */
 export function recoveryAdvice(path: string): string {
   const directory = dirname(path);
-  const newest = newestBackup(join(directory, 'backups'));
+  // On a failing disk, the original error must still be reported.
+  const newest = tryOrNull(() => listBackups(join(directory, 'backups'))[0] ?? null);
   const file = newest?.file ?? 'FILE';
   const which = newest === null ? ', with a copy that was kept elsewhere' : ', the newest that is there';
   return `restore a backup (mortar coordinator restore ${shellWord(file)} --state-directory ${shellWord(directory)}${which}); or move it and coordinator.pub out of the directory to start over without policies, plans and keys, after which every server has to join again (mortar join-token create)`;
-}
-
-/** Also null if the backups cannot be read: on a failing disk the original error must still be reported. */
-function newestBackup(directory: string): Backup | null {
-  try {
-    return listBackups(directory)[0] ?? null;
-  } catch {
-    return null;
-  }
 }

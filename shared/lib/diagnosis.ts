@@ -1,5 +1,5 @@
 // The result of one check of a doctor command, PURE: the condition, and a remedy if there is a problem.
-import { describeError } from './errors.ts';
+import { describeError, errorCodeOf } from './errors.ts';
 
 export type Condition = 'ok' | 'warning' | 'wrong' | 'unknown';
 
@@ -51,6 +51,14 @@ export function examine<T>(
     const diagnosis = judge(facts);
     return diagnosis === null ? [] : [{ check, ...diagnosis }];
   });
+}
+
+/** Returns the only result for a daemon whose configuration is invalid, because nothing else can be checked. Throws any other `error`. */
+export function badConfiguration(error: unknown, file: string): Examined[] {
+  if (errorCodeOf(error) !== 'bad-config') throw error;
+  return [
+    { check: 'configuration', ...ailing('wrong', describeError(error), `For all settings: man 5 ${file}`) },
+  ];
 }
 
 /** Returns the exit code of a doctor command: 0 if everything could be checked and is OK, 2 if attention is required. */

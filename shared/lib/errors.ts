@@ -32,6 +32,8 @@ export const errorCodes = [
 
 export type ErrorCode = (typeof errorCodes)[number];
 
+export const isErrorCode = (code: unknown): code is ErrorCode => errorCodes.some((known) => known === code);
+
 /**
  * An operating error. `message` describes the problem, its place and, if known, the fix. It contains only its own context; the rest is in
  * `cause`.

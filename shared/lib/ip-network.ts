@@ -80,11 +80,7 @@ function parseAddress(text: string): Omit<Network, 'length'> | null {
 
 /** Expects a normalised text, which has at most one `::` and no dots. */
 function parseIpv6(normal: string): bigint {
-  const [before = '', after] = normal
-    .split('::')
-    .map((half) => half.split(':').filter((part) => part !== ''));
-  const head = [...before];
-  const tail = [...(after ?? [])];
+  const [head = [], tail = []] = normal.split('::').map((half) => half.match(/[^:]+/g) ?? []);
   const parts = [...head, ...Array<string>(8 - head.length - tail.length).fill('0'), ...tail];
   return parts.reduce((sum, part) => sum * 65_536n + BigInt(`0x${part}`), 0n);
 }

@@ -1,6 +1,8 @@
 // Parses /proc/PID/mountinfo (proc_pid_mountinfo(5)), PURE. The kernel escapes space, tab, newline and backslash in paths as \040, \011,
 // \012 and \134. The number of optional fields varies; a single "-" ends them.
+
 import { MortarError } from './errors.ts';
+import { unescapeOctal } from './unescape-octal.ts';
 
 export interface Mount {
   id: number;
@@ -26,28 +28,17 @@ export function parseMountinfo(text: string): Mount[] {
   return mounts;
 }
 
+const mountLine = /^(\d+) (\d+) (\d+:\d+) ([^ ]*) (\/[^ ]*) ([^ ]*) (?:[^ ]* )*?- ([^ ]*) ([^ ]*) ([^ ]*)/;
+
 function parseLine(line: string, lineNumber: number): Mount {
-  const fields = line.split(' ');
-  const separator = fields.indexOf('-', 6);
-  const [id, parentId, deviceNumber, root, mountPoint, options] = fields;
-  const [type, source, superOptions] = separator === -1 ? [] : fields.slice(separator + 1);
-  if (
-    !isNumber(id) ||
-    !isNumber(parentId) ||
-    !/^\d+:\d+$/.test(deviceNumber ?? '') ||
-    !mountPoint?.startsWith('/') ||
-    root === undefined ||
-    deviceNumber === undefined ||
-    options === undefined ||
-    type === undefined ||
-    source === undefined ||
-    superOptions === undefined
-  ) {
+  const fields = mountLine.exec(line);
+  if (fields === null)
     throw new MortarError(
       'bad-output',
       `line ${lineNumber} of mountinfo is not a mount: ${line.slice(0, 200)}`,
     );
-  }
+  const [, id, parentId, deviceNumber = '', root = '', mountPoint = '', options = ''] = fields;
+  const [type = '', source = '', superOptions = ''] = fields.slice(7);
   return {
     id: Number(id),
     parentId: Number(parentId),
@@ -59,13 +50,4 @@ function parseLine(line: string, lineNumber: number): Mount {
     source: unescapeOctal(source),
     superOptions: superOptions.split(','),
   };
-}
-
-function isNumber(field: string | undefined): field is string {
-  return field !== undefined && /^\d+$/.test(field);
-}
-
-function unescapeOctal(field: string): string {
-  if (!field.includes('\\')) return field;
-  return field.replace(/\\([0-7]{3})/g, (_, octal: string) => String.fromCharCode(Number.parseInt(octal, 8)));
 }

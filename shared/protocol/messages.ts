@@ -1,6 +1,9 @@
 // Messages on the bus. Each is JSON in an envelope with the protocol version, and compressed if it is long. Messages with an invalid schema
 // or size return an error value instead of throwing.
+
 import { type Static, type TSchema, Type } from 'typebox';
+import { describeError } from '../lib/errors.ts';
+import { isRecord } from '../lib/merge-patch.ts';
 import { Compile } from '../model/compile.ts';
 import { Hail, Hailed } from '../model/hail.ts';
 import { keepFitting } from '../model/keep-fitting.ts';
@@ -118,18 +121,13 @@ export function decodeMessage<K extends MessageKind>(kind: K, data: Uint8Array):
   try {
     envelope = JSON.parse(utf8.decode(unpack(data, mostUnpackedBytes(kind))));
   } catch (error) {
-    return { ok: false, problem: `not JSON: ${error instanceof Error ? error.message : String(error)}` };
+    return { ok: false, problem: `not JSON: ${describeError(error)}` };
   }
-  if (
-    typeof envelope !== 'object' ||
-    envelope === null ||
-    !('protocol' in envelope) ||
-    !('body' in envelope)
-  ) {
+  if (!isRecord(envelope) || !('protocol' in envelope) || !('body' in envelope))
     return { ok: false, problem: 'not an envelope with protocol, kind and body' };
-  }
-  const { protocol: newest, oldest = newest } = envelope as { protocol: unknown; oldest?: unknown };
-  if (!isNumber(newest) || !isNumber(oldest) || oldest > protocolVersion || newest < oldestProtocol) {
+  const { protocol: newest, oldest = newest } = envelope;
+  const areNumbers = typeof newest === 'number' && typeof oldest === 'number';
+  if (!areNumbers || oldest > protocolVersion || newest < oldestProtocol) {
     const theirs = newest === oldest ? String(newest) : `${String(oldest)} to ${String(newest)}`;
     return { ok: false, problem: `protocol ${theirs}, but this side speaks ${protocolVersion}` };
   }
@@ -142,8 +140,4 @@ export function decodeMessage<K extends MessageKind>(kind: K, data: Uint8Array):
   } catch (error) {
     return { ok: false, problem: `${kind}${(error as Error).message}` };
   }
-}
-
-function isNumber(value: unknown): value is number {
-  return typeof value === 'number';
 }

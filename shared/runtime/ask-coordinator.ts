@@ -1,6 +1,6 @@
 // Sends join and renewal requests to the coordinator over TLS. The certificate's fingerprint is compared before any data is sent, so a man
 // in the middle does not get the token.
-import type { TLSSocket } from 'node:tls';
+
 import { MortarError } from '../lib/errors.ts';
 import { hostInUrl } from '../lib/ip-address.ts';
 import { Compile } from '../model/compile.ts';
@@ -14,6 +14,7 @@ import {
 } from '../protocol/joining.ts';
 import { connectSecurely } from './connect-securely.ts';
 import { requestOverHttp } from './http-client.ts';
+import { readBody } from './read-body.ts';
 
 /** The coordinator responds within milliseconds; after this time it counts as offline. */
 const answerLimitMs = 10_000;
@@ -58,7 +59,14 @@ export async function exchange(
   const signal = AbortSignal.timeout(limitMs);
   try {
     const socket = await connectSecurely({ ...door, signal });
-    return JSON.parse(await send(socket, { method, path, body: write(socket.localAddress ?? ''), signal }));
+    const body = write(socket.localAddress ?? '');
+    const headers = { 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) };
+    const response = await requestOverHttp(
+      { method, path, headers, signal, createConnection: () => socket },
+      body,
+    );
+    const text = readBody(response, maxAnswerBytes, () => new Error('its response is too long'));
+    return JSON.parse(await text.finally(() => socket.destroy()));
   } catch (cause) {
     if (cause instanceof MortarError) throw cause;
     throw new MortarError('command-failed', `no response from the coordinator at ${placeOf(door)}`, {
@@ -73,31 +81,4 @@ export function noCoordinator(door: JoinEndpoint): MortarError {
 
 function placeOf({ host, port }: JoinEndpoint): string {
   return `${hostInUrl(host)}:${port}`;
-}
-
-interface Question {
-  method: string;
-  path: string;
-  body: string;
-  signal: AbortSignal;
-}
-
-function send(socket: TLSSocket, { method, path, body, signal }: Question): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const headers = { 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) };
-    const asking = requestOverHttp({ method, path, headers, signal, createConnection: () => socket });
-    asking.once('error', reject);
-    asking.once('response', (response) => {
-      let text = '';
-      response.setEncoding('utf8');
-      response.on('data', (part: string) => {
-        text += part;
-        if (text.length > maxAnswerBytes) response.destroy(new Error('its response is too long'));
-      });
-      response.once('error', reject);
-      response.once('end', () => resolve(text));
-      response.once('close', () => socket.destroy());
-    });
-    asking.end(body);
-  });
 }

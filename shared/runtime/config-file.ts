@@ -36,12 +36,9 @@ export async function readConfigFile<T extends TSchema>(
   schema: T,
   { name, findProblems = () => [] }: Reading<T>,
 ): Promise<Static<T>> {
-  let text: string;
-  try {
-    text = await readInputText(path);
-  } catch (cause) {
+  const text = await readInputText(path).catch((cause) => {
     throw new MortarError('bad-config', `the configuration of ${name} cannot be read`, { cause });
-  }
+  });
   const file = parseToml(path, text);
   const config = checkConfig(file, schema);
   const problems = findProblems(config);

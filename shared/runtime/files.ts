@@ -1,4 +1,5 @@
 // Reads small files up to a size limit, and writes them atomically: after a power failure, a file has either its old or its new content.
+import { access } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { formatBytes } from '../lib/bytes.ts';
 import { decodeText } from '../lib/decode-text.ts';
@@ -172,4 +173,12 @@ export async function isThere(filesystem: Filesystem, path: string): Promise<boo
     if (['ENOENT', 'ENOTDIR'].includes(systemCodeOf(error) ?? '')) return false;
     throw error;
   }
+}
+
+/** Whether this process may use the file in the way of `mode`, such as `constants.R_OK`. */
+export function canAccess(path: string, mode: number): Promise<boolean> {
+  return access(path, mode).then(
+    () => true,
+    () => false,
+  );
 }

@@ -29,23 +29,17 @@ export function createPeriodic(options: {
     timer = null;
     isTriggered = false;
     const startedAt = clock.elapsed();
-    running = attempt().then(() => {
-      running = null;
-      if (!isStarted) return;
-      if (isTriggered) run();
-      else {
-        const ms = typeof periodMs === 'number' ? periodMs : periodMs();
-        timer = clock.after(Math.max(0, startedAt + ms - clock.elapsed()), run);
-      }
-    });
-  }
-
-  async function attempt(): Promise<void> {
-    try {
-      await task();
-    } catch (error) {
-      onError(error);
-    }
+    running = Promise.try(task)
+      .catch(onError)
+      .then(() => {
+        running = null;
+        if (!isStarted) return;
+        if (isTriggered) run();
+        else {
+          const ms = typeof periodMs === 'number' ? periodMs : periodMs();
+          timer = clock.after(Math.max(0, startedAt + ms - clock.elapsed()), run);
+        }
+      });
   }
 
   return {

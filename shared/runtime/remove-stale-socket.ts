@@ -1,5 +1,6 @@
 // Removes the socket of a killed process. This must happen before anything else is opened, because two processes with the same state
 // directory would write conflicting journals.
+import { once } from 'node:events';
 import { lstat, unlink } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { MortarError } from '../lib/errors.ts';
@@ -13,16 +14,9 @@ export async function removeStaleSocket(path: string): Promise<void> {
   const found = await unlessMissing(lstat(path));
   if (!found) return;
   if (!found.isSocket()) throw new MortarError('conflict', `${path} is there and is not a socket`);
-  if (await isAnswered(path)) throw new MortarError('conflict', `another process listens on ${path}`);
+  const socket = connect(path);
+  const answer = await once(socket, 'connect').catch(() => null);
+  socket.destroy();
+  if (answer !== null) throw new MortarError('conflict', `another process listens on ${path}`);
   await unlink(path);
-}
-
-function isAnswered(path: string): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = connect(path, () => {
-      socket.destroy();
-      resolve(true);
-    });
-    socket.on('error', () => resolve(false));
-  });
 }

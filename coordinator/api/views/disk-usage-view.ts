@@ -1,5 +1,7 @@
 // What takes the space of each filesystem under a volume. Unlike the sizes of files, these are blocks on one disk.
+
 import { type Static, Type } from 'typebox';
+import { sumKnown } from '../../../shared/lib/sum-known.ts';
 import { AbsolutePath, ServerName, type VolumeId } from '../../../shared/model/names.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import { largestFirst, type UsageRefresh } from '../../../shared/model/report/brick-usage.ts';
@@ -61,12 +63,12 @@ function viewDisk(
   const isSure = server.gluster !== null && unreadOn([server], 'volume').length === 0;
   const leftovers = isSure ? bricks.find((brick) => brick.leftovers)?.leftovers : undefined;
   const parts = {
-    ownBytes: sumOf(own.map(blocksOf)),
-    otherVolumesBytes: sumOf(others.map(blocksOf)),
-    leftoverBytes: leftovers ? sumOf(leftovers.map(({ bytes }) => bytes)) : null,
+    ownBytes: sumKnown(own.map(blocksOf)),
+    otherVolumesBytes: sumKnown(others.map(blocksOf)),
+    leftoverBytes: leftovers ? sumKnown(leftovers.map(({ bytes }) => bytes)) : null,
   };
   const usedBytes = sizeBytes - freeBytes - rootFreeBytes;
-  const explained = sumOf(Object.values(parts));
+  const explained = sumKnown(Object.values(parts));
   const scanned = lastScanOf(own[0])?.usage.filesystemBytes ?? null;
   const rest =
     explained === null || scanned === null
@@ -93,8 +95,4 @@ export function lastScanOf(brick: Brick | null | undefined): UsageRefresh['last'
 
 function blocksOf(brick: Brick): number | null {
   return lastScanOf(brick)?.usage.diskBytes ?? null;
-}
-
-function sumOf(values: readonly (number | null)[]): number | null {
-  return values.reduce((sum, value) => (sum === null || value === null ? null : sum + value), 0);
 }

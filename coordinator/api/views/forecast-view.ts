@@ -25,6 +25,7 @@ import { forecastVolume } from '../../core/growth/forecast-volume.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Snapshot } from '../../loop/snapshot.ts';
 import { Amount, Count } from './page.ts';
+import { newestPerStep } from './whole-history.ts';
 
 /** The history that is used if the policy ignores forecasts: a day, as in the default policy. */
 const usualHistoryMs = 24 * hourMs;
@@ -256,11 +257,8 @@ function viewSpace(
 
 /** Merges points of usage (oldest first) into one for each step. */
 export function pointsPerStep(use: readonly HourOfUse[], stepMs: number): HourOfUse[] {
-  const steps = new Map<number, HourOfUse>();
-  for (const point of use) {
-    const at = Math.floor(point.at / stepMs) * stepMs;
-    const most = Math.max(point.mostUsedBytes, steps.get(at)?.mostUsedBytes ?? 0);
-    steps.set(at, { at, usedBytes: point.usedBytes, mostUsedBytes: most, sizeBytes: point.sizeBytes });
-  }
-  return [...steps.values()];
+  return newestPerStep(use, stepMs).map((point) => ({
+    ...point,
+    at: Math.floor(point.at / stepMs) * stepMs,
+  }));
 }

@@ -1,4 +1,5 @@
 // `mortar df`: shows the capacity of the cluster, its volumes, zones and thin pools, and the slots that are free for new bricks.
+import { sumKnown } from '../../../shared/lib/sum-known.ts';
 import { sumWithinPools } from '../../../shared/model/report/thin-space.ts';
 import type { CapacityView } from '../../api/views/capacity-view.ts';
 import type { ServerSummary } from '../../api/views/server-view.ts';
@@ -42,7 +43,10 @@ function capacitiesOf(
   });
   const zones = new Map(servers.map(({ name, zone }) => [name, zone]));
   const byZone = [...Map.groupBy(slots, ({ server }) => zones.get(server) ?? 'no zone')];
-  const sum = sumOf(spaces);
+  const sum = {
+    sizeBytes: sumKnown(spaces.map(({ sizeBytes }) => sizeBytes)),
+    freeBytes: sumKnown(spaces.map(({ freeBytes }) => freeBytes)),
+  };
   const { sizeBytes, freeBytes = null } = sum.sizeBytes !== null && total.freeBytes !== null ? total : sum;
   return [
     { sizeBytes, freeBytes, name: 'all volumes', kind: 'volumes', freeSlots: null },
@@ -75,17 +79,6 @@ function slotsOf(name: string, kind: Capacity['kind'], slots: readonly SlotView[
     name,
     kind,
     freeSlots: usable.filter(({ bricks }) => bricks.length === 0).length,
-  };
-}
-
-function sumOf(
-  parts: readonly Pick<Capacity, 'sizeBytes' | 'freeBytes'>[],
-): Pick<Capacity, 'sizeBytes' | 'freeBytes'> {
-  const sum = (values: readonly (number | null)[]) =>
-    values.reduce((all, value) => (all === null || value === null ? null : all + value), 0);
-  return {
-    sizeBytes: sum(parts.map(({ sizeBytes }) => sizeBytes)),
-    freeBytes: sum(parts.map(({ freeBytes }) => freeBytes)),
   };
 }
 

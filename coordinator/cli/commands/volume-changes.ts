@@ -18,21 +18,21 @@ interface Options {
 
 export function addVolumeChangeCommands(program: MortarCommand): void {
   planCommand(program, 'grow <volume>', 'Plan the expansion of a volume').action(
-    (volume: string, _, command: MortarCommand) => showPreview(command, pathOf(volume), { goal: 'grow' }),
+    (volume: string, _, command: MortarCommand) => showPreview(command, plansPath(volume), { goal: 'grow' }),
   );
 
   planCommand(program, 'replace-brick <volume> <brick>', 'Plan the replacement of a brick')
     .option('--onto <server[:slot]>', 'Place for the new brick (default: the best slot)')
     .action(async (volume: string, brick: string, options: Options, command: MortarCommand) => {
       const onto = options.onto === undefined ? undefined : placeIn(options.onto);
-      await showPreview(command, pathOf(volume), { goal: 'replace-brick', brick: brickIn(brick), onto });
+      await showPreview(command, plansPath(volume), { goal: 'replace-brick', brick: brickIn(brick), onto });
     });
 
   planCommand(program, 'shrink <volume>', 'Plan the removal of a subvolume from a volume')
     .option('--subvolume <number>', 'Number of the subvolume (default: the emptiest)')
     .action(async (volume: string, options: Options, command: MortarCommand) => {
       const subvolume = options.subvolume === undefined ? undefined : indexIn(options.subvolume);
-      await showPreview(command, pathOf(volume), { goal: 'shrink', subvolume });
+      await showPreview(command, plansPath(volume), { goal: 'shrink', subvolume });
     });
 
   const speed = new Option('--throttle <speed>', 'Speed (default: longWork.throttle of the policy)');
@@ -40,18 +40,22 @@ export function addVolumeChangeCommands(program: MortarCommand): void {
     .option('--layout-only', 'Fix the layout for new files without moving any')
     .addOption(oneOf(speed, throttles).conflicts('layoutOnly'))
     .action((volume: string, { layoutOnly, throttle }: Options, command: MortarCommand) =>
-      showPreview(command, pathOf(volume), { goal: 'rebalance', layoutOnly, throttle }),
+      showPreview(command, plansPath(volume), { goal: 'rebalance', layoutOnly, throttle }),
     );
 
   const summary = 'Plan the replication of a volume to another cluster';
   planCommand(program, 'geo-replicate <volume> <target>', summary)
     .option('--from <server>', 'Server that can log in to the other cluster')
     .action(async (volume: string, target: string, { from }: Options, command: MortarCommand) =>
-      showPreview(command, pathOf(volume), { goal: 'geo-replicate', target: await targetIn(target), from }),
+      showPreview(command, plansPath(volume), {
+        goal: 'geo-replicate',
+        target: await targetIn(target),
+        from,
+      }),
     );
 }
 
-function pathOf(volume: string): `/v1/volumes/${string}/plans` {
+export function plansPath(volume: string): `/v1/volumes/${string}/plans` {
   return `/v1/volumes/${encodeURIComponent(volume)}/plans`;
 }
 

@@ -12,6 +12,7 @@ import { collect, type MortarCommand } from '../mortar-command.ts';
 import { renderRisks } from '../render-risks.ts';
 import { printable } from '../table.ts';
 import { type Consent, carryOut } from './carry-out.ts';
+import { plansPath } from './volume-changes.ts';
 import { addVolumesCommand } from './volumes.ts';
 
 interface CreateOptions {
@@ -74,7 +75,7 @@ export function addVolumeCommand(program: MortarCommand): void {
     .action((volume: string, words: string[], options: AllowOptions, command: MortarCommand) =>
       carryOut(
         command,
-        pathOf(volume),
+        plansPath(volume),
         { goal: 'change-access', ...accessChangeIn(words, options) },
         announce,
       ),
@@ -83,23 +84,23 @@ export function addVolumeCommand(program: MortarCommand): void {
   add('set <volume> <option=value...>', 'Set options of a volume')
     .option('--yes', yesHelp)
     .action((volume: string, words: string[], _, command: MortarCommand) =>
-      carryOut(command, pathOf(volume), { goal: 'change-options', options: optionsIn(words) }, announce),
+      carryOut(command, plansPath(volume), { goal: 'change-options', options: optionsIn(words) }, announce),
     );
 
   add('start <volume>', 'Start a volume').action((volume: string, _, command: MortarCommand) =>
-    carryOut(command, pathOf(volume), { goal: 'start-volume' }),
+    carryOut(command, plansPath(volume), { goal: 'start-volume' }),
   );
 
   add('stop <volume>', 'Stop a volume')
     .option('--yes', yesHelp)
     .action((volume: string, _, command: MortarCommand) =>
-      carryOut(command, pathOf(volume), { goal: 'stop-volume' }, announce),
+      carryOut(command, plansPath(volume), { goal: 'stop-volume' }, announce),
     );
 
   add('delete <volume>', 'Delete an unused volume, and keep its files')
     .option(...confirmOption)
     .action((volume: string, _, command: MortarCommand) =>
-      carryOut(command, pathOf(volume), { goal: 'delete-volume', confirm: volume }, askForName),
+      carryOut(command, plansPath(volume), { goal: 'delete-volume', confirm: volume }, askForName),
     );
 
   group
@@ -132,10 +133,6 @@ const deletedList: List<DeletedVolumeView> = {
   ],
   empty: 'No deleted volume has bricks left.\n',
 };
-
-function pathOf(name: string): `/v1/volumes/${string}/plans` {
-  return `/v1/volumes/${encodeURIComponent(name)}/plans`;
-}
 
 function countIn(text: string): number {
   if (/^\d{1,6}$/.test(text)) return Number(text);

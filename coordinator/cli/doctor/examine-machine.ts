@@ -2,8 +2,8 @@
 // agent.
 
 import { existsSync } from 'node:fs';
-import { ailing, type Examined, examine } from '../../../shared/lib/diagnosis.ts';
-import { describeError, errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
+import { ailing, badConfiguration, type Examined, examine } from '../../../shared/lib/diagnosis.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
 import { jsonIn } from '../../../shared/lib/json-in.ts';
 import { runCommand } from '../../../shared/runtime/run-command.ts';
 import { checks } from './checks.ts';
@@ -28,14 +28,11 @@ export async function examineMachine(path: string): Promise<Examined[]> {
   throw new MortarError('not-installed', sentence);
 }
 
-async function examineCoordinator(path: string): Promise<Examined[]> {
-  try {
-    return examine(await lookAround(path), checks);
-  } catch (error) {
-    if (errorCodeOf(error) !== 'bad-config') throw error;
-    const remedy = 'For all settings: man 5 mortar-coordinator.toml';
-    return [{ check: 'configuration', ...ailing('wrong', describeError(error), remedy) }];
-  }
+function examineCoordinator(path: string): Promise<Examined[]> {
+  return lookAround(path).then(
+    (facts) => examine(facts, checks),
+    (error) => badConfiguration(error, 'mortar-coordinator.toml'),
+  );
 }
 
 async function examineAgent(): Promise<Examined[]> {

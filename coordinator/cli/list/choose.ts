@@ -1,6 +1,8 @@
 // `--sort`, `--filter` and `--columns`, PURE: which items and columns of a list are shown, and in which order.
+
 import { nearest, suggestion } from '../../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { tryOrNull } from '../../../shared/runtime/failures.ts';
 import { kinds, readAge, readMoment, type Value } from './kinds.ts';
 import { type Field, keyOf, type List, type NamedThing, textOf } from './list.ts';
 
@@ -158,7 +160,8 @@ function readCondition<Item>(
     };
   }
   refuseUnknownWord(field, items, wanted);
-  const isShown = hasValue(field, items, wanted) && !isReadable(field, wanted, now);
+  // A word such as `no forecast`, and no number of the field's kind.
+  const isShown = hasValue(field, items, wanted) && tryOrNull(() => readOperand(field, wanted, now)) === null;
   if ((field.kind === undefined || isShown) && (operator === '=' || operator === '!='))
     return (item) => isCalled(field, item, wanted) === (operator === '=');
   const [read, limit] = readOperand(field, wanted, now);
@@ -167,16 +170,6 @@ function readCondition<Item>(
     // Unknown is neither more nor less than anything, but it differs from every value.
     return value === null ? operator === '!=' : holds(compare(value, limit));
   };
-}
-
-/** Whether `wanted` is a number of the field's kind, and not a word such as `no forecast`. */
-function isReadable<Item>(field: Field<Item>, wanted: string, now: number): boolean {
-  try {
-    readOperand(field, wanted, now);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 /** Throws MortarError('bad-input') if `wanted` cannot be a value of `field`. Newer coordinators may have further words. */

@@ -1,8 +1,12 @@
 // Converts the file for the core: expands names and counts, and parses sizes and times. Also finds mistakes that a schema cannot express,
 // such as duplicate names or a zone without servers. Each error names its key.
+
 import { withByteUnit } from '../../../shared/lib/bytes.ts';
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import type { ServerName, Zone } from '../../../shared/model/names.ts';
+import { defaultPolicy, type Policy } from '../../../shared/model/policy/policy.ts';
+import { policyProblems } from '../../../shared/model/policy/policy-problems.ts';
+import { readPolicyTable } from '../../../shared/model/policy/policy-table.ts';
 import { parseVolumeType } from '../../../shared/model/volume/volume-type.ts';
 import { withKey } from '../../../shared/runtime/config-file.ts';
 import type { ConfigProblem } from '../../../shared/runtime/config-problems.ts';
@@ -15,7 +19,6 @@ import type {
 import type { ClusterFile } from './cluster-file.ts';
 import { describeShares } from './describe-shares.ts';
 import { expandNames } from './expand-names.ts';
-import { readPolicy } from './read-policy.ts';
 import { type Refuse, readBytes, readDurationMs, readGrowth, readUse } from './read-units.ts';
 import { mostServers } from './size-limits.ts';
 
@@ -154,4 +157,12 @@ function whoIsThere(servers: readonly DescribedServer[], server?: string, zone?:
   }
   const zones = [...new Set(servers.flatMap((one) => one.zone ?? []))].sort();
   return `no server is in the zone ${zone}${zones.length === 0 ? '; no server has a zone' : didYouMean(zone ?? '', zones)}`;
+}
+
+/** Returns `base`, or the default policy, with the settings of `table` at `pointer`. Returns `base` if a setting is invalid. */
+function readPolicy(base: Policy = defaultPolicy, table: unknown, pointer: string, refuse: Refuse): Policy {
+  const { policy, problems } = readPolicyTable(base, table);
+  for (const problem of problems) refuse(pointer + problem.pointer, problem.sentence);
+  if (problems.length === 0) for (const problem of policyProblems(policy)) refuse(pointer, problem);
+  return policy;
 }

@@ -6,6 +6,7 @@ import { compareText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
 import type { Unread } from '../../../shared/model/report/gluster.ts';
+import type { KnownVolume } from '../../../shared/model/volume/known-volume.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterServer, ClusterVolume } from './cluster.ts';
 import { allMembersAmong, membersAmong, type ReportingMember } from './members.ts';
@@ -154,7 +155,7 @@ function doAllAgree(reports: readonly Volume[]): boolean | null {
   return isUntold ? null : true;
 }
 
-function haveSameBricks(a: Volume, b: Volume): boolean {
+export function haveSameBricks(a: Pick<KnownVolume, 'bricks'>, b: Volume): boolean {
   return (
     a.bricks === b.bricks ||
     (a.bricks.length === b.bricks.length &&

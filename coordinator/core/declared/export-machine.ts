@@ -1,4 +1,5 @@
 // Exports the names and addresses of one host, such that a declaration of them changes nothing for GlusterFS.
+
 import { compareText } from '../../../shared/lib/compare-text.ts';
 import {
   isIpv6Address,
@@ -10,13 +11,13 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import type { DeclaredClient } from '../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { NameResolution } from '../../../shared/model/report/network.ts';
-import { seen } from '../../../shared/model/report/section.ts';
 import { networkOf } from '../clients/client-connections.ts';
 import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
 import { glusterHosts } from '../pool/gluster-hosts.ts';
 import { namesInGluster } from '../pool/known-names.ts';
 import { addressesOfHost, commonAddresses, resolvedNames } from '../pool/resolved-names.ts';
+import { addressesOf } from '../reach/port-needs.ts';
 
 /** The declaration of `server`, or a clause that says why there is none. The names in `taken` belong to other hosts. */
 export function exportMachine(
@@ -60,7 +61,7 @@ function managementAddress(server: ClusterServer, cluster: Cluster, storage: str
 
 /** Leaves out bridges for containers: no other host is in their network, or others have the same address. */
 function addressesInCommonNetworks(server: ClusterServer, cluster: Cluster): string[] {
-  const own = reportedAddresses(server);
+  const own = addressesOf(server);
   return own.filter((address) => {
     const neighbours = addressesByNetwork(cluster).get(networkOf(address)) ?? [];
     return (
@@ -71,12 +72,8 @@ function addressesInCommonNetworks(server: ClusterServer, cluster: Cluster): str
 }
 
 const addressesByNetwork = memoize(({ servers }: Cluster) =>
-  Map.groupBy(servers.flatMap(reportedAddresses), networkOf),
+  Map.groupBy(servers.flatMap(addressesOf), networkOf),
 );
-
-function reportedAddresses({ state }: ClusterServer): readonly string[] {
-  return seen(state.report.sections.addresses) ?? [];
-}
 
 /** The address of `name` that all servers agree on, or a clause that says why there is none. */
 function addressOf(name: string, cluster: Cluster): { found: string } | { why: string } {

@@ -1,5 +1,6 @@
 // Ends what was set for a volume when that volume is deleted, so that the next one of its name inherits nothing (law 20). What is set for a
 // name without a known volume waits for the first one. A volume that is only missing in the reports keeps everything.
+
 import type { DeclaredVolume } from '../../../shared/model/declared/declared-volumes.ts';
 import type { Mute } from '../../../shared/model/findings/mute.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
@@ -10,6 +11,7 @@ import { plansNaming } from '../cluster/plan-index.ts';
 import type { EndedVolume, State, VolumeChange } from '../cluster/state.ts';
 import { isDeclaredVolume } from '../cluster/unknown-names.ts';
 import { hadTimeToReport, listsWholePool } from '../cluster/unknown-volumes.ts';
+import { haveSameBricks } from '../cluster/volume-reports.ts';
 
 export function followVolumes(
   state: State,
@@ -63,16 +65,6 @@ export function followVolumes(
     return { name, bricks: known?.bricks.map(({ peer, path }) => `${serverOf(peer)?.name}:${path}`) ?? [] };
   });
   return { volumes: [...changes].map(([name, known]) => ({ name, known })), ended };
-}
-
-function haveSameBricks(
-  { bricks }: KnownVolume,
-  other: { bricks: readonly KnownVolume['bricks'][number][] },
-): boolean {
-  return (
-    bricks.length === other.bricks.length &&
-    bricks.every(({ peer, path }, at) => peer === other.bricks[at]?.peer && path === other.bricks[at].path)
-  );
 }
 
 /** `state` without the policies, shares, declared clients and consents of the `ended` volumes. */

@@ -31,7 +31,6 @@ export type Result =
 
 /** What the reports show of the step; `early` while they may be incomplete. */
 export const observations = ['shown', 'running', 'failed', 'early', 'absent', 'partial', 'unknown'] as const;
-export type ObservationKind = (typeof observations)[number];
 
 type Move = keyof typeof moves;
 

@@ -14,7 +14,7 @@ import {
 } from '../cluster/cluster.ts';
 import { allMembersAmong } from '../cluster/members.ts';
 import { sessionsOf } from '../cluster/volume-sessions.ts';
-import { listed } from '../cluster/wording.ts';
+import { listBricks } from '../cluster/wording.ts';
 import { isOutdated } from '../gates/outdated-brick.ts';
 import { running, type StepObservation, unknown } from './step-rule.ts';
 
@@ -146,8 +146,4 @@ function sourceOf(member: Member): CensusSource[] {
   const { host, path, isLeaving = false } = brick;
   const lists = censusLists.filter((list) => hasDone(member, list));
   return census === undefined ? [] : [{ host, path, isLeaving, subvolume, key: census.key, lists }];
-}
-
-function listBricks(members: readonly Member[]): string {
-  return listed(members.map(({ brick }) => brickSpec(brick)));
 }

@@ -1,5 +1,7 @@
 // How much a rebalance or removal has moved. glusterd updates its counters only at the end of the task, or for a `status` command, which
 // takes a lock on all servers. Until then, the space that was freed on the subvolumes is the measure.
+
+import { sumKnown } from '../../../shared/lib/sum-known.ts';
 import { includesBrick } from '../../../shared/model/plan/brick-name.ts';
 import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
@@ -50,8 +52,5 @@ export function filesMoved(
 }
 
 function sumOf(values: readonly (number | null)[]): number | null {
-  const known = values.filter((value) => value !== null);
-  return values.length === 0 || known.length < values.length
-    ? null
-    : known.reduce((sum, value) => sum + value, 0);
+  return values.length === 0 ? null : sumKnown(values);
 }

@@ -11,7 +11,7 @@ import { mostNames, type Report, type SectionName } from '../../../shared/model/
 import { seen } from '../../../shared/model/report/section.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { type Cluster, type ClusterBrick, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
-import { listed } from '../cluster/wording.ts';
+import { listed, listNames } from '../cluster/wording.ts';
 import { whyReachUnknown } from '../pool/mesh/unreachable-pairs.ts';
 import type { PoolMember } from '../pool/pool.ts';
 import { storeOf } from './glusterd-store.ts';
@@ -44,13 +44,13 @@ export const observations = {
     const unanswering = silent.filter((member) => agentOf(member)?.isFresh === true);
     const gone = silent.filter((member) => !unanswering.includes(member));
     if (gone.length === 0)
-      return unanswering.length === 0 ? null : `glusterd on ${namesOf(unanswering)} does not respond`;
+      return unanswering.length === 0 ? null : `glusterd on ${listNames(unanswering)} does not respond`;
     const strangers = gone.filter((member) => member.server === null && agentOf(member) === undefined);
     const remedy =
       strangers.length === 0
         ? ''
-        : `: no agent reports from ${namesOf(strangers)}; install mortar-agent there, or detach it from the pool`;
-    return `no recent data from ${namesOf(gone)}${remedy}`;
+        : `: no agent reports from ${listNames(strangers)}; install mortar-agent there, or detach it from the pool`;
+    return `no recent data from ${listNames(gone)}${remedy}`;
   },
 
   filesystems: ({ members }) => unseen('filesystems', 'the filesystems of', serversOf(members)),
@@ -62,7 +62,7 @@ export const observations = {
     });
     return silent.length === 0
       ? null
-      : `the disk of ${glusterdStore} does not respond on ${namesOf(silent)}: glusterd may be unable to save changes there`;
+      : `the disk of ${glusterdStore} does not respond on ${listNames(silent)}: glusterd may be unable to save changes there`;
   },
 
   bricks: ({ bricks = [] }) => unseen('bricks', 'the bricks on', holdersOf(bricks)),
@@ -111,7 +111,7 @@ function unseen(section: SectionName, what: string, servers: readonly ClusterSer
   const [first] = failed;
   return first === undefined
     ? null
-    : `no data about ${what} ${namesOf(failed)} (to see why: mortar servers ${first.name})`;
+    : `no data about ${what} ${listNames(failed)} (to see why: mortar servers ${first.name})`;
 }
 
 /** The names that a server could resolve, and the names that its glusterd uses but that it has not resolved. */
@@ -162,8 +162,4 @@ function serversOf(members: readonly PoolMember[]): ClusterServer[] {
 
 function holdersOf(bricks: readonly ClusterBrick[]): ClusterServer[] {
   return [...new Set(bricks.flatMap(({ server }) => server ?? []))];
-}
-
-function namesOf(servers: readonly { readonly name: string }[]): string {
-  return listed(servers.map(({ name }) => name));
 }

@@ -60,24 +60,17 @@ export async function change<M extends ChangeMethod, Path extends PathOf<M>>(
 }
 
 /** The connection may fail in the middle of a response. */
-async function jsonIn<T>(response: Response): Promise<T> {
-  try {
-    return await response.json();
-  } catch {
-    throw new Refusal(silence);
-  }
+function jsonIn<T>(response: Response): Promise<T> {
+  return response.json().catch(() => Promise.reject(new Refusal(silence)));
 }
 
 /** Sends a request with the token. Throws a Refusal unless the response is successful. */
 export async function send(path: string, { headers, ...request }: RequestInit): Promise<Response> {
   const token = sessionStorage.getItem(tokenKey);
   const authorization = token === null ? {} : { authorization: `Bearer ${token}` };
-  let response: Response;
-  try {
-    response = await fetch(path, { ...request, headers: { ...headers, ...authorization } });
-  } catch {
+  const response = await fetch(path, { ...request, headers: { ...headers, ...authorization } }).catch(() => {
     throw new Refusal(request.method === undefined ? silence : doubt);
-  }
+  });
   if (response.ok) return response;
   throw new Refusal(await problemIn(response));
 }

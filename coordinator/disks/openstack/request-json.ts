@@ -5,6 +5,7 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
 import { jsonIn } from '../../../shared/lib/json-in.ts';
+import { readBody } from '../../../shared/runtime/read-body.ts';
 import { sendRequest, type TlsFiles } from '../../outbound/send-request.ts';
 
 export interface JsonRequest {
@@ -38,7 +39,12 @@ export async function requestJson(request: JsonRequest): Promise<JsonResponse> {
   const place = `${method} ${url.origin}${url.pathname}`;
   try {
     const response = await send(request, signal);
-    const text = await readText(response, place);
+    const sentence = `${place} returned more than ${formatBytes(maxResponseBytes)}`;
+    const text = await readBody(
+      response,
+      maxResponseBytes,
+      () => new MortarError('output-too-large', sentence),
+    );
     return { status: response.statusCode ?? 0, headers: response.headers, body: jsonIn(text) ?? null };
   } catch (cause) {
     if (cause instanceof MortarError) throw cause;
@@ -66,20 +72,4 @@ function send(
   const text = body === undefined ? '' : JSON.stringify(body);
   const types = { accept: 'application/json', ...(text !== '' && { 'content-type': 'application/json' }) };
   return sendRequest({ url, method, headers: { ...types, ...headers }, body: text, tls, signal });
-}
-
-async function readText(response: IncomingMessage, place: string): Promise<string> {
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  for await (const chunk of response) {
-    bytes += chunk.length;
-    if (bytes > maxResponseBytes) {
-      throw new MortarError(
-        'output-too-large',
-        `${place} returned more than ${formatBytes(maxResponseBytes)}`,
-      );
-    }
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks).toString('utf8');
 }

@@ -61,14 +61,10 @@ const machineOf = memoize(
 
 /** Cached, because a thousand machines can have half a million accounts. */
 const findAmong = memoize((machines: readonly Machine[]): readonly Finding[] => {
-  const users = new Map<string, Holder[]>();
-  for (const machine of machines) {
-    for (const { name, uid } of machine.accounts) {
-      const holders = users.get(name);
-      if (holders === undefined) users.set(name, [{ machine, uid }]);
-      else holders.push({ machine, uid });
-    }
-  }
+  const accounts = machines
+    .values()
+    .flatMap((machine) => machine.accounts.map(({ name, uid }) => ({ name, machine, uid })));
+  const users = Map.groupBy(accounts, ({ name }) => name);
   return [...users].flatMap(([user, holders]) => {
     const conflict = countUids(holders) < 2 ? null : findConflict(holders);
     return conflict === null ? [] : [describeConflict(user, conflict)];

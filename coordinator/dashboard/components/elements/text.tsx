@@ -24,10 +24,10 @@ export function Linked({ text }: { text: string }) {
 }
 
 /** Empty for null. */
-export function Sentence({ text }: { text: string | null }) {
+export function Sentence({ text, kind = 'sentence' }: { text: string | null; kind?: 'sentence' | 'remark' }) {
   if (text === null) return null;
   return (
-    <p class="sentence">
+    <p class={kind}>
       <Linked text={text} />
     </p>
   );
@@ -35,12 +35,7 @@ export function Sentence({ text }: { text: string | null }) {
 
 /** Explains why something is missing, without the weight of a problem. Empty for null. */
 export function Remark({ text }: { text: string | null }) {
-  if (text === null) return null;
-  return (
-    <p class="remark">
-      <Linked text={text} />
-    </p>
-  );
+  return <Sentence text={text} kind="remark" />;
 }
 
 export function Reasons({ of, isLinked }: { of: readonly string[]; isLinked?: boolean }) {

@@ -1,12 +1,7 @@
 // What follows once a step was ordered: each cell of the table, and an order of which nothing is heard or whose end the agent does not
 // know. Its own words are said, for as long as they are the last.
 import { describe, expect, test } from 'vitest';
-import {
-  afterOrder,
-  type ObservationKind,
-  observations,
-  type Result,
-} from '../../../../coordinator/core/execution/after-order.ts';
+import { afterOrder, observations, type Result } from '../../../../coordinator/core/execution/after-order.ts';
 import { withStep } from '../../../../coordinator/core/execution/step-progress.ts';
 import type { StepObservation } from '../../../../coordinator/core/execution/step-rule.ts';
 import { ruleOf } from '../../../../coordinator/core/execution/step-rules.ts';
@@ -37,6 +32,7 @@ const results: { readonly [R in Result]: readonly [step: number, OutcomeKind | n
   failed: [addBrick, 'failed', 200_000],
 };
 
+type ObservationKind = (typeof observations)[number];
 const sights: { readonly [O in ObservationKind]: StepObservation } = {
   shown: { kind: 'shown', note: 'as it should be' },
   running: { kind: 'running', sentence: 'it runs' },
