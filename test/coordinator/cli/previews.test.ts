@@ -232,7 +232,9 @@ describe('a share', () => {
   test('that is stored with 0.0.0.0 can be resized and declared', async () => {
     const { run, apply } = await serve(stateWith([{ ...photos, nfs: true, allow: ['0.0.0.0'] }]));
     expect(await run('share resize photos 11GiB --no-wait')).toMatchObject({ code: 0 });
-    const shares = [{ ...photos, size: '12GiB', nfs: true, allow: ['0.0.0.0'] }];
+    const shares = [
+      { name: photos.name, volume: photos.volume, size: '12GiB', nfs: true, allow: ['0.0.0.0'] },
+    ];
     expect(await apply({ shares })).toMatchObject({ code: 0 });
   });
 });

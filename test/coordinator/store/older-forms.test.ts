@@ -1,4 +1,5 @@
 // What the releases really stored opens whole. Forms that these states lack are put into them.
+
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
@@ -11,7 +12,9 @@ import { restoreBackup } from '../../../coordinator/store/restore-backup.ts';
 import type { StoreChange } from '../../../coordinator/store/store.ts';
 import { sizeOf } from '../../../shared/model/declared/declared-volumes.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
 import { exportIdOf } from '../../../shared/model/share/export-ids.ts';
+import { makeReport } from '../../support/reports/make-report.ts';
 import { releasedState, releases } from '../../support/runtime/released-state.ts';
 import { recordingLog } from './samples.ts';
 
@@ -54,6 +57,17 @@ test.each(releases)('the plans of %s keep their steps, and have their risks', (r
   }
 });
 
+test('a cached report without a section of today keeps its other facts', () => {
+  const directory = join(releasedState('207a20b'), 'coordinator');
+  const report = makeReport();
+  const { savedCopies: _, ...sections } = report.sections;
+  const store = open(directory);
+  store.saveReports([{ report: { ...report, sections } as Report, reportAt: 1 }]);
+  expect(store.loadReports()).toMatchObject([
+    { report: { sections: { ...sections, savedCopies: { kind: 'failed', code: 'unsupported' } } } },
+  ]);
+});
+
 test.each(releases.slice(2))('the entries that %s has left in etcd are replayed whole', (release) => {
   const state = releasedState(release);
   const entries = readFileSync(join(state, 'entries.base64'), 'utf8')
@@ -63,7 +77,7 @@ test.each(releases.slice(2))('the entries that %s has left in etcd are replayed 
   const store = open(join(state, 'follower'));
   store.sharedLog.begin('the log');
   for (const [at, bytes] of entries.entries()) {
-    expect(decodeEntry(bytes)).toEqual(JSON.parse(brotliDecompressSync(bytes).toString()).write);
+    expect(decodeEntry(bytes)).toMatchObject(JSON.parse(brotliDecompressSync(bytes).toString()).write);
     store.sharedLog.replay(at + 1, decodeEntry(bytes));
   }
   expect(store.load().leftOut).toEqual([]);

@@ -57,6 +57,15 @@ test.each(kinds.filter((kind) => kind !== 'report' && kind !== 'roster'))(
   },
 );
 
+test('a section that an outdated agent does not collect arrives as failed', () => {
+  const report = makeReport();
+  const { savedCopies: _, ...sections } = report.sections;
+  expect(decodeMessage('report', json({ protocol: 1, body: { ...report, sections } }))).toMatchObject({
+    body: { sections: { ...sections, savedCopies: { kind: 'failed', code: 'unsupported' } } },
+    lost: [],
+  });
+});
+
 describe('what does not fit is one sentence and no exception', () => {
   const report = makeReport();
   const cases: [string, Uint8Array, RegExp][] = [

@@ -72,7 +72,7 @@ test.each([
   expect(changeShares(state, cluster, create(photos))).toMatchObject({
     code: 'conflict',
     sentence: expect.stringContaining(
-      'mortar share create photos --volume films --size 10GiB --allow 10.0.5.0/24 --use-files',
+      'mortar share create photos --volume films --size 10GiB --allow 10.0.5.0/24 --no-root-squash --use-files',
     ),
   });
   const asked = changeShares(state, cluster, { kind: 'create', share: photos, mayHaveFiles: true });
