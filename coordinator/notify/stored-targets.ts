@@ -2,19 +2,20 @@
 
 import { Type } from 'typebox';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
+import { Compile } from '../../shared/model/compile.ts';
 import { keepFitting } from '../../shared/model/keep-fitting.ts';
+import { parseIfValid } from '../../shared/protocol/valid-json.ts';
 import type { LeftOut } from '../core/cluster/own-condition.ts';
 import type { Store } from '../store/open-store.ts';
-import { rowReaderOf } from '../store/stored-json.ts';
 import { TargetSettings } from './target-settings.ts';
 
 const key = 'notification-targets';
 const mostTargets = 50;
-const readRow = rowReaderOf(Type.Record(Type.String(), Type.Unknown()));
+const validTargets = Compile(Type.Record(Type.String(), Type.Unknown()));
 
 export function createStoredTargets(store: Pick<Store, 'knownSecret' | 'keepSecret'>) {
   /** Includes what only another version can read. It is kept for that. */
-  let stored = read(store.knownSecret(key));
+  let stored = parseIfValid(validTargets, store.knownSecret(key) ?? '') ?? {};
   const readAll = () => Object.entries(stored).map(([name, settings]) => ({ name, ...readTarget(settings) }));
   return {
     /** By name, with the settings that this version knows. */
@@ -56,9 +57,4 @@ function readTarget(settings: unknown): { known: TargetSettings | null; problem:
   } catch (error) {
     return { known: null, problem: describeError(error) };
   }
-}
-
-function read(text: string | null): Readonly<Record<string, unknown>> {
-  const row = text === null ? null : readRow(text);
-  return row !== null && 'value' in row ? row.value : {};
 }

@@ -51,7 +51,8 @@ export function createSystemdNotifier(options: { log: Log; clock?: Clock }): Sys
       (error: unknown) => {
         const level = hasWarned ? 'debug' : 'warn';
         hasWarned = true;
-        log[level]({ error: asMortarError(error) }, `systemd was not told ${what}`);
+        const failure = new MortarError('command-failed', describeError(error) || 'systemd-notify failed');
+        log[level]({ error: failure }, `systemd was not told ${what}`);
       },
     );
   }
@@ -122,8 +123,4 @@ function watchdogPeriodMs(env: NodeJS.ProcessEnv): number | null {
 /** Replaces control characters, which could end the STATUS assignment and begin another one. */
 function oneLine(text: string): string {
   return text.replace(/\p{Cc}+/gu, ' ').slice(0, longestStatus);
-}
-
-function asMortarError(error: unknown): MortarError {
-  return new MortarError('command-failed', describeError(error) || 'systemd-notify failed');
 }
