@@ -3,7 +3,7 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, sign, verify } from 'node:crypto';
 import type { Bundle } from '../model/configuration/bundle.ts';
 import type { Order } from '../model/plan/order.ts';
-import { mostSuccessions, type SignedBundle, type SignedOrder, type Succession } from './messages.ts';
+import { mostSuccessions, type SignedOrder, type Succession } from './messages.ts';
 
 export interface SigningKeys {
   /** PKCS #8 PEM. It never leaves the coordinator. */
@@ -64,16 +64,6 @@ function readSuccessor({ payload }: Succession): string | null {
   if (!payload.startsWith('{"kind":"key",')) return null;
   const { publicPem } = JSON.parse(payload);
   return typeof publicPem === 'string' ? publicPem : null;
-}
-
-/** Signs `order` with the coordinator's private key. */
-export function signOrder(order: Order, privatePem: string): SignedOrder {
-  return signText(JSON.stringify(order), privatePem);
-}
-
-/** Signs `bundle` with the coordinator's private key. */
-export function signBundle(bundle: Bundle, privatePem: string): SignedBundle {
-  return signText(JSON.stringify(bundle), privatePem);
 }
 
 function signText(payload: string, privatePem: string): SignedOrder {

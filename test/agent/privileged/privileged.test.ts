@@ -14,9 +14,8 @@ import type { PrivilegedResponse } from '../../../shared/protocol/privileged.ts'
 import {
   generateSigningKeys,
   nextSigningKeys,
-  signBundle,
+  signAsCoordinator,
   signNotice,
-  signOrder,
 } from '../../../shared/protocol/signing.ts';
 import { systemClock } from '../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
@@ -121,10 +120,7 @@ test('without a pinned key every order is refused, and with one it is obeyed wit
   gluster.set({ info, answer: glusterFixture('add-brick.xml'), after: withBricks(info, bricks) });
   const dist = { name: 'dist', id: '428170b9-ae3c-412e-93d4-375eb2e34b6b', brickCountBefore: 2 };
   const [{ ticket }] = (await ask(look('epoch'))) as unknown as [{ ticket: string }];
-  const signed = signOrder(
-    makeOrder({ ticket, epoch: 3, step: addBrickStep(dist, bricks) }),
-    keys.privatePem,
-  );
+  const signed = signAsCoordinator(makeOrder({ ticket, epoch: 3, step: addBrickStep(dist, bricks) }), keys);
   const order = { kind: 'order', order: signed };
   expect(await ask(order)).toMatchObject([
     { kind: 'error', code: 'order-refused', message: expect.stringContaining('no coordinator key') },
@@ -138,7 +134,7 @@ test('a bundle is written into the table of hosts, looked at, and known after a 
   await start();
   writeFileSync(join(root, 'coordinator.pub'), keys.publicPem);
   writeFileSync(join(root, 'hosts'), '127.0.0.1 localhost\n');
-  const bundle = signBundle(makeBundle({ epoch: 4 }), keys.privatePem);
+  const bundle = signAsCoordinator(makeBundle({ epoch: 4 }), keys);
   expect(await ask({ kind: 'bundle', bundle })).toEqual([{ id: 0, kind: 'taken' }]);
   expect(readFileSync(join(root, 'hosts'), 'utf8')).toMatch(
     /^# BEGIN mortar.*\n10\.0\.0\.1\talpha gluster1\n.*\n# END mortar\n127\.0\.0\.1 localhost\n$/s,
@@ -149,7 +145,7 @@ test('a bundle is written into the table of hosts, looked at, and known after a 
   stack = new ReleaseStack();
   await start();
   expect(await ask(look('configuration'))).toMatchObject([answer]);
-  const late = signBundle(makeBundle({ epoch: 3, generation: 2 }), keys.privatePem);
+  const late = signAsCoordinator(makeBundle({ epoch: 3, generation: 2 }), keys);
   expect(await ask({ kind: 'bundle', bundle: late })).toMatchObject([
     { kind: 'error', code: 'order-refused' },
   ]);
@@ -164,7 +160,7 @@ test('the notice of a new key is taken, and what the old one signs is refused fr
     { kind: 'error', code: 'order-refused' },
     { kind: 'taken' },
   ]);
-  const old = { kind: 'bundle', bundle: signBundle(makeBundle(), keys.privatePem) };
+  const old = { kind: 'bundle', bundle: signAsCoordinator(makeBundle(), keys) };
   expect(await ask(old, look('configuration'))).toMatchObject([
     { kind: 'error', code: 'order-refused' },
     { kind: 'seen', value: { state: { generation: 0 } } },
@@ -174,7 +170,7 @@ test('the notice of a new key is taken, and what the old one signs is refused fr
 test('a key that is no key refuses the order, and the process goes on', async () => {
   await start();
   writeFileSync(join(root, 'coordinator.pub'), 'garbage');
-  const order = { kind: 'order', order: signOrder(makeOrder(), keys.privatePem) };
+  const order = { kind: 'order', order: signAsCoordinator(makeOrder(), keys) };
   expect(await ask(order, look('epoch'))).toMatchObject([{ kind: 'error' }, { kind: 'seen' }]);
 });
 

@@ -4,7 +4,7 @@ import { createBundlePusher } from '../../../coordinator/link/push-bundles.ts';
 import type { Bundle } from '../../../shared/model/configuration/bundle.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { decodeMessage } from '../../../shared/protocol/messages.ts';
-import { generateSigningKeys, isSignedBy, signBundle } from '../../../shared/protocol/signing.ts';
+import { generateSigningKeys, isSignedBy, signAsCoordinator } from '../../../shared/protocol/signing.ts';
 import { subjects } from '../../../shared/protocol/subjects.ts';
 import { createMemoryBus } from '../../support/bus/memory-bus.ts';
 import { createManualClock } from '../../support/runtime/manual-clock.ts';
@@ -33,7 +33,7 @@ function setUp(servers: readonly string[]) {
     bus: coordinator,
     clock,
     drop: () => {},
-    sign: (bundle) => signBundle(bundle, keys.privatePem),
+    sign: (bundle) => signAsCoordinator(bundle, keys),
   });
   /** Pushes each second for so long, and says after how many seconds something came. */
   async function pushFor(seconds: number, bundles: readonly Bundle[]): Promise<number[]> {

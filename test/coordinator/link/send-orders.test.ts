@@ -4,7 +4,7 @@ import { createOrderSender } from '../../../coordinator/link/send-orders.ts';
 import type { PlanId, ServerName } from '../../../shared/model/names.ts';
 import type { Order } from '../../../shared/model/plan/order.ts';
 import { decodeMessage } from '../../../shared/protocol/messages.ts';
-import { generateSigningKeys, isSignedBy, signOrder } from '../../../shared/protocol/signing.ts';
+import { generateSigningKeys, isSignedBy, signAsCoordinator } from '../../../shared/protocol/signing.ts';
 import { createDroppedMessages } from '../../../shared/runtime/dropped-messages.ts';
 import { createMemoryBus } from '../../support/bus/memory-bus.ts';
 import { noise } from '../../support/random/noise.ts';
@@ -41,7 +41,7 @@ function setUp() {
   const { drop, lately } = createDroppedMessages(recordLog().log, clock.now);
   const send = createOrderSender({
     ...{ bus: bus.connect(), clock, drop },
-    sign: (order) => signOrder(order, keys.privatePem),
+    sign: (order) => signAsCoordinator(order, keys),
   });
   /** Activates each second for so long, with the same orders; how many messages came. */
   async function sendFor(seconds: number, orders: readonly Order[]): Promise<number> {

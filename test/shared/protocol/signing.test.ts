@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { PlanId, ServerName, VolumeId, VolumeName } from '../../../shared/model/names.ts';
 import type { Order } from '../../../shared/model/plan/order.ts';
-import { generateSigningKeys, isSignedBy, signOrder } from '../../../shared/protocol/signing.ts';
+import { generateSigningKeys, isSignedBy, signAsCoordinator } from '../../../shared/protocol/signing.ts';
 
 const order: Order = {
   id: '3.grow-vol1-20261121T101500Z.2.1',
@@ -21,7 +21,7 @@ const order: Order = {
   },
 };
 const keys = generateSigningKeys();
-const signed = signOrder(order, keys.privatePem);
+const signed = signAsCoordinator(order, keys);
 
 describe('a signed order', () => {
   test('is signed by its key, and its payload is the order', () => {
@@ -68,7 +68,7 @@ describe('a signed order', () => {
   });
 
   test('an order with the signature of another order is refused', () => {
-    const other = signOrder({ ...order, epoch: 4 }, keys.privatePem);
+    const other = signAsCoordinator({ ...order, epoch: 4 }, keys);
     expect(isSignedBy({ payload: signed.payload, signature: other.signature }, keys.publicPem)).toBe(false);
   });
 });

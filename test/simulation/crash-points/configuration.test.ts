@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { renderBlock } from '../../../agent/privileged/configuration/hosts-block.ts';
 import { type Bundle, hashOfContent } from '../../../shared/model/configuration/bundle.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { signBundle } from '../../../shared/protocol/signing.ts';
+import { signAsCoordinator } from '../../../shared/protocol/signing.ts';
 import { readTextFile } from '../../../shared/runtime/files.ts';
 import { spreadCases } from '../../support/random/random-cases.ts';
 import {
@@ -86,7 +86,7 @@ async function carryOut(point: CrashPoint | null, loss: Loss) {
 
 /** Null if the process was killed before it responded. */
 function take(world: CrashWorld, run: Run, bundle: Bundle): Promise<string | null> {
-  const signed = signBundle(bundle, signingKeys.privatePem);
+  const signed = signAsCoordinator(bundle, signingKeys);
   const answer = run.answers.then((answers) =>
     answers.configure(signed).then(
       () => 'taken',

@@ -6,7 +6,7 @@ import { renderRules, rulesOf } from '../../../agent/privileged/configuration/fi
 import { parseGlusterdPorts } from '../../../agent/privileged/gluster/glusterd-ports.ts';
 import type { Bundle, FirewallContent } from '../../../shared/model/configuration/bundle.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
-import { signBundle } from '../../../shared/protocol/signing.ts';
+import { signAsCoordinator } from '../../../shared/protocol/signing.ts';
 import { createFakeNft } from '../../support/agent/fake-nft.ts';
 import { spreadCases } from '../../support/random/random-cases.ts';
 import { nftOf } from '../gluster/nft-program.ts';
@@ -94,7 +94,7 @@ async function printed({ content }: Bundle): Promise<string | null> {
 /** Null if the process was killed before both were done. Rules that are already in force need no trial. */
 function takeAndConfirm(world: CrashWorld, run: Run, bundle: Bundle): Promise<string | null> {
   const work = run.answers.then(async ({ configure, confirm, looks }) => {
-    await configure(signBundle(bundle, signingKeys.privatePem));
+    await configure(signAsCoordinator(bundle, signingKeys));
     const { unconfirmed } = (await looks.configuration()).state.parts.firewall ?? {};
     if (unconfirmed) await confirm(unconfirmed.generation);
     return 'confirmed';

@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import type { PlanId } from '../../../shared/model/names.ts';
 import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
-import { signOrder } from '../../../shared/protocol/signing.ts';
+import { signAsCoordinator } from '../../../shared/protocol/signing.ts';
 import { spreadCases } from '../../support/random/random-cases.ts';
 import { settle } from '../scheduler.ts';
 import {
@@ -115,7 +115,7 @@ async function obey(world: CrashWorld, run: Run, order: Order): Promise<Outcome 
     run.answers.then((answers) => {
       // A repeated order keeps the ticket of the process that has first received it.
       order.ticket ??= answers.ticket();
-      return answers.obey(signOrder(order, signingKeys.privatePem));
+      return answers.obey(signAsCoordinator(order, signingKeys));
     }),
   );
 }

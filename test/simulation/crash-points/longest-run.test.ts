@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { longestRunMs } from '../../../coordinator/core/execution/latest-possible-end.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
-import { signOrder } from '../../../shared/protocol/signing.ts';
+import { signAsCoordinator } from '../../../shared/protocol/signing.ts';
 import { createCrashWorld, self, signingKeys } from './crash-world.ts';
 import { verbExamples } from './verb-examples.ts';
 
@@ -28,9 +28,9 @@ test.each(examples)('to $name takes no longer than an order is waited for', asyn
   Object.assign(server, { runCommand: counted });
   const [issuedAt, plan] = [world.now(), 'grow-vol1-20261121T000000Z' as PlanId];
   const order = { id: '1.x.0.1', epoch: 1, plan, stepIndex: 0, server: self, issuedAt, step };
-  const signed = signOrder(
+  const signed = signAsCoordinator(
     { ...order, ticket: answers!.ticket(), deadline: issuedAt + 600_000 },
-    signingKeys.privatePem,
+    signingKeys,
   );
   expect(await world.resultOf(run, answers!.obey(signed))).not.toBeNull();
   expect(limitMs + waitMs).toBeLessThanOrEqual(longestRunMs);

@@ -4,7 +4,7 @@ import { verifyBundle, whyNotTaken } from '../../../../agent/privileged/configur
 import type { Bundle, BundleMount } from '../../../../shared/model/configuration/bundle.ts';
 import type { AbsolutePath, ServerName } from '../../../../shared/model/names.ts';
 import type { OfferedSlot } from '../../../../shared/model/report/offered-slot.ts';
-import { generateSigningKeys, signBundle, signOrder } from '../../../../shared/protocol/signing.ts';
+import { generateSigningKeys, signAsCoordinator } from '../../../../shared/protocol/signing.ts';
 import { makeOrder } from '../orders/make-order.ts';
 import { entries, keys, makeBundle, self, signed } from './make-bundle.ts';
 
@@ -38,13 +38,13 @@ const kernelNamed = {
 };
 
 test.each([
-  ['of another key', signBundle(makeBundle(), stranger.privatePem), /signature/],
+  ['of another key', signAsCoordinator(makeBundle(), stranger), /signature/],
   [
     'whose text was changed',
     { ...signed(makeBundle()), payload: JSON.stringify(makeBundle({ epoch: 9 })) },
     /signature/,
   ],
-  ['that is an order', signOrder(makeOrder(), keys.privatePem), /the bundle.*kind|the bundle must have/],
+  ['that is an order', signAsCoordinator(makeOrder(), keys), /the bundle.*kind|the bundle must have/],
   [
     'for another server',
     signed(makeBundle({ server: 'gluster2' as ServerName })),

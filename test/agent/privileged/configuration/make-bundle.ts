@@ -2,7 +2,7 @@
 import type { Bundle, BundleContent, HostsEntry } from '../../../../shared/model/configuration/bundle.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { SignedBundle } from '../../../../shared/protocol/messages.ts';
-import { generateSigningKeys, signBundle } from '../../../../shared/protocol/signing.ts';
+import { generateSigningKeys, signAsCoordinator } from '../../../../shared/protocol/signing.ts';
 
 export const keys = generateSigningKeys();
 export const self = 'gluster1' as ServerName;
@@ -29,5 +29,5 @@ export function makeBundle(fields: Partial<Bundle> = {}, content: Partial<Bundle
 }
 
 export function signed(bundle: Bundle): SignedBundle {
-  return signBundle(bundle, keys.privatePem);
+  return signAsCoordinator(bundle, keys);
 }

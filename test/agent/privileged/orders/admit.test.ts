@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { admitOrder, verifyOrder } from '../../../../agent/privileged/orders/admit.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { Order } from '../../../../shared/model/plan/order.ts';
-import { generateSigningKeys, signOrder } from '../../../../shared/protocol/signing.ts';
+import { generateSigningKeys, signAsCoordinator } from '../../../../shared/protocol/signing.ts';
 import { makeOrder, self } from './make-order.ts';
 
 const keys = generateSigningKeys();
@@ -12,7 +12,7 @@ const other = generateSigningKeys();
 describe('verifyOrder', () => {
   test('gives back the order that the coordinator signed', () => {
     const order = makeOrder();
-    expect(verifyOrder(signOrder(order, keys.privatePem), keys.publicPem, self)).toEqual({ ok: true, order });
+    expect(verifyOrder(signAsCoordinator(order, keys), keys.publicPem, self)).toEqual({ ok: true, order });
   });
 
   const step = makeOrder().step;
@@ -39,29 +39,29 @@ describe('verifyOrder', () => {
     ['a list', [], /the order/],
   ];
   test.each(refused)('refuses %s even when it is signed', (_, order, sentence) => {
-    const signed = signOrder(order as Order, keys.privatePem);
+    const signed = signAsCoordinator(order as Order, keys);
     const verified = verifyOrder(signed, keys.publicPem, self);
     expect(verified).toMatchObject({ ok: false, sentence: expect.stringMatching(sentence) });
   });
 
   test('refuses signed text that is not JSON', () => {
-    const signed = signOrder(makeOrder(), keys.privatePem);
-    const { signature } = signOrder('x' as unknown as Order, keys.privatePem);
+    const signed = signAsCoordinator(makeOrder(), keys);
+    const { signature } = signAsCoordinator('x' as unknown as Order, keys);
     expect(verifyOrder({ payload: '"x"', signature }, keys.publicPem, self).ok).toBe(false);
     expect(verifyOrder({ ...signed, payload: '{' }, keys.publicPem, self).ok).toBe(false);
   });
 
   const unsigned: [string, { payload: string; signature: string }][] = [
-    ['another key', signOrder(makeOrder(), other.privatePem)],
+    ['another key', signAsCoordinator(makeOrder(), other)],
     [
       'a changed order',
-      { ...signOrder(makeOrder(), keys.privatePem), payload: JSON.stringify(makeOrder({ epoch: 9 })) },
+      { ...signAsCoordinator(makeOrder(), keys), payload: JSON.stringify(makeOrder({ epoch: 9 })) },
     ],
-    ['no signature', { ...signOrder(makeOrder(), keys.privatePem), signature: '' }],
-    ['a short signature', { ...signOrder(makeOrder(), keys.privatePem), signature: 'AAAA' }],
+    ['no signature', { ...signAsCoordinator(makeOrder(), keys), signature: '' }],
+    ['a short signature', { ...signAsCoordinator(makeOrder(), keys), signature: 'AAAA' }],
     [
       'a signature of zeros',
-      { ...signOrder(makeOrder(), keys.privatePem), signature: Buffer.alloc(64).toString('base64') },
+      { ...signAsCoordinator(makeOrder(), keys), signature: Buffer.alloc(64).toString('base64') },
     ],
   ];
   test.each(unsigned)('refuses an order with %s', (_, signed) => {

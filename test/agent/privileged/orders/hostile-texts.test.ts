@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { verifyOrder } from '../../../../agent/privileged/orders/admit.ts';
 import type { Order } from '../../../../shared/model/plan/order.ts';
-import { signOrder } from '../../../../shared/protocol/signing.ts';
+import { signAsCoordinator } from '../../../../shared/protocol/signing.ts';
 import { createCrashWorld, self, signingKeys } from '../../../simulation/crash-points/crash-world.ts';
 import { verbExamples } from '../../../simulation/crash-points/verb-examples.ts';
 import { makeOrder } from './make-order.ts';
@@ -35,7 +35,7 @@ test.each(Object.values(verbExamples).flat())('to $name takes no hostile text', 
 
 function isTaken(step: unknown): boolean {
   const order = makeOrder({ server: self, step: step as Order['step'] });
-  return verifyOrder(signOrder(order, signingKeys.privatePem), signingKeys.publicPem, self).ok;
+  return verifyOrder(signAsCoordinator(order, signingKeys), signingKeys.publicPem, self).ok;
 }
 
 /** `value` with each of its texts changed, one at a time. */

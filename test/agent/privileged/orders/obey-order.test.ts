@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { openEpochStore } from '../../../../agent/privileged/host/epoch-store.ts';
-import { generateSigningKeys, signOrder } from '../../../../shared/protocol/signing.ts';
+import { generateSigningKeys, signAsCoordinator } from '../../../../shared/protocol/signing.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { self } from './make-order.ts';
 import { createObeyerWorld, type ObeyerWorld, order, sign } from './obeyer-world.ts';
@@ -31,7 +31,7 @@ test('an order is carried out, and its outcome says which, where and when', asyn
 
 test('an order with another signature is not an outcome but an error, and leaves nothing', async () => {
   const { obeyer, close } = await world.open();
-  const forged = signOrder(order, generateSigningKeys().privatePem);
+  const forged = signAsCoordinator(order, generateSigningKeys());
   await expect(obeyer.obey(forged)).rejects.toMatchObject({ code: 'order-refused' });
   expect(world.gluster.changes()).toEqual([]);
   expect((await openEpochStore(systemFilesystem, world.directory)).highest()).toBe(0);

@@ -11,7 +11,7 @@ import type { VerbEdges } from '../../../../agent/privileged/orders/table.ts';
 import { createTickets, type Tickets } from '../../../../agent/privileged/orders/tickets.ts';
 import { createMountTable } from '../../../../shared/lib/mount-table.ts';
 import type { Order } from '../../../../shared/model/plan/order.ts';
-import { generateSigningKeys, signOrder } from '../../../../shared/protocol/signing.ts';
+import { generateSigningKeys, signAsCoordinator } from '../../../../shared/protocol/signing.ts';
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
@@ -42,8 +42,8 @@ const step = addBrickStep(
 export const order = makeOrder({ step, epoch: 5 });
 
 /** `order` with other `fields`, signed by the coordinator that the obeyer knows. */
-export const sign = (fields: Partial<Order> = {}): ReturnType<typeof signOrder> =>
-  signOrder({ ...order, ...fields }, keys.privatePem);
+export const sign = (fields: Partial<Order> = {}): ReturnType<typeof signAsCoordinator> =>
+  signAsCoordinator({ ...order, ...fields }, keys);
 
 export interface Opened {
   readonly obeyer: Obeyer;
