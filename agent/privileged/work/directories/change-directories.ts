@@ -1,128 +1,210 @@
-// Changes directories through a mount, so that all bricks get the change. They are named by gfid, which a client can neither rename nor
-// replace by a link. All functions throw MortarError unless each directory was changed or no longer exists.
-import { MortarError } from '../../../../shared/lib/errors.ts';
+// The reader's tasks that change directories through a mount, so that all bricks get the change. They are named by gfid, which a client can
+// neither rename nor replace by a link. Each task throws unless all its directories were changed or no longer exist.
+import { randomInt } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { chmod, chown, lstat } from 'node:fs/promises';
+import { MortarError, systemCodeOf } from '../../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
-import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
-import type { VolumeInfo } from '../../gluster/parse-volume-info.ts';
-import { runVolumeScript } from '../../mount/volume-script.ts';
-import type { Recorded } from './directory.ts';
-import { readRootShare } from './list-directories.ts';
+import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
+import { mapAtMost } from '../../../../shared/runtime/map-at-most.ts';
+import { runCommand } from '../../../../shared/runtime/run-command.ts';
+import { attribute } from '../../brick/attributes.ts';
+import { withEntry } from '../../brick/entries/open-entry.ts';
+import { asUuid, rootGfid } from '../../brick/handles.ts';
+import { setAttribute } from '../../brick/system-calls.ts';
+import { openTree } from '../../brick/tree.ts';
+import { subvolumesIn } from '../../gluster/parse-client-graph.ts';
+import { asGluster, type MountSpec, withMount } from '../../mount/mount.ts';
+import { readGraph } from '../../mount/volume-graph.ts';
+import type { Family, OwnBrick, Recorded } from './directory.ts';
+import { findOwnBrick } from './read-directories.ts';
 
-/** This allows a second for each directory, a hundred times as much as usual. */
-const linesPerMount = 1_800;
-const timeoutMs = 30 * minuteMs;
+interface Change<Item> {
+  readonly volume: string;
+  readonly items: readonly Item[];
+}
 
-/** With a second subvolume, which an operator may add at any time, both would get the marks. */
-const whileSingle = `[ ! -e "$top/.meta/graphs/active/$volume-dht/subvolumes/1" ] || { echo "it was expanded meanwhile" >&2; exit 255; }`;
+interface Stored {
+  readonly volume: string;
+  readonly storeDirectory: string;
+}
 
-/** Without a layout, the root is always reset if its owner or mode differs from that of the new bricks. This one covers all names. */
-const rootScript = `
-enter
-await_bricks
-${whileSingle}
-setfattr -n trusted.glusterfs.dht -v 0x000000010000000000000000ffffffff .`;
+const lifeMs = 30 * minuteMs;
+const wholeLayout = '000000010000000000000000ffffffff';
+const fixLayout = ['-n', 'distribute.fix.layout', '-v', 'yes'];
+const isGone = /: (No such file or directory|Stale file handle)$/;
 
-/** xargs ends with 123 if a command has failed, for example on a directory that a client has deleted. */
-const withXargs = (words: string): string => `
-export top volume
-enter --aux-gfid-mount </dev/null
-await_bricks
-states=$(grep ^subvolume_status ".meta/graphs/active/$volume-dht/private") && ! echo "$states" | grep -q '= 0$' ||
-  fail "the mount has not reached all subvolumes"
-cd .gfid || exit
-errors=$(xargs ${words} 2>&1 >/dev/null)
-status=$?
-problem=$(echo "$errors" | grep -Ev ': (No such file or directory|Stale file handle)$' | sed -n 1p)
-[ -z "$problem" ] && [ $status -lt 124 ] || fail "$problem"`;
-
-const markScript = withXargs(
-  `-n 100 -P 4 sh -c '${whileSingle}; exec setfattr -n trusted.glusterfs.dht.mds -v 0x00000000 "$@"' sh`,
-);
-/** One at a time, because two lookups at once cause the damage. */
-const visitScript = withXargs('stat -c %a');
-/** Needs no care, because the directories exist on all bricks. */
-const fixScript = withXargs('-n 50 -P 4 setfattr -n distribute.fix.layout -v yes');
-/** A line has a directory, and then its subdirectories. */
-const visitAndFixScript = withXargs(
-  `-L 1 sh -c 'stat -c %a $0 "$@" && exec setfattr -n distribute.fix.layout -v yes $0'`,
-);
-const putBackScript = withXargs(`-L 1 sh -c 'chown $1 $0 && chmod $2 $0'`);
-
-/** Only for a volume with one subvolume. */
-export async function markRoot(volume: VolumeInfo, runCommand: RunCommand): Promise<void> {
-  if ((await readRootShare(volume, runCommand)) === null) await run(volume, rootScript, runCommand);
+/** Without a layout, the root is always reset if its owner or mode differs from that of the new bricks. */
+export function markRoot({ volume }: { readonly volume: string }): Promise<void> {
+  return onVolume(volume, async (root) => {
+    expectSingle(root, volume);
+    await setOnAll(['-n', attribute.layout, '-v', `0x${wholeLayout}`], [root]);
+  });
 }
 
 /** Adds the mark that GlusterFS omits while a volume has one subvolume. */
-export function mark(
-  volume: VolumeInfo,
-  directories: readonly Recorded[],
-  runCommand: RunCommand,
-): Promise<void> {
-  return runForLines(volume, markScript, gfidsOf(directories), runCommand);
+export function markDirectories({ volume, items }: Change<string>): Promise<void> {
+  return onVolume(volume, (root) =>
+    inParallel(root, items, (paths) => {
+      expectSingle(root, volume);
+      return setOnAll(['-n', attribute.layoutMark, '-v', '0x00000000'], paths);
+    }),
+  );
 }
 
 /** Looks the directories up, which creates them on new bricks. */
-export function visit(
-  volume: VolumeInfo,
-  directories: readonly Recorded[],
-  runCommand: RunCommand,
-): Promise<void> {
-  return runForLines(volume, visitScript, gfidsOf(directories), runCommand);
+export function visitDirectories({ volume, items }: Change<string>): Promise<void> {
+  return onVolume(volume, (root) => visit(root, items));
 }
 
-/** The name of the root among the gfids of a mount. */
-export const rootName = '..';
-
 /** Gives directories a layout with all subvolumes, weighted by their sizes. Their subdirectories must have been visited. */
-export function fixLayouts(
-  volume: VolumeInfo,
-  gfids: readonly string[],
-  runCommand: RunCommand,
-): Promise<void> {
-  return runForLines(volume, fixScript, gfids, runCommand);
+export function fixLayouts({ volume, items }: Change<string>): Promise<void> {
+  return onVolume(volume, (root) => inParallel(root, items, (paths) => setOnAll(fixLayout, paths)));
 }
 
 /** Visits a directory and its subdirectories, and then fixes its layout, unless a client has deleted one of them. */
-export function visitAndFix(
-  volume: VolumeInfo,
-  families: readonly (readonly [parent: string, ...children: string[]])[],
-  runCommand: RunCommand,
-): Promise<void> {
-  const lines = families.map((family) => family.join(' '));
-  return runForLines(volume, visitAndFixScript, lines, runCommand);
+export function fixFamilies({ volume, items }: Change<Family>): Promise<void> {
+  return onVolume(volume, async (root) => {
+    for (const family of items)
+      if (await visit(root, family)) await setOnAll(fixLayout, [pathOf(root, family[0])]);
+  });
 }
 
-/** Gives the directories their recorded owner and mode. */
-export function putBack(
-  volume: VolumeInfo,
-  directories: readonly Recorded[],
-  runCommand: RunCommand,
-): Promise<void> {
-  // With fewer than five digits, chmod keeps the setgid bit of a directory.
-  const lines = directories.map(
-    ({ gfid, uid, gid, mode }) => `${gfid} +${uid}:+${gid} ${mode.toString(8).padStart(5, '0')}`,
+/** Gives the directories their recorded owner and mode. It needs a unit. */
+export function putBack({ volume, items }: Change<Recorded>): Promise<void> {
+  return onVolume(volume, async (root) => {
+    for (const { gfid, uid, gid, mode } of items)
+      await withEntry(root, `.gfid/${gfid}`, async ({ stats, pinned }) => {
+        if (!stats.isDirectory()) return;
+        await chown(pinned, uid, gid);
+        await chmod(pinned, mode);
+      }).catch(unlessDeleted);
+  });
+}
+
+/**
+ * A directory with the commit hash of the root has all files where its layout says. With a new one, clients search all subvolumes even if
+ * cluster.lookup-optimize is turned on again. A mount of the whole volume refuses the attribute.
+ */
+export async function renewCommitHash({ volume, storeDirectory }: Stored): Promise<void> {
+  const graph = await readGraph(volume, { filesystem: systemFilesystem, storeDirectory });
+  // 0 and 1 are the values of directories before any rebalance.
+  const hash = Buffer.from(`${randomInt(2, 2 ** 31)}\0`).toString('hex');
+  for (const part of subvolumesIn(graph))
+    await withMount(
+      { source: { volfile: graph.path, part }, options: ['--client-pid=-3'] },
+      runCommand,
+      async ({ root }) => setOnRoot(root, [[attribute.commitHash, hash]]),
+    );
+}
+
+/**
+ * Gives new subvolumes the ACLs, quota limits and user attributes of the volume's root. GlusterFS copies them only for other directories.
+ * Without them, the new bricks refuse some users and ignore the quota. `brick` must be an old one.
+ */
+export async function copyRootAttributes({
+  volume,
+  storeDirectory,
+  ...brick
+}: Stored & OwnBrick): Promise<void> {
+  const tree = findOwnBrick(brick);
+  const limit = /^(trusted\.glusterfs\.quota\.limit-(?:set|objects))(?:\.(\d+))?$/;
+  const wanted = {
+    attributes: new RegExp(`^(system\\.posix_acl_|security\\.NTACL$|user\\.)|${limit.source}`),
+    isWhole: true,
+  };
+  const read = () => Object.entries(tree?.at('.', wanted, ({ attributes }) => attributes) ?? {});
+  // Most volumes have none, and need no mount.
+  if (read().length === 0) return;
+  // On a brick, the name of a limit ends with the number of times that quota was enabled, and old ones can remain.
+  const [, times = '0'] =
+    /^quota-version=(\d+)$/m.exec(readFileSync(`${storeDirectory}/vols/${volume}/info`, 'utf8')) ?? [];
+  const spec: MountSpec = { source: { volume }, options: [asGluster, '--acl'], bricks: 'awaited' };
+  await withMount(spec, runCommand, async ({ root, missed }) => {
+    const current = read().filter(([name]) => !limit.test(name) || (limit.exec(name)?.[2] ?? '0') === times);
+    setOnRoot(
+      root,
+      current.map(([name, hex]) => [name.replace(limit, '$1'), hex]),
+    );
+    // A change also succeeds if it misses bricks.
+    if (missed.length > 0) throw new MortarError('command-failed', 'the mount has not reached all bricks');
+  });
+}
+
+function onVolume(volume: string, change: (root: string) => Promise<unknown>): Promise<void> {
+  const spec: MountSpec = {
+    source: { volume },
+    options: [asGluster, '--aux-gfid-mount'],
+    bricks: 'awaited',
+    lifeMs,
+  };
+  return withMount(spec, runCommand, async ({ root }) => {
+    const states = readFileSync(`${distributeOf(root, volume)}/private`, 'utf8').match(
+      /^subvolume_status.*/gm,
+    );
+    if (states === null || states.some((state) => state.endsWith('= 0')))
+      throw new MortarError('command-failed', 'the mount has not reached all subvolumes');
+    await change(root);
+    // After the end of the mount, every directory seems to be deleted.
+    await lstat(root);
+  });
+}
+
+/** With a second subvolume, which an operator may add at any time, both would get the marks. */
+function expectSingle(root: string, volume: string): void {
+  if (existsSync(`${distributeOf(root, volume)}/subvolumes/1`))
+    throw new MortarError('conflict', 'it was expanded meanwhile');
+}
+
+function distributeOf(root: string, volume: string): string {
+  return `${root}/.meta/graphs/active/${volume}-dht`;
+}
+
+function pathOf(root: string, gfid: string): string {
+  return gfid === asUuid(rootGfid) ? root : `${root}/.gfid/${gfid}`;
+}
+
+/** One at a time, because two lookups at once cause the damage. Returns whether all exist. */
+async function visit(root: string, gfids: readonly string[]): Promise<boolean> {
+  let areAllThere = true;
+  for (const gfid of gfids)
+    if ((await lstat(pathOf(root, gfid)).catch(unlessDeleted)) === null) areAllThere = false;
+  return areAllThere;
+}
+
+function unlessDeleted(error: unknown): null {
+  if (['ENOENT', 'ESTALE'].includes(systemCodeOf(error) ?? '')) return null;
+  throw error;
+}
+
+function inParallel(
+  root: string,
+  gfids: readonly string[],
+  change: (paths: string[]) => Promise<void>,
+): Promise<unknown> {
+  const batches = Map.groupBy(
+    gfids.map((gfid) => pathOf(root, gfid)),
+    (_, at) => Math.floor(at / 50),
   );
-  return runForLines(volume, putBackScript, lines, runCommand);
+  return mapAtMost(4, [...batches.values()], change);
 }
 
-function gfidsOf(directories: readonly Recorded[]): string[] {
-  return directories.map(({ gfid }) => gfid);
+/** With a program, because the reader makes only one call at a time. */
+async function setOnAll(words: readonly string[], paths: readonly string[]): Promise<void> {
+  const args = [...words, '-h', ...paths];
+  const { code, stderr } = await runCommand({
+    file: 'setfattr',
+    args,
+    timeoutMs: lifeMs,
+    maxOutputBytes: 64 * 1024,
+  });
+  const problem = stderr.split('\n').find((line) => line !== '' && !isGone.test(line));
+  if (problem !== undefined || code === null)
+    throw new MortarError('command-failed', problem ?? 'setfattr was stopped');
 }
 
-async function runForLines(
-  volume: VolumeInfo,
-  script: string,
-  lines: readonly string[],
-  runCommand: RunCommand,
-): Promise<void> {
-  for (let at = 0; at < lines.length; at += linesPerMount) {
-    const input = `${lines.slice(at, at + linesPerMount).join('\n')}\n`;
-    await run(volume, script, (command) => runCommand({ ...command, input }));
-  }
-}
-
-async function run(volume: VolumeInfo, script: string, runCommand: RunCommand): Promise<void> {
-  const { problem } = await runVolumeScript(volume, { script, timeoutMs }, runCommand);
-  if (problem !== null) throw new MortarError('command-failed', problem);
+function setOnRoot(root: string, attributes: readonly (readonly [name: string, hex: string])[]): void {
+  openTree(root).at('.', {}, (_, file) => {
+    for (const [name, hex] of attributes) setAttribute(file, name, hex);
+  });
 }

@@ -3,16 +3,16 @@ import { present } from '../../../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../../../shared/lib/errors.ts';
 import { dayMs, minuteMs } from '../../../../shared/lib/time.ts';
 import type { DirectoryJob } from '../../../../shared/model/report/directory-job.ts';
-import { type Gluster, glusterdStore, mostEntries } from '../../../../shared/model/report/gluster.ts';
+import { type Gluster, mostEntries } from '../../../../shared/model/report/gluster.ts';
+import type { WithReader } from '../../brick/run-task.ts';
 import type { GlusterCli } from '../../gluster/gluster-cli.ts';
 import type { VolumeInfo } from '../../gluster/parse-volume-info.ts';
 import type { HostEdges } from '../../host/host-edges.ts';
-import { readGraph } from '../../mount/volume-graph.ts';
-import { createJobs, type JobEdges } from './jobs.ts';
-import { catchUp, markSince, recordDirectories } from './record-directories.ts';
+import { patienceMs, type WithRunner } from '../../jobs/runner.ts';
+import { addDirectoryJobs, type JobEdges } from './jobs.ts';
+import { catchUp, markSince, recordDirectories, watchDirectories } from './record-directories.ts';
 import { type Expansion, openRecordStore, recordedVolumes } from './record-store.ts';
 import { restoreDirectories } from './restore-directories.ts';
-import { watchDirectories } from './watch-directories.ts';
 
 /** A record serves the next order for ten times as long as it took, up to this limit. Later, clients have changed too much. */
 const longestReuseMs = 5 * minuteMs;
@@ -38,16 +38,16 @@ export interface DirectoryGuard {
   ): Promise<T>;
   /** Adds `directoryJobs` to `gluster`. */
   withJobs(gluster: Gluster): Gluster;
-  stop(): Promise<void>;
 }
 
 export function createDirectoryGuard(
-  edges: Pick<HostEdges, 'clock' | 'log' | 'runCommand' | 'filesystem' | 'stateDirectory'> &
-    Partial<Pick<HostEdges, 'storeDirectory'>>,
+  edges: Pick<HostEdges, 'clock' | 'log' | 'filesystem' | 'stateDirectory' | 'storeDirectory'> &
+    WithReader &
+    WithRunner,
   gluster: Pick<GlusterCli, 'readVolume'>,
 ): DirectoryGuard {
   const { clock, log } = edges;
-  const jobs = createJobs(edges);
+  const jobs = addDirectoryJobs(edges);
   const markedAt = new Map<string, number>();
   const records = new Map<string, { expansion: Expansion; usableUntil: number }>();
   /** The marks and last passes that have outlasted their order. The next order takes their result, because its own would be late too. */
@@ -58,7 +58,7 @@ export function createDirectoryGuard(
   const reuseEnd = (beganAt: number): number =>
     clock.elapsed() + Math.min(longestReuseMs, 10 * (clock.elapsed() - beganAt));
 
-  async function unlessDone(volumeId: string, limitMs?: number): Promise<DirectoryJob | null> {
+  async function unlessDone(volumeId: string, limitMs = patienceMs): Promise<DirectoryJob | null> {
     const job = await jobs.waitFor(volumeId, limitMs);
     return job === undefined || job.status === 'done' ? null : job;
   }
@@ -69,7 +69,7 @@ export function createDirectoryGuard(
     work: (job: JobEdges) => Promise<void>,
   ): Promise<DirectoryJob | null> {
     if (outlasting.get(volumeId) !== task) jobs.start(volumeId, task, (job) => work(job).then(() => null));
-    const unfinished = await unlessDone(volumeId, task === 'record' ? lastPassLimitMs : undefined);
+    const unfinished = await unlessDone(volumeId, task === 'record' ? lastPassLimitMs : patienceMs);
     if (unfinished?.status === 'running') outlasting.set(volumeId, task);
     else outlasting.delete(volumeId);
     return unfinished;
@@ -80,8 +80,8 @@ export function createDirectoryGuard(
       const volume = await gluster.readVolume(name);
       return volume?.id === volumeId ? volume : null;
     };
-    const graphOf = (name: string) => readGraph(name, { storeDirectory: glusterdStore, ...edges });
-    return restoreDirectories(readVolume, openRecordStore(edges, volumeId), { ...job, graphOf });
+    const { storeDirectory } = edges;
+    return restoreDirectories(readVolume, openRecordStore(edges, volumeId), { ...job, storeDirectory });
   }
 
   async function resumeOne(volumeId: string): Promise<void> {
@@ -138,7 +138,7 @@ export function createDirectoryGuard(
       const store = openRecordStore(edges, volume.id);
       expansion.layoutBricks = layoutBricks;
       await store.writeExpansion(expansion);
-      const adding = watchDirectories(volume, expansion, add, { ...edges, runCommand: jobs.runCommand });
+      const adding = watchDirectories(volume, expansion, add, edges);
       // The job starts now, so that no report shows the new bricks without it.
       jobs.start(volume.id, 'restore', async (job) => {
         const kind = (await adding.catch(() => null))?.kind;
@@ -147,13 +147,12 @@ export function createDirectoryGuard(
         if (expansion.recent.size > 0) await store.writeExpansion(expansion).catch(warn);
         return restore(volume.id, job);
       });
-      return adding.finally(() => jobs.waitFor(volume.id));
+      return adding.finally(() => jobs.waitFor(volume.id, patienceMs));
     },
 
     withJobs(seen) {
       const directoryJobs = jobs.reported().slice(0, mostEntries);
       return directoryJobs.length === 0 ? seen : { ...seen, directoryJobs };
     },
-    stop: jobs.stop,
   };
 }

@@ -23,8 +23,50 @@ export interface Directory extends Recorded {
   readonly parent: Permissions;
 }
 
+export interface ListedDirectory extends Directory {
+  /** When an entry was last created, renamed or deleted on this brick, seconds since 1970. */
+  readonly changedAt: number;
+  /** The part of all names that its layout assigns to this brick, from 0 to 1. Without a layout, it has all. */
+  readonly share: number;
+}
+
+/** One whose entries have changed last. It probably gets the next files, so its layout is fixed first. */
+export type BusyDirectory = Pick<ListedDirectory, 'gfid' | 'changedAt'>;
+export type Family = readonly [parent: string, ...children: string[]];
+
+/** How a task finds the brick of this server. */
+export interface OwnBrick {
+  readonly volumeId: string;
+  /** Those of all servers, oldest subvolume first. */
+  readonly paths: readonly string[];
+}
+
+/** The gfids whose first byte is in [from, to). */
+export interface Slice {
+  readonly from: number;
+  readonly to: number;
+  /** Only the directories that were created or renamed after this time, ms since 1970. */
+  readonly since?: number;
+}
+
+export const allGfids: Slice = { from: 0, to: 256 };
+export const mostBusy = 200;
+
 const setgid = 0o2000;
 const withoutSetIds = 0o1777;
+
+export function slicesOf(width: number): Slice[] {
+  return Array.from({ length: Math.ceil(allGfids.to / width) }, (_, at) => ({
+    from: at * width,
+    to: Math.min(allGfids.to, (at + 1) * width),
+  }));
+}
+
+export function busiestOf(directories: readonly BusyDirectory[]): BusyDirectory[] {
+  return [...new Map(directories.map(({ gfid, changedAt }) => [gfid, { gfid, changedAt }])).values()]
+    .sort((a, b) => b.changedAt - a.changedAt)
+    .slice(0, mostBusy);
+}
 
 /**
  * Updates `record`, which is by gfid, with new directories and with the changes of clients. Returns the recorded state of the damaged

@@ -2,18 +2,14 @@
 // 1. cluster.lookup-optimize is off, and the volume has a new commit hash. Otherwise clients miss the files whose names now belong elsewhere.
 // 2. All subdirectories exist on the new bricks. Otherwise those whose names belong there vanish from listings.
 // It can end at any point, because old and new layouts work side by side. The plan then runs the fix-layout of GlusterFS.
-import { randomInt } from 'node:crypto';
-import { AssertionError } from '../../../../shared/lib/assert.ts';
-import { describeError, MortarError } from '../../../../shared/lib/errors.ts';
+import { MortarError } from '../../../../shared/lib/errors.ts';
 import { isOptionOn, subvolumeSize } from '../../../../shared/model/volume/volume.ts';
-import type { ClientGraph } from '../../gluster/parse-client-graph.ts';
-import { subvolumesIn } from '../../gluster/parse-client-graph.ts';
+import { describeFailure } from '../../../../shared/runtime/failures.ts';
+import { asUuid, rootGfid } from '../../brick/handles.ts';
 import type { VolumeInfo } from '../../gluster/parse-volume-info.ts';
-import { runOnPart, type VolumeGraph } from '../../mount/volume-graph.ts';
-import { listFamilies, mostBusy } from './busy-directories.ts';
-import { fixLayouts, rootName, visitAndFix } from './change-directories.ts';
-import { type JobEdges, type Pass, patiently } from './jobs.ts';
-import { listDirectories, readRootShare, type Slice, slicesOf } from './list-directories.ts';
+import { change, limits, listSlice, ownBrickOf } from './ask-reader.ts';
+import { mostBusy, type Slice, slicesOf } from './directory.ts';
+import type { JobEdges, Pass } from './jobs.ts';
 import type { Expansion, RecordStore } from './record-store.ts';
 
 export const lookupOption = 'cluster.lookup-optimize';
@@ -28,7 +24,7 @@ const mostAttempts = 6;
 const shareTolerance = 1.01;
 
 export interface LayoutEdges extends JobEdges {
-  graphOf(volume: string): Promise<VolumeGraph & ClientGraph>;
+  readonly storeDirectory: string;
 }
 
 export interface LayoutWork {
@@ -36,7 +32,7 @@ export interface LayoutWork {
   readonly store: RecordStore;
   readVolume(): Promise<VolumeInfo | null>;
   /** Creates the directories on the new bricks that were created or renamed after `since`. */
-  visitNew(part: Slice & { since: number }): Promise<unknown>;
+  visitNew(part: Slice): Promise<unknown>;
 }
 
 /** Fixes the layouts of the busiest directories, before the others are visited. What it misses is left to `fixAllLayouts`. */
@@ -47,7 +43,9 @@ export async function fixBusyLayouts(work: LayoutWork, edges: LayoutEdges): Prom
   await problemOf(edges, async () => {
     const volume = await volumeForLayout(work);
     await renewCommitHash(volume, edges);
-    await visitAndFix(volume, await listFamilies(volume, busy, edges.runCommand), edges.runCommand);
+    const gfids = busy.map(({ gfid }) => gfid);
+    const families = await edges.runTask('list-families', { ...ownBrickOf(volume), gfids }, limits);
+    await change('fix-families', volume, families, edges.runTask);
   });
 }
 
@@ -61,12 +59,12 @@ export async function fixAllLayouts(work: LayoutWork, edges: LayoutEdges): Promi
 
 async function fixSlices(work: LayoutWork, edges: LayoutEdges): Promise<void> {
   const { expansion, store } = work;
-  const { clock, runCommand } = edges;
+  const { clock, runTask } = edges;
   const slices = slicesOf(expansion.sliceWidth);
 
-  const attempt = async <T>(change: (volume: VolumeInfo) => Promise<T>): Promise<T> => {
+  const attempt = async <T>(use: (volume: VolumeInfo) => Promise<T>): Promise<T> => {
     const volume = await volumeForLayout(work);
-    return patiently(edges, mostAttempts, () => change(volume));
+    return edges.patiently(mostAttempts, () => use(volume));
   };
   // A client that has not connected to the new bricks yet creates directories only on the old ones.
   const catchUp = async (): Promise<void> => {
@@ -82,10 +80,10 @@ async function fixSlices(work: LayoutWork, edges: LayoutEdges): Promise<void> {
     expansion.layoutFrom = slice.from;
     await store.writeExpansion(expansion);
     await attempt(async (volume) => {
-      const gfids = new Set((await listDirectories(volume, slice, runCommand)).map(({ gfid }) => gfid));
-      await fixLayouts(volume, [...gfids], runCommand);
+      const gfids = new Set((await listSlice(volume, slice, runTask)).map(({ gfid }) => gfid));
+      await change('fix-layouts', volume, [...gfids], runTask);
       // GlusterFS also reports success if it has skipped a directory.
-      const after = await listDirectories(volume, slice, runCommand);
+      const after = await listSlice(volume, slice, runTask);
       const old = after.find((each) => gfids.has(each.gfid) && each.share > share * shareTolerance);
       if (old !== undefined)
         throw new MortarError('conflict', `the directory ${old.gfid} has kept its layout`);
@@ -109,27 +107,18 @@ export function withFirstSubvolume(volume: VolumeInfo): VolumeInfo {
   return { ...volume, bricks: volume.bricks.slice(0, subvolumeSize(volume)) };
 }
 
-/**
- * A directory with the commit hash of the root has all files where its layout says. With a new one, clients search all subvolumes even if
- * cluster.lookup-optimize is turned on again. A mount of the whole volume refuses the attribute.
- */
 async function renewCommitHash(
-  volume: VolumeInfo,
-  { graphOf, runCommand, pause }: LayoutEdges,
+  { name }: VolumeInfo,
+  { runTask, storeDirectory, pause }: LayoutEdges,
 ): Promise<void> {
-  const graph = await graphOf(volume.name);
-  // 0 and 1 are the values of directories before any rebalance.
-  const value = `0x${Buffer.from(`${randomInt(2, 2 ** 31)}\0`).toString('hex')}`;
-  const script = 'setfattr -n trusted.glusterfs.dht.commithash -v $1 $0 && echo';
-  for (const part of subvolumesIn(graph))
-    await runOnPart(part, script, [[rootName, value]], { graph, runCommand });
+  await runTask('renew-commit-hash', { volume: name, storeDirectory }, limits);
   await pause(clientsFollowMs);
 }
 
 /** Returns the share of this server's brick in the new layout, which is the same for all directories. */
-async function fixRoot(volume: VolumeInfo, { runCommand }: JobEdges): Promise<number> {
-  await fixLayouts(volume, [rootName], runCommand);
-  const share = (await readRootShare(volume, runCommand)) ?? 1;
+async function fixRoot(volume: VolumeInfo, { runTask }: JobEdges): Promise<number> {
+  await change('fix-layouts', volume, [asUuid(rootGfid)], runTask);
+  const share = (await runTask('read-root-share', ownBrickOf(volume), limits)) ?? 1;
   if (share === 1) throw new MortarError('conflict', 'the root directory has kept its layout');
   return share;
 }
@@ -139,9 +128,9 @@ async function problemOf({ pause }: JobEdges, work: () => Promise<void>): Promis
     await work();
     return null;
   } catch (error) {
-    if (error instanceof AssertionError) throw error;
+    const problem = describeFailure(error);
     // Throws if the process stops, so that the next one continues.
     await pause(0);
-    return describeError(error);
+    return problem;
   }
 }

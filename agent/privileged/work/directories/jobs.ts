@@ -1,143 +1,104 @@
-// Runs the work on directories in the background, at most one job for each volume. An order waits for its job only briefly, because the
-// server carries out one order at a time. After that, the reports show the job.
-import { AssertionError } from '../../../../shared/lib/assert.ts';
-import { describeError } from '../../../../shared/lib/errors.ts';
+// The background work on directories, at most one job for each volume. An order waits for its job only briefly, because the server carries
+// out one order at a time. After that, the reports show the job.
 import { dayMs } from '../../../../shared/lib/time.ts';
 import type { VolumeId } from '../../../../shared/model/names.ts';
 import type { DirectoryJob } from '../../../../shared/model/report/directory-job.ts';
-import { type Clock, waitAtMost } from '../../../../shared/runtime/clock.ts';
-import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
-import type { HostEdges } from '../../host/host-edges.ts';
-import { allGfids, type Slice } from './list-directories.ts';
+import type { Clock } from '../../../../shared/runtime/clock.ts';
+import type { RunTask, WithReader } from '../../brick/run-task.ts';
+import type { JobTools } from '../../jobs/job.ts';
+import type { WithRunner } from '../../jobs/runner.ts';
+import { allGfids, type Slice } from './directory.ts';
 
-const patienceMs = 10_000;
 const retryMs = 10_000;
 
 export type Pass = readonly [from: number, to: number];
+type Progress = Pick<DirectoryJob, 'percent' | 'leftMs' | 'layoutBricks'>;
 
-export interface JobEdges {
+export interface JobEdges extends Pick<JobTools, 'pause'> {
   readonly clock: Clock;
-  /** This and `pause` throw when the process stops. */
-  readonly runCommand: RunCommand;
-  pause(delayMs: number): Promise<void>;
+  /** It throws when the process stops, as `pause` does. */
+  readonly runTask: RunTask;
+  /** Repeats `attempt` every ten seconds while it fails, and throws its last error. */
+  patiently<T>(mostAttempts: number, attempt: () => Promise<T>): Promise<T>;
   /** Reports that all gfids up to the end of `slice` are done, in a pass that is this part of the job, from 0 to 1. */
   advance(slice: Slice, pass?: Pass): void;
   /** Reports for how many bricks the job fixes the layout, or that it does not. */
   setLayoutBricks(count: number | undefined): void;
 }
 
-export interface Jobs extends Pick<JobEdges, 'runCommand'> {
-  /** `work` resolves with the message of the job. No other job of the volume may be running. */
-  start(
-    volumeId: string,
-    task: DirectoryJob['task'],
-    work: (edges: JobEdges) => Promise<string | null>,
-  ): void;
+interface Work {
+  readonly volumeId: string;
+  readonly task: DirectoryJob['task'];
+  /** Resolves with the message of the job. */
+  run(edges: JobEdges): Promise<string | null>;
+}
+
+export interface DirectoryJobs {
+  start(volumeId: string, task: Work['task'], run: Work['run']): void;
   /** Returns the newest job of the volume when it has ended, or after `limitMs`. */
-  waitFor(volumeId: string, limitMs?: number): Promise<DirectoryJob | undefined>;
+  waitFor(volumeId: string, limitMs: number): Promise<DirectoryJob | undefined>;
   /** The running jobs, and those that have ended with a message within the last day. */
   reported(): DirectoryJob[];
-  stop(): Promise<void>;
 }
 
-interface Entry {
-  job: DirectoryJob;
-  ended: Promise<void>;
-  endedAt: number | null;
-}
+export function addDirectoryJobs(edges: { clock: Clock } & WithReader & WithRunner): DirectoryJobs {
+  const jobs = edges.runner.add<Work, string | null, Progress>({
+    failure: 'the work on the directories of a volume has failed',
+    keyOf: ({ volumeId }) => volumeId,
+    run: ({ run }, tools) => run(edgesOfJob(edges, tools)),
+  });
 
-export function createJobs({
-  clock,
-  log,
-  runCommand,
-}: Pick<HostEdges, 'clock' | 'log' | 'runCommand'>): Jobs {
-  const entries = new Map<string, Entry>();
-  const stopping = new AbortController();
-  const { signal } = stopping;
-  const runUntilStop: RunCommand = (command) => runCommand({ ...command, signal });
-  const stopped = Promise.withResolvers<void>();
-
-  async function run(entry: Entry, work: (edges: JobEdges) => Promise<string | null>): Promise<void> {
-    const update = (change: Partial<DirectoryJob>): void => {
-      entry.job = { ...entry.job, ...change };
+  function reportOf(volumeId: string): DirectoryJob | undefined {
+    const job = jobs.of(volumeId);
+    if (job === undefined) return undefined;
+    return {
+      volumeId: volumeId as VolumeId,
+      task: job.input.task,
+      // The next process continues it.
+      status: job.status === 'stopped' ? 'running' : job.status,
+      percent: 0,
+      ...job.progress,
+      message: job.status === 'done' ? (jobs.resultOf(volumeId) ?? null) : job.problem,
     };
-    const beganAt = clock.elapsed();
-    let doneBefore: number | undefined;
-    const advance: JobEdges['advance'] = (slice, [from, to] = [0, 1]) => {
+  }
+
+  return {
+    start: (volumeId, task, run) => jobs.start({ volumeId, task, run }),
+    waitFor: (volumeId, limitMs) => jobs.waitFor(volumeId, limitMs).then(() => reportOf(volumeId)),
+    reported: () =>
+      jobs
+        .all()
+        .filter(({ status, endedAt }) => status === 'running' || edges.clock.elapsed() - endedAt <= dayMs)
+        .flatMap(({ input }) => reportOf(input.volumeId) ?? [])
+        .filter(({ status, message }) => status === 'running' || message !== null),
+  };
+}
+
+function edgesOfJob(
+  { clock, runTask }: { clock: Clock } & WithReader,
+  { signal, pause, retry, report }: JobTools<string | null, Progress>,
+): JobEdges {
+  const beganAt = clock.elapsed();
+  let progress: Progress = { percent: 0 };
+  let doneBefore: number | undefined;
+  return {
+    clock,
+    pause,
+    runTask: (task, input, limits) => runTask(task, input, { ...limits, signal }),
+    patiently: (mostAttempts, attempt) => retry(Array(mostAttempts - 1).fill(retryMs), attempt),
+    advance(slice, [from, to] = [0, 1]) {
       const doneAt = (gfid: number): number => from + ((to - from) * gfid) / allGfids.to;
       // A restarted job begins in the middle.
       doneBefore ??= doneAt(slice.from);
       const done = doneAt(slice.to);
       const leftMs = Math.round(((clock.elapsed() - beganAt) * (1 - done)) / (done - doneBefore));
-      update({ percent: Math.floor(100 * done), leftMs });
-    };
-    try {
-      const message = await work({
-        clock,
-        runCommand: runUntilStop,
-        pause: (delayMs) => waitAtMost(clock, delayMs, stopped.promise).then(() => signal.throwIfAborted()),
-        advance,
-        setLayoutBricks(count) {
-          const { layoutBricks: _, ...job } = entry.job;
-          entry.job = count === undefined ? job : { ...job, layoutBricks: count };
-        },
-      });
-      update({ status: 'done', message });
-    } catch (error) {
-      if (error instanceof AssertionError) throw error;
-      if (signal.aborted) return;
-      update({ status: 'failed', message: describeError(error).slice(0, 1024) });
-      log.warn({ ...entry.job }, 'the work on the directories of a volume has failed');
-    }
-    entry.endedAt = clock.elapsed();
-  }
-
-  return {
-    runCommand: runUntilStop,
-    start(volumeId, task, work) {
-      const job: DirectoryJob = {
-        volumeId: volumeId as VolumeId,
-        task,
-        status: 'running',
-        percent: 0,
-        message: null,
-      };
-      const entry: Entry = { job, ended: Promise.resolve(), endedAt: null };
-      entries.set(volumeId, entry);
-      entry.ended = run(entry, work);
+      progress = { ...progress, percent: Math.floor(100 * done), leftMs };
+      report(progress);
     },
-    async waitFor(volumeId, limitMs = patienceMs) {
-      const entry = entries.get(volumeId);
-      if (entry !== undefined) await waitAtMost(clock, limitMs, entry.ended);
-      return entry?.job;
-    },
-    reported() {
-      for (const [volumeId, { endedAt }] of entries)
-        if (endedAt !== null && clock.elapsed() - endedAt > dayMs) entries.delete(volumeId);
-      return [...entries.values()]
-        .map(({ job }) => job)
-        .filter((job) => job.status === 'running' || job.message !== null);
-    },
-    async stop() {
-      stopping.abort();
-      stopped.resolve();
-      await Promise.all([...entries.values()].map(({ ended }) => ended));
+    setLayoutBricks(count) {
+      const { layoutBricks: _, ...rest } = progress;
+      progress = count === undefined ? rest : { ...rest, layoutBricks: count };
+      report(progress);
     },
   };
-}
-
-/** Repeats `attempt` every ten seconds while it fails, and throws its last error. */
-export async function patiently<T>(
-  { pause }: JobEdges,
-  mostAttempts: number,
-  attempt: () => Promise<T>,
-): Promise<T> {
-  for (let attempts = 1; ; attempts += 1) {
-    try {
-      return await attempt();
-    } catch (error) {
-      if (error instanceof AssertionError || attempts >= mostAttempts) throw error;
-      await pause(retryMs);
-    }
-  }
 }

@@ -1,18 +1,12 @@
 // Keeps the owners and modes of a volume's directories in `directories/VOLUME-ID/` during an add-brick: one compressed file for each slice,
 // about 35 bytes per directory. The file `expansion` is written last, right before the command. With it, a restarted process restores them.
 import { join } from 'node:path';
-import { gunzipSync, gzipSync } from 'node:zlib';
-import {
-  isThere,
-  readFileBytes,
-  syncPath,
-  unlessMissing,
-  writeFileDurably,
-} from '../../../../shared/runtime/files.ts';
-import type { HostEdges } from '../../host/host-edges.ts';
-import type { BusyDirectory } from './busy-directories.ts';
-import type { Recorded } from './directory.ts';
-import type { Slice } from './list-directories.ts';
+import { type TSchema, Type } from 'typebox';
+import { MortarError } from '../../../../shared/lib/errors.ts';
+import { Nullable } from '../../../../shared/model/schema.ts';
+import { isThere, syncPath, unlessMissing } from '../../../../shared/runtime/files.ts';
+import { openStateFile, type StateEdges } from '../../host/state-file.ts';
+import type { BusyDirectory, Recorded, Slice } from './directory.ts';
 
 export interface Expansion {
   readonly volume: string;
@@ -39,51 +33,71 @@ export interface RecordStore {
   clear(): Promise<void>;
 }
 
-type StoreEdges = Pick<HostEdges, 'filesystem' | 'stateDirectory'>;
-const maxBytes = 32 * 1024 ** 2;
+const Records = Type.Array(
+  Type.Object({
+    gfid: Type.String(),
+    uid: Type.Integer(),
+    gid: Type.Integer(),
+    mode: Type.Integer(),
+    ctime: Nullable(Type.String()),
+  }),
+);
+const StoredExpansion = Type.Object({
+  volume: Type.String(),
+  sliceWidth: Type.Integer({ minimum: 1 }),
+  listedAt: Type.Number(),
+  recent: Records,
+  busy: Type.Array(Type.Object({ gfid: Type.String(), changedAt: Type.Number() })),
+  layoutBricks: Type.Optional(Type.Integer()),
+  layoutFrom: Type.Optional(Type.Integer()),
+});
 
 /** The IDs of the volumes that have a record. */
-export async function recordedVolumes({ filesystem, stateDirectory }: StoreEdges): Promise<string[]> {
+export async function recordedVolumes({ filesystem, stateDirectory }: StateEdges): Promise<string[]> {
   return (await unlessMissing(filesystem.readdir(join(stateDirectory, 'directories')))) ?? [];
 }
 
-export function openRecordStore({ filesystem, stateDirectory }: StoreEdges, volumeId: string): RecordStore {
+export function openRecordStore(edges: StateEdges, volumeId: string): RecordStore {
+  const { filesystem, stateDirectory } = edges;
   const parent = join(stateDirectory, 'directories');
-  const directory = join(parent, volumeId);
-  const forgetExpansion = () => filesystem.rm(join(directory, 'expansion'), { force: true });
-
-  async function write(name: string, value: unknown): Promise<void> {
-    await filesystem.mkdir(directory, { mode: 0o700, recursive: true });
-    await writeFileDurably(filesystem, join(directory, name), gzipSync(JSON.stringify(value)), {
-      mode: 0o600,
+  const fileOf = <Schema extends TSchema>(
+    name: string,
+    schema: Schema,
+    upgrade = (stored: unknown) => stored,
+  ) =>
+    openStateFile(edges, {
+      name: `directories/${volumeId}/${name}`,
+      schema,
+      upgrade,
+      ifDamaged: 'throw',
+      isCompressed: true,
     });
-  }
-
-  /** The checksum of gzip shows that the value is the one that was written. */
-  async function read<T>(name: string): Promise<T> {
-    const bytes = await readFileBytes(filesystem, join(directory, name), { maxBytes });
-    return JSON.parse(gunzipSync(bytes).toString());
-  }
+  // Older records have no busy directories.
+  const file = fileOf('expansion', StoredExpansion, (stored) => ({ busy: [], ...Object(stored) }));
 
   return {
-    writeSlice: ({ from }, directories) => write(String(from), directories.map(recordedPart)),
-    readSlice: async ({ from }) => byGfid(await read(String(from))),
-    async writeExpansion(expansion) {
-      await write('expansion', { ...expansion, recent: [...expansion.recent.values()].map(recordedPart) });
+    writeSlice: ({ from }, directories) => fileOf(`${from}`, Records).write(directories.map(recordedPart)),
+    readSlice: async ({ from }) => byGfid((await fileOf(`${from}`, Records).read()) ?? missing()),
+    async writeExpansion({ recent, busy, layoutBricks, ...rest }) {
+      const lists = { recent: [...recent.values()].map(recordedPart), busy: [...busy] };
+      await file.write({ ...rest, ...lists, ...(layoutBricks !== undefined && { layoutBricks }) });
       for (const path of [parent, stateDirectory]) await syncPath(filesystem, path);
     },
     async readExpansion() {
-      const stored = await read<Omit<Expansion, 'recent'> & { recent: Recorded[] }>('expansion');
-      // Older records have no busy directories.
-      return { ...stored, busy: stored.busy ?? [], recent: byGfid(stored.recent) };
+      const stored = (await file.read()) ?? missing();
+      return { ...stored, recent: byGfid(stored.recent) };
     },
-    hasExpansion: () => isThere(filesystem, join(directory, 'expansion')),
-    forgetExpansion,
+    hasExpansion: () => isThere(filesystem, file.path),
+    forgetExpansion: file.remove,
     async clear() {
-      await forgetExpansion();
-      await filesystem.rm(directory, { force: true, recursive: true });
+      await file.remove();
+      await filesystem.rm(join(parent, volumeId), { force: true, recursive: true });
     },
   };
+}
+
+function missing(): never {
+  throw new MortarError('not-found', 'a part of the record of the directories is missing');
 }
 
 function recordedPart({ gfid, uid, gid, mode, ctime }: Recorded): Recorded {

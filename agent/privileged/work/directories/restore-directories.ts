@@ -4,8 +4,8 @@
 import { counted } from '../../../../shared/lib/counted.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import type { VolumeInfo } from '../../gluster/parse-volume-info.ts';
-import { putBack, visit } from './change-directories.ts';
-import { compare, type Directory, type Recorded } from './directory.ts';
+import { change, listSlice } from './ask-reader.ts';
+import { allGfids, compare, type Directory, type Recorded, type Slice, slicesOf } from './directory.ts';
 import {
   fixAllLayouts,
   fixBusyLayouts,
@@ -14,8 +14,6 @@ import {
   visitPass,
   withFirstSubvolume,
 } from './fix-layout.ts';
-import { patiently } from './jobs.ts';
-import { allGfids, listDirectories, type Slice, slicesOf } from './list-directories.ts';
 import type { RecordStore } from './record-store.ts';
 
 /** Together more than a server with new bricks needs to restart. */
@@ -30,11 +28,11 @@ export async function restoreDirectories(
   store: RecordStore,
   edges: LayoutEdges,
 ): Promise<string | null> {
-  const { runCommand } = edges;
+  const { runTask, patiently } = edges;
   const expansion = await store.readExpansion();
   const { volume: name, sliceWidth, listedAt, recent, layoutBricks } = expansion;
   edges.setLayoutBricks(layoutBricks);
-  const found = await patiently(edges, mostAttempts, () => readVolume(name));
+  const found = await patiently(mostAttempts, () => readVolume(name));
   if (found === null) {
     edges.setLayoutBricks(undefined);
     return store.clear().then(() => null);
@@ -42,19 +40,15 @@ export async function restoreDirectories(
   const volume = layoutBricks === undefined ? found : withFirstSubvolume(found);
   const repaired = new Set<string>();
 
-  const repair = (
-    record: Map<string, Recorded>,
-    part: Slice & { since?: number },
-    isVisited: (directory: Directory) => boolean,
-  ) =>
-    patiently(edges, mostAttempts, async () => {
-      const before = await listDirectories(volume, part, runCommand);
+  const repair = (record: Map<string, Recorded>, part: Slice, isVisited: (directory: Directory) => boolean) =>
+    patiently(mostAttempts, async () => {
+      const before = await listSlice(volume, part, runTask);
       compare(record, before);
-      const visited = before.filter(isVisited);
-      await visit(volume, visited, runCommand);
-      const after = visited.length === 0 ? before : await listDirectories(volume, part, runCommand);
+      const visited = before.filter(isVisited).map(({ gfid }) => gfid);
+      await change('visit-directories', volume, visited, runTask);
+      const after = visited.length === 0 ? before : await listSlice(volume, part, runTask);
       const damaged = compare(record, after);
-      await putBack(volume, damaged, runCommand);
+      await change('put-back', volume, damaged, runTask);
       for (const { gfid } of damaged) repaired.add(gfid);
       return after.filter(({ gfid }) => !record.has(gfid)).length;
     });

@@ -3,14 +3,12 @@
 
 import { counted } from '../../../../shared/lib/counted.ts';
 import { describeError } from '../../../../shared/lib/errors.ts';
+import { minuteMs } from '../../../../shared/lib/time.ts';
 import { isOptionOn } from '../../../../shared/model/volume/volume.ts';
 import type { VolumeInfo } from '../../gluster/parse-volume-info.ts';
 import { type Applied, refused, type Verb } from '../verb.ts';
 import { volumeOfStep } from '../volume-of-step.ts';
-import type { Trial, TryVolume } from './trial.ts';
-import { tryVolume } from './try-volume.ts';
-
-type Own = { tryVolume?: TryVolume | undefined };
+import type { Trial } from './try-volume.ts';
 
 /** The options, with their defaults, under which a test file is forbidden or would leave a trace. */
 const noTestFile: readonly (readonly [option: string, byDefault: boolean, why: string])[] = [
@@ -21,7 +19,7 @@ const noTestFile: readonly (readonly [option: string, byDefault: boolean, why: s
   ['features.ctime', true, 'with features.ctime off, it would change the times of the root'],
 ];
 
-export const proveExpansion: Verb<'prove-expansion', Own> = {
+export const proveExpansion: Verb<'prove-expansion'> = {
   isDone: () => Promise.resolve(false),
 
   async apply(step, edges) {
@@ -33,7 +31,8 @@ export const proveExpansion: Verb<'prove-expansion', Own> = {
     if (volume.bricks.length <= step.brickCountBefore) return refused(`${volume.name} has no new bricks`);
     const whyNoFile = whyNoTestFile(volume);
     const writesFrom = whyNoFile === null ? step.brickCountBefore : volume.bricks.length;
-    return (edges.tryVolume ?? tryVolume)(volume, writesFrom, edges).then(
+    const input = { volume, writesFrom, storeDirectory: edges.storeDirectory };
+    return edges.runTask('try-volume', input, { timeoutMs: 10 * minuteMs }).then(
       (trial) => judgeTrial(trial, whyNoFile),
       (error: unknown) => notProved(describeError(error)),
     );

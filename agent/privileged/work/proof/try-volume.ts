@@ -1,24 +1,39 @@
-// Uses an expanded volume through new mounts. The test file is written through a mount of the new subvolume alone. That one has no translator
-// for times, so the times that users see stay the same, and old bricks, which may be full, are not touched.
+// The reader's task that uses an expanded volume through new mounts. The test file is written through a mount of the new subvolume alone.
+// That one has no translator for times, so the times that users see stay the same, and old bricks, which may be full, are not touched.
 import { randomBytes } from 'node:crypto';
-import type { BigIntStats } from 'node:fs';
+import { lstatSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { describeError, MortarError, systemCodeOf } from '../../../../shared/lib/errors.ts';
-import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
-import { writeAttribute } from '../../brick/entries/entry-attributes.ts';
-import { type OpenEntry, withEntry } from '../../brick/entries/open-entry.ts';
+import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
+import { runCommand } from '../../../../shared/runtime/run-command.ts';
+import { attribute, timeOfNs, timesAttribute } from '../../brick/attributes.ts';
+import { setAttribute } from '../../brick/system-calls.ts';
+import { openTree } from '../../brick/tree.ts';
 import { subvolumesIn } from '../../gluster/parse-client-graph.ts';
+import type { VolumeInfo } from '../../gluster/parse-volume-info.ts';
 import { withMounts } from '../../mount/fresh-mounts.ts';
 import { readGraph } from '../../mount/volume-graph.ts';
-import { readSample } from './read-sample.ts';
-import type { TryVolume } from './trial.ts';
+import { readSample, type Sample } from './read-sample.ts';
 
 /** Answers of a brick that works. */
 const refusalCodes: readonly string[] = ['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM'];
 
-export const tryVolume: TryVolume = async (volume, writesFrom, edges) => {
-  const graph = await readGraph(volume.name, edges, volume);
-  const mounting = { graph, runCommand: edges.runCommand };
+export interface Trial extends Sample {
+  /** For each subvolume that was tried: null if it has stored the file, else its refusal. */
+  readonly refusals: readonly (string | null)[];
+}
+
+interface TrialInput {
+  readonly volume: VolumeInfo;
+  /** It writes to the subvolumes of the bricks from this position on. */
+  readonly writesFrom: number;
+  readonly storeDirectory: string;
+}
+
+/** Throws if a mount fails, or misses a brick. */
+export async function tryVolume({ volume, writesFrom, storeDirectory }: TrialInput): Promise<Trial> {
+  const graph = await readGraph(volume.name, { filesystem: systemFilesystem, storeDirectory }, volume);
+  const mounting = { graph, runCommand };
   const read = withMounts(mounting, async ({ rootOf }) => readSample(await rootOf(graph.top)));
   async function writeEach(): Promise<(string | null)[]> {
     const refusals = [];
@@ -27,8 +42,7 @@ export const tryVolume: TryVolume = async (volume, writesFrom, edges) => {
         const root = await rootOf(part);
         // The sample must not include the test file.
         await read;
-        const whyUnpinned = await withEntry(root, '.', (entry) => pinTimes(entry, edges.runCommand));
-        return whyUnpinned ?? writeTestFile(`${root}/.mortar-proof-${volume.id}`);
+        return pinTimes(root) ?? writeTestFile(`${root}/.mortar-proof-${volume.id}`);
       });
       refusals.push(refusal);
     }
@@ -37,25 +51,25 @@ export const tryVolume: TryVolume = async (volume, writesFrom, edges) => {
   const written = writeEach();
   await Promise.allSettled([read, written]);
   return { ...(await read), refusals: await written };
-};
+}
 
 /**
  * The root of a new brick has no attribute with its times, so clients see those of the disk, which every new name changes. A brick keeps the
  * later ones of its own and these times, so a client's change meanwhile is not lost. Returns the problem, or null.
  */
-async function pinTimes(root: OpenEntry, runCommand: RunCommand): Promise<string | null> {
-  const written = writeAttribute(root, 'trusted.glusterfs.mdata', timesAttribute(root.stats), runCommand);
-  return written.then(() => null, describeError);
-}
-
-/** Version 1, no flags, and the seconds and nanoseconds of each time. */
-export function timesAttribute({
-  ctimeNs,
-  mtimeNs,
-  atimeNs,
-}: Pick<BigIntStats, `${'c' | 'm' | 'a'}timeNs`>): string {
-  const numbers = [0n, ...[ctimeNs, mtimeNs, atimeNs].flatMap((ns) => [ns / 10n ** 9n, ns % 10n ** 9n])];
-  return `01${numbers.map((number) => BigInt.asUintN(64, number).toString(16).padStart(16, '0')).join('')}`;
+function pinTimes(root: string): string | null {
+  const { ctimeNs, mtimeNs, atimeNs } = lstatSync(root, { bigint: true });
+  const times = timesAttribute({
+    ctime: timeOfNs(ctimeNs),
+    mtime: timeOfNs(mtimeNs),
+    atime: timeOfNs(atimeNs),
+  });
+  try {
+    openTree(root).at('.', {}, (_, file) => setAttribute(file, attribute.times, times));
+    return null;
+  } catch (error) {
+    return describeError(error);
+  }
 }
 
 /** The name is always the same, so a repeated step removes what an interrupted one has left. */

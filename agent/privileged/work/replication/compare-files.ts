@@ -1,102 +1,146 @@
-// Compares files of a brick with their copies in the other cluster, because GlusterFS can report a working session while files arrive empty.
-// A file has the same GFID in both volumes.
+// The reader's task that compares files of a brick with their copies in the other cluster, because GlusterFS can report a working session
+// while files arrive empty. A file has the same GFID in both volumes.
+import { randomInt } from 'node:crypto';
+import { closeSync, constants, fstatSync, lstatSync, openSync, readFileSync, readSync } from 'node:fs';
 import { mostDiffering, type ReplicaCheck } from '../../../../shared/model/report/replication.ts';
 import { ipv6MountOption } from '../../../../shared/model/volume/ipv6.ts';
-import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
-import type { Session } from '../../gluster/parse-store.ts';
-import { runInUnit } from '../../host/run-in-unit.ts';
-
-/** The number of files in one comparison. */
-const sampleSize = 16;
-/** The part of a large file that is compared, besides its size. */
-const comparedBytes = 4 * 1024 * 1024;
-const timeoutMs = 300_000;
-/** If SIGPIPE is ignored, `find` reads whole directories, although `head` has ended. */
-const properties = ['Nice=19', 'IgnoreSIGPIPE=no'];
-
-/**
- * Arguments: both volumes as mount sources, the brick, the time until which changes are copied, the time of the newest copies to compare, both
- * in seconds, and the GFIDs of files to compare first. The newest copies follow, as they may not be on the disks yet when the other cluster
- * loses power, then a random sample. Prints `same`, or `differs GFID PATH`, for each file. Files that were changed later are left out, and
- * so are those that the trash of GlusterFS keeps, which are not copied. `mount` also succeeds if the bricks refuse the client.
- */
-const script = `
-set -e
-here=/run/mortar-compare/here there=/run/mortar-compare/there
-mkdir -p "$here" "$there"
-attach() { mount -t glusterfs -o "ro,aux-gfid-mount$3" "$1" "$2" && mountpoint -q "$2"; }
-attach "$1" "$here" || { echo "$1 cannot be mounted" >&2; exit 1; }
-# The other cluster may have only IPv6 addresses.
-attach "$2" "$there" >/dev/null 2>&1 || attach "$2" "$there" ,${ipv6MountOption} || { echo "$2 cannot be mounted" >&2; exit 1; }
-cd "$3/.glusterfs"
-until=@$4 newest=$5
-shift 5
-# The place of a GFID below .glusterfs.
-place() { echo "$1" | sed 's,^\\(..\\)\\(..\\),\\1/\\2/&,'; }
-settled() { find "$@" -type f -links +1 -size +0 ! -newerct "$until" -printf '%f\\n' 2>/dev/null; }
-# Files that changed in the last minute before, from the lists of changes, one for each 15 seconds.
-changed() {
-  cd "changelogs/$(date -u -d "@$newest" +%Y/%m/%d)" || return 0
-  ls | awk -F . -v newest="$newest" '$2 <= newest + 1' | tail -n 4 | xargs -r cat |
-    tr '\\0' '\\n' | sed -n 's/^D\\([0-9a-f-]\\{36\\}\\)$/\\1/p' | tail -n 8
-}
-{
-  { for gfid; do echo "$gfid"; done; changed 2>/dev/null; } | while read -r gfid; do settled "$(place "$gfid")"; done
-  ls | grep -x '[0-9a-f][0-9a-f]' | shuf | while read -r directory; do settled "$directory" -mindepth 2 | head -n 4; done
-} | awk '!seen[$0]++ { print; if (++count == ${sampleSize}) exit }' | while read -r gfid; do
-  file=.gfid/$gfid
-  size=$(stat -c %s "$here/$file" 2>/dev/null) || continue
-  if [ "$size" = "$(stat -c %s "$there/$file" 2>/dev/null)" ] && cmp -s -n ${comparedBytes} "$here/$file" "$there/$file"; then
-    echo same
-  elif [ -n "$(settled "$(place "$gfid")")" ]; then
-    path=$(getfattr --only-values -n glusterfs.gfidtopath "$here/$file" 2>/dev/null | head -n 1)
-    case $path in /.trashcan/*) ;; *) echo "differs $gfid $path" ;; esac
-  fi
-done`;
+import { runCommand } from '../../../../shared/runtime/run-command.ts';
+import { type Entry, isFile } from '../../brick/entry.ts';
+import { gfidLink } from '../../brick/handles.ts';
+import { attributeOf } from '../../brick/system-calls.ts';
+import { openTree, type Tree } from '../../brick/tree.ts';
+import { openMounts } from '../../mount/mount.ts';
 
 export interface Comparison extends Omit<ReplicaCheck, 'at'> {
   /** The GFIDs of the differing files. */
   readonly gfids: readonly string[];
 }
 
-/** A brick whose worker copies its files. */
-export interface CopiedBrick {
+export interface FilesToCompare {
+  readonly brick: string;
   readonly volume: string;
-  readonly path: string;
-  /** All changes until this time are copied, in ms since 1970. */
+  readonly other: { readonly host: string; readonly volume: string };
+  /** All changes until this time are copied, in ms since 1970. Files that were changed later are left out. */
   readonly syncedAt: number;
+  /** The copies just before this time may not have been on the disks yet when the other cluster lost power. */
+  readonly newestAt: number;
+  /** The GFIDs of files to compare first. The newest copies follow, and then a random sample. */
+  readonly again: readonly string[];
 }
 
-/** Compares the files `again`, the newest copies until `newestAt` (ms since 1970), and others. */
-export async function compareFiles(
-  { volume, path, syncedAt }: CopiedBrick,
-  newestAt: number,
-  other: Session,
-  again: readonly string[],
-  runCommand: RunCommand,
-): Promise<Comparison> {
-  const sources = [`localhost:/${volume}`, `${other.host}:/${other.volume}`];
-  const times = [syncedAt, newestAt].map((ms) => `${Math.floor(ms / 1_000)}`);
-  const { ok, stdout, said } = await runInUnit(
-    {
-      script,
-      args: [...sources, path, ...times, ...again],
-      timeoutMs,
-      maxOutputBytes: 256 * 1024,
-      properties,
-    },
-    runCommand,
-  );
-  const lines = stdout.split('\n').filter((line) => line !== '');
-  const differing = lines.flatMap((line) => {
-    const [, gfid, name] = /^differs ([0-9a-f-]{36}) ?(.*)$/.exec(line) ?? [];
-    return gfid === undefined ? [] : [{ gfid, name: (name || gfid).slice(0, 1024) }];
-  });
-  const known = differing.slice(0, mostDiffering);
+/** The number of files in one comparison. */
+const sampleSize = 16;
+/** The part of a large file that is compared, besides its size. */
+const comparedBytes = 4 * 1024 * 1024;
+const options = ['--read-only', '--aux-gfid-mount'];
+
+export async function compareFiles(files: FilesToCompare): Promise<Comparison> {
+  await using mounts = openMounts(runCommand);
+  const here = await mounts.add({ source: { volume: files.volume }, options, bricks: 'ignored' });
+  const remote = { source: files.other, options, bricks: 'ignored' } as const;
+  // The other cluster may have only IPv6 addresses.
+  const there = await mounts
+    .add(remote)
+    .catch(() => mounts.add({ ...remote, options: [...options, `--${ipv6MountOption}`] }));
+  return compareMounted(files, here.root, there.root, (gfid) => pathIn(here.root, gfid));
+}
+
+export function compareMounted(
+  files: FilesToCompare,
+  here: string,
+  there: string,
+  nameOf: (gfid: string) => string,
+): Comparison {
+  const tree = openTree(files.brick);
+  const differing: { gfid: string; name: string }[] = [];
+  let same = 0;
+  for (const gfid of sampleOf(tree, files)) {
+    const own = readStart(`${here}/.gfid/${gfid}`);
+    if (own === null) continue;
+    if (readStart(`${there}/.gfid/${gfid}`)?.equals(own)) same += 1;
+    else if (isSettledAt(tree, gfid, files)) differing.push({ gfid, name: nameOf(gfid) });
+  }
+  // After the end of a mount, every file is missing.
+  for (const root of [here, there]) lstatSync(root);
+  // The files in the trash of GlusterFS are not copied.
+  const counted = differing.filter(({ name }) => !name.startsWith('/.trashcan/'));
+  const known = counted.slice(0, mostDiffering);
   return {
-    files: lines.length,
+    files: same + counted.length,
     differing: known.map(({ name }) => name),
     gfids: known.map(({ gfid }) => gfid),
-    problem: ok ? null : said || 'the volumes did not respond',
+    problem: null,
   };
+}
+
+function sampleOf(tree: Tree, files: FilesToCompare): string[] {
+  const first = [...files.again, ...changedBefore(tree, files.newestAt)];
+  const sample = new Set(first.filter((gfid) => isSettledAt(tree, gfid, files)));
+  const prefixes = [...tree.names('.glusterfs')].filter((name) => /^[0-9a-f]{2}$/.test(name));
+  while (sample.size < sampleSize && prefixes.length > 0) {
+    const [prefix] = prefixes.splice(randomInt(prefixes.length), 1);
+    let taken = 0;
+    for (const entry of tree.walk({ top: `.glusterfs/${prefix}` })) {
+      if (!isSettled(entry, files)) continue;
+      sample.add(entry.name);
+      if (++taken === 4) break;
+    }
+  }
+  return [...sample].slice(0, sampleSize);
+}
+
+/** Files that changed in the minute before `at`, from the lists of changes, one for each 15 seconds. */
+function changedBefore(tree: Tree, at: number): string[] {
+  const day = `.glusterfs/changelogs/${new Date(at).toISOString().slice(0, 10).replaceAll('-', '/')}`;
+  const lists = [...tree.names(day)].filter((name) => Number(name.split('.')[1]) <= at / 1_000 + 1);
+  return lists
+    .sort()
+    .slice(-4)
+    .flatMap(
+      (name) =>
+        readFileSync(`${tree.root}/${day}/${name}`, 'latin1').match(/(?<=^D|[\0\n]D)[0-9a-f-]{36}(?=\0)/g) ??
+        [],
+    )
+    .slice(-8);
+}
+
+function isSettledAt(tree: Tree, gfid: string, files: FilesToCompare): boolean {
+  return tree.at(gfidLink(gfid), {}, (entry) => isSettled(entry, files)) === true;
+}
+
+function isSettled(entry: Entry, { syncedAt }: FilesToCompare): boolean {
+  const { links, size, ctimeMs } = entry.status;
+  return isFile(entry) && links > 1 && size > 0 && ctimeMs <= syncedAt;
+}
+
+/** The size of a file, followed by its first bytes. Null if it cannot be read. */
+function readStart(path: string): Buffer | null {
+  let file: number | undefined;
+  try {
+    file = openSync(path, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
+    const { size } = fstatSync(file);
+    const bytes = Buffer.alloc(Math.min(size, comparedBytes));
+    for (let done = 0, count = 1; count > 0 && done < bytes.length; done += count)
+      count = readSync(file, bytes, done, bytes.length - done, done);
+    return Buffer.concat([Buffer.from(`${size}:`), bytes]);
+  } catch {
+    return null;
+  } finally {
+    if (file !== undefined) closeSync(file);
+  }
+}
+
+function pathIn(root: string, gfid: string): string {
+  try {
+    const hex = attributeOf(`${root}/.gfid/${gfid}`, 'glusterfs.gfidtopath') ?? '';
+    return (
+      Buffer.from(hex, 'hex')
+        .toString()
+        .split(/[\0\n]/, 1)
+        .join()
+        .slice(0, 1024) || gfid
+    );
+  } catch {
+    return gfid;
+  }
 }

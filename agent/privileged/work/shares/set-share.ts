@@ -9,10 +9,9 @@ import { isThere } from '../../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../../shared/runtime/filesystem.ts';
 import { readBrickAttributes } from '../../brick/read-brick-attributes.ts';
 import type { VolumeInfo } from '../../gluster/parse-volume-info.ts';
+import { readOnlyHost } from '../../mount/mount.ts';
 import { type Applied, problemOfChange, refused, type StepEdges, type Verb } from '../verb.ts';
 import { volumeOfStep } from '../volume-of-step.ts';
-import { overrideLimit } from './override-limit.ts';
-import { changeShareDirectory } from './share-directory.ts';
 
 export const setShare: Verb<'set-share'> = {
   async isDone(step, edges) {
@@ -35,16 +34,9 @@ export const setShare: Verb<'set-share'> = {
     const path = pathOfShare({ name: step.share });
     const conflict = await whyQuotaUnsafe(volume, edges);
     if (conflict !== null) return { kind: 'failed', message: conflict };
-    const made = await changeShareDirectory('make', step, edges);
-    if (!made.ok) return made;
-    const whyNot = whyNotUsed(step, made.output);
-    if (whyNot !== null)
-      return { kind: 'failed', message: `the directory ${path} of ${volume.name} ${whyNot}` };
-    const split = step.s3 ? await changeShareDirectory('split', step, edges) : made;
-    if (!split.ok) return split;
     // Before the limit, by which the step counts as done.
-    const owned = step.owner === undefined ? split : await changeShareDirectory('own', step, edges);
-    if (!owned.ok) return owned;
+    const unmade = await problemOfDirectory('make-share', step, edges);
+    if (unmade !== null) return unmade;
     const problem =
       (hasQuota(volume) ? null : await quota(volume, ['enable'], edges)) ??
       (await quota(volume, ['limit-usage', path, `${step.sizeBytes}`], edges));
@@ -62,11 +54,9 @@ async function removeShare(
   const failure = limitBytes === null ? null : await quota(volume, ['remove', path], edges);
   if (failure !== null) return failure;
   const message = `removed the limit of ${path} of ${volume.name}`;
-  if (step.files === 'delete') {
-    const answer = await changeShareDirectory('remove', step, edges);
-    return answer.ok ? { kind: 'applied', message } : answer;
-  }
-  const problem = await overrideLimit(volume, path, edges.runCommand).catch(describeError);
+  if (step.files === 'delete')
+    return (await problemOfDirectory('delete-share', step, edges)) ?? { kind: 'applied', message };
+  const problem = await edges.runTask('override-limit', step, { timeoutMs: 30_000 }).catch(describeError);
   const risk = problem === null ? '' : `; the replacement of a brick can bring it back: ${problem}`;
   const isLimited = (await lookAtShare(volume, step.share, edges)).limitBytes !== null;
   return isLimited
@@ -81,16 +71,16 @@ async function whyQuotaUnsafe(volume: VolumeInfo, { gluster }: StepEdges): Promi
   return other === undefined ? null : describeSecondQuota(volume.name, other.name);
 }
 
-/** Why the share cannot have the directory, given the output of its script, as a part of a sentence. Null if it can. */
-function whyNotUsed({ files, s3 }: StepOf<'set-share'>, output: string): string | null {
-  const hasObjects = output.startsWith('s3/');
-  const entry = hasObjects ? output.slice('s3/'.length) : output;
-  if (entry !== '' && files === 'none')
-    return `has files already, such as ${entry}: to keep them in the share, create it with --use-files`;
-  if (hasObjects === (s3 === true) || (entry === '' && !hasObjects)) return null;
-  return hasObjects
-    ? 'has objects: use it for a share with --s3, or choose another name'
-    : 'has files of a share without objects: leave --s3 out, or choose another name';
+/** Null after a success. What is left of a deletion after the time limit is deleted by the next attempt. */
+function problemOfDirectory(
+  task: 'make-share' | 'delete-share',
+  step: StepOf<'set-share'>,
+  { runTask }: StepEdges,
+): Promise<Applied | null> {
+  return runTask(task, step, { timeoutMs: 380_000, unit: readOnlyHost }).then(
+    (message) => (message === null ? null : { kind: 'failed', message }),
+    (error: unknown) => ({ kind: 'busy', message: describeError(error) }),
+  );
 }
 
 /** Null if the change was accepted. */

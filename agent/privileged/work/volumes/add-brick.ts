@@ -2,6 +2,7 @@
 // identity and brick count are checked here first. `force` is only used for a root slot (root-brick.ts).
 
 import { counted } from '../../../../shared/lib/counted.ts';
+import { describeError } from '../../../../shared/lib/errors.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { describeDirectoryJob } from '../../../../shared/model/report/directory-job.ts';
 import { isOptionOn, subvolumeSize } from '../../../../shared/model/volume/volume.ts';
@@ -9,12 +10,11 @@ import { readBrickAttributes } from '../../brick/read-brick-attributes.ts';
 import { readDeletedFiles } from '../../brick/read-deleted-files.ts';
 import { nameOf, specOf, whyNoSets } from '../../gluster/brick-sets.ts';
 import type { VolumeInfo } from '../../gluster/parse-volume-info.ts';
-import { brickPaths } from '../../mount/volume-script.ts';
+import { ownBrickOf } from '../directories/ask-reader.ts';
 import type { DirectoryGuard } from '../directories/directory-guard.ts';
 import { lookupOption } from '../directories/fix-layout.ts';
 import { type Applied, refused, type StepEdges, type Verb } from '../verb.ts';
 import { type FoundVolume, volumeToRearrange, volumeToReconnect } from '../volume-of-step.ts';
-import { copyRootAttributes } from './copy-root-attributes.ts';
 import { forceWords, problemOfReserve } from './root-brick.ts';
 
 type Own = { directories: DirectoryGuard };
@@ -48,7 +48,7 @@ export const addBrick: Verb<'add-brick', Own> = {
 };
 
 async function add(step: AddBrick, volume: VolumeInfo, edges: StepEdges & Own): Promise<Applied> {
-  const { gluster, runCommand } = edges;
+  const { gluster, runTask, storeDirectory } = edges;
   const noReserve = await problemOfReserve(step, volume, edges);
   if (noReserve !== null) return noReserve;
   const bricks = step.bricks.map(specOf);
@@ -60,7 +60,12 @@ async function add(step: AddBrick, volume: VolumeInfo, edges: StepEdges & Own): 
     ...forceWords(step),
   ]);
   if (kind !== 'accepted' && kind !== 'unknown') return { kind, message };
-  const problem = await copyRootAttributes(volume, runCommand);
+  // The volume has changed, so this must not throw.
+  const input = { ...ownBrickOf(volume), volume: volume.name, storeDirectory };
+  const problem = await runTask('copy-root-attributes', input, { timeoutMs: 30_000 }).then(
+    () => null,
+    describeError,
+  );
   const risk =
     problem === null ? '' : `; the new bricks may lack the ACL and quota of its root directory: ${problem}`;
   return kind === 'unknown'
@@ -78,7 +83,7 @@ async function addForLayout(step: AddBrick, volume: VolumeInfo, edges: StepEdges
 
 /** The reports can be half a minute old. This only covers the bricks of this server. */
 async function hasDeletedFiles(volume: VolumeInfo, { filesystem, runCommand }: StepEdges): Promise<boolean> {
-  for (const path of brickPaths(volume)) {
+  for (const path of ownBrickOf(volume).paths) {
     const attributes = await readBrickAttributes(path, runCommand);
     if (attributes.kind !== 'read' || attributes.volumeId !== volume.id) continue;
     if ((await readDeletedFiles(path, filesystem)).count > 0) return true;

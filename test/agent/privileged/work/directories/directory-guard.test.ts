@@ -1,14 +1,17 @@
-// The sequence of marking, recording and restoring, with slow and failing mounts. The labs in test/lab/expansion run the real scripts.
-import { mkdtemp, readdir, rm } from 'node:fs/promises';
+// The sequence of marking, recording and restoring, with slow and failing mounts. The labs in test/lab/expansion run the real tasks.
+import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
 import type { VolumeInfo } from '../../../../../agent/privileged/gluster/parse-volume-info.ts';
+import { createJobRunner } from '../../../../../agent/privileged/jobs/runner.ts';
 import { createDirectoryGuard } from '../../../../../agent/privileged/work/directories/directory-guard.ts';
 import type { Gluster } from '../../../../../shared/model/report/gluster.ts';
 import { wait } from '../../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../../shared/runtime/filesystem.ts';
-import type { RunCommand } from '../../../../../shared/runtime/run-command.ts';
+import { runCommand } from '../../../../../shared/runtime/run-command.ts';
+import { answerTasks } from '../../../../support/agent/answer-tasks.ts';
 import { recordLog } from '../../../../support/runtime/log-recorder.ts';
 import { createManualClock } from '../../../../support/runtime/manual-clock.ts';
 
@@ -29,29 +32,61 @@ async function openBrick() {
     visited: [] as string[],
     markMs: 0,
     mountError: '',
-    end: 'end\n',
+    listError: '',
   };
-  const runCommand: RunCommand = async ({ file, args, input = '' }) => {
-    const result = { code: 0, signal: null, stdout: '', stderr: '', isTimedOut: false, durationMs: 1 };
-    if (file === '/bin/sh') {
-      const stats = [...brick.stats].map(
-        ([gfid, stat]) => `ab/cd/${gfid}/. ${stat}\nab/cd/${gfid}/.. 0 0 755\n`,
-      );
-      const marks = brick.marked.map((gfid) => `# file: ab/cd/${gfid}/.\ntrusted.glusterfs.dht.mds=0x00\n`);
-      return { ...result, stdout: [...marks, ...stats, brick.end].join('') };
-    }
-    if (brick.mountError !== '') return { ...result, code: 1, stderr: brick.mountError };
-    if (args.join().includes('dht.mds')) {
+  function mount(): void {
+    if (brick.mountError !== '') throw new Error(brick.mountError);
+  }
+  const runTask = answerTasks({
+    'sample-entries': () => 1,
+    'read-root-share': () => 1,
+    'list-directories'() {
+      if (brick.listError !== '') throw new Error(brick.listError);
+      return [...brick.stats].map(([gfid, stat]) => {
+        const [uid = 0, gid = 0, mode = 0] = stat
+          .split(' ')
+          .map((word, at) => Number.parseInt(word, at === 2 ? 8 : 10));
+        const rest = {
+          ctime: null,
+          mtime: null,
+          parent: { uid: 0, gid: 0, mode: 0o755 },
+          changedAt: 0,
+          share: 1,
+        };
+        return { gfid, uid, gid, mode, isMarked: brick.marked.includes(gfid), ...rest };
+      });
+    },
+    async 'mark-directories'({ items }) {
+      mount();
       if (brick.markMs > 0) await wait(clock, brick.markMs);
-      brick.marked.push(...input.trim().split('\n'));
-    }
-    if (args.join().includes('xargs stat')) brick.visited.push(...input.trim().split('\n'));
-    for (const [, gfid = '', uid, gid, mode] of input.matchAll(/(\S+) \+(\d+):\+(\d+) 0+(\d+)/g))
-      brick.stats.set(gfid, `${uid} ${gid} ${mode}`);
-    return result;
+      brick.marked.push(...items);
+    },
+    'visit-directories'({ items }) {
+      mount();
+      brick.visited.push(...items);
+    },
+    'put-back'({ items }) {
+      mount();
+      for (const { gfid, uid, gid, mode } of items)
+        brick.stats.set(gfid, `${uid} ${gid} ${mode.toString(8)}`);
+    },
+  });
+  const edges = {
+    clock,
+    runCommand,
+    runTask,
+    stateDirectory,
+    log: recordLog().log,
+    filesystem: systemFilesystem,
   };
-  const edges = { clock, runCommand, stateDirectory, log: recordLog().log, filesystem: systemFilesystem };
-  const start = () => createDirectoryGuard(edges, { readVolume: async () => volume });
+  const start = () => {
+    const runner = createJobRunner(edges);
+    const guard = createDirectoryGuard(
+      { ...edges, runner, storeDirectory: '' },
+      { readVolume: async () => volume },
+    );
+    return { ...guard, stop: runner.stop };
+  };
   const guard = start();
   const jobs = (of = guard) => of.withJobs({} as Gluster).directoryJobs ?? [];
   const untilIdle = (of = guard, stepMs = 100) =>
@@ -77,6 +112,7 @@ async function openBrick() {
     jobs,
     untilIdle,
     expand,
+    stateDirectory,
     records: () => readdir(join(stateDirectory, 'directories')),
   };
 }
@@ -139,8 +175,7 @@ test('a new process continues with the directories that lack their mark', async 
 
 test.each([
   [{ mountError: 'it cannot be mounted' }, 'it cannot be mounted'],
-  [{ end: '' }, 'the list of directories is incomplete'],
-  [{ end: "stat: cannot statx 'ab': Input/output error\nend\n" }, 'Input/output error'],
+  [{ listError: 'Input/output error' }, 'Input/output error'],
 ])('is not ready after %j', async (trouble, message) => {
   const { brick, guard } = await openBrick();
   Object.assign(brick, trouble);
@@ -187,4 +222,20 @@ test.each([
   await next.resume();
   await untilIdle(next);
   expect(brick.stats.get(team)).toBe(expected);
+});
+
+test('a new process restores from a record without busy directories', async () => {
+  const { brick, clock, guard, stateDirectory, untilIdle } = await openBrick();
+  const directory = join(stateDirectory, 'directories', volume.id);
+  const files = {
+    0: [{ gfid: team, uid: 12, gid: 34, mode: 0o2770, ctime: null }],
+    expansion: { volume: 'films', sliceWidth: 256, listedAt: clock.now(), recent: [] },
+  };
+  await mkdir(directory, { recursive: true });
+  for (const [name, value] of Object.entries(files))
+    await writeFile(join(directory, name), gzipSync(JSON.stringify(value)));
+  brick.stats.set(team, '0 0 0');
+  await guard.resume();
+  await untilIdle();
+  expect(brick.stats.get(team)).toBe('12 34 2770');
 });

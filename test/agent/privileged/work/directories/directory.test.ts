@@ -1,6 +1,11 @@
 // Which differences to the record are undone after an add-brick, and which belong to clients.
 import { expect, test } from 'vitest';
-import { compare, type Directory } from '../../../../../agent/privileged/work/directories/directory.ts';
+import {
+  busiestOf,
+  compare,
+  type Directory,
+  mostBusy,
+} from '../../../../../agent/privileged/work/directories/directory.ts';
 
 const plain = { uid: 0, gid: 0, mode: 0o755 };
 const shared = { uid: 0, gid: 900, mode: 0o2775 };
@@ -46,4 +51,11 @@ test('records a new directory, unless it is already reset', () => {
   const record = new Map();
   compare(record, [team, { ...team, gfid: 'b', ...reset }]);
   expect([...record.keys()]).toEqual(['a']);
+});
+
+test('keeps the directories that have changed last, each once', () => {
+  const old = Array.from({ length: 2 * mostBusy }, (_, at) => ({ gfid: `old${at}`, changedAt: at }));
+  const busiest = busiestOf([...old, { gfid: 'old0', changedAt: 9_999 }]);
+  expect(busiest).toHaveLength(mostBusy);
+  expect(busiest.slice(0, 2).map(({ gfid }) => gfid)).toEqual(['old0', `old${2 * mostBusy - 1}`]);
 });

@@ -1,4 +1,4 @@
-// The order in which the job after an add-brick visits directories and fixes their layouts. lab/expansion/many-directories runs the real scripts.
+// The order in which the job after an add-brick visits directories and fixes their layouts. lab/expansion/many-directories runs the real tasks.
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import type { LayoutEdges } from '../../../../../agent/privileged/work/directori
 import { openRecordStore } from '../../../../../agent/privileged/work/directories/record-store.ts';
 import { restoreDirectories } from '../../../../../agent/privileged/work/directories/restore-directories.ts';
 import { systemFilesystem } from '../../../../../shared/runtime/filesystem.ts';
-import type { RunCommand } from '../../../../../shared/runtime/run-command.ts';
+import { answerTasks } from '../../../../support/agent/answer-tasks.ts';
 import { createManualClock } from '../../../../support/runtime/manual-clock.ts';
 
 const bricks = ['/b1/films', '/b2/films'].map((path) => ({
@@ -25,7 +25,7 @@ const expanded: VolumeInfo = {
 const gfidOf = (digit: string): string => [8, 4, 4, 4, 12].map((length) => digit.repeat(length)).join('-');
 /** One in each of the two slices. */
 const [low, high] = [gfidOf('1'), gfidOf('f')];
-const layoutUpTo = (last: string): string => `trusted.glusterfs.dht=0x${'0'.repeat(24)}${last}\n`;
+const root = '00000000-0000-0000-0000-000000000001';
 
 async function openJob({ isLarge = false } = {}) {
   const stateDirectory = await mkdtemp(join(tmpdir(), 'mortar-layout-'));
@@ -50,57 +50,51 @@ async function openJob({ isLarge = false } = {}) {
     stopsAt: '',
     layoutBricks: undefined as number | undefined,
   };
-  const layoutOf = (gfid: string): string => layoutUpTo(world.fixed.has(gfid) ? '7fffffff' : 'ffffffff');
+  const shareOf = (gfid: string): number => (world.fixed.has(gfid) ? 0.5 : 1);
+  const inWords = (gfids: readonly string[]): string =>
+    gfids.join(' ').replaceAll(low, 'low').replaceAll(high, 'high').replaceAll(root, '..');
 
-  function readBrick(script: string, input: string): string {
-    if (script.includes('trusted.gfid')) return `1 .. 0x${low.replaceAll('-', '')} end \n9 ${high} end \n`;
-    if (!script.includes('since=')) return layoutOf('..');
-    const [since, ...prefixes] = input.split(' ');
-    const gfids = [low, high].filter((gfid) => since === '-1' && prefixes.includes(gfid.slice(0, 2)));
-    return `${gfids.map((gfid) => `a/${gfid}/. 0 0 755 9\n${layoutOf(gfid)}a/${gfid}/.. 0 0 755\n`).join('')}end\n`;
+  function note(event: string): void {
+    world.events.push(event);
+    if (event === world.failing || event === world.stopsAt) throw new Error('no answer');
   }
 
-  const runCommand: RunCommand = async ({ file, args, input = '' }) => {
-    const result = { code: 0, signal: null, stdout: '\n', stderr: '', isTimedOut: false, durationMs: 1 };
-    // The new brick has only the directories that were visited.
-    expect(args).not.toContain('/b2/films');
-    if (file === '/bin/sh') return { ...result, stdout: readBrick(args[1] ?? '', args[5] ?? '') };
-    const words = args.join(' ');
-    const lines = input.trim().replaceAll(low, 'low').replaceAll(high, 'high').replaceAll('\n', ', ');
-    const action = [words.includes('stat -c %a') && 'visit', words.includes('fix.layout') && 'fix'].filter(
-      Boolean,
-    );
-    const event = words.includes('commithash')
-      ? `hash ${words.match(/client-\d/)}`
-      : `${action.join(' and ')} ${lines}`;
-    world.events.push(event);
-    if (event === world.failing || event === world.stopsAt)
-      return { ...result, code: 1, stderr: 'no answer' };
-    if (action.includes('fix') && lines !== world.skipped) world.fixed.add(input.trim());
-    return result;
-  };
+  const runTask = answerTasks({
+    'read-root-share': () => shareOf(root),
+    'list-families': () => [[high], [root, low]],
+    'list-directories'({ paths, from, to, since }) {
+      // The new brick has only the directories that were visited.
+      expect(paths).toEqual(['/b1/films']);
+      const isInSlice = (gfid: string) =>
+        from <= Number(`0x${gfid.slice(0, 2)}`) && Number(`0x${gfid.slice(0, 2)}`) < to;
+      const own = { uid: 0, gid: 0, mode: 0o755 };
+      const rest = { ...own, parent: own, ctime: null, mtime: null, isMarked: false, changedAt: 9 };
+      return (since === undefined ? [low, high] : [])
+        .filter(isInSlice)
+        .map((gfid) => ({ gfid, share: shareOf(gfid), ...rest }));
+    },
+    'renew-commit-hash': () => note('hash'),
+    'visit-directories': ({ items }) => note(`visit ${inWords(items)}`),
+    'fix-families': ({ items }) => note(`visit and fix ${items.map(inWords).join(', ')}`),
+    'fix-layouts'({ items }) {
+      note(`fix ${inWords(items)}`);
+      if (inWords(items) !== world.skipped) world.fixed.add(items.join());
+    },
+  });
   const edges: LayoutEdges = {
-    ...{ clock: createManualClock(60_000), runCommand, advance() {} },
+    ...{ clock: createManualClock(60_000), runTask, storeDirectory: '', advance() {} },
+    patiently: (_, attempt) => attempt(),
     async pause() {
       if (world.events.at(-1) === world.stopsAt) throw new Error('stopped');
     },
     setLayoutBricks(count) {
       world.layoutBricks = count;
     },
-    graphOf: async () => ({
-      ...{ path: '/graph', top: '', distribute: '' },
-      bricks: ['client-0', 'client-1'].map((client) => ({
-        client,
-        subvolume: client,
-        spec: '',
-        isArbiter: false,
-      })),
-    }),
   };
   return { world, store, run: () => restoreDirectories(async () => world.volume, store, edges) };
 }
 
-const hash = ['hash client-0', 'hash client-1'];
+const hash = ['hash'];
 const visits = ['visit low', 'visit high'];
 const fixes = ['fix ..', 'fix low', 'fix high'];
 
@@ -130,7 +124,7 @@ test('a new process continues with the slice that was interrupted', async () => 
 test.each([
   [{ volume: { ...expanded, options: {} } }, 'cluster.lookup-optimize is on'],
   [{ volume: { ...expanded, bricks: bricks.slice(0, 1) } }, 'the volume has other bricks than planned'],
-  [{ failing: 'hash client-1' }, 'cannot use client-1: no answer'],
+  [{ failing: 'hash' }, 'no answer'],
 ])('only visits the directories after %j', async (trouble, why) => {
   const { world, run } = await openJob({ isLarge: true });
   Object.assign(world, trouble);

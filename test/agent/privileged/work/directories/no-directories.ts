@@ -7,5 +7,4 @@ export const noDirectories: DirectoryGuard = {
   record: async () => null,
   during: (_, add) => add(),
   withJobs: (gluster) => gluster,
-  stop: async () => {},
 };

@@ -1,8 +1,9 @@
 // What a proof concludes from its trial, and when it writes no file.
 import { expect, onTestFinished, test } from 'vitest';
 import { runStep } from '../../../../../agent/privileged/orders/run-step.ts';
-import type { Trial } from '../../../../../agent/privileged/work/proof/trial.ts';
+import type { Trial } from '../../../../../agent/privileged/work/proof/try-volume.ts';
 import type { Step } from '../../../../../shared/model/plan/step.ts';
+import { answerTasks } from '../../../../support/agent/answer-tasks.ts';
 import { glusterFixture } from '../../gluster-stand-in.ts';
 import { openVerbs } from '../verbs-on-stand-in.ts';
 
@@ -22,11 +23,13 @@ async function prove(trial: Partial<Trial> | Error, option = 'user.note', value 
   const { edges, close } = await openVerbs(
     { info: glusterFixture('volume-info-after-busy.xml').replace(/<option>.*?<\/option>/s, setting) },
     {
-      async tryVolume({ bricks }, writesFrom) {
-        writes = writesFrom < bricks.length;
-        if (trial instanceof Error) throw trial;
-        return { ...good, ...trial };
-      },
+      runTask: answerTasks({
+        'try-volume'({ volume, writesFrom }) {
+          writes = writesFrom < volume.bricks.length;
+          if (trial instanceof Error) throw trial;
+          return { ...good, ...trial };
+        },
+      }),
     },
   );
   onTestFinished(close);

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readSample } from '../../../../../agent/privileged/work/proof/read-sample.ts';
-import { timesAttribute, writeTestFile } from '../../../../../agent/privileged/work/proof/try-volume.ts';
+import { writeTestFile } from '../../../../../agent/privileged/work/proof/try-volume.ts';
 
 function scratch(): string {
   const root = mkdtempSync(join(tmpdir(), 'mortar-proof-'));
@@ -29,11 +29,6 @@ test('of a large tree, only a sample is read', async () => {
     for (const name of ['a', 'b']) writeFileSync(join(directory, name), '');
   }
   expect(await readSample(root)).toMatchObject({ directories: 17, files: 16 });
-});
-
-test('times are written as GlusterFS stores them', () => {
-  const hex = timesAttribute({ ctimeNs: 1_000_000_002n, mtimeNs: 3_000_000_004n, atimeNs: 5_000_000_006n });
-  expect(hex).toBe(`01${[0, 1, 2, 3, 4, 5, 6].map((digit) => `${digit}`.padStart(16, '0')).join('')}`);
 });
 
 test('the test file is removed, with that of an interrupted step', async () => {

@@ -1,35 +1,23 @@
-// The comparison of files with their copies. Its script runs on directories in place of the two mounts.
-
-import { execFile } from 'node:child_process';
-import { chmodSync, linkSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+// The comparison of files with their copies. It runs on directories in place of the two mounts.
+import { linkSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { compareFiles } from '../../../../../agent/privileged/work/replication/compare-files.ts';
+import { compareMounted } from '../../../../../agent/privileged/work/replication/compare-files.ts';
 import { createComparisons } from '../../../../../agent/privileged/work/replication/comparisons.ts';
 import type { Clock } from '../../../../../shared/runtime/clock.ts';
-import type { RunCommand } from '../../../../../shared/runtime/run-command.ts';
+import { answerTasks } from '../../../../support/agent/answer-tasks.ts';
 import { withRunner } from '../../../../support/agent/job-runner.ts';
 
 const other = { creator: '', user: 'root', host: 'backup1', volume: 'copy' };
 let root: string;
+/** Only a mount knows the path of a GFID. */
+const paths = new Map<string, string>();
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'mortar-compare-'));
-  // The volumes are directories, and the path of a file is in a file beside it.
-  writeProgram(
-    'mount',
-    `case $5 in localhost:*) cp -r ${root}/here/. "$6" ;; *) cp -r ${root}/there/. "$6" ;; esac`,
-  );
-  writeProgram('mountpoint', 'exit 0');
-  writeProgram('getfattr', 'cat "$4.path"');
   for (const side of ['here', 'there']) mkdirSync(join(root, side, '.gfid'), { recursive: true });
 });
 afterEach(() => rmSync(root, { recursive: true }));
-
-function writeProgram(name: string, text: string): void {
-  write(`bin/${name}`, `#!/bin/sh\n${text}\n`);
-  chmodSync(join(root, 'bin', name), 0o755);
-}
 
 function write(path: string, text: string): void {
   mkdirSync(dirname(join(root, path)), { recursive: true });
@@ -46,33 +34,31 @@ function addFile(digits: string, path: string, copy: string | null): string {
     join(root, 'brick/.glusterfs', gfid.slice(0, 2), gfid.slice(2, 4), gfid),
   );
   write(`here/.gfid/${gfid}`, 'text');
-  write(`here/.gfid/${gfid}.path`, path);
+  paths.set(gfid, path);
   if (copy !== null) write(`there/.gfid/${gfid}`, copy);
   return gfid;
 }
 
-const runHere: RunCommand = ({ args }) =>
-  new Promise((resolve) => {
-    const [, ...script] = args
-      .slice(args.indexOf('/bin/sh'))
-      .map((arg) => arg.replaceAll('/run/', `${root}/run/`));
-    const env = { PATH: `${root}/bin:${process.env.PATH}` };
-    execFile('/bin/sh', script, { env }, (error, stdout, stderr) =>
-      resolve({ code: error === null ? 0 : 1, isTimedOut: false, stdout, stderr } as never),
-    );
-  });
+function compare(newestAt: number, again: string[], syncedAt = Date.now() + 60_000) {
+  const files = { volume: 'films', brick: join(root, 'brick'), other, syncedAt, newestAt, again };
+  return compareMounted(files, join(root, 'here'), join(root, 'there'), (gfid) => paths.get(gfid) ?? '');
+}
 
-test('each differing file is listed once, and the trash is left out', async () => {
+test('each differing file is listed once, and the trash is left out', () => {
   addFile('a', '/same', 'text');
   const gfid = addFile('b', '/films/b', 'other');
   addFile('c', '/.trashcan/old', null);
-  const brick = { volume: 'films', path: join(root, 'brick'), syncedAt: Date.now() + 60_000 };
-  expect(await compareFiles(brick, brick.syncedAt, other, [gfid, gfid], runHere)).toEqual({
+  expect(compare(Date.now(), [gfid, gfid])).toEqual({
     ...{ files: 2, differing: ['/films/b'], gfids: [gfid], problem: null },
   });
 });
 
-test('the newest copies before an interruption are compared among many others', async () => {
+test('a file that has changed since the last copy is left out', () => {
+  const gfid = addFile('a', '/new', null);
+  expect(compare(Date.now(), [gfid], Date.now() - 60_000)).toMatchObject({ files: 0, differing: [] });
+});
+
+test('the newest copies before an interruption are compared among many others', () => {
   const interruptedAt = Date.UTC(2026, 10, 21, 10);
   const digits = [...'0123456789abcdef'];
   const others = digits.flatMap((a) => [a, `${a}0`, `${a}1`]).map((sign) => sign.padEnd(2, '2'));
@@ -81,8 +67,7 @@ test('the newest copies before an interruption are compared among many others', 
   const changes = `GlusterFS Changelog | version: v1.2 | encoding : 2\nEx\0D${lost}\0`;
   write(`brick/.glusterfs/changelogs/2026/11/21/CHANGELOG.${interruptedAt / 1_000 + 1}`, changes);
   write(`brick/.glusterfs/changelogs/2026/11/21/CHANGELOG.${interruptedAt / 1_000 + 16}`, '');
-  const brick = { volume: 'films', path: join(root, 'brick'), syncedAt: Date.now() + 60_000 };
-  expect(await compareFiles(brick, interruptedAt, other, [], runHere)).toMatchObject({
+  expect(compare(interruptedAt, [])).toMatchObject({
     ...{ files: 16, differing: ['/lost'], gfids: [lost] },
   });
 });
@@ -90,11 +75,11 @@ test('the newest copies before an interruption are compared among many others', 
 test('a comparison that cannot run is a problem, and is tried again after five minutes', async () => {
   let [elapsed, runs] = [0, 0];
   const clock = { now: () => 1_000, elapsed: () => elapsed } as unknown as Clock;
-  const runCommand: RunCommand = () => {
+  const runTask = () => {
     runs += 1;
     return Promise.reject(new Error('systemd-run is missing'));
   };
-  const comparisons = createComparisons(withRunner({ clock, runCommand }));
+  const comparisons = createComparisons(withRunner({ clock, runTask }));
   const look = async () => {
     const check = comparisons.checkOf({ volume: 'films', path: '/b', syncedAt: 0 }, other);
     await new Promise(setImmediate);
@@ -111,12 +96,13 @@ test('a comparison that cannot run is a problem, and is tried again after five m
 test('a difference is compared again when the worker has copied something, and after an interruption', async () => {
   let [elapsed, runs] = [0, 0];
   const clock = { now: () => 1_000, elapsed: () => elapsed } as unknown as Clock;
-  const runCommand: RunCommand = async () => {
-    runs += 1;
-    const stdout = `differs ${'a'.repeat(36)} /films/a\n`;
-    return { code: 0, isTimedOut: false, stdout, stderr: '' } as never;
-  };
-  const comparisons = createComparisons(withRunner({ clock, runCommand }));
+  const runTask = answerTasks({
+    'compare-files'() {
+      runs += 1;
+      return { files: 1, differing: ['/films/a'], gfids: ['a'.repeat(36)], problem: null };
+    },
+  });
+  const comparisons = createComparisons(withRunner({ clock, runTask }));
   const runsAt = async (ms: number, syncedAt: number) => {
     elapsed = ms;
     comparisons.checkOf({ volume: 'films', path: '/b', syncedAt }, other);

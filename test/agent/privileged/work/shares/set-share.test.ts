@@ -3,8 +3,8 @@ import { beforeEach, expect, test } from 'vitest';
 import { runStep } from '../../../../../agent/privileged/orders/run-step.ts';
 import type { VerbEdges } from '../../../../../agent/privileged/orders/table.ts';
 import { setShare } from '../../../../../agent/privileged/work/shares/set-share.ts';
-import { finished } from '../../../../../agent/privileged/work/shares/share-directory.ts';
 import type { StepOf } from '../../../../../shared/model/plan/step.ts';
+import { answerTasks } from '../../../../support/agent/answer-tasks.ts';
 
 const GiB = 1024 ** 3;
 const of = { server: 'gluster1', volume: 'films', volumeId: 'id', share: 'photos' };
@@ -20,13 +20,16 @@ const volume = {
   bricks: [{ hostUuid: 'one', path: '/bricks/films' }],
 };
 
-/** What the directory has: the output of the script that creates it. */
-let found: string;
+let refusal: string | null;
 let hasObjects: boolean;
-let scripts: string[];
+let tasks: string[];
 beforeEach(() => {
-  [found, hasObjects, scripts] = ['', false, []];
+  [refusal, hasObjects, tasks] = [null, false, []];
 });
+const noting = (task: string) => () => {
+  tasks.push(task);
+  return refusal;
+};
 const edges = {
   gluster: {
     readVolume: async () => volume,
@@ -38,27 +41,28 @@ const edges = {
       if (!hasObjects) throw Object.assign(new Error('missing'), { code: 'ENOENT' });
     },
   },
-  async runCommand({ file, args }: { file: string; args: string[] }) {
-    if (file !== 'getfattr') scripts.push(args.some((word) => word.includes('chown')) ? 'split' : 'make');
+  runTask: answerTasks({ 'make-share': noting('make'), 'override-limit': noting('override') }),
+  async runCommand({ args }: { args: string[] }) {
     const limit = `trusted.glusterfs.quota.limit-set=0x${GiB.toString(16).padStart(16, '0')}${'f'.repeat(16)}`;
-    const stdout = file === 'getfattr' ? `# file: ${args.at(-1)}\n${limit}\n\n` : found + finished;
+    const stdout = `# file: ${args.at(-1)}\n${limit}\n\n`;
     return { code: 0, stdout, stderr: '', isTimedOut: false };
   },
 } as unknown as VerbEdges;
 
-test('the objects of an earlier share are refused', async () => {
-  found = 's3/objects/old';
-  expect(await setShare.apply(step, edges)).toMatchObject({
-    kind: 'failed',
-    message: expect.stringContaining('has files already, such as objects/old'),
+test('a directory that the share must not get fails the step, and a failed mount is tried again', async () => {
+  refusal = 'it has files already';
+  expect(await setShare.apply(step, edges)).toEqual({ kind: 'failed', message: refusal });
+  const runTask = () => Promise.reject(new Error('it cannot be mounted'));
+  expect(await setShare.apply(step, { ...edges, runTask })).toEqual({
+    kind: 'busy',
+    message: 'it cannot be mounted',
   });
-  expect(scripts).toEqual(['make']);
 });
 
 test('a directory with the limit alone still gets its objects', async () => {
   expect(await setShare.isDone(step, edges)).toBe(false);
   expect(await setShare.apply(step, edges)).toMatchObject({ kind: 'applied' });
-  expect(scripts).toEqual(['make', 'split']);
+  expect(tasks).toEqual(['make']);
   hasObjects = true;
   expect(await setShare.isDone(step, edges)).toBe(true);
 });
@@ -78,8 +82,8 @@ test('a share does not count as deleted while its brick is not mounted', async (
 
 test.each([
   ['11.1', 'on', 'failed', []],
-  ['11.1', 'off', 'applied', ['make', 'split']],
-  ['10.3', 'on', 'applied', ['make', 'split']],
+  ['11.1', 'off', 'applied', ['make']],
+  ['10.3', 'on', 'applied', ['make']],
 ])('with %s and the quota of another volume %s, the first share is %s', async (version, quota, kind, run) => {
   const gluster = {
     ...edges.gluster,
@@ -90,21 +94,21 @@ test.each([
     }),
   };
   expect(await setShare.apply(step, { ...edges, gluster } as unknown as VerbEdges)).toMatchObject({ kind });
-  expect(scripts).toEqual(run);
+  expect(tasks).toEqual(run);
 });
 
 test('a deletion says if the limit can come back', async () => {
   const runCommand: VerbEdges['runCommand'] = async (command) => ({
     ...(await edges.runCommand(command)),
     stdout: '',
-    ...(command.file !== 'getfattr' && { code: 1, stderr: 'it cannot be mounted' }),
   });
-  expect(await setShare.apply({ ...step, sizeBytes: null, files: 'keep' }, { ...edges, runCommand })).toEqual(
-    {
-      kind: 'begun',
-      message: expect.stringContaining('can bring it back: it cannot be mounted'),
-    },
-  );
+  const runTask = () => Promise.reject(new Error('it cannot be mounted'));
+  expect(
+    await setShare.apply({ ...step, sizeBytes: null, files: 'keep' }, { ...edges, runCommand, runTask }),
+  ).toEqual({
+    kind: 'begun',
+    message: expect.stringContaining('can bring it back: it cannot be mounted'),
+  });
 });
 
 test('a deletion overrides a limit that is already removed', async () => {
@@ -113,7 +117,7 @@ test('a deletion overrides a limit that is already removed', async () => {
     stdout: '',
   });
   const { kind } = await runStep({ ...step, sizeBytes: null, files: 'keep' }, { ...edges, runCommand });
-  expect([kind, scripts.length]).toEqual(['done', 1]);
+  expect([kind, tasks.length]).toEqual(['done', 1]);
 });
 
 test('a deletion is not done while the brick has the limit', async () => {

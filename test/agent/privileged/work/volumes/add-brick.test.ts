@@ -4,7 +4,8 @@ import { runStep } from '../../../../../agent/privileged/orders/run-step.ts';
 import type { VerbEdges } from '../../../../../agent/privileged/orders/table.ts';
 import type { VolumeId } from '../../../../../shared/model/names.ts';
 import { systemFilesystem } from '../../../../../shared/runtime/filesystem.ts';
-import type { CommandResult, RunCommand } from '../../../../../shared/runtime/run-command.ts';
+import type { RunCommand } from '../../../../../shared/runtime/run-command.ts';
+import { answerTasks } from '../../../../support/agent/answer-tasks.ts';
 import { glusterFixture, withBricks } from '../../gluster-stand-in.ts';
 import { addBrickStep } from '../../orders/make-order.ts';
 import { noDirectories } from '../directories/no-directories.ts';
@@ -26,11 +27,8 @@ async function open(others: Partial<VerbEdges>) {
 }
 
 const withRootAttribute =
-  (attribute: string, copy: () => Partial<CommandResult> = () => ({})): RunCommand =>
-  async ({ file }) => ({
-    ...succeeded,
-    ...(file === 'getfattr' ? { stdout: `# file: b/user.a\n${attribute}\n` } : copy()),
-  });
+  (attribute: string): RunCommand =>
+  async () => ({ ...succeeded, stdout: `# file: b/user.a\n${attribute}\n` });
 
 test.each([
   ['running', null, 'marking and recording the directories of dist: 40% done'],
@@ -74,31 +72,21 @@ test.each([
   },
 );
 
-test.each([
-  ['system.posix_acl_access', [1]],
-  ['trusted.gfid', []],
-])('a root with %s is copied after so many changes: %j', async (attribute, expected) => {
-  const copied: number[] = [];
-  const copy = () => {
-    copied.push(gluster.changes().length);
-    return {};
-  };
-  const { gluster, edges } = await open({ runCommand: withRootAttribute(attribute, copy) });
+test('the attributes of the root are copied from an old brick, after the change', async () => {
+  const copied: unknown[] = [];
+  const runTask = answerTasks({
+    'copy-root-attributes': ({ paths }) =>
+      void copied.push(gluster.changes().length, paths.includes('/b/c/dist')),
+  });
+  const { gluster, edges } = await open({ runTask });
   expect(await runStep(step, edges)).toEqual({ kind: 'done', message: 'added 1 brick to dist' });
-  expect(copied).toEqual(expected);
+  expect(copied).toEqual([1, false]);
 });
 
-test.each([{ code: 1, stderr: 'no mount' }, new Error('no mount')])(
-  'the outcome says that the attributes of the root were not copied: %o',
-  async (result) => {
-    const copy = () => {
-      if (result instanceof Error) throw result;
-      return result;
-    };
-    const { edges } = await open({ runCommand: withRootAttribute('system.posix_acl_access', copy) });
-    expect(await runStep(step, edges)).toMatchObject({
-      kind: 'done',
-      message: expect.stringMatching(/^added 1 brick to dist; .* may lack the ACL and quota .*no mount$/),
-    });
-  },
-);
+test('the outcome says that the attributes of the root were not copied', async () => {
+  const { edges } = await open({ runTask: () => Promise.reject(new Error('no mount')) });
+  expect(await runStep(step, edges)).toMatchObject({
+    kind: 'done',
+    message: expect.stringMatching(/^added 1 brick to dist; .* may lack the ACL and quota .*no mount$/),
+  });
+});
