@@ -68,7 +68,6 @@ import { createMarker } from './work/crash/marker.ts';
 import { createDirectoryGuard } from './work/directories/directory-guard.ts';
 import { openHalfMovedSearch } from './work/half-moved/half-moved-search.ts';
 import { createHealInspector } from './work/heals/heal-inspector.ts';
-import type { TryVolume } from './work/proof/trial.ts';
 import { createComparisons } from './work/replication/comparisons.ts';
 import { createSavedLister } from './work/saved/list-parts.ts';
 import { startScanner } from './work/scan/scanner.ts';
@@ -100,7 +99,6 @@ export interface PrivilegedEdges
   glusterdVolfile: string;
   probeMount: ProbeMount;
   countInodes: CountInodes;
-  tryVolume?: TryVolume;
   /** Directories of the kernel, udev and systemd with data about disks. */
   disks: Omit<DiskEdges, 'declared' | keyof HostEdges> & Pick<HostEdges, 'unitDirectory' | 'fstabPath'>;
 }
@@ -149,7 +147,6 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     stack.defer('the jobs', () => host.runner.stop());
     const directories = createDirectoryGuard(host, gluster);
     await directories.resume();
-    stack.defer('the work on directories', () => directories.stop());
     const censuses = await openCensuses(host);
     const scanner = startScanner({ ...host, config: config.brickWalk });
     const scrubs = await openScrubs({ ...host, suspect: scanner.suspect });
@@ -169,7 +166,6 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       crashes,
       marker,
       scrubs,
-      tryVolume: edges.tryVolume,
     };
     const obeyer = createObeyer({ server, readPublicKey, epochs, journal, tickets, clock, log, step });
     stack.defer('the order under way', () => obeyer.idle(), lastOrderLimitMs);

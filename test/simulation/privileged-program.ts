@@ -87,15 +87,6 @@ export function runPrivileged(process: SimulatedProcess, edges: PrivilegedEdges)
     glusterdVolfile: '/etc/glusterfs/glusterd.vol',
     probeMount: async () => ({ kind: 'answers' }),
     countInodes: async () => null,
-    // Simulated volumes have no files.
-    tryVolume: () =>
-      process.slowDeed('', async () => ({
-        directories: 1,
-        files: 0,
-        badDirectories: [],
-        badFiles: [],
-        refusals: [],
-      })),
     disks: { ...systemDisks, devices: edges.whole.devices, newUuid: edges.whole.newUuid },
   });
   // Never released, because a killed process releases nothing.

@@ -19,7 +19,6 @@ import { restorePeers } from '../work/glusterd/restore-peers.ts';
 import { startGlusterd } from '../work/glusterd/start-glusterd.ts';
 import { resumeHeals } from '../work/heals/resume-heals.ts';
 import { proveExpansion } from '../work/proof/prove-expansion.ts';
-import type { TryVolume } from '../work/proof/trial.ts';
 import { createSession, startSession } from '../work/replication/session.ts';
 import { savedVerbs } from '../work/saved/saved.ts';
 import { scrubBrick } from '../work/scrub/scrub-brick.ts';
@@ -56,8 +55,6 @@ export interface VerbEdges extends StepEdges {
   directories: DirectoryGuard;
   censuses: Censuses;
   scrubs: Scrubs;
-  /** Replaces the real mounts of a proof. */
-  tryVolume?: TryVolume | undefined;
   waste: WasteKeeper;
   crashes: CrashWatch;
   marker: Marker;

@@ -4,12 +4,16 @@ import { describeEntries } from '../brick/describe-entries.ts';
 import { findFormerBricks } from '../observers/find-former-bricks.ts';
 import { takeCensusTask } from '../work/census/program/census-task.ts';
 import { listChanges } from '../work/crash/list-changes.ts';
+import { directoryTasks } from '../work/directories/tasks.ts';
 import { findMarked } from '../work/half-moved/marked-files.ts';
+import { tryVolume } from '../work/proof/try-volume.ts';
+import { compareFiles } from '../work/replication/compare-files.ts';
 import { scanTasks } from '../work/scan/tasks.ts';
 import { compareLists } from '../work/scrub/program/compare-lists.ts';
 import { listBrick } from '../work/scrub/program/list-brick.ts';
 import { fetchSuspects, lookAgain } from '../work/scrub/program/look-again.ts';
 import { closeWorkspace } from '../work/scrub/program/workspace.ts';
+import { shareTasks } from '../work/shares/share-tasks.ts';
 
 export const tasks = {
   describe: describeEntries,
@@ -23,6 +27,10 @@ export const tasks = {
   'scrub-list': listBrick,
   'scrub-look': lookAgain,
   ...scanTasks,
+  'compare-files': compareFiles,
+  'try-volume': tryVolume,
+  ...directoryTasks,
+  ...shareTasks,
 } satisfies Record<string, (input: never) => unknown>;
 
 type Table = typeof tasks;

@@ -17,9 +17,7 @@ import { glusterdUnit } from './glusterd-unit.ts';
 import { lvmPrograms } from './lvm-programs.ts';
 import { directoryAt, locate, type Machine, mountOf } from './machine.ts';
 import { nftOf } from './nft-program.ts';
-import { changeDirectory } from './quota.ts';
 import { limitAttribute, sizeAttribute } from './share-attributes.ts';
-import { extendLayout } from './tasks.ts';
 import type { World } from './world.ts';
 
 /** Runs programs on the machine of `daemon`; without power they never return. */
@@ -54,11 +52,8 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
   if (program === 'systemctl' && args.some((word) => word.endsWith('TimestampMonotonic')))
     return plainText('1\n');
   if (program === 'systemctl' && args.at(-1) === 'glusterd.service') return glusterdUnit(world, daemon, args);
-  if (program === 'systemd-run' && args.some((word) => word.includes('distribute.fix.layout')))
-    return fixLayoutFromMount(world, daemon, args);
-  if (program === 'systemd-run' && args.at(-1)?.includes('dht.commithash')) return plainText('\n');
-  // The owners, modes, ACLs and flags of directories are not simulated.
-  if (program === 'systemd-run' && args.some((word) => /\/run\/mortar-(volume|mount-point)/.test(word)))
+  // The flags of mount points are not simulated.
+  if (program === 'systemd-run' && args.some((word) => word.includes('/run/mortar-mount-point')))
     return plainText('');
   const [wrapped = '', ...words] = args.slice(args.indexOf('--') + 1);
   if (program === 'systemd-run' && wrapped in diskPrograms)
@@ -69,26 +64,15 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
     const { code, ...said } = await nftOf(machine).runCommand(command);
     return { ...said, code: code ?? 1 };
   }
-  if (program === 'systemd-run') return machine.isOn ? runUnit(world, machine, args) : never;
+  if (program === 'systemd-run') return machine.isOn ? runUnit(machine, args) : never;
   const run = programs[program];
   assert(run !== undefined, `the simulated machine has no program ${file}`);
   return machine.isOn ? run(machine, args) : never;
 }
 
-const halfOfLayout = 'trusted.glusterfs.dht=0x0000000100000000000000007fffffff\n';
-
-/** The root stands for all directories. */
-function fixLayoutFromMount(world: World, daemon: Daemon, args: readonly string[]): Answer {
-  const config = daemon.volumes.get(args[args.indexOf('-c') + 3] ?? '');
-  if (config?.status !== 'started') return failure('it cannot be mounted');
-  extendLayout(world, config);
-  return plainText('');
-}
-
 /** Old copies of moved files are not simulated, so the search for them finds the first file. */
-function runUnit(world: World, machine: Machine, args: readonly string[]): Answer {
+function runUnit(machine: Machine, args: readonly string[]): Answer {
   if (args.includes('/run/mortar-purge')) return emptyBrick(machine, args.at(-3) ?? '');
-  if (args.includes('/run/mortar-share')) return changeDirectory(world, args);
   const [script = '', , , , brick = ''] = args.slice(args.indexOf('-c') + 1);
   if (script.includes('smartctl')) return plainText('{"smart_status":{"passed":true}}');
   if (!script.includes('/run/mortar-search')) return failure('this unit is not simulated');
@@ -112,12 +96,13 @@ function emptyBrick(machine: Machine, path: string): Answer {
 const programs: Readonly<Record<string, Program>> = {
   ...diskPrograms,
   ...lvmPrograms,
-  /** Lists the directories of a brick, which are not simulated, and neither is preallocation. */
-  sh: (_, [, script = '']) => plainText(script.endsWith(`dht$' "$brick"`) ? halfOfLayout : 'end\n'),
+  /** Ends lost self-heal daemons, which are not simulated. */
+  sh: () => plainText(''),
   sync(machine, [, path = '']) {
     syncDisk(mountOf(machine, path).disk);
     return plainText('');
   },
+  /** Preallocation is not simulated. */
   xfs_spaceman: () => plainText(''),
   getfattr(machine, args) {
     const path = args.at(-1) ?? '';

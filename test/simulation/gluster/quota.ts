@@ -1,9 +1,8 @@
-// `volume quota` of the simulated Gluster, and the directories of shares, which clients create through a mount.
-import { finished } from '../../../agent/privileged/work/shares/share-directory.ts';
-import { type Answer, plainText, reply } from './answer.ts';
+// `volume quota` of the simulated Gluster.
+import { type Answer, reply } from './answer.ts';
 import { setOption } from './change-volume.ts';
 import type { Daemon } from './daemon.ts';
-import { directoryAt, makeDirectories, removeWhole } from './machine.ts';
+import { directoryAt } from './machine.ts';
 import { limitAttribute, noBytes, sizeAttribute } from './share-attributes.ts';
 import { runTransaction } from './transaction.ts';
 import type { World } from './world.ts';
@@ -42,19 +41,7 @@ export async function quotaVolume(world: World, origin: Daemon, words: readonly 
   return reply(failure);
 }
 
-/** The script of a share, whose last words are the volume, the share and the mount point. */
-export function changeDirectory(world: World, args: readonly string[]): Answer {
-  const [script = '', , volume = '', share = ''] = args.slice(args.indexOf('-c') + 1);
-  for (const daemon of world.daemons.values()) {
-    for (const at of directoriesOf(daemon, volume, `/shares/${share}`)) {
-      if (script.includes('rm -rf')) removeWhole(daemon.machine, at);
-      else makeDirectories(daemon.machine, at);
-    }
-  }
-  return plainText(finished);
-}
-
-function directoriesOf({ volumes, uuid }: Daemon, volume: string, path: string): string[] {
+export function directoriesOf({ volumes, uuid }: Daemon, volume: string, path: string): string[] {
   const bricks = volumes.get(volume)?.bricks ?? [];
   return bricks.filter((brick) => brick.uuid === uuid).map((brick) => `${brick.path}${path}`);
 }

@@ -7,12 +7,14 @@ import { brickTasks } from './brick-tasks.ts';
 import { comparingTasks } from './comparing-tasks.ts';
 import { describeEntries } from './describe-task.ts';
 import { type Machine, mountOf } from './machine.ts';
+import { mountTasks } from './mount-tasks.ts';
 import type { TaskAnswers, TaskHost } from './task-answer.ts';
 
 const answers: TaskAnswers = {
   describe: describeEntries,
   ...brickTasks,
   ...comparingTasks,
+  ...mountTasks,
 };
 
 /** The table has checked the types of its rows. */

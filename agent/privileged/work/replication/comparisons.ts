@@ -2,10 +2,10 @@
 // active worker, so other servers do nothing.
 import { hourMs, minuteMs } from '../../../../shared/lib/time.ts';
 import { type ReplicaCheck, targetSpec } from '../../../../shared/model/report/replication.ts';
+import type { WithReader } from '../../brick/run-task.ts';
 import type { Session } from '../../gluster/parse-store.ts';
 import type { HostEdges } from '../../host/host-edges.ts';
 import type { Jobs, WithRunner } from '../../jobs/runner.ts';
-import { type CopiedBrick, compareFiles } from './compare-files.ts';
 
 /** A comparison mounts two volumes, which takes some seconds. */
 const intervalMs = hourMs;
@@ -15,6 +15,14 @@ const againMs = 5 * minuteMs;
 const copiedMs = minuteMs;
 /** More than a server has. If the limit is reached, all are compared again. */
 const mostKnown = 1_000;
+
+/** A brick whose worker copies its files. */
+export interface CopiedBrick {
+  readonly volume: string;
+  readonly path: string;
+  /** All changes until this time are copied, in ms since 1970. */
+  readonly syncedAt: number;
+}
 
 export interface Comparisons {
   /** Returns the last comparison of the brick, null before the first one. Starts the next one if it is due. */
@@ -37,7 +45,11 @@ interface Compared {
   readonly gfids: readonly string[];
 }
 
-export function createComparisons({ clock, runner }: Pick<HostEdges, 'clock'> & WithRunner): Comparisons {
+export function createComparisons({
+  clock,
+  runner,
+  runTask,
+}: Pick<HostEdges, 'clock'> & WithReader & WithRunner): Comparisons {
   /** Until when the interrupted workers had copied. */
   const interrupted = new Map<string, number>();
   const jobs: Jobs<Pair, Compared> = runner.add({
@@ -46,11 +58,13 @@ export function createComparisons({ clock, runner }: Pick<HostEdges, 'clock'> & 
     isSerial: true,
     keyOf,
 
-    async run({ brick, other }, { last, runCommand }) {
+    async run({ brick, other }, { last, signal }) {
       const [key, at] = [keyOf({ brick, other }), clock.now()];
-      const newestAt = interrupted.get(key) ?? brick.syncedAt;
-      const { gfids, ...check } = await compareFiles(brick, newestAt, other, last?.gfids ?? [], runCommand);
-      if (check.problem === null) interrupted.delete(key);
+      const { path, volume, syncedAt } = brick;
+      const newestAt = interrupted.get(key) ?? syncedAt;
+      const files = { brick: path, volume, other, syncedAt, newestAt, again: last?.gfids ?? [] };
+      const { gfids, ...check } = await runTask('compare-files', files, { timeoutMs: 5 * minuteMs, signal });
+      interrupted.delete(key);
       return { check: { at, ...check }, gfids };
     },
 

@@ -16,7 +16,7 @@ export const aboutExpansions = {
     cause:
       'The server cannot read its brick, mount the volume, or write to /var/lib/mortar. Mortar adds no bricks until it can, because GlusterFS could reset the owner and mode of directories.',
     remedy:
-      'Fix the error shown. For a failed mount, see /var/log/glusterfs/run-mortar-volume.log on SERVER. Mortar tries again automatically.',
+      'Fix the error shown. For a failed mount, see /var/log/glusterfs/mortar-mount.log on SERVER. Mortar tries again automatically.',
     cases: {
       'after-expansion': {
         cause:
