@@ -73,7 +73,7 @@ async function findLeftovers(
   const readable = bricks.filter((brick) => brick.mountPoint === mountPoint || brick.hasVolumeId);
   const skipped = [...systemDirectories, ...bricks.map(({ path }) => path)];
   const search = { mountPoint, bricks: readable.map(({ path }) => path), skipped };
-  const found = await runTask('find-former-bricks', search, { timeoutMs: 10 * minuteMs, isIdle: true });
+  const found = await runTask('find-former-bricks', search, { timeoutMs: 10 * minuteMs });
   const leftovers: Leftover[] = [];
   for (const { path, volumeId } of found)
     leftovers.push({
