@@ -60,7 +60,7 @@ test.each(pages)('%s spells commands as noun and verb', (path) => {
 
 test('hints and remedies spell commands as noun and verb', () => {
   // These have the marks by which Mortar finds its part of a file.
-  const released = /privileged\/(configuration\/hosts-block|nfs\/\w+-config)/;
+  const released = /privileged\/configuration\/(hosts-block|nfs\/\w+-config)/;
   const sources = globSync('{agent,coordinator,shared}/**/*.{ts,tsx}', { cwd: root });
   const lines = sources
     .filter((path) => !released.test(path))
