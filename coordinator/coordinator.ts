@@ -66,8 +66,8 @@ export function createCoordinator(edges: CoordinatorEdges) {
   let [intents, loadedAt] = [store.load(), store.writes()];
   const findings = createFindingTracker({ store, clock, mutes: intents.mutes });
   const isConcluded = () => activation.latest() !== null && term.isSettled();
-  const look = () => (isConcluded() && isLeading() ? coordination.snapshot() : null);
-  const notifying = { ...edges, look: () => (isConcluded() ? concludedIn(coordination.snapshot()) : null) };
+  const look = () => (isConcluded() && isLeading() ? coordination.current() : null);
+  const notifying = { ...edges, look: () => (isConcluded() ? concludedIn(coordination.current()) : null) };
   const groupNotifier = leadership && createGroupNotifier(notifying);
   const notifier = groupNotifier ?? createNotifier(notifying);
   const hosts = () => store.group.coordinators().map(({ host }) => host);
@@ -108,7 +108,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
   });
   const senders = createSenders({ ...edges, drop: dropped.drop, isLeading });
   const askForPorts = createPortAsker(bus, clock);
-  const pacer = createPacer(bus, clock, () => coordination.snapshot());
+  const pacer = createPacer(bus, clock, () => coordination.current());
   const activation = createActivation({
     ...edges,
     onActivated(tookMs) {

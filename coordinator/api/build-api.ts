@@ -109,7 +109,7 @@ export function buildApi({ hostNames = [hostname()], ...options }: ApiOptions): 
   addSecurityHeaders(api);
   function* ownNames(): Generator<string> {
     yield* hostNames;
-    yield* coordination.snapshot().state.servers.keys();
+    yield* coordination.current().state.servers.keys();
   }
   if (peers === undefined) refuseForeignPages(api, log, ownNames);
   else peers.serve(api);

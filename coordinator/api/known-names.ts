@@ -10,7 +10,7 @@ import type { PlanId } from '../../shared/model/names.ts';
 import type { Policy } from '../../shared/model/policy/policy.ts';
 import { brickSpec, bricksOf } from '../core/cluster/cluster.ts';
 import { isDeclaredVolume, noSuchServer, noSuchVolume } from '../core/cluster/unknown-names.ts';
-import type { Snapshot } from '../loop/snapshot.ts';
+import type { Current } from '../loop/current.ts';
 import { viewZones } from './views/zone-view.ts';
 
 interface Asked {
@@ -32,23 +32,19 @@ export function isStrict({ headers }: Asked): boolean {
  * Returns `items`, which match the filters of the request. Throws MortarError('not-found') if there are none because a name is unknown. The
  * journal and others still have items of servers and volumes that are gone.
  */
-export function foundBy<Item>(
-  request: Filtered,
-  snapshot: Snapshot,
-  items: readonly Item[],
-): readonly Item[] {
+export function foundBy<Item>(request: Filtered, current: Current, items: readonly Item[]): readonly Item[] {
   if (items.length > 0 || !isStrict(request)) return items;
   const { volume, server, plan, subject, zone } = request.query;
-  if (volume !== undefined && !isVolume(snapshot, volume))
-    throw new MortarError('not-found', noSuchVolume(snapshot.cluster, volume));
-  if (server !== undefined && !isServer(snapshot, server))
-    throw new MortarError('not-found', noSuchServer(snapshot, server));
-  if (plan !== undefined && !snapshot.state.plans.has(plan as PlanId))
-    throw new MortarError('not-found', noSuchPlan(snapshot, plan));
-  const zones = zone === undefined ? [] : viewZones(snapshot.cluster).flatMap((view) => view.zone ?? []);
+  if (volume !== undefined && !isVolume(current, volume))
+    throw new MortarError('not-found', noSuchVolume(current.cluster, volume));
+  if (server !== undefined && !isServer(current, server))
+    throw new MortarError('not-found', noSuchServer(current, server));
+  if (plan !== undefined && !current.state.plans.has(plan as PlanId))
+    throw new MortarError('not-found', noSuchPlan(current, plan));
+  const zones = zone === undefined ? [] : viewZones(current.cluster).flatMap((view) => view.zone ?? []);
   if (zone !== undefined && !zones.some((known) => known === zone))
     throw new MortarError('not-found', `no server is in the zone ${zone}${didYouMean(zone, zones)}`);
-  const unknown = subject === undefined ? null : unknownIn(snapshot, subject);
+  const unknown = subject === undefined ? null : unknownIn(current, subject);
   if (unknown !== null) throw new MortarError('not-found', nothingCalled(unknown));
   return items;
 }
@@ -59,23 +55,23 @@ export function foundBy<Item>(
  */
 export function refuseUnknownPlaces(
   request: Asked,
-  snapshot: Snapshot,
+  current: Current,
   { before, after }: { readonly before: Policy; readonly after: Policy },
 ): void {
   if (!isStrict(request)) return;
   const known = before.placement.excludeServers;
   const unknown = after.placement.excludeServers.find(
-    (name) => !known.includes(name) && !isServer(snapshot, name),
+    (name) => !known.includes(name) && !isServer(current, name),
   );
   if (unknown !== undefined) {
-    const isAlias = ownerOfAlias(snapshot.state.declaration?.cluster, unknown) !== undefined;
+    const isAlias = ownerOfAlias(current.state.declaration?.cluster, unknown) !== undefined;
     const advice = isAlias ? '' : '\nTo exclude a server before it joins, declare it: mortar apply --help';
     throw new MortarError(
       'bad-input',
-      `placement.excludeServers: ${noSuchServer(snapshot, unknown)}${advice}`,
+      `placement.excludeServers: ${noSuchServer(current, unknown)}${advice}`,
     );
   }
-  const tags = [...new Set(snapshot.cluster.slots.flatMap((slot) => slot.tags))];
+  const tags = [...new Set(current.cluster.slots.flatMap((slot) => slot.tags))];
   for (const field of ['allowTags', 'excludeTags'] as const) {
     const missing = after.placement[field].find(
       (tag) => !before.placement[field].includes(tag) && !tags.includes(tag),
@@ -91,17 +87,17 @@ export function refuseUnknownPlaces(
 /** Throws MortarError('not-found') if the server or volume in `subject` looks misspelt. */
 export function refuseMisspeltSubject(
   request: Asked,
-  snapshot: Snapshot,
+  current: Current,
   code: FindingCode,
   subject: string,
 ): void {
-  const found = isStrict(request) ? unknownIn(snapshot, subject) : null;
+  const found = isStrict(request) ? unknownIn(current, subject) : null;
   if (found?.isCertain === true)
     throw new MortarError('not-found', `${code} cannot be muted: ${nothingCalled(found)}`);
 }
 
 /** Why there is no plan called `id`, with the most similar name. */
-export function noSuchPlan({ state }: Snapshot, id: string): string {
+export function noSuchPlan({ state }: Current, id: string): string {
   return `unknown plan ${id}${didYouMean(id, [...state.plans.keys()])}`;
 }
 
@@ -117,11 +113,11 @@ interface Unknown {
 }
 
 /** Returns the name in the `subject` of a finding if no server, volume, share or finding has it, otherwise null. */
-function unknownIn(snapshot: Snapshot, subject: string): Unknown | null {
-  const { cluster, findings, state } = snapshot;
+function unknownIn(current: Current, subject: string): Unknown | null {
+  const { cluster, findings, state } = current;
   if (findings.some((finding) => finding.subject === subject)) return null;
   const [name = ''] = subject.split(/[:/]/);
-  if (otherSubjects.includes(name) || isVolume(snapshot, name)) return null;
+  if (otherSubjects.includes(name) || isVolume(current, name)) return null;
   const volumes = cluster.volumes.map(({ volume }) => volume);
   const known = [...cluster.servers, ...volumes, ...state.shares].map((each) => each.name);
   const isKnown = known.some((each) => each === name);
@@ -129,15 +125,15 @@ function unknownIn(snapshot: Snapshot, subject: string): Unknown | null {
   if (owner !== undefined) return { name: subject, meant: owner, isCertain: true };
   const bricks = cluster.volumes.flatMap((volume) => bricksOf(volume).map(({ brick }) => brick));
   // Gluster may have another name for the server of a brick.
-  if (isServer(snapshot, name) || bricks.some(({ host }) => `${subject}:`.startsWith(`${host}:`)))
-    return misspeltPlace(snapshot, subject, bricks.map(brickSpec));
+  if (isServer(current, name) || bricks.some(({ host }) => `${subject}:`.startsWith(`${host}:`)))
+    return misspeltPlace(current, subject, bricks.map(brickSpec));
   if (isKnown) return null;
   const meant = nearest(name, known);
   return { name, meant, isCertain: meant !== null && misspeltFor(name, [meant]) !== null };
 }
 
 /** Returns the `subject` if it differs from a brick or slot by one or two letters. Other places on a server are not checked. */
-function misspeltPlace({ cluster }: Snapshot, subject: string, bricks: readonly string[]): Unknown | null {
+function misspeltPlace({ cluster }: Current, subject: string, bricks: readonly string[]): Unknown | null {
   const places = [...bricks, ...cluster.slots.map(({ server, slot }) => `${server}:${slot.path}`)];
   if (!subject.includes(':/') || places.includes(subject)) return null;
   // Comparing a long text with thousands of places would block the coordinator for seconds.
@@ -152,11 +148,11 @@ function nothingCalled({ name, meant }: Unknown): string {
     : `nothing is called ${name}; did you mean ${meant}?`;
 }
 
-function isVolume({ cluster, state }: Snapshot, name: string): boolean {
+function isVolume({ cluster, state }: Current, name: string): boolean {
   return cluster.volumes.some(({ volume }) => volume.name === name) || isDeclaredVolume(state, name);
 }
 
-function isServer({ cluster, state }: Snapshot, name: string): boolean {
+function isServer({ cluster, state }: Current, name: string): boolean {
   return (
     cluster.servers.some((server) => server.name === name) ||
     (state.declaration !== null &&

@@ -1,7 +1,7 @@
 // Caches responses until the state changes, because dashboards, scripts and monitoring repeat the same requests.
 import type { FastifyRequest, onSendHookHandler, preParsingHookHandler } from 'fastify';
 import type { Coordination } from '../loop/coordination.ts';
-import type { Snapshot } from '../loop/snapshot.ts';
+import type { Current } from '../loop/current.ts';
 import { isStrict } from './known-names.ts';
 import type { Api } from './typed-instance.ts';
 
@@ -11,7 +11,7 @@ declare module 'fastify' {
     cacheIn: Map<string, CachedResponse> | null;
   }
   interface FastifyContextConfig {
-    /** The response depends only on the URL and the snapshot, so all callers get the same one. */
+    /** The response depends only on the URL and the current state, so all callers get the same one. */
     isShared?: true;
   }
 }
@@ -32,9 +32,9 @@ interface CachedResponse {
   readonly body: Buffer;
 }
 
-/** Caches the responses of routes marked with `isShared` until `coordination` has a newer snapshot. */
-export function cacheResponses(api: Api, coordination: Pick<Coordination, 'snapshot'>): void {
-  const answers = new WeakMap<Snapshot, Map<string, CachedResponse>>();
+/** Caches the responses of routes marked with `isShared` until `coordination` has a newer state. */
+export function cacheResponses(api: Api, coordination: Pick<Coordination, 'current'>): void {
+  const answers = new WeakMap<Current, Map<string, CachedResponse>>();
   api.decorateRequest('cacheIn', null);
   api.addHook('onRoute', (route) => {
     if (route.config?.isShared !== true || route.method !== 'GET') return;
@@ -44,15 +44,15 @@ export function cacheResponses(api: Api, coordination: Pick<Coordination, 'snaps
   });
 
   const answerAgain: preParsingHookHandler = (request, reply, _payload, done) => {
-    const snapshot = coordination.snapshot();
-    const cached = answers.get(snapshot) ?? new Map<string, CachedResponse>();
+    const current = coordination.current();
+    const cached = answers.get(current) ?? new Map<string, CachedResponse>();
     const known = cached.get(keyOf(request));
     if (known !== undefined) {
       reply.hijack();
       reply.raw.writeHead(200, known.headers).end(known.body);
       return;
     }
-    answers.set(snapshot, cached);
+    answers.set(current, cached);
     if (cached.size < mostCached) request.cacheIn = cached;
     done();
   };

@@ -10,6 +10,7 @@ import type { Store } from '../store/open-store.ts';
 import type { JournalEntry } from '../store/store.ts';
 import type { Activation } from './activate.ts';
 import { createChangeFeed } from './change-feed.ts';
+import type { Current } from './current.ts';
 import { createDeclaring } from './declare-cluster.ts';
 import type { FindingTracker } from './finding-tracker.ts';
 import type { LiveChange, LiveState } from './live-state.ts';
@@ -23,11 +24,10 @@ import { type Inquire, refreshUsage } from './refresh-usage.ts';
 import type { RequestEdges } from './request-edges.ts';
 import { createScrubRequests } from './scrub-requests.ts';
 import { createShareRequests } from './share-requests.ts';
-import type { Snapshot } from './snapshot.ts';
 import { topicParts } from './topic-parts.ts';
 
 /** Building the view of a large cluster takes some ms. Queries within this time share a view unless something has changed. */
-const snapshotMs = 250;
+const currentMs = 250;
 
 type Muting = Pick<FindingTracker, 'mutes' | 'mute' | 'unmute'>;
 
@@ -51,7 +51,7 @@ export function createCoordination(edges: {
   replaceKeys: (entry: JournalEntry) => void;
 }) {
   const { live, store, clock, activation } = edges;
-  let last: { latest: Reconciliation | null; writes: number; snapshot: Snapshot } | null = null;
+  let last: { latest: Reconciliation | null; writes: number; current: Current } | null = null;
 
   function commit(change: LiveChange): void {
     store.save(change);
@@ -59,16 +59,16 @@ export function createCoordination(edges: {
     activation.activate();
   }
 
-  function snapshot(): Snapshot {
+  function current(): Current {
     const [now, latest, writes] = [clock.now(), activation.latest(), store.writes()];
-    const isYoung = last !== null && now >= last.snapshot.now && now - last.snapshot.now <= snapshotMs;
+    const isYoung = last !== null && now >= last.current.now && now - last.current.now <= currentMs;
     if (last === null || !isYoung || last.latest !== latest || last.writes !== writes) {
-      last = { latest, writes, snapshot: takeSnapshot(latest, now) };
+      last = { latest, writes, current: takeCurrent(latest, now) };
     }
-    return last.snapshot;
+    return last.current;
   }
 
-  function takeSnapshot(latest: Reconciliation | null, now: number): Snapshot {
+  function takeCurrent(latest: Reconciliation | null, now: number): Current {
     const state = live.view();
     return {
       state,
@@ -89,10 +89,10 @@ export function createCoordination(edges: {
     ...createScrubRequests(requests),
     ...createShareRequests(requests),
     membership: edges.membership,
-    changes: createChangeFeed(clock, () => topicParts(snapshot(), store.writes())),
+    changes: createChangeFeed(clock, () => topicParts(current(), store.writes())),
     muting,
     notifications: edges.notifications,
-    snapshot,
+    current,
     renewReports: edges.renewReports,
     renewClients: edges.renewClients,
     refreshUsage(whole: ClusterVolume) {

@@ -16,7 +16,7 @@ import { newNotifications, type ToldMatters } from '../core/notifications/new-no
 import { writeFindingEntry } from '../store/finding-entries.ts';
 import type { Store } from '../store/open-store.ts';
 import type { JournalEntry } from '../store/store.ts';
-import type { Snapshot } from './snapshot.ts';
+import type { Current } from './current.ts';
 
 /** Faster than that of notifications: the newest entries should not look like current problems for long. */
 const pace = { goneMs: minuteMs, causeMs: 0 };
@@ -33,7 +33,7 @@ export function createFindingJournal({
   store: Pick<Store, 'save'>;
   clock: Clock;
   /** Returns null before the first conclusions. */
-  look: () => Snapshot | null;
+  look: () => Current | null;
   /** Since when no other coordinator records findings, ms since 1970. */
   beganAt: () => number;
 }): () => void {
@@ -41,18 +41,18 @@ export function createFindingJournal({
   /** Where each subject was when its finding began. A finding often ends because its brick or server is gone. */
   const places = new Map<string, AffectedObjects>();
   return () => {
-    const snapshot = look();
-    if (snapshot === null) return;
+    const current = look();
+    if (current === null) return;
     // A mute ends no finding. What a maintenance explains is left out.
-    const findings = snapshot.findings.map((finding) =>
+    const findings = current.findings.map((finding) =>
       finding.expected === undefined ? { ...finding, mutedUntil: null } : finding,
     );
-    const telling = newNotifications(told, concludedIn({ ...snapshot, findings }), clock.now(), pace);
+    const telling = newNotifications(told, concludedIn({ ...current, findings }), clock.now(), pace);
     const before = told;
     told = telling.told;
     if (telling.news.length === 0) return;
     for (const { event, subject } of telling.news)
-      if (event === 'finding') places.set(subject, placeOf(subject, snapshot));
+      if (event === 'finding') places.set(subject, placeOf(subject, current));
     // The previous coordinator has recorded the findings that had lasted by then.
     const isNew = ({ code, at }: News) => !hasLasted(code as FindingCode, beganAt() - at);
     const journal = telling.news
@@ -65,7 +65,7 @@ export function createFindingJournal({
   };
 }
 
-function placeOf(subject: string, { cluster }: Snapshot): AffectedObjects {
+function placeOf(subject: string, { cluster }: Current): AffectedObjects {
   const name = serverIn(subject);
   const isServer = cluster.servers.some((server) => server.name === name);
   const affected = brickBySpec(cluster, subject)?.volume ?? volumeByName(cluster, name);

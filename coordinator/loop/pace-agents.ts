@@ -8,7 +8,7 @@ import { gatedChores } from '../core/chores/order-chores.ts';
 import { quietServers } from '../core/cluster/quiet-servers.ts';
 import type { State } from '../core/cluster/state.ts';
 import { runningPlans } from '../core/plans/stored-plans.ts';
-import type { Snapshot } from './snapshot.ts';
+import type { Current } from './current.ts';
 
 /** How often the cluster is checked, and so how soon a lost call to wake up is repeated. */
 const checkEveryMs = 2_000;
@@ -26,13 +26,13 @@ export interface Pacer {
   renewClients(): Promise<void>;
 }
 
-export function createPacer(bus: Bus, clock: Clock, snapshot: () => Snapshot): Pacer {
+export function createPacer(bus: Bus, clock: Clock, current: () => Current): Pacer {
   let sent = { mayBeQuiet: true, at: Number.NEGATIVE_INFINITY };
   let checkedAt = Number.NEGATIVE_INFINITY;
   let findings = new Set<string>();
   /** The requests that wait, each with what it waits for. */
   const waiting = new Map<() => void, () => boolean>();
-  const isAnyQuiet = (): boolean => quietServers(snapshot().cluster).length > 0;
+  const isAnyQuiet = (): boolean => quietServers(current().cluster).length > 0;
 
   function send(mayBeQuiet: boolean): void {
     sent = { mayBeQuiet, at: clock.elapsed() };
@@ -47,7 +47,7 @@ export function createPacer(bus: Bus, clock: Clock, snapshot: () => Snapshot): P
       isAnyQuiet() &&
       (isAtWork(state) ||
         waiting.size > 0 ||
-        gatedChores(state, snapshot().cluster, state.chores ?? new Map()).length > 0);
+        gatedChores(state, current().cluster, state.chores ?? new Map()).length > 0);
     const mayBeQuiet = !isAtWork(state);
     if (isAwaited || !findings.isSubsetOf(before)) send(false);
     else if (mayBeQuiet !== sent.mayBeQuiet || checkedAt - sent.at >= repeatEveryMs) send(mayBeQuiet);
@@ -67,7 +67,7 @@ export function createPacer(bus: Bus, clock: Clock, snapshot: () => Snapshot): P
   }
 
   const haveReportedSince = (askedAt: number): boolean =>
-    snapshot().cluster.servers.every(
+    current().cluster.servers.every(
       ({ isFresh, bricks, state }) => !isFresh || bricks.length === 0 || state.reportAt > askedAt,
     );
 

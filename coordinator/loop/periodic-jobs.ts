@@ -12,11 +12,11 @@ import { missedServers } from '../core/pool/mesh/missed-servers.ts';
 import { writeInquiries } from '../core/redundancy/heals/write-inquiries.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
 import type { Store } from '../store/open-store.ts';
+import type { Current } from './current.ts';
 import { createFindingJournal } from './finding-journal.ts';
 import type { FindingTracker } from './finding-tracker.ts';
 import type { LiveState } from './live-state.ts';
 import type { ReportSaver } from './report-saver.ts';
-import type { Snapshot } from './snapshot.ts';
 
 /** How often changed reports and the start times of findings are written to the cache. */
 const saveCacheEveryMs = 1_000;
@@ -36,7 +36,7 @@ interface JobEdges {
   clock: Clock;
   log: Log;
   /** Returns null before the first conclusions, and on a follower. */
-  look: () => Snapshot | null;
+  look: () => Current | null;
   beganAt: () => number;
   reportSaver: Pick<ReportSaver, 'saveSome'>;
   findings: Pick<FindingTracker, 'save'>;

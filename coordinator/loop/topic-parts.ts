@@ -3,12 +3,12 @@
 import type { ChangeTopic } from '../../shared/model/change.ts';
 import { isUnderWay } from '../../shared/model/plan/plan.ts';
 import { progressOf } from '../core/execution/job-progress.ts';
-import type { Snapshot } from './snapshot.ts';
+import type { Current } from './current.ts';
 
 export type TopicParts = Readonly<Record<ChangeTopic, readonly unknown[]>>;
 
-/** The parts at the time of `snapshot`; `writes` counts the changes of the store, which has the journal and the audit log. */
-export function topicParts({ state, cluster, ...concluded }: Snapshot, writes: number): TopicParts {
+/** The parts at the time of `current`; `writes` counts the changes of the store, which has the journal and the audit log. */
+export function topicParts({ state, cluster, ...concluded }: Current, writes: number): TopicParts {
   const findings = concluded.findings.map((finding) => JSON.stringify(finding));
   const decisions = concluded.decisions.map(({ sentence }) => sentence);
   const freshness = cluster.servers.map(({ isFresh }) => isFresh);

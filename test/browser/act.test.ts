@@ -34,7 +34,7 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
 
   const open = async (address: string): Promise<Page> => (await visit(browser, served, address, look)).page;
   const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
-  const state = () => served.served.apiOptions.coordination.snapshot().state;
+  const state = () => served.served.apiOptions.coordination.current().state;
   const passTime = async () => {
     await served.served.settle();
     await served.served.clock.advance(1_000);

@@ -56,7 +56,7 @@ describe.skipIf(missingForBrowser() !== null)('an administrator', () => {
 
   test.each(Object.entries(visitors))('applies a changed cluster.toml (%s)', async (size, visitor) => {
     const { page } = await visit(browser, served, '#/configuration', visitor);
-    const declared = () => served.served.apiOptions.coordination.snapshot().state.declaration?.cluster;
+    const declared = () => served.served.apiOptions.coordination.current().state.declaration?.cluster;
     await press(page, 'Load the existing cluster');
     const text = page.getByLabel('cluster.toml', { exact: true });
     await expect.poll(() => text.inputValue(), { timeout: 10_000 }).not.toBe('');
@@ -87,7 +87,7 @@ describe.skipIf(missingForBrowser() !== null)('an administrator', () => {
 
   test.each(Object.entries(visitors))('creates, enlarges and deletes a share (%s)', async (size, visitor) => {
     const { page } = await visit(browser, served, '#/shares', visitor);
-    const shares = () => served.served.apiOptions.coordination.snapshot().state.shares;
+    const shares = () => served.served.apiOptions.coordination.current().state.shares;
     const find = () => shares().find(({ name }) => name === 'drafts');
     await press(page, 'Create share');
     await page.getByLabel('Name').fill('drafts');
@@ -130,7 +130,7 @@ describe.skipIf(missingForBrowser() !== null)('an administrator', () => {
       await press(page, 'Preview changes');
       await risk.waitFor();
 
-      const clients = () => served.served.apiOptions.coordination.snapshot().state.shares[0]?.allow;
+      const clients = () => served.served.apiOptions.coordination.current().state.shares[0]?.allow;
       await page.goto(`${served.url}/#/shares/photos`);
       await press(page, 'Change');
       await page.getByLabel('Clients').fill('10.0.6.7');

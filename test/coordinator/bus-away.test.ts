@@ -82,7 +82,7 @@ test.each<[string, strike: (nats: NatsServerProcess) => unknown, heal: (nats: Na
     }
     const found = () =>
       coordinator.coordination
-        .snapshot()
+        .current()
         .findings.filter(({ code }) => aboutSilence.test(code))
         .map(({ code, subject }) => `${code} ${subject}`);
 
@@ -91,7 +91,7 @@ test.each<[string, strike: (nats: NatsServerProcess) => unknown, heal: (nats: Na
     await bus.flush();
     await report(names);
     await pass(40_000, names);
-    expect(coordinator.coordination.snapshot().cluster.servers.map(({ isFresh }) => isFresh)).toEqual([
+    expect(coordinator.coordination.current().cluster.servers.map(({ isFresh }) => isFresh)).toEqual([
       true,
       true,
       true,

@@ -74,7 +74,7 @@ async function start(cluster: ClusterSpec, ticket?: string) {
   return {
     ...{ clock, coordination, heard, away, pass },
     planNow(): PlanRecord {
-      const [record] = [...coordination.snapshot().state.plans.values()];
+      const [record] = [...coordination.current().state.plans.values()];
       if (record === undefined) throw new Error('there is no plan');
       return record;
     },

@@ -48,11 +48,11 @@ export function comeToRest(edges: RestEdges): Promise<End> {
         for (const text of world.mendByHand()) history.tell({ kind: 'note', text });
       }
       await runUntil(scheduler.now() + lookEveryMs);
-      const snapshot = cluster.api()?.coordination.snapshot();
-      const decisions = snapshot?.decisions ?? [];
+      const current = cluster.api()?.coordination.current();
+      const decisions = current?.decisions ?? [];
       unrest = findUnrest(decisions);
       if (quietMs() >= restMs && unrest.length === 0) {
-        const spaces = (snapshot?.cluster.volumes ?? []).flatMap(({ volume: { name: volume }, mounted }) =>
+        const spaces = (current?.cluster.volumes ?? []).flatMap(({ volume: { name: volume }, mounted }) =>
           mounted === null ? [] : [{ volume, freeBytes: mounted.freeBytes }],
         );
         const differences = cluster.group?.differences() ?? [];
@@ -62,7 +62,7 @@ export function comeToRest(edges: RestEdges): Promise<End> {
         return {
           plans: [...plans.values()],
           decisions,
-          findings: snapshot?.findings ?? [],
+          findings: current?.findings ?? [],
           spaces,
           keptInVain: keptInVain(),
           differences,
@@ -115,7 +115,7 @@ export function comeToRest(edges: RestEdges): Promise<End> {
 
   /** Work that waits for a window counts as at rest only if the window stays closed for long. */
   function isOpenedSoon({ volume, sentence }: Decision): boolean {
-    const window = cluster.api()?.coordination.snapshot().state.policies.get(volume)?.window ?? null;
+    const window = cluster.api()?.coordination.current().state.policies.get(volume)?.window ?? null;
     if (window === null || !sentence.includes('maintenance window')) return false;
     const opensAt = nextOpening(window, scheduler.now());
     return opensAt !== null && opensAt - scheduler.now() <= windowPatienceMs;

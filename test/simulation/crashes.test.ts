@@ -30,9 +30,9 @@ const scenario: Scenario = {
   },
 };
 
-const crashIn = (to: Coordination) => to.snapshot().findings.find(({ code }) => code === 'brick-crashed');
+const crashIn = (to: Coordination) => to.current().findings.find(({ code }) => code === 'brick-crashed');
 const isAllKnown = (to: Coordination): boolean =>
-  to.snapshot().cluster.servers.filter(({ isFresh, bricks }) => isFresh && bricks[0]?.isUp).length === 3;
+  to.current().cluster.servers.filter(({ isFresh, bricks }) => isFresh && bricks[0]?.isUp).length === 3;
 
 test.each([
   [['g2'], /Mortar heals/],
@@ -52,7 +52,7 @@ test.each([
   cluster.coordinator.start();
   await until('finding', (to) => remedy.test(crashIn(to)?.remedy ?? ''));
   await until('end of the finding', (to) => isAllKnown(to) && crashIn(to) === undefined);
-  const { findings } = cluster.api()!.coordination.snapshot();
+  const { findings } = cluster.api()!.coordination.current();
   cluster.close();
   expect(findings.filter(({ severity }) => severity !== 'info')).toEqual([]);
 });

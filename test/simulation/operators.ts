@@ -55,7 +55,7 @@ export function createOperators(edges: OperatorEdges): Operators {
   const seen = new Map<PlanId, string>();
 
   function plansNow(): PlanRecord[] {
-    return [...(api()?.coordination.snapshot().state.plans.values() ?? [])];
+    return [...(api()?.coordination.current().state.plans.values() ?? [])];
   }
 
   function act(): void {
@@ -92,7 +92,7 @@ export function createOperators(edges: OperatorEdges): Operators {
 
   /** Reads the settings and writes all of them back with another default policy, as programs do with GET and PUT. */
   function setDefaults(after = afterThought): void {
-    const read = api()?.coordination.snapshot().state.intent;
+    const read = api()?.coordination.current().state.intent;
     if (read === undefined) return;
     const headers: Record<string, string> = {};
     withVersion(
@@ -102,7 +102,7 @@ export function createOperators(edges: OperatorEdges): Operators {
     const defaults = { ...read.defaults, holdSeconds: slow.between(0, 600) };
     after(() =>
       ask({ kind: 'defaults', defaults }, (to) => {
-        requireVersion({ headers }, to.snapshot().state.intent);
+        requireVersion({ headers }, to.current().state.intent);
         to.setCluster({ ...read, defaults }, 'another operator');
         return null;
       }),
@@ -137,7 +137,7 @@ export function createOperators(edges: OperatorEdges): Operators {
       const throttle = moves.pick([null, null, 'lazy', 'aggressive'] as const);
       return { kind: 'rebalance', volume, isLayoutOnly: throttle === null && moves.chance(0.3), throttle };
     }
-    const known = coordination.snapshot().cluster.volumes.find((each) => each.volume.name === volume);
+    const known = coordination.current().cluster.volumes.find((each) => each.volume.name === volume);
     if (known === undefined || random.chance(scenario.wish === 'grow' ? 0.7 : 0.1))
       return { kind: 'grow', volume };
     const choice = random.next();
@@ -172,7 +172,7 @@ export function createOperators(edges: OperatorEdges): Operators {
   function freeze(isFrozen: boolean): void {
     const found = api();
     if (found === null) return;
-    const { defaults } = found.coordination.snapshot().state.intent;
+    const { defaults } = found.coordination.current().state.intent;
     const wish = { defaults, isFrozen, freezeReason: isFrozen ? 'moving the rack' : null };
     ask({ kind: 'cluster', wish }, (to) => {
       to.setCluster(wish, 'an operator');
@@ -218,7 +218,7 @@ export function createOperators(edges: OperatorEdges): Operators {
       return true;
     },
     approveAll() {
-      const state = api()?.coordination.snapshot().state;
+      const state = api()?.coordination.current().state;
       if (state === undefined) return;
       if (state.intent.isFrozen) freeze(false);
       const isIdle = !plansNow().some(({ status }) => isUnderWay(status));

@@ -59,7 +59,7 @@ async function quietCluster() {
   cluster.start();
   await pass(240_000);
   const { coordination } = cluster.api()!;
-  const quiet = () => quietServers(coordination.snapshot().cluster).map(({ name }) => name);
+  const quiet = () => quietServers(coordination.current().cluster).map(({ name }) => name);
   expect(quiet()).toEqual(servers);
   return { world, bus, coordination, pass, quiet };
 }
@@ -74,10 +74,10 @@ test('a plan gives its first order after all servers have looked again, even if 
   const { id, hash } = answer.record.plan;
   const hasOrdered = () =>
     coordination
-      .snapshot()
+      .current()
       .state.plans.get(id)
       ?.steps.some(({ attempts }) => attempts > 0);
-  const approvedAt = coordination.snapshot().now;
+  const approvedAt = coordination.current().now;
   bus.delaysMs = [];
   coordination.approve(id, hash, 'ann');
   await pass(1_000);
@@ -85,14 +85,14 @@ test('a plan gives its first order after all servers have looked again, even if 
   bus.delaysMs = [10];
   await pass(4_000);
   expect(hasOrdered()).toBe(true);
-  for (const { state } of coordination.snapshot().cluster.servers)
+  for (const { state } of coordination.current().cluster.servers)
     expect(changesSeenAt(state)).toBeGreaterThan(approvedAt);
 });
 
 test('a server may go offline only by renewed reports', async () => {
   const { coordination, pass } = await quietCluster();
   function obstacles(): string[] {
-    const { state, cluster } = coordination.snapshot();
+    const { state, cluster } = coordination.current();
     return findObstacles(state, cluster, cluster.servers[0]!);
   }
   expect(obstacles()).toEqual(['no current data from g1, g2 and g3 yet']);
@@ -105,7 +105,7 @@ test('agents that are awake report their clients on request', async () => {
   const { coordination, pass } = await quietCluster();
   void coordination.renewReports();
   await pass(5_000);
-  const reportTimes = () => coordination.snapshot().cluster.servers.map(({ state }) => state.reportAt);
+  const reportTimes = () => coordination.current().cluster.servers.map(({ state }) => state.reportAt);
   const last = Math.max(...reportTimes());
   let times: number[] = [];
   void coordination.renewClients().then(() => {

@@ -32,7 +32,7 @@ async function startWorld() {
   });
   onTestFinished(cluster.close);
   const api = () => cluster.api()!.coordination;
-  const real = () => volumeByName(api().snapshot().cluster, volume)?.volume;
+  const real = () => volumeByName(api().current().cluster, volume)?.volume;
   void world.setUp();
   await pass(20_000);
   cluster.start();
@@ -61,7 +61,7 @@ async function startWorld() {
       const { id, hash } = preview.plan!;
       api().propose(preview, 'ann');
       api().approve(id, hash, 'ann');
-      await until(`end of ${id}`, (to) => to.snapshot().state.plans.get(id)?.status === 'done');
+      await until(`end of ${id}`, (to) => to.current().state.plans.get(id)?.status === 'done');
     },
     async recreateByHand(): Promise<void> {
       const bricks = names.map((name) => `${name}:/bricks/d1/again`).join(' ');
@@ -72,7 +72,7 @@ async function startWorld() {
       await until('the new volume', () => ![undefined, first.id].includes(real()?.id));
       for (const _ of ['in memory', 'as it is saved']) {
         await pass(5_000);
-        expect([...api().snapshot().state.policies.keys()]).toEqual(['home2']);
+        expect([...api().current().state.policies.keys()]).toEqual(['home2']);
         expect(
           api()
             .muting.mutes()
@@ -113,7 +113,7 @@ test('a policy that is declared after the deletion reaches the next volume', lim
   const { api, carryOut, until, real, pass } = await startWorld();
   await carryOut({ kind: 'delete-volume', volume });
   await pass(5_000);
-  const text = `${writeClusterToml(viewExport(api().snapshot()).cluster, [])}
+  const text = `${writeClusterToml(viewExport(api().current()).cluster, [])}
 [[volumes]]
 name = "home"
 type = "replica 3"
@@ -126,5 +126,5 @@ policy = { mode = "off" }
   expect(api().declare({ cluster, remove: [] }, 'ann').refusals).toEqual([]);
   await until('the new volume', () => real()?.status === 'started');
   await pass(60_000);
-  expect(api().snapshot().state.policies.get(volume)).toEqual({ ...defaultPolicy, mode: 'off' });
+  expect(api().current().state.policies.get(volume)).toEqual({ ...defaultPolicy, mode: 'off' });
 });

@@ -24,13 +24,13 @@ const scenario: Scenario = {
 };
 
 function scrubIn(to: Coordination) {
-  const snapshot = to.snapshot();
-  const [volume] = snapshot.cluster.volumes;
-  return volume && viewScrubs(snapshot, volume);
+  const current = to.current();
+  const [volume] = current.cluster.volumes;
+  return volume && viewScrubs(current, volume);
 }
 
 const partsIn = (to: Coordination) =>
-  to.snapshot().cluster.servers.flatMap(({ gluster }) => gluster?.scrubs ?? []);
+  to.current().cluster.servers.flatMap(({ gluster }) => gluster?.scrubs ?? []);
 
 test('a scrub and its proof survive the coordinator', async () => {
   const { world, cluster, pass, until } = createScriptedWorld(scenario, 'scrub', () => {});
@@ -39,7 +39,7 @@ test('a scrub and its proof survive the coordinator', async () => {
   cluster.start();
   await until('request', (to) => {
     if (scrubIn(to)?.obstacle !== null) return false;
-    to.startScrub(to.snapshot().cluster.volumes[0]!, true, 'ann');
+    to.startScrub(to.current().cluster.volumes[0]!, true, 'ann');
     return true;
   });
   cluster.coordinator.kill('during the scrub');

@@ -33,14 +33,14 @@ test('a removal of bricks that an operator stops is not started again', async ()
     if (happening.kind !== 'command-ended' || happening.answer !== 'success') return;
     if (/remove-brick .* start$/.test(happening.args)) started.push(happening.args);
   });
-  const planIn = (to: Coordination) => [...to.snapshot().state.plans.values()][0];
+  const planIn = (to: Coordination) => [...to.current().state.plans.values()][0];
 
   void world.setUp();
   await pass(20_000);
   for (let file = 0; file < 300; file += 1) world.write(volume, 0.001);
   cluster.start();
   await until('approved plan', (to) => {
-    if (to.snapshot().cluster.volumes.length === 0) return false;
+    if (to.current().cluster.volumes.length === 0) return false;
     const answer = to.propose(to.preview({ kind: 'shrink', volume, subvolume: null }), 'ann');
     if (answer.kind !== 'accepted') return false;
     const { id, hash } = answer.record.plan;

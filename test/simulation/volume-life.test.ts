@@ -40,11 +40,11 @@ test.each([true, false])(
     onTestFinished(cluster.close);
     const api = () => cluster.api()!.coordination;
     const file = () =>
-      readClusterFile(parseToml('cluster.toml', writeClusterToml(viewExport(api().snapshot()).cluster, [])))
+      readClusterFile(parseToml('cluster.toml', writeClusterToml(viewExport(api().current()).cluster, [])))
         .cluster;
     const exported = () => file().volumes.find(({ name }) => name === volume);
-    const real = () => volumeByName(api().snapshot().cluster, volume)?.volume;
-    const deleted = () => deletedVolumes(api().snapshot().state, api().snapshot().cluster);
+    const real = () => volumeByName(api().current().cluster, volume)?.volume;
+    const deleted = () => deletedVolumes(api().current().state, api().current().cluster);
     const directories = () => world.server('g2').filesystem.readdir('/bricks/d1');
 
     async function carryOut(request: PlanRequest): Promise<void> {
@@ -55,10 +55,10 @@ test.each([true, false])(
       const { id, hash } = preview.plan!;
       api().propose(preview, 'ann');
       expect(api().approve(id, hash, 'ann')).toMatchObject({ kind: 'accepted' });
-      await until(`end of ${id}`, (to) => to.snapshot().state.plans.get(id)?.endedAt != null);
+      await until(`end of ${id}`, (to) => to.current().state.plans.get(id)?.endedAt != null);
       cluster.coordinator.kill('to load what it has saved');
       await pass(70_000);
-      const { state, findings } = api().snapshot();
+      const { state, findings } = api().current();
       expect(state.plans.get(id)).toMatchObject({ status: 'done', message: null });
       expect(findings.filter(({ sentence }) => sentence.includes(volume))).toEqual([]);
       if (isDeclared)

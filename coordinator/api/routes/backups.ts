@@ -10,7 +10,7 @@ import { Count } from '../views/page.ts';
 export function addBackupRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'cluster');
   function view(backup: Backup): BackupView {
-    const { group } = coordination.snapshot().state.own;
+    const { group } = coordination.current().state.own;
     return { ...viewBackup(backup), ...(group && { coordinator: group.self }) };
   }
 

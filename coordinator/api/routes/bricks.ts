@@ -30,8 +30,8 @@ export function addBrickRoutes(api: Api, coordination: Coordination) {
       isShared: true,
       handler(request) {
         const { query } = request;
-        const snapshot = coordination.snapshot();
-        const wanted = snapshot.cluster.volumes
+        const current = coordination.current();
+        const wanted = current.cluster.volumes
           .flatMap(viewBricks)
           .filter(
             (brick) =>
@@ -40,7 +40,7 @@ export function addBrickRoutes(api: Api, coordination: Coordination) {
               passes(brick.isUp, query.state && states[query.state]),
           );
         const keyOf = ({ volume, host, path }: BrickView) => nameKey(volume, host, path);
-        return paginate(foundBy(request, snapshot, wanted), keyOf, query);
+        return paginate(foundBy(request, current, wanted), keyOf, query);
       },
     }),
   ];

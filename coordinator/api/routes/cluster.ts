@@ -41,7 +41,7 @@ const ChangedCluster = Type.Object({ ...ClusterIntent.properties, ...PolicyWarni
 
 export function addClusterRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'cluster');
-  const present = () => coordination.snapshot().state.intent;
+  const present = () => coordination.current().state.intent;
 
   function set(
     request: FastifyRequest<{ Querystring: ExpiryQuery & AccessQuery }>,
@@ -49,14 +49,14 @@ export function addClusterRoutes(api: Api, coordination: Coordination) {
     wanted: ClusterRequest,
   ): ClusterIntent {
     requireVersion(request, present());
-    refuseUnknownPlaces(request, coordination.snapshot(), {
+    refuseUnknownPlaces(request, coordination.current(), {
       before: present().defaults,
       after: wanted.defaults,
     });
     const problems = policyProblems(wanted.defaults);
     if (problems.length > 0) throw new MortarError('bad-input', `defaults: ${problems.join('; ')}`);
-    requireExpiryConfirmed(request.query, risksOfPolicy(coordination.snapshot(), null, wanted.defaults));
-    if (!wanted.isFrozen) requireAccessConfirmed(request.query, coordination.snapshot().state);
+    requireExpiryConfirmed(request.query, risksOfPolicy(coordination.current(), null, wanted.defaults));
+    if (!wanted.isFrozen) requireAccessConfirmed(request.query, coordination.current().state);
     const { defaults, isFrozen, freezeReason } = present();
     const after = coordination.setCluster(wanted, askerOf(request));
     request.changes = changedSettings({ defaults, isFrozen, freezeReason }, wanted);

@@ -27,7 +27,7 @@ export function addConfigurationRoutes(api: Api, coordination: Coordination) {
       params: Strict({ name: ServerName }),
       response: { 200: ConfigurationView },
       handler({ params }) {
-        const { state, cluster, findings } = coordination.snapshot();
+        const { state, cluster, findings } = coordination.current();
         const view = viewConfiguration(params.name, state, cluster, findings);
         if (view === null)
           throw new MortarError(
@@ -51,7 +51,7 @@ export function addConfigurationRoutes(api: Api, coordination: Coordination) {
       }),
       response: { 200: Page(ConfigurationSummary) },
       handler({ query }) {
-        const { state, cluster } = coordination.snapshot();
+        const { state, cluster } = coordination.current();
         const wanted = [...state.configurations.values()]
           .map((known) => summarizeConfiguration(known, state, cluster))
           .filter(({ isTaken }) => passes(isTaken === true, query.taken));
@@ -65,7 +65,7 @@ export function addConfigurationRoutes(api: Api, coordination: Coordination) {
       summary: 'List differences between the declared and the actual cluster',
       response: { 200: DifferencesView },
       handler() {
-        const { state, cluster, findings } = coordination.snapshot();
+        const { state, cluster, findings } = coordination.current();
         return {
           isDeclared: state.declaration !== null,
           differences: [...compareWithReality(state, cluster, findings)],

@@ -64,12 +64,12 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
   const signalOf = endOfRequests(api);
 
   function present(): DeclaredView {
-    const { declaration } = coordination.snapshot().state;
+    const { declaration } = coordination.current().state;
     return { cluster: declaration?.cluster ?? null, changedAt: declaration?.changedAt ?? null };
   }
 
   function risksOfDeclared(declared: DeclaredCluster): Risk[] {
-    const { state, cluster } = coordination.snapshot();
+    const { state, cluster } = coordination.current();
     const { policies } = declaredPolicies(state, declared);
     const changed = policies.map(({ volume, policy }) => [volume, policy] as const);
     return expiryRisks(state, { ...state, policies: new Map([...state.policies, ...changed]) }, cluster);
@@ -134,7 +134,7 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
       summary: 'Get a declaration of the existing cluster: declared hosts, and all other servers that report',
       response: { 200: ExportView },
       isShared: true,
-      handler: () => viewExport(coordination.snapshot()),
+      handler: () => viewExport(coordination.current()),
     }),
 
     routes.get('/v1/cluster/file', {
@@ -144,7 +144,7 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
       response: { 200: Type.Object({ text: Type.String() }) },
       isShared: true,
       handler() {
-        const { cluster, omissions } = viewExport(coordination.snapshot());
+        const { cluster, omissions } = viewExport(coordination.current());
         return { text: writeClusterToml(cluster, omissions) };
       },
     }),

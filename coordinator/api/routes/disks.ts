@@ -30,7 +30,7 @@ export function addDiskRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'slots');
 
   function declarationWith(wanted: readonly WantedDisk[]): DeclaredDisks {
-    const { state, cluster } = coordination.snapshot();
+    const { state, cluster } = coordination.current();
     const answer = declareDisks(state, cluster, wanted);
     if ('why' in answer) throw new RefusedError({ code: answer.code ?? 'conflict', reasons: [answer.why] });
     return answer;
@@ -51,18 +51,18 @@ export function addDiskRoutes(api: Api, coordination: Coordination) {
       isShared: true,
       handler(request) {
         const { query } = request;
-        const snapshot = coordination.snapshot();
-        const servers = snapshot.cluster.servers.filter(({ name, role }) =>
+        const current = coordination.current();
+        const servers = current.cluster.servers.filter(({ name, role }) =>
           query.server === undefined ? role === 'server' : name === query.server,
         );
-        const wanted = foundBy(request, snapshot, servers.flatMap(listedDisks));
+        const wanted = foundBy(request, current, servers.flatMap(listedDisks));
         const { items, next } = paginate(
           wanted,
           ({ server, disk }) => nameKey(server.name, disk.device),
           query,
         );
         const unknownServers = servers.filter(areDisksUnknown).map(({ name }) => name);
-        return { items: items.map((item) => viewDisk(item, snapshot.cluster)), next, unknownServers };
+        return { items: items.map((item) => viewDisk(item, current.cluster)), next, unknownServers };
       },
     }),
 

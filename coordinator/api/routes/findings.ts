@@ -53,8 +53,8 @@ export function addFindingRoutes(api: Api, coordination: Coordination) {
       isShared: true,
       handler(request) {
         const { query } = request;
-        const snapshot = coordination.snapshot();
-        const findings = query.causes === true ? causesAmong(snapshot.findings) : snapshot.findings;
+        const current = coordination.current();
+        const findings = query.causes === true ? causesAmong(current.findings) : current.findings;
         const wanted = findings.filter(
           (finding) =>
             passes(finding.code, query.code) &&
@@ -62,7 +62,7 @@ export function addFindingRoutes(api: Api, coordination: Coordination) {
             passes(finding.subject, query.subject) &&
             (query.server === undefined || serverIn(finding.subject) === query.server),
         );
-        return paginate(foundBy(request, snapshot, wanted), findingKey, query);
+        return paginate(foundBy(request, current, wanted), findingKey, query);
       },
     }),
 
@@ -94,7 +94,7 @@ export function addFindingRoutes(api: Api, coordination: Coordination) {
       handler(request) {
         const { subject = null, reason = null, forMs } = request.body;
         if (subject !== null)
-          refuseMisspeltSubject(request, coordination.snapshot(), request.params.code, subject);
+          refuseMisspeltSubject(request, coordination.current(), request.params.code, subject);
         return muting.mute({ code: request.params.code, subject, reason, forMs }, askerOf(request));
       },
     }),

@@ -57,18 +57,18 @@ export function addForecastRoutes(api: Api, coordination: Coordination) {
       response: { 200: CapacityView },
       isShared: true,
       async handler({ query: { days = daysInMemory } }) {
-        const snapshot = coordination.snapshot();
-        if (days <= daysInMemory) return viewCapacity(snapshot, days);
-        const subvolumes = subvolumesIn(snapshot);
-        const [from, to] = [snapshot.now - days * dayMs, snapshot.now - daysInMemory * dayMs];
+        const current = coordination.current();
+        if (days <= daysInMemory) return viewCapacity(current, days);
+        const subvolumes = subvolumesIn(current);
+        const [from, to] = [current.now - days * dayMs, current.now - daysInMemory * dayMs];
         const mostRead = Math.min(capacityPoints, Math.ceil(mostReadInAll / Math.max(1, subvolumes.length)));
         const past = new Map<SubvolumeKey, readonly Sample[]>();
         for (const { key } of subvolumes) {
           const hours = coordination.sparseUsage(key, from, to, (to - from) / mostRead);
-          past.set(key, [...hours, ...(snapshot.state.histories.get(key)?.hours ?? [])]);
+          past.set(key, [...hours, ...(current.state.histories.get(key)?.hours ?? [])]);
           await nextTurn();
         }
-        return viewCapacity(snapshot, days, (key) => past.get(key) ?? []);
+        return viewCapacity(current, days, (key) => past.get(key) ?? []);
       },
     }),
 
@@ -79,8 +79,8 @@ export function addForecastRoutes(api: Api, coordination: Coordination) {
       params,
       response: { 200: ForecastView },
       handler(request) {
-        const snapshot = coordination.snapshot();
-        return viewForecast(snapshot, findVolume(snapshot, request.params.name));
+        const current = coordination.current();
+        return viewForecast(current, findVolume(current, request.params.name));
       },
     }),
 
@@ -106,17 +106,17 @@ export function addForecastRoutes(api: Api, coordination: Coordination) {
       }),
       response: { 200: HistoryView },
       async handler({ params: { name }, query }) {
-        const snapshot = coordination.snapshot();
-        const found = findVolume(snapshot, name);
+        const current = coordination.current();
+        const found = findVolume(current, name);
         const { volume, subvolumes, quota } = found;
-        const { from, to, stepMs } = rangeOf(query, snapshot.now);
+        const { from, to, stepMs } = rangeOf(query, current.now);
         if (query.whole === true) {
           if (query.subvolume !== undefined)
             throw new MortarError('bad-input', 'request either one subvolume or the whole volume');
-          const since = Math.max(from, wholeSince(snapshot.state, found));
+          const since = Math.max(from, wholeSince(current.state, found));
           const past = await sumUsage(coordination, found, { from: since, to, stepMs });
-          const isShown = to >= snapshot.now && (past.at(-1)?.at ?? from - 1) < snapshot.now;
-          const whole = [...past, ...(isShown ? presentPoint(found, snapshot.now) : [])];
+          const isShown = to >= current.now && (past.at(-1)?.at ?? from - 1) < current.now;
+          const whole = [...past, ...(isShown ? presentPoint(found, current.now) : [])];
           return { volume: name, from, to, stepMs, subvolumes: [], whole, quota: null };
         }
         const wanted = subvolumes.filter(({ index }) => index === (query.subvolume ?? index));

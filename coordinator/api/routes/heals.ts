@@ -19,8 +19,8 @@ export function addHealRoutes(api: Api, coordination: Coordination) {
       response: { 200: Type.Object({ items: Type.Array(HealView) }) },
       isShared: true,
       handler({ query: { volume } }) {
-        const snapshot = coordination.snapshot();
-        const volumes = volume === undefined ? snapshot.cluster.volumes : [findVolume(snapshot, volume)];
+        const current = coordination.current();
+        const volumes = volume === undefined ? current.cluster.volumes : [findVolume(current, volume)];
         const most = volume === undefined ? mostEntries.ofEach : mostEntries.ofOne;
         return { items: volumes.filter(hasHeals).map((each) => viewHeals(each, most)) };
       },

@@ -27,7 +27,7 @@ export function addHealthRoutes(api: Api, coordination: Coordination, { whyLeade
       response: { 200: HealthView, 503: HealthView },
       isShared: true,
       handler({ query: { failOn } }, reply) {
-        const health = viewHealth(coordination.snapshot());
+        const health = viewHealth(coordination.current());
         if (failOn !== undefined && [failOn, 'critical'].includes(health.status)) void reply.code(503);
         return health;
       },

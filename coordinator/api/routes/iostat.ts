@@ -3,7 +3,7 @@ import { Type } from 'typebox';
 import { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { type Api, routesOf } from '../typed-instance.ts';
 import { IostatHistoryView, viewIostatHistory } from '../views/iostat-history-view.ts';
 import { IostatView, viewIostat } from '../views/iostat-view.ts';
@@ -24,11 +24,11 @@ export function addIostatRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'health');
 
   /** Throws if a filter names nothing. */
-  function snapshotWith({ volume, server }: { volume?: VolumeName; server?: ServerName }): Snapshot {
-    const snapshot = coordination.snapshot();
-    if (volume !== undefined) findVolume(snapshot, volume);
-    if (server !== undefined) findServer(snapshot, server);
-    return snapshot;
+  function snapshotWith({ volume, server }: { volume?: VolumeName; server?: ServerName }): Current {
+    const current = coordination.current();
+    if (volume !== undefined) findVolume(current, volume);
+    if (server !== undefined) findServer(current, server);
+    return current;
   }
 
   return [

@@ -68,7 +68,7 @@ export function addJournalRoutes(api: Api, coordination: Coordination) {
           const anyOfThem = await read({ ...names, limit: 1, from: null });
           const isStored = names.plan !== undefined && coordination.storedPlan(names.plan) !== null;
           const query = { ...names, plan: isStored ? undefined : names.plan };
-          foundBy({ headers: request.headers, query }, coordination.snapshot(), anyOfThem.items);
+          foundBy({ headers: request.headers, query }, coordination.current(), anyOfThem.items);
         }
         return viewJournal(found);
       },

@@ -19,7 +19,7 @@ const { limitMs, reason, allowOutage } = Maintenance.properties;
 
 export function addMaintenanceRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'servers');
-  const present = () => ({ maintenance: viewMaintenance(coordination.snapshot()) });
+  const present = () => ({ maintenance: viewMaintenance(coordination.current()) });
 
   return [
     routes.get('/v1/servers/:name/outage', {
@@ -30,8 +30,8 @@ export function addMaintenanceRoutes(api: Api, coordination: Coordination) {
       response: { 200: OutageView },
       preValidation: coordination.renewReports,
       handler({ params: { name } }) {
-        const snapshot = coordination.snapshot();
-        return viewOutage(snapshot.state, snapshot.cluster, findServer(snapshot, name).name);
+        const current = coordination.current();
+        return viewOutage(current.state, current.cluster, findServer(current, name).name);
       },
     }),
 

@@ -25,10 +25,10 @@ export function addMeshRoutes(api: Api, coordination: Coordination) {
       response: { 200: MeshView },
       isShared: true,
       handler({ query }) {
-        const snapshot = coordination.snapshot();
-        const { cluster } = snapshot;
+        const current = coordination.current();
+        const { cluster } = current;
         // An unknown server is an error (404), not an empty result.
-        const about = query.server === undefined ? undefined : findServer(snapshot, query.server).name;
+        const about = query.server === undefined ? undefined : findServer(current, query.server).name;
         const rows = viewObservers(cluster, { about, onlyTrouble: query.trouble === true });
         return {
           ...viewConclusions(cluster, about),

@@ -28,12 +28,12 @@ export function addMetricRoutes(api: Api, coordination: Coordination, exposeProc
       },
       async handler({ query }, reply) {
         void reply.type('text/plain; version=0.0.4; charset=utf-8');
-        const snapshot = coordination.snapshot();
-        const { group } = snapshot.state.own;
+        const current = coordination.current();
+        const { group } = current.state.own;
         if (query.cluster !== undefined && group !== undefined && group.leader !== group.self)
           return exposeProcess();
         const parts: string[] = [];
-        for (const part of exposeCluster(snapshot)) {
+        for (const part of exposeCluster(current)) {
           parts.push(part);
           await nextTurn();
         }

@@ -25,11 +25,11 @@ export function addMountRoutes(api: Api, coordination: Coordination) {
       isShared: true,
       handler(request) {
         const { query } = request;
-        const snapshot = coordination.snapshot();
-        const wanted = snapshot.cluster.servers
+        const current = coordination.current();
+        const wanted = current.cluster.servers
           .flatMap(viewMounts)
           .filter(({ volume, machine }) => passes(volume, query.volume) && passes(machine, query.server));
-        return paginate(foundBy(request, snapshot, wanted), ({ machine, at }) => nameKey(machine, at), query);
+        return paginate(foundBy(request, current, wanted), ({ machine, at }) => nameKey(machine, at), query);
       },
     }),
   ];

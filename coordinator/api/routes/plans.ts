@@ -54,7 +54,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination) {
         const { plan } = findPlanToChange(coordination, request.params.id);
         if (verb === 'resume' && isDeletion(plan.goal.kind)) requireRole(request, 'admin');
         const record = recordOf(coordination[verb](plan.id, askerOf(request)));
-        return summarizePlan(record, coordination.snapshot());
+        return summarizePlan(record, coordination.current());
       },
     });
 
@@ -70,7 +70,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination) {
       preValidation: coordination.renewReports,
       async handler(request, reply) {
         if (cutsOffClients({ kind: request.body.goal })) await coordination.renewClients();
-        const { name } = findVolume(coordination.snapshot(), request.params.name).volume;
+        const { name } = findVolume(coordination.current(), request.params.name).volume;
         return answerRequest(coordination, planRequestIn(name, request.body), request, reply);
       },
     }),
@@ -106,16 +106,16 @@ export function addPlanRoutes(api: Api, coordination: Coordination) {
       isShared: true,
       handler(request) {
         const { query } = request;
-        const snapshot = coordination.snapshot();
-        const wanted = [...snapshot.state.plans.values()].filter(
+        const current = coordination.current();
+        const wanted = [...current.state.plans.values()].filter(
           ({ plan, status }) =>
             (query.volume === undefined ||
               volumesOf(plan.goal).some(({ volume }) => volume === query.volume)) &&
             (query.status === undefined || status === query.status) &&
             (query.open === undefined || isOpen(status) === query.open),
         );
-        const { items, next } = paginate(foundBy(request, snapshot, wanted), newestFirst, query);
-        return { items: items.map((record) => listPlan(record, snapshot)), next };
+        const { items, next } = paginate(foundBy(request, current, wanted), newestFirst, query);
+        return { items: items.map((record) => listPlan(record, current)), next };
       },
     }),
 
@@ -127,12 +127,12 @@ export function addPlanRoutes(api: Api, coordination: Coordination) {
       querystring: Strict(pageQuery),
       response: { 200: PlanView },
       async handler(request) {
-        const snapshot = coordination.snapshot();
+        const current = coordination.current();
         const record = findPlan(coordination, request.params.id);
         const page = journalPage(request.query);
         const read = (position: typeof page) =>
           coordination.journal({ plan: record.plan.id, order: 'oldest-first', ...position });
-        return viewPlan(record, snapshot, await readLog(read, page));
+        return viewPlan(record, current, await readLog(read, page));
       },
     }),
 
@@ -148,7 +148,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination) {
         const { plan } = findPlanToChange(coordination, request.params.id);
         if (isDeletion(plan.goal.kind)) requireRole(request, 'admin');
         const record = recordOf(coordination.approve(plan.id, request.body.hash, askerOf(request)));
-        return summarizePlan(record, coordination.snapshot());
+        return summarizePlan(record, coordination.current());
       },
     }),
 
@@ -172,23 +172,23 @@ export function answerRequest(
       throw new MortarError('bad-input', `confirm must be the name of the volume: ${wanted.volume}`);
   }
   const preview = coordination.preview(wanted);
-  if (request.isQuestion) return viewPreview(preview, null, coordination.snapshot());
+  if (request.isQuestion) return viewPreview(preview, null, coordination.current());
   const record = recordOf(coordination.propose(preview, askerOf(request)));
   void reply.code(201).header('location', `/v1/plans/${record.plan.id}`);
-  return viewPreview(preview, record, coordination.snapshot());
+  return viewPreview(preview, record, coordination.current());
 }
 
 function findPlan(coordination: Coordination, id: PlanId): PlanRecord {
-  const snapshot = coordination.snapshot();
-  const record = snapshot.state.plans.get(id) ?? coordination.storedPlan(id);
-  if (record === null) throw new MortarError('not-found', noSuchPlan(snapshot, id));
+  const current = coordination.current();
+  const record = current.state.plans.get(id) ?? coordination.storedPlan(id);
+  if (record === null) throw new MortarError('not-found', noSuchPlan(current, id));
   return record;
 }
 
 /** The core knows only the plans in memory. All others have ended. */
 function findPlanToChange(coordination: Coordination, id: PlanId): PlanRecord {
   const record = findPlan(coordination, id);
-  if (coordination.snapshot().state.plans.has(id)) return record;
+  if (coordination.current().state.plans.has(id)) return record;
   throw new MortarError('conflict', `${id} has already ended (${record.status})`);
 }
 

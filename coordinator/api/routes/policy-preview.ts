@@ -33,7 +33,7 @@ export function addPolicyPreviewRoutes(api: Api, coordination: Coordination) {
       response: { 200: PolicyPreviewView },
       handler(request) {
         request.isQuestion = true;
-        return previewPolicy(coordination.snapshot(), request.body, nextTurn);
+        return previewPolicy(coordination.current(), request.body, nextTurn);
       },
     }),
   ];

@@ -20,7 +20,7 @@ export function addRepairRoutes(api: Api, coordination: Coordination) {
       querystring: Strict(pageQuery),
       response: { 200: Page(RepairView) },
       isShared: true,
-      handler: ({ query }) => paginate(viewRepairs(coordination.snapshot()), findingKey, query),
+      handler: ({ query }) => paginate(viewRepairs(coordination.current()), findingKey, query),
     }),
 
     routes.post('/v1/findings/:code/plans', {
@@ -32,7 +32,7 @@ export function addRepairRoutes(api: Api, coordination: Coordination) {
       response: { 200: PreviewView, 201: PreviewView },
       preValidation: coordination.renewReports,
       handler(request, reply) {
-        const wanted = repairRequestIn(request.params.code, request.body, coordination.snapshot());
+        const wanted = repairRequestIn(request.params.code, request.body, coordination.current());
         return answerRequest(coordination, wanted, request, reply);
       },
     }),

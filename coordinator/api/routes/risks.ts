@@ -17,9 +17,9 @@ export function addRiskRoutes(api: Api, coordination: Coordination) {
       response: { 200: Type.Object({ items: Type.Array(HazardView) }) },
       isShared: true,
       handler({ query: { volume } }) {
-        const snapshot = coordination.snapshot();
-        const volumes = volume === undefined ? snapshot.cluster.volumes : [findVolume(snapshot, volume)];
-        return { items: viewHazards(snapshot, volumes) };
+        const current = coordination.current();
+        const volumes = volume === undefined ? current.cluster.volumes : [findVolume(current, volume)];
+        return { items: viewHazards(current, volumes) };
       },
     }),
   ];

@@ -30,11 +30,11 @@ export function addSavedRoutes(api: Api, coordination: Coordination) {
       response: { 200: SavedCopiesView },
       isShared: true,
       handler({ query }) {
-        const snapshot = coordination.snapshot();
-        const { cluster } = snapshot;
+        const current = coordination.current();
+        const { cluster } = current;
         const wanted = savedCopies(cluster).filter(({ folder }) => passes<string>(folder, query.volume));
         // A deleted volume keeps its saved copies.
-        if (query.volume !== undefined && wanted.length === 0) findVolume(snapshot, query.volume);
+        if (query.volume !== undefined && wanted.length === 0) findVolume(current, query.volume);
         const { items, next } = paginate(
           wanted,
           ({ savedAt, id }) => keyOfParts(`${savedAt}`.padStart(16, '0'), id),

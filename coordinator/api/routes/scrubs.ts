@@ -12,8 +12,8 @@ const ofVolume = { params: Strict({ name: VolumeName }), response: { 200: ScrubV
 
 export function addScrubRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'volumes');
-  const named = (name: VolumeName) => findVolume(coordination.snapshot(), name);
-  const present = (name: VolumeName) => viewScrubs(coordination.snapshot(), named(name));
+  const named = (name: VolumeName) => findVolume(coordination.current(), name);
+  const present = (name: VolumeName) => viewScrubs(coordination.current(), named(name));
 
   return [
     routes.get(path, {

@@ -16,7 +16,7 @@ export function addSearchRoutes(api: Api, coordination: Coordination) {
       querystring: Strict({}),
       response: { 200: NamesView },
       isShared: true,
-      handler: () => viewNames(coordination.snapshot()),
+      handler: () => viewNames(coordination.current()),
     }),
 
     routes.get('/v1/search', {
@@ -25,7 +25,7 @@ export function addSearchRoutes(api: Api, coordination: Coordination) {
       summary: 'Find volumes, servers, plans, bricks and findings by a part of their name',
       querystring: Strict({ text: Type.String({ maxLength: 255, description: 'A part of the name.' }) }),
       response: { 200: SearchView },
-      handler: ({ query }) => viewSearch(coordination.snapshot(), query.text),
+      handler: ({ query }) => viewSearch(coordination.current(), query.text),
     }),
   ];
 }

@@ -10,7 +10,7 @@ import { spaceOn } from '../../core/cluster/space/server-space.ts';
 import { noSuchServer } from '../../core/cluster/unknown-names.ts';
 import { noTrouble, type Trouble, troubleByServer } from '../../core/health/trouble-by-server.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { foundBy } from '../known-names.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, passes, searchText } from '../views/page.ts';
@@ -42,9 +42,9 @@ export function addServerRoutes(api: Api, coordination: Coordination) {
       isShared: true,
       handler(request) {
         const { query } = request;
-        const snapshot = coordination.snapshot();
-        const trouble = troubleByServer(snapshot.findings);
-        const wanted = snapshot.cluster.servers.filter(
+        const current = coordination.current();
+        const trouble = troubleByServer(current.findings);
+        const wanted = current.cluster.servers.filter(
           (server) =>
             (query.zone === undefined || `${server.zone}/`.startsWith(`${query.zone}/`)) &&
             passes(server.isFresh, query.fresh) &&
@@ -52,12 +52,12 @@ export function addServerRoutes(api: Api, coordination: Coordination) {
         );
         const keyOf = (server: ClusterServer) =>
           keyOfParts(
-            rankOf(query.order, server, snapshot.cluster, trouble.get(server.name)),
+            rankOf(query.order, server, current.cluster, trouble.get(server.name)),
             nameKeyOf(server.state.report),
           );
-        const { items, next } = paginate(foundBy(request, snapshot, wanted), keyOf, query);
+        const { items, next } = paginate(foundBy(request, current, wanted), keyOf, query);
         return {
-          items: items.map((server) => summarizeServer(server, snapshot, trouble.get(server.name))),
+          items: items.map((server) => summarizeServer(server, current, trouble.get(server.name))),
           next,
         };
       },
@@ -71,9 +71,9 @@ export function addServerRoutes(api: Api, coordination: Coordination) {
       response: { 200: ServerView },
       isShared: true,
       handler({ params }) {
-        const snapshot = coordination.snapshot();
-        const server = findServer(snapshot, params.name);
-        return viewServer(server, snapshot, troubleByServer(snapshot.findings).get(params.name));
+        const current = coordination.current();
+        const server = findServer(current, params.name);
+        return viewServer(server, current, troubleByServer(current.findings).get(params.name));
       },
     }),
 
@@ -113,8 +113,8 @@ function rankOf(
 }
 
 /** Returns the server called `name`. Throws MortarError('not-found') if it has not reported. */
-export function findServer(snapshot: Snapshot, name: ServerName): ClusterServer {
-  const server = serverNamed(snapshot.cluster, name);
-  if (server === undefined) throw new MortarError('not-found', noSuchServer(snapshot, name));
+export function findServer(current: Current, name: ServerName): ClusterServer {
+  const server = serverNamed(current.cluster, name);
+  if (server === undefined) throw new MortarError('not-found', noSuchServer(current, name));
   return server;
 }

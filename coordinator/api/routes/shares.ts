@@ -105,7 +105,7 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
   const routes = routesOf(api, 'shares');
 
   function find(name: string): ShareView {
-    const all = viewShares(coordination.snapshot());
+    const all = viewShares(coordination.current());
     const found = all.find((share) => share.name === name);
     if (found !== undefined) return found;
     const names = all.map((share) => share.name);
@@ -128,9 +128,9 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
       isShared: true,
       handler(request) {
         const { query } = request;
-        const snapshot = coordination.snapshot();
-        const wanted = viewShares(snapshot).filter(({ volume }) => passes(volume, query.volume));
-        return paginate(foundBy(request, snapshot, wanted), ({ name }) => name, query);
+        const current = coordination.current();
+        const wanted = viewShares(current).filter(({ volume }) => passes(volume, query.volume));
+        return paginate(foundBy(request, current, wanted), ({ name }) => name, query);
       },
     }),
 
@@ -235,9 +235,9 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
           createdAt: now(),
           createdBy: askerOf(request),
         };
-        const snapshot = coordination.snapshot();
-        const share = snapshot.state.shares.find((each) => each.name === name);
-        const made = share?.keys === undefined ? null : viewNewKey(snapshot, share, key);
+        const current = coordination.current();
+        const share = current.state.shares.find((each) => each.name === name);
+        const made = share?.keys === undefined ? null : viewNewKey(current, share, key);
         if (typeof made === 'string') throw new MortarError('conflict', made);
         change({ kind: 'add-key', name, key }, askerOf(request));
         void reply.code(201);

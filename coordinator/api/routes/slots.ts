@@ -26,13 +26,13 @@ export function addSlotRoutes(api: Api, coordination: Coordination) {
       isShared: true,
       handler(request) {
         const { query } = request;
-        const snapshot = coordination.snapshot();
-        const wanted = snapshot.cluster.slots.filter(
+        const current = coordination.current();
+        const wanted = current.cluster.slots.filter(
           ({ server, slot }) => passes(server, query.server) && passes(slot.problem === null, query.usable),
         );
         const keyOf = ({ server, slot }: ClusterSlot) => nameKey(server, slot.path);
-        const { items, next } = paginate(foundBy(request, snapshot, wanted), keyOf, query);
-        return { items: viewSlots(items, snapshot), next };
+        const { items, next } = paginate(foundBy(request, current, wanted), keyOf, query);
+        return { items: viewSlots(items, current), next };
       },
     }),
   ];

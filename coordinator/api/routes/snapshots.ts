@@ -19,7 +19,7 @@ export function addSnapshotRoutes(api: Api, coordination: Coordination) {
       response: { 200: Page(SnapshotsView) },
       isShared: true,
       handler({ query }) {
-        const { state, cluster } = coordination.snapshot();
+        const { state, cluster } = coordination.current();
         const { items, next } = paginate(
           cluster.volumes,
           ({ volume }) => nameKey(volume.name, volume.id),
@@ -37,7 +37,7 @@ export function addSnapshotRoutes(api: Api, coordination: Coordination) {
       response: { 200: SnapshotsView },
       isShared: true,
       handler({ params }) {
-        const current = coordination.snapshot();
+        const current = coordination.current();
         return viewSnapshots(current.state, findVolume(current, params.name));
       },
     }),

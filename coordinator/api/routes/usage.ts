@@ -18,8 +18,8 @@ export function addUsageRoutes(api: Api, coordination: Coordination) {
       response: { 200: UsageView },
       isShared: true,
       handler({ params: { name } }) {
-        const snapshot = coordination.snapshot();
-        return viewUsage(snapshot.cluster, findVolume(snapshot, name));
+        const current = coordination.current();
+        return viewUsage(current.cluster, findVolume(current, name));
       },
     }),
 
@@ -30,7 +30,7 @@ export function addUsageRoutes(api: Api, coordination: Coordination) {
       params: Type.Object({ name: VolumeName }),
       body: Strict({}),
       response: { 200: UsageRequest },
-      handler: ({ params: { name } }) => coordination.refreshUsage(findVolume(coordination.snapshot(), name)),
+      handler: ({ params: { name } }) => coordination.refreshUsage(findVolume(coordination.current(), name)),
     }),
   ];
 }

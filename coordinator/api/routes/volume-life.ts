@@ -33,7 +33,7 @@ export function addVolumeLifeRoutes(api: Api, coordination: Coordination) {
       response: { 200: Page(DeletedVolumeView) },
       isShared: true,
       handler({ query }) {
-        const { state, cluster } = coordination.snapshot();
+        const { state, cluster } = coordination.current();
         return paginate(deletedVolumes(state, cluster), ({ name, id }) => nameKey(name, id), query);
       },
     }),

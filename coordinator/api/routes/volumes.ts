@@ -13,7 +13,7 @@ import { decisionKinds, volumeKinds } from '../../../shared/model/volume/volume-
 import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import { noSuchVolume } from '../../core/cluster/unknown-names.ts';
 import type { Coordination } from '../../loop/coordination.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { ExpiryQuery, requireExpiryConfirmed } from '../confirm-expiry.ts';
 import { refuseUnknownPlaces } from '../known-names.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
@@ -42,8 +42,8 @@ export function addVolumeRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'volumes');
 
   function present(name: VolumeName): PolicyView {
-    const snapshot = coordination.snapshot();
-    return viewPolicy(snapshot, knownName(snapshot, name));
+    const current = coordination.current();
+    return viewPolicy(current, knownName(current, name));
   }
 
   function setPolicy(
@@ -53,10 +53,10 @@ export function addVolumeRoutes(api: Api, coordination: Coordination) {
   ): PolicyView {
     const before = present(request.params.name);
     requireVersion(request, before);
-    refuseUnknownPlaces(request, coordination.snapshot(), { before: before.policy, after: policy });
+    refuseUnknownPlaces(request, coordination.current(), { before: before.policy, after: policy });
     const problems = policyProblems(policy);
     if (problems.length > 0) throw new MortarError('bad-input', problems.join('; '));
-    requireExpiryConfirmed(request.query, risksOfPolicy(coordination.snapshot(), before.volume, policy));
+    requireExpiryConfirmed(request.query, risksOfPolicy(coordination.current(), before.volume, policy));
     coordination.setPolicy(before.volume, policy, askerOf(request));
     request.changes = changedSettings(before.policy, policy);
     const after = withVersion(reply, { volume: before.volume, policy, isDefault: false });
@@ -83,16 +83,16 @@ export function addVolumeRoutes(api: Api, coordination: Coordination) {
       response: { 200: Page(VolumeSummary) },
       isShared: true,
       handler({ query }) {
-        const snapshot = coordination.snapshot();
-        const wanted = snapshot.cluster.volumes.filter(
+        const current = coordination.current();
+        const wanted = current.cluster.volumes.filter(
           ({ volume }) =>
             passes(volume.kind, query.kind) &&
             isLike(volume.name, query.search) &&
-            (query.decision === undefined || decisionOn(snapshot, volume.name)?.kind === query.decision),
+            (query.decision === undefined || decisionOn(current, volume.name)?.kind === query.decision),
         );
-        const keyOf = (volume: ClusterVolume) => sortKey(snapshot, volume, query.order ?? 'name');
+        const keyOf = (volume: ClusterVolume) => sortKey(current, volume, query.order ?? 'name');
         const { items, next } = paginate(wanted, keyOf, query);
-        return { items: items.map((volume) => summarizeVolume(snapshot, volume)), next };
+        return { items: items.map((volume) => summarizeVolume(current, volume)), next };
       },
     }),
 
@@ -105,8 +105,8 @@ export function addVolumeRoutes(api: Api, coordination: Coordination) {
       response: { 200: VolumeView },
       isShared: true,
       handler(request) {
-        const snapshot = coordination.snapshot();
-        return viewVolume(snapshot, findVolume(snapshot, request.params.name));
+        const current = coordination.current();
+        return viewVolume(current, findVolume(current, request.params.name));
       },
     }),
 
@@ -150,10 +150,10 @@ export function addVolumeRoutes(api: Api, coordination: Coordination) {
   ];
 }
 
-function sortKey(snapshot: Snapshot, volume: ClusterVolume, order: (typeof orders)[number]): string {
+function sortKey(current: Current, volume: ClusterVolume, order: (typeof orders)[number]): string {
   if (order === 'name') return byName(volume);
   if (order === 'fullest') return fullestFirst(volume);
-  const at = (order === 'full-in' ? firstFullAt : outOfSpaceAt)(snapshot, volume)?.likely ?? 8.64e15;
+  const at = (order === 'full-in' ? firstFullAt : outOfSpaceAt)(current, volume)?.likely ?? 8.64e15;
   return keyOfParts(String(at).padStart(16, '0'), fullestFirst(volume));
 }
 
@@ -168,13 +168,13 @@ function fullestFirst(volume: ClusterVolume): string {
 }
 
 /** Returns the volume called `name`. Throws MortarError('not-found') if no server reports it. */
-export function findVolume({ cluster }: Snapshot, name: VolumeName): ClusterVolume {
+export function findVolume({ cluster }: Current, name: VolumeName): ClusterVolume {
   const found = cluster.volumes.find(({ volume }) => volume.name === name);
   if (found === undefined) throw new MortarError('not-found', noSuchVolume(cluster, name));
   return found;
 }
 
 /** A volume with a policy is accepted even if no server reports it, so its policy can still be read and changed. */
-function knownName(snapshot: Snapshot, name: VolumeName): VolumeName {
-  return snapshot.state.policies.has(name) ? name : findVolume(snapshot, name).volume.name;
+function knownName(current: Current, name: VolumeName): VolumeName {
+  return current.state.policies.has(name) ? name : findVolume(current, name).volume.name;
 }

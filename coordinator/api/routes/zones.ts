@@ -16,7 +16,7 @@ export function addZoneRoutes(api: Api, coordination: Coordination) {
       summary: 'List zones of all levels with their servers, bricks and space',
       querystring: Strict({}),
       response: { 200: Type.Object({ items: Type.Array(ZoneView) }) },
-      handler: () => ({ items: viewZones(coordination.snapshot().cluster) }),
+      handler: () => ({ items: viewZones(coordination.current().cluster) }),
     }),
 
     routes.get('/v1/server-map', {
@@ -26,7 +26,7 @@ export function addZoneRoutes(api: Api, coordination: Coordination) {
       querystring: Strict({}),
       response: { 200: ServerMapView },
       isShared: true,
-      handler: () => viewServerMap(coordination.snapshot()),
+      handler: () => viewServerMap(coordination.current()),
     }),
   ];
 }

@@ -9,7 +9,7 @@ import { describeAccess, otherHostsOf } from '../../core/clients/describe-access
 import { accessOf, knownNames, mayMount } from '../../core/clients/volume-access.ts';
 import { bricksOf, type ClusterVolume } from '../../core/cluster/cluster.ts';
 import { sharesIn } from '../../core/cluster/space/share-use.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 
 export const AccessView = Type.Object({
   hosts: Type.Array(Type.String(), {
@@ -38,13 +38,13 @@ export const RefusedHostView = Type.Object({
 export type RefusedHostView = Static<typeof RefusedHostView>;
 
 /** All shares of a volume have the same. */
-export const viewAccess = memoize(({ state, cluster }: Snapshot, volume: ClusterVolume): AccessView => {
+export const viewAccess = memoize(({ state, cluster }: Current, volume: ClusterVolume): AccessView => {
   const situation = { state, cluster, volume };
   return { hosts: otherHostsOf(situation), sentence: describeAccess(situation) };
 });
 
 /** Newest first, without the hosts that are admitted by now. */
-export function viewRefusedHosts({ state, cluster }: Snapshot, volume: ClusterVolume): RefusedHostView[] {
+export function viewRefusedHosts({ state, cluster }: Current, volume: ClusterVolume): RefusedHostView[] {
   const { name, options } = volume.volume;
   const [access, known] = [accessOf(options), knownNames(state.declaration?.cluster, cluster)];
   const views = bricksOf(volume)

@@ -11,7 +11,7 @@ import type { State } from '../../core/cluster/state.ts';
 import { type SubvolumeKey, subvolumeKey } from '../../core/cluster/subvolume-key.ts';
 import type { Sample } from '../../core/forecast/sample.ts';
 import { trendOf, usefulHistoryMs } from '../../core/forecast/trend.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { Amount, Count } from './page.ts';
 
 /** A chart shows no more points. */
@@ -48,7 +48,7 @@ interface PresentUse {
 }
 
 /** Returns the keys of all subvolumes that count, with their current usage. */
-export function subvolumesIn({ state, cluster }: Snapshot): PresentUse[] {
+export function subvolumesIn({ state, cluster }: Current): PresentUse[] {
   const weights = weighSubvolumes(cluster.volumes, state.histories);
   return cluster.volumes.flatMap(({ volume, subvolumes }) =>
     subvolumes.flatMap((subvolume) => {
@@ -64,12 +64,12 @@ export function subvolumesIn({ state, cluster }: Snapshot): PresentUse[] {
 
 /** Returns the capacity of all volumes with the last `days`. By default, `pastOf` reads the histories in memory. */
 export function viewCapacity(
-  snapshot: Snapshot,
+  current: Current,
   days = daysInMemory,
-  pastOf: PastOf = (key) => snapshot.state.histories.get(key)?.hours ?? [],
+  pastOf: PastOf = (key) => current.state.histories.get(key)?.hours ?? [],
 ): CapacityView {
-  const { state, cluster, now } = snapshot;
-  const subvolumes = subvolumesIn(snapshot);
+  const { state, cluster, now } = current;
+  const subvolumes = subvolumesIn(current);
   const histories = subvolumes.map(({ key, weight }) => ({ hours: pastOf(key), weight }));
   const past = sumHistories(histories, now, (days * dayMs) / hourMs);
   const hoursPerPoint = Math.ceil(past.length / capacityPoints);

@@ -18,7 +18,7 @@ import { openPlans } from '../../core/cluster/plan-index.ts';
 import { sessionsOf, type VolumeReplica } from '../../core/cluster/volume-sessions.ts';
 import { conditionOf } from '../../core/health/volume-condition.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { exposeDirectoryQuotas } from './directory-quota-view.ts';
 import { exposeGauges, type Gauge, info, seconds } from './expose-gauges.ts';
 import { viewForecast } from './forecast-view.ts';
@@ -118,9 +118,9 @@ const notifiedGauges: Record<string, Gauge<Notified>> = {
 };
 
 /** Yields the metrics of the cluster in the Prometheus text format, in parts, because all of them take long with thousands of bricks. */
-export function* exposeCluster(snapshot: Snapshot): Generator<string> {
-  const { state, cluster, findings, decisions } = snapshot;
-  const health = viewHealth(snapshot);
+export function* exposeCluster(current: Current): Generator<string> {
+  const { state, cluster, findings, decisions } = current;
+  const health = viewHealth(current);
   const bricks = cluster.volumes.flatMap((each) =>
     bricksOf(each).map((brick): Of<ClusterBrick> => [each.volume, brick]),
   );
@@ -129,7 +129,7 @@ export function* exposeCluster(snapshot: Snapshot): Generator<string> {
   );
   const ofSubvolume = ([volume, { index }]: Of<Subvolume>) => ({ volume: volume.name, subvolume: index });
   const forecasts = cluster.volumes.flatMap((each) =>
-    viewForecast(snapshot, each).subvolumes.flatMap(({ index, fullAt }) =>
+    viewForecast(current, each).subvolumes.flatMap(({ index, fullAt }) =>
       Object.entries(fullAt ?? {}).map(([bound, at]) => ({
         labels: { volume: each.volume.name, subvolume: index, bound },
         at,
@@ -209,11 +209,11 @@ export function* exposeCluster(snapshot: Snapshot): Generator<string> {
     ({ plan, status }) => ({ plan: plan.id, goal: plan.goal.kind, status }),
     planGauges,
   );
-  yield exposeShares(snapshot);
-  yield exposeDirectoryQuotas(snapshot);
+  yield exposeShares(current);
+  yield exposeDirectoryQuotas(current);
   yield* exposeReplicas(cluster);
-  yield exposeScrubs(snapshot);
-  yield* exposeLoad(snapshot);
+  yield exposeScrubs(current);
+  yield* exposeLoad(current);
   yield exposeGauges(reaches, (reach) => ({ reach }), {
     mortar_mesh_paths: [
       'Probes between servers, by their last result',
@@ -254,8 +254,8 @@ function delayMs({ state, isFirstCopy, behindSince }: VolumeReplica, now: number
 }
 
 /** Prometheus metrics of shares. */
-function exposeShares(snapshot: Snapshot): string {
-  return exposeGauges(viewShares(snapshot), ({ volume, name }) => ({ volume, share: name }), {
+function exposeShares(current: Current): string {
+  return exposeGauges(viewShares(current), ({ volume, name }) => ({ volume, share: name }), {
     mortar_share_ready: [
       'Whether the size and the clients of the share are set',
       ({ state }) => state === 'ready',

@@ -7,8 +7,8 @@ import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { withPolicies } from '../../core/declared/declared-policies.ts';
 import { withShares } from '../../core/declared/declared-shares.ts';
 import { exportCluster } from '../../core/declared/export-cluster.ts';
+import type { Current } from '../../loop/current.ts';
 import type { DeclarationPreview } from '../../loop/declare-cluster.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
 
 export const DeclaredView = Type.Object({
   cluster: Nullable(DeclaredCluster),
@@ -78,7 +78,7 @@ export const ExportView = Type.Object({
 export type ExportView = Static<typeof ExportView>;
 
 /** Returns a declaration of the existing cluster. */
-export function viewExport({ state, cluster }: Pick<Snapshot, 'state' | 'cluster'>): ExportView {
+export function viewExport({ state, cluster }: Pick<Current, 'state' | 'cluster'>): ExportView {
   const exported = exportCluster(state.declaration?.cluster ?? null, cluster);
   return {
     cluster: withShares(withPolicies(exported.cluster, state.policies), state.shares),

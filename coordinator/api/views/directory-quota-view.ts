@@ -4,7 +4,7 @@ import { QuotaUnit } from '../../../shared/model/report/directory-quota.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import { directoryQuotasOf } from '../../core/cluster/space/directory-quotas.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { exposeGauges, seconds } from './expose-gauges.ts';
 import { FullAt, forecastDirectory } from './forecast-view.ts';
 
@@ -20,16 +20,16 @@ export const DirectoryQuotaView = Type.Object({
 });
 export type DirectoryQuotaView = Static<typeof DirectoryQuotaView>;
 
-export function viewDirectoryQuotas(snapshot: Snapshot, volume: ClusterVolume): DirectoryQuotaView[] {
-  return directoryQuotasOf(volume, snapshot.state.shares).map((quota) => ({
+export function viewDirectoryQuotas(current: Current, volume: ClusterVolume): DirectoryQuotaView[] {
+  return directoryQuotasOf(volume, current.state.shares).map((quota) => ({
     ...quota,
-    fullAt: forecastDirectory(snapshot, volume, quota)?.fullAt ?? null,
+    fullAt: forecastDirectory(current, volume, quota)?.fullAt ?? null,
   }));
 }
 
-export function exposeDirectoryQuotas(snapshot: Snapshot): string {
-  const quotas = snapshot.cluster.volumes.flatMap((each) =>
-    viewDirectoryQuotas(snapshot, each).map((quota) => ({ ...quota, volume: each.volume.name })),
+export function exposeDirectoryQuotas(current: Current): string {
+  const quotas = current.cluster.volumes.flatMap((each) =>
+    viewDirectoryQuotas(current, each).map((quota) => ({ ...quota, volume: each.volume.name })),
   );
   return exposeGauges(quotas, ({ volume, path, unit }) => ({ volume, path, unit }), {
     mortar_directory_quota_used_ratio: [

@@ -23,7 +23,7 @@ import { filledSubvolumes } from '../../core/growth/filled-subvolumes.ts';
 import { forecastPromise, forecastShare } from '../../core/growth/forecast-shares.ts';
 import { forecastVolume } from '../../core/growth/forecast-volume.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { Amount, Count } from './page.ts';
 import { newestPerStep } from './whole-history.ts';
 
@@ -106,10 +106,10 @@ export const HistoryView = Type.Object({
 export type HistoryView = Static<typeof HistoryView>;
 
 /** Returns the forecasts of `cluster`: its subvolumes, its quotas and its shares. */
-export function viewForecast(snapshot: Snapshot, cluster: ClusterVolume): ForecastView {
-  const { state, now } = snapshot;
+export function viewForecast(current: Current, cluster: ClusterVolume): ForecastView {
+  const { state, now } = current;
   const { volume } = cluster;
-  const { leadTimeMs, minimumHistoryMs } = limitsFor(snapshot, cluster);
+  const { leadTimeMs, minimumHistoryMs } = limitsFor(current, cluster);
   const shares = state.shares.filter((share) => share.volume === volume.name);
   const forecasts = shares.map((share) => forecastShare(state, volume.id, share, minimumHistoryMs));
   const directories = directoryQuotasOf(cluster, state.shares).flatMap((quota) => {
@@ -119,12 +119,12 @@ export function viewForecast(snapshot: Snapshot, cluster: ClusterVolume): Foreca
     const history = state.histories.get(directoryKey(volume.id, quota));
     return {
       path,
-      ...viewSpace(space, history, forecastDirectory(snapshot, cluster, quota), leadTimeMs, now),
+      ...viewSpace(space, history, forecastDirectory(current, cluster, quota), leadTimeMs, now),
     };
   });
   return {
-    ...viewSpaces(snapshot, cluster),
-    whole: viewWhole(snapshot, cluster),
+    ...viewSpaces(current, cluster),
+    whole: viewWhole(current, cluster),
     ...(directories.length > 0 && { directories }),
     shares: shares.map((share, at) => {
       const used = shareUseOf(cluster, share.name)?.usedBytes ?? null;
@@ -140,24 +140,24 @@ export function viewForecast(snapshot: Snapshot, cluster: ClusterVolume): Foreca
 }
 
 /** Returns when `share` of `cluster` will be full. Null without such a forecast. */
-export function shareFullAt(snapshot: Snapshot, cluster: ClusterVolume, share: Share): FullAt | null {
-  const { minimumHistoryMs } = limitsFor(snapshot, cluster);
-  return forecastShare(snapshot.state, cluster.volume.id, share, minimumHistoryMs)?.fullAt ?? null;
+export function shareFullAt(current: Current, cluster: ClusterVolume, share: Share): FullAt | null {
+  const { minimumHistoryMs } = limitsFor(current, cluster);
+  return forecastShare(current.state, cluster.volume.id, share, minimumHistoryMs)?.fullAt ?? null;
 }
 
 /** Returns the forecast for a quota of `cluster`, in its unit. Null if its use is flat or falling, or if the history is too short. */
 export function forecastDirectory(
-  snapshot: Snapshot,
+  current: Current,
   cluster: ClusterVolume,
   quota: DirectoryQuota,
 ): Forecast | null {
-  const history = snapshot.state.histories.get(directoryKey(cluster.volume.id, quota));
-  const { minimumHistoryMs } = limitsFor(snapshot, cluster);
+  const history = current.state.histories.get(directoryKey(cluster.volume.id, quota));
+  const { minimumHistoryMs } = limitsFor(current, cluster);
   return history === undefined ? null : forecastFull(history, { sizeBytes: quota.limit, minimumHistoryMs });
 }
 
 /** Returns the lead time, null if the policy ignores forecasts, and the least history. */
-function limitsFor({ state }: Snapshot, volume: ClusterVolume) {
+function limitsFor({ state }: Current, volume: ClusterVolume) {
   const policy = policyOf(state, volume.volume.name);
   const wanted = policy.forecast;
   return {
@@ -167,14 +167,14 @@ function limitsFor({ state }: Snapshot, volume: ClusterVolume) {
 }
 
 function viewSpaces(
-  snapshot: Snapshot,
+  current: Current,
   cluster: ClusterVolume,
 ): Omit<ForecastView, 'shares' | 'promised' | 'whole'> {
-  const { state } = snapshot;
+  const { state } = current;
   const { volume, quota } = cluster;
-  const { leadTimeMs, minimumHistoryMs } = limitsFor(snapshot, cluster);
+  const { leadTimeMs, minimumHistoryMs } = limitsFor(current, cluster);
   const viewOne = (space: Space, key: SubvolumeKey, forecast: Forecast | null) =>
-    viewSpace(space, state.histories.get(key), forecast, leadTimeMs, snapshot.now);
+    viewSpace(space, state.histories.get(key), forecast, leadTimeMs, current.now);
   const subvolumes = cluster.subvolumes.map((subvolume) => {
     const forecast = forecastSubvolume(state, volume, subvolume, minimumHistoryMs);
     return { index: subvolume.index, ...viewOne(subvolume, subvolumeKey(volume.id, subvolume), forecast) };
@@ -182,7 +182,7 @@ function viewSpaces(
   const fullAt = ({ fullAt }: (typeof subvolumes)[number]) => fullAt?.likely ?? Number.MAX_SAFE_INTEGER;
   return {
     volume: volume.name,
-    asOf: snapshot.now,
+    asOf: current.now,
     leadTimeMs,
     subvolumes: subvolumes.sort((a, b) => fullAt(a) - fullAt(b) || a.index - b.index),
     quota:
@@ -196,9 +196,9 @@ function viewSpaces(
   };
 }
 
-function viewWhole(snapshot: Snapshot, cluster: ClusterVolume): Static<typeof QuotaForecastView> {
-  const { state, now } = snapshot;
-  const { leadTimeMs, minimumHistoryMs } = limitsFor(snapshot, cluster);
+function viewWhole(current: Current, cluster: ClusterVolume): Static<typeof QuotaForecastView> {
+  const { state, now } = current;
+  const { leadTimeMs, minimumHistoryMs } = limitsFor(current, cluster);
   const [longest] = cluster.subvolumes
     .flatMap((subvolume) => state.histories.get(subvolumeKey(cluster.volume.id, subvolume)) ?? [])
     .sort((a, b) => historyMsOf(b) - historyMsOf(a));
@@ -210,26 +210,26 @@ function viewWhole(snapshot: Snapshot, cluster: ClusterVolume): Static<typeof Qu
  * Returns when `cluster` runs out of space. Unlike `firstFullAt`, a filled subvolume counts by the growth of its own files: its trend
  * includes new files, which now go elsewhere. Null without such a forecast.
  */
-export function outOfSpaceAt(snapshot: Snapshot, cluster: ClusterVolume): FullAt | null {
-  const { state, now } = snapshot;
+export function outOfSpaceAt(current: Current, cluster: ClusterVolume): FullAt | null {
+  const { state, now } = current;
   const filled = filledSubvolumes(
     { state, volume: cluster, policy: policyOf(state, cluster.volume.name) },
     now,
   );
-  if (filled.length === 0) return firstFullAt(snapshot, cluster);
-  const { subvolumes, quota } = viewSpaces(snapshot, cluster);
+  if (filled.length === 0) return firstFullAt(current, cluster);
+  const { subvolumes, quota } = viewSpaces(current, cluster);
   const others = subvolumes.filter(({ index }) => !filled.some(({ subvolume }) => subvolume.index === index));
   const appends = filled
     .filter(({ lastsMs }) => lastsMs !== Infinity)
     .map(({ lastsMs }) => Math.round(now + lastsMs))
     .map((at) => ({ early: at, likely: at, late: at }));
-  const times = [viewWhole(snapshot, cluster), others[0], quota].flatMap((each) => each?.fullAt ?? []);
+  const times = [viewWhole(current, cluster), others[0], quota].flatMap((each) => each?.fullAt ?? []);
   return [...times, ...appends].sort((a, b) => a.likely - b.likely)[0] ?? null;
 }
 
 /** Returns when the first subvolume of `cluster`, or its quota, will be full. Null without such a forecast. */
-export function firstFullAt(snapshot: Snapshot, cluster: ClusterVolume): FullAt | null {
-  const { subvolumes, quota } = viewSpaces(snapshot, cluster);
+export function firstFullAt(current: Current, cluster: ClusterVolume): FullAt | null {
+  const { subvolumes, quota } = viewSpaces(current, cluster);
   const times = [subvolumes[0]?.fullAt, quota?.fullAt].filter((time) => time != null);
   return times.sort((a, b) => a.likely - b.likely)[0] ?? null;
 }

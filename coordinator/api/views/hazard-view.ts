@@ -6,7 +6,7 @@ import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import { applies, assess } from '../../core/hazards/assess.ts';
 import { allOperations, type Hazard, type Situation } from '../../core/hazards/hazard.ts';
 import { hazardTable } from '../../core/hazards/hazard-table.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 
 export const HazardView = Type.Object({
   id: Type.String({ description: 'Stable name of the hazard.' }),
@@ -29,7 +29,7 @@ export const HazardView = Type.Object({
 export type HazardView = Static<typeof HazardView>;
 
 /** Hazards that prevent a change come first. */
-export function viewHazards({ state, cluster }: Snapshot, volumes: readonly ClusterVolume[]): HazardView[] {
+export function viewHazards({ state, cluster }: Current, volumes: readonly ClusterVolume[]): HazardView[] {
   const situations = volumes.map((volume) => ({ state, cluster, volume }));
   return hazardTable
     .map((hazard) => viewHazard(hazard, situations))

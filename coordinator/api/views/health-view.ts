@@ -14,7 +14,7 @@ import { hadTimeToReport, whyVolumesUnknown } from '../../core/cluster/unknown-v
 import { listed } from '../../core/cluster/wording.ts';
 import { awaitedHosts } from '../../core/health/awaited-servers.ts';
 import { healthOf } from '../../core/health/health-of.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { countStates } from './brick-view.ts';
 import { GroupView, viewGroup } from './group-view.ts';
 import { MaintenanceView, viewMaintenance } from './maintenance-view.ts';
@@ -60,19 +60,19 @@ export const HealthView = Type.Object({
 export type HealthView = Static<typeof HealthView>;
 
 /** Returns the health without muted findings. While servers are awaited, or none is online, the state is unknown, which does not count as "ok". */
-export function viewHealth(snapshot: Snapshot): HealthView {
-  const open = snapshot.findings.filter(({ mutedUntil }) => mutedUntil === null);
-  const counts = countAll(snapshot, open);
+export function viewHealth(current: Current): HealthView {
+  const open = current.findings.filter(({ mutedUntil }) => mutedUntil === null);
+  const counts = countAll(current, open);
   const health = healthOf(open);
   const knowsNothing = counts.servers.total === 0 || (health === 'ok' && counts.servers.fresh === 0);
-  const awaited = findAwaited(snapshot);
-  const maintenance = viewMaintenance(snapshot);
+  const awaited = findAwaited(current);
+  const maintenance = viewMaintenance(current);
   const findings = sortedByText(open, findingKey);
   const causes = causesAmong(findings);
   const shown = new Set(new Set([...fewOfEachCode(causes), ...findings]).values().take(shownFindings));
   const unlisted = causes.filter((cause) => !shown.has(cause)).length;
-  const { cluster } = snapshot;
-  const { group } = snapshot.state.own;
+  const { cluster } = current;
+  const { group } = current.state.own;
   const volumesUnknown =
     cluster.servers
       .values()
@@ -87,13 +87,13 @@ export function viewHealth(snapshot: Snapshot): HealthView {
     ...(volumesUnknown === null ? {} : { volumesUnknown }),
     ...(maintenance === null ? {} : { maintenance }),
     ...(group && { coordinators: viewGroup(group) }),
-    asOf: snapshot.now,
-    epoch: snapshot.state.epoch,
+    asOf: current.now,
+    epoch: current.state.epoch,
   };
 }
 
 /** Without its cache, the coordinator knows them only as peers of others. The absence of a server in maintenance is no surprise. */
-function findAwaited({ state, cluster, findings, now }: Snapshot): string[] {
+function findAwaited({ state, cluster, findings, now }: Current): string[] {
   if (!state.own.bus.isThere) return [];
   const known = awaitedHosts(state, cluster).flatMap(({ name, role }) => (role === 'server' ? name : []));
   const isEarly = (code: string) =>
@@ -156,7 +156,7 @@ function countMachines({ servers }: Cluster, role: Role): { total: number; fresh
   return { total: machines.length, fresh: machines.filter(({ isFresh }) => isFresh).length };
 }
 
-function countAll({ state, cluster, findings }: Snapshot, open: readonly Finding[]): HealthView['counts'] {
+function countAll({ state, cluster, findings }: Current, open: readonly Finding[]): HealthView['counts'] {
   const bricks = cluster.volumes.flatMap(bricksOf);
   const plans = openPlans(state);
   const bySeverity = (severity: Severity) => open.filter((finding) => finding.severity === severity).length;

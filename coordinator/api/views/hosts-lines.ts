@@ -9,7 +9,7 @@ import { allMembersAmong } from '../../core/cluster/members.ts';
 import { namesByPeer } from '../../core/pool/known-names.ts';
 import { poolOf } from '../../core/pool/pool.ts';
 import { addressesOfHost, type ResolvedNames, resolvedNames } from '../../core/pool/resolved-names.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 
 export const HostsLines = Type.Optional(
   Type.Array(Type.String(), {
@@ -18,7 +18,7 @@ export const HostsLines = Type.Optional(
   }),
 );
 
-export const hostsLinesOf = memoize(({ state, cluster }: Snapshot, real: ClusterVolume): string[] => {
+export const hostsLinesOf = memoize(({ state, cluster }: Current, real: ClusterVolume): string[] => {
   const resolved = resolvedNames(cluster);
   const declared = new Map(
     (state.declaration?.cluster.servers ?? [])

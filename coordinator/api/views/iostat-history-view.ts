@@ -1,7 +1,7 @@
 // The load of the busiest disks and the largest processes over time, PURE.
 import { type Static, Type } from 'typebox';
 import { meansAt, type Span, spans } from '../../core/forecast/recent-means.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { figuresOf, highest, type LoadFilter, ProcessLoadView, selectLoads } from './iostat-view.ts';
 import { Amount, Count } from './page.ts';
 
@@ -28,15 +28,15 @@ export const IostatHistoryView = Type.Object({
 export type IostatHistoryView = Static<typeof IostatHistoryView>;
 
 export function viewIostatHistory(
-  snapshot: Snapshot,
+  current: Current,
   filter: LoadFilter,
   span: Span,
   limit: number,
 ): IostatHistoryView {
   const { stepMs, steps } = spans[span];
-  const first = Math.floor(snapshot.now / stepMs) - steps + 1;
+  const first = Math.floor(current.now / stepMs) - steps + 1;
   const times = Array.from({ length: steps }, (_, index) => (first + index) * stepMs);
-  const { disks, processes } = selectLoads(snapshot, filter);
+  const { disks, processes } = selectLoads(current, filter);
   const sum = (means: readonly number[] = []): number => means.reduce((all, mean) => all + (mean || 0), 0);
   const busiest = highest(disks, ({ recent }) => sum(recent[span]?.means.busyMs), limit);
   const largest = highest(processes, ({ view }) => view.memoryBytes, limit);

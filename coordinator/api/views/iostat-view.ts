@@ -12,7 +12,7 @@ import {
   type TrackedDisk,
   type TrackedProcess,
 } from '../../core/cluster/host-load.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { Amount, Count, passes } from './page.ts';
 
 const Names = Type.Array(Type.String());
@@ -72,8 +72,8 @@ interface Loads {
   readonly unmeasured: string[];
 }
 
-export function viewIostat(snapshot: Snapshot, filter: LoadFilter, limit: number): IostatView {
-  const { disks, processes, unmeasured } = selectLoads(snapshot, filter);
+export function viewIostat(current: Current, filter: LoadFilter, limit: number): IostatView {
+  const { disks, processes, unmeasured } = selectLoads(current, filter);
   return {
     disks: highest(disks, ({ view }) => view.busyPercent ?? -1, limit).map(({ view }) => view),
     processes: highest(processes, ({ view }) => view.memoryBytes, limit).map(({ view }) => view),
@@ -87,7 +87,7 @@ export function highest<T>(items: readonly T[], figureOf: (item: T) => number, l
   return ranked.slice(0, limit).map(({ item }) => item);
 }
 
-export function selectLoads({ state, cluster, now }: Snapshot, filter: LoadFilter): Loads {
+export function selectLoads({ state, cluster, now }: Current, filter: LoadFilter): Loads {
   const loads: Loads = { disks: [], processes: [], unmeasured: [] };
   const isWanted = ({ view }: { view: { volumes: string[] } }): boolean =>
     filter.volume === undefined || view.volumes.includes(filter.volume);

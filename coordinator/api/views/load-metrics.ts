@@ -1,7 +1,7 @@
 // Prometheus metrics of disks and processes, PURE. Each has one series, however many bricks it serves, so sums are right. No label has a
 // PID, so a series outlasts a restart.
 import { currentLoad } from '../../core/cluster/host-load.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { exposeGauges, type Gauge, info, seconds } from './expose-gauges.ts';
 import { type DiskLoadView, type ProcessLoadView, selectLoads } from './iostat-view.ts';
 
@@ -25,9 +25,9 @@ const processGauges: Record<string, Gauge<ProcessLoadView>> = {
   mortar_process_cpu_ratio: ['CPU use of the process; 1 is one core', ({ cpuPercent }) => ratio(cpuPercent)],
 };
 
-export function* exposeLoad(snapshot: Snapshot): Generator<string> {
-  const { state, cluster, now } = snapshot;
-  const loads = selectLoads(snapshot, {});
+export function* exposeLoad(current: Current): Generator<string> {
+  const { state, cluster, now } = current;
+  const loads = selectLoads(current, {});
   const disks = loads.disks.flatMap(({ view }) =>
     view.device === null ? [] : { ...view, device: view.device },
   );

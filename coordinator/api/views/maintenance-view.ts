@@ -9,7 +9,7 @@ import { type Cluster, serverNamed } from '../../core/cluster/cluster.ts';
 import type { State } from '../../core/cluster/state.ts';
 import { type Progress, progressOf } from '../../core/maintenance/follow-maintenance.ts';
 import { foreseeOutage, foreseeWarnings } from '../../core/maintenance/foresee-outage.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 
 const { startedAt, endsAt, reason, by, next, total } = Maintenance.properties;
 const sentences = Type.Array(Type.String());
@@ -55,7 +55,7 @@ export const MaintenanceView = Type.Object({
 export type MaintenanceView = Static<typeof MaintenanceView>;
 
 /** Returns null if no server is in maintenance. */
-export function viewMaintenance({ state, cluster, findings }: Snapshot): MaintenanceView | null {
+export function viewMaintenance({ state, cluster, findings }: Current): MaintenanceView | null {
   const { maintenance } = state.intent;
   if (maintenance === undefined) return null;
   const { server, startedAt, endsAt, reason, by, next, total } = maintenance;

@@ -12,7 +12,7 @@ import { whyNotStarted } from '../../core/decisions/approve-plan.ts';
 import { progressOf } from '../../core/execution/job-progress.ts';
 import type { Preview } from '../../core/plans/goal-rule.ts';
 import { currentRisks, withCurrentRisks } from '../../core/plans/risks/find-risks.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import type { JournalPage } from '../../store/store.ts';
 import { JournalView, viewJournal } from './journal-view.ts';
 import { Amount, Count } from './page.ts';
@@ -112,7 +112,7 @@ export const PreviewView = Type.Object({
 });
 export type PreviewView = Static<typeof PreviewView>;
 
-type Seen = Pick<Snapshot, 'state' | 'cluster'>;
+type Seen = Pick<Current, 'state' | 'cluster'>;
 
 /** Returns one entry of the list of plans. */
 export function listPlan(record: PlanRecord, seen: Seen): ListedPlan {

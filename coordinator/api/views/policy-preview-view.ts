@@ -13,7 +13,7 @@ import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import type { State } from '../../core/cluster/state.ts';
 import { decideGrowth } from '../../core/decisions/decide-growth.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { Count } from './page.ts';
 import { PolicyWarning, viewWarning } from './policy-warning.ts';
 import { decisionOn } from './volume-view.ts';
@@ -70,11 +70,11 @@ interface Changed {
  * because each decision looks at all slots.
  */
 export async function previewPolicy(
-  snapshot: Snapshot,
+  current: Current,
   { volume, settings }: Changed,
   pause: () => Promise<unknown>,
 ): Promise<PolicyPreviewView> {
-  const { state, cluster } = snapshot;
+  const { state, cluster } = current;
   const present = volume === null ? state.intent.defaults : policyOf(state, volume);
   const { policy, problems: invalid } = readPolicyTable(present, settings);
   const problems = invalid.length > 0 ? invalid.map(({ sentence }) => sentence) : policyProblems(policy);
@@ -88,11 +88,11 @@ export async function previewPolicy(
   for (const each of problems.length > 0 ? [] : affected.slice(0, mostVolumes)) {
     const { name } = each.volume;
     const { kind, sentence } = decide(changed, each);
-    const { kind: before } = decisionOn(snapshot, name) ?? decide(state, each);
+    const { kind: before } = decisionOn(current, name) ?? decide(state, each);
     effects.push({ volume: name, before, after: kind, sentence });
     await pause();
   }
-  const risks = problems.length > 0 ? [] : risksOfPolicy(snapshot, volume, policy);
+  const risks = problems.length > 0 ? [] : risksOfPolicy(current, volume, policy);
   return {
     change: problems.length > 0 ? null : changeIn(present, texts),
     problems,
@@ -105,7 +105,7 @@ export async function previewPolicy(
 
 /** The risks of setting the policy of `volume`, or the default policy if that is null. */
 export function risksOfPolicy(
-  { state, cluster }: Snapshot,
+  { state, cluster }: Current,
   volume: VolumeName | null,
   policy: Policy,
 ): Risk[] {

@@ -10,7 +10,7 @@ import { Nullable, OneOf, Strict } from '../../../shared/model/schema.ts';
 import { openPlans } from '../../core/cluster/plan-index.ts';
 import { listed } from '../../core/cluster/wording.ts';
 import { repairOf, repairTable } from '../../core/goals/repairs/repair-table.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 
 export const RepairView = Type.Object({
   ...Consequence.properties,
@@ -23,7 +23,7 @@ export const RepairView = Type.Object({
 });
 export type RepairView = Static<typeof RepairView>;
 
-export function viewRepairs({ findings, state }: Snapshot): RepairView[] {
+export function viewRepairs({ findings, state }: Current): RepairView[] {
   return findings.flatMap((finding) => {
     const repair = repairOf(finding);
     if (repair === undefined) return [];
@@ -58,7 +58,7 @@ export const RepairRequestBody = Strict({
 export function repairRequestIn(
   code: FindingCode,
   { subject, propose: _, ...choices }: Static<typeof RepairRequestBody>,
-  snapshot: Snapshot,
+  current: Current,
 ): PlanRequest {
   const accepted = repairTable[code]?.choices ?? [];
   const stray = choiceNames.find((name) => name in choices && !accepted.includes(name));
@@ -67,11 +67,11 @@ export function repairRequestIn(
       'bad-input',
       `${stray} (--${typedChoices[stray].option}) is not a choice for the repair of ${code}`,
     );
-  return { kind: 'repair', code, subject: subject ?? onlySubject(code, snapshot), choices };
+  return { kind: 'repair', code, subject: subject ?? onlySubject(code, current), choices };
 }
 
 /** Throws MortarError('not-found') if no finding has the code, and MortarError('bad-input') if several have it. */
-function onlySubject(code: FindingCode, { findings }: Snapshot): string {
+function onlySubject(code: FindingCode, { findings }: Current): string {
   const subjects = [...new Set(findings.flatMap((each) => (each.code === code ? each.subject : [])))];
   const [subject, other] = subjects;
   if (subject === undefined) throw new MortarError('not-found', `there is no finding ${code}`);

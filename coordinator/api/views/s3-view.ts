@@ -9,7 +9,7 @@ import { serverNamed } from '../../core/cluster/cluster.ts';
 import { wantedContent } from '../../core/configuration/compile-bundles.ts';
 import { mountableVolumes } from '../../core/configuration/compile-mounts.ts';
 import { unservedVolumes } from '../../core/configuration/compile-s3.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 
 const { name, createdAt, createdBy } = ShareKey.properties;
 
@@ -59,13 +59,13 @@ export const NewShareKeyView = Type.Object({
 });
 export type NewShareKeyView = Static<typeof NewShareKeyView>;
 
-export function viewS3(snapshot: Snapshot, share: Share, keys: readonly ShareKey[]): S3View {
-  const { declaration } = snapshot.state;
+export function viewS3(current: Current, share: Share, keys: readonly ShareKey[]): S3View {
+  const { declaration } = current.state;
   const endpoint = declaration === null ? null : s3Endpoint(declaration.cluster);
   return {
     endpoint: endpoint === null ? null : `https://${endpoint}`,
-    problem: whyNoObjects(snapshot, share),
-    hasNewestKeys: gatewayOf(snapshot)?.hasNewestKeys ?? true,
+    problem: whyNoObjects(current, share),
+    hasNewestKeys: gatewayOf(current)?.hasNewestKeys ?? true,
     keys: keys.map((key) => viewKey(share, key)),
   };
 }
@@ -75,12 +75,12 @@ function viewKey(share: Pick<Share, 'name'>, { name, createdAt, createdBy }: Sha
 }
 
 /** Returns a new key with its secret and the commands for clients, or why clients could not use it. */
-export function viewNewKey(snapshot: Snapshot, share: Share, key: ShareKey): NewShareKeyView | string {
-  const { declaration } = snapshot.state;
+export function viewNewKey(current: Current, share: Share, key: ShareKey): NewShareKeyView | string {
+  const { declaration } = current.state;
   const endpoint = declaration === null ? null : s3Endpoint(declaration.cluster);
-  const certificate = gatewayOf(snapshot)?.certificate;
+  const certificate = gatewayOf(current)?.certificate;
   if (endpoint === null || certificate === undefined)
-    return whyNoObjects(snapshot, share) ?? 'the S3 gateway is starting: try again in a minute';
+    return whyNoObjects(current, share) ?? 'the S3 gateway is starting: try again in a minute';
   const view = viewKey(share, key);
   const { secret } = key;
   const commands = s3Commands(endpoint, certificate, { ...view, secret });
@@ -88,7 +88,7 @@ export function viewNewKey(snapshot: Snapshot, share: Share, key: ShareKey): New
 }
 
 /** The gateway as all shares see it. */
-const gatewayOf = memoize(({ state, cluster }: Snapshot) => {
+const gatewayOf = memoize(({ state, cluster }: Current) => {
   const declared = state.declaration?.cluster;
   const name = declared?.s3?.gateway;
   if (declared === undefined || name === undefined) return null;
@@ -108,11 +108,11 @@ const gatewayOf = memoize(({ state, cluster }: Snapshot) => {
   };
 });
 
-function whyNoObjects(snapshot: Snapshot, share: Pick<Share, 'name' | 'volume'>): string | null {
-  const gateway = gatewayOf(snapshot);
+function whyNoObjects(current: Current, share: Pick<Share, 'name' | 'volume'>): string | null {
+  const gateway = gatewayOf(current);
   if (gateway === null) return 'there is no S3 gateway: name one under [s3] in cluster.toml';
   const { name, part, isCurrent, hasNewestKeys, certificate, unserved } = gateway;
-  const { isFrozen } = snapshot.state.intent;
+  const { isFrozen } = current.state.intent;
   const frozen = isFrozen ? ', because the cluster is frozen. To resume changes: mortar thaw' : '';
   const behind = `${name} has not applied its newest configuration yet${frozen}`;
   const reason = unserved.get(share.volume) ?? (isCurrent ? null : behind);

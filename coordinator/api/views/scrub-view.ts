@@ -19,7 +19,7 @@ import { acceptUnproved, cancelScrub } from '../../core/scrubs/request-scrub.ts'
 import { nextScrub } from '../../core/scrubs/schedule-scrubs.ts';
 import { scrubProgress } from '../../core/scrubs/scrub-progress.ts';
 import { rateOf, whyNoScrub } from '../../core/scrubs/scrub-turns.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { exposeGauges, seconds } from './expose-gauges.ts';
 import { Count } from './page.ts';
 
@@ -87,15 +87,15 @@ export const ScrubView = Type.Object({
 export type ScrubView = Static<typeof ScrubView>;
 
 /** Null for a volume without copies. */
-export function summarizeScrubs({ state }: Snapshot, whole: ClusterVolume): ScrubSummaryView | null {
+export function summarizeScrubs({ state }: Current, whole: ClusterVolume): ScrubSummaryView | null {
   if (whole.volume.kind === 'distribute') return null;
   const { proved = never, sets = [] } = state.scrubs?.get(whole.volume.id) ?? {};
   const differing = sum(differencesOf(state, whole).map(({ found }) => found.count));
   return { proved, differing, isRunning: sets.some(({ job }) => job !== null) };
 }
 
-export function viewScrubs(snapshot: Snapshot, whole: ClusterVolume): ScrubView {
-  const { state, cluster, now } = snapshot;
+export function viewScrubs(current: Current, whole: ClusterVolume): ScrubView {
+  const { state, cluster, now } = current;
   const { volume } = whole;
   const sets = scrubbedSets(state, whole);
   const ended = sets.flatMap(({ last }) => last ?? []);
@@ -107,7 +107,7 @@ export function viewScrubs(snapshot: Snapshot, whole: ClusterVolume): ScrubView 
   const recent = sets.filter(({ blindSpot }) => blindSpot && now - blindSpot.noticedAt < blindSpotMs);
   return {
     volume: volume.name,
-    ...(summarizeScrubs(snapshot, whole) ?? { proved: never, differing: 0, isRunning: false }),
+    ...(summarizeScrubs(current, whole) ?? { proved: never, differing: 0, isRunning: false }),
     obstacle,
     running: progress && { ...progress, canCancel: 'record' in cancelScrub(state, whole, now) },
     ...judged,
@@ -141,9 +141,9 @@ export function viewScrubs(snapshot: Snapshot, whole: ClusterVolume): ScrubView 
   };
 }
 
-export function exposeScrubs(snapshot: Snapshot): string {
-  const volumes = snapshot.cluster.volumes.flatMap((each) => {
-    const summary = summarizeScrubs(snapshot, each);
+export function exposeScrubs(current: Current): string {
+  const volumes = current.cluster.volumes.flatMap((each) => {
+    const summary = summarizeScrubs(current, each);
     return summary === null ? [] : { ...summary, volume: each.volume.name };
   });
   const proofs = volumes.flatMap(({ volume, proved }) => [

@@ -3,7 +3,7 @@
 import { type Static, Type } from 'typebox';
 import { OneOf } from '../../../shared/model/schema.ts';
 import { brickSpec } from '../../core/cluster/cluster.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { nameKey } from './page.ts';
 
 const mostHits = 20;
@@ -34,7 +34,7 @@ export const SearchView = Type.Object({
 export type SearchView = Static<typeof SearchView>;
 type Hit = SearchView['items'][number];
 
-export function viewNames({ state, cluster }: Snapshot): NamesView {
+export function viewNames({ state, cluster }: Current): NamesView {
   return {
     servers: cluster.servers.map(({ name }) => name),
     volumes: cluster.volumes.map(({ volume }) => volume.name),
@@ -43,11 +43,11 @@ export function viewNames({ state, cluster }: Snapshot): NamesView {
 }
 
 /** Returns the objects whose names contain `text`. Ignores case and outer spaces. */
-export function viewSearch(snapshot: Snapshot, text: string): SearchView {
+export function viewSearch(current: Current, text: string): SearchView {
   const wanted = text.trim().toLowerCase();
   if (wanted === '') return { items: [] };
   const found: { readonly hit: Hit; readonly key: string }[] = [];
-  for (const hit of hitsIn(snapshot)) {
+  for (const hit of hitsIn(current)) {
     const at = hit.name.toLowerCase().indexOf(wanted);
     if (at < 0 && !hit.of?.toLowerCase().includes(wanted)) continue;
     const rank = hit.name.toLowerCase() === wanted ? 0 : at === 0 ? 1 : 2;
@@ -61,7 +61,7 @@ export function viewSearch(snapshot: Snapshot, text: string): SearchView {
   };
 }
 
-function* hitsIn({ state, cluster, findings }: Snapshot): Generator<Hit> {
+function* hitsIn({ state, cluster, findings }: Current): Generator<Hit> {
   for (const { volume, subvolumes } of cluster.volumes) {
     yield { kind: 'volume', name: volume.name, of: null };
     for (const { bricks } of subvolumes)

@@ -4,7 +4,7 @@ import { ServerName, Zone } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import { spaceOn } from '../../core/cluster/space/server-space.ts';
 import { noTrouble, troubleByServer } from '../../core/health/trouble-by-server.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { Count, nameKey } from './page.ts';
 
 export const ServerMapView = Type.Object({
@@ -25,7 +25,7 @@ export const ServerMapView = Type.Object({
 });
 export type ServerMapView = Static<typeof ServerMapView>;
 
-export function viewServerMap({ cluster, findings }: Snapshot): ServerMapView {
+export function viewServerMap({ cluster, findings }: Current): ServerMapView {
   const trouble = troubleByServer(findings);
   return {
     items: cluster.servers

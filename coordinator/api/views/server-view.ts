@@ -14,7 +14,7 @@ import { slotsOfServer } from '../../core/cluster/cluster-index.ts';
 import { roles } from '../../core/cluster/role.ts';
 import { spaceOn } from '../../core/cluster/space/server-space.ts';
 import { noTrouble, type Trouble } from '../../core/health/trouble-by-server.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { countStates } from './brick-view.ts';
 import { Amount, Count } from './page.ts';
 import { SlotView, viewSlots } from './slot-view.ts';
@@ -93,7 +93,7 @@ export type ServerView = Static<typeof ServerView>;
 /** Returns one entry of the list of servers. `trouble` are the findings about the server. */
 export function summarizeServer(
   server: ClusterServer,
-  { cluster, now }: Snapshot,
+  { cluster, now }: Current,
   trouble: Trouble = noTrouble,
 ): ServerSummary {
   const { name, isFresh, gluster, state } = server;
@@ -132,19 +132,19 @@ export function summarizeServer(
   };
 }
 
-export function viewServer(server: ClusterServer, snapshot: Snapshot, trouble?: Trouble): ServerView {
+export function viewServer(server: ClusterServer, current: Current, trouble?: Trouble): ServerView {
   const { sections } = server.state.report;
-  const slots = slotsOfServer(snapshot.cluster, server.name);
+  const slots = slotsOfServer(current.cluster, server.name);
   return {
-    ...summarizeServer(server, snapshot, trouble),
+    ...summarizeServer(server, current, trouble),
     peerUuid: server.gluster?.uuid ?? null,
-    sections: sectionNames.map((name) => viewSection(name, server, snapshot.now)),
+    sections: sectionNames.map((name) => viewSection(name, server, current.now)),
     peerList: server.gluster?.peers ?? null,
     filesystems:
       sections.filesystems.kind === 'failed'
         ? null
         : [...server.filesystems, ...(seen(sections.filesystems) ?? []).filter(isSilent)],
-    slotList: sections.slots.kind === 'failed' ? null : viewSlots(slots, snapshot),
+    slotList: sections.slots.kind === 'failed' ? null : viewSlots(slots, current),
     names: seen(sections.names),
     ports: seen(sections.ports),
   };

@@ -5,7 +5,7 @@ import { ReplicaCheck } from '../../../shared/model/report/replication.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import { replicaStates, replicaSubject, sessionsOf } from '../../core/cluster/volume-sessions.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 
 export const ReplicaView = Type.Object({
   target: Type.String({ description: '`USER@HOST::VOLUME`' }),
@@ -26,7 +26,7 @@ export const ReplicaView = Type.Object({
 });
 export type ReplicaView = Static<typeof ReplicaView>;
 
-export function viewReplicas({ findings }: Snapshot, volume: ClusterVolume): ReplicaView[] {
+export function viewReplicas({ findings }: Current, volume: ClusterVolume): ReplicaView[] {
   return sessionsOf(volume).map(({ target, state, servers, isFirstCopy, behindSince, check }) => {
     const subject = replicaSubject(volume.volume.name, target);
     const own = findings.filter((finding) => finding.subject === subject);

@@ -19,7 +19,7 @@ import { blockedClients } from '../../core/configuration/firewall-allow-list.ts'
 import type { SharePreview } from '../../core/declared/preview-share.ts';
 import { describeFailure, shareFailures } from '../../core/declared/why-shares-wait.ts';
 import { describeFreeze } from '../../core/gates/pool-gates.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { AccessView, viewAccess } from './access-view.ts';
 import { FullAt, shareFullAt } from './forecast-view.ts';
 import { glusterMount } from './gluster-mount.ts';
@@ -91,8 +91,8 @@ export function viewSharePreview({ allow, steps, risks, hash }: SharePreview): S
 }
 
 /** Returns all shares, sorted by name. */
-export function viewShares(snapshot: Snapshot): ShareView[] {
-  const { state, cluster } = snapshot;
+export function viewShares(current: Current): ShareView[] {
+  const { state, cluster } = current;
   const volumes = new Map(cluster.volumes.map((each) => [each.volume.name, each]));
   return state.shares.map((share) => {
     const real = volumes.get(share.volume);
@@ -105,18 +105,18 @@ export function viewShares(snapshot: Snapshot): ShareView[] {
       owner,
       sizeBytes: size,
       usedBytes: use?.usedBytes ?? null,
-      fullAt: real === undefined ? null : shareFullAt(snapshot, real, share),
-      ...(isReady ? ({ state: 'ready', reason: null } as const) : whyNotReady(snapshot, share)),
+      fullAt: real === undefined ? null : shareFullAt(current, real, share),
+      ...(isReady ? ({ state: 'ready', reason: null } as const) : whyNotReady(current, share)),
       mounts:
         real === undefined
           ? []
           : [glusterMount(real, share.name, filesOfShare(share)), ...(nfs === null ? [] : [nfs])],
-      hostsLines: real === undefined ? [] : hostsLinesOf(snapshot, real),
-      volumeAccess: real === undefined ? null : viewAccess(snapshot, real),
-      glusterProblem: whyBlocked(snapshot, share),
-      nfsProblem: share.nfs ? whyNoNfs(snapshot, share.name) : null,
+      hostsLines: real === undefined ? [] : hostsLinesOf(current, real),
+      volumeAccess: real === undefined ? null : viewAccess(current, real),
+      glusterProblem: whyBlocked(current, share),
+      nfsProblem: share.nfs ? whyNoNfs(current, share.name) : null,
       nfsRoot: share.nfs ? describeRoot(share) : null,
-      s3: keys === undefined ? null : viewS3(snapshot, share, keys),
+      s3: keys === undefined ? null : viewS3(current, share, keys),
     };
   });
 }
@@ -130,22 +130,22 @@ function describeRoot({ name, rootSquash, owner = '0' }: Share): string {
   return `root on an NFS client is the user ${squashedId}${hint}; to let it be root: mortar share allow ${name} --no-root-squash`;
 }
 
-const failuresIn = memoize(({ state, cluster }: Snapshot) => {
+const failuresIn = memoize(({ state, cluster }: Current) => {
   const volumes = new Set(state.shares.map((share) => share.volume));
   return new Map([...volumes].map((each) => [each, shareFailures(state, cluster, each)]));
 });
 
-function whyNotReady(snapshot: Snapshot, share: Share): Pick<ShareView, 'state' | 'reason' | 'failure'> {
-  const failure = failuresIn(snapshot).get(share.volume)?.(share.name) ?? null;
+function whyNotReady(current: Current, share: Share): Pick<ShareView, 'state' | 'reason' | 'failure'> {
+  const failure = failuresIn(current).get(share.volume)?.(share.name) ?? null;
   if (failure !== null) return { state: 'failed', reason: describeFailure(failure), failure: failure.why };
-  const waiting = snapshot.findings.find(
+  const waiting = current.findings.find(
     ({ code, subject }) => code === 'not-as-declared' && subject === `${share.volume}/shares`,
   );
-  const { intent } = snapshot.state;
+  const { intent } = current.state;
   return { state: 'pending', reason: waiting?.sentence ?? (intent.isFrozen ? describeFreeze(intent) : null) };
 }
 
-function whyBlocked({ state }: Snapshot, { allow }: Share): string | null {
+function whyBlocked({ state }: Current, { allow }: Share): string | null {
   const blocked = state.declaration === null ? [] : blockedClients(state.declaration.cluster, allow);
   return blocked.length === 0
     ? null
@@ -153,7 +153,7 @@ function whyBlocked({ state }: Snapshot, { allow }: Share): string | null {
 }
 
 /** The NFS gateways as all shares see them. */
-const gatewaysOf = memoize(({ state, cluster }: Snapshot) => {
+const gatewaysOf = memoize(({ state, cluster }: Current) => {
   const volumes = mountableVolumes(cluster);
   return (state.declaration?.cluster.nfs?.gateways ?? []).map((name) => {
     const taken = seen(serverNamed(cluster, name)?.state.report.sections.configuration);
@@ -163,8 +163,8 @@ const gatewaysOf = memoize(({ state, cluster }: Snapshot) => {
 });
 
 /** One gateway that exports the share is enough for its clients. */
-function whyNoNfs(snapshot: Snapshot, share: ShareName): string | null {
-  const problems = gatewaysOf(snapshot).map(({ name, part }) => {
+function whyNoNfs(current: Current, share: ShareName): string | null {
+  const problems = gatewaysOf(current).map(({ name, part }) => {
     if (part === undefined) return `${name}: it has not applied its newest configuration yet`;
     const own = part.missing.find((each) => each.share === share);
     // The list may be cut.

@@ -15,7 +15,7 @@ import { brickSpace } from '../../core/cluster/space/brick-space.ts';
 import { freeFor } from '../../core/cluster/space/root-reserve.ts';
 import type { Reservation } from '../../core/placement/placement-request.ts';
 import { plannedPlaces } from '../../core/placement/reservations.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { Amount, Count } from './page.ts';
 
 const { path, mountPoint, tags, problem, keepFreePercent } = Slot.properties;
@@ -55,7 +55,7 @@ export const SlotView = Type.Object({
 export type SlotView = Static<typeof SlotView>;
 
 /** Returns slots with the space of their filesystems and the planned bricks. */
-export function viewSlots(slots: readonly ClusterSlot[], { state, cluster }: Snapshot): SlotView[] {
+export function viewSlots(slots: readonly ClusterSlot[], { state, cluster }: Current): SlotView[] {
   const planned = Map.groupBy(plannedPlaces(openPlans(state), cluster), keyOf);
   const volumes = new Map(cluster.volumes.map(({ volume }) => [volume.name, volume]));
   return slots.map((slot) => ({

@@ -17,7 +17,7 @@ import { criticalByVolume } from '../../core/health/critical-volumes.ts';
 import { conditionOf, conditions } from '../../core/health/volume-condition.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import { currentRisks } from '../../core/plans/risks/find-risks.ts';
-import type { Snapshot } from '../../loop/snapshot.ts';
+import type { Current } from '../../loop/current.ts';
 import { AccessView, RefusedHostView, viewAccess, viewRefusedHosts } from './access-view.ts';
 import { BrickView, countStates, viewBricksOf } from './brick-view.ts';
 import { DirectoryQuotaView, viewDirectoryQuotas } from './directory-quota-view.ts';
@@ -140,12 +140,12 @@ export const VolumeView = Type.Object({
 });
 export type VolumeView = Static<typeof VolumeView>;
 
-export function summarizeVolume(snapshot: Snapshot, cluster: ClusterVolume): VolumeSummary {
+export function summarizeVolume(current: Current, cluster: ClusterVolume): VolumeSummary {
   const { volume, subvolumes, mounted, quota, fullest } = cluster;
-  const { state, now } = snapshot;
-  const decision = decisionOn(snapshot, volume.name);
+  const { state, now } = current;
+  const decision = decisionOn(current, volume.name);
   const policy = policyOf(state, volume.name);
-  const critical = criticalByVolume(snapshot.findings, snapshot.cluster).get(volume.name);
+  const critical = criticalByVolume(current.findings, current.cluster).get(volume.name);
   return {
     id: volume.id,
     name: volume.name,
@@ -165,8 +165,8 @@ export function summarizeVolume(snapshot: Snapshot, cluster: ClusterVolume): Vol
     usedPercents: subvolumes
       .slice(0, mostBars)
       .map(({ freePercent }) => (freePercent === null ? null : Math.round(1_000 - 10 * freePercent) / 10)),
-    fullAt: firstFullAt(snapshot, cluster),
-    outOfSpaceAt: outOfSpaceAt(snapshot, cluster),
+    fullAt: firstFullAt(current, cluster),
+    outOfSpaceAt: outOfSpaceAt(current, cluster),
     filledSubvolumes: filledSubvolumes({ state, policy, volume: cluster }, now).map(
       ({ subvolume }) => subvolume.index,
     ),
@@ -182,7 +182,7 @@ export function summarizeVolume(snapshot: Snapshot, cluster: ClusterVolume): Vol
       },
     }),
     isConsistent: cluster.isConsistent,
-    scrub: summarizeScrubs(snapshot, cluster),
+    scrub: summarizeScrubs(current, cluster),
     mode: policy.mode,
     decision: decision && {
       volume: decision.volume,
@@ -194,27 +194,27 @@ export function summarizeVolume(snapshot: Snapshot, cluster: ClusterVolume): Vol
   };
 }
 
-export function viewVolume(snapshot: Snapshot, cluster: ClusterVolume): VolumeView {
-  const { policy, isDefault } = viewPolicy(snapshot, cluster.volume.name);
+export function viewVolume(current: Current, cluster: ClusterVolume): VolumeView {
+  const { policy, isDefault } = viewPolicy(current, cluster.volume.name);
   return {
-    ...summarizeVolume(snapshot, cluster),
-    decision: explainedOn(snapshot, cluster),
-    proposalRisks: proposalRisksOn(snapshot, cluster),
+    ...summarizeVolume(current, cluster),
+    decision: explainedOn(current, cluster),
+    proposalRisks: proposalRisksOn(current, cluster),
     policy,
     isDefaultPolicy: isDefault,
     knownBy: [...cluster.knownBy],
     options: cluster.volume.options,
     mountCommand: glusterMount(cluster, cluster.volume.name).command,
-    hostsLines: hostsLinesOf(snapshot, cluster),
-    hasFirewall: snapshot.state.declaration?.cluster.firewall?.manage === true,
-    clients: usersOf(snapshot.cluster, cluster),
+    hostsLines: hostsLinesOf(current, cluster),
+    hasFirewall: current.state.declaration?.cluster.firewall?.manage === true,
+    clients: usersOf(current.cluster, cluster),
     areClientsKnown: areClientsKnown(cluster),
-    access: viewAccess(snapshot, cluster),
-    refusedHosts: viewRefusedHosts(snapshot, cluster),
+    access: viewAccess(current, cluster),
+    refusedHosts: viewRefusedHosts(current, cluster),
     rebalance: cluster.volume.rebalance,
-    expansions: viewExpansions(snapshot.state, cluster),
-    replicas: viewReplicas(snapshot, cluster),
-    directoryQuotas: viewDirectoryQuotas(snapshot, cluster),
+    expansions: viewExpansions(current.state, cluster),
+    replicas: viewReplicas(current, cluster),
+    directoryQuotas: viewDirectoryQuotas(current, cluster),
     subvolumes: [...cluster.subvolumes]
       .sort((a, b) => (a.freePercent ?? -1) - (b.freePercent ?? -1) || a.index - b.index)
       .map((subvolume) => ({ ...fillOf(subvolume), bricks: viewBricksOf(cluster, subvolume) })),
@@ -222,26 +222,26 @@ export function viewVolume(snapshot: Snapshot, cluster: ClusterVolume): VolumeVi
 }
 
 /** Returns the effective policy of a volume: its own one, or the default. */
-export function viewPolicy({ state }: Snapshot, volume: VolumeName): PolicyView {
+export function viewPolicy({ state }: Current, volume: VolumeName): PolicyView {
   return { volume, policy: policyOf(state, volume), isDefault: !state.policies.has(volume) };
 }
 
 /** Returns the newest decision with all slots considered. Activations leave these out, because they decide about all volumes. */
-function explainedOn(snapshot: Snapshot, volume: ClusterVolume): ExplainedDecision | null {
-  const decision = decisionOn(snapshot, volume.volume.name);
+function explainedOn(current: Current, volume: ClusterVolume): ExplainedDecision | null {
+  const decision = decisionOn(current, volume.volume.name);
   if (decision === null) return null;
-  const { kind, candidates } = decideGrowth(snapshot.state, snapshot.cluster, volume).decision;
+  const { kind, candidates } = decideGrowth(current.state, current.cluster, volume).decision;
   return { ...decision, candidates: kind === decision.kind ? candidates : [] };
 }
 
-function proposalRisksOn(snapshot: Snapshot, { volume }: ClusterVolume): Risk[] {
-  const id = decisionOn(snapshot, volume.name)?.plan;
-  const record = id == null ? undefined : snapshot.state.plans.get(id);
-  return record?.status === 'proposed' ? currentRisks(record.plan, snapshot.cluster, snapshot.state) : [];
+function proposalRisksOn(current: Current, { volume }: ClusterVolume): Risk[] {
+  const id = decisionOn(current, volume.name)?.plan;
+  const record = id == null ? undefined : current.state.plans.get(id);
+  return record?.status === 'proposed' ? currentRisks(record.plan, current.cluster, current.state) : [];
 }
 
 /** Returns the newest decision about `volume`. Null before the first one. */
-export function decisionOn({ decisions }: Snapshot, volume: VolumeName): Decision | null {
+export function decisionOn({ decisions }: Current, volume: VolumeName): Decision | null {
   return decisions.find((decision) => decision.volume === volume) ?? null;
 }
 

@@ -137,13 +137,13 @@ function createWorld(fault?: { call: Call; kind: Fault; count: number }, blind?:
 type World = Awaited<ReturnType<ReturnType<typeof createWorld>['start']>>;
 
 const plansIn = ({ coordination }: World) =>
-  [...coordination.snapshot().state.plans.values()]
+  [...coordination.current().state.plans.values()]
     .map(({ plan, status }) => `${plan.goal.kind} ${status}`)
     .sort();
 
 const isExpanding = (world: World) => plansIn(world).includes('grow running');
 const hasEndedWithoutRoom = ({ coordination }: World) =>
-  coordination.snapshot().decisions[0]?.kind === 'no-room';
+  coordination.current().decisions[0]?.kind === 'no-room';
 
 const faults: Fault[] = ['refused', 'lost', 'hangs', 'twice'];
 
@@ -169,7 +169,7 @@ describe.each(['list', 'create'] as const)('if %s', (call) => {
     await pass(2 * stepMs);
     world.coordination.setPolicy('vol1' as VolumeName, autoPolicy, 'ann');
     await passUntil(() => hasEndedWithoutRoom(world));
-    expect(world.coordination.snapshot().decisions[0]?.sentence).toContain(`${call} was refused`);
+    expect(world.coordination.current().decisions[0]?.sentence).toContain(`${call} was refused`);
     expect(disks).toEqual([]);
   });
 });
@@ -181,7 +181,7 @@ test('a disk that does not appear on its server is reported, and no further one 
   await pass(2 * stepMs);
   world.coordination.setPolicy('vol1' as VolumeName, autoPolicy, 'ann');
   await pass(12 * minuteMs);
-  const { findings, decisions } = world.coordination.snapshot();
+  const { findings, decisions } = world.coordination.current();
   expect(findings.filter(({ code }) => code === 'disk-not-there')).toMatchObject([
     { subject: 'gluster2:/bricks/mortar-1' },
   ]);
@@ -239,7 +239,7 @@ describe.each<[Call, number | null, [number, string][]]>([
     await pass(2 * stepMs);
     const place = { server: 'gluster1' as ServerName, mountPoint: '/bricks/mortar-1' as AbsolutePath };
     await carryOut({ kind: 'change-disk', ...place, sizeBytes: sizeGiB === null ? null : sizeGiB * GiB });
-    const known = [...(world.coordination.snapshot().state.providedDisks?.values() ?? [])];
+    const known = [...(world.coordination.current().state.providedDisks?.values() ?? [])];
     expect(known.map(({ sizeBytes, state }) => [sizeBytes / GiB, state])).toEqual(expected);
     const existing = known.filter(({ state }) => state === 'attached');
     expect(disks.map(({ name, sizeBytes }) => [name, sizeBytes])).toEqual(

@@ -4,8 +4,8 @@ import { followFindings, type KnownFindings } from '../../../coordinator/core/he
 import { listFindings } from '../../../coordinator/core/health/list-findings.ts';
 import { makeFinding } from '../../../coordinator/core/health/make-finding.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
+import type { Current } from '../../../coordinator/loop/current.ts';
 import { createFindingJournal } from '../../../coordinator/loop/finding-journal.ts';
-import type { Snapshot } from '../../../coordinator/loop/snapshot.ts';
 import { withFinding } from '../../../coordinator/store/finding-entries.ts';
 import type { JournalEntry } from '../../../coordinator/store/store.ts';
 import { endOfFinding } from '../../../shared/model/findings/end-of-finding.ts';
@@ -35,7 +35,7 @@ test('new findings and their ends are recorded once, with the server or volume',
         findings: listFindings(findings, known, [], clock.now()),
         state,
         cluster: viewCluster(state, morning),
-      }) as unknown as Snapshot,
+      }) as unknown as Current,
   });
   const during = async (minutes: number, now: Finding[]) => {
     findings = now;

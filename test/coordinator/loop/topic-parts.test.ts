@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
-import type { Snapshot } from '../../../coordinator/loop/snapshot.ts';
+import type { Current } from '../../../coordinator/loop/current.ts';
 import { changedTopics, topicParts } from '../../../coordinator/loop/topic-parts.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { alikeServers, buildState, morning, policyWith } from '../../support/clusters/cluster-builder.ts';
@@ -12,9 +12,9 @@ import { stateOf } from '../../support/plans/simulated-pool.ts';
 const state = buildState({ servers: alikeServers(3, { b1: {} }), volumes: {} });
 const gluster1 = state.servers.get('gluster1' as ServerName)!;
 
-function look(at: State = state, now = morning, concluded: Partial<Snapshot> = {}) {
-  const snapshot = { state: at, cluster: viewCluster(at, now), findings: [], decisions: [], now };
-  return topicParts({ ...snapshot, ...concluded }, 1);
+function look(at: State = state, now = morning, concluded: Partial<Current> = {}) {
+  const current = { state: at, cluster: viewCluster(at, now), findings: [], decisions: [], now };
+  return topicParts({ ...current, ...concluded }, 1);
 }
 
 const withServer = (change: Partial<typeof gluster1>): State => ({
@@ -34,10 +34,10 @@ test.each([
   ['a policy', look({ ...state, policies: new Map([['vol1' as VolumeName, policyWith({})]]) }), ['volumes']],
   [
     'a finding',
-    look(state, morning, { findings: [{ code: 'server-dead' }] as unknown as Snapshot['findings'] }),
+    look(state, morning, { findings: [{ code: 'server-dead' }] as unknown as Current['findings'] }),
     ['health', 'findings'],
   ],
-  ['a line in the journal', topicParts(snapshotNow(), 2), ['journal']],
+  ['a line in the journal', topicParts(currentNow(), 2), ['journal']],
 ])('%s', (_, after, topics) => {
   expect(changedTopics(look(), after)).toEqual(topics);
 });
@@ -55,6 +55,6 @@ test('a plan is another one as soon as its long work has come further, though it
   expect(changedTopics(after(3), after(4))).toContain('plans');
 });
 
-function snapshotNow(): Snapshot {
+function currentNow(): Current {
   return { state, cluster: viewCluster(state, morning), findings: [], decisions: [], now: morning };
 }

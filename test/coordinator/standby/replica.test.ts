@@ -13,8 +13,8 @@ import { startGroup } from './group.ts';
 const start = () => startGroup(fillingCluster);
 type Host = Awaited<ReturnType<typeof start>>['a'];
 
-const stateOf = ({ coordination }: Host) => coordination.snapshot().state;
-const foundBy = ({ coordination }: Host) => coordination.snapshot().findings.map(({ sentence }) => sentence);
+const stateOf = ({ coordination }: Host) => coordination.current().state;
+const foundBy = ({ coordination }: Host) => coordination.current().findings.map(({ sentence }) => sentence);
 const takeoverMs = 8_000;
 
 test('a takeover keeps policies, mutes, join tokens, keys and the history', async () => {

@@ -179,7 +179,7 @@ function createOperator(story: Story, cluster: SimulatedCluster, now: () => numb
       isPolicySet = ask((to) => void to.setPolicy(volume, present(scenario).policy, who));
       return;
     }
-    const plans = [...found.coordination.snapshot().state.plans.values()];
+    const plans = [...found.coordination.current().state.plans.values()];
     // After a cancellation the policy proposes another plan, which the operator did not request.
     const record = plans.find(({ approvedBy }) => approvedBy !== null) ?? plans[0];
     if (record === undefined) return;

@@ -100,7 +100,7 @@ async function live(seed: number) {
   for (let again = 0; again < 6 && disksAtTheEnd(scenario, world).neither.length > 0; again += 1) {
     // The operator cancels a plan that waits for a disk that was taken, and sends the same declaration again as a retry.
     const coordination = cluster.api()?.coordination;
-    for (const { plan, status } of coordination?.snapshot().state.plans.values() ?? [])
+    for (const { plan, status } of coordination?.current().state.plans.values() ?? [])
       if (status === 'running') coordination?.cancel(plan.id, 'a test');
     await run(10_000);
     if (declared !== null) cluster.api()?.coordination.declare({ cluster: declared, remove: [] }, 'a test');
@@ -108,7 +108,7 @@ async function live(seed: number) {
   }
   const texts = await Promise.all(names.map(read));
   const api = cluster.api();
-  const state = api?.coordination.snapshot().state;
+  const state = api?.coordination.current().state;
   const list = { file: 'nft', args: ['--stateless', 'list', 'table', 'inet', 'mortar'] };
   const limits = { timeoutMs: 1_000, maxOutputBytes: 1e6 };
   const listed = await Promise.all(
@@ -118,7 +118,7 @@ async function live(seed: number) {
     table: listed[index]?.stdout ?? '',
     said: seen(state?.servers.get(name as ServerName)?.report.sections.configuration)?.parts.firewall,
   }));
-  const findings = api?.coordination.snapshot().findings.map(({ code }) => code) ?? [];
+  const findings = api?.coordination.current().findings.map(({ code }) => code) ?? [];
   const generations = [...(state?.configurations.values() ?? [])].map(({ generation }) => generation);
   cluster.close();
   const behind = state?.behindSince.size;

@@ -92,10 +92,10 @@ async function live(seed: number) {
     left = preview?.pieces.map(({ sentence }) => sentence) ?? ['no coordinator'];
     if (left.length === 0) break;
     // An operator must repeat the plans that failed during the faults.
-    const plans = [...(cluster.api()?.coordination.snapshot().state.plans.values() ?? [])];
+    const plans = [...(cluster.api()?.coordination.current().state.plans.values() ?? [])];
     if (!plans.some(({ status }) => status === 'running')) apply();
   }
-  const state = cluster.api()?.coordination.snapshot().state;
+  const state = cluster.api()?.coordination.current().state;
   const unsound = [...(state?.plans.values() ?? [])].filter(
     ({ status, message }) => status === 'failed' && message === null,
   );

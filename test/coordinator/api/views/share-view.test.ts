@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { viewShares } from '../../../../coordinator/api/views/share-view.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
-import type { Snapshot } from '../../../../coordinator/loop/snapshot.ts';
+import type { Current } from '../../../../coordinator/loop/current.ts';
 import type { Share } from '../../../../shared/model/share/share.ts';
 import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';
@@ -15,8 +15,8 @@ test('a share has a command for each protocol that it can be mounted with', () =
   const machines = declare({ gluster1: '10.0.0.1', gluster2: '10.0.0.2' });
   const commands = (nfs: boolean, cluster: object) => {
     const shares = [{ name: 'photos', volume: 'films', size: 1, allow: [], nfs } as unknown as Share];
-    const snapshot = { state: { ...state, shares, declaration: { cluster } }, findings: [] };
-    const all = { ...snapshot, cluster: viewCluster(state, morning) } as unknown as Snapshot;
+    const current = { state: { ...state, shares, declaration: { cluster } }, findings: [] };
+    const all = { ...current, cluster: viewCluster(state, morning) } as unknown as Current;
     return viewShares(all)[0]?.mounts.map(({ command }) => command.split(' && ')[2]);
   };
   const native =

@@ -4,7 +4,7 @@ import { viewCapacity } from '../../../../../coordinator/api/views/capacity-view
 import { totalSpace } from '../../../../../coordinator/core/cluster/space/counted-space.ts';
 import { subvolumeKey } from '../../../../../coordinator/core/cluster/subvolume-key.ts';
 import { viewCluster } from '../../../../../coordinator/core/view/view-cluster.ts';
-import type { Snapshot } from '../../../../../coordinator/loop/snapshot.ts';
+import type { Current } from '../../../../../coordinator/loop/current.ts';
 import { hourMs } from '../../../../../shared/lib/time.ts';
 import {
   alikeServers,
@@ -54,7 +54,7 @@ test('a new volume of another type keeps the history of the disks, on the scale 
   const { volume, subvolumes } = cluster.volumes[0]!;
   const hours = [{ at: morning - hourMs, usedBytes: 80 * GiB, sizeBytes: 100 * GiB }];
   const histories = new Map([[subvolumeKey(volume.id, subvolumes[0]!), { hours, recent: [] }]]);
-  const snapshot = { state: { ...state, histories }, cluster, now: morning } as unknown as Snapshot;
+  const current = { state: { ...state, histories }, cluster, now: morning } as unknown as Current;
   const total = { sizeBytes: 200 * GiB, usedBytes: 160 * GiB };
-  expect(viewCapacity(snapshot)).toMatchObject({ ...total, points: [total, total] });
+  expect(viewCapacity(current)).toMatchObject({ ...total, points: [total, total] });
 });

@@ -7,7 +7,7 @@ import type { State } from '../../../../../coordinator/core/cluster/state.ts';
 import { directoryKey } from '../../../../../coordinator/core/cluster/subvolume-key.ts';
 import { goneSubvolumes, takeSamples } from '../../../../../coordinator/core/growth/take-samples.ts';
 import { viewCluster } from '../../../../../coordinator/core/view/view-cluster.ts';
-import type { Snapshot } from '../../../../../coordinator/loop/snapshot.ts';
+import type { Current } from '../../../../../coordinator/loop/current.ts';
 import { present } from '../../../../../shared/lib/assert.ts';
 import { dayMs, hourMs } from '../../../../../shared/lib/time.ts';
 import { volumeIdOf } from '../../../../support/clusters/build-gluster.ts';
@@ -80,12 +80,12 @@ test('both kinds are forecast', () => {
     }),
   );
   const state = { ...withDirectoryQuotas([quotas]), histories };
-  const snapshot = { state, now: morning } as unknown as Snapshot;
-  const days = viewDirectoryQuotas(snapshot, filmsIn(state)).map(
+  const current = { state, now: morning } as unknown as Current;
+  const days = viewDirectoryQuotas(current, filmsIn(state)).map(
     ({ fullAt }) => ((fullAt?.likely ?? 0) - morning) / dayMs,
   );
   expect(days.map(Math.round)).toEqual([40, 40]);
-  expect(viewForecast(snapshot, filmsIn(state)).directories).toMatchObject([
+  expect(viewForecast(current, filmsIn(state)).directories).toMatchObject([
     { path: '/team', freeBytes: 8 * GiB, sentence: expect.stringContaining('full in') },
   ]);
 });

@@ -5,7 +5,7 @@ import type { Cluster } from '../core/cluster/cluster.ts';
 import type { State } from '../core/cluster/state.ts';
 
 /** The current state and cluster, with the findings and decisions of the newest activation. */
-export interface Snapshot {
+export interface Current {
   readonly state: State;
   readonly cluster: Cluster;
   readonly findings: readonly ListedFinding[];
