@@ -40,6 +40,11 @@ case $version in '' | 3.[0-5].*) ;; *)
       "or remove the standbys and add them again after the upgrade." >&2
     exit 1
   esac
+  if [ -z "$last" ] && [ -e "\${0%/*}/etcd/member" ]; then
+    echo "etcd $version is not started, because it is unknown which version this group has last run." \\
+      "Write that version into $record, and restart mortar-coordinator." >&2
+    exit 1
+  fi
 esac
 [ "\${version:-$last}" = "$last" ] || { echo "$version" >"$record.new" && sync "$record.new" && mv "$record.new" "$record"; }
 exec "$@"

@@ -1,6 +1,6 @@
 // The versions that no release of Debian has. members/real-etcd.test.ts runs the others.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -44,9 +44,11 @@ test.each([
   ['3.5.9 3.7.0', '3.5.9'],
   ['3.5.25 3.6.4 3.5.26 3.6.4 3.7.0', '3.5.25 3.5.26 3.6.4 3.7.0'],
   ['3.5.16 broken 3.6.4', '3.5.16 broken'],
-])('of the versions %s, installed in turn, %s start', async (installed, started) => {
+  ['3.6.4 3.5.26 3.6.4', '3.5.26 3.6.4', 'with data of an unknown version'],
+])('of the versions %s, installed in turn, %s start', async (installed, started, data = '') => {
   const directory = mkdtempSync(join(tmpdir(), 'mortar etcd-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
+  if (data) mkdirSync(join(directory, 'etcd/member'), { recursive: true });
   const binary = join(directory, 'program');
   const [shell = '', check = ''] = await writeUpgradeCheck(directory);
   const starts = installed.split(' ').filter((version) => {
