@@ -6,7 +6,7 @@ import { endedPlansInMemory } from './store.ts';
 /** The number of ended plans that are kept: years of growths, about 100 MB. */
 const keptEndedPlans = 10_000;
 
-/** The key of the shares in `meta`. Earlier versions ignore it. */
+/** The key of the shares in `meta`. */
 export const sharingKey = 'shares';
 
 /** The same for the scrubs of a volume, before its id. */

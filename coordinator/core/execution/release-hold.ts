@@ -18,7 +18,7 @@ export function whyStepsAwaitUpgrade(cluster: Cluster, steps: readonly Step[]): 
 export function whyAwaitsUpgrade(
   cluster: Cluster,
   record: PlanRecord,
-  index = record.steps.findIndex(({ status }) => status !== 'done'),
+  index = nextIn(record),
 ): string | null {
   const steps = stepsOf(record);
   // A stop needs only its own server. Files would otherwise keep moving, and that prevents the maintenance which upgrades the others.
@@ -29,6 +29,15 @@ export function whyAwaitsUpgrade(
       true,
     );
   return protectsAddBrick(steps, index) ? null : whyStepsAwaitUpgrade(cluster, steps);
+}
+
+/** A plan that is being stopped leaves its own steps, and goes on after a failed one. */
+function nextIn({ plan, status, steps }: PlanRecord): number {
+  return steps.findIndex(
+    (step, at) =>
+      step.status !== 'done' &&
+      (status !== 'stopping' || (at >= plan.steps.length && step.status !== 'failed')),
+  );
 }
 
 /**

@@ -43,7 +43,10 @@ const beforeStart: Readonly<Record<string, typeof whileStopped>> = {
   'storage.linux-io_uring': whileStopped,
 };
 
-/** Returns why the option cannot be set for any single volume, with the right command, in one sentence. Null if it can. */
+/**
+ * Returns why the option cannot be set for any single volume, with the right command, in one sentence. Null if it can. Stored declarations
+ * must not have such an option, so a further one needs a migration.
+ */
 export function whyNeverSet(volume: string, option: string, value: string): string | null {
   if (option === ownHostsOption)
     return `Mortar keeps ${option} itself: leave it out, and run mortar volume allow ${volume} CLIENT`;

@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
+import { whyAwaitsUpgrade } from '../../../../coordinator/core/execution/release-hold.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
@@ -128,6 +129,19 @@ describe('a plan under way', () => {
       pool.now += 60_000;
     }
     expect(ordered(pool)).toContain('remove-brick-stop');
+  });
+
+  test('is held by the server of its stop, whichever server its own step has', () => {
+    const pool = removalApproved();
+    run(pool, 2);
+    const change = cancelPlan(stateOf(pool, { policies }), recordOf(pool).plan.id, 'ann', pool.now);
+    if (!change.ok || !change.record.stop) throw new Error('the plan is not being stopped');
+    const { stop } = change.record;
+    const steps = stop.steps.map((step) => ({ ...step, server: 'gluster2' as typeof step.server }));
+    const record = { ...change.record, stop: { ...stop, steps } };
+    const holdBy = (server: string) =>
+      whyAwaitsUpgrade(viewCluster(stateOf(pool, outdated(server)), pool.now), record);
+    expect([holdBy('gluster1'), holdBy('gluster2')]).toEqual([null, expect.stringContaining('gluster2')]);
   });
 
   test('is not held by a server that is offline', () => {
