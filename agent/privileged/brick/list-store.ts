@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { pathToFileURL } from 'node:url';
 import { MortarError } from '../../../shared/lib/errors.ts';
+import { attribute } from './attributes.ts';
 import { handleOf } from './handles.ts';
 import { setAttribute } from './system-calls.ts';
 
@@ -88,7 +89,7 @@ export function publishList(store: ListStore, partial: string, name: string): vo
   const gfid = gfidOfList(store.key, name);
   const [path, handle] = [join(store.directory, partial), handleOf(store.brick, gfid)];
   withOpen(path, (file) => {
-    setAttribute(file, 'trusted.gfid', gfid);
+    setAttribute(file, attribute.gfid, gfid);
     fsyncSync(file);
   });
   rmSync(handle, { force: true });
