@@ -22,7 +22,7 @@ export interface TaskLimits {
   readonly signal?: AbortSignal;
   /** Default: 4 MiB. */
   readonly maxOutputBytes?: number;
-  /** It gets only the CPU time and the reads that no other process wants. */
+  /** It reads only when no other process needs the disk. */
   readonly isIdle?: boolean;
   /** For a task that mounts or needs the network: it runs in a unit with these further settings, which a signal does not stop. */
   readonly unit?: readonly string[];
@@ -75,8 +75,8 @@ export function createTaskRunner(runCommand: RunCommand, program = readerProgram
     const reader = waiting.get(isIdle);
     waiting.delete(isIdle);
     if (reader?.isReady()) return reader;
-    // The kernel gives a process with this policy the lowest priority for its reads, too.
-    return startReader(isIdle ? ['chrt', '--idle', '0', ...command] : command);
+    // With the idle policy for the CPU too, a busy server would delay its start for minutes.
+    return startReader(isIdle ? ['ionice', '--class=idle', ...command] : command);
   }
 
   async function askReader(request: string, brick: unknown, limits: TaskLimits): Promise<Answer> {

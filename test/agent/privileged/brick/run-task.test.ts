@@ -26,13 +26,15 @@ vi.setConfig({ testTimeout: 60_000 });
 const ask = (runTask: RunTask, more: Partial<TaskLimits> = {}) =>
   runTask('describe', { brick: directory, places: ['none'] }, { ...limits, ...more });
 
-/** The scheduling policy of each reader that this process has started. */
+/** The IDs of the readers that this process has started. */
 function readers(): string[] {
   const children = readFileSync('/proc/thread-self/children', 'utf8').match(/\d+/g) ?? [];
-  const lines = children.map((pid) => readFileSync(`/proc/${pid}/stat`, 'utf8'));
-  return lines
-    .filter((line) => line.includes('(reader.mjs'))
-    .map((line) => line.split(') ')[1]?.split(' ')[38] ?? '');
+  return children.filter((pid) => readFileSync(`/proc/${pid}/comm`, 'utf8').startsWith('reader.mjs'));
+}
+
+async function readPriorities(): Promise<string> {
+  const args = ['-p', ...readers()];
+  return (await runCommand({ file: 'ionice', args, ...limits, maxOutputBytes: 1_024 })).stdout;
 }
 
 const allEnded = () => vi.waitFor(() => expect(readers()).toEqual([]), 20_000);
@@ -49,12 +51,12 @@ test('one reader takes tasks that follow each other, and then ends', async () =>
   await allEnded();
 });
 
-test('an idle task has a reader of the lowest priority', async () => {
+test('an idle task has a reader with the lowest priority on the disk', async () => {
   const runTask = createTaskRunner(runCommand, reader.path);
   await ask(runTask, { isIdle: true });
-  expect(readers()).toEqual(['5']);
+  expect(await readPriorities()).toBe('idle\n');
   await ask(runTask);
-  expect(readers()).toContain('0');
+  expect(await readPriorities()).toContain('prio');
 });
 
 test('an error keeps its code and its sentence, and so does a result that is too large', async () => {
