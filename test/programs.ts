@@ -26,7 +26,8 @@ export const programs = {
     sed: 'sed',
     systemd: 'systemctl systemd-escape systemd-notify timedatectl',
     tar: 'tar',
-    'util-linux': 'addpart blkid chrt flock mkswap mountpoint nsenter prlimit setpriv setsid unshare wipefs',
+    'util-linux':
+      'addpart blkid chrt flock ionice mkswap mountpoint nsenter prlimit setpriv setsid unshare wipefs',
     xfsprogs: 'mkfs.xfs',
   },
   lab: {

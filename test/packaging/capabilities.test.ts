@@ -21,6 +21,7 @@ const needs: Readonly<Record<string, readonly string[]>> = {
   // It reads without changing the time of access.
   'reader.mjs': ['DAC_OVERRIDE', 'FOWNER', 'SYS_ADMIN'],
   chrt: [],
+  ionice: [],
   find: ['DAC_READ_SEARCH'],
   stat: [],
   du: ['DAC_READ_SEARCH'],
