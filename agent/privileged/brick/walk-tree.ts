@@ -24,7 +24,7 @@ export interface WalkOptions extends Wanted {
   readonly top?: string;
   /** Such an entry is neither returned nor entered. */
   readonly skips?: (entry: Entry) => boolean;
-  /** Also enters the directories of GlusterFS at the top. */
+  /** Also enters `.glusterfs`, and the anonymous inodes, where a heal parks the directories of users. */
   readonly withBookkeeping?: boolean;
   /** Is called after the last entry of each directory below the top. */
   readonly onLeft?: (directory: Entry) => void;

@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { getPriority, setPriority } from 'node:os';
 import { createInterface } from 'node:readline';
+import { AssertionError } from '../../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import type { Answer, TaskName } from '../brick/run-task.ts';
 import { tasks } from './tasks.ts';
@@ -17,9 +18,15 @@ async function answer(line: string): Promise<Answer> {
     const result: unknown = (await tasks[task](input)) ?? null;
     return { result, isReusable: countOpen() <= open };
   } catch (error) {
-    const code = error instanceof MortarError ? error.code : 'command-failed';
-    return { error: { code, message: describeError(error).slice(0, 500) }, isReusable: false };
+    return { error: failureOf(error), isReusable: false };
   }
+}
+
+function failureOf(error: unknown): NonNullable<Answer['error']> {
+  const message = describeError(error).slice(0, 500);
+  if (error instanceof AssertionError)
+    return { code: 'internal', message: `a bug in the reader: ${message}` };
+  return { code: error instanceof MortarError ? error.code : 'command-failed', message };
 }
 
 process.umask(0o077);

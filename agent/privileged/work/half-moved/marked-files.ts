@@ -2,7 +2,7 @@
 // unreadable entry, because its result allows the next move.
 import { maxExampleChars, mostWatched } from '../../../../shared/model/report/brick-walk.ts';
 import { attribute, gfidIn, hasMoveBits, isHalfMoved } from '../../brick/attributes.ts';
-import { isFile, pathOf, plainTextOf } from '../../brick/entry.ts';
+import { type Entry, isFile, pathOf, plainTextOf } from '../../brick/entry.ts';
 import { readAttributes, withPinned } from '../../brick/read-entry.ts';
 import { openTree, requireBrick, type Tree } from '../../brick/tree.ts';
 
@@ -33,8 +33,10 @@ export function findMarked({ brick, volumeId, files }: MarkedQuery): MarkedFile[
   return marked;
 }
 
+/** Also searches the directories that a heal has parked. */
 function* markedIn(tree: Tree): Generator<MarkedFile> {
-  for (const entry of tree.walk()) {
+  const skips = ({ parent, name }: Entry): boolean => parent?.parent === null && name === '.glusterfs';
+  for (const entry of tree.walk({ withBookkeeping: true, skips })) {
     if (!isFile(entry) || !hasMoveBits(entry)) continue;
     const attributes = withPinned(entry, (file) => readAttributes(file, wanted)) ?? {};
     const gfid = gfidIn(attributes);

@@ -105,6 +105,7 @@ function countUsage({ brick, volumeId, rules }: OfBrick & { readonly rules: Tall
   const usedAtStart = usedBytesAt(brick);
   const tally = createTally(emptyTally, rules);
   for (const walked of walkBrick(tree, firstCursor, { attributes: countedAttributes })) tally.add(walked);
+  requireBrick(brick, volumeId);
   return { ...tally.sum(), filesystemBytes: Math.min(usedAtStart, usedBytesAt(brick)) };
 }
 

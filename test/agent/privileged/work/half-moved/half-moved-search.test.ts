@@ -162,6 +162,12 @@ test('a file is found at any path, followed when it is renamed, and repaired by 
   expect(await result(failed)).toBeUndefined();
 });
 
+test('a file is found in a directory that a heal has parked', async () => {
+  const { result, brick } = await server();
+  brick.sh('mkdir .glusterfs-anonymous-inode-1; mv d .glusterfs-anonymous-inode-1');
+  expect(await result(failed)).toMatchObject([{ halfMoved: { count: 1 } }]);
+});
+
 test('the repair of a full list is followed by another search', async () => {
   const { look, result, brick } = await server();
   brick.asClient(`touch {1..300}; ${mark('{1..300}')}`);
