@@ -90,7 +90,8 @@ export async function openHalfMovedSearch(
       ];
       const changed = wanted.filter((search) => search !== searches.resultOf(keyOfBrick(search)));
       searches.keepOnly(wanted.map(keyOfBrick));
-      const saved = changed.map((search) => searches.setResult(keyOfBrick(search), search));
+      // This also repeats a write that has failed.
+      const saved = wanted.map((search) => searches.setResult(keyOfBrick(search), search));
       const open = wanted.filter((search) => !isClean(search)).slice(0, mostEntries);
       // A read that began before the interruption may have missed its files.
       for (const search of changed) if (search.taskId !== null) searches.start(search);

@@ -100,6 +100,17 @@ test('a search and its files outlast the task and a restart', async () => {
   expect(await look(stopped)).toMatchObject(found);
 });
 
+test('a search that could not be stored is stored at the next look', async () => {
+  const { look, restart, brick, stateDirectory } = await server();
+  brick.isHanging = true;
+  rmSync(stateDirectory, { recursive: true });
+  await look(failed);
+  mkdirSync(stateDirectory);
+  await look(failed);
+  await restart();
+  expect(await look(stopped)).toMatchObject(searching);
+});
+
 test('a lost process counts after 15 seconds, each time', async () => {
   const { look, clock } = await server();
   for (const before of [undefined, found]) {
