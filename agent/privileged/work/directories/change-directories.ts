@@ -17,7 +17,7 @@ import { subvolumesIn } from '../../gluster/parse-client-graph.ts';
 import { asGluster, type MountSpec, withMount } from '../../mount/mount.ts';
 import { readGraph } from '../../mount/volume-graph.ts';
 import type { Family, OwnBrick, Recorded } from './directory.ts';
-import { findOwnBrick } from './read-directories.ts';
+import { openOwnBrick } from './read-directories.ts';
 
 interface Change<Item> {
   readonly volume: string;
@@ -107,13 +107,13 @@ export async function copyRootAttributes({
   storeDirectory,
   ...brick
 }: Stored & OwnBrick): Promise<void> {
-  const tree = findOwnBrick(brick);
+  const tree = openOwnBrick(brick);
   const limit = /^(trusted\.glusterfs\.quota\.limit-(?:set|objects))(?:\.(\d+))?$/;
   const wanted = {
     attributes: new RegExp(`^(system\\.posix_acl_|security\\.NTACL$|user\\.)|${limit.source}`),
     isWhole: true,
   };
-  const read = () => Object.entries(tree?.at('.', wanted, ({ attributes }) => attributes) ?? {});
+  const read = () => Object.entries(tree.at('.', wanted, ({ attributes }) => attributes) ?? {});
   // Most volumes have none, and need no mount.
   if (read().length === 0) return;
   // On a brick, the name of a limit ends with the number of times that quota was enabled, and old ones can remain.

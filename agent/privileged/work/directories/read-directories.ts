@@ -8,7 +8,7 @@ import { type Entry, isDirectory, pathOf, type Status } from '../../brick/entry.
 import { asUuid, rootGfid } from '../../brick/handles.ts';
 import { isBookkeeping } from '../../brick/own-entries.ts';
 import { attributeOf, forListing, listSome, openAt, statusAt } from '../../brick/system-calls.ts';
-import { openTree, type Tree } from '../../brick/tree.ts';
+import { openTree, requireBrick, type Tree } from '../../brick/tree.ts';
 import type { Family, ListedDirectory, OwnBrick, Permissions, Slice } from './directory.ts';
 
 const wanted = { attributes: [attribute.times, attribute.layout, attribute.layoutMark] };
@@ -23,7 +23,7 @@ const mostChildren = 1_000;
 const mostMembers = 1_800;
 
 /** The first of the paths that is a brick of the volume on this server. */
-export function findOwnBrick({ volumeId, paths }: OwnBrick): Tree | null {
+export function openOwnBrick({ volumeId, paths }: OwnBrick): Tree {
   for (const path of paths) {
     try {
       return openTree(path, volumeId);
@@ -31,13 +31,7 @@ export function findOwnBrick({ volumeId, paths }: OwnBrick): Tree | null {
       // It belongs to another server, or its disk has failed.
     }
   }
-  return null;
-}
-
-function openOwnBrick(brick: OwnBrick): Tree {
-  const tree = findOwnBrick(brick);
-  if (tree === null) throw new MortarError('command-failed', 'this server has none of its bricks');
-  return tree;
+  throw new MortarError('command-failed', 'this server has none of its bricks');
 }
 
 /** The number of entries whose gfid has one certain first byte. The root is below 00, which would distort the sample. */
@@ -75,7 +69,10 @@ export async function listDirectories({
   // The rename of a parent hides a directory for a moment, and does not make it new.
   const first = gfids.map(read);
   if (first.includes(null)) await delay(renameMs);
-  return gfids.flatMap((gfid, at) => first[at] ?? read(gfid) ?? []);
+  const directories = gfids.flatMap((gfid, at) => first[at] ?? read(gfid) ?? []);
+  // After an unmount, all further directories seem to be deleted.
+  requireBrick(tree.root, brick.volumeId);
+  return directories;
 }
 
 /** The handle of a client's symbolic link is a hard link to it. */

@@ -50,13 +50,15 @@ async function removeShare(
   edges: StepEdges,
 ): Promise<Applied> {
   const path = pathOfShare({ name: step.share });
-  const { limitBytes } = await lookAtShare(volume, step.share, edges);
+  const { limitBytes, isThere: isOnBrick } = await lookAtShare(volume, step.share, edges);
   const failure = limitBytes === null ? null : await quota(volume, ['remove', path], edges);
   if (failure !== null) return failure;
   const message = `removed the limit of ${path} of ${volume.name}`;
   if (step.files === 'delete')
     return (await problemOfDirectory('delete-share', step, edges)) ?? { kind: 'applied', message };
-  const problem = await edges.runTask('override-limit', step, { timeoutMs: 30_000 }).catch(describeError);
+  const problem = await edges
+    .runTask('override-limit', { ...step, isOnBrick }, { timeoutMs: 30_000 })
+    .catch(describeError);
   const risk = problem === null ? '' : `; the replacement of a brick can bring it back: ${problem}`;
   const isLimited = (await lookAtShare(volume, step.share, edges)).limitBytes !== null;
   return isLimited

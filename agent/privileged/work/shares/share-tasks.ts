@@ -26,7 +26,8 @@ const objects = 'objects/swift';
 export const shareTasks = {
   'make-share': (share: Share) => onVolume(share, makeShare),
   'delete-share': (share: Share) => onVolume(share, deleteShare),
-  'override-limit': (share: Share) => onVolume(share, overrideLimit, [asGluster]),
+  'override-limit': ({ isOnBrick, ...share }: Share & { isOnBrick: boolean }) =>
+    onVolume(share, (root) => overrideLimit(root, share, isOnBrick), [asGluster]),
 };
 
 /** Returns why another attempt would fail too, or null after a success. */
@@ -96,10 +97,12 @@ export async function deleteShare(root: string, { volume, share }: Share): Promi
  * Keeps a removed limit from coming back. An expansion stores each limit on the new bricks a second time, under a name that no client can
  * remove. A heal turns that copy into a limit again, unless the directory has another one. So it gets -1, which limits nothing.
  */
-async function overrideLimit(root: string, { share }: Share): Promise<void> {
-  openTree(root).at(pathOfShare({ name: share }).slice(1), {}, (entry, file) => {
+export async function overrideLimit(root: string, { share }: Share, isOnBrick: boolean): Promise<void> {
+  const isShown = openTree(root).at(pathOfShare({ name: share }).slice(1), {}, (entry, file) => {
     if (isDirectory(entry)) setAttribute(file, attribute.quotaLimit, 'f'.repeat(32));
+    return true;
   });
+  if (isOnBrick && !isShown) throw new MortarError('conflict', 'a mount does not show its directory');
 }
 
 /** A part of a sentence, or null if the share can have the directory. */

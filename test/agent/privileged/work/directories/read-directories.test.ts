@@ -1,5 +1,6 @@
 // The tasks that read directories, on a scratch brick.
 import { expect, test } from 'vitest';
+import { copyRootAttributes } from '../../../../../agent/privileged/work/directories/change-directories.ts';
 import { allGfids } from '../../../../../agent/privileged/work/directories/directory.ts';
 import {
   listDirectories,
@@ -21,9 +22,9 @@ const prelude = `setfattr -n trusted.glusterfs.volume-id -v 0x${volumeId} .; set
   }`;
 
 function brickWith(setup: string) {
-  const { brick } = scratchBrick(`${prelude}\n${setup}`);
+  const { brick, sh } = scratchBrick(`${prelude}\n${setup}`);
   const own = { volumeId, paths: ['/of/another/server', brick] };
-  return { own, list: (since = 0) => listDirectories({ ...own, ...allGfids, since, hasTimes: true }) };
+  return { own, sh, list: (since = 0) => listDirectories({ ...own, ...allGfids, since, hasTimes: true }) };
 }
 
 describeWithAttributes('the directories of a brick', () => {
@@ -61,6 +62,18 @@ describeWithAttributes('the directories of a brick', () => {
   test('are not read from a directory that is not their brick', async () => {
     const { list } = brickWith('make team 2; setfattr -x trusted.glusterfs.volume-id .');
     await expect(list()).rejects.toThrow('this server has none of its bricks');
+  });
+
+  test('are not taken for complete if their disk goes away meanwhile', async () => {
+    const { list, sh } = brickWith('make team 2; make gone 3; rmdir gone');
+    const listing = list();
+    sh('setfattr -x trusted.glusterfs.volume-id .');
+    await expect(listing).rejects.toThrow('is not mounted');
+  });
+
+  test('have a root whose attributes count as unknown without its brick', async () => {
+    const input = { volume: 'films', storeDirectory: '', volumeId, paths: ['/nonexistent'] };
+    await expect(copyRootAttributes(input)).rejects.toThrow('this server has none of its bricks');
   });
 
   test('form only whole families, the busiest first', () => {

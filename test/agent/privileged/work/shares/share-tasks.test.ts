@@ -1,6 +1,10 @@
 // The directory of a share, on a local directory instead of a mounted volume: links of clients lead nowhere.
 import { expect, test } from 'vitest';
-import { deleteShare, makeShare } from '../../../../../agent/privileged/work/shares/share-tasks.ts';
+import {
+  deleteShare,
+  makeShare,
+  overrideLimit,
+} from '../../../../../agent/privileged/work/shares/share-tasks.ts';
 import type { VolumeName } from '../../../../../shared/model/names.ts';
 import type { ShareName } from '../../../../../shared/model/share/share.ts';
 import { describeWithAttributes, scratchBrick } from '../../brick/entries/scratch-brick.ts';
@@ -13,6 +17,7 @@ function volumeWith(setup = '') {
     sh,
     make: (s3 = false, files: 'none' | 'keep' = 'none') =>
       makeShare(brick, { ...photos, files, ...(s3 && { s3 }) }),
+    override: (isOnBrick: boolean) => overrideLimit(brick, { ...photos, files: 'keep' }, isOnBrick),
     remove: () => deleteShare(brick, { ...photos, files: 'delete' }),
     list: (top: string) => sh(`cd ${top}; find . -mindepth 1 -printf '%P %m %U:%G\\n' | sort`).split('\n'),
   };
@@ -30,6 +35,15 @@ describeWithAttributes('the directory of a share', () => {
     await make(false, 'keep');
     await remove();
     expect(sh('ls -A shares')).toBe('');
+  });
+
+  test('gets a limit that limits nothing, and must not be missing if its brick has it', async () => {
+    const { make, override, sh } = volumeWith();
+    await override(false);
+    await expect(override(true)).rejects.toThrow('a mount does not show its directory');
+    await make();
+    await override(true);
+    expect(sh('getfattr -d -e hex -m limit-set shares/photos')).toContain(`=0x${'f'.repeat(32)}`);
   });
 
   test('keeps its objects from clients', async () => {
