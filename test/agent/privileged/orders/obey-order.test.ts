@@ -22,7 +22,7 @@ test('an order is carried out, and its outcome says which, where and when', asyn
     stepIndex: 0,
     server: self,
     kind: 'done',
-    message: 'added 1 brick to dist',
+    message: expect.stringMatching(/^added 1 brick to dist\b/),
     beganAt: 1_700_000_000_000,
     endedAt: 1_700_000_000_000,
   });

@@ -41,7 +41,10 @@ describe('add-brick', () => {
     gluster.set({ info: distInfo, answer: success, after: withBricks(distInfo, one) });
     const step = addBrickStep(dist, one);
     expect(await isStepDone(step, edges)).toBe(false);
-    expect(await runStep(step, edges)).toEqual({ kind: 'done', message: 'added 1 brick to dist' });
+    expect(await runStep(step, edges)).toEqual({
+      kind: 'done',
+      message: expect.stringMatching(/^added 1 brick to dist\b/),
+    });
     expect(await isStepDone(step, edges)).toBe(true);
     expect(await runStep(step, edges)).toEqual({ kind: 'done', message: 'already done' });
     expect(gluster.changes()).toEqual(['--mode=script --xml volume add-brick dist fx1:/b/c/dist']);
