@@ -33,7 +33,12 @@ const upgradeCheck = `# Written by mortar-coordinator; changes are lost. Runs et
 version=$("$1" --version | sed -n 's/^etcd Version: //p')
 record=\${0%/*}/etcd.version
 last=$(cat "$record" 2>/dev/null)
-case $version in '' | 3.[0-5].*) ;; *)
+case $version in '') ;; 3.[0-5].*)
+  case $last in '' | 3.[0-5].*) ;; *)
+    echo "etcd $version is not started, because this group has last run $last. Install that again, and restart mortar-coordinator." >&2
+    exit 1
+  esac ;;
+*)
   case $last in 3.4.* | 3.5.? | 3.5.1? | 3.5.2[0-5])
     echo "etcd $version is not started, because it would break a group that has last run $last." \\
       "Install $last again, and restart mortar-coordinator. Then run 3.5.26 or a later 3.5 on every host first," \\

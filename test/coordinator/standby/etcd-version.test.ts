@@ -43,6 +43,7 @@ test.each([
   ['3.4.23 3.6.4', '3.4.23'],
   ['3.5.9 3.7.0', '3.5.9'],
   ['3.5.25 3.6.4 3.5.26 3.6.4 3.7.0', '3.5.25 3.5.26 3.6.4 3.7.0'],
+  ['3.6.4 3.5.16 3.6.4', '3.6.4 3.6.4'],
   ['3.5.16 broken 3.6.4', '3.5.16 broken'],
   ['3.6.4 3.5.26 3.6.4', '3.5.26 3.6.4', 'with data of an unknown version'],
 ])('of the versions %s, installed in turn, %s start', async (installed, started, data = '') => {
