@@ -48,8 +48,8 @@ const risksOfMoves: Risk[] = [
 ];
 
 /**
- * The first plans had no risks. Repairs did not name the copy that must remain, and proposed moves did not verify the files. These plans end,
- * because the hash allows no change of a step. The first stops had no time.
+ * The first plans had no risks. Repairs did not name the copy that must remain, and moves did not verify the files. These plans end, because
+ * the hash allows no change of a step; only a move that has begun goes on. The first stops had no time.
  */
 export function upgradePlan(stored: PlanRecord): PlanRecord {
   const { plan, status, steps, startedAt, endedAt, stop } = stored;
@@ -64,7 +64,9 @@ export function upgradePlan(stored: PlanRecord): PlanRecord {
       step.kind === 'discard-copies' && step.position === undefined && steps[at]?.status !== 'done',
   );
   const isUnverified =
-    status === 'proposed' && moves && plan.steps.every(({ kind }) => kind !== 'verify-files');
+    moves &&
+    steps.every(({ attempts }) => attempts === 0) &&
+    plan.steps.every(({ kind }) => kind !== 'verify-files');
   if (endedAt !== null || !(isUnproved || isUnverified)) return record;
   return {
     ...record,

@@ -6,6 +6,7 @@ import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
 import Database from 'better-sqlite3';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { decodeEntry, encodeEntry } from '../../../coordinator/standby/log-entries.ts';
+import { upgradePlan } from '../../../coordinator/store/older-forms.ts';
 import { closing } from '../../../coordinator/store/open-database.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
 import { restoreBackup } from '../../../coordinator/store/restore-backup.ts';
@@ -55,6 +56,17 @@ test.each(releases)('the plans of %s keep their steps, and have their risks', (r
       risks?.length ?? (steps.some(({ kind }) => kind === 'rebalance') ? 4 : 0),
     );
   }
+});
+
+test('an approved move that would not verify the files ends, unless it has begun', () => {
+  const state = releasedState(releases.find((release) => release.startsWith('275f3ba'))!);
+  const move: PlanRecord = rowsOf(state, 'SELECT record FROM plans WHERE is_open').find(
+    ({ plan, status }) => plan.goal.kind === 'rebalance' && status === 'proposed',
+  );
+  const statusAfter = (attempts: number) =>
+    upgradePlan({ ...move, status: 'running', steps: move.steps.map((step) => ({ ...step, attempts })) })
+      .status;
+  expect([statusAfter(0), statusAfter(1)]).toEqual(['failed', 'running']);
 });
 
 test('a cached report without a section of today keeps its other facts', () => {
