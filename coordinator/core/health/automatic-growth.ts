@@ -42,6 +42,7 @@ function wordingOf(details: Details, state: State, conclusion: GrowthConclusion,
     const goal = details.PLAN && state.plans.get(details.PLAN)?.plan.goal.kind;
     return { details, clause: `; Mortar is ${goal === 'rebalance' ? 'rebalancing' : 'expanding'} it` };
   }
+  if (details.as === 'outdated') return { details, clause: '; its plan waits for an upgrade' };
   if (details.as === 'ports-closed') return { details, clause: '; its expansion waits for a firewall' };
   const mayMove = details.as === 'unbalanced' && !isRebalanceUseful && isAllowedBy('rebalance', policy);
   if (details.as !== undefined && details.as !== 'held-back' && !mayMove) return null;

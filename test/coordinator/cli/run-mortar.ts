@@ -78,10 +78,7 @@ type Values = readonly (readonly [name: string, value: string | undefined])[];
 const running: Values[] = [];
 let replaced: Values = [];
 
-/**
- * Runs `begin` with `wanted`. A command reads its environment before it first waits, so runs side by side keep theirs. Only one whose verb
- * may be a name reads it again later, so the environment of the newest run stays until that has ended.
- */
+/** Runs `begin` with `wanted`. A command reads its environment before it first waits, so runs side by side keep theirs. */
 async function withEnvironment(
   wanted: Readonly<Record<string, string | undefined>>,
   begin: () => Promise<void>,

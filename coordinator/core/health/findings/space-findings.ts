@@ -19,6 +19,7 @@ import {
 import type { State } from '../../cluster/state.ts';
 import { checkPlan } from '../../decisions/approve-plan.ts';
 import { isHeldUp } from '../../execution/concurrent-plans.ts';
+import { whyAwaitsUpgrade } from '../../execution/release-hold.ts';
 import { whyNoInodesToBalance } from '../../gates/inode-room.ts';
 import { areInodesEven } from '../../gates/spread-evenly.ts';
 import { whyUnsupported } from '../../gates/unsupported-volume.ts';
@@ -171,6 +172,7 @@ function detailsOfPlan(
   }
   if (!isOpen || !givesSpace) return null;
   if (status !== 'running') return { as: status, PLAN: plan.id };
+  if (whyAwaitsUpgrade(cluster, record) !== null) return { as: 'outdated', PLAN: plan.id };
   const next = plan.steps[steps.findIndex((progress) => progress.status !== 'done')];
   if (next !== undefined && whyPortsClosed(next, cluster) !== null)
     return { as: 'ports-closed', PLAN: plan.id };

@@ -70,6 +70,13 @@ const planned = {
     remedy: 'No action required, unless the plan fails. To see its progress: mortar plan show PLAN.',
     actions: ['show-plan'],
   },
+  outdated: {
+    cause:
+      'The volume needs space, but its plan waits for servers with another release than the coordinator.',
+    remedy: 'Upgrade the servers that the plan names. It then continues automatically.',
+    command: 'mortar plan show PLAN',
+    actions: ['show-plan'],
+  },
   stalled: {
     cause: 'Clients have filled the volume. A plan that gives it space cannot continue.',
     remedy:

@@ -92,6 +92,11 @@ describe('a plan under way', () => {
     passHours(pool, outdated('gluster3'));
     expect(ordered(pool)).not.toContain('add-brick');
     expect(recordOf(pool).steps[2]?.message).toBe(`on hold: ${why('gluster3')}`);
+    const { findings } = activate(pool, outdated('gluster3'));
+    expect(findings.find(({ code }) => code === 'volume-low-on-space')).toMatchObject({
+      sentence: expect.stringContaining('its plan waits for an upgrade'),
+      remedy: expect.stringContaining('Upgrade'),
+    });
     expect(runToEnd(pool, { policies }).status).toBe('done');
   });
 
