@@ -40,6 +40,8 @@ export function createDeedGate(
     }
     const answer = act();
     if (side === 'during') {
+      // A task fails if its machine loses the power, and the dead process does not hear of it.
+      answer.catch(() => {});
       end();
       return never;
     }
