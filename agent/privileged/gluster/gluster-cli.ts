@@ -116,26 +116,6 @@ export function createGlusterCli(edges: GlusterCliEdges): GlusterCli {
     return parseClientList(stdout + stderr, hasOnlineBrick);
   }
 
-  async function change(args: readonly string[]): Promise<ChangeAnswer> {
-    let result: CommandResult;
-    try {
-      result = await edges.runCommand({
-        file: edges.command,
-        args: ['--mode=script', '--xml', ...args],
-        ...(!args.includes('geo-replication') && { env: withoutPython }),
-        timeoutMs: changeTimeoutMs,
-        maxOutputBytes,
-      });
-    } catch (error) {
-      if (errorCodeOf(error) !== 'output-too-large') throw error;
-      return { kind: 'unknown', message: 'the output of gluster is too large' };
-    }
-    if (result.isTimedOut) {
-      return { kind: 'unknown', message: `no response from gluster within ${changeTimeoutMs / 1000}s` };
-    }
-    return answerIn(result);
-  }
-
   async function readVersion(): Promise<string> {
     return parseVersion((await read('gluster --version', ['--version'])).stdout);
   }
@@ -161,8 +141,32 @@ export function createGlusterCli(edges: GlusterCliEdges): GlusterCli {
     readProcesses,
     readBricks,
     readClients,
-    change,
+    change: (args) => requestChange(args, edges),
   };
+}
+
+/** As `GlusterCli.change`. */
+export async function requestChange(
+  args: readonly string[],
+  edges: Pick<GlusterCliEdges, 'runCommand' | 'command'>,
+): Promise<ChangeAnswer> {
+  let result: CommandResult;
+  try {
+    result = await edges.runCommand({
+      file: edges.command,
+      args: ['--mode=script', '--xml', ...args],
+      ...(!args.includes('geo-replication') && { env: withoutPython }),
+      timeoutMs: changeTimeoutMs,
+      maxOutputBytes,
+    });
+  } catch (error) {
+    if (errorCodeOf(error) !== 'output-too-large') throw error;
+    return { kind: 'unknown', message: 'the output of gluster is too large' };
+  }
+  if (result.isTimedOut) {
+    return { kind: 'unknown', message: `no response from gluster within ${changeTimeoutMs / 1000}s` };
+  }
+  return answerIn(result);
 }
 
 /** glusterd misses the end of a rebalance that is over before it has connected to its process. It then refuses all changes of the volume. */

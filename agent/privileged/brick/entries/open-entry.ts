@@ -17,6 +17,8 @@ export interface OpenEntry {
   readonly path: string;
   /** When it was opened. */
   readonly stats: BigIntStats;
+  /** With O_PATH. */
+  readonly descriptor: number;
   /** A path to exactly this inode, even if that is a symbolic link, for this process and its programs. They must follow it: no `-h`. */
   readonly pinned: string;
   /** The same for its directory. */
@@ -71,11 +73,15 @@ function namesIn(path: string): string[] {
   return names;
 }
 
-async function withName<T>(at: Omit<OpenEntry, 'stats' | 'pinned'>, use: Use<T>): Promise<T | null> {
+async function withName<T>(
+  at: Omit<OpenEntry, 'stats' | 'descriptor' | 'pinned'>,
+  use: Use<T>,
+): Promise<T | null> {
   const file = await openIn(at.parent, posix.basename(at.path), 0);
   if (file === null) return null;
   try {
-    return await use({ ...at, stats: await file.stat({ bigint: true }), pinned: pinnedPath(file) });
+    const stats = await file.stat({ bigint: true });
+    return await use({ ...at, stats, descriptor: file.fd, pinned: pinnedPath(file) });
   } finally {
     await file.close();
   }

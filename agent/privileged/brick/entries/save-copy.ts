@@ -22,9 +22,8 @@ import { shardAt } from '../../../../shared/model/report/file-parts.ts';
 import { isThere, sweepUnfinished, syncPath, writeFileDurably } from '../../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { onOneLine, type RunCommand } from '../../../../shared/runtime/run-command.ts';
-import { type EntryAttributes, readAttributes } from './entry-attributes.ts';
-import { heldSizeOf, isFragment, isLinkFile, shardedSizeOf, typeOf } from './entry-parts.ts';
-import { pathsOfFile } from './gfid-paths.ts';
+import { gfidIn, heldSizeOf, isFragment, isLinkFile, shardedSizeOf } from '../attributes.ts';
+import { type Attributes, type Facts, typeOf } from '../entry.ts';
 import { forEachChild, type OpenEntry, withEntry } from './open-entry.ts';
 
 export interface SaveEdges {
@@ -33,11 +32,15 @@ export interface SaveEdges {
   readonly savedRoot?: string;
   /** The storage.reserve of the volume, which copies on the filesystem of its brick must not use up. */
   readonly reserve?: string | undefined;
-  /** Selects the attributes for the note, if the entry is on a mount that cannot read all. */
-  readonly attributePattern?: string;
   /** What the brick alone does not show of the entry. */
-  readonly origin?: { readonly isArbiter: boolean; readonly group?: SavedGroup };
+  readonly origin?: Pick<SavedNote, 'volumePath'> & {
+    readonly isArbiter: boolean;
+    readonly group?: SavedGroup;
+  };
 }
+
+/** With the attributes for its note. */
+type Described = OpenEntry & { readonly attributes: Attributes };
 
 export interface SavedCopy {
   readonly archive: string;
@@ -58,7 +61,7 @@ const timeoutMs = 8 * minuteMs;
  * Saves `entry` with all that it contains in `folder`, and resolves when the copy survives a power failure. Throws MortarError:
  * 'order-refused' if a limit forbids it, 'conflict' if the entry has changed since it was opened.
  */
-export async function saveCopy(entry: OpenEntry, folder: string, edges: SaveEdges): Promise<SavedCopy> {
+export async function saveCopy(entry: Described, folder: string, edges: SaveEdges): Promise<SavedCopy> {
   const found = await survey(entry);
   const stem = await stemFor(entry, found.state, folder, edges);
   const archive = `${stem}.tar`;
@@ -69,7 +72,7 @@ export async function saveCopy(entry: OpenEntry, folder: string, edges: SaveEdge
 }
 
 /** The same for a repair that only changes owner, mode or attributes. Returns the path of the JSON file that has them. */
-export async function saveAttributes(entry: OpenEntry, folder: string, edges: SaveEdges): Promise<string> {
+export async function saveAttributes(entry: Described, folder: string, edges: SaveEdges): Promise<string> {
   const stem = await stemFor(entry, `attributes ${stateOf(entry.stats)}`, folder, edges);
   await expectRoom(entry, dirname(stem), 0, edges);
   return writeNote(entry, stem, { holds: 'attributes' }, edges);
@@ -77,7 +80,7 @@ export async function saveAttributes(entry: OpenEntry, folder: string, edges: Sa
 
 /** Records which shards of a file the brick with the root `top` had, so that a restore can tell a hole from a missing archive. */
 export async function saveShardList(
-  top: OpenEntry,
+  top: Described,
   list: Pick<SavedNote, 'volumePath' | 'sizeBytes'> & { readonly shards: SavedShards },
   folder: string,
   edges: SaveEdges,
@@ -201,19 +204,17 @@ async function writeArchive(
 }
 
 async function writeNote(
-  entry: OpenEntry,
+  entry: Described,
   stem: string,
   known: Partial<SavedNote>,
-  { runCommand, origin, attributePattern }: SaveEdges,
+  { origin }: SaveEdges,
 ): Promise<string> {
-  const { stats, root } = entry;
-  const attributes = await readAttributes(entry, runCommand, attributePattern);
-  const [volumePath = null] = entry.path.startsWith('.glusterfs/')
-    ? await pathsOfFile(root, attributes)
-    : [entry.path];
+  const { stats, root, attributes } = entry;
+  const facts = { status: { mode: Number(stats.mode), size: Number(stats.size) }, attributes };
+  const volumePath = origin === undefined ? entry.path : origin.volumePath;
   // Content on an arbiter was written there directly.
   const isOnlyName =
-    origin?.isArbiter && 'trusted.gfid' in attributes && (!stats.isFile() || stats.size === 0n);
+    origin?.isArbiter && gfidIn(attributes) !== null && (!stats.isFile() || stats.size === 0n);
   const note: SavedNote = {
     format: noteFormat,
     path: join(root, entry.path),
@@ -223,9 +224,9 @@ async function writeNote(
     attributes,
     savedAt: new Date().toISOString(),
     volumePath,
-    type: typeOf(stats),
-    sizeBytes: heldSizeOf({ stats, attributes }),
-    holds: isOnlyName ? 'nothing' : partIn(stats, attributes, volumePath),
+    type: typeOf(facts),
+    sizeBytes: heldSizeOf(facts),
+    holds: isOnlyName ? 'nothing' : partIn(facts, volumePath),
     ...(origin?.group && { group: origin.group }),
     ...known,
   };
@@ -235,11 +236,11 @@ async function writeNote(
   return path;
 }
 
-function partIn(stats: BigIntStats, attributes: EntryAttributes, path: string | null): SavedNote['holds'] {
-  if (isLinkFile({ stats, attributes })) return 'nothing';
-  if (isFragment({ stats, attributes })) return 'fragment';
+function partIn(facts: Facts, path: string | null): SavedNote['holds'] {
+  if (isLinkFile(facts)) return 'nothing';
+  if (isFragment(facts)) return 'fragment';
   if (shardAt(path) !== null) return 'shard';
-  return shardedSizeOf({ stats, attributes }) === null ? 'content' : 'first-shard';
+  return shardedSizeOf(facts) === null ? 'content' : 'first-shard';
 }
 
 function refusal({ root, path }: OpenEntry, why: string): MortarError {

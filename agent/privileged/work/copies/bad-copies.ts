@@ -1,210 +1,230 @@
-// Deletes tampered and corrupt copies from a brick, so that they can be healed. The other bricks first check theirs on their own disks: a
-// lookup through a mount would give a gfid to a tampered file, which then looks correct.
+// Deletes tampered and corrupt copies from a brick, and heals them from another one. The other bricks first check theirs on their own
+// disks: a lookup through a mount would give a gfid to a tampered file, which then looks correct.
 import { unlink } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { present } from '../../../../shared/lib/assert.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
-import { describeError, errorCodeOf } from '../../../../shared/lib/errors.ts';
-import type { LostEntry } from '../../../../shared/model/plan/repair-files.ts';
+import { describeError } from '../../../../shared/lib/errors.ts';
+import { minuteMs } from '../../../../shared/lib/time.ts';
+import type { RepairFiles } from '../../../../shared/model/plan/repair-files.ts';
 import { type DamagedFile, namedSigns } from '../../../../shared/model/report/damaged-files.ts';
-import { countTree } from '../../brick/count-tree.ts';
-import type { BrickCopy } from '../../brick/entries/entry-attributes.ts';
-import { gfidIn, readAttributes } from '../../brick/entries/entry-attributes.ts';
-import { isLinkFile } from '../../brick/entries/entry-parts.ts';
-import { gfidLink, pathOfDirectory, pathsOfFile } from '../../brick/entries/gfid-paths.ts';
-import { expectClosed } from '../../brick/entries/open-clients.ts';
-import {
-  forEachChild,
-  isSameInode,
-  type OpenEntry,
-  placeOf,
-  withEntry,
-} from '../../brick/entries/open-entry.ts';
-import { removeCopy } from '../../brick/entries/remove-copy.ts';
-import { type SaveEdges, saveCopy } from '../../brick/entries/save-copy.ts';
-import { judgeEntry, type LinkState } from '../../brick/judge-entry.ts';
-import { identityIn, kindOfMode } from '../../brick/parse-entries.ts';
-import { quarantine } from '../../brick/read-quarantine.ts';
-import { partnersOf, subvolumesIn } from '../../gluster/parse-client-graph.ts';
-import { type MountWork, withMounted, withMounts } from '../../mount/fresh-mounts.ts';
+import { attribute, gfidIn, isFragment, isPending } from '../../brick/attributes.ts';
+import { forEachChild, type OpenEntry, placeOf, withEntry } from '../../brick/entries/open-entry.ts';
+import { isDirectory } from '../../brick/entry.ts';
+import { gfidLink } from '../../brick/handles.ts';
+import { bookkeepingPaths } from '../../brick/own-entries.ts';
+import { type GraphBrick, partnersOf } from '../../gluster/parse-client-graph.ts';
+import { withoutQuorum } from '../../mount/fresh-mounts.ts';
 import { partsAt } from '../../mount/volume-graph.ts';
-import { isLinkPath } from '../scan/judge-entry.ts';
+import { isLinkPath, judgeHandle, judgeName, type LinkState } from '../scan/judge-entry.ts';
 import type { Applied } from '../verb.ts';
+import { type Change, changeCopies, findOpen, saveCopies, type Target } from './executor/change-copies.ts';
+import { createComparer } from './executor/compare-copies.ts';
 import {
-  conclude,
-  type FileWork,
-  isPending,
-  leave,
+  asCopy,
+  atPath,
+  blames,
+  type Copy,
+  isHandledAt,
   namesOf,
-  tryEach,
-  type WholeWork,
-  withCopy,
-} from './file-work.ts';
-import { originOf, removeShards } from './shards.ts';
+  type Place,
+  recordedPaths,
+  withOwn,
+} from './executor/copy.ts';
+import { type Healing, healCopies, lookUpInSet } from './executor/heal-copies.ts';
+import { proveCopies, proveListed } from './executor/prove-files.ts';
+import { conclude, expectDone, leave, leftOf, type Result, tryEach, valuesOf } from './executor/results.ts';
+import type { Work } from './executor/work.ts';
+import { removeShards } from './shards.ts';
 
 type Sign = DamagedFile['sign'];
-type Judged = Pick<BrickCopy, 'root' | 'path' | 'stats' | 'attributes'>;
+type Judged = Pick<Copy, 'root' | 'path' | 'status' | 'attributes'>;
 
 /** With these signs, a file may not belong to the volume at all. */
 const maybeStray: readonly Sign[] = [...namedSigns, 'removed'];
+/** The coordinator repeats the order twelve times, which is enough to heal the largest file that can be saved. */
+const patienceMs = minuteMs;
 
-export async function checkCopies(work: FileWork): Promise<Applied> {
-  const { results, problems } = await tryEach(work.step.files, async (file) => {
-    const found = await withCopy(file, work, async (copy) => {
+export async function checkCopies({ files }: RepairFiles, work: Work): Promise<Applied> {
+  const results = await tryEach(files, async (file) => {
+    const found = await withOwn(placeOfFile(file), work, async (copy) => {
       const sign = await signOf(copy, work);
       if (sign !== null) leave(`this copy is damaged too (${sign})`);
       return (await namesOf(copy))[0] ?? leave('GlusterFS has not recorded its name');
     });
     return found ?? (maybeStray.includes(file.sign) ? null : leave('this brick has no copy'));
   });
-  return conclude(`found good copies of ${counted(results.length, 'file')}`, problems);
+  return conclude(`found good copies of ${counted(valuesOf(results).length, 'file')}`, results);
 }
 
 /** The discard finds these archives again, unless a copy has changed since. */
-export async function saveBadCopies(work: WholeWork): Promise<Applied> {
-  const open = await findOpen(work);
-  if (open !== null) return { kind: 'busy', message: open };
+export async function saveBadCopies(step: RepairFiles, work: Work): Promise<Applied> {
   const inodes = new Set<bigint>();
-  const { results, problems } = await tryEach(work.step.files, (file) =>
-    withCopy(file, work, async (copy) => {
-      if (inodes.has(copy.stats.ino) || (await signOf(copy, work)) !== file.sign) return null;
-      inodes.add(copy.stats.ino);
-      return saveCopy(copy, work.step.volume, { ...work, origin: originOfFile(file, work) });
-    }),
-  );
-  return conclude(`saved ${counted(results.length, 'file')}`, problems);
+  const savings = step.files.map((file) => ({
+    ...targetOf(file, step),
+    isOfContent: true,
+    async isDue(copy: Copy) {
+      const isDue = !inodes.has(copy.stats.ino) && (await signOf(copy, work)) === file.sign;
+      if (isDue) inodes.add(copy.stats.ino);
+      return isDue;
+    },
+  }));
+  const busy = whileOpen(await findOpen(savings, work));
+  if (busy !== null) return busy;
+  const results = await saveCopies(savings, work);
+  return conclude(`saved ${counted(valuesOf(results).length, 'file')}`, results);
 }
 
-export async function discardCopies(work: WholeWork): Promise<Applied> {
-  const { step } = work;
-  // A duplicate goes before its original, whose link in .glusterfs it could otherwise take over.
+export async function discardBadCopies(step: RepairFiles, work: Work): Promise<Applied> {
+  // A duplicate goes before its original, whose handle it could otherwise take over.
   const files = step.files.toSorted((a, b) => Number(b.sign === 'replaced') - Number(a.sign === 'replaced'));
-  const open = await findOpen(work);
-  if (open !== null) return { kind: 'busy', message: open };
-  const { results, problems } = await withMounts(work, (mounted) =>
-    tryEach(files, (file) => discard(file, mounted)),
-  );
-  const { kind, message } = conclude(`deleted ${counted(results.length, 'file')}`, problems);
-  return { kind, message: [message, ...results].join('; saved ') };
-}
-
-export async function discardShards(work: WholeWork): Promise<Applied> {
-  const { step, graph } = work;
-  const { results, problems } = await withMounts(work, (mounted) =>
-    tryEach(step.sharded ?? [], ({ gfid, group }) =>
-      removeShards(gfid, step, { ...mounted, origin: originOf(partsAt(graph, step.position), group, work) }),
+  const busy = whileOpen(
+    await findOpen(
+      files.map((file) => targetOf(file, step)),
+      work,
     ),
   );
-  return conclude(`deleted the unused shards of ${counted(results.length, 'file')}`, problems);
-}
-
-/** Nothing is deleted before the step can end, because the heal only follows then. */
-async function findOpen(work: FileWork): Promise<string | null> {
-  for (const file of work.step.files) {
-    try {
-      await withCopy(file, work, (copy) => expectClosed(copy, work.runCommand));
-    } catch (error) {
-      // The discard reports all other problems.
-      if (errorCodeOf(error) === 'conflict') return describeError(error);
-    }
-  }
-  return null;
-}
-
-async function discard(file: DamagedFile, work: WholeWork & MountWork): Promise<string | null> {
-  const { step } = work;
-  const saved = await withCopy(file, work, async (copy) => {
-    if ((await signOf(copy, work)) !== file.sign) return null;
-    const [name = copy.path] = isLinkPath(copy.path) ? await pathsOfFile(copy.root, copy.attributes) : [];
-    await expectNoSource(copy, file.sign, work);
-    if (copy.stats.isDirectory()) await expectAllForeign(copy, work);
-    const lost = step.lost?.find(({ path }) => path === file.path);
-    const expectKept = () => (lost ? expectNoMore(copy, lost, work) : expectOtherCopies(copy, file, work));
-    const origin = originOfFile(file, work);
-    return `${name} as ${(await removeCopy(copy, step.volume, { ...work, origin, expectKept })).archive}`;
+  if (busy !== null) return busy;
+  const results = await tryEach(files, async (file) => {
+    const [saved] = expectDone(await changeCopies([changeOf(file, step, work)], work));
+    // The brick only deletes the entry of a file that it has in memory.
+    if (file.sign === 'corrupt')
+      await withEntry(work.brick, `${bookkeepingPaths.quarantine}/${file.gfid}`, (entry) =>
+        unlink(placeOf(entry)),
+      );
+    return saved === undefined ? null : `${saved.name} as ${saved.savedAs}`;
   });
-  // The brick only deletes the entry of a file that it has in memory.
-  if (file.sign === 'corrupt')
-    await withEntry(step.path, `${quarantine}/${file.gfid}`, (entry) => unlink(placeOf(entry)));
-  return saved;
+  const deleted = valuesOf(results);
+  const { kind, message } = conclude(`deleted ${counted(deleted.length, 'file')}`, results);
+  return { kind, message: [message, ...deleted].join('; saved ') };
 }
 
-function originOfFile(file: DamagedFile, work: WholeWork): NonNullable<SaveEdges['origin']> {
-  const { step, graph } = work;
-  const group = step.sharded?.find(({ path }) => path === file.path)?.group;
-  return originOf(partsAt(graph, step.position), group, work);
+export async function discardShards({ sharded = [] }: RepairFiles, work: Work): Promise<Applied> {
+  const results = await tryEach(sharded, (file) => removeShards(file, work));
+  return conclude(`deleted the unused shards of ${counted(valuesOf(results).length, 'file')}`, results);
 }
 
-async function expectNoMore(copy: BrickCopy, lost: LostEntry, { runCommand }: FileWork): Promise<void> {
-  const now = copy.stats.isDirectory()
-    ? await countTree(copy.root, copy.path, runCommand)
-    : { files: lost.files, bytes: Number(copy.stats.size) };
-  if (now === null || now.files > lost.files || now.bytes > lost.bytes)
-    leave('it has grown since the preview');
-}
-
-/** The other bricks of the set must have it, or another subvolume its name. A directory of the same name says nothing about the files, nor does a link file. */
-async function expectOtherCopies(
-  copy: BrickCopy,
-  { sign }: DamagedFile,
-  work: WholeWork & MountWork,
-): Promise<void> {
-  const { graph, step } = work;
-  const own = partsAt(graph, step.position);
-  const isByName = namedSigns.includes(sign);
-  const place = isByName ? { path: copy.path } : { path: null, gfid: gfidIn(copy.attributes) };
-  const isCopy = (found: BrickCopy): boolean => !isLinkFile(found) || isLinkFile(copy);
-  const has = async (part: string) => (await withMounted(part, place, work, isCopy)) === true;
-  if (!copy.stats.isDirectory()) {
-    const answers: boolean[] = [];
-    for (const { client, isArbiter } of partnersOf(graph, own))
-      if (!isArbiter) answers.push(await has(client));
-    if (answers.length > 0 && answers.every(Boolean)) return;
-    for (const set of isByName ? subvolumesIn(graph) : [])
-      if (set !== own.subvolume && (await has(set))) return;
-  }
-  leave('this may be its only copy; run mortar repair again');
-}
-
-export async function signOf(copy: Judged, { hasTimes }: FileWork): Promise<Sign | null> {
-  const { stats, attributes } = copy;
-  if ('trusted.bit-rot.bad-file' in attributes) return 'corrupt';
-  const inode = {
-    ...kindOfMode(Number(stats.mode)),
-    links: Number(stats.nlink),
-    modifiedAt: Number(stats.mtimeMs),
+/** For the copies that the partner has discarded. The names come from this brick, which still has them wherever that one was interrupted. */
+export async function healBadCopies(step: RepairFiles, work: Work): Promise<Applied> {
+  const comparer = createComparer(work.clock);
+  const partner = partsAt(work.graph, present(step.partner, 'a partner').position);
+  const names = new Set<string>();
+  // A lookup would bring a foreign file of this brick into the volume.
+  const namesToHeal = (copy: Copy) => (gfidIn(copy.attributes) === null ? [] : namesOf(copy));
+  for (const file of step.files)
+    for (const name of (await withOwn(placeOfFile(file), work, namesToHeal)) ?? []) names.add(name);
+  let unstarted: string | undefined;
+  const healing: Healing<{ path: string }> = {
+    endsAt: work.clock.elapsed() + patienceMs,
+    async start(waiting) {
+      // The directories may have been deleted with the files.
+      const paths = new Set(['.', ...waiting.flatMap(({ path }) => withParents(path))]);
+      for (const path of paths) await expectKnown(path, work);
+      await lookUpInSet([...paths], partner.isArbiter ? [withoutQuorum(partner.subvolume)] : [], work);
+      unstarted = (await work.requestHeal())?.message;
+    },
+    judge: async ({ path }) => ((await isUnhealed(path, partner, work)) ? 'healing' : 'healed'),
   };
-  const noted = identityIn(attributes);
-  const identity = noted && { ...noted, link: await linkOf(copy, noted.gfid) };
-  const asLink = isLinkPath(copy.path) ? judgeEntry({ ...inode, place: 'links' }, hasTimes) : null;
-  return asLink ?? judgeEntry({ ...inode, place: 'names', identity }, hasTimes);
+  const healed = await healCopies(
+    [...names].map((path) => ({ path })),
+    healing,
+    work,
+  );
+  const late = leftOf(healed, 'late').map(({ file }) => file.path);
+  if (late.length > 0) return { kind: 'busy', message: unstarted ?? `not healed yet: ${late.join(', ')}` };
+  expectDone(healed);
+  // Another subvolume has these, unless they have left the volume.
+  const others = step.files.map(({ path }) => path).filter((path) => !names.has(path));
+  const isLost = (path: string): boolean => step.lost?.some((lost) => lost.path === path) === true;
+  const proved = [
+    ...(await proveCopies([...names], [partner], comparer, work)),
+    ...(await work.withNewMounts((mounts) => proveListed(others, isLost, mounts))),
+  ];
+  return conclude(`healed ${counted(names.size, 'file')}; ${comparer.describe()}`, proved);
 }
 
-async function linkOf(copy: Judged, gfid: string): Promise<LinkState> {
-  const state = await withEntry<LinkState>(copy.root, gfidLink(gfid), async ({ stats }) => {
-    const isSame = copy.stats.isDirectory()
-      ? (await pathOfDirectory(copy.root, gfid)) === copy.path
-      : isSameInode(stats, copy.stats);
-    return isSame ? 'same' : 'other';
-  });
-  return state ?? 'absent';
+export function placeOfFile({ path, gfid }: DamagedFile): Place {
+  return atPath(gfid === undefined ? path : gfidLink(gfid));
+}
+
+function targetOf(file: DamagedFile, { sharded }: RepairFiles): Target {
+  const group = sharded?.find(({ path }) => path === file.path)?.group;
+  return { path: file.path, place: placeOfFile(file), group };
+}
+
+function changeOf(file: DamagedFile, step: RepairFiles, work: Work): Change {
+  const lost = step.lost?.find(({ path }) => path === file.path);
+  return {
+    ...targetOf(file, step),
+    async isDue(copy) {
+      if ((await signOf(copy, work)) !== file.sign) return false;
+      await expectNoSource(copy, file.sign, work);
+      if (copy.stats.isDirectory()) await expectAllForeign(copy);
+      return true;
+    },
+    fate: { kind: 'remove', names: 'all' },
+    mustRemain: [
+      lost
+        ? { kind: 'chosen-loss', most: lost }
+        : { kind: 'other-copies', isByName: namedSigns.includes(file.sign) },
+    ],
+  };
+}
+
+/** Nothing is deleted before the step can end, because the heal only follows then. The discard reports all other problems. */
+function whileOpen(results: readonly Result[]): Applied | null {
+  const [open] = leftOf(results, 'open');
+  return open === undefined ? null : { kind: 'busy', message: describeError(open.error) };
+}
+
+export async function signOf(copy: Judged, { hasTimes }: Work): Promise<Sign | null> {
+  if (attribute.badFile in copy.attributes) return 'corrupt';
+  return (isLinkPath(copy.path) ? judgeHandle(copy) : null) ?? judgeName(copy, await linkOf(copy), hasTimes);
+}
+
+async function linkOf(copy: Judged): Promise<LinkState> {
+  const gfid = gfidIn(copy.attributes);
+  if (gfid === null) return 'absent';
+  const isSame = await withEntry(copy.root, gfidLink(gfid), async ({ stats }) =>
+    isDirectory(copy) ? isHandledAt(copy, gfid) : Number(stats.ino) === copy.status.inode,
+  );
+  if (isSame === null) return 'absent';
+  return isSame ? 'same' : 'other';
 }
 
 /** The copy may have writes that the others lack. And a heal from its directory would delete the name on the other bricks too. */
-async function expectNoSource(copy: BrickCopy, sign: Sign, work: FileWork): Promise<void> {
-  const own = partsAt(work.graph, work.step.position);
-  const others = work.graph.bricks.filter((brick) => brick !== own && brick.subvolume === own.subvolume);
-  const marks = others.map(({ client }) => `trusted.afr.${client}`);
-  // This mark does not say which brick is outdated, and each write sets it if a fragment is corrupt.
-  if (sign !== 'corrupt') marks.push('trusted.ec.dirty');
-  const isSource = (entry: BrickCopy): boolean => marks.some((name) => isPending(entry, name));
+async function expectNoSource(copy: Copy, sign: Sign, work: Work): Promise<void> {
+  const isSource = (entry: Copy): boolean =>
+    partnersOf(work.graph, work.own).some((partner) => blames(entry, partner)) ||
+    // This mark does not say which brick is outdated, and each write sets it if a fragment is corrupt.
+    (sign !== 'corrupt' && isPending(entry.attributes, attribute.fragmentDirty));
   if (isSource(copy)) leave('it has changes that another brick may lack');
-  for (const path of new Set([copy.path, ...(await pathsOfFile(copy.root, copy.attributes))].map(dirname)))
-    if (await withCopy({ path }, work, isSource)) leave('its directory has a pending heal');
+  for (const path of new Set([copy.path, ...recordedPaths(copy)].map(dirname)))
+    if (await withOwn(atPath(path), work, isSource)) leave('its directory has a pending heal');
 }
 
 /** The other bricks have the files of a moved directory under paths that the heal would not look up. */
-export async function expectAllForeign(entry: OpenEntry, work: FileWork): Promise<void> {
-  if (gfidIn(await readAttributes(entry, work.runCommand)) !== null)
+export async function expectAllForeign(entry: OpenEntry): Promise<void> {
+  if (gfidIn(asCopy(entry).attributes) !== null)
     leave(`${entry.path} was moved or copied from another place of the brick; undo that`);
-  await forEachChild(entry, (child) => expectAllForeign(child, work));
+  await forEachChild(entry, expectAllForeign);
+}
+
+function withParents(path: string): string[] {
+  return path.split('/').map((_, at, names) => names.slice(0, at + 1).join('/'));
+}
+
+/** Its lookup would bring a foreign directory into the volume. */
+async function expectKnown(path: string, work: Work): Promise<void> {
+  if (await withOwn(atPath(path), work, ({ attributes }) => gfidIn(attributes) === null))
+    leave(`${path} has no gfid`);
+}
+
+async function isUnhealed(path: string, partner: GraphBrick, work: Work): Promise<boolean> {
+  const root = await work.rootOf(partner.client);
+  // A copy that is being created can give any error.
+  const size = await withEntry(root, path, async ({ stats }) => stats.size).catch(() => null);
+  const differs = (own: Copy) =>
+    isFragment(own) ? size !== own.stats.size : size === null || blames(own, partner);
+  return (await withOwn(atPath(path), work, differs)) === true;
 }

@@ -6,10 +6,8 @@ import { posix } from 'node:path';
 import { sha256Hex } from '../../../../shared/lib/hash.ts';
 import { forEachChild, type OpenEntry, placeOf, withEntry } from '../../brick/entries/open-entry.ts';
 import { contentVersion } from '../../brick/entries/save-copy.ts';
-import type { MountWork } from '../../mount/fresh-mounts.ts';
-import { leave, type WholeWork } from './file-work.ts';
-
-type Work = WholeWork & MountWork;
+import { leave } from './executor/results.ts';
+import type { Work } from './executor/work.ts';
 
 interface Inode {
   readonly stats: BigIntStats;
@@ -104,8 +102,8 @@ async function withDirectory<T>(work: Work, use: (directory: OpenEntry) => Promi
   });
 }
 
-function nameOf({ step }: Work): string {
-  return `.mortar-links-${sha256Hex(`${step.server}:${step.path}`).slice(0, 16)}`;
+function nameOf({ server, brick }: Work): string {
+  return `.mortar-links-${sha256Hex(`${server}:${brick}`).slice(0, 16)}`;
 }
 
 function areAlike(a: BigIntStats, b: BigIntStats): boolean {

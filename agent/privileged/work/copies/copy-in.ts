@@ -5,16 +5,17 @@ import { posix } from 'node:path';
 import { sha256Hex } from '../../../../shared/lib/hash.ts';
 import { inOctal, pathBytes } from '../../../../shared/lib/path-text.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
-import { gfidIn, writeAttribute } from '../../brick/entries/entry-attributes.ts';
-import { isFragment } from '../../brick/entries/entry-parts.ts';
-import { type OpenEntry, placeOf } from '../../brick/entries/open-entry.ts';
-import { removeName } from '../../brick/entries/remove-copy.ts';
+import { gfidIn, isFragment } from '../../brick/attributes.ts';
+import { placeOf } from '../../brick/entries/open-entry.ts';
+import { removeAttribute } from '../../brick/system-calls.ts';
 import { runInUnit } from '../../host/run-in-unit.ts';
-import { type MountWork, withMounted } from '../../mount/fresh-mounts.ts';
 import { readOnlyHost } from '../../mount/mount.ts';
 import { expectAllForeign } from './bad-copies.ts';
 import { filesBelow, lastLinks, offerLinks, withLinks } from './copied-links.ts';
-import { leave, type WholeWork, withCopy } from './file-work.ts';
+import { type Change, changeCopies } from './executor/change-copies.ts';
+import { atPath, type Copy, withMounted } from './executor/copy.ts';
+import { expectDone, leave } from './executor/results.ts';
+import type { Work } from './executor/work.ts';
 
 /** A unit runs it, because this process may not give files away. The sticky bit of the directory says that the copy is whole and durable. */
 const script = `
@@ -29,22 +30,22 @@ const stickyBit = 0o1000n;
 const inherited = 'system.posix_acl_default';
 
 /** Returns the keys for `dropLinks` that no other entry needs. */
-export async function copyIn(path: string, work: WholeWork & MountWork): Promise<string[]> {
+export async function copyIn(path: string, work: Work): Promise<string[]> {
   const { top } = work.graph;
   const [parent, name] = [posix.dirname(path), posix.basename(path)];
   const own = `.mortar-${sha256Hex(path).slice(0, 16)}`;
   const waiting = posix.join(parent, own);
   let spent: string[] = [];
 
-  async function extract(entry: OpenEntry, archive: string): Promise<void> {
+  async function extract(entry: Copy, archive: string): Promise<void> {
     const files = await filesBelow(entry);
     await withMounted(top, { path: parent }, work, ({ pinned }) =>
       mkdir(`${pinned}/${own}`, { recursive: true, mode: 0o700 }),
     );
     const result = await withMounted(top, { path: waiting }, work, async (directory) => {
-      const { stats, attributes, pinned } = directory;
+      const { stats, attributes, pinned, descriptor } = directory;
       if (!stats.isDirectory() || stats.uid !== 0n) leave(`${waiting} is in the way`);
-      if (inherited in attributes) await writeAttribute(directory, inherited, null, work.runCommand);
+      if (inherited in attributes) removeAttribute(descriptor, inherited);
       const limits = { timeoutMs: 5 * minuteMs, maxOutputBytes: 1024 * 1024 };
       return withLinks(files, work, (links) => {
         const input = links
@@ -62,19 +63,14 @@ export async function copyIn(path: string, work: WholeWork & MountWork): Promise
     spent = lastLinks(files);
   }
 
-  await withCopy({ path }, work, async (entry) => {
-    if (gfidIn(entry.attributes) !== null) {
-      // A file that an earlier attempt has copied in is empty on an arbiter, and a fragment elsewhere.
-      if (entry.stats.isFile() && entry.stats.size > 0n && !isFragment(entry))
-        leave('a client has looked it up before it was copied; its content is only on this brick');
-      return;
-    }
-    await expectAllForeign(entry, work);
-    await removeName(entry, work.step.volume, {
-      ...work,
-      expectKept: ({ archive }) => extract(entry, archive),
-    });
-  });
+  const change: Change = {
+    path,
+    place: atPath(path),
+    isDue: isStillForeign,
+    fate: { kind: 'remove', names: 'one' },
+    mustRemain: [{ kind: 'new-copy', make: extract }],
+  };
+  expectDone(await changeCopies([change], work));
   await withMounted(top, { path: waiting }, work, async (directory) => {
     await withMounted(top, { path: `${waiting}/${name}` }, work, async (copy) => {
       if ((directory.stats.mode & stickyBit) === 0n)
@@ -86,4 +82,15 @@ export async function copyIn(path: string, work: WholeWork & MountWork): Promise
     await rmdir(placeOf(directory));
   });
   return spent;
+}
+
+async function isStillForeign(entry: Copy): Promise<boolean> {
+  if (gfidIn(entry.attributes) === null) {
+    await expectAllForeign(entry);
+    return true;
+  }
+  // A file that an earlier attempt has copied in is empty on an arbiter, and a fragment elsewhere.
+  if (entry.stats.isFile() && entry.stats.size > 0n && !isFragment(entry))
+    leave('a client has looked it up before it was copied; its content is only on this brick');
+  return false;
 }

@@ -4,10 +4,11 @@ import { utimes } from 'node:fs/promises';
 import { posix } from 'node:path';
 import { dayMs } from '../../../../shared/lib/time.ts';
 import { shardAt } from '../../../../shared/model/report/file-parts.ts';
-import { type Clock, wait } from '../../../../shared/runtime/clock.ts';
-import type { BrickCopy } from '../../brick/entries/entry-attributes.ts';
-import { type MountWork, withMounted } from '../../mount/fresh-mounts.ts';
-import { isPending, tryEach } from './file-work.ts';
+import { wait } from '../../../../shared/runtime/clock.ts';
+import type { MountWork } from '../../mount/fresh-mounts.ts';
+import { blames, type Copy, withMounted } from './executor/copy.ts';
+import { problemsOf, tryEach, valuesOf } from './executor/results.ts';
+import type { VolumeWork } from './executor/work.ts';
 
 /** A directory with other names in split-brain is only merged after their repair. */
 const patienceMs = 10_000;
@@ -16,12 +17,12 @@ const pauseMs = 1_000;
 /** For the directories of `paths`, whose heal has been requested. Returns a sentence for each that had, or may get, a wrong time. */
 export async function mendDirectoryTimes(
   paths: readonly string[],
-  work: MountWork & { readonly clock: Clock },
+  work: MountWork & Pick<VolumeWork, 'clock'>,
 ): Promise<string[]> {
   const { clock, graph } = work;
   const directories = new Set(paths.filter((path) => shardAt(path) === null).map(posix.dirname));
   const endsAt = clock.elapsed() + patienceMs;
-  const { results, problems } = await tryEach(
+  const results = await tryEach(
     [...directories].map((path) => ({ path })),
     async ({ path }) => {
       const name = posix.join('/', path);
@@ -40,16 +41,15 @@ export async function mendDirectoryTimes(
       return isMended ? `corrected the time of ${name}` : null;
     },
   );
-  return [...results, ...problems];
+  return [...valuesOf(results), ...problemsOf(results)];
 }
 
 /** Before a merge all bricks of a set blame another, so one of each is asked. */
 async function awaitsMerge(path: string, work: MountWork): Promise<boolean> {
   for (const set of Map.groupBy(work.graph.bricks, ({ subvolume }) => subvolume).values()) {
     const [first, ...others] = set;
-    const blames = (copy: BrickCopy): boolean =>
-      others.some(({ client }) => isPending(copy, `trusted.afr.${client}`));
-    if (first && (await withMounted(first.client, { path }, work, blames))) return true;
+    const blamesAny = (copy: Copy): boolean => others.some((other) => blames(copy, other));
+    if (first && (await withMounted(first.client, { path }, work, blamesAny))) return true;
   }
   return false;
 }

@@ -1,81 +1,69 @@
-// Has GlusterFS heal entries now, and proves the result. An index heal only creates a missing file if its directory is marked, but a lookup
-// by name always does.
+// The last step of the repair of a split-brain or of stuck heals: has GlusterFS heal the entries now, and proves the result.
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { ChosenFile } from '../../../../shared/model/plan/copy-steps.ts';
+import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { shardAt } from '../../../../shared/model/report/file-parts.ts';
 import { describeEntry } from '../../../../shared/model/report/heal-entries.ts';
-import type { BrickCopy } from '../../brick/entries/entry-attributes.ts';
-import { realSizeOf } from '../../brick/entries/entry-parts.ts';
-import { hasGfid, type MountWork, withMounted, withMounts, withoutQuorum } from '../../mount/fresh-mounts.ts';
-import { readGraph } from '../../mount/volume-graph.ts';
-import { problemOfChange, refused, type Verb } from '../verb.ts';
-import { volumeOfStep } from '../volume-of-step.ts';
-import { type Comparer, createComparer } from './compare-copies.ts';
+import { realSizeOf } from '../../brick/attributes.ts';
+import { type MountWork, withoutQuorum } from '../../mount/fresh-mounts.ts';
+import type { Applied } from '../verb.ts';
 import { mendDirectoryTimes } from './directory-times.ts';
-import { leave, tryEach, withinLimit } from './file-work.ts';
-import { proveFiles } from './prove-files.ts';
+import { type Comparer, createComparer } from './executor/compare-copies.ts';
+import { type Copy, hasGfid, withMounted } from './executor/copy.ts';
+import { proveFiles } from './executor/prove-files.ts';
+import { leave, problemsOf, tryEach, valuesOf } from './executor/results.ts';
+import type { VolumeWork } from './executor/work.ts';
 import { uncoverShards } from './shards.ts';
 
 /** A mount shows the time of the client that wrote, and a brick that of its server. */
 const clockErrorMs = 2_000;
 
-export const healEntries: Verb<'heal-entries'> = {
-  isDone: () => Promise.resolve(false),
-
-  async apply(step, edges) {
-    const found = await volumeOfStep(step, edges);
-    if (!found.ok) return refused(found.sentence);
-    const { chosen = [] } = step;
-    const comparer = createComparer(edges.clock);
-    const graph = await readGraph(step.volume, edges, found.volume);
-    const mountable = { ...edges, runCommand: withinLimit(edges), graph };
-    const lookups = await withMounts(
-      mountable,
-      (work) =>
-        tryEach(
-          step.paths.map((path) => ({ path })),
-          (entry) => withMounted(shardAt(entry.path) ? graph.distribute : graph.top, entry, work, () => null),
-        ),
-      graph.bricks.flatMap(({ isArbiter, subvolume }) => (isArbiter ? withoutQuorum(subvolume) : [])),
-    );
-    const uncovered = await withMounts(mountable, (work) =>
+export async function healEntries(step: StepOf<'heal-entries'>, work: VolumeWork): Promise<Applied> {
+  const { chosen = [] } = step;
+  const { graph } = work;
+  const comparer = createComparer(work.clock);
+  const lookups = await work.withNewMounts(
+    (mounts) =>
       tryEach(
-        chosen.filter(({ isCut }) => isCut).map((file) => ({ file, path: describeEntry(file) })),
-        ({ file }) => uncoverShards(file, work),
+        step.paths.map((path) => ({ path })),
+        (entry) => withMounted(shardAt(entry.path) ? graph.distribute : graph.top, entry, mounts, () => null),
       ),
-    );
-    if (uncovered.problems.length > 0)
-      return { kind: 'busy', message: `not extended: ${uncovered.problems.join('; ')}` };
-    const unstarted = await problemOfChange(['volume', 'heal', step.volume], edges);
-    if (unstarted?.kind === 'busy') return unstarted;
-    const wrong = await withMounts(mountable, (work) =>
-      proveFiles(
-        chosen.map((file) => ({ ...file, judge: (seen) => expectChosen(file, seen, comparer, work) })),
-        work,
-      ),
-    );
-    // A heal that is under way can still put it right.
-    if (wrong.length > 0) return { kind: 'busy', message: `not repaired: ${wrong.join('; ')}` };
-    const splitNames = chosen.length > 0 ? step.paths : [];
-    const times = await withMounts(mountable, (work) => mendDirectoryTimes(splitNames, work));
-    const proof =
-      chosen.length > 0
-        ? [`a new mount shows ${counted(chosen.length, 'entry', 'entries')} as chosen`, comparer.describe()]
-        : [];
+    graph.bricks.flatMap(({ isArbiter, subvolume }) => (isArbiter ? withoutQuorum(subvolume) : [])),
+  );
+  const cut = chosen.filter(({ isCut }) => isCut).map((file) => ({ file, path: describeEntry(file) }));
+  const uncovered = await work.withNewMounts((mounts) =>
+    tryEach(cut, ({ file }) => uncoverShards(file, mounts)),
+  );
+  const covered = problemsOf(uncovered);
+  if (covered.length > 0) return { kind: 'busy', message: `not extended: ${covered.join('; ')}` };
+  const unstarted = await work.requestHeal();
+  if (unstarted?.kind === 'busy') return unstarted;
+  const proved = await work.withNewMounts((mounts) =>
+    proveFiles(
+      chosen.map((file) => ({ ...file, judge: (seen) => expectChosen(file, seen, comparer, mounts) })),
+      mounts,
+    ),
+  );
+  const wrong = problemsOf(proved);
+  // A heal that is under way can still put it right.
+  if (wrong.length > 0) return { kind: 'busy', message: `not repaired: ${wrong.join('; ')}` };
+  const times = await mendDirectoryTimes(chosen.length > 0 ? step.paths : [], work);
+  const shown = `a new mount shows ${counted(chosen.length, 'entry', 'entries')} as chosen`;
+  const sentences = [
+    `requested the heal of ${step.volume}`,
+    ...valuesOf(uncovered),
+    ...(chosen.length > 0 ? [shown, comparer.describe()] : []),
+    ...problemsOf(lookups),
+    ...times,
     // The request also fails if a brick of another subvolume is down. Only the reports show whether the entries can heal.
-    const problems = [...lookups.problems, ...times, unstarted?.message ?? []].flat();
-    return {
-      kind: 'begun',
-      message: [`requested the heal of ${step.volume}`, ...uncovered.results, ...proof, ...problems].join(
-        '; ',
-      ),
-    };
-  },
-};
+    ...(unstarted === null ? [] : [unstarted.message]),
+  ];
+  return { kind: 'begun', message: sentences.join('; ') };
+}
 
 async function expectChosen(
   file: ChosenFile,
-  seen: BrickCopy,
+  seen: Copy,
   { expectSame }: Comparer,
   work: MountWork,
 ): Promise<void> {

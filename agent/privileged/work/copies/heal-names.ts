@@ -1,87 +1,77 @@
 // Has GlusterFS heal the repaired names of one subvolume, and proves the result on each brick and through a new mount. A lookup creates a
 // name where it is missing, and its heal takes the largest of unmarked copies. So a name is only looked up if no unsaved copy can lose.
-import { opendir } from 'node:fs/promises';
 import { posix } from 'node:path';
 import { compareText } from '../../../../shared/lib/compare-text.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
-import { pathText } from '../../../../shared/lib/path-text.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
-import { type LevelName, mostNamesInTree } from '../../../../shared/model/plan/level-copies.ts';
-import { wait } from '../../../../shared/runtime/clock.ts';
-import { writeAttribute } from '../../brick/entries/entry-attributes.ts';
-import { isLinkFile } from '../../brick/entries/entry-parts.ts';
-import { withEntry } from '../../brick/entries/open-entry.ts';
+import {
+  type LevelCopies,
+  type LevelName,
+  mostNamesInTree,
+} from '../../../../shared/model/plan/level-copies.ts';
+import { attribute, fragmentCounters, isLinkFile, numberAttribute } from '../../brick/attributes.ts';
+import { setAttribute } from '../../brick/system-calls.ts';
 import type { GraphBrick } from '../../gluster/parse-client-graph.ts';
-import { withMounted, withMounts, withoutQuorum } from '../../mount/fresh-mounts.ts';
+import { withoutQuorum } from '../../mount/fresh-mounts.ts';
 import { partsAt } from '../../mount/volume-graph.ts';
-import { type Applied, problemOfChange } from '../verb.ts';
+import type { Applied } from '../verb.ts';
 import { checkLookup, type KeptName } from './check-lookup.ts';
-import { type Comparer, createComparer } from './compare-copies.ts';
-import { leave, tryEach } from './file-work.ts';
-import { firstProblems, type LevelWork, setOf, versionAttribute, versionOf } from './level-work.ts';
+import { type Comparer, createComparer } from './executor/compare-copies.ts';
+import { forEachName, versionOf, withMounted } from './executor/copy.ts';
+import { type Healing, healCopies, lookUpInSet } from './executor/heal-copies.ts';
+import { firstOf, leave, leftOf, problemsOf, tryEach, valuesOf } from './executor/results.ts';
+import { setOf, type Work } from './executor/work.ts';
 import { proveNames } from './prove-names.ts';
 
 /** Then the order is repeated. */
 const patienceMs = 4 * minuteMs;
-const pauseMs = 2_000;
 /** On a dispersed set, each one waits for the heals that it starts. */
 const mostPasses = 10;
-const mostProofs = 5;
 const mostInDirectory = 1_000_000;
 
-export async function healNames(work: LevelWork): Promise<Applied> {
-  const { step, clock } = work;
+export async function healNames(step: LevelCopies, work: Work): Promise<Applied> {
+  const { clock, isDispersed } = work;
   const comparer = createComparer(clock);
   const endsAt = clock.elapsed() + patienceMs;
-  const problems: string[] = [];
   const ready = await tryEach(step.names, (name) => namesToHeal(name, comparer, work));
-  problems.push(...ready.problems);
-  const names = [...new Map(ready.results.flat().map((name) => [name.path, name])).values()];
-  if (work.isDispersed) for (const { path } of names) await makeReadable(path, work);
-  const level: KeptName[] = [];
-  for (let waiting = names, pass = 1; waiting.length > 0; pass += 1) {
-    if (clock.elapsed() > endsAt)
-      return { kind: 'busy', message: `not healed yet: ${firstProblems(waiting.map(({ path }) => path))}` };
-    await lookUp(waiting, work);
-    if (!work.isDispersed) await problemOfChange(['volume', 'heal', step.volume], work);
-    await wait(clock, pauseMs);
-    const judged = await tryEach(waiting, async (name) => {
+  const names = [
+    ...new Map(
+      valuesOf(ready)
+        .flat()
+        .map((name) => [name.path, name]),
+    ).values(),
+  ];
+  if (isDispersed) for (const { path } of names) await makeReadable(path, work);
+  const healing: Healing<KeptName> = {
+    endsAt,
+    async start(waiting) {
+      const paths = waiting.map(({ path }) => path);
+      await lookUpInSet(paths, isDispersed ? [] : [withoutQuorum(work.own.subvolume)], work);
+      if (!isDispersed) await work.requestHeal();
+    },
+    async judge(name, pass) {
       const state = await checkLookup(name, comparer, work);
-      if (state === 'level') level.push(name);
-      if (state === 'healing' && work.isDispersed && pass === mostPasses) leave('GlusterFS does not heal it');
-      return state === 'healing' ? name : null;
-    });
-    problems.push(...judged.problems);
-    waiting = judged.results;
-  }
-  problems.push(...(await proveOnceHealed(level, comparer, work)));
-  const done = `all bricks and a new mount show ${counted(level.length, 'name')} as chosen; ${comparer.describe()}`;
-  return problems.length === 0
-    ? { kind: 'begun', message: done }
-    : { kind: 'failed', message: `not repaired: ${firstProblems(problems)}. Run mortar repair again` };
-}
-
-/** The first lookup can create a link file on a brick. Until its heal, clients list it as a second file. */
-async function proveOnceHealed(
-  names: readonly KeptName[],
-  comparer: Comparer,
-  work: LevelWork,
-): Promise<string[]> {
-  let left = names;
-  for (let pass = 1; ; pass += 1) {
-    const problems = await proveNames(left, comparer, work);
-    await problemOfChange(['volume', 'heal', work.step.volume], work);
-    if (problems.length === 0 || pass === mostProofs) return problems;
-    left = left.filter(({ path }) => problems.some((problem) => problem.startsWith(`${path}: `)));
-    await wait(work.clock, pass * pauseMs);
-  }
+      return state === 'healing' && isDispersed && pass === mostPasses
+        ? leave('GlusterFS does not heal it')
+        : state;
+    },
+  };
+  const healed = await healCopies(names, healing, work);
+  const late = leftOf(healed, 'late').map(({ file }) => file.path);
+  if (late.length > 0) return { kind: 'busy', message: `not healed yet: ${firstOf(late)}` };
+  const equal = valuesOf(healed);
+  const problems = problemsOf([...ready, ...healed, ...(await proveNames(equal, comparer, work))]);
+  if (problems.length > 0)
+    return { kind: 'failed', message: `not repaired: ${firstOf(problems)}. Run mortar repair again` };
+  const shown = `all bricks and a new mount show ${counted(equal.length, 'name')} as chosen`;
+  return { kind: 'begun', message: `${shown}; ${comparer.describe()}` };
 }
 
 /** The name and what is below it. Throws if one of them must not be looked up. */
 async function namesToHeal(
   { path, kept, isTree, isMoved }: LevelName,
   comparer: Comparer,
-  work: LevelWork,
+  work: Work,
 ): Promise<KeptName[]> {
   if (kept === null) {
     for (const { client, spec } of setOf(work))
@@ -107,7 +97,7 @@ async function namesToHeal(
 }
 
 /** The heal of a dispersed directory deletes the names that too few bricks have. */
-async function expectNoRemains(directory: string, work: LevelWork): Promise<void> {
+async function expectNoRemains(directory: string, work: Work): Promise<void> {
   const holders = new Map<string, number>();
   for (const brick of setOf(work))
     for (const name of (await namesIn(directory, brick, work)) ?? [])
@@ -125,63 +115,33 @@ async function expectNoRemains(directory: string, work: LevelWork): Promise<void
  * A directory of which too few bricks have one version cannot even be asked for its heal. That heal merges the names of all bricks, but
  * leaves the second half of the version, which counts changes of metadata.
  */
-async function makeReadable(path: string, work: LevelWork): Promise<void> {
+async function makeReadable(path: string, work: Work): Promise<void> {
   const copies: { client: string; version: string }[] = [];
   for (const { client } of setOf(work))
-    await withMounted(client, { path }, work, async (copy) => {
-      if (copy.stats.isDirectory()) copies.push({ client, version: await versionOf(copy, work) });
+    await withMounted(client, { path }, work, (copy) => {
+      if (copy.stats.isDirectory()) copies.push({ client, version: versionOf(copy) });
     });
   const groups = [...Map.groupBy(copies, ({ version }) => version).values()];
   if (groups.some(({ length }) => length >= work.needed)) return;
   copies.sort((a, b) => compareText(b.version, a.version));
   const newest = copies[0]?.version ?? '';
   for (const [at, { client, version }] of copies.entries()) {
-    const aligned = at < work.needed ? newest : version.slice(0, 16) + newest.slice(16);
-    await withMounted(client, { path }, work, (copy) =>
-      writeAttribute(copy, versionAttribute, aligned, work.runCommand),
+    const aligned = at < work.needed ? newest : withMetadataCounter(version, newest);
+    await withMounted(client, { path }, work, ({ descriptor }) =>
+      setAttribute(descriptor, attribute.fragmentVersion, aligned),
     );
   }
 }
 
 /** Null unless the brick has such a directory. */
-async function namesIn(
-  path: string,
-  { client }: GraphBrick,
-  { rootOf }: LevelWork,
-): Promise<Set<string> | null> {
-  return withEntry(await rootOf(client), path, async ({ stats, pinned }) => {
-    if (!stats.isDirectory()) return null;
-    const names = new Set<string>();
-    for await (const { name } of await opendir(pinned, { encoding: 'latin1', bufferSize: 512 }))
-      if (names.add(pathText(Buffer.from(name, 'latin1'))).size > mostInDirectory)
-        leave('it has too many entries');
-    return names;
+async function namesIn(path: string, { client }: GraphBrick, { rootOf }: Work): Promise<Set<string> | null> {
+  const names = new Set<string>();
+  const isDirectory = await forEachName(await rootOf(client), path, (name) => {
+    if (names.add(name).size > mostInDirectory) leave('it has too many entries');
   });
+  return isDirectory ? names : null;
 }
 
-/** Errors show in the comparison that follows. A dispersed set heals an entry when it is asked for the attribute. */
-async function lookUp(names: readonly KeptName[], work: LevelWork): Promise<void> {
-  const { subvolume } = partsAt(work.graph, work.step.position);
-  const options = work.isDispersed ? [] : [withoutQuorum(subvolume)];
-  await withMounts(
-    work.unmounted,
-    async ({ rootOf }) => {
-      const root = await rootOf(subvolume);
-      // A dispersed set only creates a name at the second lookup, when the mount knows its gfid.
-      if (work.isDispersed) await tryEach(names, ({ path }) => withEntry(root, path, async () => null));
-      await tryEach(names, ({ path }) =>
-        withEntry(root, path, async ({ pinned }) => {
-          const args = ['--absolute-names', '-n', 'trusted.ec.heal', pinned];
-          if (work.isDispersed)
-            await work.runCommand({
-              file: 'getfattr',
-              args,
-              timeoutMs: 4 * minuteMs,
-              maxOutputBytes: 64 * 1024,
-            });
-        }),
-      );
-    },
-    options,
-  );
+function withMetadataCounter(version: string, source: string): string {
+  return numberAttribute(fragmentCounters(version).data) + numberAttribute(fragmentCounters(source).metadata);
 }

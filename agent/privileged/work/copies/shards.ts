@@ -1,64 +1,55 @@
 // Saves, deletes and uncovers the shards of a file. Each has an archive of its own, so a repeated step continues where it has ended.
-import { opendir, truncate } from 'node:fs/promises';
+import { truncate } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { ChosenFile } from '../../../../shared/model/plan/copy-steps.ts';
 import { type ShardedSize, shardAt, shardDirectory } from '../../../../shared/model/report/file-parts.ts';
 import { describeEntry, type EntryName } from '../../../../shared/model/report/heal-entries.ts';
-import { blockSizeOf, realSizeOf } from '../../brick/entries/entry-parts.ts';
+import { blockSizeOf, realSizeOf } from '../../brick/attributes.ts';
 import { withEntry } from '../../brick/entries/open-entry.ts';
-import { removeName } from '../../brick/entries/remove-copy.ts';
-import { type SaveEdges, saveCopy, saveShardList } from '../../brick/entries/save-copy.ts';
-import { type GraphBrick, subvolumesIn } from '../../gluster/parse-client-graph.ts';
-import { hasGfid, type MountWork, withMounted } from '../../mount/fresh-mounts.ts';
-import type { MountEdges } from '../../mount/volume-graph.ts';
+import { saveShardList } from '../../brick/entries/save-copy.ts';
+import type { MountWork } from '../../mount/fresh-mounts.ts';
+import { type Change, changeCopies, edgesFor, saveCopies, type Target } from './executor/change-copies.ts';
+import { atPath, forEachName, forNote, hasGfid, withMounted, withOwn } from './executor/copy.ts';
+import { isOnAnyBrick } from './executor/must-remain.ts';
+import { expectDone } from './executor/results.ts';
+import type { Work } from './executor/work.ts';
 
-interface Place {
-  readonly volume: string;
-  /** The brick. */
-  readonly path: string;
-}
-
-/** For what the brick `own` saves as a part of the group `id`. */
-export function originOf(
-  own: GraphBrick,
-  id: string | undefined,
-  { graph }: Pick<MountEdges, 'graph'>,
-): NonNullable<SaveEdges['origin']> {
-  const sets = subvolumesIn(graph);
-  const group = id && { id, subvolume: sets.indexOf(own.subvolume), subvolumes: sets.length };
-  return { isArbiter: own.isArbiter, ...(group && { group }) };
-}
-
-/** Returns the path of the list. */
+/** Returns the path of their list. */
 export async function saveShards(
-  { gfid, path: volumePath, sizeBytes, blockBytes }: EntryName & ShardedSize,
-  { volume, path: brick }: Place,
-  edges: SaveEdges,
+  { gfid, path: volumePath, sizeBytes, blockBytes, group }: EntryName & ShardedSize & Pick<Target, 'group'>,
+  work: Work,
 ): Promise<string | null> {
   const archives: { index: number; archive: string }[] = [];
-  for (const { path, index } of await shardsOf(gfid, brick))
-    await withEntry(brick, path, async (shard) => {
-      const { archive } = await saveCopy(shard, volume, edges);
-      // A link file is empty, and another subvolume has its shard.
-      if (shard.stats.size > 0n) archives.push({ index, archive: basename(archive) });
-    });
+  for (const { path, index } of await shardsOf(gfid, work.brick)) {
+    const shard = { path, place: atPath(path), group, isOfContent: true };
+    const [saved] = expectDone(await saveCopies([shard], work));
+    // A link file is empty, and another subvolume has its shard.
+    if (saved?.savedAs && saved.sizeBytes > 0) archives.push({ index, archive: basename(saved.savedAs) });
+  }
   const list = { volumePath, sizeBytes, shards: { gfid, blockBytes, archives } };
-  return withEntry(brick, '.', (top) => saveShardList(top, list, volume, edges));
+  const edges = edgesFor({ group }, work, volumePath);
+  return withOwn(atPath('.'), work, (top) => saveShardList(forNote(top), list, work.volume, edges));
 }
 
 /** Leaves them if a brick still has the file, for example under another name. */
 export async function removeShards(
-  gfid: string,
-  { volume, path: brick }: Place,
-  work: SaveEdges & MountWork,
+  { gfid, group }: { readonly gfid: string } & Pick<Target, 'group'>,
+  work: Work,
 ): Promise<void> {
-  const shards = await shardsOf(gfid, brick);
-  if (shards.length === 0) return;
-  // A set would hide a copy that only one of its bricks has.
-  for (const { client } of work.graph.bricks)
-    if (await withMounted(client, { path: null, gfid }, work, () => true)) return;
-  for (const { path } of shards) await withEntry(brick, path, (shard) => removeName(shard, volume, work));
+  const shards = await shardsOf(gfid, work.brick);
+  if (shards.length === 0 || (await isOnAnyBrick(gfid, work))) return;
+  for (const { path } of shards) {
+    const fate = { kind: 'remove', names: 'one' } as const;
+    const change: Change = {
+      path,
+      place: atPath(path),
+      group,
+      fate,
+      mustRemain: [{ kind: 'no-file', gfid }],
+    };
+    expectDone(await changeCopies([change], work));
+  }
 }
 
 /**
@@ -92,12 +83,10 @@ export async function uncoverShards(file: ChosenFile, work: MountWork): Promise<
 
 async function shardsOf(gfid: string, brick: string): Promise<{ path: string; index: number }[]> {
   const shards: { path: string; index: number }[] = [];
-  await withEntry(brick, shardDirectory, async ({ pinned }) => {
-    for await (const { name } of await opendir(pinned, { bufferSize: 512 })) {
-      const path = `${shardDirectory}/${name}`;
-      const shard = name.startsWith(gfid) ? shardAt(path) : null;
-      if (shard !== null) shards.push({ path, index: shard.index });
-    }
+  await forEachName(brick, shardDirectory, (name) => {
+    const path = `${shardDirectory}/${name}`;
+    const shard = name.startsWith(gfid) ? shardAt(path) : null;
+    if (shard !== null) shards.push({ path, index: shard.index });
   });
   return shards.sort((a, b) => a.index - b.index);
 }

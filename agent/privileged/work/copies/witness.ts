@@ -7,15 +7,9 @@ import type { LosingCopy } from '../../../../shared/model/plan/copy-steps.ts';
 import { savedRoot } from '../../../../shared/model/plan/saved-copies.ts';
 import { readTextOrNull, writeFileDurably } from '../../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
-import { readAttributes } from '../../brick/entries/entry-attributes.ts';
-import type { OpenEntry } from '../../brick/entries/open-entry.ts';
-import type { SaveEdges } from '../../brick/entries/save-copy.ts';
-import { type MountWork, withMounted } from '../../mount/fresh-mounts.ts';
-import { attributesOfUsers, chunkBytes, findOtherChunk, readChunk, withOpen } from './compare-copies.ts';
-
-interface Work extends SaveEdges, MountWork {
-  readonly step: { readonly volume: string; readonly path: string };
-}
+import { findOtherChunk, metadataOf, offsetsOf, readChunk, withOpen } from './executor/compare-copies.ts';
+import { type Copy, withMounted } from './executor/copy.ts';
+import type { Work } from './executor/work.ts';
 
 /** The offset of a chunk, or the owner, mode and attributes. */
 type Spot = number | 'metadata';
@@ -24,7 +18,7 @@ const maxBytes = 1024;
 
 /** `entry` is the losing copy, and must already be saved. Equal copies need no record. */
 export async function recordWitness(
-  entry: OpenEntry,
+  entry: Copy,
   copy: LosingCopy,
   isOfMetadata: boolean,
   work: Work,
@@ -32,57 +26,33 @@ export async function recordWitness(
   const keeper = work.graph.bricks.find(({ spec }) => spec === copy.kept?.brick);
   if (keeper === undefined) return;
   const sizeBytes = Number(entry.stats.size);
-  const offsets = Array.from(
-    { length: isOfMetadata ? 0 : Math.ceil(sizeBytes / chunkBytes) },
-    (_, at) => at * chunkBytes,
-  );
-  const spot = await withMounted<Spot | null>(
-    keeper.client,
-    { path: null, gfid: copy.gfid },
-    work,
-    async (kept) => {
-      if (!isOfMetadata) return findOtherChunk(entry, kept, offsets, sizeBytes);
-      return metadataOf(kept, attributesOfUsers(kept)) === (await stateAt('metadata', entry, work))
-        ? null
-        : 'metadata';
-    },
-  );
+  const spot = await withMounted<Spot | null>(keeper.client, { gfid: copy.gfid }, work, (kept) => {
+    if (!isOfMetadata) return findOtherChunk(entry, kept, offsetsOf(sizeBytes), sizeBytes);
+    return metadataOf(kept) === metadataOf(entry) ? null : 'metadata';
+  });
   // If the copies have become equal since an earlier attempt, its record still counts.
-  if (spot !== null)
-    await writeFileDurably(
-      systemFilesystem,
-      pathOf(copy, work),
-      `${spot} ${await stateAt(spot, entry, work)}`,
-      {
-        mode: 0o600,
-      },
-    );
+  if (spot === null) return;
+  const text = `${spot} ${await stateAt(spot, entry)}`;
+  await writeFileDurably(systemFilesystem, pathOf(copy, work), text, { mode: 0o600 });
 }
 
 /** Whether `entry` still has what distinguished it from the chosen copy. False if nothing did. */
-export async function hasLosingState(entry: OpenEntry, copy: LosingCopy, work: Work): Promise<boolean> {
+export async function hasLosingState(entry: Copy, copy: LosingCopy, work: Work): Promise<boolean> {
   const text = await readTextOrNull(systemFilesystem, pathOf(copy, work), maxBytes);
   const [, spot, state] = /^(\d+|metadata) (\w+)$/.exec(text ?? '') ?? [];
-  return (
-    spot !== undefined && state === (await stateAt(spot === 'metadata' ? spot : Number(spot), entry, work))
-  );
+  return spot !== undefined && state === (await stateAt(spot === 'metadata' ? spot : Number(spot), entry));
 }
 
 export async function dropWitness(copy: LosingCopy, work: Work): Promise<void> {
   if (copy.loses.kind === 'content') await rm(pathOf(copy, work), { force: true });
 }
 
-async function stateAt(spot: Spot, entry: OpenEntry, { runCommand }: Work): Promise<string> {
-  if (spot !== 'metadata')
-    return sha256Hex((await withOpen(entry, (file) => readChunk(file, spot))).toString('base64'));
-  return metadataOf(entry, attributesOfUsers({ attributes: await readAttributes(entry, runCommand) }));
-}
-
-function metadataOf({ stats }: OpenEntry, attributes: string): string {
-  return sha256Hex(`${stats.uid} ${stats.gid} ${stats.mode} ${attributes}`);
+async function stateAt(spot: Spot, entry: Copy): Promise<string> {
+  if (spot === 'metadata') return sha256Hex(metadataOf(entry));
+  return sha256Hex((await withOpen(entry, (file) => readChunk(file, spot))).toString('base64'));
 }
 
 function pathOf({ gfid, shown, loses }: LosingCopy, work: Work): string {
-  const name = sha256Hex(JSON.stringify([work.step.path, gfid, shown, loses])).slice(0, 16);
-  return join(work.savedRoot ?? savedRoot, work.step.volume, `.${name}.witness`);
+  const name = sha256Hex(JSON.stringify([work.brick, gfid, shown, loses])).slice(0, 16);
+  return join(work.savedRoot ?? savedRoot, work.volume, `.${name}.witness`);
 }

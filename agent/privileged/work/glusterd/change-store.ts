@@ -19,7 +19,9 @@ export async function readStoreOf(uuid: string, edges: StepEdges): Promise<Store
 export async function saveFromStore(paths: readonly string[], edges: StepEdges): Promise<void> {
   for (const path of paths) {
     if (!(await isThere(edges.filesystem, join(edges.storeDirectory, path)))) continue;
-    await withEntry(edges.storeDirectory, path, (entry) => saveCopy(entry, glusterdFolder, edges));
+    await withEntry(edges.storeDirectory, path, (entry) =>
+      saveCopy({ ...entry, attributes: {} }, glusterdFolder, edges),
+    );
   }
 }
 

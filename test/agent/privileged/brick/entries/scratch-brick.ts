@@ -42,3 +42,16 @@ export function scratchBrick(setup: string): ScratchBrick {
   sh(`mkdir ../outside; echo confidential >../outside/secret\n${setup}`);
   return { brick: join(cwd, 'brick'), edges: { runCommand, savedRoot: join(cwd, 'saved') }, sh };
 }
+
+/** Has a process with the name of a brick open `path`, which is a word of the shell. Returns the function that closes it. */
+export function holdOpen({ sh }: Pick<ScratchBrick, 'sh'>, path: string): () => void {
+  const pid = sh(`cp -n /bin/sleep ../glusterfsd; ../glusterfsd 60 <${path} >/dev/null 2>&1 &
+    until grep -q glusterfsd /proc/$!/comm; do :; done; echo $!`);
+  let isOpen = true;
+  function close(): void {
+    if (isOpen) sh(`kill ${pid}; while [ -e /proc/${pid}/fd/0 ]; do :; done`);
+    isOpen = false;
+  }
+  onTestFinished(close);
+  return close;
+}

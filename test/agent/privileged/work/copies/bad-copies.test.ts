@@ -1,19 +1,22 @@
 // What keeps a bad copy from being deleted, on a real directory. lab/remedies/bad-copies.test.ts has the whole repair.
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import {
   checkCopies,
-  discardCopies,
+  discardBadCopies,
   discardShards,
+  healBadCopies,
   saveBadCopies,
 } from '../../../../../agent/privileged/work/copies/bad-copies.ts';
-import type { WholeWork } from '../../../../../agent/privileged/work/copies/file-work.ts';
+import type { Work } from '../../../../../agent/privileged/work/copies/executor/work.ts';
 import type { RepairFiles } from '../../../../../shared/model/plan/repair-files.ts';
 import type { DamagedFile } from '../../../../../shared/model/report/damaged-files.ts';
 import {
   describeWithAttributes,
+  holdOpen,
   type ScratchBrick,
   scratchBrick,
 } from '../../brick/entries/scratch-brick.ts';
+import { workOn } from './scratch-set.ts';
 
 const gfid = '00000000-0000-0000-0000-000000000003';
 const corrupt: DamagedFile = { sign: 'corrupt', path: 'd/f', gfid };
@@ -22,20 +25,9 @@ const bad = `${good}; setfattr -n trusted.bit-rot.bad-file -v 1 d/f; install -D 
 const blame = (client: string, path: string): string => `setfattr -n trusted.afr.${client} -v 0x01 ${path}`;
 
 /** The directory `other` beside the brick stands for its partner, which has the file with `gfid`. */
-function workOn({ brick, edges, sh }: ScratchBrick, ...files: DamagedFile[]): WholeWork {
-  sh(`[ -e ../other ] || install -D /dev/null ../other/.gfid/${gfid}`);
-  const lost = [{ path: 'stray', files: 1, bytes: 6 }];
-  const step = { volume: 'films', path: brick, position: 0, files, lost } as RepairFiles;
-  const bricks = ['own', 'other'].map((client) => ({ client, subvolume: 'set', spec: '', isArbiter: false }));
-  const graph = { path: '', top: '', distribute: '', bricks };
-  return {
-    ...edges,
-    step,
-    graph,
-    hasTimes: true,
-    isDispersed: false,
-    rootOf: async (part) => `${brick}/../${part}`,
-  };
+function stepOn(on: ScratchBrick, ...files: DamagedFile[]): [RepairFiles, Work] {
+  on.sh(`[ -e ../other ] || install -D /dev/null ../other/.gfid/${gfid}`);
+  return [{ files, lost: [{ path: 'stray', files: 1, bytes: 6 }] } as RepairFiles, workOn(on)];
 }
 
 describeWithAttributes('bad copies', () => {
@@ -47,13 +39,18 @@ describeWithAttributes('bad copies', () => {
     ['no copy of a foreign file', '', { sign: 'foreign', path: 'f' }, 'begun'],
     ['the same foreign file', 'touch f', { sign: 'foreign', path: 'f' }, 'failed'],
   ])('are checked on another brick with %s', async (_, setup, file, kind) => {
-    expect(await checkCopies(workOn(scratchBrick(setup), file))).toMatchObject({ kind });
+    expect(await checkCopies(...stepOn(scratchBrick(setup), file))).toMatchObject({ kind });
   });
 
   test('leave the quarantine, even if they have missed writes, and the step can be repeated', async () => {
     const on = scratchBrick(`${bad}; ${blame('own', 'd/f')}`);
-    expect((await discardCopies(workOn(on, corrupt))).message).toMatch(/^deleted 1 file; saved d\/f as /);
-    expect(await discardCopies(workOn(on, corrupt))).toEqual({ kind: 'begun', message: 'deleted 0 files' });
+    expect((await discardBadCopies(...stepOn(on, corrupt))).message).toMatch(
+      /^deleted 1 file; saved d\/f as /,
+    );
+    expect(await discardBadCopies(...stepOn(on, corrupt))).toEqual({
+      kind: 'begun',
+      message: 'deleted 0 files',
+    });
     expect(on.sh('find -type f; tar -xOf ../saved/films/*.tar')).toBe('text');
   });
 
@@ -73,49 +70,56 @@ describeWithAttributes('bad copies', () => {
     ['new/f was moved', `${good}; mkdir new; mv d/f new`, { sign: 'foreign', path: 'new' }],
   ])('stay while others are deleted: %s', async (why, setup, file) => {
     const on = scratchBrick(`${setup}; mkdir stray; echo stray >stray/f`);
-    expect((await discardCopies(workOn(on, file, { sign: 'foreign', path: 'stray' }))).message).toContain(
-      why,
-    );
+    expect(
+      (await discardBadCopies(...stepOn(on, file, { sign: 'foreign', path: 'stray' }))).message,
+    ).toContain(why);
     expect(on.sh('cat */f')).toBe('text');
   });
 
   test('are saved in the group of their shards, which go when no brick has the file', async () => {
     const on = scratchBrick(`${bad}; mkdir -p .shard ../own; echo more >.shard/${gfid}.1`);
     const group = '0123456789abcdef';
-    const plain = workOn(on, corrupt);
-    const work = { ...plain, step: { ...plain.step, sharded: [{ path: 'd/f', gfid, group }] } };
-    await saveBadCopies(work);
-    await discardCopies(work);
-    await discardShards(work);
+    const [plain, work] = stepOn(on, corrupt);
+    const step = { ...plain, sharded: [{ path: 'd/f', gfid, group }] };
+    await saveBadCopies(step, work);
+    await discardBadCopies(step, work);
+    await discardShards(step, work);
     expect(on.sh('cat .shard/*; rm ../other/.gfid/*')).toBe('more');
-    expect(await discardShards(work)).toMatchObject({ kind: 'begun' });
+    expect(await discardShards(step, work)).toMatchObject({ kind: 'begun' });
     expect(on.sh(`ls .shard; grep -l ${group} ../saved/films/*.json | wc -l`)).toBe('2');
   });
 
   test('that were saved first outlast a heal that comes before their discard', async () => {
     const on = scratchBrick(bad);
-    expect(await saveBadCopies(workOn(on, corrupt))).toEqual({ kind: 'begun', message: 'saved 1 file' });
+    expect(await saveBadCopies(...stepOn(on, corrupt))).toEqual({ kind: 'begun', message: 'saved 1 file' });
     on.sh('echo healed >d/f; setfattr -x trusted.bit-rot.bad-file d/f');
-    await saveBadCopies(workOn(on, corrupt));
-    await discardCopies(workOn(on, corrupt));
+    await saveBadCopies(...stepOn(on, corrupt));
+    await discardBadCopies(...stepOn(on, corrupt));
     expect(on.sh('cat d/f; tar -xOf ../saved/films/*.tar')).toBe('healed\ntext');
   });
 
   test('stay if more would leave the volume than was approved', async () => {
     const on = scratchBrick('mkdir stray; touch stray/a stray/b');
-    expect((await discardCopies(workOn(on, { sign: 'foreign', path: 'stray' }))).message).toContain(
+    expect((await discardBadCopies(...stepOn(on, { sign: 'foreign', path: 'stray' }))).message).toContain(
       'has grown',
     );
     expect(on.sh('echo stray/*')).toBe('stray/a stray/b');
   });
 
+  test('are not looked up below a foreign directory', async () => {
+    const [step, work] = stepOn(
+      scratchBrick(`${good}; setfattr -n trusted.gfid -v $(printf 0x%032d 1) .; setfattr -x trusted.gfid d`),
+      corrupt,
+    );
+    const partner = { ...step, position: 1 };
+    await expect(healBadCopies({ ...step, partner }, work)).rejects.toThrow('d has no gfid');
+  });
+
   test('stay while a brick has them open', async () => {
     const on = scratchBrick(bad);
-    const pid = on.sh(`cp /bin/sleep ../glusterfsd; ../glusterfsd 60 <d/f >/dev/null 2>&1 &
-      until grep -q glusterfsd /proc/$!/comm; do :; done; echo $!`);
-    onTestFinished(() => void process.kill(Number(pid)));
-    for (const stage of [saveBadCopies, discardCopies])
-      expect(await stage(workOn(on, corrupt))).toEqual({
+    holdOpen(on, 'd/f');
+    for (const stage of [saveBadCopies, discardBadCopies])
+      expect(await stage(...stepOn(on, corrupt))).toEqual({
         kind: 'busy',
         message: expect.stringContaining('open; stop the programs'),
       });

@@ -2,31 +2,27 @@
 import { expect, test } from 'vitest';
 import { dropLinks } from '../../../../../agent/privileged/work/copies/copied-links.ts';
 import { copyIn } from '../../../../../agent/privileged/work/copies/copy-in.ts';
+import type { Work } from '../../../../../agent/privileged/work/copies/executor/work.ts';
 import type { RunCommand } from '../../../../../shared/runtime/run-command.ts';
 import {
   describeWithAttributes,
   type ScratchBrick,
   scratchBrick,
 } from '../../brick/entries/scratch-brick.ts';
+import { workOn } from './scratch-set.ts';
 
 /** With `crash`, that runs instead of the extraction's script. */
-function workOn({ brick, edges }: ScratchBrick, crash?: string): Parameters<typeof copyIn>[1] {
+function copying(on: ScratchBrick, crash?: string): Work {
+  const { edges } = on;
   const runCommand: RunCommand = (command) => {
     if (command.file !== '/usr/bin/systemd-run') return edges.runCommand(command);
     const args = command.args.slice(command.args.indexOf('/bin/sh') + 1);
     return edges.runCommand({ ...command, file: '/bin/sh', args: crash ? args.with(1, crash) : args });
   };
-  const work = {
-    ...edges,
-    runCommand,
-    step: { volume: 'films', path: brick },
-    graph: { top: 'mount' },
-    rootOf: async () => `${brick}/../mount`,
-  };
-  return work as unknown as Parameters<typeof copyIn>[1];
+  return workOn(on, { runCommand });
 }
 
-const copy = (on: ScratchBrick, crash?: string, path = 'f') => copyIn(path, workOn(on, crash));
+const copy = (on: ScratchBrick, crash?: string, path = 'f') => copyIn(path, copying(on, crash));
 
 const setup = 'mkdir ../mount; echo whole >f';
 const half = 'printf wh >"$2/f"; exit 1';

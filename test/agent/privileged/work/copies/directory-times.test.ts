@@ -1,12 +1,12 @@
 // A directory stands for the mount; lab/remedies/healed-sizes.test.ts has a real one.
 import { expect, test } from 'vitest';
 import { runStep } from '../../../../../agent/privileged/orders/run-step.ts';
-import type { VerbEdges } from '../../../../../agent/privileged/orders/table.ts';
 import type { ServerName } from '../../../../../shared/model/names.ts';
 import { systemClock } from '../../../../../shared/runtime/clock.ts';
 import { gfidOf } from '../../../../support/reports/inspected-state.ts';
 import { describeWithAttributes } from '../../brick/entries/scratch-brick.ts';
 import { markedBrick, partner } from '../heals/marked-brick.ts';
+import { withRepairs } from './scratch-set.ts';
 
 describeWithAttributes('the directory of a repaired name', () => {
   test.each([
@@ -25,7 +25,7 @@ describeWithAttributes('the directory of a repaired name', () => {
       paths: ['a'],
       chosen,
     };
-    await runStep(step, { ...edges, clock: systemClock } as unknown as VerbEdges);
+    await runStep(step, withRepairs({ ...edges, clock: systemClock }));
     expect(Number(sh('stat -c %Y ../vol1'))).toBeCloseTo(isCorrected ? Date.now() / 1_000 : seconds, -2);
   });
 });

@@ -1,11 +1,11 @@
 // What the last step of a repair accepts as proof. A directory stands for the mount; lab/remedies/whole-files.test.ts has real ones.
 import { expect, test } from 'vitest';
 import { runStep } from '../../../../../agent/privileged/orders/run-step.ts';
-import type { VerbEdges } from '../../../../../agent/privileged/orders/table.ts';
 import type { ServerName } from '../../../../../shared/model/names.ts';
 import { gfidOf } from '../../../../support/reports/inspected-state.ts';
 import { describeWithAttributes } from '../../brick/entries/scratch-brick.ts';
 import { markedBrick, partner } from '../heals/marked-brick.ts';
+import { withRepairs } from './scratch-set.ts';
 
 const acl = '0x0200000001000600ffffffff020004000900000004000400ffffffff10000400ffffffff20000400ffffffff';
 /** No sample has this byte. */
@@ -38,7 +38,7 @@ describeWithAttributes('a repaired file', () => {
       paths: ['a'],
       chosen,
     };
-    expect(await runStep(step, edges as unknown as VerbEdges)).toEqual({
+    expect(await runStep(step, withRepairs(edges))).toEqual({
       kind,
       message: expect.stringContaining(message),
     });

@@ -1,6 +1,9 @@
 // An old copy is only deleted if the new one has all its data.
 import { expect, test } from 'vitest';
-import { judgeMove, type MovedCopy } from '../../../../../agent/privileged/work/copies/judge-move.ts';
+import {
+  judgeMove,
+  type MovedCopy,
+} from '../../../../../agent/privileged/work/copies/executor/judge-move.ts';
 
 const old: MovedCopy = { gfid: 'a', mode: 0o3644, sizeBytes: 5, modifiedAt: 100, acl: 'none' };
 

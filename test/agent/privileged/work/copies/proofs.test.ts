@@ -1,8 +1,13 @@
 // The limits of the proof at the end of a repair. Directories stand for the mounts.
 import { expect, test } from 'vitest';
-import { type MountWork, withMounted } from '../../../../../agent/privileged/mount/fresh-mounts.ts';
-import { createComparer } from '../../../../../agent/privileged/work/copies/compare-copies.ts';
-import { findMislisted, isOnNoSubvolume } from '../../../../../agent/privileged/work/copies/prove-files.ts';
+import type { MountWork } from '../../../../../agent/privileged/mount/fresh-mounts.ts';
+import { createComparer } from '../../../../../agent/privileged/work/copies/executor/compare-copies.ts';
+import { withMounted } from '../../../../../agent/privileged/work/copies/executor/copy.ts';
+import {
+  isOnNoSubvolume,
+  proveListed,
+} from '../../../../../agent/privileged/work/copies/executor/prove-files.ts';
+import { problemsOf } from '../../../../../agent/privileged/work/copies/executor/results.ts';
 import { describeWithAttributes, scratchBrick } from '../../brick/entries/scratch-brick.ts';
 
 function mountsWith(setup: string): MountWork {
@@ -31,11 +36,13 @@ describeWithAttributes('a proof', () => {
     ['touch set/f', 1],
   ])('misses a name that a subvolume has (%s)', async (setup, count) => {
     const work = mountsWith(setup);
-    expect(await findMislisted(['f'], (path) => isOnNoSubvolume(path, work), work)).toHaveLength(count);
+    expect(
+      await proveListed(['f'], (path) => isOnNoSubvolume(path, work), work).then(problemsOf),
+    ).toHaveLength(count);
   });
 
   test('misses a name that must remain', async () => {
-    expect(await findMislisted(['f'], () => false, mountsWith(''))).toEqual([
+    expect(await proveListed(['f'], () => false, mountsWith('')).then(problemsOf)).toEqual([
       'f: a new mount lists it 0 times',
     ]);
   });

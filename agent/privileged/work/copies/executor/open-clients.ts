@@ -2,13 +2,17 @@
 // write at their old offsets into the copy that was kept. GlusterFS does not tell which client it is, so only programs of this server can
 // be named exactly.
 import { readFileSync } from 'node:fs';
-import { realpath, stat } from 'node:fs/promises';
+import { open, realpath, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
-import { MortarError } from '../../../../shared/lib/errors.ts';
-import { pathText } from '../../../../shared/lib/path-text.ts';
-import { tryOrNull } from '../../../../shared/runtime/failures.ts';
-import { unlessMissing } from '../../../../shared/runtime/files.ts';
-import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
+import { pathText } from '../../../../../shared/lib/path-text.ts';
+import { tryOrNull } from '../../../../../shared/runtime/failures.ts';
+import { unlessMissing } from '../../../../../shared/runtime/files.ts';
+import { attribute, gfidIn } from '../../../brick/attributes.ts';
+import { isSameInode, type OpenEntry } from '../../../brick/entries/open-entry.ts';
+import { contentVersion, versionsIn } from '../../../brick/entries/save-copy.ts';
+import { inodeInMount } from '../../../brick/handles.ts';
+import { readAttributes } from '../../../brick/read-entry.ts';
+import { pathOnly } from '../../../brick/system-calls.ts';
 import {
   listFileLinks,
   listProcesses,
@@ -16,19 +20,16 @@ import {
   readFileLink,
   readProcessName,
   socketAt,
-} from '../../host/open-files.ts';
-import { parseRemoteEnds } from '../../host/parse-sockets.ts';
-import { gfidIn, readAttributes } from './entry-attributes.ts';
-import { inodeInMount } from './entry-parts.ts';
-import { isSameInode, type OpenEntry } from './open-entry.ts';
-import { contentVersion, versionsIn } from './save-copy.ts';
+} from '../../../host/open-files.ts';
+import { parseRemoteEnds } from '../../../host/parse-sockets.ts';
+import { leave } from './results.ts';
 
 const mostNamed = 10;
 /** Of each process. */
 const mostFiles = 10_000;
 
-/** Throws MortarError('conflict') if a client has `entry` open, or a file below it. */
-export async function expectClosed(entry: OpenEntry, runCommand: RunCommand): Promise<void> {
+/** Throws if a client has `entry` open, or a file below it. */
+export async function expectClosed(entry: OpenEntry): Promise<void> {
   const versions = await versionsIn(entry);
   const root = await realpath(entry.root);
   for (const pid of listProcessesNamed('/proc', 'glusterfsd')) {
@@ -39,11 +40,15 @@ export async function expectClosed(entry: OpenEntry, runCommand: RunCommand): Pr
       const stats = await unlessMissing(stat(link, { bigint: true }));
       if (!stats?.isFile() || !(isSameInode(stats, entry.stats) || versions.has(contentVersion(stats))))
         continue;
-      const gfid = gfidIn(await readAttributes({ ...entry, pinned: link }, runCommand).catch(() => ({})));
-      const who = nameClient(pid, gfid);
-      throw new MortarError('conflict', `${who} has ${entry.path} open; stop the programs that use it`);
+      const who = nameClient(pid, await gfidAt(link).catch(() => null));
+      leave(`${who} has ${entry.path} open; stop the programs that use it`, 'open');
     }
   }
+}
+
+async function gfidAt(link: string): Promise<string | null> {
+  await using file = await open(link, pathOnly);
+  return gfidIn(readAttributes(file.fd, { attributes: [attribute.gfid] }));
 }
 
 function nameClient(brickPid: number, gfid: string | null): string {

@@ -8,14 +8,14 @@ export interface MovedCopy {
   readonly sizeBytes: number;
   /** Seconds since 1970. */
   readonly modifiedAt: number;
-  /** A checksum. */
+  /** In hexadecimal digits. */
   readonly acl: string;
 }
 
 export type Verdict = 'keep' | 'delete' | { readonly doubt: string };
 
 /** The mode of a link to another subvolume, and of a new copy until it is complete. */
-const stickyBit = 0o1000;
+export const pointerMode = 0o1000;
 
 /** `others` are what the other subvolumes have under its gfid, and `namesakes` under its name. */
 export function judgeMove(
@@ -24,10 +24,10 @@ export function judgeMove(
   namesakes: readonly MovedCopy[],
 ): Verdict {
   if (namesakes.some(({ gfid }) => gfid !== old.gfid)) return { doubt: 'another file has the same name' };
-  const [copy, third] = others.filter(({ mode }) => mode !== stickyBit);
+  const [copy, third] = others.filter(({ mode }) => mode !== pointerMode);
   if (copy === undefined) return 'keep';
   if (third !== undefined) return { doubt: 'more than two subvolumes have it' };
-  if ((copy.mode & stickyBit) !== 0) return { doubt: 'both copies have marks' };
+  if ((copy.mode & pointerMode) !== 0) return { doubt: 'both copies have marks' };
   if (copy.modifiedAt < old.modifiedAt) return { doubt: 'the old copy was written last' };
   if (copy.modifiedAt === old.modifiedAt && copy.sizeBytes !== old.sizeBytes)
     return { doubt: 'its copies have the same time and different sizes' };

@@ -1,13 +1,12 @@
 // The verbs that give up copies, on a real directory.
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { runStep, type StepResult } from '../../../../../agent/privileged/orders/run-step.ts';
-import type { VerbEdges } from '../../../../../agent/privileged/orders/table.ts';
 import type { ServerName } from '../../../../../shared/model/names.ts';
 import type { LosingCopy } from '../../../../../shared/model/plan/copy-steps.ts';
-import type { RunCommand } from '../../../../../shared/runtime/run-command.ts';
 import { gfidOf } from '../../../../support/reports/inspected-state.ts';
-import { describeWithAttributes, oddName } from '../../brick/entries/scratch-brick.ts';
+import { describeWithAttributes, holdOpen, oddName } from '../../brick/entries/scratch-brick.ts';
 import { markedBrick, partner } from '../heals/marked-brick.ts';
+import { beforeSync, withRepairs } from './scratch-set.ts';
 
 const file = 'echo mine >"./$odd"; touch -d @1 "./$odd"; adopt "./$odd" 2; mark "./$odd" 2 3 4 0';
 const rival = `${file}; kept "$odd" 9`;
@@ -28,18 +27,9 @@ const everything = 'find . -printf "%i %C@\\n"';
 
 function brickWith(setup: string, copy: LosingCopy) {
   const { place, edges, sh } = markedBrick(setup);
-  /** The step ends after `programs` programs, as in a crash. */
-  function run(kind: 'save-copies' | 'discard-copies', programs = Infinity): Promise<StepResult> {
-    let count = 0;
-    const runCommand: RunCommand = async (command) => {
-      const result = await edges.runCommand(command);
-      if (++count >= programs) throw new Error('killed');
-      return result;
-    };
-    return runStep({ kind, server: 'gluster1' as ServerName, ...place, position: 0, copies: [copy] }, {
-      ...edges,
-      runCommand,
-    } as unknown as VerbEdges);
+  function run(kind: 'save-copies' | 'discard-copies'): Promise<StepResult> {
+    const step = { kind, server: 'gluster1' as ServerName, ...place, position: 0, copies: [copy] };
+    return runStep(step, withRepairs(edges));
   }
   return { run, sh };
 }
@@ -63,9 +53,12 @@ describeWithAttributes('a losing copy', () => {
       'confidential',
     ],
   ])('is saved, wherever the discard of %s is interrupted', async (_, setup, copy, look, wanted) => {
-    for (let programs = 1, isDone = false; !isDone; programs += 1) {
+    for (let number = 1, isDone = false; !isDone; number += 1) {
       const { run, sh } = brickWith(setup, copy);
-      isDone = (await run('discard-copies', programs)).kind === 'done';
+      {
+        using _ = beforeSync(number, () => Promise.reject(new Error('killed')));
+        isDone = (await run('discard-copies')).kind === 'done';
+      }
       expect(await run('discard-copies')).toMatchObject({ kind: 'done' });
       expect([sh(look), sh(saved)]).toEqual([wanted, 'mine']);
     }
@@ -96,7 +89,6 @@ describeWithAttributes('a losing copy', () => {
   const partnerDoes = (script: string): string => `; (cd ../vol1-client-5; ${script})`;
 
   test.each<[string, string, LosingCopy]>([
-    ['is gone', file, { ...name, kept }],
     ['is gone', file, { ...name, kept }],
     ['is the same file', twin, { ...name, kept }],
     ['is another file', `${file}; kept "$odd" 8`, { ...name, kept }],
@@ -156,9 +148,7 @@ describeWithAttributes('a losing copy', () => {
 
   test('keeps its content while a brick has it open', async () => {
     const { run, sh } = brickWith(twin, content);
-    const pid = sh(`cp /bin/sleep ../glusterfsd; ../glusterfsd 60 <"./$odd" >/dev/null 2>&1 &
-      until grep -q glusterfsd /proc/$!/comm; do :; done; echo $!`);
-    onTestFinished(() => void process.kill(Number(pid)));
+    holdOpen({ sh }, '"./$odd"');
     const before = sh(everything);
     expect(await run('discard-copies')).toMatchObject({
       kind: 'busy',

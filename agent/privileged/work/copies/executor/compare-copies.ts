@@ -1,25 +1,23 @@
 // Compares a repaired file with the copy that was kept. All content is read while the step has time, and then only samples. The outcome
 // names each file that was not checked in full.
 import { type FileHandle, open, readlink, stat } from 'node:fs/promises';
-import { minuteMs } from '../../../../shared/lib/time.ts';
-import type { Clock } from '../../../../shared/runtime/clock.ts';
-import type { BrickCopy } from '../../brick/entries/entry-attributes.ts';
-import { isFragment, realSizeOf } from '../../brick/entries/entry-parts.ts';
-import { type OpenEntry, placeOf } from '../../brick/entries/open-entry.ts';
-import { contentVersion } from '../../brick/entries/save-copy.ts';
-import { leave } from './file-work.ts';
+import { minuteMs } from '../../../../../shared/lib/time.ts';
+import type { Clock } from '../../../../../shared/runtime/clock.ts';
+import { isFragment, realSizeOf, userAttributes } from '../../../brick/attributes.ts';
+import { type OpenEntry, placeOf } from '../../../brick/entries/open-entry.ts';
+import { contentVersion } from '../../../brick/entries/save-copy.ts';
+import type { Copy } from './copy.ts';
+import { leave } from './results.ts';
 
 export interface Comparer {
   /** Throws unless `seen` has the type, owner, mode, ACLs, user attributes, size and content of `kept`, which is on a brick. `who` shows `seen`. */
-  expectSame(kept: BrickCopy, seen: BrickCopy, who: string): Promise<void>;
+  expectSame(kept: Copy, seen: Copy, who: string): Promise<void>;
   expectReadable(file: OpenEntry): Promise<void>;
   /** How much of the content these calls have checked. */
   describe(): string;
 }
 
-/** The names of the attributes that clients set. */
-export const ofUsers = /^(user\.|system\.posix_acl_)/;
-export const chunkBytes = 1024 * 1024;
+const chunkBytes = 1024 * 1024;
 /** In this many places, including both ends, even when the time is up. */
 const mostSamples = 32;
 /** Half of the time of a step. */
@@ -53,7 +51,7 @@ export function createComparer(clock: Pick<Clock, 'elapsed'>): Comparer {
     });
   }
 
-  async function findDifference(kept: BrickCopy, seen: BrickCopy): Promise<string | null> {
+  async function findDifference(kept: Copy, seen: Copy): Promise<string | null> {
     const sizeBytes = realSizeOf(kept);
     if (sizeBytes !== realSizeOf(seen)) return `${realSizeOf(seen)} B instead of ${sizeBytes} B`;
     // A fragment cannot be compared, and other bricks have the other shards.
@@ -114,12 +112,22 @@ export function findOtherChunk(
 }
 
 /** The ACLs and user attributes, as a text that is equal if they are. */
-export function attributesOfUsers({ attributes }: Pick<BrickCopy, 'attributes'>): string {
+function attributesOfUsers({ attributes }: Pick<Copy, 'attributes'>): string {
   return JSON.stringify(
     Object.entries(attributes)
-      .filter(([name]) => ofUsers.test(name))
+      .filter(([name]) => userAttributes.test(name))
       .sort(),
   );
+}
+
+/** Owner, mode, ACLs and user attributes, as a text that is equal if they are. */
+export function metadataOf(copy: Copy): string {
+  return `${copy.stats.uid} ${copy.stats.gid} ${copy.stats.mode} ${attributesOfUsers(copy)}`;
+}
+
+/** Each chunk of a file with this size. */
+export function offsetsOf(sizeBytes: number): number[] {
+  return Array.from({ length: Math.ceil(sizeBytes / chunkBytes) }, (_, at) => at * chunkBytes);
 }
 
 export async function withOpen<T>({ pinned }: OpenEntry, use: (file: FileHandle) => Promise<T>): Promise<T> {
