@@ -1,10 +1,5 @@
 // New mounts of parts of a volume, for the time of one step: a brick, a subvolume, or all of it. They cache nothing, and also show each
 // entry as `.gfid/GFID`. A mount of the whole volume hides marks and shards, and cannot tell where a file is.
-import { systemCodeOf } from '../../../shared/lib/errors.ts';
-import type { BrickCopy } from '../brick/entries/entry-attributes.ts';
-import { gfidIn, readAttributes } from '../brick/entries/entry-attributes.ts';
-import { inodeInMount } from '../brick/entries/entry-parts.ts';
-import { withEntry } from '../brick/entries/open-entry.ts';
 import { asGluster, openMounts } from './mount.ts';
 import type { MountEdges } from './volume-graph.ts';
 
@@ -14,10 +9,6 @@ export interface MountWork extends MountEdges {
 }
 
 const partOptions = [asGluster, '--aux-gfid-mount', '--acl', '--attribute-timeout=0', '--entry-timeout=0'];
-
-/** A mount lists some others that it refuses to read. */
-export const neededAttributes =
-  '^(trusted\\.(gfid$|afr\\.|ec\\.size|glusterfs\\.(shard\\.|dht\\.linkto))|system\\.posix_acl_|user\\.)';
 
 /** Each part is mounted when it is first needed. */
 export async function withMounts<Edges extends MountEdges, T>(
@@ -48,31 +39,4 @@ export async function withMounts<Edges extends MountEdges, T>(
 /** The option of a mount whose lookups create each missing name. With a quorum they skip one that most bricks have (afr_lookup_entry_heal). */
 export function withoutQuorum(subvolume: string): string {
   return `--xlator-option=${subvolume}.quorum-type=none`;
-}
-
-/** As `withEntry`, in a part of the volume. Without a path, the entry is found by its gfid. */
-export async function withMounted<T>(
-  part: string,
-  { path, gfid }: { readonly path: string | null; readonly gfid?: string | null },
-  { rootOf, runCommand }: MountWork,
-  use: (copy: BrickCopy) => T | Promise<T>,
-): Promise<T | null> {
-  let isOpen = false;
-  try {
-    return await withEntry(await rootOf(part), path ?? `.gfid/${gfid}`, async (entry) => {
-      isOpen = true;
-      return use({ ...entry, attributes: await readAttributes(entry, runCommand, neededAttributes) });
-    });
-  } catch (error) {
-    // A brick gives this answer for an unknown gfid.
-    if (!isOpen && systemCodeOf(error) === 'ESTALE') return null;
-    throw error;
-  }
-}
-
-/** A mount hides the attribute. */
-export function hasGfid({ path, stats, attributes }: BrickCopy, gfid: string): boolean {
-  if (path === `.gfid/${gfid}`) return true;
-  const noted = gfidIn(attributes);
-  return noted === null ? BigInt.asUintN(64, stats.ino) === inodeInMount(gfid) : noted === gfid;
 }

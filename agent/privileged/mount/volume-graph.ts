@@ -1,14 +1,10 @@
-// Works on a single subvolume or brick, by mounting that part of a client's graph. A mount of the whole volume hides marks and shards, and
-// cannot tell where a file is. Entries are named `GFID` or `GFID OF THE PARENT/NAME`, so no path has a link that could lead elsewhere.
+// The graph of a client, whose parts can be mounted alone: a mount of the whole volume cannot tell where a file is.
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { inOctal, pathBytes } from '../../../shared/lib/path-text.ts';
-import { minuteMs } from '../../../shared/lib/time.ts';
 import { readTextFile } from '../../../shared/runtime/files.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { type ClientGraph, isGraphOf, parseGraph } from '../gluster/parse-client-graph.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import type { HostEdges } from '../host/host-edges.ts';
-import { runInUnit } from '../host/run-in-unit.ts';
 
 export interface VolumeGraph {
   readonly path: string;
@@ -18,11 +14,6 @@ export interface VolumeGraph {
 
 export interface WholeGraph extends ClientGraph {
   readonly path: string;
-}
-
-export interface GraphEdges {
-  readonly graph: VolumeGraph;
-  readonly runCommand: RunCommand;
 }
 
 export interface MountEdges {
@@ -56,31 +47,6 @@ unconnected() {
   done
 }`;
 
-const partMount = '/run/mortar-part/mount';
-const partLog = '/var/log/glusterfs/mortar-repair.log';
-
-/** Mounts a part on `partMount`. Its arguments are those of `mountArguments`. The volfile contains a password. */
-const mountScript = `${listUnconnected}
-  set -e; export LC_ALL=C; graph=$1 part=$2 writer=$3 options=$4 top=$(dirname ${partMount})
-  fail() { echo "$1" >&2; exit 1; }
-  mkdir -p $top; mount -t tmpfs -o mode=700,size=8m tmpfs $top; cd $top; mkdir mount
-  awk -v part="$part" "$writer" "$graph"
-  glusterfs -f $top/part.vol -l ${partLog} --aux-gfid-mount --acl $options \\
-    --attribute-timeout=0 --entry-timeout=0 $top/mount </dev/null >&2 && mountpoint -q mount || fail "it cannot be mounted"
-  for attempt in $(seq 50) last; do
-    [ $attempt != last ] || fail "a brick does not respond"
-    [ -n "$(unconnected mount)" ] || break
-    sleep 0.2
-  done`;
-
-function mountArguments({ path }: VolumeGraph, part: string, options: readonly string[]): string[] {
-  return [path, part, `${graphWriter}\nEND { write(part, "part.vol") }`, options.join(' ')];
-}
-
-const script = `${mountScript}
-  cd mount/.gfid
-  while read -r line; do printf "$line"; done | xargs -0 -r -n 2 sh -c "$5"`;
-
 /** Throws MortarError('bad-output') unless the graph has exactly the bricks of `expected`, in the same sets. */
 export async function readGraph(
   volume: string,
@@ -101,30 +67,4 @@ export function partsAt<Parts>(
   const parts = bricks[position];
   if (parts === undefined) throw new MortarError('bad-output', `${path} lacks brick ${position + 1}`);
   return parts;
-}
-
-/**
- * Runs the script `each` in `part` for each entry, which it gets as `$0`, with an optional `$1`. Returns the one line that each run must
- * print. Throws MortarError unless all bricks of the part are connected and all runs succeed.
- */
-export async function runOnPart(
-  part: string,
-  each: string,
-  entries: readonly (readonly [entry: string, argument?: string])[],
-  { graph, runCommand }: GraphEdges,
-  options: readonly string[] = [],
-): Promise<string[]> {
-  if (entries.length === 0) return [];
-  const input = entries
-    .map(([entry, argument = '']) => `${inOctal(pathBytes(`${entry}\0${argument}\0`))}\n`)
-    .join('');
-  // With the PID of a rebalance, geo-replication does not repeat the deletion of an old copy.
-  const args = [...mountArguments(graph, part, ['--client-pid=-3', ...options]), each];
-  const { ok, stdout, said } = await runInUnit(
-    { script, args, timeoutMs: 5 * minuteMs, maxOutputBytes: 1024 * 1024 },
-    (command) => runCommand({ ...command, input }),
-  );
-  const lines = stdout.split('\n').slice(0, -1);
-  if (ok && lines.length === entries.length) return lines;
-  throw new MortarError('command-failed', `cannot use ${part}: ${said || 'it does not respond'}`);
 }

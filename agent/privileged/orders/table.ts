@@ -4,10 +4,7 @@
 import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { recordFiles, takeCensus, verifyFiles } from '../work/census/census.ts';
 import type { Censuses } from '../work/census/censuses.ts';
-import { healEntries } from '../work/copies/heal-entries.ts';
-import { levelCopies } from '../work/copies/level-copies.ts';
-import { discardCopies, saveCopies } from '../work/copies/losing-copies.ts';
-import { repairFiles } from '../work/copies/repair-files.ts';
+import { copyVerbs } from '../work/copies/verbs.ts';
 import type { CrashWatch } from '../work/crash/crash-watch.ts';
 import { crashVerbs } from '../work/crash/crashes.ts';
 import type { Marker } from '../work/crash/marker.ts';
@@ -69,8 +66,7 @@ export const verbs: { [K in StepKind]: Verb<K, VerbEdges> } = {
   'grow-filesystem': growFilesystem,
   'replace-brick': replaceBrick,
   heal,
-  'repair-files': repairFiles,
-  'level-copies': levelCopies,
+  ...copyVerbs,
   'remove-brick-start': removeBrickStart,
   'record-files': recordFiles,
   'verify-files': verifyFiles,
@@ -101,9 +97,6 @@ export const verbs: { [K in StepKind]: Verb<K, VerbEdges> } = {
   'start-session': startSession,
   'create-snapshot': createSnapshot,
   'delete-snapshot': deleteSnapshot,
-  'save-copies': saveCopies,
-  'discard-copies': discardCopies,
-  'heal-entries': healEntries,
   'reclaim-space': reclaimSpace,
   'trim-thin-pool': trimThinPool,
   'extend-thin-pool': extendThinPool,

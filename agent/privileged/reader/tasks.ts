@@ -3,6 +3,7 @@
 import { describeEntries } from '../brick/describe-entries.ts';
 import { findFormerBricks } from '../observers/find-former-bricks.ts';
 import { takeCensusTask } from '../work/census/program/census-task.ts';
+import type { Repair } from '../work/copies/run-repair.ts';
 import { listChanges } from '../work/crash/list-changes.ts';
 import { directoryTasks } from '../work/directories/tasks.ts';
 import { findMarked } from '../work/half-moved/marked-files.ts';
@@ -17,6 +18,7 @@ import { shareTasks } from '../work/shares/share-tasks.ts';
 
 export const tasks = {
   describe: describeEntries,
+  repair: async (input: Repair) => (await import('../work/copies/run-repair.ts')).runRepair(input),
   census: takeCensusTask,
   'half-moved': findMarked,
   'find-former-bricks': findFormerBricks,

@@ -15,7 +15,7 @@ import { gateSeconds, type Suite, selectTests } from './select-tests.ts';
 const files = listTests();
 const slow = files.filter(({ tier }) => tier !== 'main' && tier !== 'manual');
 const halfMoved = pathOf('lab/remedies/half-moved');
-const settleMoves = 'agent/privileged/work/copies/settle-moves.ts';
+const settleMoves = 'agent/privileged/work/copies/half-moved.ts';
 let root: string;
 
 const git = (...words: string[]) =>
@@ -53,7 +53,7 @@ beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'mortar-gate-'));
   git('init', '--quiet');
   appendFileSync(join(root, '.git/info/exclude'), '.cache\n');
-  commit(settleMoves, 'agent/privileged/work/copies/heal-copies.ts', 'coordinator/cli/commands/df.ts');
+  commit(settleMoves, 'agent/privileged/work/copies/bad-copies.ts', 'coordinator/cli/commands/df.ts');
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
@@ -82,6 +82,7 @@ test('each gate runs the labs that guard data and the seeds, within its budget, 
     'repairs/replace-brick',
     'moves/shrink',
     'moves/old-copies',
+    'remedies/executor',
     'disks/format-disk',
   ];
   const always = [...labs.map((name) => `lab/${name}`), 'simulation/proof/seeds'].map(pathOf);

@@ -13,7 +13,7 @@ import type { GraphBrick } from '../../gluster/parse-client-graph.ts';
 import type { HostEdges } from '../../host/host-edges.ts';
 import { type MountWork, withMounts } from '../../mount/fresh-mounts.ts';
 import type { MountEdges } from '../../mount/volume-graph.ts';
-import { tryEach } from '../copies/file-work.ts';
+import { problemsOf, tryEach, valuesOf } from '../copies/executor/results.ts';
 import { chooseTimes, type TimedCopy } from './choose-times.ts';
 
 export interface DispersedSet {
@@ -52,10 +52,11 @@ export async function levelTimes(
         needed,
       ),
     );
-    return tryEach(changes, async ({ path, times }) => {
+    const tried = await tryEach(changes, async ({ path, times }) => {
       await run('setfattr', ['-h', '-n', timesKey, '-v', `0x${times}`, path], work);
       return path;
     });
+    return { results: valuesOf(tried), problems: problemsOf(tried) };
   });
 }
 

@@ -203,7 +203,10 @@ async function overwriteMetadata(
   const { path } = entry;
   const isChanging = !(await hasMetadata(entry, saved));
   if (isChanging) {
-    await saveAttributes(entry, volume, { runCommand, savedRoot });
+    await saveAttributes({ ...entry, attributes: await readAttributes(entry, runCommand) }, volume, {
+      runCommand,
+      savedRoot,
+    });
     for (const name of Object.keys(clientAttributes(await readAttributes(entry, runCommand))))
       if (!(name in saved.attributes)) await writeAttribute(entry, name, null, runCommand);
     await setMetadata(entry, saved);

@@ -3,6 +3,7 @@ import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { withEntry } from '../../../../../agent/privileged/brick/entries/open-entry.ts';
 import { saveAttributes } from '../../../../../agent/privileged/brick/entries/save-copy.ts';
+import { asCopy } from '../../../../../agent/privileged/work/copies/executor/copy.ts';
 import { restore } from '../../../../../agent/privileged/work/saved/restore.ts';
 import type { ServerName, VolumeId, VolumeName } from '../../../../../shared/model/names.ts';
 import { setAcl } from '../../../../lab/machinery/clients/set-acl.ts';
@@ -17,7 +18,7 @@ async function saved() {
     `mkdir ../mount; echo a | tee f >../mount/f; setfattr -n user.old -v 1 f
     setfattr -n trusted.gfid -v $(printf 0x%032x $(stat -c %i ../mount/f)) f`,
   );
-  const note = await withEntry(brick, 'f', (entry) => saveAttributes(entry, 'films', edges));
+  const note = await withEntry(brick, 'f', (entry) => saveAttributes(asCopy(entry), 'films', edges));
   const first = basename(note ?? '', '.json');
   const overwrite = (name = first, fresh = '../mount') =>
     restore(

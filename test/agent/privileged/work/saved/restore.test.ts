@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { withEntry } from '../../../../../agent/privileged/brick/entries/open-entry.ts';
 import { saveCopy } from '../../../../../agent/privileged/brick/entries/save-copy.ts';
+import { asCopy } from '../../../../../agent/privileged/work/copies/executor/copy.ts';
 import { createSavedLister, fitting } from '../../../../../agent/privileged/work/saved/list-parts.ts';
 import { carryOut } from '../../../../../agent/privileged/work/saved/restore-program.ts';
 import { deleteParts } from '../../../../../agent/privileged/work/saved/saved.ts';
@@ -26,7 +27,7 @@ async function saved(setup: string, ...paths: string[]) {
   const savedRoot = edges.savedRoot ?? '';
   const mount = join(brick, '../mount');
   const places = { mount, freshMount: mount, savedRoot };
-  for (const path of paths) await withEntry(brick, path, (entry) => saveCopy(entry, 'films', edges));
+  for (const path of paths) await withEntry(brick, path, (entry) => saveCopy(asCopy(entry), 'films', edges));
   const names = sh('cd ../saved/films; ls *.json').replaceAll('.json', '').split('\n');
   const restore = (more: Partial<StepOf<'restore-saved'>> = {}) =>
     carryOut(
