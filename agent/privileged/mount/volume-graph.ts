@@ -37,16 +37,6 @@ export const graphWriter = `
 /** Given to a mount as the path of a brick that it must not reach. */
 export const absentBrick = '/.mortar-absent';
 
-/** Defines `unconnected MOUNT`, which prints the bricks that it has not reached. The name of a translator does not show its type. */
-export const listUnconnected = `
-unconnected() {
-  for type in $(grep -lsx protocol/client "$1"/.meta/graphs/active/*/type || echo unknown/type); do
-    client=$(dirname "$type")
-    grep -qs -e '^snapd-' -e '^${absentBrick}$' "$client/options/remote-subvolume" ||
-      grep -qsx 'connected = 1' "$client/private" || echo "$client"
-  done
-}`;
-
 /** Throws MortarError('bad-output') unless the graph has exactly the bricks of `expected`, in the same sets. */
 export async function readGraph(
   volume: string,

@@ -2,16 +2,16 @@
 import { posix } from 'node:path';
 import { compareText } from '../../../../shared/lib/compare-text.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
-import { gfidIn } from '../../brick/entries/entry-attributes.ts';
 import {
   blockSizeOf,
+  gfidIn,
+  heldSizeOf,
   isFragment,
   isLinkFile,
   realSizeOf,
   shardedSizeOf,
-} from '../../brick/entries/entry-parts.ts';
-import { asClientsSee, asEntry, wholeSizeOf } from './brick-attributes.ts';
-import type { Member } from './read-archive.ts';
+} from '../../brick/attributes.ts';
+import { asClientsSee, factsOf, type Member } from './read-archive.ts';
 
 /** The shards that one subvolume had of one file. */
 export interface ShardList {
@@ -39,7 +39,7 @@ export function assemble(archives: readonly (readonly Member[])[], lists: readon
   const linked = new Set<string>();
   for (const [path, member] of archives.flatMap((members) => [...byPath(members)])) {
     const rival = chosen.get(path);
-    if (isLinkFile(asEntry(member))) linked.add(path);
+    if (isLinkFile(factsOf(member))) linked.add(path);
     else if (rival === undefined || isBetter(member, rival, path)) chosen.set(path, member);
   }
   if (!chosen.has(top)) throw new MortarError('bad-input', 'its archives have no content');
@@ -108,20 +108,20 @@ function contentOf(
 ): Pick<Member, 'sizeBytes' | 'extents'> & { isWhole: boolean } {
   const { kind, extents, attributes } = first;
   if (kind !== 'file') return { sizeBytes: first.sizeBytes, extents, isWhole: true };
-  const entry = asEntry(first);
+  const entry = factsOf(first);
   if (isFragment(entry)) return { sizeBytes: 0, extents: [], isWhole: realSizeOf(entry) === 0 };
   const blockBytes = blockSizeOf(entry);
   const lists = all.filter(({ gfid }) => gfid === gfidIn(attributes));
   if (blockBytes === null || (shardedSizeOf(entry) === null && lists.length === 0))
-    return { sizeBytes: wholeSizeOf(first), extents, isWhole: true };
-  const shards = lists.flatMap((list) => list.shards.filter(({ member }) => !isLinkFile(asEntry(member))));
+    return { sizeBytes: heldSizeOf(entry), extents, isWhole: true };
+  const shards = lists.flatMap((list) => list.shards.filter(({ member }) => !isLinkFile(factsOf(member))));
   // A heal may have brought the size of a truncated copy. Only a first shard that ends at that size shows that it is this copy.
   const mayBeCut = first.sizeBytes >= blockBytes || first.sizeBytes > realSizeOf(entry);
   const sizeBytes = shards
     .filter(({ index }) => mayBeCut && index * blockBytes >= realSizeOf(entry))
     .reduce(
       (end, { index, member }) => Math.max(end, index * blockBytes + member.sizeBytes),
-      wholeSizeOf(first),
+      heldSizeOf(entry),
     );
   const ofShards = shards
     .flatMap(({ index, member }) =>

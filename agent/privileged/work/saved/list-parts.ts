@@ -7,10 +7,11 @@ import {
   type SavedParts,
 } from '../../../../shared/model/report/saved-part.ts';
 import { readFirstNames, unlessMissing } from '../../../../shared/runtime/files.ts';
+import type { WithReader } from '../../brick/run-task.ts';
 import type { HostEdges } from '../../host/host-edges.ts';
 import { readFolder, type StoredParts, validName } from './read-folder.ts';
 
-export interface ListEdges extends Pick<HostEdges, 'filesystem' | 'clock'> {
+export interface ListEdges extends Pick<HostEdges, 'filesystem' | 'clock'>, WithReader {
   readonly root: string;
   statfs(path: string): Promise<{ readonly blocks: number; readonly bavail: number; readonly bsize: number }>;
 }
@@ -21,7 +22,8 @@ const mostListedChars = 600_000;
 /** A second change within the resolution of a timestamp would go unnoticed. */
 const settledMs = 2_000;
 
-export function createSavedLister({ filesystem, clock, root, statfs }: ListEdges): () => Promise<SavedParts> {
+export function createSavedLister(edges: ListEdges): () => Promise<SavedParts> {
+  const { filesystem, clock, root, statfs } = edges;
   let folders = new Map<string, { readonly version: string | null; readonly parts: StoredParts }>();
 
   return async () => {
@@ -37,7 +39,7 @@ export function createSavedLister({ filesystem, clock, root, statfs }: ListEdges
       const isSettled = Math.abs(clock.now() - (stats.ctimeMs ?? 0)) > settledMs;
       const version = isSettled ? `${stats.ino} ${stats.ctimeMs}` : null;
       const isSame = version !== null && known?.version === version;
-      const parts = isSame ? known.parts : await readFolder(filesystem, { root, folder }, known?.parts);
+      const parts = isSame ? known.parts : await readFolder(edges, { root, folder }, known?.parts);
       found.set(folder, { version, parts });
     }
     folders = found;

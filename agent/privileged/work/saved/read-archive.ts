@@ -1,9 +1,11 @@
 // Reads the table of contents of an archive that GNU tar has written in the POSIX format. tar itself can neither merge archives, nor join
 // shards, nor leave out link files. Names are texts of `pathText`.
+
+import { constants } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { MortarError } from '../../../../shared/lib/errors.ts';
-import { pathText } from '../../../../shared/lib/path-text.ts';
-import type { EntryAttributes } from '../../brick/entries/entry-attributes.ts';
+import { attribute, clientAttributes, moveBits, msOf, timesIn } from '../../brick/attributes.ts';
+import { type Attributes, type Facts, textOf } from '../../brick/entry.ts';
 
 export type OpenSource = () => Promise<FileHandle>;
 
@@ -20,7 +22,7 @@ export interface Metadata {
   readonly gid: number;
   readonly mode: number;
   readonly modifiedSeconds: number;
-  readonly attributes: EntryAttributes;
+  readonly attributes: Attributes;
 }
 
 const kinds = ['file', 'hard-link', 'symlink', 'character', 'block', 'directory', 'pipe'] as const;
@@ -141,7 +143,7 @@ function parseRecords(text: string): Map<string, string> {
   return records;
 }
 
-function attributesIn(records: ReadonlyMap<string, string>): EntryAttributes {
+function attributesIn(records: ReadonlyMap<string, string>): Attributes {
   const found = [...records].filter(([key]) => key.startsWith(attributePrefix));
   return Object.fromEntries(
     found.map(([key, value]) => [
@@ -151,6 +153,20 @@ function attributesIn(records: ReadonlyMap<string, string>): EntryAttributes {
   );
 }
 
-function textOf(letters: string): string {
-  return pathText(Buffer.from(letters, 'latin1'));
+/** For the decoders of attributes, which only tell files from other entries. */
+export function factsOf({ kind, mode, sizeBytes, attributes }: Member): Facts {
+  return { status: { mode: kind === 'file' ? mode | constants.S_IFREG : mode, size: sizeBytes }, attributes };
+}
+
+/** What the metadata of an entry on a brick means for its clients. */
+export function asClientsSee({ uid, gid, mode, modifiedSeconds, attributes }: Metadata): Metadata {
+  const isMoving = attribute.linkTo in attributes && (mode & moveBits) === moveBits;
+  const notedMs = msOf(timesIn(attributes)?.mtime ?? '');
+  return {
+    uid,
+    gid,
+    mode: isMoving ? mode & ~moveBits : mode,
+    modifiedSeconds: notedMs === 0 ? modifiedSeconds : notedMs / 1_000,
+    attributes: clientAttributes(attributes),
+  };
 }

@@ -4,7 +4,8 @@ import { Compile } from '../../../../shared/model/compile.ts';
 import { SavedName, type SavedPart } from '../../../../shared/model/report/saved-part.ts';
 import { readFirstNames, readTextOrNull, unlessMissing } from '../../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../../shared/runtime/filesystem.ts';
-import { gfidIn } from '../../brick/entries/entry-attributes.ts';
+import { gfidIn } from '../../brick/attributes.ts';
+import type { WithReader } from '../../brick/run-task.ts';
 import { mostNoteBytes, parseNote, shardsIn } from './read-note.ts';
 import { upgradeNote } from './upgrade-note.ts';
 
@@ -16,6 +17,8 @@ export interface StoredPart {
   readonly files: string;
 }
 
+type FolderEdges = { readonly filesystem: Filesystem } & WithReader;
+
 export type StoredParts = ReadonlyMap<string, StoredPart>;
 
 /** Two files for each of 20,000 parts, which take about 15 MB of memory. */
@@ -25,11 +28,11 @@ export const validName = Compile(SavedName);
 
 /** Returns the parts by name. Those in `known` are not read again. */
 export async function readFolder(
-  filesystem: Filesystem,
+  edges: FolderEdges,
   { root, folder }: { readonly root: string; readonly folder: string },
   known: StoredParts = new Map(),
 ): Promise<StoredParts> {
-  const all = (await unlessMissing(readFirstNames(filesystem, join(root, folder), mostFiles))) ?? [];
+  const all = (await unlessMissing(readFirstNames(edges.filesystem, join(root, folder), mostFiles))) ?? [];
   const own = all.filter((file) => /\.(json|tar)$/.test(file) && validName.Check(file)).sort();
   const parts = new Map<string, StoredPart>();
   for (const [name, files] of Map.groupBy(own, (file) => file.replace(/\.\w+$/, ''))) {
@@ -37,14 +40,14 @@ export async function readFolder(
     const isSame = before?.files === files.join();
     parts.set(
       name,
-      isSame ? before : { ...(await readPart(filesystem, root, folder, name)), files: files.join() },
+      isSame ? before : { ...(await readPart(edges, root, folder, name)), files: files.join() },
     );
   }
   return parts;
 }
 
 async function readPart(
-  filesystem: Filesystem,
+  { filesystem, runTask }: FolderEdges,
   root: string,
   folder: string,
   name: string,
@@ -58,7 +61,7 @@ async function readPart(
     (await readTextOrNull(filesystem, `${stem}.json`, mostNoteBytes).catch(() => null)) ?? '',
   );
   const storedBytes = 512 * ((ofNote?.blocks ?? 0) + (ofArchive?.blocks ?? 0));
-  const note = stored && (await upgradeNote(stem, stored, ofArchive ? storedBytes : null));
+  const note = stored && (await upgradeNote(stem, stored, ofArchive ? storedBytes : null, runTask));
   const part: SavedPart = {
     folder,
     name,

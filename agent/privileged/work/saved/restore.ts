@@ -9,18 +9,19 @@ import { workDirectoryOf } from '../../../../shared/model/plan/saved-steps.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { unlessMissing } from '../../../../shared/runtime/files.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
-import { gfidIn, readAttributes, writeAttribute } from '../../brick/entries/entry-attributes.ts';
-import { inodeInMount } from '../../brick/entries/entry-parts.ts';
+import { gfidIn } from '../../brick/attributes.ts';
 import { type OpenEntry, placeOf, withEntry } from '../../brick/entries/open-entry.ts';
 import { saveAttributes } from '../../brick/entries/save-copy.ts';
+import { inodeInMount } from '../../brick/handles.ts';
 import { type Assembly, assemble, type ShardList, shown, top } from './assemble.ts';
-import { asClientsSee, clientAttributes } from './brick-attributes.ts';
-import { type Member, type Metadata, readArchive } from './read-archive.ts';
+import { asClientsSee, type Member, type Metadata, readArchive } from './read-archive.ts';
 import { metadataIn, type Note, parseNote } from './read-note.ts';
 import { openPlain, type Places, removeAll, stagedName, withWorkDirectory } from './work-directory.ts';
 import {
+  attributesOf,
   expectEntries,
   hasMetadata,
+  removeAttributes,
   setMetadata,
   withExisting,
   withFile,
@@ -203,12 +204,8 @@ async function overwriteMetadata(
   const { path } = entry;
   const isChanging = !(await hasMetadata(entry, saved));
   if (isChanging) {
-    await saveAttributes({ ...entry, attributes: await readAttributes(entry, runCommand) }, volume, {
-      runCommand,
-      savedRoot,
-    });
-    for (const name of Object.keys(clientAttributes(await readAttributes(entry, runCommand))))
-      if (!(name in saved.attributes)) await writeAttribute(entry, name, null, runCommand);
+    await saveAttributes({ ...entry, attributes: attributesOf(entry) }, volume, { runCommand, savedRoot });
+    removeAttributes(entry, (name) => !(name in saved.attributes));
     await setMetadata(entry, saved);
   }
   if (!(await withEntry(freshMount, path, (found) => hasMetadata(found, saved))))

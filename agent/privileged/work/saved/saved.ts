@@ -1,22 +1,37 @@
 // Restores and deletes saved copies.
 import { basename, join } from 'node:path';
 import { counted } from '../../../../shared/lib/counted.ts';
+import { describeError } from '../../../../shared/lib/errors.ts';
+import { minuteMs } from '../../../../shared/lib/time.ts';
 import { savedRoot } from '../../../../shared/model/plan/saved-copies.ts';
 import type { RestoreStep } from '../../../../shared/model/plan/saved-steps.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
+import { isOptionOn } from '../../../../shared/model/volume/volume.ts';
 import { isThere, readTextOrNull, syncPath } from '../../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../../shared/runtime/filesystem.ts';
+import { readOnlyHost } from '../../mount/mount.ts';
 import { type Applied, refused, type StepEdges, type Verb } from '../verb.ts';
 import { volumeOfStep } from '../volume-of-step.ts';
 import { mostNoteBytes, parseNote, shardsIn } from './read-note.ts';
-import { runRestoreStep } from './restore-program.ts';
+
+/** An order has eleven minutes. */
+const timeoutMs = 10 * minuteMs;
+const squashOptions = ['server.root-squash', 'server.all-squash'];
 
 const throughMount = {
   isDone: () => Promise.resolve(false),
 
   async apply(step: RestoreStep, edges: StepEdges): Promise<Applied> {
     const found = await volumeOfStep(step, edges);
-    return found.ok ? runRestoreStep(step, found.volume, edges.runCommand) : refused(found.sentence);
+    if (!found.ok) return refused(found.sentence);
+    const isSquashed = squashOptions.some((option) => isOptionOn(found.volume, option, false));
+    // Attributes that the step overwrites are saved first.
+    const isSaving = step.kind === 'restore-saved' && step.contentOf === step.destination;
+    const unit = [...readOnlyHost, ...(isSaving ? [`ReadWritePaths=-${savedRoot}/${step.volume}`] : [])];
+    return edges.runTask('restore-step', { step, isSquashed }, { timeoutMs, unit }).then(
+      (message) => ({ kind: 'begun', message }),
+      (error: unknown) => ({ kind: 'failed', message: describeError(error) }),
+    );
   },
 };
 

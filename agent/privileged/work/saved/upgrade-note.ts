@@ -3,14 +3,18 @@ import { lstat, open, utimes } from 'node:fs/promises';
 import { noteFormat } from '../../../../shared/model/plan/saved-copies.ts';
 import { isThere, writeFileDurably } from '../../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
-import { isFragment, isLinkFile, realSizeOf, shardedSizeOf } from '../../brick/entries/entry-parts.ts';
-import { pathsOfFile } from '../../brick/entries/gfid-paths.ts';
-import { asEntry, wholeSizeOf } from './brick-attributes.ts';
-import { readArchive } from './read-archive.ts';
+import { heldSizeOf, isFragment, isLinkFile, realSizeOf, shardedSizeOf } from '../../brick/attributes.ts';
+import type { RunTask } from '../../brick/run-task.ts';
+import { factsOf, readArchive } from './read-archive.ts';
 import { metadataIn, type Note } from './read-note.ts';
 
 /** `stem` is its path without `.json`. It is written back unless an archive or a brick could not be read, which may pass. */
-export async function upgradeNote(stem: string, note: Note, archiveBytes: number | null): Promise<Note> {
+export async function upgradeNote(
+  stem: string,
+  note: Note,
+  archiveBytes: number | null,
+  runTask: RunTask,
+): Promise<Note> {
   if (note.holds !== undefined) return note;
   const content =
     archiveBytes === null
@@ -19,7 +23,11 @@ export async function upgradeNote(stem: string, note: Note, archiveBytes: number
   // Some files were saved by their links in .glusterfs.
   const [, brick] = /^(.+)\/\.glusterfs\/..\/..\/[^/]+$/.exec(note.path) ?? [];
   const [volumePath = null] = brick
-    ? await pathsOfFile(brick, metadataIn(note).attributes).catch(() => [])
+    ? await runTask(
+        'paths-of-file',
+        { brick, attributes: metadataIn(note).attributes },
+        { timeoutMs: 5_000 },
+      ).catch(() => [])
     : [];
   const complete = { ...note, format: noteFormat, ...content, ...(brick && { volumePath }) };
   // On a full disk, the next start tries again.
@@ -37,8 +45,8 @@ async function describeArchive(
     if (top.kind === 'directory') return { type: 'directory', holds: 'content', sizeBytes };
     if (top.kind !== 'file')
       return { type: top.kind === 'symlink' ? 'symlink' : 'special', holds: 'content' };
-    const entry = asEntry(top);
-    const file = { type: 'file', sizeBytes: wholeSizeOf(top) } as const;
+    const entry = factsOf(top);
+    const file = { type: 'file', sizeBytes: isFragment(entry) ? top.sizeBytes : heldSizeOf(entry) } as const;
     if (isLinkFile(entry)) return { ...file, holds: 'nothing' };
     if (isFragment(entry) && realSizeOf(entry) > 0) return { ...file, holds: 'fragment' };
     if (/\/\.shard\/[^/]+$/.test(note.path)) return { ...file, holds: 'shard' };

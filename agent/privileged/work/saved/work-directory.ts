@@ -8,10 +8,8 @@ import { type RestoreStep, workDirectoryOf } from '../../../../shared/model/plan
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { readTextFile } from '../../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
-import { runCommand } from '../../../../shared/runtime/run-command.ts';
-import { readAttributes, writeAttribute } from '../../brick/entries/entry-attributes.ts';
 import { mostNoteBytes, parseNote, shardsIn } from './read-note.ts';
-import { run, withExisting, withFile } from './write-entries.ts';
+import { removeAttributes, run, withExisting, withFile } from './write-entries.ts';
 
 export interface Places {
   readonly mount: string;
@@ -37,8 +35,7 @@ export async function withWorkDirectory<T>(
     const { stats, pinned } = entry;
     if (!stats.isDirectory() || Number(stats.uid) !== process.getuid?.() || (stats.mode & 0o022n) !== 0n)
       throw new MortarError('conflict', `/${name} is not a private directory of root`);
-    if (defaultAcl in (await readAttributes(entry, runCommand)))
-      await writeAttribute(entry, defaultAcl, null, runCommand);
+    removeAttributes(entry, (name) => name === defaultAcl);
     await chmod(pinned, 0o700);
     return use(pinned);
   });

@@ -13,13 +13,15 @@ import {
 } from 'node:fs/promises';
 import { posix } from 'node:path';
 import { MortarError } from '../../../../shared/lib/errors.ts';
-import { inOctal, pathBytes, pathText } from '../../../../shared/lib/path-text.ts';
+import { pathBytes, pathText } from '../../../../shared/lib/path-text.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
 import { onOneLine, runCommand } from '../../../../shared/runtime/run-command.ts';
-import { type EntryAttributes, readAttributes } from '../../brick/entries/entry-attributes.ts';
+import { clientAttributes } from '../../brick/attributes.ts';
 import { type OpenEntry, placeOf, withEntry } from '../../brick/entries/open-entry.ts';
+import { type Attributes, lettersOfText, textOf } from '../../brick/entry.ts';
+import { readAttributes } from '../../brick/read-entry.ts';
+import { attributeNames, removeAttribute, setAttribute } from '../../brick/system-calls.ts';
 import { shown } from './assemble.ts';
-import { clientAttributes } from './brick-attributes.ts';
 import type { Extent, Member, Metadata } from './read-archive.ts';
 
 const chunkBytes = 1024 ** 2;
@@ -50,16 +52,24 @@ export async function expectEntries(root: string, entries: readonly Member[]): P
 }
 
 /** A change of the owner clears the setuid bit and capabilities, and an ACL changes the mode, so the order matters. */
-export async function setMetadata(
-  { pinned, stats }: OpenEntry,
-  { uid, gid, mode, attributes }: Metadata,
-): Promise<void> {
-  await chown(pinned, uid, gid);
-  const lines = Object.entries(attributes).map(
-    ([name, hex]) => `${inOctal(pathBytes(name))}=${hex === '' ? '""' : `0x${hex}`}\n`,
-  );
-  if (lines.length > 0) await run('setfattr', ['--restore=-'], `# file: ${pinned}\n${lines.join('')}`);
-  if (!stats.isSymbolicLink()) await chmod(pinned, mode);
+export async function setMetadata(entry: OpenEntry, { uid, gid, mode, attributes }: Metadata): Promise<void> {
+  await chown(entry.pinned, uid, gid);
+  for (const [name, hex] of Object.entries(attributes))
+    setAttribute(entry.descriptor, lettersOfText(name), hex);
+  if (!entry.stats.isSymbolicLink()) await chmod(entry.pinned, mode);
+}
+
+/** Those that clients can set. Their names are texts of `pathText`, as in an archive. */
+export function attributesOf(entry: OpenEntry): Attributes {
+  // A mount lists some others that it refuses to read.
+  const names = attributeNames(entry.descriptor).filter((name) => name in clientAttributes({ [name]: '' }));
+  const found = readAttributes(entry.descriptor, { attributes: names, isWhole: true });
+  return Object.fromEntries(Object.entries(found).map(([name, hex]) => [textOf(name), hex]));
+}
+
+export function removeAttributes(entry: OpenEntry, isUnwanted: (name: string) => boolean): void {
+  for (const name of Object.keys(attributesOf(entry)).filter(isUnwanted))
+    removeAttribute(entry.descriptor, lettersOfText(name));
 }
 
 export async function hasMetadata(
@@ -69,11 +79,11 @@ export async function hasMetadata(
   const { stats } = entry;
   const hasMode = stats.isSymbolicLink() || Number(stats.mode & 0o7777n) === mode;
   if (!hasMode || Number(stats.uid) !== uid || Number(stats.gid) !== gid) return false;
-  return comparable(clientAttributes(await readAttributes(entry, runCommand))) === comparable(attributes);
+  return comparable(attributesOf(entry)) === comparable(attributes);
 }
 
-/** getfattr and an archive escape different bytes of a name. */
-function comparable(attributes: EntryAttributes): string {
+/** A note and an archive escape different bytes of a name. */
+function comparable(attributes: Attributes): string {
   const lines = Object.entries(attributes).map(([name, hex]) => `${Buffer.from(pathBytes(name))}=${hex}`);
   return lines.sort().join('\0');
 }
@@ -97,9 +107,9 @@ export async function withExisting<T>(
   return found.value;
 }
 
-export async function run(file: string, args: readonly string[], input = ''): Promise<void> {
+export async function run(file: string, args: readonly string[]): Promise<void> {
   const limits = { timeoutMs: 10 * minuteMs, maxOutputBytes: 1024 ** 2 };
-  const { code, stderr } = await runCommand({ file, args, ...(input !== '' && { input }), ...limits });
+  const { code, stderr } = await runCommand({ file, args, ...limits });
   if (code !== 0) throw new MortarError('command-failed', onOneLine(stderr, 300) || `${file} was stopped`);
 }
 

@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { VolumeInfo } from '../../../../agent/privileged/gluster/parse-volume-info.ts';
-import { listUnconnected, readGraph } from '../../../../agent/privileged/mount/volume-graph.ts';
+import { holdScript } from '../../../../agent/privileged/mount/scripts.ts';
+import { readGraph } from '../../../../agent/privileged/mount/volume-graph.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { clientVolfile } from '../gluster/client-volfile.ts';
 
@@ -68,15 +69,18 @@ test('only bricks count as unconnected', () => {
     ['acme-client-dht', 'cluster/distribute', '', 0],
     ['acme-client-snapd-client', 'protocol/client', 'snapd-acme-client', 0],
     ['acme-client-client-0', 'protocol/client', '/b', 1],
-    ['acme-client-client-1', 'protocol/client', '/b', 0],
+    ['acme-client-client-1', 'protocol/client', '/down', 0],
   ];
   const files = parts.flatMap(([name, type, path, connected]) =>
-    Object.entries({ type, 'options/remote-subvolume': path, private: `connected = ${connected}` }).map(
-      ([file, text]) => [`.meta/graphs/active/${name}/${file}`, `${text}\n`],
-    ),
+    Object.entries({
+      type,
+      'options/remote-host': 'gluster1',
+      'options/remote-subvolume': path,
+      private: `connected = ${connected}`,
+    }).map(([file, text]) => [`mount/.meta/graphs/active/${name}/${file}`, `${text}\n`]),
   );
-  const list = (cwd: string): string =>
-    execFileSync('sh', ['-ec', `${listUnconnected}; unconnected .`], { cwd, encoding: 'utf8' });
-  expect(list(directoryWith(Object.fromEntries(files)))).toBe('./.meta/graphs/active/acme-client-client-1\n');
-  expect(list(directoryWith({}))).toBe('unknown\n');
+  const script = `set -e; top=. attempts=1; ${holdScript.split('systemd-notify')[0]} echo $missed`;
+  const list = (cwd: string): string => execFileSync('sh', ['-c', script], { cwd, encoding: 'utf8' });
+  expect(list(directoryWith(Object.fromEntries(files)))).toBe('gluster1:/down\n');
+  expect(() => list(directoryWith({}))).toThrow();
 });

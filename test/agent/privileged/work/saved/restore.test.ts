@@ -5,14 +5,15 @@ import { withEntry } from '../../../../../agent/privileged/brick/entries/open-en
 import { saveCopy } from '../../../../../agent/privileged/brick/entries/save-copy.ts';
 import { asCopy } from '../../../../../agent/privileged/work/copies/executor/copy.ts';
 import { createSavedLister, fitting } from '../../../../../agent/privileged/work/saved/list-parts.ts';
-import { carryOut } from '../../../../../agent/privileged/work/saved/restore-program.ts';
 import { deleteParts } from '../../../../../agent/privileged/work/saved/saved.ts';
+import { carryOut } from '../../../../../agent/privileged/work/saved/tasks.ts';
 import type { ServerName, VolumeId, VolumeName } from '../../../../../shared/model/names.ts';
 import { nameBeside } from '../../../../../shared/model/plan/saved-names.ts';
 import type { StepOf } from '../../../../../shared/model/plan/step.ts';
 import { systemClock } from '../../../../../shared/runtime/clock.ts';
 import { statfs } from '../../../../../shared/runtime/file-calls.ts';
 import { systemFilesystem } from '../../../../../shared/runtime/filesystem.ts';
+import { runTaskHere } from '../../../../support/agent/run-task.ts';
 import { savedPart } from '../../../../support/reports/saved-parts.ts';
 import { describeWithAttributes, oddName, scratchBrick } from '../../brick/entries/scratch-brick.ts';
 
@@ -173,6 +174,7 @@ describeWithAttributes('a restore', () => {
 describeWithAttributes('the list of saved parts', () => {
   const listerOf = (root: string, filesystem = systemFilesystem) =>
     createSavedLister({
+      runTask: runTaskHere,
       filesystem,
       clock: { ...systemClock, now: () => Date.now() + 60_000 },
       root,
