@@ -21,7 +21,6 @@ import { createPortCounter } from './observers/free-brick-ports.ts';
 import { createUnixSocket } from './orders/socket/unix-socket.ts';
 import { createPrivileged, releaseLimitMs } from './privileged.ts';
 import { holdProgram, holdWord } from './work/crash/before-glusterd.ts';
-import { restoreProgram, restoreWord } from './work/saved/restore-program.ts';
 
 const name = 'mortar-privileged';
 const usage = `usage: mortar-privileged [--config FILE] | --help | --version
@@ -29,7 +28,6 @@ const usage = `usage: mortar-privileged [--config FILE] | --help | --version
 The part of mortar-agent that runs as root: systemctl start mortar-privileged
 Default FILE: ${agentConfigPath}. For details: man 8 mortar-agent
 `;
-if (process.argv[2] === restoreWord) process.exit(await restoreProgram(process.argv[3] ?? ''));
 if (process.argv[2] === holdWord) process.exit(await holdProgram(agentConfigPath));
 const configPath = configPathOf({ name, usage, configPath: agentConfigPath });
 // Brick directories get mode 0755, and only the owner may write to files created here.

@@ -9,6 +9,7 @@ import { directoryTasks } from '../work/directories/tasks.ts';
 import { findMarked } from '../work/half-moved/marked-files.ts';
 import { tryVolume } from '../work/proof/try-volume.ts';
 import { compareFiles } from '../work/replication/compare-files.ts';
+import { savedTasks } from '../work/saved/tasks.ts';
 import { scanTasks } from '../work/scan/tasks.ts';
 import { compareLists } from '../work/scrub/program/compare-lists.ts';
 import { listBrick } from '../work/scrub/program/list-brick.ts';
@@ -32,6 +33,7 @@ export const tasks = {
   'compare-files': compareFiles,
   'try-volume': tryVolume,
   ...directoryTasks,
+  ...savedTasks,
   ...shareTasks,
 } satisfies Record<string, (input: never) => unknown>;
 
