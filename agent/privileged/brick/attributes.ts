@@ -12,6 +12,8 @@ export const attribute = {
   gfidText: 'glusterfs.gfid.string',
   /** Setting it on a directory of a mount looks a name up with a chosen gfid. */
   gfidHeal: 'glusterfs.gfid.heal',
+  /** A mount hides the gfid, and shows it under this name, which it does not list. */
+  gfidOnMount: 'glusterfs.gfid',
   volumeId: 'trusted.glusterfs.volume-id',
   times: 'trusted.glusterfs.mdata',
   /** The subvolume that has the file, or to which it is being moved. */
@@ -48,6 +50,10 @@ export function anyOf(...names: readonly (string | RegExp)[]): RegExp {
 /** A UUID, or null if there is no valid one. */
 export function gfidIn(attributes: Attributes): string | null {
   return uuidIn(attributes[attribute.gfid]);
+}
+
+export function gfidOnMountIn(attributes: Attributes): string | null {
+  return uuidIn(attributes[attribute.gfidOnMount]);
 }
 
 export function volumeIdIn(attributes: Attributes): string | null {
@@ -88,9 +94,13 @@ export function hasMoveBits({ status }: Pick<Facts, 'status'>): boolean {
   return (status.mode & moveBits) === moveBits;
 }
 
+export function hasLinkMode(entry: Pick<Facts, 'status'>): boolean {
+  return (entry.status.mode & 0o7777) === 0o1000 && isFile(entry);
+}
+
 /** Whether it only points to another subvolume. */
 export function isLinkFile(entry: Facts): boolean {
-  return (entry.status.mode & 0o7777) === 0o1000 && isFile(entry) && attribute.linkTo in entry.attributes;
+  return hasLinkMode(entry) && attribute.linkTo in entry.attributes;
 }
 
 /** Whether a move of this file has begun and not ended. */

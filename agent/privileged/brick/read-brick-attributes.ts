@@ -1,15 +1,25 @@
-// Reads the extended attributes of a brick's root directory: the volume ID, which Gluster checks before it starts a brick, whether the
-// brick still needs data from the others, its ACLs, and the quota usage. Node cannot read extended attributes, so getfattr is used. Its time limit
-// also detects a hanging disk.
+// The attributes that each report needs: of a brick's root, its shares and its quotas. These reads use getfattr instead of the reader, whose
+// start costs thirty times as much CPU time. Their time limit also detects a hanging disk.
 import { join } from 'node:path';
 import { Value } from 'typebox/value';
 import { MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
+import { pathBytes } from '../../../shared/lib/path-text.ts';
 import type { BrickQuota, BrickShare } from '../../../shared/model/report/brick.ts';
 import { mostShares, ShareName } from '../../../shared/model/share/share.ts';
 import { readFirstNames } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
-import { splitByPath } from './parse-entries.ts';
+import {
+  aclAttributes,
+  anyOf,
+  attribute,
+  isPending,
+  type QuotaNumbers,
+  quotaAttributes,
+  quotaNumbersIn,
+  volumeIdIn,
+} from './attributes.ts';
+import type { Attributes } from './entry.ts';
 
 export type BrickAttributes =
   | {
@@ -27,34 +37,66 @@ export type BrickAttributes =
   /** The disk does not respond; nothing else may access it. */
   | { kind: 'hanging' };
 
-const names = {
-  volumeId: 'trusted.glusterfs.volume-id',
-  dirty: 'trusted.afr.dirty',
-  commitHash: 'trusted.glusterfs.dht.commithash',
-  quotaLimit: 'trusted.glusterfs.quota.limit-set',
-  quotaSize: 'trusted.glusterfs.quota.size',
-} as const;
-const pattern = `^(${Object.values(names).join('|').replaceAll('.', '\\.')})(\\.[0-9]+)?$`;
-
 interface Query {
-  readonly pattern: string;
+  /** Selects the attributes. It must also be a POSIX extended regular expression. */
+  readonly pattern: RegExp;
   readonly maxBytesPerPath: number;
+  readonly timeoutMs: number;
 }
-const withoutAcls: Query = { pattern, maxBytesPerPath: 16 * 1024 };
-/** Each of the two can have 64 KiB, which are printed in hexadecimal digits. */
-const withAcls: Query = { pattern: `${pattern}|^system\\.posix_acl_`, maxBytesPerPath: 272 * 1024 };
 
-/** A healthy disk responds in 2 ms, a busy one in tens of ms. */
-const timeoutMs = 5_000;
+interface Dump {
+  /** By path. Omits those that have none of the attributes, and those that cannot be read. */
+  readonly found: ReadonlyMap<string, Attributes>;
+  /** Whether all could be read. */
+  readonly isComplete: boolean;
+  readonly isTimedOut: boolean;
+}
+
+/** A healthy disk responds in 2 ms, a busy one in tens of ms. Each of the two ACLs can have 64 KiB, in hexadecimal digits twice as much. */
+const ofRoot: Query = {
+  pattern: anyOf(attribute.volumeId, attribute.dirty, attribute.commitHash, quotaAttributes, aclAttributes),
+  maxBytesPerPath: 272 * 1024,
+  timeoutMs: 5_000,
+};
 /** For all bricks together. If one does not respond in this time, each gets its own program and its own limit. */
-const allTimeoutMs = 2_000;
+const ofAllRoots: Query = { ...ofRoot, timeoutMs: 2_000 };
+/** A brick itself always has its ID, so its absence means that nothing could be read. */
+const ofQuotas: Query = {
+  pattern: anyOf(attribute.volumeId, quotaAttributes),
+  maxBytesPerPath: 16 * 1024,
+  timeoutMs: 2_000,
+};
+
+/** The only place that runs getfattr. Finds nothing if that cannot be run, is killed, or prints too much. */
+export async function dumpAttributes(
+  paths: readonly string[],
+  { pattern, maxBytesPerPath, timeoutMs }: Query,
+  runCommand: RunCommand,
+): Promise<Dump> {
+  const args = ['--absolute-names', '-d', '-m', pattern.source, '-e', 'hex', '--', ...paths];
+  const limits = { timeoutMs, maxOutputBytes: maxBytesPerPath * paths.length };
+  const { code, stdout, isTimedOut } = await runCommand({ file: 'getfattr', args, ...limits }).catch(
+    (error: unknown) => {
+      if (error instanceof MortarError) return { code: null, stdout: '', isTimedOut: false };
+      throw error;
+    },
+  );
+  const found = new Map<string, Attributes>();
+  if (isTimedOut || code === null) return { found, isComplete: false, isTimedOut };
+  let [path = ''] = paths;
+  for (const line of stdout.split('\n')) {
+    const [name = '', hex] = line.split('=0x');
+    if (line.startsWith('# file: ')) path = Buffer.from(pathBytes(line.slice('# file: '.length))).toString();
+    else if (hex !== undefined) found.set(path, { ...found.get(path), [name]: hex });
+  }
+  return { found, isComplete: code === 0, isTimedOut };
+}
 
 export async function readBrickAttributes(path: string, runCommand: RunCommand): Promise<BrickAttributes> {
-  const result = await runGetfattr([path], withAcls, timeoutMs, runCommand);
-  if (result === null) return { kind: 'unknown' };
-  if (result.isTimedOut) return { kind: 'hanging' };
-  if (result.code !== 0) return { kind: 'unknown' };
-  return attributesIn(result.stdout);
+  const { found, isComplete, isTimedOut } = await dumpAttributes([path], ofRoot, runCommand);
+  if (!isComplete) return { kind: isTimedOut ? 'hanging' : 'unknown' };
+  const [attributes = {}] = found.values();
+  return rootWith(attributes);
 }
 
 /** Throws `not-found` unless the brick is at its path. With an unmounted disk, or a new one, every file would seem to be missing. */
@@ -74,73 +116,27 @@ export async function expectBrick(
 export async function readAllBrickAttributes(
   paths: readonly string[],
   runCommand: RunCommand,
-  query = withAcls,
 ): Promise<ReadonlyMap<string, BrickAttributes>> {
-  const found = new Map<string, BrickAttributes>();
-  if (paths.length < 2) return found;
-  const result = await runGetfattr(paths, query, allTimeoutMs, runCommand);
-  // With exit code 1, one of the paths could not be read. The others were. Without a code, the program was killed and its output is cut off.
-  if (result === null || result.isTimedOut || result.code === null) return found;
-  for (const [path, text] of splitByPath(result.stdout)) found.set(path, attributesIn(text));
-  return found;
+  if (paths.length < 2) return new Map();
+  const { found } = await dumpAttributes(paths, ofAllRoots, runCommand);
+  return new Map([...found].map(([path, attributes]) => [path, rootWith(attributes)]));
 }
 
-/** Null if the program cannot be run, or prints too much. */
-async function runGetfattr(
-  paths: readonly string[],
-  query: Query,
-  timeoutMs: number,
-  runCommand: RunCommand,
-) {
-  const limits = { timeoutMs, maxOutputBytes: query.maxBytesPerPath * paths.length };
-  const options = ['--absolute-names', '-d', '-m', query.pattern, '-e', 'hex', '--'];
-  try {
-    return await runCommand({ file: 'getfattr', args: [...options, ...paths], ...limits });
-  } catch (error) {
-    if (error instanceof MortarError) return null;
-    throw error;
-  }
-}
-
-function attributesIn(text: string): BrickAttributes {
-  const id = hexOf(text, names.volumeId);
-  if (id !== null && id.length !== 32) return { kind: 'unknown' };
+function rootWith(attributes: Attributes): BrickAttributes {
+  const volumeId = volumeIdIn(attributes);
+  if (volumeId === null && attribute.volumeId in attributes) return { kind: 'unknown' };
   return {
     kind: 'read',
-    volumeId: id === null ? null : uuidOf(id),
-    isRootDirty: /[^0]/.test(hexOf(text, names.dirty) ?? ''),
-    aclCount: text.match(/^system\.posix_acl_(access|default)=/gm)?.length ?? 0,
-    ...(hexOf(text, names.commitHash) !== null && { hasCommitHash: true }),
-    quota: quotaIn(text),
+    volumeId,
+    isRootDirty: isPending(attributes, attribute.dirty),
+    aclCount: Object.keys(attributes).filter((name) => aclAttributes.test(name)).length,
+    ...(attribute.commitHash in attributes && { hasCommitHash: true }),
+    quota: quotaOf(quotaNumbersIn(attributes)),
   };
 }
 
-function quotaIn(text: string): BrickQuota {
-  const numbersOf = quotaNumbersIn(text);
+function quotaOf(numbersOf: QuotaNumbers): BrickQuota {
   return { limitBytes: numbersOf('limit-set')[0] || null, usedBytes: numbersOf('size')[0] ?? null };
-}
-
-/** The numbers in a quota attribute; none if it is missing. A limit begins with the hard one, and `size` has bytes, files and directories. */
-export type QuotaNumbers = (name: 'limit-set' | 'limit-objects' | 'size') => number[];
-
-/**
- * The attributes contain big-endian 64-bit numbers. Since 3.7.6 their names end with the number of times quota was enabled. Attributes of
- * earlier times are removed later and are ignored here.
- */
-function quotaNumbersIn(text: string): QuotaNumbers {
-  const attribute = /^trusted\.glusterfs\.quota\.(limit-set|limit-objects|size)(?:\.(\d+))?=0x([0-9a-f]+)/gim;
-  const found = [...text.matchAll(attribute)].map(([, name, time = 0, hex = '']) => ({
-    name,
-    time: Number(time),
-    hex,
-  }));
-  const newest = Math.max(...found.map(({ time }) => time));
-  return (wanted) => {
-    const words =
-      found.find(({ name, time }) => name === wanted && time === newest)?.hex.match(/.{16}/g) ?? [];
-    // A removed limit may be stored as -1, and so may a wrong count.
-    return words.map((hex) => Math.max(0, Number(BigInt.asIntN(64, BigInt(`0x${hex}`)))));
-  };
 }
 
 /** Reads the quota attributes of `directories` of the brick at `path`, omitting those without any. Null if they cannot be read. */
@@ -149,20 +145,9 @@ export async function readQuotaNumbers(
   directories: readonly string[],
   runCommand: RunCommand,
 ): Promise<Map<string, QuotaNumbers> | null> {
-  const query = { ...withoutAcls, pattern: `${pattern}|^trusted\\.glusterfs\\.quota\\.limit-objects` };
-  const result = await runGetfattr([path, ...directories], query, allTimeoutMs, runCommand);
-  if (result === null || result.isTimedOut || result.code === null) return null;
-  const found = new Map([...splitByPath(result.stdout)].map(([each, text]) => [each, quotaNumbersIn(text)]));
-  return found.has(path) ? found : null;
-}
-
-function hexOf(text: string, name: string): string | null {
-  const line = text.split('\n').find((each) => each.startsWith(`${name}=0x`));
-  return line === undefined ? null : line.slice(name.length + 3);
-}
-
-export function uuidOf(hex: string): string {
-  return [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-');
+  const { found } = await dumpAttributes([path, ...directories], ofQuotas, runCommand);
+  if (!found.has(path)) return null;
+  return new Map([...found].map(([each, attributes]) => [each, quotaNumbersIn(attributes)]));
 }
 
 const mostShareEntries = 10 * mostShares;
@@ -188,11 +173,10 @@ export async function readBrickShares(
   }
   if (names.length === 0) return [];
   const paths = names.map((name) => join(directory, name));
-  // The brick itself always has attributes, so its absence means that nothing could be read.
-  const found = await readAllBrickAttributes([path, ...paths], runCommand, withoutAcls);
-  if (!found.has(path)) return null;
+  const found = await readQuotaNumbers(path, paths, runCommand);
+  if (found === null) return null;
   return names.flatMap((name) => {
-    const attributes = found.get(join(directory, name));
-    return attributes?.kind === 'read' ? [{ name, ...attributes.quota }] : [];
+    const numbersOf = found.get(join(directory, name));
+    return numbersOf === undefined ? [] : { name, ...quotaOf(numbersOf) };
   });
 }

@@ -3,9 +3,11 @@
 import { join } from 'node:path';
 import { errorCodeOf } from '../../../shared/lib/errors.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
+import { rootGfid } from '../../../shared/model/entry-names.ts';
 import { mostBricks, mostPendingHeals } from '../../../shared/model/report/brick.ts';
 import { readFirstNames, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { HostEdges } from '../host/host-edges.ts';
+import { bookkeepingPaths } from './own-entries.ts';
 
 export interface HealIndex {
   /** The number of marks, up to `mostPendingHeals`. */
@@ -18,11 +20,9 @@ export interface HealIndex {
 type IndexEdges = Pick<HostEdges, 'filesystem' | 'runCommand'>;
 type Marks = Pick<HealIndex, 'count' | 'marks'>;
 
-const indexPath = '.glusterfs/indices/xattrop';
-const rootGfid = '00000000-0000-0000-0000-000000000001';
 /** The marks are hard links to a few files with this prefix. */
 const basePrefix = 'xattrop-';
-/** For a larger index, starting `find` costs less than reading it in this process. */
+/** Each report reads the index. For a larger one, `find` needs a quarter of the CPU time of this process, and less than a reader. */
 const mostReadHere = 512;
 /** More than the files that clients write at the same time. */
 const mostListed = 10_000;
@@ -36,7 +36,8 @@ export function createHealIndexReader(edges: IndexEdges): (path: string) => Prom
   const large = new Map<string, { readonly changedAt: number | undefined; readonly index: HealIndex }>();
   return async (path) => {
     const before = large.get(path);
-    const status = before && (await edges.filesystem.lstat(join(path, indexPath)).catch(() => null));
+    const status =
+      before && (await edges.filesystem.lstat(join(path, bookkeepingPaths.healIndex)).catch(() => null));
     const changedAt = status?.ctimeMs;
     if (changedAt !== undefined && changedAt === before?.changedAt) return before.index;
     const index = await readHealIndex(path, edges);
@@ -49,7 +50,7 @@ export function createHealIndexReader(edges: IndexEdges): (path: string) => Prom
 
 /** Returns the index of the brick at `path`; null if it cannot be read. */
 export async function readHealIndex(path: string, edges: IndexEdges): Promise<HealIndex | null> {
-  const directory = join(path, indexPath);
+  const directory = join(path, bookkeepingPaths.healIndex);
   const statOf = (name: string) => unlessMissing(edges.filesystem.lstat(join(directory, name)));
   try {
     const names = await readFirstNames(edges.filesystem, directory, mostReadHere + 1);

@@ -3,10 +3,11 @@ import { join } from 'node:path';
 import { type DamagedFile, mostDamagedFiles } from '../../../shared/model/report/damaged-files.ts';
 import { readFirstNames, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
-import { gfidLink } from './entries/gfid-paths.ts';
+import { gfidLink } from './handles.ts';
+import { bookkeepingPaths } from './own-entries.ts';
 
-/** Relative to the brick. It has an entry for the gfid of each file. */
-export const quarantine = '.glusterfs/quarantine';
+/** It has an entry for the gfid of each file. */
+const { quarantine } = bookkeepingPaths;
 const mostEntries = 1_000;
 
 /** Can hang on a failed disk, so the caller must limit the time. */

@@ -6,10 +6,12 @@ import type { AbsolutePath } from '../../../shared/model/names.ts';
 import { type DeletedFiles, estimateFiles } from '../../../shared/model/report/brick.ts';
 import type { DamagedFile } from '../../../shared/model/report/damaged-files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
+import { handleStore } from '../brick/handles.ts';
 import { readDeletedFiles } from '../brick/read-deleted-files.ts';
 import type { HealIndex } from '../brick/read-heal-index.ts';
 import { readCorruptFiles } from '../brick/read-quarantine.ts';
 import type { HostEdges } from '../host/host-edges.ts';
+import type { Held } from './count-held.ts';
 
 /** A volume without files still has some directories of GlusterFS. */
 const leastFiles = 8;
@@ -17,8 +19,7 @@ const leastFiles = 8;
 export interface DiskEdges extends Pick<HostEdges, 'filesystem'> {
   readHealIndex(path: string): Promise<HealIndex | null>;
   /** Estimates the number of files on the brick at a path (`count-held.ts`). */
-  countHeld(path: string): Promise<number[] | null>;
-  countDirectories?(path: string, held: readonly number[]): Promise<number | null>;
+  countHeld(path: string): Promise<Held | null>;
 }
 
 /** Null stands for an unknown value. */
@@ -37,18 +38,17 @@ interface BrickDisk {
 export async function readBrickDisk(
   path: string,
   mounts: MountTable,
-  { filesystem, readHealIndex, countHeld, countDirectories }: DiskEdges,
+  { filesystem, readHealIndex, countHeld }: DiskEdges,
 ): Promise<BrickDisk> {
   const mountPoint = await mountPointOf(path, mounts, filesystem);
   const healIndex = await readHealIndex(path);
-  const held = await countHeld(path);
-  const directories = held && (await countDirectories?.(path, held));
+  const { held = null, directories } = (await countHeld(path)) ?? {};
   const hasFiles = estimateFiles(held ?? []) >= leastFiles;
   return {
     mountPoint,
     healIndex,
     held,
-    ...(directories != null && { directories }),
+    ...(directories !== undefined && { directories }),
     isBlank: await isBlank(path, filesystem),
     isRootEmpty: hasFiles ? await isRootEmpty(path, filesystem).catch(() => null) : null,
     isRootLocked: await isRootLocked(path, filesystem).catch(() => null),
@@ -75,7 +75,7 @@ async function isBlank(path: string, filesystem: Filesystem): Promise<boolean> {
       () => true,
       (error) => (systemCodeOf(error) === 'ENOENT' ? false : null),
     );
-  return (await isThere(join(path, '.glusterfs'))) === false && (await isThere(path)) === true;
+  return (await isThere(join(path, handleStore))) === false && (await isThere(path)) === true;
 }
 
 /** Null if the path does not exist, which is the case for a brick on an unmounted disk. */

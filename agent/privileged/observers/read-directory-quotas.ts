@@ -13,8 +13,9 @@ import {
 } from '../../../shared/model/report/directory-quota.ts';
 import { mostShares, ShareName } from '../../../shared/model/share/share.ts';
 import { readFileBytes } from '../../../shared/runtime/files.ts';
-import { gfidLink } from '../brick/entries/gfid-paths.ts';
-import { type QuotaNumbers, readQuotaNumbers, uuidOf } from '../brick/read-brick-attributes.ts';
+import type { QuotaNumbers } from '../brick/attributes.ts';
+import { asUuid, gfidLink } from '../brick/handles.ts';
+import { readQuotaNumbers } from '../brick/read-brick-attributes.ts';
 import type { HostEdges } from '../host/host-edges.ts';
 
 type Edges = Pick<HostEdges, 'filesystem' | 'runCommand' | 'storeDirectory'>;
@@ -79,7 +80,7 @@ async function readList(
     (_, index) => {
       const record = bytes.subarray(start + index * size).subarray(0, size);
       return {
-        gfid: uuidOf(record.toString('hex', 0, gfidBytes)),
+        gfid: asUuid(record.toString('hex', 0, gfidBytes)),
         unit: record[gfidBytes] === 2 ? 'files' : 'bytes',
       };
     },

@@ -1,5 +1,5 @@
 // The sample of a brick's store: no more is read than is needed, and what cannot be read is not nothing.
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { linkSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -52,7 +52,18 @@ test.each<[string, [string, number][], number[]]>([
   ['a brick without files has none', [['00', 0]], [0, 0, 0, 0, 0]],
 ])('%s', async (_, held, counts) => {
   for (const [byte, count] of held) hold(byte, count);
-  expect(await countHeld(brick, edges)).toEqual(counts);
+  expect((await countHeld(brick, edges))?.held).toEqual(counts);
+});
+
+test('the directories of a large brick are estimated from their handles in the sample', async () => {
+  hold('04', 0);
+  hold('02', 1);
+  for (const handle of ['02/0a/one', '02/0a/two', '02/0a/of-user', '04/0a/outside'])
+    symlinkSync('../..', join(brick, '.glusterfs', handle));
+  linkSync(join(brick, '.glusterfs/02/0a/of-user'), join(brick, 'link'));
+  expect(await countHeld(brick, edges)).toEqual({ held: [0, 4, 5, 5, 5] });
+  hold('02', 500);
+  expect(await countHeld(brick, edges)).toEqual({ held: [0, 503], directories: 2 * 64 });
 });
 
 test('of what is no brick, nothing is known', async () => {
@@ -71,7 +82,7 @@ test.each([
       directories.push(command.args.filter((arg) => arg.startsWith(brick)).length);
       return runCommand(command);
     };
-    expect(await countHeld(brick, { ...edges, runCommand: counting })).toEqual(counts);
+    expect((await countHeld(brick, { ...edges, runCommand: counting }))?.held).toEqual(counts);
     expect(directories).toEqual(read);
   },
 );
@@ -99,28 +110,28 @@ test('a brick with many files is not counted again for a few new ones', async ()
   let inodes = 100_000;
   const count = createHeldCounter(edges, async () => inodes);
   hold('00', 500);
-  expect(await count(brick)).toEqual([500]);
+  expect((await count(brick))?.held).toEqual([500]);
   hold('00', 510);
   // 500 of 128,000 files were counted.
   inodes += 640;
-  expect(await count(brick)).toEqual([500]);
+  expect((await count(brick))?.held).toEqual([500]);
   inodes += 1;
-  expect(await count(brick)).toEqual([510]);
+  expect((await count(brick))?.held).toEqual([510]);
 });
 
 test('a brick with few files is only counted again after the number of inodes in use has changed', async () => {
   let inodes: number | null = 10;
   const count = createHeldCounter(edges, async () => inodes);
   hold('00', 1);
-  expect(await count(brick)).toEqual([1, 1, 1, 1, 1]);
+  expect((await count(brick))?.held).toEqual([1, 1, 1, 1, 1]);
   hold('00', 2);
-  expect(await count(brick)).toEqual([1, 1, 1, 1, 1]);
+  expect((await count(brick))?.held).toEqual([1, 1, 1, 1, 1]);
   inodes = 11;
-  expect(await count(brick)).toEqual([2, 2, 2, 2, 2]);
+  expect((await count(brick))?.held).toEqual([2, 2, 2, 2, 2]);
   // A filesystem that does not count them may have changed at any time.
   inodes = null;
   hold('00', 3);
-  expect(await count(brick)).toEqual([3, 3, 3, 3, 3]);
+  expect((await count(brick))?.held).toEqual([3, 3, 3, 3, 3]);
   hold('00', 4);
-  expect(await count(brick)).toEqual([4, 4, 4, 4, 4]);
+  expect((await count(brick))?.held).toEqual([4, 4, 4, 4, 4]);
 });

@@ -23,7 +23,7 @@ test.each<[string, string[], number[] | null, boolean | null]>([
   const disk = await readBrickDisk(brick, await readMounts(filesystem), {
     filesystem,
     readHealIndex: createHealIndexReader({ filesystem, runCommand }),
-    countHeld: async () => held,
+    countHeld: async () => held && { held },
   });
   expect(disk.isRootEmpty).toBe(isRootEmpty);
 });

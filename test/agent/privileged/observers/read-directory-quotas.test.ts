@@ -3,8 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { gfidLink } from '../../../../agent/privileged/brick/entries/gfid-paths.ts';
-import { uuidOf } from '../../../../agent/privileged/brick/read-brick-attributes.ts';
+import { asUuid, gfidLink } from '../../../../agent/privileged/brick/handles.ts';
 import { readDirectoryQuotas } from '../../../../agent/privileged/observers/read-directory-quotas.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
@@ -16,7 +15,7 @@ function read(count: number, isNested: boolean) {
   const storeDirectory = mkdtempSync(join(tmpdir(), 'mortar-quotas-'));
   onTestFinished(() => rmSync(storeDirectory, { recursive: true }));
   const brick = join(storeDirectory, 'brick');
-  const linkOf = (number: number): string => join(brick, gfidLink(uuidOf(hexOf(number))));
+  const linkOf = (number: number): string => join(brick, gfidLink(asUuid(hexOf(number))));
   mkdirSync(dirname(linkOf(1)), { recursive: true });
   symlinkSync('../../..', linkOf(1));
   const numbers = Array.from({ length: count }, (_, at) => at + 2);
@@ -24,7 +23,7 @@ function read(count: number, isNested: boolean) {
   for (const number of numbers) {
     directory = join(isNested ? directory : brick, `d${number}`);
     mkdirSync(directory);
-    symlinkSync(`../../00/00/${uuidOf(hexOf(isNested ? number - 1 : 1))}/d${number}`, linkOf(number));
+    symlinkSync(`../../00/00/${asUuid(hexOf(isNested ? number - 1 : 1))}/d${number}`, linkOf(number));
   }
   const records = [...numbers, count + 2].map((number) => Buffer.from(`${hexOf(number)}01`, 'hex'));
   mkdirSync(join(storeDirectory, 'vols/films'), { recursive: true });
