@@ -40,7 +40,7 @@ for (const distribution of triedDistributions()) {
       options = '',
     ): Promise<void> {
       onTestFailed(async () => {
-        const log = await on(1, 'journalctl -u mortar-privileged -n 20 -o cat');
+        const log = (await onAll('journalctl -u mortar-privileged -n 20 -o cat')).join('');
         const shown = [await say('findings'), await say('volumes', name), await say('plans'), log];
         process.stderr.write(shown.join('\n'));
       });

@@ -1,60 +1,90 @@
-// Finds the files that are in use although a lookup on this brick shows no name for them. A file without a name cannot be opened again, so
-// the answer stays valid for all that had no name before.
-import { realpath, stat } from 'node:fs/promises';
-import { MortarError } from '../../../../shared/lib/errors.ts';
-import { minuteMs } from '../../../../shared/lib/time.ts';
-import { unlessMissing } from '../../../../shared/runtime/files.ts';
-import { gfidIn } from '../../brick/entries/entry-attributes.ts';
-import { inodeInMount } from '../../brick/entries/entry-parts.ts';
+// For the reader's tasks: tells which files have a name on this brick, or are in use although a lookup here shows none. A file without a
+// name cannot be opened again, so that answer stays valid for all that had no name before.
+import { closeSync, openSync, realpathSync } from 'node:fs';
+import { shardDirectory } from '../../../../shared/model/report/file-parts.ts';
+import { mostSpared } from '../../../../shared/model/report/waste.ts';
+import { attribute, gfidIn } from '../../brick/attributes.ts';
+import { type Entry, isFile } from '../../brick/entry.ts';
+import { gfidLink, handleStore } from '../../brick/handles.ts';
+import { readAttributes, withPinned } from '../../brick/read-entry.ts';
+import { pathOnly, statusAt, unlessGone } from '../../brick/system-calls.ts';
+import { openTree, requireBrick, type Tree } from '../../brick/tree.ts';
 import { listFileLinks, listProcessesNamed, readFileLink } from '../../host/open-files.ts';
-import type { WasteWork } from './find-named.ts';
-import { type Identified, readIdentities } from './identify-remains.ts';
 import { findOpenInodes } from './open-inodes.ts';
+import { filesWithInodes, type Remains, type WasteBrick } from './waste-list.ts';
+
+export interface SparedQuery extends WasteBrick {
+  readonly remains: readonly Remains[];
+  /** Whether the names of the brick can be searched in the time of an order. */
+  readonly isSmall: boolean;
+}
+
+/** The task that finds the files which no brick may delete, although their gfid leads to no name here. It may stop after `mostSpared`. */
+export async function findSpared(query: SparedQuery): Promise<string[]> {
+  const tree = openTree(query.brick, query.volumeId);
+  const open = await findOpen(query.remains, query);
+  // No other copy of a shard would remain, so their brick is searched at any size. Shards outlast their option.
+  const hasShards = tree.at(shardDirectory, {}, () => true);
+  const unlinked = query.isSmall || hasShards ? findUnlinked(tree) : [];
+  // If the disk was unmounted meanwhile, it seems to have nothing.
+  requireBrick(query.brick, query.volumeId);
+  return [...new Set([...open, ...unlinked])];
+}
+
+export function hasName(tree: Tree, gfid: string): boolean {
+  return tree.at(gfidLink(gfid), {}, ({ status }) => status.links > 1) ?? false;
+}
+
+/** The path of a directory that is gone; null if it exists, or if the missing handle of a parent hides that. */
+export function pathOfLost(tree: Tree, gfid: string): string | null {
+  const path = tree.pathOfDirectory(gfid);
+  return path === null || tree.at(path, {}, () => true) ? null : path;
+}
 
 /** The gfids of the open files: of all that have no name on this brick, and of those to which `remains` belong. */
-export async function findOpen(remains: readonly Identified[], work: WasteWork): Promise<Set<string>> {
-  const { procDirectory, runCommand } = work;
-  const root = await realpath(work.root);
-  const inodes = new Set(remains.map(({ inode }) => inode));
-  const links: string[] = [];
-  const openInodes = new Set<bigint>();
-  for (const pid of listProcessesNamed(procDirectory, 'glusterfsd')) {
-    const files = listFileLinks(procDirectory, pid);
-    // The disk of another brick may hang.
-    for (const link of files.filter((each) => readFileLink(each)?.startsWith(`${root}/`))) {
-      const stats = await unlessMissing(stat(link, { bigint: true }));
-      if (stats !== null && inodes.has(stats.ino)) openInodes.add(stats.ino);
-      else if (stats?.isFile() && stats.nlink <= 1n) links.push(link);
-    }
+export async function findOpen(remains: readonly Remains[], where: WasteBrick): Promise<string[]> {
+  const listed = Map.groupBy(remains, ({ inode }) => inode);
+  const gfids: string[] = [];
+  for (const file of openInBricks(where)) {
+    const status = statusAt(file, '');
+    const known = listed.get(status.inode);
+    if (known !== undefined) gfids.push(...known.flatMap(({ files }) => files));
+    else if (isFile({ status }) && status.links <= 1) gfids.push(...gfidsOf(file));
   }
-  const onBrick = [...(await readIdentities(links, runCommand)).values()].flatMap(({ gfid }) => gfid ?? []);
-  const unread = filesWithInodes(remains, await findOpenInodes(procDirectory));
-  const listed = remains.flatMap(({ inode, files }) => (openInodes.has(inode) ? files : []));
-  return new Set([...listed, ...onBrick, ...unread]);
+  return gfids.concat(filesWithInodes(remains, await findOpenInodes(where.procDirectory)));
 }
 
-/** The gfids of the files to which `remains` belong, if a mount shows them with one of `inodes`. */
-export function filesWithInodes(remains: readonly Identified[], inodes: ReadonlySet<string>): string[] {
-  return remains.flatMap(({ files }) => files).filter((gfid) => inodes.has(`${inodeInMount(gfid)}`));
+/** Yields a descriptor for each entry of the brick that a brick process has open. */
+function* openInBricks({ brick, procDirectory }: WasteBrick): Generator<number> {
+  const root = `${realpathSync(brick)}/`;
+  for (const pid of listProcessesNamed(procDirectory, 'glusterfsd'))
+    for (const link of listFileLinks(procDirectory, pid)) {
+      // The disk of another brick may hang.
+      const file = readFileLink(link)?.startsWith(root) ? unlessGone(() => openSync(link, pathOnly)) : null;
+      if (file === null) continue;
+      try {
+        yield file;
+      } finally {
+        closeSync(file);
+      }
+    }
 }
 
-export function isAmong({ gfid, files }: Identified, gfids: ReadonlySet<string>): boolean {
-  return gfids.has(gfid ?? '') || files.some((file) => gfids.has(file));
+/** The gfids of the files that have a name but no handle, as after a restore without `.glusterfs`. No lookup by gfid finds their names. */
+function findUnlinked(tree: Tree): string[] {
+  const skips = ({ parent, name }: Entry): boolean =>
+    parent?.parent === null && (name === handleStore || name === shardDirectory);
+  const gfids = new Set<string>();
+  for (const entry of tree.walk({ withBookkeeping: true, skips })) {
+    if (!isFile(entry) || entry.status.links !== 1) continue;
+    for (const gfid of withPinned(entry, gfidsOf) ?? []) gfids.add(gfid);
+    if (gfids.size > mostSpared) break;
+  }
+  return [...gfids];
 }
 
-/** The gfids of the files that have a name but no gfid link, as after a restore without `.glusterfs`. No lookup by gfid finds their names. */
-export async function findUnlinked({ root, runCommand }: WasteWork): Promise<string[]> {
-  const skipped = ['(', '-samefile', `${root}/.glusterfs`, '-o', '-name', '.shard', ')', '-prune', '-o'];
-  const read = ['getfattr', '--absolute-names', '-d', '-e', 'hex', '-m', '^trusted\\.gfid$', '{}', '+'];
-  const { code, stdout } = await runCommand({
-    file: 'find',
-    args: [`${root}/`, '-ignore_readdir_race', ...skipped, '-type', 'f', '-links', '1', '-exec', ...read],
-    timeoutMs: 5 * minuteMs,
-    maxOutputBytes: 8 * 1024 ** 2,
-  });
-  if (code !== 0)
-    throw new MortarError('command-failed', `cannot search ${root} for files without a gfid link`);
-  return [...stdout.matchAll(/^trusted\.gfid=0x(.*)$/gm)].flatMap(
-    ([, hex = '']) => gfidIn({ 'trusted.gfid': hex }) ?? [],
-  );
+/** One or none. */
+function gfidsOf(file: number): string[] {
+  const gfid = gfidIn(readAttributes(file, { attributes: [attribute.gfid] }));
+  return gfid === null ? [] : [gfid];
 }

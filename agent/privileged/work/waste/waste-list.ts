@@ -1,21 +1,50 @@
-// The result of a count of waste. PURE.
-import { type WasteAmount, type WastePart, wasteKinds } from '../../../../shared/model/report/waste.ts';
-import type { Remains } from './find-remains.ts';
-import type { Identified } from './identify-remains.ts';
+// What a count of waste finds. PURE.
+import { shardAt, shardDirectory } from '../../../../shared/model/report/file-parts.ts';
+import {
+  type WasteAmount,
+  type WasteKind,
+  type WastePart,
+  wasteKinds,
+} from '../../../../shared/model/report/waste.ts';
+import { inodeInMount } from '../../brick/handles.ts';
+
+/** An entry that has no name on its brick. It is waste unless another brick names its file, or a client has that open. */
+export interface Remains {
+  readonly kind: Exclude<WasteKind, 'directories' | 'unlisted'>;
+  /** Relative to the brick, with one letter for each byte. */
+  readonly path: string;
+  readonly inode: number;
+  readonly bytes: number;
+  readonly isSymlink: boolean;
+  readonly gfid: string | null;
+  /** The files that must have no name: its own, and for a shard the one of which it is a part. */
+  readonly files: readonly string[];
+  /** The last name of a file, as a text of `pathText`. */
+  readonly name: string | null;
+}
 
 export interface WasteList {
   /** In the order in which they can be deleted. */
-  readonly entries: readonly Identified[];
+  readonly entries: readonly Remains[];
   /** No waste, but other servers may not know that. */
-  readonly open: readonly Identified[];
+  readonly open: readonly Remains[];
   readonly directories: WasteAmount;
   readonly unlisted: WasteAmount;
 }
 
-export const noWaste: WasteAmount = { inodes: 0, bytes: 0 };
+/** What each task gets. */
+export interface WasteBrick {
+  readonly brick: string;
+  readonly volumeId: string;
+  readonly procDirectory: string;
+}
 
-export function amountOf(remains: readonly Remains[]): WasteAmount {
-  return { inodes: remains.length, bytes: remains.reduce((sum, { bytes }) => sum + bytes, 0) };
+export const noWaste: WasteAmount = { inodes: 0, bytes: 0 };
+/** It has a marker for each file whose shards GlusterFS has yet to delete. */
+export const markerDirectory = `${shardDirectory}/.remove_me`;
+
+export function amountOf(found: readonly Pick<Remains, 'bytes'>[]): WasteAmount {
+  return { inodes: found.length, bytes: found.reduce((sum, { bytes }) => sum + bytes, 0) };
 }
 
 export function partsOf({ entries, ...others }: WasteList): WastePart[] {
@@ -27,4 +56,26 @@ export function partsOf({ entries, ...others }: WasteList): WastePart[] {
         : amountOf(entries.filter((entry) => entry.kind === kind))),
     }))
     .filter(({ inodes }) => inodes > 0);
+}
+
+/** The gfid of the file to which the shard or the marker at `path` belongs; null for any other entry. */
+export function ownerAt(path: string): string | null {
+  const asShard = path.startsWith(`${markerDirectory}/`)
+    ? `${shardDirectory}${path.slice(markerDirectory.length)}.0`
+    : path;
+  return shardAt(asShard)?.gfid ?? null;
+}
+
+/** The files of which `remains` is a shard or a marker. */
+export function ownersOf({ gfid, files }: Remains): string[] {
+  return files.filter((file) => file !== gfid);
+}
+
+export function isAmong({ gfid, files }: Remains, gfids: ReadonlySet<string>): boolean {
+  return gfids.has(gfid ?? '') || files.some((file) => gfids.has(file));
+}
+
+/** The gfids of the files to which `remains` belong, if a mount shows them with one of `inodes`. */
+export function filesWithInodes(remains: readonly Remains[], inodes: ReadonlySet<string>): string[] {
+  return remains.flatMap(({ files }) => files).filter((gfid) => inodes.has(`${inodeInMount(gfid)}`));
 }

@@ -1,6 +1,5 @@
 // Counts and frees the waste of a brick of this server.
 
-import { lstat } from 'node:fs/promises';
 import { AssertionError } from '../../../../shared/lib/assert.ts';
 import { formatBytes } from '../../../../shared/lib/bytes.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
@@ -8,33 +7,27 @@ import { describeError, errorCodeOf, MortarError } from '../../../../shared/lib/
 import { minuteMs } from '../../../../shared/lib/time.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import type { BrickWasteStep, WasteStep } from '../../../../shared/model/plan/waste-steps.ts';
-import { shardDirectory } from '../../../../shared/model/report/file-parts.ts';
-import { mostOpenInodes, mostSpared } from '../../../../shared/model/report/waste.ts';
-import { unlessMissing } from '../../../../shared/runtime/files.ts';
+import { mostOpenInodes, mostSpared, sumWaste } from '../../../../shared/model/report/waste.ts';
 import { expectBrick } from '../../brick/read-brick-attributes.ts';
 import { readStore } from '../../gluster/read-store.ts';
 import { readGraph } from '../../mount/volume-graph.ts';
 import { type Applied, refused, type StepEdges, type Verb } from '../verb.ts';
 import { volumeToRearrange } from '../volume-of-step.ts';
-import { deleteWaste, removeEmptyDirectories } from './delete-waste.ts';
-import { filesWithInodes, findOpen, findUnlinked } from './find-in-use.ts';
-import type { WasteWork } from './find-named.ts';
-import { listWaste } from './list-waste.ts';
+import { deleteLimits, deleteWaste, type WasteWork } from './judge-waste.ts';
 import { findOpenInodes, isOfGluster } from './open-inodes.ts';
 import type { WasteKeeper } from './waste-keeper.ts';
-import { amountOf, noWaste } from './waste-list.ts';
+import { filesWithInodes, noWaste, type WasteBrick } from './waste-list.ts';
 
 type Own = { waste: WasteKeeper };
 
-/** The report after the outcome has the count of a small brick. Other orders wait meanwhile. */
-const countWaitMs = 2_000;
 /** So many entries are judged, and then deleted. */
 const batchLength = 5_000;
 /** No batch begins later, so that it ends before the order. */
 const lastBatchMs = 6 * minuteMs;
 
-/** The names of a slower brick cannot be searched within an order. Only shards depend on that, because no other copy of them remains. */
+/** The names of a slower brick cannot be searched within an order. */
 const quickCountMs = minuteMs;
+const checkLimits = { timeoutMs: 5 * minuteMs };
 
 const isDone = () => Promise.resolve(false);
 
@@ -42,11 +35,7 @@ export const wasteVerbs: { [K in WasteStep['kind']]: Verb<K, Own> } = {
   'count-waste': {
     isDone,
     async apply(step, edges) {
-      const ended = startCount(step, step.askedAt, await workFor(step, edges), edges);
-      await new Promise<void>((resolve) => {
-        const timer = edges.clock.after(countWaitMs, resolve);
-        void ended.then(() => timer.cancel()).then(resolve);
-      });
+      await edges.waste.count(await workFor(step, edges), step.askedAt);
       return { kind: 'begun', message: `began to count the space that no file holds on ${step.path}` };
     },
   },
@@ -54,19 +43,18 @@ export const wasteVerbs: { [K in WasteStep['kind']]: Verb<K, Own> } = {
   'check-waste': {
     isDone,
     async apply(step, edges) {
-      edges.waste.stop(step);
-      const work = await workFor(step, edges);
-      const { entries = [], open = [], tookMs = 0 } = edges.waste.listOf(step) ?? {};
-      const used = await findOpen([...entries, ...open], work);
-      // Shards remain after their option was reset.
-      const hasShards = (await unlessMissing(lstat(`${work.root}/${shardDirectory}`))) !== null;
-      const unlinked = hasShards || tookMs < quickCountMs ? await findUnlinked(work) : [];
-      const spared = [...new Set([...used, ...unlinked])];
+      const place = placeOf(step, edges);
+      edges.waste.stop(place);
+      await workFor(step, edges);
+      const { list, count } = edges.waste.lastOf(place);
+      const remains = list === undefined ? [] : [...list.entries, ...list.open];
+      const isSmall = (count?.tookMs ?? 0) < quickCountMs;
+      const spared = await edges.runTask('waste-spared', { ...place, remains, isSmall }, checkLimits);
       if (spared.length > mostSpared)
         return refused(
           `more than ${mostSpared} files of ${step.path} are deleted but open, or lack their gfid link`,
         );
-      edges.waste.noteCheck(step, { repair: step.repair, spared });
+      edges.waste.noteCheck(place, { repair: step.repair, spared });
       return { kind: 'begun', message: `${counted(spared.length, 'file')} must stay` };
     },
   },
@@ -93,37 +81,26 @@ export const wasteVerbs: { [K in WasteStep['kind']]: Verb<K, Own> } = {
   },
 };
 
-function startCount(step: BrickWasteStep, askedAt: number, work: WasteWork, { waste }: Own): Promise<void> {
-  return waste.count(step, askedAt, (signal) =>
-    listWaste({
-      ...work,
-      // The units of mounts must still be stopped.
-      runCommand: (command) =>
-        work.runCommand(command.file.endsWith('/systemctl') ? command : { ...command, signal }),
-    }),
-  );
-}
-
 async function freeWaste(step: StepOf<'free-waste'>, edges: StepEdges & Own): Promise<Applied> {
   const { waste, clock } = edges;
   const beganAt = clock.elapsed();
-  waste.stop(step);
+  const place = placeOf(step, edges);
+  waste.stop(place);
   const work = await workFor(step, edges);
-  const list = waste.listOf(step);
-  if (list?.list !== step.list || list.entries.length > step.inodes || step.spared === undefined)
+  const { list, count } = waste.lastOf(place);
+  if (!list || count?.list !== step.list || list.entries.length > step.inodes || step.spared === undefined)
     return refused(`${step.path} was counted again since the plan was created; repeat the repair`);
   const spared = [...step.spared, ...filesWithInodes(list.entries, new Set(step.open))];
   let freed = noWaste;
   for (let at = 0; at < list.entries.length; at += batchLength) {
     if (clock.elapsed() - beganAt > lastBatchMs)
       return { kind: 'busy', message: `${list.entries.length - at} entries are left for the next attempt` };
-    const deleted = amountOf(await deleteWaste(list.entries.slice(at, at + batchLength), spared, work));
-    freed = { inodes: freed.inodes + deleted.inodes, bytes: freed.bytes + deleted.bytes };
-    waste.reduce(step, { ...list, entries: list.entries.slice(at + batchLength) });
+    freed = sumWaste([freed, await deleteWaste(list.entries.slice(at, at + batchLength), spared, work)]);
+    waste.reduce(place, { ...list, entries: list.entries.slice(at + batchLength) });
   }
-  const directories = step.hasDirectories ? await removeEmptyDirectories(work) : 0;
-  waste.reduce(step, { ...list, entries: [], ...(step.hasDirectories && { directories: noWaste }) });
-  if (list.unlisted.inodes > 0) void startCount(step, list.askedAt, work, edges);
+  const directories = step.hasDirectories ? await edges.runTask('waste-directories', place, deleteLimits) : 0;
+  waste.reduce(place, { ...list, entries: [], ...(step.hasDirectories && { directories: noWaste }) });
+  if (list.unlisted.inodes > 0) void waste.count(work, count.askedAt);
   const left = list.entries.length - freed.inodes;
   const message = [
     `deleted ${counted(freed.inodes, 'entry', 'entries')} (${formatBytes(freed.bytes)})`,
@@ -133,8 +110,13 @@ async function freeWaste(step: StepOf<'free-waste'>, edges: StepEdges & Own): Pr
   return { kind: 'begun', message: message.filter(Boolean).join('') };
 }
 
+function placeOf({ path, volumeId }: BrickWasteStep, { procDirectory }: StepEdges): WasteBrick {
+  return { brick: path, volumeId, procDirectory };
+}
+
+/** Throws unless the step names a brick of this server whose volume may be changed. */
 async function workFor(step: BrickWasteStep, edges: StepEdges): Promise<WasteWork> {
-  const { runCommand, procDirectory } = edges;
+  const { runCommand, runTask } = edges;
   const found = await volumeToRearrange(step, edges);
   if (!found.ok) throw new MortarError('order-refused', found.sentence);
   await expectBrick(step, runCommand);
@@ -144,5 +126,5 @@ async function workFor(step: BrickWasteStep, edges: StepEdges): Promise<WasteWor
   );
   if (position < 0) throw new MortarError('order-refused', `${step.path} is no brick of ${step.volume}`);
   const graph = await readGraph(step.volume, edges, found.volume);
-  return { root: step.path, position, graph, runCommand, procDirectory };
+  return { place: placeOf(step, edges), position, graph, runCommand, runTask };
 }

@@ -5,26 +5,29 @@ import { once } from 'node:events';
 import { expect, onTestFinished, test } from 'vitest';
 import {
   deleteWaste,
-  removeEmptyDirectories,
-} from '../../../../../agent/privileged/work/waste/delete-waste.ts';
-import { findUnlinked } from '../../../../../agent/privileged/work/waste/find-in-use.ts';
-import type { WasteWork } from '../../../../../agent/privileged/work/waste/find-named.ts';
-import { listWaste } from '../../../../../agent/privileged/work/waste/list-waste.ts';
+  listWaste,
+  type WasteWork,
+} from '../../../../../agent/privileged/work/waste/judge-waste.ts';
 import { partsOf } from '../../../../../agent/privileged/work/waste/waste-list.ts';
 import { runCommand } from '../../../../../shared/runtime/run-command.ts';
+import { runTaskHere } from '../../../../support/agent/run-task.ts';
 import { describeWithAttributes, scratchBrick } from '../../brick/entries/scratch-brick.ts';
 
 const gfid = (number: number): string => `00000000-0000-0000-0000-${`${number}`.padStart(12, '0')}`;
+
+const limits = { timeoutMs: 60_000 };
 
 function brickWith(setup: string) {
   const { brick, sh } =
     scratchBrick(`mkdir -p ../proc ../other/.gfid .shard/.remove_me .glusterfs/{unlink,landfill}
     ln -s ../../.. .glusterfs/00/00/$(gfid 1)
+    setfattr -n trusted.glusterfs.volume-id -v $(printf 0x%032d 1) .
     file() { head -c \${3:-4096} /dev/urandom >"$1"; adopt "$1" $2; }
     ${setup}`);
   const bricks = ['own', 'other'].map((client) => ({ client, subvolume: 'set', spec: '', isArbiter: false }));
   const work: WasteWork = {
-    ...{ root: brick, position: 0, procDirectory: `${brick}/../proc`, runCommand },
+    ...{ position: 0, runCommand, runTask: runTaskHere },
+    place: { brick, volumeId: gfid(1), procDirectory: `${brick}/../proc` },
     graph: { path: '', top: 'set', distribute: 'set', bricks },
     rootOf: async (part) => `${brick}/../${part}`,
   };
@@ -66,6 +69,36 @@ describeWithAttributes('the waste of a brick', () => {
     expect(await kinds()).toEqual([]);
   });
 
+  test('is not the handle of a replaced file, or of a directory, at any depth', async () => {
+    const { kinds } = brickWith(`path=d; mkdir d; adopt d 2
+      for n in $(seq 3 50); do path=$path/d; mkdir $path; adopt $path $n $((n - 1)); done
+      echo data >$path/f; adopt $path/f 60 50; cp -a $path/f new; mv new $path/f`);
+    expect(await kinds()).toEqual([]);
+  });
+
+  test('includes any name in the landfill', async () => {
+    const { sh, work } = brickWith(`cd .glusterfs/landfill
+      for n in $(seq 20); do mkdir $(printf %0250d 0); cd $_; touch "./$odd"; done`);
+    expect((await deleteWaste((await listWaste(work)).entries, [], work)).inodes).toBe(40);
+    expect(sh('ls -A .glusterfs/landfill')).toBe('');
+  });
+
+  test('is not a shard whose file has got a name on this brick', async () => {
+    const { sh, work, links } = brickWith('file .shard/$(gfid 2).1 3');
+    const { entries } = await listWaste(work);
+    sh('touch restored; adopt restored 2');
+    await deleteWaste(entries, [], work);
+    expect([entries.length, links()]).toEqual([1, [1, 2, 3]]);
+  });
+
+  test('stays if the directory is no longer the brick', async () => {
+    const { sh, work, links } = brickWith('file f 2; rm f');
+    const { entries } = await listWaste(work);
+    sh('setfattr -x trusted.glusterfs.volume-id .');
+    await expect(deleteWaste(entries, [], work)).rejects.toThrow('is not mounted');
+    expect(links()).toEqual([1, 2]);
+  });
+
   test('is judged again before its deletion', async () => {
     const { brick, sh, work, links } = brickWith(
       'for n in 2 3 4 5 6 7; do file f $n; rm f; done; file later 8',
@@ -99,16 +132,17 @@ describeWithAttributes('the waste of a brick', () => {
 
   test('includes only the empty directories of the second level', async () => {
     const { sh, work } = brickWith('mkdir -p .glusterfs/{00/01,ab/cd,ef,indices/ab} empty');
-    expect(await removeEmptyDirectories(work)).toBe(2);
+    expect(await runTaskHere('waste-directories', work.place, limits)).toBe(2);
     expect(sh('echo .glusterfs/?? .glusterfs/*/?? empty*')).toBe(
       '.glusterfs/00 .glusterfs/ab .glusterfs/ef .glusterfs/00/00 .glusterfs/indices/ab empty',
     );
   });
 
   test('does not include the shards of a file without its link', async () => {
-    const { work } = brickWith(
-      'file kept 2; file restored 3; rm .glusterfs/00/00/$(gfid 3); file f 4; rm f; touch foreign',
-    );
-    expect(await findUnlinked(work)).toEqual([gfid(3)]);
+    const { work } =
+      brickWith(`file kept 2; file restored 3; rm .glusterfs/00/00/$(gfid 3); file f 4; rm f; touch foreign
+      mkdir .glusterfs-anonymous-inode-1; file $_/parked 5; rm .glusterfs/00/00/$(gfid 5)`);
+    const query = { ...work.place, remains: [], isSmall: false };
+    expect((await runTaskHere('waste-spared', query, limits)).sort()).toEqual([gfid(3), gfid(5)]);
   });
 });

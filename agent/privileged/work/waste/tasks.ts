@@ -1,0 +1,12 @@
+// The rows of this folder in the reader's table.
+import { deleteRemains, removeEmptyDirectories } from './delete-remains.ts';
+import { findSpared } from './find-in-use.ts';
+import { findRemains, findShardOwners } from './find-remains.ts';
+
+export const wasteTasks = {
+  'waste-owners': findShardOwners,
+  'waste-find': findRemains,
+  'waste-spared': findSpared,
+  'waste-delete': deleteRemains,
+  'waste-directories': removeEmptyDirectories,
+};
