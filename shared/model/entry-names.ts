@@ -1,10 +1,13 @@
 // The two ways to name a file or a directory of a volume.
 import { Type } from 'typebox';
 
-/** As `pathText` writes it, with up to four characters for each of 4,096 bytes. */
+/** Four characters for each of 4,096 bytes. */
+export const longestEntryPath = 16_384;
+
+/** As `pathText` writes it. */
 export const EntryPath = Type.String({
   minLength: 1,
-  maxLength: 16_384,
+  maxLength: longestEntryPath,
   pattern: '^[^/\\u0000-\\u001f\\u007f][^\\u0000-\\u001f\\u007f]*$',
   description:
     'A path below the root of the volume, which is ".". Unusual bytes are a backslash and three octal digits.',

@@ -14,14 +14,13 @@ import {
   type HealInspection,
 } from '../../../../shared/model/report/heal-entries.ts';
 import { describeFailure } from '../../../../shared/runtime/failures.ts';
-import { isThere } from '../../../../shared/runtime/files.ts';
-import { readBlameKeys } from '../../brick/blames.ts';
-import { createBrickReader } from '../../brick/brick-reader.ts';
-import { countTree } from '../../brick/count-tree.ts';
+import { readFirstNames } from '../../../../shared/runtime/files.ts';
 import type { HealMarks } from '../../brick/heal-marks.ts';
-import { healIndex, sampleEntries } from '../../brick/sample-entries.ts';
+import { bookkeepingPaths } from '../../brick/own-entries.ts';
+import type { WithReader } from '../../brick/run-task.ts';
 import type { HostEdges } from '../../host/host-edges.ts';
-import { type InspectedEntry, inspectEntries } from './inspect-entries.ts';
+import { readGraph } from '../../mount/volume-graph.ts';
+import { listedPerSampled, sampleMarks } from './sample-marks.ts';
 
 export interface HealInspector {
   /** Paths that are not bricks of this server are ignored. */
@@ -30,11 +29,14 @@ export interface HealInspector {
 }
 
 interface InspectorEdges
-  extends Pick<HostEdges, 'clock' | 'log' | 'filesystem' | 'runCommand' | 'oneAtATime' | 'storeDirectory'> {
+  extends Pick<HostEdges, 'clock' | 'log' | 'filesystem' | 'oneAtATime' | 'storeDirectory'>,
+    WithReader {
   readonly healMarks: Pick<HealMarks, 'firstSeen'>;
 }
 
 type KnownBrick = Pick<Brick, 'volume' | 'pid'> & { readonly count: number };
+
+type Copies = Pick<HealEntry, 'copy' | 'atPath' | 'parent'>;
 
 interface Result {
   readonly pid: number | null;
@@ -57,6 +59,7 @@ const slowMs = 10_000;
 const trendMs = 5 * minuteMs;
 /** A directory is counted again after this many times the time that it took. */
 const treeRest = 50;
+const limits = { timeoutMs: 10 * minuteMs, maxOutputBytes: 32 * 1024 ** 2 };
 
 export function createHealInspector(edges: InspectorEdges): HealInspector {
   const { clock, log, oneAtATime } = edges;
@@ -114,15 +117,15 @@ async function inspectBrick(
   const firstSeen = edges.healMarks.firstSeen(path);
   const markedSince = (gfid: string): number => ages.get(gfid) ?? firstSeen(gfid) ?? startedAt;
 
-  const keys = await readBlameKeys(volume, edges);
-  const reader = createBrickReader(path, edges.runCommand);
   const size = (last?.tookMs ?? 0) > slowMs ? Math.ceil(sampleSize / 4) : sampleSize;
-  const sample = await sampleEntries(reader, { size, round, keys, markedSince });
-  const sampled = new Set(sample.map(entryKey));
-  const found = await inspectEntries(
-    reader,
-    [...sample, ...asked.filter((name) => !sampled.has(entryKey(name)))],
-    keys,
+  const index = join(path, bookkeepingPaths.healIndex);
+  const listed = await readFirstNames(edges.filesystem, index, size * listedPerSampled);
+  const marks = sampleMarks(listed, { size, round }, markedSince);
+  const { bricks } = await readGraph(volume, edges);
+  const found = await edges.runTask(
+    'inspect-heals',
+    { brick: path, bricks, marks, asked, size, round },
+    limits,
   );
 
   const directories = counted.filter((wanted) =>
@@ -132,17 +135,15 @@ async function inspectBrick(
 
   const entries: HealEntry[] = [];
   let room = 2 * sampleSize * charactersPerPath;
-  for (const { names, ...entry } of found) {
+  for (const { names, isMarked, ...entry } of found) {
     const tree = trees.get(entry.path ?? '')?.tree;
     const parts = { ...(names && { names }), ...(tree !== undefined && { tree }) };
     const { length } = JSON.stringify(parts);
     const fits = length <= room;
     if (fits) room -= length;
-    const isMarked = await isThere(edges.filesystem, join(path, healIndex, entry.gfid));
     entries.push({
       ...entry,
       ...(fits && parts),
-      isSampled: sampled.has(entryKey(entry)),
       markedSince: isMarked ? markedSince(entry.gfid) : null,
       sameSince: sameSince(entry, before.get(entryKey(entry)), edges.clock.now()),
     });
@@ -161,25 +162,21 @@ async function countTrees(
   brick: string,
   paths: readonly string[],
   last: Trees | undefined,
-  { clock, runCommand }: InspectorEdges,
+  { clock, runTask }: InspectorEdges,
 ): Promise<Trees> {
   const trees = new Map([...(last ?? [])].filter(([path]) => paths.includes(path)));
   const endsAt = clock.elapsed() + slowMs / 2;
   for (const path of paths) {
     const beganAt = clock.elapsed();
     if (beganAt > endsAt || beganAt < (trees.get(path)?.until ?? 0)) continue;
-    const tree = await countTree(brick, path, runCommand);
+    const tree = await runTask('count-files', { brick, top: path }, limits);
     trees.set(path, { tree, until: beganAt + treeRest * (clock.elapsed() - beganAt) });
   }
   return trees;
 }
 
-function sameSince(
-  entry: InspectedEntry,
-  before: HealEntry | undefined,
-  now: number,
-): HealEntry['sameSince'] {
-  const since = (part: keyof HealEntry['sameSince'], stateOf: (of: InspectedEntry) => unknown): number =>
+function sameSince(entry: Copies, before: HealEntry | undefined, now: number): HealEntry['sameSince'] {
+  const since = (part: keyof HealEntry['sameSince'], stateOf: (of: Copies) => unknown): number =>
     before && JSON.stringify(stateOf(before)) === JSON.stringify(stateOf(entry))
       ? before.sameSince[part]
       : now;

@@ -5,6 +5,7 @@ import { createHealInspector } from '../../../../../agent/privileged/work/heals/
 import type { Brick } from '../../../../../shared/model/report/brick.ts';
 import type { EntryName, HealEntry } from '../../../../../shared/model/report/heal-entries.ts';
 import { createOneAtATime } from '../../../../../shared/runtime/one-at-a-time.ts';
+import { runTaskHere } from '../../../../support/agent/run-task.ts';
 import { gfidOf } from '../../../../support/reports/inspected-state.ts';
 import { recordLog } from '../../../../support/runtime/log-recorder.ts';
 import { createManualClock } from '../../../../support/runtime/manual-clock.ts';
@@ -17,7 +18,7 @@ function inspected(setup: string, programMs = 0) {
   const healMarks = createHealMarks();
   const inspector = createHealInspector({
     ...edges,
-    runCommand: (command) => clock.advance(programMs).then(() => edges.runCommand(command)),
+    runTask: (...call) => clock.advance(programMs).then(() => runTaskHere(...call)),
     clock,
     healMarks,
     log: recordLog().log,
@@ -33,10 +34,14 @@ function inspected(setup: string, programMs = 0) {
     pendingHeals: 1,
   };
   const look = (): HealEntry[] | undefined => inspector.withHeals([brick])[0]?.heals?.entries;
-  async function round(sampleSize: number, asked: EntryName[] = []): Promise<HealEntry[]> {
+  async function round(
+    sampleSize: number,
+    asked: EntryName[] = [],
+    counted: string[] = [],
+  ): Promise<HealEntry[]> {
     look();
     await clock.advance(15_000);
-    await inspector.inspect({ bricks: [{ path: place.path, sampleSize, asked }] });
+    await inspector.inspect({ bricks: [{ path: place.path, sampleSize, asked, counted }] });
     return look() ?? [];
   }
   return {
@@ -94,6 +99,29 @@ describeWithAttributes('the inspector of heals', () => {
       { isSampled: false, copy: null, atPath: { gfid: gfidOf(2) } },
       { copy: null, atPath: null },
     ]);
+  });
+
+  test('reads entries at any depth, and knows one whose path fits in no report by its gfid', async () => {
+    const { round } = inspected(`name=$(printf %0250d 0); top=$PWD
+      for n in $(seq 2 80); do
+        mkdir $name; setfattr -n trusted.gfid -v $(printf 0x%032d $n) $name
+        ln -s ../../00/00/$(gfid $((n - 1)))/$name $top/.glusterfs/00/00/$(gfid $n); cd $name
+      done
+      touch $top/.glusterfs/indices/xattrop/{$(gfid 21),$(gfid 80)}`);
+    const entries = (await round(64)).sort((a, b) => a.gfid.localeCompare(b.gfid));
+    expect(entries.map(({ path, copy }) => [path?.length, copy?.type])).toEqual([
+      [20 * 251 - 1, 'directory'],
+      [undefined, 'directory'],
+    ]);
+  });
+
+  test('counts the files below a directory, without link files', async () => {
+    const { round } =
+      inspected(`mkdir -p d/a; adopt d 2; echo 12 >d/a/f; echo 345 >"d/$odd"; touch -d @7 d/a/f d/-*
+      install -m 1000 /dev/null d/link; setfattr -n trusted.glusterfs.dht.linkto -v other d/link`);
+    const [entry] = await round(1, [{ gfid: gfidOf(2), path: 'd' }], ['d']);
+    const examples = [`d/${oddName}`, 'd/a/f'];
+    expect(entry?.tree).toEqual({ files: 2, bytes: 7, newestAt: 7_000, examples, sharded: [] });
   });
 
   test('still answers on an overloaded server, then with a smaller sample', async () => {
