@@ -9,6 +9,8 @@ export interface GraphBrick {
   /** HOST:PATH */
   readonly spec: string;
   readonly isArbiter: boolean;
+  /** Set while a removal moves the files of its subvolume away. */
+  readonly isLeaving?: true;
 }
 
 export interface ClientGraph {
@@ -35,6 +37,12 @@ export function parseGraph(volfile: string): ClientGraph {
       setTypes.includes(set.type) ? set.children.map((child) => [child, set]) : [],
     ),
   );
+  const leaving = new Set(
+    translators.flatMap(({ field }) => field('option decommissioned-bricks').split(/[ ,]/)),
+  );
+  // A volfile has each translator after its children.
+  for (const { name, children } of translators.toReversed())
+    if (leaving.has(name)) for (const child of children) leaving.add(child);
   const bricks = translators.flatMap(({ name, type, field }): GraphBrick[] => {
     const path = field('option remote-subvolume');
     // The snapshot daemon has no path.
@@ -49,6 +57,7 @@ export function parseGraph(volfile: string): ClientGraph {
         subvolume: set?.name ?? name,
         spec: `${field('option remote-host')}:${path}`,
         isArbiter,
+        ...(leaving.has(name) && { isLeaving: true }),
       },
     ];
   });

@@ -23,17 +23,6 @@ export interface MountEdges {
   rootOf?(part: string): Promise<string>;
 }
 
-/** For awk: `write` creates a volfile from a paragraph that was read and all below it. GlusterFS ignores its own option `--volume-name`. */
-export const graphWriter = `
-  function listAfter(key) { return match($0, key "[^\\n]*") ? substr($0, RSTART + length(key), RLENGTH - length(key)) : "" }
-  function write(name, file,    names, n) {
-    split(children[name], names)
-    for (n = 1; n in names; n++) write(names[n], file)
-    print text[name] > file
-  }
-  BEGIN { RS = "" }
-  { text[$2] = $0; children[$2] = listAfter("\\n    subvolumes ") }`;
-
 /** Given to a mount as the path of a brick that it must not reach. */
 export const absentBrick = '/.mortar-absent';
 

@@ -1,10 +1,14 @@
 // Tells old copies from files that have not moved, on real bricks. The test creates each state that a killed move can leave.
 // remedies/half-moved.test.ts has a real kill.
 
+import { mkdtemp, readFile, realpath, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { build } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runInUnit } from '../../../agent/privileged/host/run-in-unit.ts';
-import { allMoved, findUnmoved } from '../../../agent/privileged/work/volumes/find-unmoved.ts';
-import type { StepOf } from '../../../shared/model/plan/step.ts';
+import type { Applied } from '../../../agent/privileged/work/verb.ts';
+import { bundlePrograms } from '../../../packaging/bundle.ts';
 import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { createLab } from '../machinery/lab.ts';
@@ -16,6 +20,20 @@ const volumes = [
   { name: 'parts', words: 'disperse 3 redundancy 1', size: 3, target: 'disperse-0' },
 ];
 
+const top = join(import.meta.dirname, '../../..');
+const binds = await Promise.all(
+  Object.entries({
+    'bin/node': '.bin/node',
+    'node_modules/koffi': 'koffi',
+    'node_modules/@koromix': '@koromix',
+  }).map(async ([inside, name]) => ({
+    host: await realpath(join(top, 'node_modules', name)),
+    server: `/opt/${inside}`,
+    readOnly: true,
+  })),
+);
+
+const allMoved = 'all-moved';
 const oddName = `"$(printf 'a \\377\\n$b*')"`;
 const createFiles = `
   for file in copied linked begun replaced unmarked chowned aimless ${oddName}; do echo text > "$file"; done
@@ -23,7 +41,7 @@ const createFiles = `
 
 for (const distribution of triedDistributions()) {
   describeLab(`old copies on ${distribution}`, () => {
-    const lab = createLab({ name: `old-${distribution}`, distribution, servers: 1, disks: 1 });
+    const lab = createLab({ name: `old-${distribution}`, distribution, servers: 1, disks: 1, binds });
     const sh = (script: string) => lab.server(1).sh(script);
     const runCommand: RunCommand = async ({ file, args }) => {
       const { code, stdout, stderr } = await lab.server(1).run([file, ...args]);
@@ -33,6 +51,24 @@ for (const distribution of triedDistributions()) {
       await lab.start();
       await lab.server(1).formatDisk(1, '/bricks');
       await lab.startGluster();
+      const directory = await mkdtemp(join(tmpdir(), 'mortar-inside-'));
+      const [entryPoints, outfile] = [
+        [join(import.meta.dirname, 'old-copies-inside.ts')],
+        join(directory, 'inside.mjs'),
+      ];
+      await build({
+        entryPoints,
+        outfile,
+        bundle: true,
+        platform: 'node',
+        format: 'esm',
+        target: 'node24',
+        logLevel: 'error',
+      });
+      await bundlePrograms(['reader'], directory);
+      for (const name of ['inside.mjs', 'reader.mjs'])
+        await lab.server(1).writeFile(`/opt/${name}`, await readFile(join(directory, name)));
+      await rm(directory, { recursive: true });
     });
     afterAll(() => lab.stop());
 
@@ -55,12 +91,17 @@ for (const distribution of triedDistributions()) {
         sh(`mark() { chmod "$1" "$2"; setfattr -n trusted.glusterfs.dht.linkto -v '"${name}-${target}\\000"' "$2"; }
           copy() { cp -a "$kept/$2" "$2"; mark "$@"; }
           for n in $(seq ${size}); do kept=/bricks/${name}-kept$n; cd /bricks/${name}-leaving$n; ${script}; done`);
-      const search = (change: { isRemoved?: true } = {}) =>
-        findUnmoved(
-          { volume: name, path: `/bricks/${name}-leaving${size}`, ...change } as StepOf<'check-emptied'>,
-          { timeoutMs: 60_000, maxOutputBytes: 1024 },
-          { storeDirectory: '/var/lib/glusterd', runCommand },
-        );
+      /** `stdout` is the file that has not moved, or `allMoved`. */
+      async function search(change: { isRemoved?: true } = {}) {
+        const path = `/bricks/${name}-leaving${size}`;
+        const volumeId = (await sh(`sed -n 's/^volume-id=//p' /var/lib/glusterd/vols/${name}/info`)).trim();
+        const input = JSON.stringify({ volume: name, volumeId, path, ...change });
+        const answer = await lab.server(1).run(['/opt/bin/node', '/opt/inside.mjs'], { input });
+        if (answer.code !== 0) throw new Error(answer.stderr);
+        const { kind, message }: Applied = JSON.parse(answer.stdout);
+        const stdout = kind === 'begun' ? allMoved : message.split(path)[1]?.replace(/\. Do not wipe.*/, '');
+        return { ok: kind === 'begun' || kind === 'failed', stdout, said: message };
+      }
 
       beforeAll(async () => {
         await sh(`gluster --mode=script volume create ${name} ${words} ${bricks('kept')} force

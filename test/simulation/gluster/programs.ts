@@ -2,15 +2,13 @@
 
 import { basename } from 'node:path';
 import { shutdownUnit } from '../../../agent/privileged/work/crash/note-shutdown.ts';
-import { endOfSearch } from '../../../agent/privileged/work/volumes/check-emptied.ts';
-import { allMoved } from '../../../agent/privileged/work/volumes/find-unmoved.ts';
 import { assert } from '../../../shared/lib/assert.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import type { Command, CommandResult, RunCommand } from '../../../shared/runtime/run-command.ts';
 import { type Answer, plainText } from './answer.ts';
 import { dirtyAttribute, volumeIdAttribute } from './bricks.ts';
 import type { Daemon } from './daemon.ts';
-import { removeData, syncDisk } from './disk.ts';
+import { syncDisk } from './disk.ts';
 import { diskPrograms, type Program } from './disk-programs.ts';
 import { runGluster } from './gluster-command.ts';
 import { glusterdUnit } from './glusterd-unit.ts';
@@ -64,33 +62,15 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
     const { code, ...said } = await nftOf(machine).runCommand(command);
     return { ...said, code: code ?? 1 };
   }
-  if (program === 'systemd-run') return machine.isOn ? runUnit(machine, args) : never;
+  if (program === 'systemd-run') return machine.isOn ? runUnit(args) : never;
   const run = programs[program];
   assert(run !== undefined, `the simulated machine has no program ${file}`);
   return machine.isOn ? run(machine, args) : never;
 }
 
-/** Old copies of moved files are not simulated, so the search for them finds the first file. */
-function runUnit(machine: Machine, args: readonly string[]): Answer {
-  if (args.includes('/run/mortar-purge')) return emptyBrick(machine, args.at(-3) ?? '');
-  const [script = '', , , , brick = ''] = args.slice(args.indexOf('-c') + 1);
-  if (script.includes('smartctl')) return plainText('{"smart_status":{"passed":true}}');
-  if (!script.includes('/run/mortar-search')) return failure('this unit is not simulated');
-  const directory = directoryAt(machine, brick)?.node;
-  if (directory === undefined) return failure(`sh: cannot cd to ${brick}`);
-  const [file] = directory.data.keys();
-  return plainText(file === undefined ? allMoved : `/${file}`);
-}
-
-function emptyBrick(machine: Machine, path: string): Answer {
-  const brick = directoryAt(machine, path)?.node;
-  if (brick === undefined) return failure(`mount: special device ${path} does not exist`);
-  const { disk } = mountOf(machine, path);
-  for (const name of [...brick.data.keys()]) removeData(disk, brick, name);
-  brick.entries.clear();
-  brick.xattrs.clear();
-  syncDisk(disk);
-  return plainText('');
+function runUnit(args: readonly string[]): Answer {
+  const isSmart = args[args.indexOf('-c') + 1]?.includes('smartctl');
+  return isSmart ? plainText('{"smart_status":{"passed":true}}') : failure('this unit is not simulated');
 }
 
 const programs: Readonly<Record<string, Program>> = {
@@ -123,21 +103,6 @@ const programs: Readonly<Record<string, Program>> = {
       return plainText(`# file: ${path}\n${one.line}\n`);
     } catch {
       return failure(`getfattr: ${path}: Input/output error`);
-    }
-  },
-  /** Searches a brick for files and returns the first one. */
-  find(machine, args) {
-    const path = args[0] ?? '';
-    if (mountOf(machine, path).disk.state === 'hanging') return never;
-    try {
-      const { node } = locate(machine, path);
-      if (node === null) return failure(`find: ‘${path}’: No such file or directory`);
-      const [file] = node.kind === 'directory' ? node.data.keys() : [];
-      return plainText(
-        file === undefined ? (args[1] === endOfSearch ? `${endOfSearch}\n` : '') : `${path}/${file}\n`,
-      );
-    } catch {
-      return failure(`find: ‘${path}’: Input/output error`);
     }
   },
 };

@@ -1,73 +1,121 @@
 // Searches an evacuated brick for remaining files, on its own server: files that were open, failed to move, or were written directly to the
 // brick. DHT link files (mode ---------T, no content) and old copies of moved files do not count. Changes nothing.
 
+import { MortarError } from '../../../../shared/lib/errors.ts';
 import { isWithin } from '../../../../shared/lib/mount-table.ts';
+import { minuteMs } from '../../../../shared/lib/time.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { unlessMissing } from '../../../../shared/runtime/files.ts';
+import { attribute, gfidOnMountIn } from '../../brick/attributes.ts';
+import type { Described } from '../../brick/describe-entries.ts';
+import { bookkeepingPaths } from '../../brick/own-entries.ts';
 import { readBrickAttributes } from '../../brick/read-brick-attributes.ts';
 import { findMissingDisk } from '../../disks/missing-disks.ts';
+import { subvolumesIn } from '../../gluster/parse-client-graph.ts';
+import { withMount } from '../../mount/mount.ts';
+import { readGraph } from '../../mount/volume-graph.ts';
 import { type Applied, refused, type StepEdges, type Verb } from '../verb.ts';
-import { allMoved, findUnmoved } from './find-unmoved.ts';
+import type { LeftFiles } from './leaving-brick.ts';
 
-/** An idle disk allows about 100,000 directories per second. A timeout is reported, and the search is retried. */
-const limits = { timeoutMs: 600_000, maxOutputBytes: 64 * 1024 };
+type Check = StepOf<'check-emptied'>;
+
+/** For the search and its mounts together. A timeout is reported, and the search is retried. */
+const timeoutMs = 10 * minuteMs;
+const maxOutputBytes = 32 * 1024 ** 2;
 const maxPathChars = 1_000;
-/** `find` gets to this file, and prints it, only after it has searched the whole brick in vain. No output is not enough to allow a commit. */
-export const endOfSearch = '/dev/null';
+const stickyBit = 0o1000;
 
 export const checkEmptied: Verb<'check-emptied'> = {
   isDone: () => Promise.resolve(false),
 
   async apply(step, edges): Promise<Applied> {
     const why = await whyNotLook(step, edges);
-    if (why !== null) return refused(why);
-    const store = `${step.path}/.glusterfs`;
-    const isFile = ['(', '-type', 'd', '-o', '-type', 'f', '-perm', '1000', '-size', '0', ')'];
-    const args = [step.path, endOfSearch, '-path', store, '-prune', '-o', '!', ...isFile, '-print', '-quit'];
-    const result = await edges.runCommand({ file: '/usr/bin/find', args, ...limits });
-    if (result.isTimedOut)
-      return { kind: 'unknown', message: `checking ${step.path} took longer than 10 min` };
-    if (result.code !== 0) {
-      return { kind: 'busy', message: `${step.path} cannot be read: ${result.stderr.trim().slice(0, 500)}` };
-    }
-    const first = result.stdout.trim();
-    if (first === '') return { kind: 'unknown', message: `the search of ${step.path} did not finish` };
-    if (first === endOfSearch) return { kind: 'begun', message: `no files are left on ${step.path}` };
-    return checkOldCopies(step, first, result.durationMs, edges);
+    return why === null ? searchBrick(step, edges) : refused(why);
   },
 };
 
-/** This search needs a mount, so it only runs if the first one has found a file. Both share the time limit. */
-async function checkOldCopies(
-  step: StepOf<'check-emptied'>,
-  first: string,
-  spentMs: number,
-  edges: StepEdges,
-): Promise<Applied> {
-  const timeoutMs = Math.max(1, Math.ceil(limits.timeoutMs - spentMs));
-  const { ok, stdout, said } = await findUnmoved(step, { ...limits, timeoutMs }, edges);
-  const example = first.slice(0, maxPathChars);
-  if (ok && stdout === allMoved)
+/** Only mounts if it has found files that may be old copies. */
+export async function searchBrick(step: Check, edges: StepEdges): Promise<Applied> {
+  const { path, volumeId } = step;
+  const endsAt = edges.clock.elapsed() + timeoutMs;
+  let left: LeftFiles;
+  try {
+    left = await edges.runTask('find-left', { brick: path, volumeId }, { timeoutMs, maxOutputBytes });
+  } catch (error) {
+    if (!(error instanceof MortarError)) throw error;
+    return error.code === 'command-timed-out'
+      ? { kind: 'unknown', message: `checking ${path} took longer than 10 min` }
+      : { kind: 'busy', message: `${path} cannot be read: ${error.message}` };
+  }
+  if (left.unmoved !== null) return failedAt(left.unmoved, step);
+  const [first] = left.doubtful;
+  if (first === undefined) return { kind: 'begun', message: `no files are left on ${path}` };
+
+  const example = shownPath(first.path, step);
+  try {
+    const [lacking] = await findLacking(left.doubtful, step, endsAt, edges);
+    if (lacking !== undefined) return failedAt(lacking.path, step);
     return { kind: 'begun', message: `only old copies of moved files are left, such as ${example}` };
-  if (ok && stdout.startsWith('/'))
-    return { kind: 'failed', message: describeLeft(step, step.path + stdout) };
-  const message = `cannot check whether ${example} has moved: ${said || 'the search did not finish'}`;
-  return {
-    kind: 'unknown',
-    message: step.isRemoved ? `${message}. Do not wipe the removed bricks` : message,
-  };
+  } catch (error) {
+    if (!(error instanceof MortarError)) throw error;
+    const warning = step.isRemoved ? '. Do not wipe the removed bricks' : '';
+    return {
+      kind: 'unknown',
+      message: `cannot check whether ${example} has moved: ${error.message}${warning}`,
+    };
+  }
 }
 
-function describeLeft({ server, volume, isRemoved }: StepOf<'check-emptied'>, path: string): string {
-  const file = path.slice(0, maxPathChars);
-  return isRemoved
+/**
+ * Those of `doubtful` that no subvolume which stays has. The others are old copies: GlusterFS deletes these last, and if its process dies
+ * before that, no later removal does it. Throws MortarError if a subvolume cannot be read.
+ */
+async function findLacking(
+  doubtful: LeftFiles['doubtful'],
+  { volume, isRemoved }: Check,
+  endsAt: number,
+  edges: StepEdges,
+): Promise<LeftFiles['doubtful']> {
+  const graph = await readGraph(volume, edges);
+  // Before the commit, this brick would vouch for its own files unless the graph shows that it leaves.
+  const isKnown = isRemoved || graph.bricks.some(({ isLeaving }) => isLeaving);
+  const bricks = graph.bricks.filter(({ isLeaving }) => isKnown && !isLeaving);
+  let lacking = doubtful;
+  for (const part of subvolumesIn({ bricks })) {
+    if (lacking.length === 0) break;
+    const limits = { timeoutMs: Math.max(1, Math.ceil(endsAt - edges.clock.elapsed())), maxOutputBytes };
+    const query = { places: lacking.map(({ path }) => path), attributes: [attribute.gfidOnMount] };
+    const found = await withMount(
+      { source: { volfile: graph.path, part }, options: ['--fuse-mountopts=ro'], bricks: 'ignored' },
+      edges.runCommand,
+      ({ root }) => edges.runTask('describe', { brick: root, ...query }, limits),
+    );
+    lacking = lacking.filter(({ gfid }, at) => !isNewCopy(found[at], gfid));
+  }
+  return lacking;
+}
+
+/** A new copy has the sticky bit until it is complete. */
+function isNewCopy(entry: Described | null | undefined, gfid: string): boolean {
+  return entry != null && gfidOnMountIn(entry.attributes) === gfid && (entry.status.mode & stickyBit) === 0;
+}
+
+function shownPath(file: string, { path }: Check): string {
+  return `${path}/${file}`.slice(0, maxPathChars);
+}
+
+function failedAt(path: string, step: Check): Applied {
+  const { server, volume, isRemoved } = step;
+  const file = shownPath(path, step);
+  const message = isRemoved
     ? `the bricks were removed, but still have files that ${volume} lacks, such as ${server}:${file}. Do not wipe them. To copy the files back, follow "Files on removed bricks" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host`
     : `a file has not moved: ${file}`;
+  return { kind: 'failed', message };
 }
 
 /** An unmounted disk looks empty too. A removed brick keeps the ID of its volume. */
 async function whyNotLook(
-  { volume, volumeId, path, isRemoved }: StepOf<'check-emptied'>,
+  { volume, volumeId, path, isRemoved }: Check,
   edges: StepEdges,
 ): Promise<string | null> {
   const { gluster, readMounts, runCommand } = edges;
@@ -89,5 +137,5 @@ async function whyNotLook(
 /** `start force` also writes the ID below an unmounted disk that is listed nowhere, but only a brick that has run has indices. */
 async function isRootBrick(path: string, edges: StepEdges): Promise<boolean> {
   if ((await findMissingDisk(path, edges)) !== null) return false;
-  return (await unlessMissing(edges.filesystem.lstat(`${path}/.glusterfs/indices`))) !== null;
+  return (await unlessMissing(edges.filesystem.lstat(`${path}/${bookkeepingPaths.indices}`))) !== null;
 }

@@ -1,30 +1,18 @@
 // Deletes the directory of a brick whose volume was deleted. The volume's ID on it is the permission. That is removed only after all files,
 // so an interrupted purge continues, and a directory with other data never matches.
 import { dirname, join, relative } from 'node:path';
+import { MortarError } from '../../../../shared/lib/errors.ts';
 import { isWithin, type MountTable } from '../../../../shared/lib/mount-table.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { readFirstNames, syncPath, unlessMissing } from '../../../../shared/runtime/files.ts';
 import { readBrickAttributes } from '../../brick/read-brick-attributes.ts';
 import { readStore } from '../../gluster/read-store.ts';
-import { runInUnit } from '../../host/run-in-unit.ts';
 import type { Applied, StepEdges, Verb } from '../verb.ts';
 
 type Purge = StepOf<'purge-brick'>;
 
 /** Other orders wait meanwhile. The next attempt deletes the rest. */
 const timeoutMs = 120_000;
-
-/**
- * Arguments: the brick, the ID in hexadecimal digits, and a mount point. A private bind mount pins the directory, and contains no other mount,
- * not even a later one. `find` follows no link.
- */
-const script = `set -e
-mkdir -p "$3"; mount --bind --make-private "$1" "$3"; cd "$3"
-getfattr -n trusted.glusterfs.volume-id -e hex . | grep -qx "trusted.glusterfs.volume-id=0x$2"
-find . -xdev -mindepth 1 -delete
-sync -f .
-setfattr -x trusted.gfid . || true
-setfattr -x trusted.glusterfs.volume-id .`;
 
 export const purgeBrick: Verb<'purge-brick'> = {
   async isDone(step, edges) {
@@ -46,14 +34,21 @@ export const purgeBrick: Verb<'purge-brick'> = {
     const state = await stateOf(step, edges);
     if (state === 'other') return fail(`it does not show the ID of the deleted volume ${volume}`);
     if (state === 'former-brick') {
-      const args = [path, formerId.replaceAll('-', ''), '/run/mortar-purge'];
-      const { ok, said, durationMs } = await runInUnit(
-        { script, args, timeoutMs, maxOutputBytes: 1024 ** 2 },
-        edges.runCommand,
-      );
-      if (!ok && durationMs < timeoutMs && said !== '') return fail(said);
-      if (!ok)
-        return { kind: 'busy', message: `${path} is not empty yet; another purge continues with the rest` };
+      try {
+        const problem = await edges.runTask(
+          'purge-brick',
+          { brick: path, volumeId: formerId },
+          { timeoutMs },
+        );
+        if (problem !== null) return fail(problem);
+      } catch (error) {
+        if (!(error instanceof MortarError)) throw error;
+        const reason = error.code === 'command-timed-out' ? '' : ` (${error.message})`;
+        return {
+          kind: 'busy',
+          message: `${path} is not empty yet${reason}; another purge continues with the rest`,
+        };
+      }
     }
     const isKept = keepsDirectory(step, mounts, edges);
     if (!isKept) await edges.filesystem.rmdir(path);

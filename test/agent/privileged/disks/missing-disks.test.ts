@@ -34,6 +34,7 @@ test.each(['nothing', 'fstab', 'a slot'])('%s expects a disk above the brick', a
       slots: () => (source === 'a slot' ? [root, { path: place, mountPoint: place }] : [root]),
       readMounts: () => diskAt('/other'),
       runCommand: async (command) => (command.file === 'getfattr' ? marked : runCommand(command)),
+      runTask: async () => ({ unmoved: null, doubtful: [] }) as never,
     },
   );
   onTestFinished(close);

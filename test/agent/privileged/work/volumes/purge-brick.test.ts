@@ -1,16 +1,18 @@
-// A purge on real directories, attributes and mounts, all in a tmpfs of the test. `unshare` stands in for the unit.
+// A purge on real directories, attributes and mounts, all in a tmpfs of the test.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, rmdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import type { RunTask } from '../../../../../agent/privileged/brick/run-task.ts';
 import { readMounts } from '../../../../../agent/privileged/host/read-mounts.ts';
 import { runStep, type StepResult } from '../../../../../agent/privileged/orders/run-step.ts';
 import type { VerbEdges } from '../../../../../agent/privileged/orders/table.ts';
 import type { Step } from '../../../../../shared/model/plan/step.ts';
 import { systemClock } from '../../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../../shared/runtime/filesystem.ts';
-import { type Command, runCommand } from '../../../../../shared/runtime/run-command.ts';
+import { runCommand } from '../../../../../shared/runtime/run-command.ts';
+import { runTaskHere } from '../../../../support/agent/run-task.ts';
 import { canMakeLoopDisks } from '../../disks/loop-disk.ts';
 
 const uuidOf = (digit: number): string => 'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replaceAll('x', `${digit}`);
@@ -33,12 +35,11 @@ function purge(meanwhile = '', mountPoint = top): Promise<StepResult> {
     ...{ filesystem: systemFilesystem, clock: systemClock, slots: () => [] },
     ...{ storeDirectory: `${top}/store`, stateDirectory: `${top}/state` },
     readMounts: () => readMounts(systemFilesystem),
-    runCommand(command: Command) {
-      if (!command.file.endsWith('systemd-run')) return runCommand(command);
+    runCommand,
+    runTask: ((...call) => {
       sh(meanwhile);
-      const words = command.args.slice(command.args.indexOf('/bin/sh'), -1);
-      return runCommand({ ...command, file: 'unshare', args: ['--mount', ...words, `${top}/place`] });
-    },
+      return runTaskHere(...call);
+    }) satisfies RunTask,
   };
   const step = {
     kind: 'purge-brick',
@@ -67,6 +68,11 @@ describe.skipIf(!canMakeLoopDisks())('a purge', () => {
 
   test.each([
     ['a whole brick', ''],
+    ['a brick with any name', String.raw`mkdir "old/$(printf 'a\n\377')"; cd old/a*; mkfifo .glusterfs`],
+    [
+      'a brick of any depth',
+      'cd old; for n in $(seq 30); do mkdir -p $(seq -s / 300); touch f; cd -P $(seq -s / 300); done',
+    ],
     ['the rest after a crash', 'rmdir old/.glusterfs'],
     ['the directory after a crash at the end', `find old -mindepth 1 -delete; ${unmark}`],
   ])('deletes %s, and can be repeated', async (_, script) => {

@@ -2,6 +2,8 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { runStep } from '../../../../../agent/privileged/orders/run-step.ts';
 import type { VerbEdges } from '../../../../../agent/privileged/orders/table.ts';
+import type { LeftFiles } from '../../../../../agent/privileged/work/volumes/leaving-brick.ts';
+import { MortarError } from '../../../../../shared/lib/errors.ts';
 import type { AbsolutePath, ServerName, VolumeId, VolumeName } from '../../../../../shared/model/names.ts';
 import type { StepOf } from '../../../../../shared/model/plan/step.ts';
 import type { CommandResult } from '../../../../../shared/runtime/run-command.ts';
@@ -10,24 +12,20 @@ import { self } from '../../orders/make-order.ts';
 import { diskAt, openVerbs } from '../verbs-on-stand-in.ts';
 
 let gluster: GlusterStandIn;
-let found: Partial<CommandResult>;
-/** The result of the second search, which skips old copies. */
-let unmoved: Partial<CommandResult>;
+/** What the search of the brick returns or throws. */
+let found: LeftFiles | MortarError;
 /** What getfattr says of the brick. */
 let attributes: string;
 let edges: VerbEdges;
 let close: () => Promise<void>;
 beforeEach(async () => {
-  found = { code: 0, stdout: '', stderr: '', isTimedOut: false, durationMs: 1 };
-  unmoved = { ...found, stdout: '/d/f' };
   attributes = `trusted.glusterfs.volume-id=0x${of.volumeId.replaceAll('-', '')}\n`;
   ({ gluster, edges, close } = await openVerbs(
     { version: 'glusterfs 10.3\n' },
     {
       readMounts: () => diskAt('/b/b'),
-      runCommand: async ({ file }) =>
-        (({ getfattr: { code: 0, stdout: attributes }, '/usr/bin/find': found })[file] ??
-          unmoved) as CommandResult,
+      runCommand: async () => ({ code: 0, stdout: attributes }) as CommandResult,
+      runTask: () => (found instanceof MortarError ? Promise.reject(found) : Promise.resolve(found as never)),
     },
   ));
 });
@@ -183,33 +181,25 @@ describe('a brick that is to go', () => {
     path: '/b/b/dist' as AbsolutePath,
   };
 
-  test.each<[string, Partial<CommandResult>, string, RegExp]>([
-    ['has no file left', { stdout: '/dev/null\n' }, 'done', /no files are left/],
-    ['has a file left', { stdout: '/b/b/dist/d/f\n' }, 'failed', /has not moved: \/b\/b\/dist\/d\/f/],
-    ['cannot be read', { code: 1, stderr: 'Input/output error' }, 'busy', /Input\/output error/],
-    ['takes too long', { isTimedOut: true }, 'unknown', /took longer than 10 min/],
+  test.each<[string, typeof found, string, RegExp]>([
+    ['has no file left', { unmoved: null, doubtful: [] }, 'done', /no files are left/],
+    ['has a file left', { unmoved: 'd/f', doubtful: [] }, 'failed', /has not moved: \/b\/b\/dist\/d\/f/],
+    [
+      'cannot be read',
+      new MortarError('command-failed', 'Input/output error'),
+      'busy',
+      /Input\/output error/,
+    ],
+    ['takes too long', new MortarError('command-timed-out', 'no end'), 'unknown', /took longer than 10 min/],
   ])('%s', async (_, result, kind, message) => {
     gluster.set({ info });
-    Object.assign(found, result);
-    expect(await runStep(check, edges)).toMatchObject({ kind, message: expect.stringMatching(message) });
-  });
-
-  test.each<[string, Partial<CommandResult>, string, RegExp]>([
-    ['no result', { stdout: '' }, 'unknown', /cannot check/],
-    ['nothing else', { stdout: 'all-moved' }, 'done', /only old copies .* \/b\/b\/dist\/old$/],
-    ['another file', {}, 'failed', /has not moved: \/b\/b\/dist\/d\/f$/],
-    ['no mount', { code: 1, stdout: '', stderr: 'refused' }, 'unknown', /dist\/old has moved: refused/],
-    ['no time left', { isTimedOut: true, stdout: '' }, 'unknown', /dist\/old .*did not finish/],
-  ])('has an old copy and %s', async (_, result, kind, message) => {
-    gluster.set({ info });
-    found.stdout = '/b/b/dist/old\n';
-    Object.assign(unmoved, result);
+    found = result;
     expect(await runStep(check, edges)).toMatchObject({ kind, message: expect.stringMatching(message) });
   });
 
   test('is searched after its removal only if the step says so', async () => {
     gluster.set({ info: info.replaceAll('/b/b/dist', '/c/dist') });
-    Object.assign(found, { stdout: '/b/b/dist/d/f\n' });
+    found = { unmoved: 'd/f', doubtful: [] };
     expect(await runStep(check, edges)).toMatchObject({ kind: 'refused' });
     expect(await runStep({ ...check, isRemoved: true }, edges)).toMatchObject({
       kind: 'failed',
