@@ -93,6 +93,7 @@ function isInTrouble({
   isHealDaemonDown = false,
   isDiskHanging = false,
   marking,
+  waste,
 }: Brick): boolean {
   return (
     pendingHeals !== 0 ||
@@ -100,6 +101,7 @@ function isInTrouble({
     isDiskHanging ||
     usageRefresh?.isRunning === true ||
     marking?.status === 'running' ||
+    waste?.isCounting === true ||
     (walk?.tampered.length ?? 0) > 0 ||
     walk?.halfMoved !== undefined
   );
