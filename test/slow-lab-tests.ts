@@ -58,7 +58,7 @@ export const slowLabTests = {
     ['lab/moves/appends', 90, 'turn', 'appends-repeated'],
     ['lab/moves/hard-links', 48, 'turn', 'hard-links'],
     ['lab/moves/moved-files', 90, 'turn', '-in-crash'],
-    ['lab/moves/old-copies', 90, 'gate', 'find-unmoved check-emptied'],
+    ['lab/moves/old-copies', 90, 'gate', 'leaving-brick check-emptied'],
     ['lab/moves/rebalance', 380, 'turn', 'rebalance judge-balance'],
     ['lab/moves/shrink', 252, 'gate', 'shrink remove-brick'],
     ['lab/moves/unsafe-options', 66, 'turn', 'unsafe-options'],
@@ -96,7 +96,7 @@ export const slowLabTests = {
   'lab-waiting': [
     ['lab/clients/slow-mount', 220, 'turn', 'probe-mount mount-connections'],
     ['lab/remedies/pending-heals', 300, 'turn', 'work/heals/ redundancy/heals/ stuck-heal heal-entries'],
-    ['lab/remedies/dispersed-heals', 240, 'turn', 'resume-heals level-times choose-times'],
+    ['lab/remedies/dispersed-heals', 240, 'turn', 'resume-heals level-times'],
     ['lab/remedies/damaged-disks', 140, 'turn', 'lost-disks disk-replacement release-disk new-disk'],
     ['lab/remedies/dead-disks', 700, 'turn', 'lost-disks dead-disk disk-replacement replace-disk release-disk remount-disk new-disk'],
     ['lab/remedies/glusterd', 240, 'turn', 'glusterd rejoin-pool restore-peers heal-daemon start-daemons volumes/upkeep'],

@@ -37,7 +37,6 @@ import { openStateDirectory } from './host/open-state-directory.ts';
 import { readMounts } from './host/read-mounts.ts';
 import { createSystemctl } from './host/systemctl.ts';
 import { createJobRunner, type WithRunner } from './jobs/runner.ts';
-import { createDirectoryCounter } from './observers/count-directories.ts';
 import { type CountInodes, createHeldCounter } from './observers/count-held.ts';
 import { createLeftoverFinder } from './observers/find-leftovers.ts';
 import { watchHangingDisks } from './observers/hanging-disks.ts';
@@ -151,7 +150,6 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const scanner = startScanner({ ...host, config: config.brickWalk });
     const scrubs = await openScrubs({ ...host, suspect: scanner.suspect });
     const waste = createWasteKeeper(host, config.brickWalk.entriesPerSecond > 0);
-    stack.defer('the counts of waste', () => waste.stop());
     const crashes = await openCrashWatch(host);
     const marker = createMarker(host, crashes);
     stack.defer('the heals after crashes', () => marker.stop());
@@ -198,7 +196,6 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       withRefusals: createRefusalReader(host),
       readHealIndex: createHealIndexReader(host),
       countHeld: createHeldCounter(edges, edges.countInodes),
-      countDirectories: createDirectoryCounter(edges.runCommand),
     };
     const inspector = createHealInspector(brickEdges);
     const syncNewBricks = createBrickSync(host);

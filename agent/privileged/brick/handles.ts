@@ -3,13 +3,24 @@
 
 export const rootGfid = '1'.padStart(32, '0');
 
+/** The directory of the handles, relative to its brick, and those in it for each first byte of a gfid. */
+export const handleStore = '.glusterfs';
+export const prefixDirectories = Array.from(
+  { length: 256 },
+  (_, byte) => `${handleStore}/${byte.toString(16).padStart(2, '0')}`,
+);
+
 /** The path of a handle, relative to its brick. */
 export function gfidLink(gfid: string): string {
-  return `.glusterfs/${gfid.slice(0, 2)}/${gfid.slice(2, 4)}/${asUuid(gfid)}`;
+  return `${handleStore}/${gfid.slice(0, 2)}/${gfid.slice(2, 4)}/${asUuid(gfid)}`;
 }
 
 export function handleOf(brick: string, gfid: string): string {
   return `${brick}/${gfidLink(gfid)}`;
+}
+
+export function isUuid(text: string): boolean {
+  return /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(text);
 }
 
 export function asUuid(gfid: string): string {

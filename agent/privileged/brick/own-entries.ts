@@ -11,6 +11,7 @@ const visible = ['.trashcan', 'lost+found'];
 
 /** The directories of the bookkeeping that are not handles, relative to the brick. */
 export const bookkeepingPaths = {
+  indices: '.glusterfs/indices',
   healIndex: '.glusterfs/indices/xattrop',
   dirtyIndex: '.glusterfs/indices/dirty',
   nameIndex: '.glusterfs/indices/entry-changes',

@@ -7,6 +7,7 @@ import type { Repair } from '../work/copies/run-repair.ts';
 import { listChanges } from '../work/crash/list-changes.ts';
 import { directoryTasks } from '../work/directories/tasks.ts';
 import { findMarked } from '../work/half-moved/marked-files.ts';
+import { healTasks } from '../work/heals/tasks.ts';
 import { tryVolume } from '../work/proof/try-volume.ts';
 import { compareFiles } from '../work/replication/compare-files.ts';
 import { savedTasks } from '../work/saved/tasks.ts';
@@ -16,6 +17,8 @@ import { listBrick } from '../work/scrub/program/list-brick.ts';
 import { fetchSuspects, lookAgain } from '../work/scrub/program/look-again.ts';
 import { closeWorkspace } from '../work/scrub/program/workspace.ts';
 import { shareTasks } from '../work/shares/share-tasks.ts';
+import { leavingTasks } from '../work/volumes/leaving-brick.ts';
+import { wasteTasks } from '../work/waste/tasks.ts';
 
 export const tasks = {
   describe: describeEntries,
@@ -35,6 +38,9 @@ export const tasks = {
   ...directoryTasks,
   ...savedTasks,
   ...shareTasks,
+  ...healTasks,
+  ...leavingTasks,
+  ...wasteTasks,
 } satisfies Record<string, (input: never) => unknown>;
 
 type Table = typeof tasks;
