@@ -12,7 +12,10 @@ import { openJournal } from '../../../agent/privileged/orders/journal.ts';
 import { listCrashedBricks } from '../../../agent/privileged/work/crash/crash-watch.ts';
 import { readFolder } from '../../../agent/privileged/work/saved/read-folder.ts';
 import { systemFilesystem as filesystem } from '../../../shared/runtime/filesystem.ts';
+import { runTaskHere } from '../../support/agent/run-task.ts';
 import { releasedState, releases } from '../../support/runtime/released-state.ts';
+
+const edges = { filesystem, runTask: runTaskHere };
 
 test.each(releases)(
   'the orders, the epoch, the configuration and the disks of %s are known',
@@ -58,7 +61,7 @@ test('a crash and a dead disk of f56c6e5 are remembered', async () => {
 test('the notes of 207a20b are completed once, and keep their times', async () => {
   const place = { root: join(releasedState('207a20b'), 'saved'), folder: 'mail' };
   const folder = join(place.root, place.folder);
-  const list = async () => [...(await readFolder(filesystem, place)).values()].map(({ part }) => part);
+  const list = async () => [...(await readFolder(edges, place)).values()].map(({ part }) => part);
   const notes = () =>
     readdirSync(folder)
       .filter((name) => name.endsWith('.json'))
@@ -82,9 +85,9 @@ test('a note stays as it is while its archive cannot be read', async () => {
   const archive = join(place.root, place.folder, `${name}.tar`);
   renameSync(archive, `${archive}.good`);
   writeFileSync(archive, 'damaged');
-  expect((await readFolder(filesystem, place)).get(name)?.part.holds).toBe('nothing');
+  expect((await readFolder(edges, place)).get(name)?.part.holds).toBe('nothing');
   renameSync(`${archive}.good`, archive);
-  expect((await readFolder(filesystem, place)).get(name)?.part.holds).toBe('content');
+  expect((await readFolder(edges, place)).get(name)?.part.holds).toBe('content');
 });
 
 test.each<[string, string, (state: string) => Promise<unknown>]>([
@@ -93,7 +96,7 @@ test.each<[string, string, (state: string) => Promise<unknown>]>([
   [
     'saved/mail/new.json',
     '{"format": 9}',
-    (state) => readFolder(filesystem, { root: join(state, 'saved'), folder: 'mail' }),
+    (state) => readFolder(edges, { root: join(state, 'saved'), folder: 'mail' }),
   ],
 ])('%s of a newer Mortar is refused, and stays', async (name, text, open) => {
   const state = releasedState('f56c6e5');
