@@ -63,7 +63,7 @@ import { openCensuses } from './work/census/censuses.ts';
 import { openCrashWatch } from './work/crash/crash-watch.ts';
 import { createHealHolder } from './work/crash/hold-heals.ts';
 import { createLateBrickStarter } from './work/crash/late-bricks.ts';
-import { createMarker } from './work/crash/marker.ts';
+import { createMarkings } from './work/crash/markings.ts';
 import { createDirectoryGuard } from './work/directories/directory-guard.ts';
 import { openHalfMovedSearch } from './work/half-moved/half-moved-search.ts';
 import { createHealInspector } from './work/heals/heal-inspector.ts';
@@ -151,8 +151,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const scrubs = await openScrubs({ ...host, suspect: scanner.suspect });
     const waste = createWasteKeeper(host, config.brickWalk.entriesPerSecond > 0);
     const crashes = await openCrashWatch(host);
-    const marker = createMarker(host, crashes);
-    stack.defer('the heals after crashes', () => marker.stop());
+    const markings = createMarkings(host, crashes);
     const step = {
       ...host,
       gluster,
@@ -162,7 +161,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       censuses,
       waste,
       crashes,
-      marker,
+      markings,
       scrubs,
     };
     const obeyer = createObeyer({ server, readPublicKey, epochs, journal, tickets, clock, log, step });
@@ -224,7 +223,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       bricks: shareLook(
         'bricks',
         () =>
-          marker
+          markings
             .withMarkings(() => lookAtBricks(brickEdges))
             .then((bricks) => markMissingDisks(bricks, step))
             .then(markHanging)

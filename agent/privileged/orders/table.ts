@@ -7,7 +7,7 @@ import type { Censuses } from '../work/census/censuses.ts';
 import { copyVerbs } from '../work/copies/verbs.ts';
 import type { CrashWatch } from '../work/crash/crash-watch.ts';
 import { crashVerbs } from '../work/crash/crashes.ts';
-import type { Marker } from '../work/crash/marker.ts';
+import type { Markings } from '../work/crash/markings.ts';
 import type { DirectoryGuard } from '../work/directories/directory-guard.ts';
 import { markDirectories } from '../work/directories/mark-directories.ts';
 import { detachPeer, probePeer } from '../work/glusterd/peers.ts';
@@ -54,7 +54,7 @@ export interface VerbEdges extends StepEdges {
   scrubs: Scrubs;
   waste: WasteKeeper;
   crashes: CrashWatch;
-  marker: Marker;
+  markings: Markings;
 }
 
 export const verbs: { [K in StepKind]: Verb<K, VerbEdges> } = {

@@ -5,6 +5,7 @@ import { findFormerBricks } from '../observers/find-former-bricks.ts';
 import { takeCensusTask } from '../work/census/program/census-task.ts';
 import type { Repair } from '../work/copies/run-repair.ts';
 import { listChanges } from '../work/crash/list-changes.ts';
+import { readBlames } from '../work/crash/read-blames.ts';
 import { directoryTasks } from '../work/directories/tasks.ts';
 import { findMarked } from '../work/half-moved/marked-files.ts';
 import { healTasks } from '../work/heals/tasks.ts';
@@ -27,6 +28,7 @@ export const tasks = {
   'half-moved': findMarked,
   'find-former-bricks': findFormerBricks,
   'list-changes': listChanges,
+  'read-blames': readBlames,
   'scrub-close': closeWorkspace,
   'scrub-compare': compareLists,
   'scrub-fetch': fetchSuspects,

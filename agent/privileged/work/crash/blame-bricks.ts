@@ -1,10 +1,12 @@
 // Makes GlusterFS heal entries of some bricks from the others of their set. A mount that cannot reach these bricks applies changes without an
 // effect, so GlusterFS sets its own marks under its own locks, also on open files.
 // Blaming the wrong brick destroys the good copy, and a blamed brick loses the names of a marked directory that only it has.
+
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
 import { type Clock, wait } from '../../../../shared/runtime/clock.ts';
 import { onOneLine } from '../../../../shared/runtime/run-command.ts';
+import { attribute } from '../../brick/attributes.ts';
 import { type GraphBrick, partnersOf } from '../../gluster/parse-client-graph.ts';
 import { withMounts } from '../../mount/fresh-mounts.ts';
 import { absentBrick, type MountEdges } from '../../mount/volume-graph.ts';
@@ -35,7 +37,7 @@ export const mostMarks = 1_000;
 const limits = { timeoutMs: 4 * minuteMs, maxOutputBytes: 1024 * 1024 };
 /** Bricks accept it and store nothing. A real attribute could be healed before its removal, and would then keep dispersed copies from agreeing. */
 const ignoredAttribute = 'glusterfs.internal-ctx';
-/** Only the mount of an add-brick may set `trusted.replace-brick`. It also passes quotas and read-only volumes. */
+/** Only the mount of an add-brick may set `attribute.replaceBrick`. It also passes quotas and read-only volumes. */
 const internalClient = '--client-pid=-12';
 
 /**
@@ -65,7 +67,7 @@ export function blameBricks(blame: Blame, marks: Marks, edges: BlameEdges): Prom
     const { blamed, isDispersed } = blame;
     if (!isDispersed)
       for (const { client } of blamed)
-        await run('setfattr', ['-h', '-n', 'trusted.replace-brick', '-v', client], marks.names);
+        await run('setfattr', ['-h', '-n', attribute.replaceBrick, '-v', client], marks.names);
     // A dispersed set does not count a sync as a change.
     if (isDispersed) for (const gfid of marks.content) await run('fallocate', ['-n', '-l', '1'], [gfid]);
     else await run('sync', [], marks.content);

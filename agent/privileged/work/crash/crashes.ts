@@ -6,9 +6,9 @@ import { onOneLine } from '../../../../shared/runtime/run-command.ts';
 import { refused, type Verb } from '../verb.ts';
 import type { CrashWatch } from './crash-watch.ts';
 import { checkSet, markChanges, requestHeal } from './mark-changes.ts';
-import type { Marker } from './marker.ts';
+import type { Markings } from './markings.ts';
 
-type Own = { crashes: CrashWatch; marker: Marker };
+type Own = { crashes: CrashWatch; markings: Markings };
 
 const syncLimits = { timeoutMs: 100_000, maxOutputBytes: 64 * 1024 };
 
@@ -17,15 +17,9 @@ export const crashVerbs: { [K in CrashStep['kind']]: Verb<K, Own> } = {
     isDone: async () => false,
     async apply(step, edges) {
       await checkSet(step, edges);
-      await edges.marker.allow(step, {
-        mark: (work, signal) =>
-          markChanges(step, work, {
-            ...edges,
-            runTask: (task, input, limits) => edges.runTask(task, input, { signal, ...limits }),
-            // The units of mounts must still be stopped.
-            runCommand: (command) =>
-              edges.runCommand(command.file.endsWith('/systemctl') ? command : { ...command, signal }),
-          }),
+      await edges.markings.allow(step, {
+        mark: (work) =>
+          markChanges(step, work, { ...edges, runCommand: work.runCommand, runTask: work.runTask }),
         requestHeal: () => requestHeal(step, edges),
       });
       return { kind: 'begun', message: `started on ${step.path}` };

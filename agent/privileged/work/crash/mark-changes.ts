@@ -1,9 +1,10 @@
 // Marks what has recently changed on a surviving brick, so that GlusterFS heals the crashed bricks of its set. It may be ended at any line,
 // and then starts from the beginning.
+
 import { counted } from '../../../../shared/lib/counted.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
-import { wait } from '../../../../shared/runtime/clock.ts';
+import type { WithReader } from '../../brick/run-task.ts';
 import { partnersOf } from '../../gluster/parse-client-graph.ts';
 import { readStore } from '../../gluster/read-store.ts';
 import { withMounts } from '../../mount/fresh-mounts.ts';
@@ -13,7 +14,7 @@ import { volumeToRearrange } from '../volume-of-step.ts';
 import { type Blame, type BlameEdges, blameBricks, mostMarks } from './blame-bricks.ts';
 import type { CrashWatch } from './crash-watch.ts';
 import type { Change, ChangePage } from './list-changes.ts';
-import type { MarkStep, MarkWork } from './marker.ts';
+import type { MarkStep, MarkWork } from './markings.ts';
 
 type CrashEdges = StepEdges & { crashes: CrashWatch };
 
@@ -58,7 +59,7 @@ async function markPage(
   let left = changes;
   for (const pauseMs of pausesMs) {
     if (left.length === 0) break;
-    await wait(edges.clock, pauseMs);
+    await work.pause(pauseMs);
     await work.awaitOrder();
     const { blame, graph } = await checkSet(step, edges);
     const { ahead, missing } = await askCrashed(blame, left, { ...edges, graph });
@@ -103,39 +104,33 @@ export async function checkSet(step: MarkStep, edges: CrashEdges) {
 }
 
 /**
- * `ahead` are the entries for which a crashed replica blames a survivor. It may have their only copy, and a mark against it would be a split-brain. A
- * dispersed set needs no such care, because it refuses to change a file without enough good fragments.
+ * `ahead` are the entries for which a crashed replica blames a survivor, or may do so. It may have their only copy, and a mark against it
+ * would be a split-brain. A dispersed set needs no such care, because it refuses to change a file without enough good fragments.
  */
 async function askCrashed(
   { blamed, isDispersed }: Blame,
   changes: readonly Change[],
-  edges: BlameEdges,
+  edges: BlameEdges & WithReader,
 ): Promise<{ ahead: Map<string, string>; missing: Set<string> }> {
+  const gfids = changes.map(({ gfid }) => gfid);
   const ahead = new Map<string, string>();
   const missing = new Set<string>();
   for (const brick of isDispersed ? [] : blamed) {
-    const { code, stdout, stderr } = await withMounts(edges, async ({ rootOf }) => {
-      const root = await rootOf(brick.client);
-      const paths = changes.map(({ gfid }) => `${root}/.gfid/${gfid}`);
-      const args = ['-h', '-d', '-e', 'hex', '-m', '^trusted\\.afr\\.', '--absolute-names', ...paths];
-      return edges.runCommand({
-        file: 'getfattr',
-        args,
-        timeoutMs: 4 * minuteMs,
-        maxOutputBytes: 4 * 1024 ** 2,
-      });
-    });
-    if (code === null || /not connected|connection abort/.test(stderr))
-      throw new MortarError('command-failed', `${brick.spec} does not respond`);
-    for (const [, gfid = '', error = ''] of stderr.matchAll(/([0-9a-f-]{36}): (.+)$/gm))
-      if (isDeleted.test(error)) missing.add(gfid);
-    const survivors = partnersOf(edges.graph, brick).filter((other) => !blamed.includes(other));
-    for (const block of stdout.split('\n\n')) {
-      const marks = [...block.matchAll(/^trusted\.afr\.(.+)=0x0*[1-9a-f]/gm)];
-      const isAhead = marks.some(([, name]) => survivors.some(({ client }) => client === name));
-      if (isAhead)
-        ahead.set(block.split('\n', 1).join().slice(-36), `${brick.spec} has a pending heal of it`);
-    }
+    const survivors = partnersOf(edges.graph, brick).flatMap((other) =>
+      blamed.includes(other) ? [] : other.client,
+    );
+    const blames = await withMounts(edges, async ({ rootOf }) =>
+      edges.runTask(
+        'read-blames',
+        { root: await rootOf(brick.client), gfids, survivors },
+        { timeoutMs: 4 * minuteMs },
+      ),
+    );
+    if (blames === null) throw new MortarError('command-failed', `${brick.spec} does not respond`);
+    for (const gfid of blames.missing) missing.add(gfid);
+    for (const gfid of blames.blaming) ahead.set(gfid, `${brick.spec} has a pending heal of it`);
+    for (const { gfid, error } of blames.unreadable)
+      ahead.set(gfid, `${brick.spec} cannot read it: ${error}`);
   }
   return { ahead, missing };
 }

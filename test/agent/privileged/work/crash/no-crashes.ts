@@ -3,7 +3,7 @@ import type { VerbEdges } from '../../../../../agent/privileged/orders/table.ts'
 
 const nothing = async (): Promise<void> => undefined;
 
-export const noCrashes: Pick<VerbEdges, 'crashes' | 'marker'> = {
+export const noCrashes: Pick<VerbEdges, 'crashes' | 'markings'> = {
   crashes: { of: () => undefined, withCrashes: async (bricks) => bricks, change: nothing },
-  marker: { allow: nothing, withMarkings: (look) => look(), stop: nothing },
+  markings: { allow: nothing, withMarkings: (look) => look() },
 };

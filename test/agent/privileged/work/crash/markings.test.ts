@@ -1,15 +1,18 @@
 // The background work of a surviving brick: how long an order allows marks, and what ends them.
+
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { Noted } from '../../../../../agent/privileged/work/crash/follow-crashes.ts';
 import {
-  createMarker,
+  createMarkings,
   type MarkStep,
   type MarkWork,
-} from '../../../../../agent/privileged/work/crash/marker.ts';
+} from '../../../../../agent/privileged/work/crash/markings.ts';
+import { hourMs } from '../../../../../shared/lib/time.ts';
 import type { Brick } from '../../../../../shared/model/report/brick.ts';
 import type { Filesystem } from '../../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../../shared/runtime/run-command.ts';
+import { withRunner } from '../../../../support/agent/job-runner.ts';
 import { recordLog } from '../../../../support/runtime/log-recorder.ts';
 import { createManualClock } from '../../../../support/runtime/manual-clock.ts';
 import { noCrashes } from './no-crashes.ts';
@@ -21,17 +24,17 @@ function createSurvivor() {
   const clock = createManualClock();
   const noted = { restartedAt: 1 } as Noted;
   const filesystem = { opendir: async () => [] } as unknown as Filesystem;
-  const marker = createMarker(
-    { clock, log: recordLog().log, filesystem, runCommand },
-    { ...noCrashes.crashes, of: () => noted },
-  );
+  const markings = createMarkings(withRunner({ clock, log: recordLog().log, filesystem, runCommand }), {
+    ...noCrashes.crashes,
+    of: () => noted,
+  });
   let nextPage = (): void => undefined;
-  async function mark({ awaitOrder, count }: MarkWork, signal: AbortSignal): Promise<void> {
+  async function mark({ awaitOrder, count, pause }: MarkWork): Promise<void> {
     await awaitOrder();
     count(1);
     await new Promise<void>((resolve, reject) => {
       nextPage = resolve;
-      signal.addEventListener('abort', reject);
+      pause(hourMs).catch(reject);
     });
     await awaitOrder();
     count(1);
@@ -40,13 +43,13 @@ function createSurvivor() {
     noted,
     nextPage: () => nextPage(),
     order: (crash: string) =>
-      marker.allow({ ...brick, crashed: [{ crash }] } as MarkStep, { mark, requestHeal: async () => null }),
+      markings.allow({ ...brick, crashed: [{ crash }] } as MarkStep, { mark, requestHeal: async () => null }),
     async after(seconds: number) {
       for (let second = 0; second <= seconds; second += 1) {
         await setImmediate();
         await clock.advance(1_000);
       }
-      return (await marker.withMarkings(async () => [brick as Brick]))[0]?.marking;
+      return (await markings.withMarkings(async () => [brick as Brick]))[0]?.marking;
     },
   };
 }
