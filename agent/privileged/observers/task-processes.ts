@@ -9,7 +9,7 @@ import { isTaskActive, type Volume } from '../../../shared/model/volume/volume.t
 import { findRebalanceProcess, type ProcessEdges } from '../gluster/gluster-processes.ts';
 import type { HostEdges } from '../host/host-edges.ts';
 import { bytesReadBy } from '../host/process-activity.ts';
-import { showsLoop } from './task-log.ts';
+import { readLogTail } from '../host/read-log-tail.ts';
 
 /** A working process reads megabytes per minute. A waiting one reads 60 bytes for each brick that it waits for, and 400 per `status` command. */
 const leastBytesPerMinute = 16 * 1024;
@@ -66,4 +66,21 @@ function takeSample(pid: number, { procDirectory, clock }: TaskEdges): Sample | 
 function baselineAfter(sample: Sample, before: Sample | undefined): Sample {
   if (before?.pid !== sample.pid || sample.bytes - before.bytes >= leastBytesPerMinute) return sample;
   return sample.at - before.at < minuteMs ? before : { ...sample, isIdle: true };
+}
+
+const tailBytes = 64 * 1024;
+
+/** The start of a process, and of the move of a file, or its end. */
+const progress = /Started running|:dht_migrate_file\]/;
+
+/** Every sparse file causes a few such errors. GlusterFS counts equal ones for two minutes, and then logs the next one again. */
+const loop = /_seek_cbk\].* repeated \d{3,} times[\s\S]*^\[.*_seek_cbk\]/m;
+
+/**
+ * Recognises the endless loop of a rebalance or removal by its log. After a heal, the copies of a sparse file have different holes. The
+ * process then asks one brick for the next data and another for its end, forever. False if the log cannot be read.
+ */
+async function showsLoop(logFile: string): Promise<boolean> {
+  const tail = await readLogTail(logFile, tailBytes);
+  return loop.test(tail.split(progress).at(-1) ?? '');
 }

@@ -6,9 +6,10 @@ import { describeError, MortarError, systemCodeOf } from '../../../shared/lib/er
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { version } from '../../../shared/lib/version.ts';
 import { onOneLine, runCommand } from '../../../shared/runtime/run-command.ts';
+import type { PathOf } from '../../api/contract.ts';
 import type { Client } from '../client.ts';
+import { pageLimit } from '../client.ts';
 import { type Collection, createCollection } from './collect.ts';
-import { collectCluster } from './collect-cluster.ts';
 import { collectHost } from './collect-host.ts';
 import { redactJson } from './redact.ts';
 
@@ -60,4 +61,38 @@ async function pack(files: Collection['files'], top: string, path: string): Prom
     maxOutputBytes: 65_536,
   });
   if (code !== 0) throw new MortarError('command-failed', `tar failed: ${onOneLine(stderr, 300)}`);
+}
+
+/** Paths below /v1. */
+const views = [
+  ...(['cluster', 'cluster/declared', 'cluster/diff', 'capacity', 'maintenance', 'mesh'] as const),
+  ...(['mutes', 'notifications', 'heals', 'risks', 'iostat', 'coordinators'] as const),
+];
+const lists = ['findings', 'journal', 'disks', 'slots', 'bricks', 'mounts', 'shares', 'snapshots'] as const;
+/** Further lists, with the paths below each of their first items. */
+const detailed = [
+  ['servers', ['', '/config']],
+  ['volumes', ['']],
+  ['plans', ['']],
+] as const;
+const mostDetailed = 32;
+
+/** The coordinator's part of a support bundle. It only asks for what the role viewer may read, which includes no secret. */
+async function collectCluster(collection: Collection, coordinator: Client): Promise<void> {
+  const client = coordinator.within(minuteMs);
+  const add = <Path extends PathOf<'GET'>>(path: Path, limit?: number) =>
+    collection.add(`cluster/${path.slice('/v1/'.length).replaceAll('/', '-').slice(0, 200)}.json`, () =>
+      client.get(path, { limit }),
+    );
+
+  if ((await add('/v1/health')) === null) return;
+  for (const path of views) await add(`/v1/${path}`);
+  for (const path of lists) await add(`/v1/${path}`, pageLimit);
+  for (const [path, endings] of detailed) {
+    const items: readonly { id?: string; name?: string }[] =
+      (await add(`/v1/${path}`, pageLimit))?.items ?? [];
+    if (items.length > mostDetailed) collection.note(path, `only the first ${mostDetailed} have details`);
+    for (const { id = '', name = id } of items.slice(0, mostDetailed))
+      for (const ending of endings) await add(`/v1/${path}/${encodeURIComponent(name)}${ending}`);
+  }
 }

@@ -3,7 +3,7 @@
 
 import { withByteUnit } from '../../../shared/lib/bytes.ts';
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
-import type { ServerName, Zone } from '../../../shared/model/names.ts';
+import type { ServerName, VolumeName, Zone } from '../../../shared/model/names.ts';
 import { defaultPolicy, type Policy } from '../../../shared/model/policy/policy.ts';
 import { policyProblems } from '../../../shared/model/policy/policy-problems.ts';
 import { readPolicyTable } from '../../../shared/model/policy/policy-table.ts';
@@ -13,11 +13,11 @@ import type { ConfigProblem } from '../../../shared/runtime/config-problems.ts';
 import type {
   DescribedCluster,
   DescribedServer,
+  DescribedShare,
   DescribedVolume,
   Loss,
 } from '../../core/what-if/described-cluster.ts';
 import type { ClusterFile } from './cluster-file.ts';
-import { describeShares } from './describe-shares.ts';
 import { expandNames } from './expand-names.ts';
 import { type Refuse, readBytes, readDurationMs, readGrowth, readUse } from './read-units.ts';
 import { mostServers } from './size-limits.ts';
@@ -165,4 +165,36 @@ function readPolicy(base: Policy = defaultPolicy, table: unknown, pointer: strin
   for (const problem of problems) refuse(pointer + problem.pointer, problem.sentence);
   if (problems.length === 0) for (const problem of policyProblems(policy)) refuse(pointer, problem);
   return policy;
+}
+
+/**
+ * Converts the [[shares]] of the file for the core, by volume. Returns the shares of each volume in `file`. Reports duplicates, unknown
+ * volumes, and shares with more data than their size.
+ */
+function describeShares(
+  file: ClusterFile,
+  refuse: Refuse,
+): ReadonlyMap<VolumeName, readonly DescribedShare[]> {
+  const names = new Set<string>();
+  const volumes = file.volumes.map(({ name }) => name);
+  const shares = file.shares.map((share, index) => {
+    const { name, volume } = share;
+    const pointer = `/shares/${index}`;
+    if (names.has(name)) refuse(`${pointer}/name`, `duplicate share ${name}`);
+    names.add(name);
+    if (!volumes.includes(volume)) {
+      refuse(`${pointer}/volume`, `there is no volume ${volume}${didYouMean(volume, volumes)}`);
+    }
+    const sizeBytes = readBytes(share.size, `${pointer}/size`, refuse);
+    if (sizeBytes === 0) refuse(`${pointer}/size`, 'a share must have a size above 0');
+    const used = readUse(share.used, 'share', `${pointer}/used`, refuse);
+    const usedBytes = 'bytes' in used ? used.bytes : (sizeBytes * used.percent) / 100;
+    if (usedBytes > sizeBytes) {
+      refuse(`${pointer}/used`, `${share.used} is more than the size of the share`);
+    }
+    const growth = readGrowth(share.growth_per_day, `${pointer}/growth_per_day`, refuse);
+    return { volume, described: { name, sizeBytes, usedBytes, growth } };
+  });
+  const byVolume = Map.groupBy(shares, ({ volume }) => volume);
+  return new Map([...byVolume].map(([volume, own]) => [volume, own.map(({ described }) => described)]));
 }

@@ -2,15 +2,17 @@
 // change. Deleting the volume's directory instead would leave its bricks running unchanged, and its snapshots without a parent.
 import { describeError, MortarError } from '../../../../shared/lib/errors.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
+import { findBrickProcess } from '../../gluster/gluster-processes.ts';
 import type { Store } from '../../gluster/read-store.ts';
+import { hasMultiplexing, type StoredBrick } from '../../gluster/read-store.ts';
 import { runInUnit } from '../../host/run-in-unit.ts';
+import type { StepEdges } from '../verb.ts';
 import { type Applied, refused, type Verb } from '../verb.ts';
-import { changeLines, type LineChange, readStoreOf, saveFromStore } from './change-store.ts';
+import { changeLines, type LineChange, lacksLine, readStoreOf, saveFromStore } from './change-store.ts';
 import { withoutGlusterd } from './glusterd-unit.ts';
 import { endHealDaemons, listHealDaemons } from './heal-daemons.ts';
 import { acceptedState, blamePeerFiles, readPeerFiles } from './peer-files.ts';
 import { restoreHealDaemon } from './restore-heal-daemon.ts';
-import { findWrongPorts, ownBricks } from './stored-ports.ts';
 
 /** As after an upgrade, glusterd writes the files that configure its bricks, and ends. They read these when it is back. */
 const rewriteVolfiles = {
@@ -61,4 +63,33 @@ function volumeChanges({ copied, recounted }: StepOf<'restart-glusterd'>, store:
     // glusterd reads the ID of a filesystem again only if it is 0.
     ...bricks.map(({ file }) => ({ path: file, line: 'brick-fsid=0' })),
   ];
+}
+
+/**
+ * A glusterd that finds a brick running gives clients the port in its store. But it does not store the ports of bricks that it has started
+ * after copying their volume, so a restart without the bricks would make these unreachable. Returns the corrections for the running bricks
+ * of this server.
+ */
+async function findWrongPorts(store: Store, edges: StepEdges): Promise<LineChange[]> {
+  const isMultiplexed = await hasMultiplexing(edges);
+  const changes: LineChange[] = [];
+  for (const brick of ownBricks(store)) {
+    const port = (await findBrickProcess(brick, isMultiplexed, edges))?.port;
+    const change = { path: brick.file, line: `listen-port=${port}` };
+    if (port && (await lacksLine(change, edges))) changes.push(change);
+  }
+  return changes;
+}
+
+/** Returns the bricks of this server, each with its file in the store. */
+function ownBricks({ uuid, volumes }: Store): (StoredBrick & { volume: string; file: string })[] {
+  return volumes.flatMap(({ name, bricks }) =>
+    bricks
+      .filter(({ peer }) => peer === uuid)
+      .map((brick) => ({
+        ...brick,
+        volume: name,
+        file: `vols/${name}/bricks/${brick.host}:${brick.path.replaceAll('/', '-')}`,
+      })),
+  );
 }
