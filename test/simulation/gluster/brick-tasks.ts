@@ -4,7 +4,7 @@ import { removeData, syncDisk } from './disk.ts';
 import { directoryAt, type Machine, mountOf } from './machine.ts';
 import type { TaskAnswers } from './task-answer.ts';
 
-export const brickTasks: TaskAnswers = {
+export const brickTasks = {
   'half-moved': () => [],
   'list-changes': () => ({ changes: [], next: null }),
   /** Old copies of moved files are not simulated, so the search ends at the first file. */
@@ -21,7 +21,7 @@ export const brickTasks: TaskAnswers = {
     syncDisk(disk);
     return null;
   },
-};
+} satisfies TaskAnswers;
 
 function brickAt(machine: Machine, path: string) {
   const directory = directoryAt(machine, path)?.node;

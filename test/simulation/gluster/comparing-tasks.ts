@@ -5,7 +5,7 @@ import type { TaskAnswers } from './task-answer.ts';
 
 const none = { count: 0, examples: [] };
 
-export const comparingTasks: TaskAnswers = {
+export const comparingTasks = {
   census: () => cleanComparison,
   'scrub-list': () => ({ entries: 1, bytes: 0, foreign: [] }),
   'scrub-fetch': () => {},
@@ -16,4 +16,4 @@ export const comparingTasks: TaskAnswers = {
     ...{ busy: none, healing: none, unreadable: none },
     report: `${brick}/.glusterfs/mortar-scrub/differences.txt` as AbsolutePath,
   }),
-};
+} satisfies TaskAnswers;

@@ -6,11 +6,12 @@ import type { TaskAnswers } from './task-answer.ts';
 import { extendLayout } from './tasks.ts';
 import type { World } from './world.ts';
 
-export const mountTasks: TaskAnswers = {
+export const mountTasks = {
   'sample-entries': () => 0,
   'read-root-share': () => 0.5,
   'list-directories': () => [],
   'copy-root-attributes': () => {},
+  'mark-root': () => {},
   'renew-commit-hash': () => {},
   'fix-layouts'({ volume }, { world, daemon }) {
     const config = daemon.volumes.get(volume);
@@ -22,7 +23,7 @@ export const mountTasks: TaskAnswers = {
   'delete-share': (share, { world }) => changeShare(world, share, removeWhole),
   'override-limit': () => null,
   'compare-files': () => ({ files: 0, differing: [], gfids: [], problem: null }),
-};
+} satisfies TaskAnswers;
 
 function changeShare(
   world: World,

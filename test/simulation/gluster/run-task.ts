@@ -1,6 +1,5 @@
 // The `RunTask` edge on a simulated machine, which answers the tasks of the reader from a table.
 import type { RunTask } from '../../../agent/privileged/brick/run-task.ts';
-import { present } from '../../../shared/lib/assert.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import { brickTasks } from './brick-tasks.ts';
@@ -10,7 +9,24 @@ import { type Machine, mountOf } from './machine.ts';
 import { mountTasks } from './mount-tasks.ts';
 import type { TaskAnswers, TaskHost } from './task-answer.ts';
 
-const answers: TaskAnswers = {
+/** These work on single files or directories, which are not simulated. They fail, as on a brick that cannot be read. */
+const unsimulated = [
+  ...(['scan-turn', 'scan-look', 'usage', 'find-former-bricks', 'read-blames'] as const),
+  ...(['inspect-heals', 'count-files', 'level-times', 'repair', 'restore-step', 'paths-of-file'] as const),
+  ...(['list-families', 'fix-families', 'mark-directories', 'visit-directories', 'put-back'] as const),
+  ...(['waste-owners', 'waste-find', 'waste-spared', 'waste-delete', 'waste-directories'] as const),
+];
+
+function fail(): never {
+  throw new MortarError('command-failed', 'this task is not simulated');
+}
+
+/** The compiler reports a task that is missing here. */
+const answers: Required<TaskAnswers> = {
+  ...(Object.fromEntries(unsimulated.map((task) => [task, fail])) as Record<
+    (typeof unsimulated)[number],
+    typeof fail
+  >),
   describe: describeEntries,
   ...brickTasks,
   ...comparingTasks,
@@ -26,7 +42,7 @@ const taskMs = 2;
 export function createRunTask(host: TaskHost): RunTask {
   const { clock } = host.world;
   return async (task, input, { timeoutMs }) => {
-    const answer = present(answers[task] as unknown, `the simulated answer to the task ${task}`) as AnyAnswer;
+    const answer = answers[task] as unknown as AnyAnswer;
     await wait(clock, taskMs);
     if (responds(host.daemon.machine, Object(input))) return answer(input, host);
     await wait(clock, timeoutMs - taskMs);
