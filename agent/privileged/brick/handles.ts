@@ -10,9 +10,19 @@ export const prefixDirectories = Array.from(
   (_, byte) => `${handleStore}/${byte.toString(16).padStart(2, '0')}`,
 );
 
+/** Whether `name` is that of a directory between the store and its handles. */
+export function isPrefix(name: string): boolean {
+  return /^[0-9a-f]{2}$/.test(name);
+}
+
 /** The path of a handle, relative to its brick. */
 export function gfidLink(gfid: string): string {
   return `${handleStore}/${gfid.slice(0, 2)}/${gfid.slice(2, 4)}/${asUuid(gfid)}`;
+}
+
+/** Whether `path`, which a walk or a lookup by gfid has found, is a handle. */
+export function isLinkPath(path: string): boolean {
+  return path.startsWith(`${handleStore}/`);
 }
 
 export function handleOf(brick: string, gfid: string): string {

@@ -1,5 +1,7 @@
 // The entries at the top of a brick that belong to this brick alone, so that its copies may differ in them. PURE.
+
 import type { Entry } from './entry.ts';
+import { handleStore } from './handles.ts';
 
 /** Clients cannot reach these. A heal parks directories in the second. */
 const bookkeeping = /^\.glusterfs($|-anonymous-inode-)/;
@@ -19,6 +21,7 @@ export const bookkeepingPaths = {
   unlinked: '.glusterfs/unlink',
   /** Deleted directories that GlusterFS has yet to empty. */
   landfill: '.glusterfs/landfill',
+  changelogs: '.glusterfs/changelogs',
   /** Files with bit rot. */
   quarantine: '.glusterfs/quarantine',
 } as const;
@@ -35,6 +38,12 @@ export function isOwnName(topName: string): boolean {
 export function isOwnPath(path: string): boolean {
   return isOwnName(path.split('/', 1).join());
 }
+
+/** Options of a walk that finds all that users have stored, also what a heal has parked. */
+export const withParkedEntries = {
+  withBookkeeping: true,
+  skips: ({ parent, name }: Entry): boolean => parent?.parent === null && name === handleStore,
+};
 
 /** For `skips` of a walk. */
 export function isOwnEntry({ parent, name }: Entry): boolean {

@@ -24,7 +24,7 @@ export interface TaskLimits {
   readonly maxOutputBytes?: number;
   /** It reads only when no other process needs the disk. */
   readonly isIdle?: boolean;
-  /** For a task that mounts or needs the network: it runs in a unit with these further settings, which a signal does not stop. */
+  /** For a task that mounts or needs the network: it runs in a unit with these further settings. */
   readonly unit?: readonly string[];
 }
 
@@ -108,7 +108,7 @@ export function createTaskRunner(runCommand: RunCommand, program = readerProgram
         timeoutMs,
         maxOutputBytes,
       },
-      (start) => runCommand({ ...start, input, ...(signal && { signal }) }),
+      (start) => runCommand({ input, ...(signal && { signal }), ...start }),
     );
     if (!ok) throw stopped(said);
     return answerIn(stdout);

@@ -1,5 +1,6 @@
 // Has PID 1 run a shell script in a unit with mounts of its own. Unlike this process, the script can use the network and so mount a volume,
 // and its mounts end with it, even if this process is killed.
+import { randomUUID } from 'node:crypto';
 import { type CommandResult, onOneLine, type RunCommand } from '../../../shared/runtime/run-command.ts';
 
 export interface UnitScript {
@@ -19,7 +20,7 @@ export interface UnitResult extends Pick<CommandResult, 'stdout' | 'durationMs'>
   readonly said: string;
 }
 
-/** Resolves when the unit has ended. Throws as `runCommand` does. */
+/** Resolves when the unit has ended. Throws as `runCommand` does, and then stops the unit. */
 export async function runInUnit(
   { script, args, timeoutMs, maxOutputBytes, properties = [] }: UnitScript,
   runCommand: RunCommand,
@@ -31,15 +32,22 @@ export async function runInUnit(
     ...properties,
     `TimeoutStartSec=${timeoutMs / 1_000}`,
   ];
+  const unit = `mortar-task-${randomUUID()}.service`;
   const { code, isTimedOut, stdout, stderr, durationMs } = await runCommand({
     file: '/usr/bin/systemd-run',
     args: [
-      ...['--quiet', '--collect', '--pipe', '--wait', ...settings.map((setting) => `--property=${setting}`)],
+      ...['--quiet', '--collect', '--pipe', '--wait', `--unit=${unit}`],
+      ...settings.map((setting) => `--property=${setting}`),
       ...['/bin/sh', '-c', script, 'sh', ...args],
     ],
     // The unit has its own limit, and its end is awaited.
     timeoutMs: timeoutMs + 10_000,
     maxOutputBytes,
+  }).catch(async (error: unknown) => {
+    // The unit would outlive systemd-run. With a signal of its own, this also runs after the caller's job was stopped.
+    const limits = { signal: AbortSignal.any([]), timeoutMs: 10_000, maxOutputBytes: 4_096 };
+    await runCommand({ file: '/usr/bin/systemctl', args: ['stop', unit], ...limits }).catch(() => null);
+    throw error;
   });
   return { ok: code === 0 && !isTimedOut, stdout, said: onOneLine(stderr, 500), durationMs };
 }

@@ -47,6 +47,22 @@ export async function withEntry<T>(root: string, path: string, use: Use<T>): Pro
   }
 }
 
+/** As `withEntry`, but throws MortarError('not-found'). */
+export async function withExisting<T>(root: string, path: string, use: Use<T>): Promise<T> {
+  const found = await withEntry(root, path, async (entry) => ({ value: await use(entry) }));
+  if (found === null)
+    throw new MortarError('not-found', `/${path} does not exist, or is behind a symbolic link`);
+  return found.value;
+}
+
+/** Calls `use` with the name of `path` in its open directory, where it need not exist. */
+export function withPlace<T>(root: string, path: string, use: (place: Buffer) => Promise<T>): Promise<T> {
+  return withExisting(root, posix.dirname(path), ({ pinned, stats, path: parent }) => {
+    if (!stats.isDirectory()) throw new MortarError('conflict', `/${parent} is not a directory`);
+    return use(placeIn(pinned, posix.basename(path)));
+  });
+}
+
 /** Calls `use` with each entry of `entry`, if that is a directory. To limit the work, `use` must throw. */
 export async function forEachChild(entry: OpenEntry, use: Use<void>): Promise<void> {
   if (!entry.stats.isDirectory()) return;

@@ -11,12 +11,12 @@ import { type DamagedFile, namedSigns } from '../../../../shared/model/report/da
 import { attribute, gfidIn, isFragment, isPending } from '../../brick/attributes.ts';
 import { forEachChild, type OpenEntry, placeOf, withEntry } from '../../brick/entries/open-entry.ts';
 import { isDirectory } from '../../brick/entry.ts';
-import { gfidLink } from '../../brick/handles.ts';
+import { gfidLink, isLinkPath } from '../../brick/handles.ts';
 import { bookkeepingPaths } from '../../brick/own-entries.ts';
 import { type GraphBrick, partnersOf } from '../../gluster/parse-client-graph.ts';
 import { withoutQuorum } from '../../mount/fresh-mounts.ts';
 import { partsAt } from '../../mount/volume-graph.ts';
-import { isLinkPath, judgeHandle, judgeName, type LinkState } from '../scan/judge-entry.ts';
+import { judgeHandle, judgeName, type LinkState } from '../scan/judge-entry.ts';
 import type { Applied } from '../verb.ts';
 import { type Change, changeCopies, findOpen, saveCopies, type Target } from './executor/change-copies.ts';
 import { createComparer } from './executor/compare-copies.ts';

@@ -14,7 +14,7 @@ import { type Change, changeCopies, findOpen, saveCopies, type Target } from './
 import { atPath, type Copy, recordedPaths, withOwn } from './executor/copy.ts';
 import { expectWitnesses, findChanged, isWithin } from './executor/must-remain.ts';
 import { isOverwritten, type Overwriting, withFile } from './executor/overwrite-copies.ts';
-import { expectDone, firstOf, type Left, leave, leftOf, problemsOf } from './executor/results.ts';
+import { expectDone, firstOf, type Left, leave, leftOf, problemsOf, valuesOf } from './executor/results.ts';
 import type { Work } from './executor/work.ts';
 import { saveShards } from './shards.ts';
 
@@ -29,10 +29,13 @@ export async function saveLosers({ changes, sharded }: LevelCopies, work: Work):
   let count = 0;
   for (const file of sharded) count += Number(await saveWhole(file, work));
   for (const change of changes) {
-    if ((await findChanged(change, work)) !== null) continue;
+    const isChanged = (await findChanged(change, work)) !== null;
+    // A client can undo its change before the discard, and another brick then overwrites this copy.
+    if (isChanged && change.fate.kind !== 'overwrite') continue;
     const ifMissing = () => leave(`${change.path} has another name: run mortar repair again`, 'outdated');
     const isOfContent = change.fate.kind !== 'overwrite' || change.fate.isOfContent;
-    count += expectDone(await saveCopies([{ ...targetOf(change), ifMissing, isOfContent }], work)).length;
+    const saved = await saveCopies([{ ...targetOf(change), ifMissing, isOfContent }], work);
+    count += (isChanged ? valuesOf(saved) : expectDone(saved)).length;
   }
   return { kind: 'begun', message: `saved ${counted(count, 'file')}` };
 }
@@ -42,15 +45,18 @@ export async function discardLosers({ changes }: LevelCopies, work: Work): Promi
   const endsAt = clock.elapsed() + patienceMs;
   let waiting = changes.map((change) => changeOf(change, work));
   let left: Left<Change>[] = [];
+  let count = 0;
   for (let pass = 1; ; pass += 1) {
-    left = leftOf(await changeCopies(waiting, work, endsAt));
+    const results = await changeCopies(waiting, work, endsAt);
+    count += valuesOf(results).length;
+    left = leftOf(results);
     if (leftOf(left, 'late').length > 0) return { kind: 'busy', message: 'not all copies are saved yet' };
     if (leftOf(left, 'open').length === 0 || pass === mostPasses || clock.elapsed() + pauseMs > endsAt) break;
     // The others may have been left because of an open file, such as a rename to its name.
     waiting = left.map(({ file }) => file);
     await wait(clock, pauseMs);
   }
-  const changed = `changed ${counted(changes.length - left.length, 'entry', 'entries')}`;
+  const changed = `changed ${counted(count, 'entry', 'entries')}`;
   return {
     kind: 'begun',
     message: left.length === 0 ? changed : `${changed}, and left ${firstOf(problemsOf(left))}`,

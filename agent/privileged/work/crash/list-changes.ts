@@ -2,7 +2,7 @@
 // name to a directory that the walk has passed.
 import { constants } from 'node:fs';
 import { type Entry, isDirectory, isFile } from '../../brick/entry.ts';
-import { asDigits } from '../../brick/handles.ts';
+import { asDigits, handleStore, isPrefix, isUuid } from '../../brick/handles.ts';
 import { isGfidOfList } from '../../brick/list-store.ts';
 import { openTree, requireBrick } from '../../brick/tree.ts';
 import type { Position } from '../../brick/walk-tree.ts';
@@ -30,13 +30,12 @@ interface ChangeQuery {
 
 /** What a slow walk has found is not held back for longer. */
 const pageMs = 20_000;
-const isHandle = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 export function listChanges({ brick, volumeId, since, after, most }: ChangeQuery): ChangePage {
   requireBrick(brick, volumeId);
   const skips = (entry: Entry): boolean =>
-    entry.name !== '.glusterfs' && !(isDirectory(entry) ? /^[0-9a-f]{2}$/ : isHandle).test(entry.name);
-  const walk = openTree(brick).walk({ top: '.glusterfs', skips, ...(after && { after }) });
+    entry.name !== handleStore && !(isDirectory(entry) ? isPrefix : isUuid)(entry.name);
+  const walk = openTree(brick).walk({ top: handleStore, skips, ...(after && { after }) });
   const endsAt = performance.now() + pageMs;
   const changes: Change[] = [];
   for (const entry of walk) {

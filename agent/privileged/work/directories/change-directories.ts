@@ -1,5 +1,6 @@
 // The reader's tasks that change directories through a mount, so that all bricks get the change. They are named by gfid, which a client can
 // neither rename nor replace by a link. Each task throws unless all its directories were changed or no longer exist.
+
 import { randomInt } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { chmod, chown, lstat } from 'node:fs/promises';
@@ -8,8 +9,9 @@ import { minuteMs } from '../../../../shared/lib/time.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { mapAtMost } from '../../../../shared/runtime/map-at-most.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
-import { attribute } from '../../brick/attributes.ts';
+import { asClientsSet, attribute, rootAttributes } from '../../brick/attributes.ts';
 import { withEntry } from '../../brick/entries/open-entry.ts';
+import type { Attributes } from '../../brick/entry.ts';
 import { asUuid, rootGfid } from '../../brick/handles.ts';
 import { setAttribute } from '../../brick/system-calls.ts';
 import { openTree } from '../../brick/tree.ts';
@@ -108,24 +110,15 @@ export async function copyRootAttributes({
   ...brick
 }: Stored & OwnBrick): Promise<void> {
   const tree = openOwnBrick(brick);
-  const limit = /^(trusted\.glusterfs\.quota\.limit-(?:set|objects))(?:\.(\d+))?$/;
-  const wanted = {
-    attributes: new RegExp(`^(system\\.posix_acl_|security\\.NTACL$|user\\.)|${limit.source}`),
-    isWhole: true,
-  };
-  const read = () => Object.entries(tree.at('.', wanted, ({ attributes }) => attributes) ?? {});
+  const wanted = { attributes: rootAttributes, isWhole: true };
+  const read = (): Attributes => tree.at('.', wanted, ({ attributes }) => attributes) ?? {};
   // Most volumes have none, and need no mount.
-  if (read().length === 0) return;
-  // On a brick, the name of a limit ends with the number of times that quota was enabled, and old ones can remain.
+  if (Object.keys(read()).length === 0) return;
   const [, times = '0'] =
     /^quota-version=(\d+)$/m.exec(readFileSync(`${storeDirectory}/vols/${volume}/info`, 'utf8')) ?? [];
   const spec: MountSpec = { source: { volume }, options: [asGluster, '--acl'], bricks: 'awaited' };
   await withMount(spec, runCommand, async ({ root, missed }) => {
-    const current = read().filter(([name]) => !limit.test(name) || (limit.exec(name)?.[2] ?? '0') === times);
-    setOnRoot(
-      root,
-      current.map(([name, hex]) => [name.replace(limit, '$1'), hex]),
-    );
+    setOnRoot(root, asClientsSet(read(), times));
     // A change also succeeds if it misses bricks.
     if (missed.length > 0) throw new MortarError('command-failed', 'the mount has not reached all bricks');
   });

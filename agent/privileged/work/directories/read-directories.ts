@@ -5,7 +5,7 @@ import { MortarError } from '../../../../shared/lib/errors.ts';
 import { delay } from '../../../../shared/runtime/delay.ts';
 import { attribute, layoutShareIn, timesIn } from '../../brick/attributes.ts';
 import { type Entry, isDirectory, pathOf, type Status } from '../../brick/entry.ts';
-import { asUuid, rootGfid } from '../../brick/handles.ts';
+import { asUuid, handleStore, prefixDirectories, rootGfid } from '../../brick/handles.ts';
 import { isBookkeeping } from '../../brick/own-entries.ts';
 import { attributeOf, forListing, listSome, openAt, statusAt } from '../../brick/system-calls.ts';
 import { openTree, requireBrick, type Tree } from '../../brick/tree.ts';
@@ -60,10 +60,10 @@ export async function listDirectories({
   // The times of files come from a coarser clock.
   const oldestMs = since - (since % 1_000) - 1_000;
   const isOld = ({ parent, status }: Entry): boolean =>
-    parent?.name !== '.glusterfs' && status.mtimeMs <= oldestMs;
+    parent?.name !== handleStore && status.mtimeMs <= oldestMs;
   const gfids: string[] = [];
-  for (let first = from; first < to; first += 1)
-    for (const entry of tree.walk({ top: `.glusterfs/${first.toString(16).padStart(2, '0')}`, skips: isOld }))
+  for (const top of prefixDirectories.slice(from, to))
+    for (const entry of tree.walk({ top, skips: isOld }))
       if (isHandleOfDirectory(entry)) gfids.push(entry.name);
   const read = (gfid: string) => readDirectory(tree, gfid, hasTimes);
   // The rename of a parent hides a directory for a moment, and does not make it new.

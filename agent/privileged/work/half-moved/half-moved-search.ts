@@ -44,6 +44,13 @@ export async function openHalfMovedSearch(
   edges: TaskEdges & Pick<HostEdges, 'stateDirectory'> & WithReader & WithRunner,
 ): Promise<HalfMovedSearch> {
   const interruptedIn = watchInterruptions(edges);
+  const file = openStateFile(edges, {
+    name: 'half-moved.json',
+    schema: Type.Array(Search),
+    ifDamaged: 'throw',
+  });
+  /** Without the stored searches, any brick may have half-moved files. */
+  let isForgotten = (await file.read().catch(() => false)) === false;
   const searches = await edges.runner.addStored<Search, Search>(
     {
       failure: 'cannot search a brick for half-moved files',
@@ -63,7 +70,7 @@ export async function openHalfMovedSearch(
       ifFailed: (problem, _, last) => last && { ...last, problem },
       restMs: ({ status, tookMs }) => (status === 'failed' ? pauseFactor * tookMs : 0),
     },
-    openStateFile(edges, { name: 'half-moved.json', schema: Type.Array(Search), ifDamaged: 'throw' }),
+    file,
     keyOfBrick,
   );
 
@@ -75,6 +82,7 @@ export async function openHalfMovedSearch(
         const known = searches.resultOf(keyOfBrick({ volumeId: volume.id, path }));
         if (taskId !== null)
           return known?.taskId === taskId ? known : { volumeId: volume.id, path, taskId, files: null };
+        if (known === undefined && isForgotten) return { volumeId: volume.id, path, taskId, files: null };
         if (known === undefined || isClean(known)) return [];
         return known.taskId === null ? known : { ...known, taskId };
       });
@@ -88,6 +96,7 @@ export async function openHalfMovedSearch(
         ...volumes.flatMap((volume) => searchesOf(volume, uuid, tasks.get(volume.id) ?? null)),
         ...searches.results().filter(({ volumeId }) => mayBeUnread(volumeId, gluster)),
       ];
+      isForgotten &&= gluster.unread?.some(({ kind }) => kind === 'volume') === true;
       const changed = wanted.filter((search) => search !== searches.resultOf(keyOfBrick(search)));
       searches.keepOnly(wanted.map(keyOfBrick));
       // This also repeats a write that has failed.

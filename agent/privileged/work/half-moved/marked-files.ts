@@ -1,8 +1,10 @@
 // The task of the reader that finds the files of a brick which GlusterFS has marked as being moved. Unlike the scan, it must not skip an
 // unreadable entry, because its result allows the next move.
+
 import { maxExampleChars, mostWatched } from '../../../../shared/model/report/brick-walk.ts';
 import { attribute, gfidIn, hasMoveBits, isHalfMoved } from '../../brick/attributes.ts';
-import { type Entry, isFile, pathOf, plainTextOf } from '../../brick/entry.ts';
+import { isFile, pathOf, plainTextOf } from '../../brick/entry.ts';
+import { withParkedEntries } from '../../brick/own-entries.ts';
 import { readAttributes, withPinned } from '../../brick/read-entry.ts';
 import { openTree, requireBrick, type Tree } from '../../brick/tree.ts';
 
@@ -33,10 +35,8 @@ export function findMarked({ brick, volumeId, files }: MarkedQuery): MarkedFile[
   return marked;
 }
 
-/** Also searches the directories that a heal has parked. */
 function* markedIn(tree: Tree): Generator<MarkedFile> {
-  const skips = ({ parent, name }: Entry): boolean => parent?.parent === null && name === '.glusterfs';
-  for (const entry of tree.walk({ withBookkeeping: true, skips })) {
+  for (const entry of tree.walk(withParkedEntries)) {
     if (!isFile(entry) || !hasMoveBits(entry)) continue;
     const attributes = withPinned(entry, (file) => readAttributes(file, wanted)) ?? {};
     const gfid = gfidIn(attributes);

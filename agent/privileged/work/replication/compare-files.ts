@@ -1,12 +1,14 @@
 // The reader's task that compares files of a brick with their copies in the other cluster, because GlusterFS can report a working session
 // while files arrive empty. A file has the same GFID in both volumes.
+
 import { randomInt } from 'node:crypto';
 import { closeSync, constants, fstatSync, lstatSync, openSync, readFileSync, readSync } from 'node:fs';
 import { mostDiffering, type ReplicaCheck } from '../../../../shared/model/report/replication.ts';
 import { ipv6MountOption } from '../../../../shared/model/volume/ipv6.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { type Entry, isFile } from '../../brick/entry.ts';
-import { gfidLink } from '../../brick/handles.ts';
+import { gfidLink, handleStore, isPrefix } from '../../brick/handles.ts';
+import { bookkeepingPaths } from '../../brick/own-entries.ts';
 import { attributeOf } from '../../brick/system-calls.ts';
 import { openTree, type Tree } from '../../brick/tree.ts';
 import { openMounts } from '../../mount/mount.ts';
@@ -76,11 +78,11 @@ export function compareMounted(
 function sampleOf(tree: Tree, files: FilesToCompare): string[] {
   const first = [...files.again, ...changedBefore(tree, files.newestAt)];
   const sample = new Set(first.filter((gfid) => isSettledAt(tree, gfid, files)));
-  const prefixes = [...tree.names('.glusterfs')].filter((name) => /^[0-9a-f]{2}$/.test(name));
+  const prefixes = [...tree.names(handleStore)].filter(isPrefix);
   while (sample.size < sampleSize && prefixes.length > 0) {
     const [prefix] = prefixes.splice(randomInt(prefixes.length), 1);
     let taken = 0;
-    for (const entry of tree.walk({ top: `.glusterfs/${prefix}` })) {
+    for (const entry of tree.walk({ top: `${handleStore}/${prefix}` })) {
       if (!isSettled(entry, files)) continue;
       sample.add(entry.name);
       if (++taken === 4) break;
@@ -91,7 +93,7 @@ function sampleOf(tree: Tree, files: FilesToCompare): string[] {
 
 /** Files that changed in the minute before `at`, from the lists of changes, one for each 15 seconds. */
 function changedBefore(tree: Tree, at: number): string[] {
-  const day = `.glusterfs/changelogs/${new Date(at).toISOString().slice(0, 10).replaceAll('-', '/')}`;
+  const day = `${bookkeepingPaths.changelogs}/${new Date(at).toISOString().slice(0, 10).replaceAll('-', '/')}`;
   const lists = [...tree.names(day)].filter((name) => Number(name.split('.')[1]) <= at / 1_000 + 1);
   return lists
     .sort()

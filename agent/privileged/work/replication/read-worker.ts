@@ -1,5 +1,6 @@
 // Reads the geo-replication workers of a brick from the files that they write, because `gluster volume geo-replication status` takes a lock
 // on all servers. Without a session, nothing is read.
+
 import { join } from 'node:path';
 import { dayMs } from '../../../../shared/lib/time.ts';
 import type { PeerUuid } from '../../../../shared/model/names.ts';
@@ -11,6 +12,7 @@ import {
 import type { Clock } from '../../../../shared/runtime/clock.ts';
 import { readTextOrNull, unlessMissing } from '../../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../../shared/runtime/filesystem.ts';
+import { bookkeepingPaths } from '../../brick/own-entries.ts';
 import type { Session } from '../../gluster/parse-store.ts';
 import type { StoredVolume } from '../../gluster/read-store.ts';
 import type { HostEdges } from '../../host/host-edges.ts';
@@ -97,7 +99,8 @@ export async function findFirstChange(
 ): Promise<number | null> {
   for (let day = Math.max(syncedAt, now - mostDays * dayMs); day < now + dayMs; day += dayMs) {
     const date = new Date(day).toISOString().slice(0, 10).replaceAll('-', '/');
-    const names = (await unlessMissing(filesystem.readdir(join(path, '.glusterfs/changelogs', date)))) ?? [];
+    const names =
+      (await unlessMissing(filesystem.readdir(join(path, bookkeepingPaths.changelogs, date)))) ?? [];
     // A worker notes the second before the name of the last file.
     const times = names.map((name) => 1_000 * Number(/^CHANGELOG\.(\d{1,12})$/.exec(name)?.[1] ?? 0));
     const later = times.filter((time) => time > syncedAt + 1_000);

@@ -10,7 +10,13 @@ import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { unlessMissing } from '../../../../shared/runtime/files.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { gfidIn } from '../../brick/attributes.ts';
-import { type OpenEntry, placeOf, withEntry } from '../../brick/entries/open-entry.ts';
+import {
+  type OpenEntry,
+  placeOf,
+  withEntry,
+  withExisting,
+  withPlace,
+} from '../../brick/entries/open-entry.ts';
 import { saveAttributes } from '../../brick/entries/save-copy.ts';
 import { inodeInMount } from '../../brick/handles.ts';
 import { type Assembly, assemble, type ShardList, shown, top } from './assemble.ts';
@@ -23,9 +29,7 @@ import {
   hasMetadata,
   removeAttributes,
   setMetadata,
-  withExisting,
   withFile,
-  withPlace,
   writeEntries,
 } from './write-entries.ts';
 

@@ -1,4 +1,5 @@
 // The hidden directory of a restore, and the saved parts that other servers bring into it.
+
 import { constants } from 'node:fs';
 import { chmod, copyFile, type FileHandle, mkdir, open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -8,8 +9,9 @@ import { type RestoreStep, workDirectoryOf } from '../../../../shared/model/plan
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { readTextFile } from '../../../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
+import { withExisting } from '../../brick/entries/open-entry.ts';
 import { mostNoteBytes, parseNote, shardsIn } from './read-note.ts';
-import { removeAttributes, run, withExisting, withFile } from './write-entries.ts';
+import { removeAttributes, run, withFile } from './write-entries.ts';
 
 export interface Places {
   readonly mount: string;

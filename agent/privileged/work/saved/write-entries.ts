@@ -11,13 +11,18 @@ import {
   rename,
   symlink,
 } from 'node:fs/promises';
-import { posix } from 'node:path';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import { pathBytes, pathText } from '../../../../shared/lib/path-text.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
 import { onOneLine, runCommand } from '../../../../shared/runtime/run-command.ts';
 import { clientAttributes } from '../../brick/attributes.ts';
-import { type OpenEntry, placeOf, withEntry } from '../../brick/entries/open-entry.ts';
+import {
+  type OpenEntry,
+  placeOf,
+  withEntry,
+  withExisting,
+  withPlace,
+} from '../../brick/entries/open-entry.ts';
 import { type Attributes, lettersOfText, textOf } from '../../brick/entry.ts';
 import { readAttributes } from '../../brick/read-entry.ts';
 import { attributeNames, removeAttribute, setAttribute } from '../../brick/system-calls.ts';
@@ -86,25 +91,6 @@ export async function hasMetadata(
 function comparable(attributes: Attributes): string {
   const lines = Object.entries(attributes).map(([name, hex]) => `${Buffer.from(pathBytes(name))}=${hex}`);
   return lines.sort().join('\0');
-}
-
-/** Calls `use` with the name of `path` in its open directory, where it need not exist. */
-export function withPlace<T>(root: string, path: string, use: (place: Buffer) => Promise<T>): Promise<T> {
-  return withExisting(root, posix.dirname(path), ({ pinned, stats, path: parent }) => {
-    if (!stats.isDirectory()) throw new MortarError('conflict', `/${parent} is not a directory`);
-    return use(Buffer.from(pathBytes(`${pinned}/${posix.basename(path)}`)));
-  });
-}
-
-export async function withExisting<T>(
-  root: string,
-  path: string,
-  use: (entry: OpenEntry) => Promise<T>,
-): Promise<T> {
-  const found = await withEntry(root, path, async (entry) => ({ value: await use(entry) }));
-  if (found === null)
-    throw new MortarError('not-found', `/${path} does not exist, or is behind a symbolic link`);
-  return found.value;
 }
 
 export async function run(file: string, args: readonly string[]): Promise<void> {

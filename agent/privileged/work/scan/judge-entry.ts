@@ -24,11 +24,6 @@ export const judgedAttributes = [attribute.gfid, attribute.times, attribute.link
 /** Gluster stores the client's time, and the disk the server's. Clocks in use differ by less than a day, even one set to local time. */
 const mostClockErrorMs = dayMs;
 
-/** Whether `path`, which the scan has found, is a handle. */
-export function isLinkPath(path: string): boolean {
-  return path.startsWith('.glusterfs/');
-}
-
 export function judgeHandle(handle: { readonly status: Pick<Status, 'mode' | 'links'> }): Sign | null {
   return isFile(handle) && handle.status.links === 1 ? 'removed' : null;
 }

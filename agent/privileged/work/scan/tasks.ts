@@ -1,13 +1,15 @@
 // The tasks of the reader for the scan, and for the count of usage at full speed.
+
 import { statfsSync } from 'node:fs';
 import { describeError, systemCodeOf } from '../../../../shared/lib/errors.ts';
 import type { BrickUsage, UsageTally } from '../../../../shared/model/report/brick-usage.ts';
 import { maxExampleChars, mostWatched } from '../../../../shared/model/report/brick-walk.ts';
 import { gfidIn } from '../../brick/attributes.ts';
 import { type Entry, isDirectory, isFile, lettersOfText, pathOf, textOf } from '../../brick/entry.ts';
+import { isLinkPath } from '../../brick/handles.ts';
 import { sleep } from '../../brick/limit-rate.ts';
 import { openTree, requireBrick, type Tree } from '../../brick/tree.ts';
-import { isLinkPath, judgedAttributes, judgeHandle, judgeName, type LinkState } from './judge-entry.ts';
+import { judgedAttributes, judgeHandle, judgeName, type LinkState } from './judge-entry.ts';
 import { type Cursor, firstCursor, mostCursorLevels, type Turn } from './scan-state.ts';
 import { countedAttributes, createTally, emptyTally, type TallyRules } from './tally-usage.ts';
 import { walkBrick } from './walk-brick.ts';

@@ -1,6 +1,8 @@
 // The order in which the scan and the count of usage read a brick: first the names, and then the handles. It runs in the reader.
+
 import { maxUsagePathChars } from '../../../../shared/model/report/brick-usage.ts';
 import { type Entry, isDirectory, plainTextOf } from '../../brick/entry.ts';
+import { handleStore, isPrefix } from '../../brick/handles.ts';
 import { isOwnEntry } from '../../brick/own-entries.ts';
 import type { Tree } from '../../brick/tree.ts';
 import type { WalkOptions } from '../../brick/walk-tree.ts';
@@ -37,12 +39,12 @@ export function walkBrick(
   const trailOf = createTrails();
   const isNoHandle = (entry: Entry): boolean => {
     const { depth } = trailOf(entry);
-    return depth > handleDepth || (depth > 1 && depth < handleDepth && !/^[0-9a-f]{2}$/.test(entry.name));
+    return depth > handleDepth || (depth > 1 && depth < handleDepth && !isPrefix(entry.name));
   };
   const { attributes, ...common } = options;
   const parts = {
     names: { ...options, skips: isOwnEntry },
-    handles: { ...common, top: '.glusterfs', skips: isNoHandle },
+    handles: { ...common, top: handleStore, skips: isNoHandle },
   };
   let reads = 0;
   let cursor = (): Cursor => from;

@@ -1,10 +1,11 @@
 // The reader's tasks on a brick that leaves its volume: the search for files that have not moved, and the purge.
+
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { AssertionError, present } from '../../../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../../../shared/lib/errors.ts';
 import { attribute, gfidIn, hasLinkMode, hasMoveBits, volumeIdIn } from '../../brick/attributes.ts';
 import { type Entry, isDirectory, isFile, pathOf, textOf } from '../../brick/entry.ts';
-import { handleStore } from '../../brick/handles.ts';
+import { withParkedEntries } from '../../brick/own-entries.ts';
 import { readAttributes, withPinned } from '../../brick/read-entry.ts';
 import {
   forListing,
@@ -37,10 +38,8 @@ export const leavingTasks = { 'find-left': findLeft, 'purge-brick': purge };
 
 /** Empty link files do not count. Throws if any part of the brick cannot be read. */
 function findLeft({ brick, volumeId }: LeavingBrick): LeftFiles {
-  // A heal can park files in the rest of the bookkeeping.
-  const skips = ({ parent, name }: Entry): boolean => parent?.parent === null && name === handleStore;
   const doubtful: LeftFiles['doubtful'][number][] = [];
-  for (const entry of openTree(brick, volumeId).walk({ withBookkeeping: true, skips })) {
+  for (const entry of openTree(brick, volumeId).walk(withParkedEntries)) {
     if (isDirectory(entry) || (hasLinkMode(entry) && entry.status.size === 0)) continue;
     const path = textOf(pathOf(entry));
     const gfid = gfidIfOldCopy(entry);

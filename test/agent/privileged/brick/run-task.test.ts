@@ -81,6 +81,18 @@ test('a task for a unit gets its input, and the reader ends after its answer', a
   expect(await ask(runTask, { unit: ['Nice=5'] })).toEqual([null]);
 });
 
+test('the unit of a task is stopped with it', async () => {
+  const commands: (readonly string[])[] = [];
+  const runTask = createTaskRunner((command) => {
+    commands.push(command.args);
+    const file = command.file.endsWith('/systemd-run') ? 'sleep' : 'true';
+    return runCommand({ ...command, file, args: ['60'] });
+  }, reader.path);
+  await expect(ask(runTask, { unit: [], signal: AbortSignal.timeout(100) })).rejects.toThrow();
+  const unit = commands[0]?.find((word) => word.startsWith('--unit='))?.slice('--unit='.length);
+  expect(commands.slice(1)).toEqual([['stop', unit]]);
+});
+
 test('a reader that does not answer is ended, and one that dies says why', async () => {
   const program = join(directory, 'reader.mjs');
   const runTask = createTaskRunner(runCommand, program);

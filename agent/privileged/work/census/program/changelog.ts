@@ -1,8 +1,10 @@
 // Reads what clients have done on a brick. GlusterFS leaves the process that moves files out of its changelog.
+
 import { closeSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { MortarError } from '../../../../../shared/lib/errors.ts';
 import { asDigits } from '../../../brick/handles.ts';
+import { bookkeepingPaths } from '../../../brick/own-entries.ts';
 import { unlessGone } from '../../../brick/system-calls.ts';
 
 export interface Change {
@@ -25,7 +27,7 @@ const chunk = Buffer.alloc(16_384);
 
 /** It exists while the changelog is on, and is renamed every 15 seconds. */
 export function liveFile(brick: string): string {
-  return `${brick}/.glusterfs/changelogs/CHANGELOG`;
+  return `${brick}/${bookkeepingPaths.changelogs}/CHANGELOG`;
 }
 
 export function timeIn(path: string): number {
@@ -34,14 +36,14 @@ export function timeIn(path: string): number {
 
 /** Each time that the changelog was turned on, in seconds since 1970, oldest first. */
 export function turnedOnAt(brick: string): number[] {
-  return pathsIn(`${brick}/.glusterfs/changelogs/htime`, /^HTIME\.\d+$/)
+  return pathsIn(`${brick}/${bookkeepingPaths.changelogs}/htime`, /^HTIME\.\d+$/)
     .map(timeIn)
     .sort((a, b) => a - b);
 }
 
 export function* finishedFiles(brick: string, since: number): Generator<string> {
   const below = (directory: string): string[] => pathsIn(directory, /^\d+$/);
-  for (const day of below(`${brick}/.glusterfs/changelogs`).flatMap(below).flatMap(below)) {
+  for (const day of below(`${brick}/${bookkeepingPaths.changelogs}`).flatMap(below).flatMap(below)) {
     // Geo-replication keeps the files of years. The times of files come from a coarser clock.
     if (statSync(day).mtimeMs / 1000 >= since - 1)
       yield* pathsIn(day, /^CHANGELOG\.\d+$/).filter((path) => timeIn(path) >= since);

@@ -6,9 +6,8 @@ import {
   saveAttributes,
   saveCopy,
 } from '../../../brick/entries/save-copy.ts';
-import { gfidLink } from '../../../brick/handles.ts';
+import { gfidLink, isLinkPath } from '../../../brick/handles.ts';
 import { subvolumesIn } from '../../../gluster/parse-client-graph.ts';
-import { isLinkPath } from '../../scan/judge-entry.ts';
 import { atPath, type Copy, forNote, type Place, recordedPaths, withOwn } from './copy.ts';
 import { type Fate, losesContent, prepareFate, renameCopy } from './fates.ts';
 import { expectRemaining, type Remainder } from './must-remain.ts';
@@ -72,8 +71,8 @@ export async function changeCopies<C extends Change>(
     if (work.clock.elapsed() > endsAt) leave('the step has no time left for it', 'late');
     if (change.fate.kind !== 'rename') return withDue(change, work, (copy) => changeCopy(copy, change, work));
     // It loses nothing, and needs no copy here: the brick may lack the name already, while others still have it.
-    await renameCopy(change.path, change.fate, work);
-    return { name: change.path, savedAs: null, sizeBytes: 0 };
+    const isRenamed = await renameCopy(change.path, change.fate, work);
+    return isRenamed ? { name: change.path, savedAs: null, sizeBytes: 0 } : null;
   });
   const released = results.flatMap(({ kind, file }) =>
     kind === 'done' && file.fate.kind === 'overwrite'

@@ -7,7 +7,7 @@ import { isFragment, realSizeOf, userAttributes } from '../../../brick/attribute
 import { type OpenEntry, placeOf } from '../../../brick/entries/open-entry.ts';
 import { contentVersion } from '../../../brick/entries/save-copy.ts';
 import type { Copy } from './copy.ts';
-import { leave } from './results.ts';
+import { firstOf, leave } from './results.ts';
 
 export interface Comparer {
   /** Throws unless `seen` has the type, owner, mode, ACLs, user attributes, size and content of `kept`, which is on a brick. `who` shows `seen`. */
@@ -84,9 +84,11 @@ export function createComparer(clock: Pick<Clock, 'elapsed'>): Comparer {
     describe() {
       const gaps = [
         ...(sampled.size > 0
-          ? [`there was only time for ${mostSamples} samples of 1 MiB of ${firstOf(sampled)}`]
+          ? [`there was only time for ${mostSamples} samples of 1 MiB of ${firstOf([...sampled], mostNamed)}`]
           : []),
-        ...(written.size > 0 ? [`clients were writing ${firstOf(written)}, whose content is unchecked`] : []),
+        ...(written.size > 0
+          ? [`clients were writing ${firstOf([...written], mostNamed)}, whose content is unchecked`]
+          : []),
       ];
       return gaps.join('; ') || 'their whole content was read';
     },
@@ -142,9 +144,4 @@ export async function withOpen<T>({ pinned }: OpenEntry, use: (file: FileHandle)
 export async function readChunk(file: FileHandle, position: number, length = chunkBytes): Promise<Buffer> {
   const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(length), 0, length, position);
   return buffer.subarray(0, bytesRead);
-}
-
-function firstOf(paths: ReadonlySet<string>): string {
-  const more = paths.size > mostNamed ? ` and ${paths.size - mostNamed} more` : '';
-  return `${[...paths].slice(0, mostNamed).join(', ')}${more}`;
 }

@@ -13,13 +13,12 @@ import {
 } from '../../../brick/attributes.ts';
 import { isSameInode, type OpenEntry, withEntry } from '../../../brick/entries/open-entry.ts';
 import { type Attributes, type Status, textOf } from '../../../brick/entry.ts';
-import { gfidLink, inodeInMount } from '../../../brick/handles.ts';
+import { gfidLink, inodeInMount, isLinkPath } from '../../../brick/handles.ts';
 import { readAttributes } from '../../../brick/read-entry.ts';
 import { attributeOf } from '../../../brick/system-calls.ts';
 import { namesIn, openTree } from '../../../brick/tree.ts';
 import type { GraphBrick } from '../../../gluster/parse-client-graph.ts';
 import type { MountWork } from '../../../mount/fresh-mounts.ts';
-import { isLinkPath } from '../../scan/judge-entry.ts';
 import type { MovedCopy } from './judge-move.ts';
 import { leave } from './results.ts';
 import type { Work } from './work.ts';

@@ -3,12 +3,11 @@ import { chmod, rename, rm, truncate } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { present } from '../../../../../shared/lib/assert.ts';
 import { type Aspect, attribute, blameAttribute, withoutBlame } from '../../../brick/attributes.ts';
-import { placeOf, withEntry } from '../../../brick/entries/open-entry.ts';
+import { placeOf, withEntry, withPlace } from '../../../brick/entries/open-entry.ts';
 import type { SavedCopy } from '../../../brick/entries/save-copy.ts';
 import { removeAttribute, setAttribute } from '../../../brick/system-calls.ts';
 import type { GraphBrick } from '../../../gluster/parse-client-graph.ts';
 import { runInUnit } from '../../../host/run-in-unit.ts';
-import { withPlace } from '../../saved/write-entries.ts';
 import { asMoved, type Copy, hasGfid, withMounted } from './copy.ts';
 import { type MovedCopy, pointerMode } from './judge-move.ts';
 import { type Overwriting, saveReadings } from './overwrite-copies.ts';
@@ -95,16 +94,25 @@ function giveWay({ descriptor, attributes }: Copy, { winner, aspects }: GiveWay)
   setAttribute(descriptor, name, withoutBlame(attributes[name] ?? '', aspects));
 }
 
-/** Through the brick's own process, which keeps the records of the names. A directory must have one name on all subvolumes. */
-export async function renameCopy(path: string, { to, gfid, isDirectory }: Rename, work: Work): Promise<void> {
+/**
+ * Returns whether any brick had the old name. It renames through the brick's own process, which keeps the records of the names. A directory
+ * must have one name on all subvolumes.
+ */
+export async function renameCopy(
+  path: string,
+  { to, gfid, isDirectory }: Rename,
+  work: Work,
+): Promise<boolean> {
+  let isRenamed = false;
   for (const brick of isDirectory ? work.graph.bricks : [work.own])
     await withMounted(brick.client, { path }, work, async (copy) => {
       if (!hasGfid(copy, gfid)) return;
-      if (!(await isTaken(copy.root, to)))
-        await withPlace(copy.root, to, (place) => rename(placeOf(copy), place));
       // Any other brick has a step of its own.
-      else if (brick === work.own) leave(`${brick.spec} has another ${to}`);
+      if (await isTaken(copy.root, to)) return brick !== work.own || leave(`${brick.spec} has another ${to}`);
+      await withPlace(copy.root, to, (place) => rename(placeOf(copy), place));
+      isRenamed = true;
     });
+  return isRenamed;
 }
 
 async function setAside(copy: Copy, { to }: SetAside): Promise<void> {

@@ -1,12 +1,13 @@
 // Proves the result of a repair as a new client sees it: each name is listed once, and has the content of the copy that was kept.
+
 import { posix } from 'node:path';
 import { counted } from '../../../../../shared/lib/counted.ts';
 import { pathBytes, pathText } from '../../../../../shared/lib/path-text.ts';
 import { shardDirectory } from '../../../../../shared/model/report/file-parts.ts';
 import { isLinkFile } from '../../../brick/attributes.ts';
+import { isLinkPath } from '../../../brick/handles.ts';
 import { type GraphBrick, subvolumesIn } from '../../../gluster/parse-client-graph.ts';
 import type { MountWork } from '../../../mount/fresh-mounts.ts';
-import { isLinkPath } from '../../scan/judge-entry.ts';
 import type { Comparer } from './compare-copies.ts';
 import { atPath, type Copy, forEachName, hasGfid, withMounted, withOwn } from './copy.ts';
 import { leave, type Result, tryEach } from './results.ts';

@@ -99,6 +99,21 @@ describeWithAttributes('fragments', () => {
     expect(set.onAll(state)).toEqual(['1024 3', '1024 3', '512 0']);
   });
 
+  test('are saved although a client has changed the file, because it can undo that before the discard', async () => {
+    const set = unequal();
+    set.onAll('chmod 600 f');
+    const step = { kind: 'level-copies', stage: 'save', changes: [cut], sharded: [], names: [] };
+    expect((await set.run(2, step)).message).toBe('saved 1 file');
+  });
+
+  test('are not counted if their rename finds nothing to do', async () => {
+    const set = unequal();
+    const renamed = { ...next, fate: { kind: 'rename' as const, to: 'h' } };
+    expect(await discard(set, renamed)).toBe('changed 1 entry');
+    expect(await discard(set, renamed)).toBe('changed 0 entries');
+    expect(set.onAll('echo ?')).toEqual(['f g', 'f g', 'f h']);
+  });
+
   test('are left if a client has written the file since it was saved', async () => {
     const set = unequal();
     duringNextArchive(set, () => set.onAll('yes | head -c 4096 >f'));

@@ -150,6 +150,22 @@ test('a failed fix-layout has moved no files', async () => {
   expect(await look(failed)).toBeUndefined();
 });
 
+test('a damaged state file starts a search of each brick, because glusterd may have forgotten the task', async () => {
+  const { look, result, brick, restart, stateDirectory } = await server();
+  await result(failed);
+  writeFileSync(join(stateDirectory, 'half-moved.json'), '[{');
+  await restart();
+  const forgotten = withTask({ status: 'completed' });
+  expect(await look(forgotten)).toMatchObject(searching);
+  expect(await look(forgotten)).toMatchObject(found);
+  brick.sh('chmod 644 d/file');
+  expect([await result(forgotten), await result(forgotten), brick.searches]).toEqual([
+    undefined,
+    undefined,
+    2,
+  ]);
+});
+
 test('an unreadable file neither ends a search nor is repaired', async () => {
   const { result, brick } = await server();
   const gfid = brick.gfidOf('d/file');
