@@ -13,7 +13,9 @@ import {
 import { readLogTail } from '../host/read-log-tail.ts';
 
 /** A daemon that was started again for one volume logs its graph after the crash that the other volumes still have. */
-const tailBytes = 256 * 1024;
+export const tailBytes = 256 * 1024;
+
+export const defaultLogDirectory = '/var/log/glusterfs';
 
 const crashRecord =
   /^signal received: (\d{1,2})\ntime of crash: \n(\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d) \+0000$/gm;
@@ -37,7 +39,6 @@ export function brickLogFile(path: string): string {
 }
 
 export interface SignalEdges extends ProcessEdges {
-  /** /var/log/glusterfs */
   logDirectory?: string;
 }
 
@@ -46,7 +47,7 @@ export async function withFatalSignals(
   bricks: readonly { readonly place: BrickPlace; readonly seen: Brick }[],
   edges: SignalEdges,
 ): Promise<Brick[]> {
-  const { filesystem, runDirectory, logDirectory = '/var/log/glusterfs' } = edges;
+  const { filesystem, runDirectory, logDirectory = defaultLogDirectory } = edges;
   /** By PID, because one process serves many volumes, and with multiplexing many bricks, but has only the log of the first. */
   const signals = new Map<string, number | undefined>();
   const read = new Set<string>();

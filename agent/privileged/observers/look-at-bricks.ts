@@ -28,6 +28,7 @@ import {
 import type { HostEdges } from '../host/host-edges.ts';
 import { type ReplicaEdges, readReplicas } from '../work/replication/read-worker.ts';
 import { inspectMarks } from './busy-files.ts';
+import { withFailedCheck } from './failed-checks.ts';
 import { type SignalEdges, withFatalSignals } from './fatal-signals.ts';
 import { type DiskEdges, readBrickDisk } from './read-brick-disk.ts';
 import { readDirectoryQuotas } from './read-directory-quotas.ts';
@@ -78,7 +79,12 @@ export async function lookAtBricks(edges: BrickEdges): Promise<Brick[]> {
     const known = { isMultiplexed, mounts, healDaemon, attributes: attributes.get(brick.path) };
     return { place: { ...brick, volume: name }, seen: await lookAtBrick(volume, brick, known, edges) };
   });
-  const marked = await answered(edges, 'the logs of ended processes', () => withFatalSignals(looks, edges));
+  const started = new Set(store.volumes.flatMap(({ name, status }) => (status === 'started' ? name : [])));
+  const marked = await answered(edges, 'the logs of ended processes', async () =>
+    mapAtMost(1, await withFatalSignals(looks, edges), async (brick) =>
+      started.has(brick.volume) && !isMultiplexed ? withFailedCheck(brick, edges) : brick,
+    ),
+  );
   const seen = marked?.value ?? looks.map((look) => look.seen);
   const refusing = await answered(edges, 'the logs of bricks', async () => edges.withRefusals?.(seen));
   return (refusing?.value ?? seen).filter((brick) => validBrick.Check(brick));

@@ -183,7 +183,7 @@ const rows = {
   'restart-crashed': {
     by: 'plan',
     what: 'Restart bricks, self-heal daemons',
-    when: 'They crashed',
+    when: 'They crashed, or a [disk was full](#full-disks)',
     rests: '3 a day',
     stoppedBy: unlessAuto,
     harmless: 'Never stopped bricks',
@@ -199,10 +199,10 @@ const rows = {
   'restore-option': {
     by: 'plan',
     what: 'Restore an option',
-    when: 'A failed plan left it',
+    when: 'A plan left it',
     rests: { failed: dayMs },
     stoppedBy: ['freeze', 'maintenance'],
-    harmless: 'That plan had the step',
+    harmless: 'That plan announced it',
   },
   'keep-declared': {
     by: 'plan',

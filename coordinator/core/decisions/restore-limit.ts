@@ -1,11 +1,11 @@
 // Restores cluster.min-free-disk and the changelog after a plan that has failed to do so, for example because a server was offline for too
-// long. This is a plan of its own, which needs no approval: the approved plan contained the step.
+// long, and the health check that a repair has suspended. This is a plan of its own, which needs no approval: the earlier plan announced it.
 
 import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
 import { changelogOption } from '../../../shared/model/volume/changelog.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { unaskedTable } from '../chores/unasked-table.ts';
-import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import { bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import { asDeclared } from '../cluster/declared-options.ts';
 import { plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
@@ -19,6 +19,7 @@ import { proposePlan } from '../plans/propose-plan.ts';
 import { optionStep } from '../plans/risks/step-hazards.ts';
 import { openCensusOf } from '../plans/verified-moves.ts';
 import { serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
+import { bricksAtBrim, formerInterval, healthCheckOption } from '../redundancy/health-check.ts';
 import { checkPlan, startPlan } from './approve-plan.ts';
 
 interface Leftover {
@@ -26,12 +27,17 @@ interface Leftover {
   readonly value: string;
   /** Unknown after a restore of the coordinator. */
   readonly culprit: PlanRecord | undefined;
+  /** If no plan has failed to restore it. */
+  readonly reason?: string;
 }
 
 /** The plan that starts now to restore an option of a volume in `cluster`; null if none is needed or possible. */
 export function restoreLimit(state: State, cluster: Cluster): PlanRecord | null {
   for (const volume of cluster.volumes) {
-    const left = leftLimit(state, volume.volume, cluster.now) ?? leftChangelog(state, volume, cluster.now);
+    const left =
+      leftLimit(state, volume.volume, cluster.now) ??
+      leftChangelog(state, volume, cluster.now) ??
+      leftHealthCheck(state, volume, cluster.now);
     const record = left && planRestoring(contextOf(state, cluster, volume), left);
     if (record !== null) return record;
   }
@@ -52,6 +58,20 @@ function leftChangelog(state: State, whole: ClusterVolume, now: number): Leftove
   if (records.some((record) => isUnderWay(record.status) || (hasFailed(record) && isResting(record, now))))
     return null;
   return { ...off, culprit: records.findLast((record) => openCensusOf(record, volume.id) !== null) };
+}
+
+function leftHealthCheck(state: State, whole: ClusterVolume, now: number): Leftover | null {
+  const value = formerInterval(whole.volume);
+  if (value === null || bricksAtBrim(whole).length > 0) return null;
+  if (bricksOf(whole).some(({ isUp, filesystem }) => isUp !== true || filesystem === null)) return null;
+  const restored = { option: healthCheckOption, value };
+  const isTried = (record: PlanRecord): boolean =>
+    record.status !== 'done' &&
+    isResting(record, now) &&
+    record.plan.steps.some((step) => setsOption(step, restored));
+  if (plansFor(state, whole.volume).some(isTried)) return null;
+  const reason = `the disks of ${whole.volume.name} have room for the health check of GlusterFS again`;
+  return { ...restored, culprit: undefined, reason };
 }
 
 function isResting({ plan, endedAt }: PlanRecord, now: number): boolean {
@@ -80,14 +100,17 @@ function lastChangeIn(record: PlanRecord, { id }: Volume): 'restored' | 'lowered
   return isTemporary ? lastLimitChange(steps, record.steps, id) : null;
 }
 
-function planRestoring(context: VolumeContext, { option, value, culprit }: Leftover): PlanRecord | null {
+function planRestoring(
+  context: VolumeContext,
+  { option, value, culprit, reason }: Leftover,
+): PlanRecord | null {
   const { state, cluster, volume } = context;
   const { name, id } = volume.volume;
   const server = serverFor(volume);
   if (server === undefined || gatesOfOptions(context).length > 0) return null;
   const goal = { kind: 'set-options', volume: name, volumeId: id } as const;
   const plan = writePlan(state, cluster, goal, [optionStep(volume.volume, server, option, value)], {
-    reasons: [`${culprit?.plan.id ?? 'an earlier plan'} could not restore ${option} of ${name}`],
+    reasons: [reason ?? `${culprit?.plan.id ?? 'an earlier plan'} could not restore ${option} of ${name}`],
     before: spaceNow(volume),
   });
   if (checkPlan(plan, cluster, policiesOf(state)).length > 0) return null;

@@ -1,12 +1,14 @@
-// Whether Mortar starts a crashed brick or self-heal daemon without a request. The command starts all stopped bricks of the volume, so each
-// of them must have crashed and be within its limit. The stored plans are the count.
+// Whether Mortar starts a brick or self-heal daemon without a request. The command starts all stopped bricks of the volume, so each of them
+// must have crashed or run out of space, and be within its limit. The stored plans are the count.
 import { dayMs } from '../../../shared/lib/time.ts';
 import { includesBrick } from '../../../shared/model/plan/brick-name.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { brickSpec, type Cluster, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
-import { plansFor } from '../cluster/plan-index.ts';
+import { asDeclared } from '../cluster/declared-options.ts';
+import { openPlansFor, plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
+import { healthCheckOption, isStoppedForSpace, needsSuspension } from '../redundancy/health-check.ts';
 import { stoppedBricks, whyNoForcedStart, whyNotStartable } from './forced-start.ts';
 
 /** A process that crashes more often has a cause that a restart does not remove. */
@@ -23,6 +25,11 @@ export function fatalSignalOf({ seen }: ClusterBrick): number | undefined {
   return seen?.isUp === false ? seen.fatalSignal : seen?.healDaemonSignal;
 }
 
+/** Whether it is known that no operator has stopped the process, and that its disk has not failed. */
+export function hasEndedItself(member: ClusterBrick): boolean {
+  return fatalSignalOf(member) !== undefined || isStoppedForSpace(member);
+}
+
 /** Judges the restart of the `members` that are down, or of the self-heal daemons of those that are up. */
 export function judgeRestart(
   state: State,
@@ -31,8 +38,10 @@ export function judgeRestart(
   members: readonly ClusterBrick[],
 ): Restart {
   const { name } = volume.volume;
-  const haveCrashed = members.length > 0 && members.every((member) => fatalSignalOf(member) !== undefined);
-  if (!haveCrashed || !allowsRestarts(state.policies.get(name) ?? state.intent.defaults))
+  if (members.length === 0 || !members.every(hasEndedItself)) return { kind: 'manual' };
+  // The preview of an expansion names the bricks that it needs.
+  const isAwaited = members.every(isStoppedForSpace) && openPlansFor(state, volume.volume).some(isExpanding);
+  if (!isAwaited && !allowsRestarts(state.policies.get(name) ?? state.intent.defaults))
     return { kind: 'manual' };
   const recent = plansFor(state, volume.volume).filter(
     ({ status, endedAt, startedAt }) =>
@@ -48,11 +57,15 @@ export function judgeRestart(
     ),
     ...others.flatMap((member) => {
       const also = `that would also start ${brickSpec(member.brick)}`;
-      if (fatalSignalOf(member) === undefined) return `${also}, which may have been stopped on purpose`;
+      if (!hasEndedItself(member)) return `${also}, which may have been stopped on purpose`;
       return whyGivenUp(startsOf(member)) === null ? [] : `${also}, which is no longer restarted`;
     }),
   ];
   return why === null ? { kind: 'due' } : { kind: 'held', why };
+}
+
+function isExpanding({ status, plan }: PlanRecord): boolean {
+  return status === 'running' && plan.goal.kind === 'grow';
 }
 
 function allowsRestarts({ mode, restart }: Policy): boolean {
@@ -88,8 +101,11 @@ function whyGivenUp(records: readonly PlanRecord[]): string | null {
     : `the limit of ${mostRestartsPerDay} restarts a day is reached`;
 }
 
-function whyNotNow({ intent }: State, cluster: Cluster, volume: ClusterVolume): string | null {
+function whyNotNow({ intent, declaration }: State, cluster: Cluster, volume: ClusterVolume): string | null {
   if (intent.isFrozen) return 'the cluster is frozen';
   if (intent.maintenance !== undefined) return `${intent.maintenance.server} is in maintenance`;
+  const { options } = asDeclared(declaration?.cluster ?? null, volume.volume.name);
+  if (healthCheckOption in options && needsSuspension(volume))
+    return `${healthCheckOption} is declared, so Mortar cannot suspend the check`;
   return whyNoForcedStart(cluster, volume);
 }

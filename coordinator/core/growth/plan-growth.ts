@@ -5,7 +5,7 @@ import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { Candidate, Space } from '../../../shared/model/plan/plan.ts';
-import type { ClusterVolume } from '../cluster/cluster.ts';
+import { bricksOf, type ClusterVolume } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import { adviseFreeing, describeDiskWaste, hasMuchWaste } from '../cluster/space/waste.ts';
 import { inPercent } from '../cluster/wording.ts';
@@ -27,6 +27,7 @@ import { mostNotChosen } from '../plans/propose-plan.ts';
 import { assessSteps, settingNotes } from '../plans/risks/step-hazards.ts';
 import { growthSteps, writePlan } from '../plans/write-plan.ts';
 import { brickHost } from '../pool/brick-host.ts';
+import { describeStopped, isStoppedForSpace } from '../redundancy/health-check.ts';
 import { fillRateOf, lasts } from './fill-rate.ts';
 import { growInPlace, isRestOfCancelled } from './grow-in-place.ts';
 import { whyLittleGain } from './judge-balance.ts';
@@ -110,8 +111,10 @@ export function gatesOfGrowth(
   { state, cluster, volume }: VolumeContext,
   { isInPlace = false } = {},
 ): string[] {
+  // Mortar starts them when the growth has begun.
+  const givenUp = { bricks: bricksOf(volume).filter(isStoppedForSpace), members: [] };
   const gates = closedGrowthGates(
-    { cluster, volume, ...ongoing(state, cluster, volume, true) },
+    { cluster, volume, givenUp, ...ongoing(state, cluster, volume, true) },
     { isInPlace },
   );
   return isInPlace ? gates : [...new Set([...gates, ...assess({ state, cluster, volume }).waits('add')])];
@@ -147,6 +150,7 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
   const steps = growthSteps(growth, bricks, ending.kind);
   const reasons = [
     growth.trigger,
+    describeStopped(growth.volume),
     ...describeGain(growth, sets.length, after),
     hasMuchWaste(growth.volume)
       ? `its disks have ${describeDiskWaste(growth.volume)}. ${adviseFreeing(growth.volume)}`

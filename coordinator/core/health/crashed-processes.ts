@@ -1,13 +1,14 @@
-// What the finding of a brick or self-heal daemon that is down says about its crash, and about its restart.
+// What the finding of a brick or self-heal daemon that is down says about its end, and about its restart.
 import type { Cluster, ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { fatalSignalOf, judgeRestart } from '../gates/crash-restarts.ts';
+import { fatalSignalOf, hasEndedItself, judgeRestart } from '../gates/crash-restarts.ts';
+import { isStoppedForSpace } from '../redundancy/health-check.ts';
 
 export interface CrashWords {
-  /** The end of the sentence; empty without a crash. */
+  /** The end of the sentence; empty without a known cause. */
   readonly ending: string;
   /** The case in the catalogue. */
-  readonly as: 'restarting' | undefined;
+  readonly as: 'restarting' | 'disk-full' | 'disk-full-restarting' | undefined;
 }
 
 export function describeCrash(
@@ -16,11 +17,17 @@ export function describeCrash(
   volume: ClusterVolume,
   members: readonly ClusterBrick[],
 ): CrashWords {
-  const [signal, ...others] = members.map(fatalSignalOf);
-  if (signal === undefined || others.includes(undefined)) return { ending: '', as: undefined };
-  const crash = `: it has crashed with signal ${signal}`;
+  const [first] = members;
+  if (first === undefined || !members.every(hasEndedItself))
+    return {
+      ending: first?.seen?.failedCheck ? ': its disk has failed the health check of GlusterFS' : '',
+      as: undefined,
+    };
+  const [cause, manual, automatic] = isStoppedForSpace(first)
+    ? ([': it has stopped because its disk was full', 'disk-full', 'disk-full-restarting'] as const)
+    : ([`: it has crashed with signal ${fatalSignalOf(first)}`, undefined, 'restarting'] as const);
   const restart = judgeRestart(state, cluster, volume, members);
   if (restart.kind === 'held')
-    return { ending: `${crash}, and is not restarted because ${restart.why}`, as: undefined };
-  return { ending: crash, as: restart.kind === 'manual' ? undefined : 'restarting' };
+    return { ending: `${cause}, and is not restarted because ${restart.why}`, as: manual };
+  return { ending: cause, as: restart.kind === 'manual' ? manual : automatic };
 }

@@ -13,7 +13,12 @@ import { onBrick, onVolume } from './step-fields.ts';
 export const upkeepSteps = [
   /** Starts all stopped bricks and daemons of a started volume. It is refused if that could start a brick that is not in `bricks`. */
   defineStep('force-start', {
-    fields: { ...onVolume, bricks: Type.Array(BrickName, { maxItems: 1000 }) },
+    fields: {
+      ...onVolume,
+      bricks: Type.Array(BrickName, { maxItems: 1000 }),
+      /** How long they must stay up before the repair is done, because what has stopped them can strike again. */
+      watchMs: Type.Optional(Type.Integer({ minimum: 1 })),
+    },
     describe: ({ volume, bricks }) =>
       `start ${bricks.length === 0 ? '' : `${specsOf(bricks)} and `}the stopped daemons of ${volume}`,
   }),

@@ -2,7 +2,7 @@
 
 import { type Static, Type } from 'typebox';
 import { AbsolutePath, VolumeId, VolumeName } from '../names.ts';
-import { inPlace, Nullable } from '../schema.ts';
+import { inPlace, Nullable, OneOf } from '../schema.ts';
 import { mostShares } from '../share/share.ts';
 import { Leftover, mostUsageRows, UsageRefresh } from './brick-usage.ts';
 import { BrickWalk } from './brick-walk.ts';
@@ -134,6 +134,8 @@ export const Brick = Type.Object({
   fatalSignal: Type.Optional(Type.Integer({ minimum: 0 })),
   /** The same for the self-heal daemon, with `isHealDaemonDown`. */
   healDaemonSignal: Type.Optional(Type.Integer({ minimum: 0 })),
+  /** Why the health check of GlusterFS has stopped it. Missing if it runs, has ended otherwise, or shares its process. */
+  failedCheck: Type.Optional(OneOf(['no-space', 'other'] as const)),
   /** Whether writes to its disk hang. That can last after the process was killed. Missing as above. */
   isDiskHanging: Type.Optional(Type.Boolean()),
   /** Whether the bit rot detection of GlusterFS has marked files on the brick as corrupt. Missing as above. */

@@ -104,7 +104,8 @@ function waitAt(record: PlanRecord, index: number, why: string, state: State, no
 function awaitEnd(state: State, cluster: Cluster, record: RecordFor<'repair'>): Advance {
   const { now } = cluster;
   const { code } = record.plan.goal;
-  const since = onThisClock(record.steps.at(-1)?.endedAt ?? now, state, now);
+  const watchMs = record.plan.steps.findLast((step) => step.kind === 'force-start')?.watchMs ?? 0;
+  const since = onThisClock(record.steps.at(-1)?.endedAt ?? now, state, now) + watchMs;
   const why = whyNotEnded(state, cluster, record, since);
   if (why === null) return resting({ ...record, status: 'done', endedAt: now, message: null });
   const vain = repairTable[code]?.whyInVain?.(record.plan, cluster, state) ?? null;

@@ -18,19 +18,32 @@ import {
   describeDaemonsDown,
   volumesWithoutDaemon,
 } from '../../redundancy/heal-daemons.ts';
-import type { NoDraft, Repair } from './repair.ts';
-import { draftForVolume, proofInVolume, whyBricksUnseen } from './volume-parts.ts';
+import {
+  bricksAtBrim,
+  healthCheckOption,
+  needsSuspension,
+  nextFailureMs,
+  suspendedInterval,
+} from '../../redundancy/health-check.ts';
+import { draftOption } from './option-repairs.ts';
+import type { Draft, NoDraft, Repair } from './repair.ts';
+import { draftForVolume, proofInVolume, type VolumeRepairContext, whyBricksUnseen } from './volume-parts.ts';
 
 const starting = { steps: ['force-start'], passesPlans: true } as const;
 
 export const startBrick: Repair = {
   ...starting,
+  steps: ['set-option', 'force-start'],
   summary: 'Start the brick',
-  draft: draftForVolume(({ state, cluster, volume, member, on, isUnasked }) => {
+  draft: draftForVolume((context) => {
+    const { state, cluster, volume, member, on, isUnasked } = context;
     const restart = isUnasked ? judgeRestart(state, cluster, volume, member ? [member] : []) : null;
     if (restart !== null && restart.kind !== 'due') return withoutRestart(restart);
     const refusal = member && whyNotStartable(volume, member);
-    return refusal ? { refusal } : { steps: [startStep(volume, on.server)] };
+    if (refusal) return { refusal };
+    if (needsSuspension(volume)) return startOnFullDisks(context);
+    const watchMs = bricksOf(volume).some(({ seen }) => seen?.failedCheck) ? nextFailureMs(volume.volume) : 0;
+    return { steps: [{ ...startStep(volume, on.server), ...(watchMs > 0 && { watchMs }) }] };
   }),
   unattended({ state, cluster, finding }) {
     const found = brickBySpec(cluster, finding.subject);
@@ -41,6 +54,18 @@ export const startBrick: Repair = {
   whyNotEnded: ({ goal: { subject } }, cluster) =>
     brickBySpec(cluster, subject)?.member.isUp === true ? null : `${subject} is not known to be up`,
 };
+
+/** The other bricks on full disks are named too, because they may be about to stop. */
+function startOnFullDisks(context: VolumeRepairContext): Draft | NoDraft {
+  const { volume, on } = context;
+  const start = startStep(volume, on.server, bricksAtBrim(volume));
+  const interval = suspendedInterval(volume.volume);
+  if (interval === null) return { steps: [start] };
+  const first = draftOption(context, healthCheckOption, interval, [
+    'the health check of GlusterFS would stop the bricks again, so it is suspended until their disks have room',
+  ]);
+  return 'refusal' in first ? first : { ...first, steps: [...first.steps, start] };
+}
 
 /** One process heals all volumes of a server, but must be started for each. */
 export const startHealDaemon: Repair = {
@@ -89,7 +114,7 @@ export const startQuotaDaemon: Repair = {
       : `the state of the quota daemon on ${subject} is unknown`,
 };
 
-/** Names all bricks that will start. `returning` are those whose disks an earlier step mounts. */
+/** Names all bricks that will start. `returning` are those that are no stopped bricks yet, but may be one then. */
 export function startStep(
   whole: ClusterVolume,
   server: ServerName,

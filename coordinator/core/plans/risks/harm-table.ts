@@ -9,6 +9,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import { brickSpec, volumeById } from '../../cluster/cluster.ts';
 import { slotAt } from '../../cluster/cluster-index.ts';
 import { listed } from '../../cluster/wording.ts';
+import { hasEndedItself } from '../../gates/crash-restarts.ts';
 import { unverifiedRisks } from '../verified-moves.ts';
 import { accessRisks } from './access-risks.ts';
 import { detachRisks, mixedTypeRisks, restartRisks, thickBrickRisks } from './brick-risks.ts';
@@ -166,11 +167,14 @@ function warnOfFormat(step: StepOf<'format-disk'>, cluster: Cluster): string | n
   return `${device} on ${server} (${facts}) will be formatted for ${mountPoint}: any data on it is lost`;
 }
 
-/** The risk of starting bricks. Unless a brick has crashed, an operator may have stopped it on purpose. */
+/** The risk of starting bricks. An operator may have stopped them on purpose. */
 function startRisks(steps: readonly StepOf<'force-start'>[], cluster: Cluster): Risk[] {
   const copies = steps
     .flatMap((step) => (volumeById(cluster, step.volumeId)?.volume.kind === 'replicate' ? step.bricks : []))
-    .filter((brick) => brickBySpec(cluster, brickSpec(brick))?.member.seen?.fatalSignal === undefined);
+    .filter((brick) => {
+      const member = brickBySpec(cluster, brickSpec(brick))?.member;
+      return member === undefined || !(member.seen?.isUp === true || hasEndedItself(member));
+    });
   if (copies.length === 0) return [];
   const sentence = `if you have stopped ${listed(copies.map(brickSpec))} after a power failure, a start lets clients read outdated copies again: use mortar volume replace-brick instead`;
   return [{ code: 'outdated-copies', sentence }];

@@ -6,6 +6,9 @@ import { aboutDeadDisks, onDeadDisk } from './dead-disks.ts';
 import { byRepair, type FindingKind, restarting } from './finding-kind.ts';
 import { aboutSystemDisk } from './system-disk.ts';
 
+const diskWasFull =
+  'Writes have outrun storage.reserve. GlusterFS stops a brick whose disk has no room for its health check.';
+
 /** Disks in fstab also have such a unit. */
 const mountAndStart =
   'systemctl start "$(systemd-escape --path --suffix=mount MOUNT)" && gluster volume start VOLUME force';
@@ -83,6 +86,13 @@ export const aboutBricks = {
     cases: {
       ...onDeadDisk,
       restarting,
+      'disk-full': {
+        cause: diskWasFull,
+        remedy:
+          'Approve the expansion of VOLUME, which also starts the brick. Or only start it, and then delete files through a mount.',
+        ...byRepair,
+      },
+      'disk-full-restarting': { ...restarting, cause: diskWasFull },
       offline: {
         cause: 'Its server is offline, or cut off from the network.',
         remedy: 'Bring SERVER back online. The brick starts with it.',

@@ -1,0 +1,62 @@
+// The health check of GlusterFS stops a brick whose disk has no room for one small file. Nobody can then delete files or add bricks, so
+// Mortar suspends the check until the disks have room.
+import type { Volume } from '../../../shared/model/volume/volume.ts';
+import { bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
+import { listBricks } from '../cluster/wording.ts';
+
+export const healthCheckOption = 'storage.health-check-interval';
+
+/** This many seconds are added to the interval, so that the value keeps the former one, and differs from what an operator would set. */
+const suspension = 1_000_000_000;
+
+/** Between a failed check and the end of the process, with a margin. */
+const endingSeconds = 35;
+
+function intervalOf({ options }: Volume): number {
+  return Number.parseInt(options[healthCheckOption] ?? '30', 10);
+}
+
+/** The value that suspends the check; null if none runs. */
+export function suspendedInterval(volume: Volume): string | null {
+  const interval = intervalOf(volume);
+  return interval > 0 && interval < suspension ? `${suspension + interval}` : null;
+}
+
+/** The value before Mortar has suspended the check; null if it has not. */
+export function formerInterval(volume: Volume): string | null {
+  const former = intervalOf(volume) - suspension;
+  return former > 0 && former < suspension ? `${former}` : null;
+}
+
+/** The time within which a check that fails again ends a brick that was just started; 0 if none runs. */
+export function nextFailureMs(volume: Volume): number {
+  const timeout = Number.parseInt(volume.options['storage.health-check-timeout'] ?? '20', 10);
+  return suspendedInterval(volume) === null ? 0 : (intervalOf(volume) + timeout + endingSeconds) * 1_000;
+}
+
+export function isStoppedForSpace({ server, seen }: ClusterBrick): boolean {
+  return server?.isFresh === true && seen?.isUp === false && seen.failedCheck === 'no-space';
+}
+
+/** What an expansion says about such bricks; null without any. */
+export function describeStopped(volume: ClusterVolume): string | null {
+  const stopped = bricksOf(volume).filter(isStoppedForSpace);
+  return stopped.length === 0
+    ? null
+    : `Mortar first starts what has stopped for lack of space: ${listBricks(stopped)}`;
+}
+
+/** The bricks on which a check may fail for lack of space. The default reserve leaves 1%, so clients reach less only by outrunning it. */
+export function bricksAtBrim(volume: ClusterVolume): ClusterBrick[] {
+  return bricksOf(volume).filter(
+    ({ filesystem }) =>
+      filesystem !== null &&
+      (filesystem.freeBytes < filesystem.sizeBytes / 200 ||
+        (filesystem.inodes > 0 && filesystem.inodesFree < 16)),
+  );
+}
+
+/** Whether the check has stopped a brick for lack of space, and may do so again. */
+export function needsSuspension(volume: ClusterVolume): boolean {
+  return bricksOf(volume).some(isStoppedForSpace) && bricksAtBrim(volume).length > 0;
+}

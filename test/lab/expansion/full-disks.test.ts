@@ -1,0 +1,102 @@
+// A writer that outruns storage.reserve fills a disk completely, and the health check of GlusterFS then stops its brick.
+
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { runMortar } from '../../coordinator/cli/run-mortar.ts';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
+import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
+import { makeVolume, mountCommand, shapes } from '../machinery/cluster/volume.ts';
+import { describeLab } from '../machinery/describe-lab.ts';
+import { triedDistributions } from '../machinery/tried-distributions.ts';
+import { type MortarLab, planLimitMs, startMortarLab } from '../mortar.ts';
+
+const volumes = [
+  { name: 'plain', shape: 'distribute', slot: '/bricks/b1' },
+  { name: 'copies', shape: 'replica 3', slot: '/bricks/b2' },
+  { name: 'judged', shape: 'arbiter', slot: '/bricks/b3' },
+  { name: 'parts', shape: 'disperse 2+1', slot: '/bricks/b4' },
+] as const;
+const names = volumes.map(({ name }) => name).join(' ');
+
+/** On XFS, attributes take the last blocks, and only a check that has to create its file fails: the first one of a brick. */
+const takeTheRest = `for disk in /bricks/b[1-4]; do
+    [ $(df --output=avail $disk | tail -n 1) -lt 1024 ] || continue
+    for number in $(seq 60); do setfattr -n trusted.pad$number -v $(printf %03000d 0) $disk/.lab-fill || true; done
+    rm -f $disk/*/.glusterfs/health_check
+  done`;
+
+for (const distribution of triedDistributions()) {
+  describeLab(`completely full disks on ${distribution}`, () => {
+    let mortar: MortarLab;
+    const sh = (script: string) => mortar.lab.server(1).sh(script, { timeoutMs: 120_000 });
+    const onEachDisk = (act: (server: MortarLab['lab']['servers'][number], slot: string) => Promise<void>) =>
+      Promise.all(mortar.lab.servers.flatMap((server) => volumes.map(({ slot }) => act(server, slot))));
+    const growthOf = async (volume: string) =>
+      (await mortar.get(`/v1/plans?volume=${volume}`)).items.find(({ goal }) => goal.kind === 'grow');
+
+    beforeAll(async () => {
+      mortar = await startMortarLab({
+        name: `brim-${distribution}`,
+        distribution,
+        servers: 3,
+        slots: [1, 2, 3, 4, 5, 6, 7, 8].map((number) => `/bricks/b${number}`),
+        diskSizeBytes: 320 * 1024 ** 2,
+      });
+      for (const volume of volumes) await makeVolume(mortar.lab.servers, volume);
+      await sh(`for name in ${names}; do
+        mkdir /mnt/$name/old; seq 9999 >/mnt/$name/old/kept; gluster volume set $name storage.health-check-interval 7
+      done`);
+      await onEachDisk((server, slot) => server.fillFilesystem(slot, 20 * 1024 ** 2));
+      await sh(`for name in ${names}; do dd if=/dev/zero of=/mnt/$name/large bs=1M count=60 || true; done`);
+      await Promise.all(mortar.lab.servers.map((server) => server.sh(takeTheRest)));
+    }, 300_000);
+    afterAll(() => mortar?.stop());
+
+    test('are named as the cause of the stopped bricks', async () => {
+      const countStopped = async () => {
+        const { items } = await mortar.get('/v1/findings');
+        const down = items.filter(({ code }) => code === 'brick-down');
+        for (const { sentence } of down) expect(sentence).toContain('because its disk was full');
+        // The arbiter has room.
+        return down.length === 9;
+      };
+      await mortar.until('nine stopped bricks', countStopped, 120_000);
+    }, 150_000);
+
+    test.for(volumes)('end with an expansion of $shape', { timeout: 400_000 }, async ({ name, shape }) => {
+      const mode = shape === 'distribute' ? 'plan' : 'auto';
+      await mortar.send('PUT', `/v1/volumes/${name}/policy`, {
+        ...eagerPolicy(2 * shapes[shape].bricks),
+        mode,
+      });
+      const { id } = await mortar.until(`a plan for ${name}`, async () => (await growthOf(name)) ?? null);
+      if (mode === 'plan') {
+        const { code, stdout, stderr } = await runMortar(['plan', 'approve', id, '--yes'], {
+          url: mortar.url,
+        });
+        expect(code, stdout + stderr).toBe(0);
+      }
+      const isDone = async () => {
+        const plan = await mortar.get(`/v1/plans/${id}`);
+        expect(plan.status, JSON.stringify(plan.steps)).toBe('done');
+        return true;
+      };
+      await mortar.until(`the expansion of ${name}`, isDone, planLimitMs);
+      const fresh = `mkdir /mnt/new-${name}; ${mountCommand(mortar.lab.server(1), name, `/mnt/new-${name}`)}`;
+      await expectIntact(() => sh(`${fresh}; seq 9999 | cmp - /mnt/new-${name}/old/kept`));
+    });
+
+    test('get their health check back when a client has deleted files', async () => {
+      await sh(`for name in ${names}; do rm /mnt/new-$name/large; done`);
+      const intervals = `for name in ${names}; do gluster volume info $name | sed -n 's/.*health-check-interval: //p'; done`;
+      await mortar.until(
+        'the former intervals',
+        async () => (await sh(intervals)) === '7\n'.repeat(4),
+        120_000,
+      );
+      await sh(
+        `for name in ${names}; do for file in $(seq 8); do seq 99 >/mnt/new-$name/old/$file; done; done`,
+      );
+      expect(await sh('gluster volume status')).not.toMatch(/^Brick .* N +N\/A/m);
+    }, 180_000);
+  });
+}
