@@ -45,7 +45,7 @@ interface Query {
 }
 
 interface Dump {
-  /** By path. Omits those that have none of the attributes, and those that cannot be read. */
+  /** By path. Omits those that have none of the attributes, and those that do not exist. */
   readonly found: ReadonlyMap<string, Attributes>;
   /** Whether all could be read. */
   readonly isComplete: boolean;
@@ -67,7 +67,11 @@ const ofQuotas: Query = {
   timeoutMs: 2_000,
 };
 
-/** The only place that runs getfattr. Finds nothing if that cannot be run, is killed, or prints too much. */
+/** What getfattr says of something that was just deleted, or of a client's link that leads to no attributes. */
+const absent =
+  /^$|: (No such (attribute|file or directory)|Not a directory|Too many levels of symbolic links|File name too long|Operation not supported)$/;
+
+/** The only place that runs getfattr. Finds nothing if that cannot be run, is killed, prints too much, or cannot read what exists. */
 export async function dumpAttributes(
   paths: readonly string[],
   { pattern, maxBytesPerPath, timeoutMs }: Query,
@@ -75,14 +79,16 @@ export async function dumpAttributes(
 ): Promise<Dump> {
   const args = ['--absolute-names', '-d', '-m', pattern.source, '-e', 'hex', '--', ...paths];
   const limits = { timeoutMs, maxOutputBytes: maxBytesPerPath * paths.length };
-  const { code, stdout, isTimedOut } = await runCommand({ file: 'getfattr', args, ...limits }).catch(
+  const { code, stdout, stderr, isTimedOut } = await runCommand({ file: 'getfattr', args, ...limits }).catch(
     (error: unknown) => {
-      if (error instanceof MortarError) return { code: null, stdout: '', isTimedOut: false };
+      if (error instanceof MortarError) return { code: null, stdout: '', stderr: '', isTimedOut: false };
       throw error;
     },
   );
   const found = new Map<string, Attributes>();
-  if (isTimedOut || code === null) return { found, isComplete: false, isTimedOut };
+  // It leaves out a value that it cannot read, and still ends with 0.
+  const hasUnread = stderr.split('\n').some((line) => !absent.test(line));
+  if (isTimedOut || code === null || hasUnread) return { found, isComplete: false, isTimedOut };
   let [path = ''] = paths;
   for (const line of stdout.split('\n')) {
     const [name = '', hex] = line.split('=0x');
@@ -111,7 +117,7 @@ export async function expectBrick(
 
 /**
  * Reads many bricks with one program, because starting one costs more than reading a brick. Omits the bricks that it returns nothing for,
- * which must be read one by one. Returns nothing if one of the disks does not respond.
+ * which must be read one by one. Returns nothing if one of the disks fails or does not respond.
  */
 export async function readAllBrickAttributes(
   paths: readonly string[],

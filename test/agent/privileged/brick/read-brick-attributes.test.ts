@@ -4,6 +4,7 @@ import { Readable } from 'node:stream';
 import { describe, expect, test } from 'vitest';
 import {
   readAllBrickAttributes,
+  readBrickAttributes,
   readBrickShares,
 } from '../../../../agent/privileged/brick/read-brick-attributes.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
@@ -46,6 +47,17 @@ test.each([
   expect([...(await readAllBrickAttributes(['/b/1', '/b/2'], runCommand))]).toEqual([]);
 });
 
+// getfattr leaves out a value that it cannot read, and still ends with 0.
+test.each([
+  ['trusted.glusterfs.volume-id: Input/output error', '', 'unknown'],
+  ['trusted.afr.dirty: Structure needs cleaning', `# file: /b/1\n${attribute}`, 'unknown'],
+  ['trusted.afr.dirty: No such attribute', `# file: /b/1\n${attribute}`, 'read'],
+])('a root with "%s"', async (problem, stdout, kind) => {
+  const run = async () => result({ stdout, stderr: `/b/1: ${problem}\n` });
+  expect(await readBrickAttributes('/b/1', run)).toMatchObject({ kind });
+  expect((await readAllBrickAttributes(['/b/1', '/b/2'], run)).has('/b/1')).toBe(kind === 'read');
+});
+
 describe('readBrickShares', () => {
   const names = (found: readonly string[]) => ({
     ...systemFilesystem,
@@ -74,6 +86,16 @@ describe('readBrickShares', () => {
   test('returns null if clients have filled the directory', async () => {
     const many = Array.from({ length: 10_001 }, (_, at) => `file${at}`);
     expect(await readBrickShares('/b', names(many), printing(brick))).toBeNull();
+  });
+
+  test.each([
+    ['/b/shares/photos: trusted.glusterfs.quota.limit-set.1: Input/output error', 0, null],
+    ['getfattr: /b/shares/photos: Input/output error', 1, null],
+    ['getfattr: /b/shares/photos: No such file or directory', 1, []],
+    ['getfattr: /b/shares/photos: Too many levels of symbolic links', 1, []],
+  ])('tells an unreadable share from none: %s', async (line, code, shares) => {
+    const run = async () => result({ code, stdout: brick, stderr: `${line}\n` });
+    expect(await readBrickShares('/b', names(['photos']), run)).toEqual(shares);
   });
 
   test('returns null if nothing could be read', async () => {
