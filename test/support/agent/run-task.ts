@@ -5,10 +5,13 @@ import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 
 const throughJson = (value: unknown): never => JSON.parse(JSON.stringify(value ?? null)) as never;
 
-export const runTaskHere: RunTask = async (task, input, { signal }) => {
+export const runTaskHere: RunTask = async (task, input, { signal, maxOutputBytes = Infinity }) => {
   if (signal?.aborted) throw new MortarError('command-failed', 'the program was stopped');
   try {
-    return throughJson(await tasks[task](throughJson(input)));
+    const result = await tasks[task](throughJson(input));
+    if (Buffer.byteLength(JSON.stringify([result])) > maxOutputBytes)
+      throw new MortarError('output-too-large', `the reader wrote more than ${maxOutputBytes} bytes`);
+    return throughJson(result);
   } catch (error) {
     throw new MortarError(error instanceof MortarError ? error.code : 'command-failed', describeError(error));
   }

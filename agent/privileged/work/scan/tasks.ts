@@ -13,7 +13,7 @@ import { judgedAttributes, judgeHandle, judgeName, type LinkState } from './judg
 import { type Cursor, firstCursor, mostCursorLevels, type Turn } from './scan-state.ts';
 import { countedAttributes, createTally, emptyTally, type TallyRules } from './tally-usage.ts';
 import { walkBrick } from './walk-brick.ts';
-import type { Found, Suspect } from './watch-list.ts';
+import { type Found, mostWatchedChars, type Suspect } from './watch-list.ts';
 
 interface OfBrick {
   readonly brick: string;
@@ -45,7 +45,7 @@ function readTurn(task: TurnTask): Turn {
   const tally = createTally(task.tally, task.rules);
   const hardLinks = watchHardLinks(tree);
   const suspects: Suspect[] = [];
-  let [entries, reads, holeBytes] = [0, 0, 0];
+  let [entries, reads, holeBytes, pathChars] = [0, 0, 0, 0];
   let [cursor, gap]: [Cursor | null, string | null] = [null, null];
   const onUnreadable = (path: string, error: unknown, mayBeDirectory: boolean): void => {
     if (mayBeDirectory)
@@ -61,9 +61,12 @@ function readTurn(task: TurnTask): Turn {
     // A file may have many names, but has only one handle.
     if (isHandle && isFile(entry)) holeBytes += Math.max(0, entry.status.size - entry.status.usedBytes);
     // One more than can be watched shows that there are more.
-    const found =
-      suspects.length > mostWatched ? null : orUnreadable(() => judge(tree, entry, isHandle, hasTimes));
-    if (found !== null && found !== 'unreadable') suspects.push(found);
+    const isFull = suspects.length > mostWatched || pathChars > mostWatchedChars;
+    const found = isFull ? null : orUnreadable(() => judge(tree, entry, isHandle, hasTimes));
+    if (found !== null && found !== 'unreadable') {
+      suspects.push(found);
+      pathChars += found.path.length;
+    }
     if (reads < mostReads && performance.now() < endsAt) continue;
     if (depth >= mostCursorLevels && performance.now() < endsAt + overtimeMs) continue;
     cursor = walk.cursor();

@@ -2,14 +2,15 @@
 // look some time later. All are checked repeatedly and removed once they are fixed.
 import { type Static, Type } from 'typebox';
 import { minuteMs } from '../../../../shared/lib/time.ts';
+import { longestEntryPath } from '../../../../shared/model/entry-names.ts';
 import { type BrickWalk, foundFiles, mostWatched } from '../../../../shared/model/report/brick-walk.ts';
 import { firstDamaged, tamperKinds } from '../../../../shared/model/report/damaged-files.ts';
 import { OneOf } from '../../../../shared/model/schema.ts';
 import { lettersOfText, plainTextOf } from '../../brick/entry.ts';
 import { type Sign, signs } from './judge-entry.ts';
 
-/** That of `EntryPath`. */
-const longestDamagedPath = 16_384;
+/** For all paths together. They must fit in one answer of the reader, and a path can have any length. */
+export const mostWatchedChars = 2 * 1024 ** 2;
 
 export const Watched = Type.Object({
   /** A text of `pathText`, relative to the brick. */
@@ -38,7 +39,14 @@ export function addSuspects(
     ...before,
     ...suspects.filter(({ path }) => !known.has(path)).map((each) => firstLook(each, now)),
   ];
-  return { watched: all.slice(0, mostWatched), wasFull: all.length > mostWatched };
+  const watched: Watched[] = [];
+  let chars = 0;
+  for (const item of all) {
+    if (watched.length === mostWatched || chars + item.path.length > mostWatchedChars) continue;
+    watched.push(item);
+    chars += item.path.length;
+  }
+  return { watched, wasFull: watched.length < all.length };
 }
 
 /** Returns the entries whose next look is due, `againMs` after the last. Confirmed ones are due each minute, which shows a repair. */
@@ -78,7 +86,7 @@ export function summarize(
   const damaged = firstDamaged(
     // A longer path fits in no report, and must not keep the others out of it.
     confirmed
-      .filter(({ path }) => path.length <= longestDamagedPath)
+      .filter(({ path }) => path.length <= longestEntryPath)
       .map(({ kind, path }) => ({ sign: kind, path })),
   );
   return {

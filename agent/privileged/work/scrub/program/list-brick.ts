@@ -24,6 +24,8 @@ import { deleteLists, hasList, openWorkspace, publishLooks, type ScrubTask } fro
 const checkpointMs = 10_000;
 const mostOpenLines = 8_000;
 const partial = 'partial-1';
+/** Longer ones could overflow the answer, and are left to the scan. */
+const longestForeignPath = 4_096;
 
 const schema = `
   CREATE TABLE IF NOT EXISTS parts (directory TEXT, digest TEXT, bare TEXT, names INTEGER, trace TEXT);
@@ -103,7 +105,8 @@ export function listBrick(task: ScrubTask): Listed | null {
     parts.add(entry.parent, describe(entry));
     counts.entries += 1;
     const isForeign = entry.gfid === null && entry.parent !== null;
-    if (isForeign && foreign.length < mostDamagedFiles) foreign.push(textOf(pathOf(entry)));
+    const path = isForeign && foreign.length < mostDamagedFiles ? pathOf(entry) : null;
+    if (path !== null && path.length <= longestForeignPath) foreign.push(textOf(path));
     if (isDue) commit(walk.position());
   }
   commit([]);

@@ -106,6 +106,17 @@ describe.runIf(canMakeBricks)('the scan', { timeout: 120_000 }, () => {
     await until(() => expect(told()?.damaged).toEqual([{ sign: 'foreign', path: `${text}direct` }]));
   });
 
+  test('ends its pass although the paths of its suspects are too long for an answer', async () => {
+    const { asClient, sh, start } = makeServer();
+    const script = nest(60, `$'${'\\xff'.repeat(250)}'`);
+    asClient(script);
+    sh(`${script}; touch {1..260}`);
+    const { told, until, records } = start(onePass);
+    await until(() => expect(records.length + (told()?.tampered.length ?? 0)).toBeGreaterThan(0));
+    expect(records).toEqual([]);
+    expect(told()).toMatchObject({ passedFrom: expect.any(Number), hasMore: true });
+  });
+
   test('takes an unreadable file for unknown, and a pass that has missed a directory for incomplete', async () => {
     const { asClient, sh, damage, start } = makeServer();
     asClient('mkdir d; touch file moved d/inner');

@@ -62,6 +62,12 @@ test('as many are kept as there is room for, and that there were more is told', 
   expect(told?.examples).toEqual([...paths].sort().slice(0, mostExamples));
 });
 
+test('very long paths fill the list sooner', () => {
+  const long = Array.from({ length: 100 }, (_, number) => found(`${number}`.padEnd(100_000, 'n'), 'foreign'));
+  const { watched, wasFull } = addSuspects([], [...long, found('short', 'foreign')], 1);
+  expect([watched.length, watched.at(-1)?.path.slice(0, 9), wasFull]).toEqual([21, 'short', true]);
+});
+
 test('confirmed entries are listed for a repair, and checked each minute', () => {
   const suspect = {
     path: 'a',

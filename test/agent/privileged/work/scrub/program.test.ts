@@ -226,6 +226,14 @@ describe.runIf(process.getuid?.() === 0)('a scrub', { timeout: 120_000 }, () => 
     expect(tasks['scrub-list'](bricks.taskOf(0, 1))?.foreign).toEqual(['d/grüß']);
   });
 
+  test('leaves very long paths without a gfid to the scan, because they could overflow its answer', () => {
+    const bricks = bricksWith('true');
+    bricks.sh(`cd 0; for _ in {1..20}; do mkdir ${'n'.repeat(250)}; cd n*; done`);
+    const { foreign = [] } = tasks['scrub-list'](bricks.taskOf(0, 1)) ?? {};
+    bricks.sh('rm -r 0/n*');
+    expect(foreign.length).toBe(16);
+  });
+
   test('refuses a brick whose disk is not mounted', () => {
     const task = bricksWith('true').taskOf(0, 1);
     expect(() => tasks['scrub-list']({ ...task, brick: directory })).toThrow('is not mounted');
