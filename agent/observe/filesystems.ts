@@ -6,6 +6,7 @@ import { isReadOnly, type MountTable } from '../../shared/lib/mount-table.ts';
 import type { Mount } from '../../shared/lib/parse-mountinfo.ts';
 import type { AbsolutePath } from '../../shared/model/names.ts';
 import type { Brick } from '../../shared/model/report/brick.ts';
+import { sectorsIn } from '../../shared/model/report/disk.ts';
 import {
   type Filesystem,
   mostFilesystems,
@@ -46,7 +47,8 @@ export function observeFilesystems(
               files.statfs(mount.mountPoint),
             );
             const isRoot = mount.deviceNumber === root.deviceNumber;
-            return { ...describeMount(mount), isRoot, ...space, deviceBytes: deviceBytesOf(files, mount) };
+            const device = { deviceBytes: deviceBytesOf(files, mount), ...sectorsOf(files, mount) };
+            return { ...describeMount(mount), isRoot, ...space, ...device };
           } catch (error) {
             const { mountPoint, device, type } = describeMount(mount);
             return { mountPoint, device, type, error: describeFailure(error).slice(0, 1024) };
@@ -63,6 +65,13 @@ function deviceBytesOf(files: Files, mount: Mount): number | null {
   // Always in sectors of 512 bytes, regardless of the device's sector size (Documentation/ABI/stable/sysfs-block).
   const sectors = Number(text?.trim() ?? '');
   return Number.isSafeInteger(sectors) && sectors > 0 ? sectors * 512 : null;
+}
+
+/** A partition has the queue of its disk. */
+function sectorsOf(files: Files, { deviceNumber }: Mount): Pick<Filesystem, 'sectorBytes'> {
+  const read = (up: string) =>
+    files.readKernelText(`/sys/dev/block/${deviceNumber}/${up}queue/logical_block_size`);
+  return sectorsIn(read('') ?? read('../'));
 }
 
 /** Returns the mounts to report, ordered by mount point. If there are too many, mounts that hold a slot or a brick come first. */

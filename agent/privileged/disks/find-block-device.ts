@@ -3,6 +3,7 @@ import { basename, join } from 'node:path';
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import { hasSerial } from '../../../shared/lib/serial-number.ts';
+import { sectorsIn } from '../../../shared/model/report/disk.ts';
 import { readTextFile, unlessMissing } from '../../../shared/runtime/files.ts';
 import type { DiskEdges } from './disk-edges.ts';
 
@@ -16,6 +17,8 @@ export interface BlockDevice {
   /** "major:minor" */
   number: string;
   sizeBytes: number;
+  /** Missing for 512. */
+  sectorBytes?: number;
   isReadOnly: boolean;
   isPartition: boolean;
   /** False for partitions and for devices of the device mapper, such as LVM, multipath and dm-crypt. */
@@ -54,6 +57,9 @@ export async function findBlockDevice(path: string, edges: DeviceEdges): Promise
       number,
       // Always in sectors of 512 bytes, regardless of the device's sector size.
       sizeBytes: Number.isSafeInteger(sectors) ? sectors * 512 : 0,
+      ...sectorsIn(
+        await textAt(join(directory, isPartition ? '..' : '.', 'queue/logical_block_size'), edges),
+      ),
       isReadOnly: (await textAt(join(directory, 'ro'), edges)) === '1',
       isPartition,
       // The kernel's limit for the disk itself and its partitions together.

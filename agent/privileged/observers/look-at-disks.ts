@@ -55,6 +55,7 @@ function describe(
     deviceNumber: device?.number ?? null,
     sizeBytes: device?.sizeBytes ?? null,
     serial: declared.serial ?? device?.serials[0] ?? null,
+    ...(device?.sectorBytes && { sectorBytes: device.sectorBytes }),
   };
 }
 

@@ -75,6 +75,7 @@ export function createInventory(edges: DiskEdges, oneAtATime: OneAtATime): () =>
         device: device.path as AbsolutePath,
         links: (links.get(device.number) ?? []).slice(0, mostNames),
         sizeBytes: device.sizeBytes,
+        ...(device.sectorBytes && { sectorBytes: device.sectorBytes }),
         serials: device.serials.slice(0, mostNames),
         isBlank,
         sentence: sentence.slice(0, 1024),

@@ -46,9 +46,18 @@ export function chooseDisks(
 ): ChosenDisks | NoDisks {
   const { servers, place, deed } = demand;
   const disks = disksFor(state, cluster, servers, supply);
+  // Otherwise a provider whose sectors are too large would be asked again and again.
+  const last = offeredDisks(state)
+    .toSorted((a, b) => b.changedAt - a.changedAt)
+    .flatMap(({ server, mountPoint }) => slotAt(cluster, server, mountPoint)?.filesystem ?? [])[0];
+  const withNew = (added: readonly NewDisk[]): Cluster =>
+    withDisks(
+      cluster,
+      added.map((disk) => ({ ...disk, sectorBytes: last?.sectorBytes })),
+    );
   let sentence = `every server has ${supply.disksPerServer} provided disks, the limit disks.per_server`;
   for (const offered of offersOf(disks, cluster)) {
-    const found = place(withDisks(cluster, offered));
+    const found = place(withNew(offered));
     if (typeof found === 'string') {
       sentence = `new disks of ${formatBytes(supply.sizeBytes)} would not help: ${found}`;
       continue;
@@ -75,7 +84,7 @@ export function chooseDisks(
   // Would a higher limit help? An expansion can begin with one more disk, but a new volume is placed as a whole.
   const disksPerServer = deed === 'created' ? mostDisksPerServer : supply.disksPerServer + 1;
   const more = disks.length === 0 ? null : disksFor(state, cluster, servers, { ...supply, disksPerServer });
-  const isLimited = more !== null && typeof place(withDisks(cluster, more)) !== 'string';
+  const isLimited = more !== null && typeof place(withNew(more)) !== 'string';
   const limit = `more disks of ${formatBytes(supply.sizeBytes)} are needed than the limit disks.per_server allows, which is ${supply.disksPerServer}`;
   return { kind: 'refused', sentence: isLimited ? limit : sentence };
 }

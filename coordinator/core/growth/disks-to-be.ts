@@ -67,32 +67,37 @@ export function bytesOf(steps: readonly Step[]): number {
 /** `cluster` as it will be when `disks` have appeared, blank. */
 export function withDisks(
   cluster: Cluster,
-  disks: readonly Pick<NewDisk, 'server' | 'mountPoint' | 'sizeBytes' | 'thinPool'>[],
+  disks: readonly (Pick<NewDisk, 'server' | 'mountPoint' | 'sizeBytes' | 'thinPool'> & {
+    readonly sectorBytes?: number | undefined;
+  })[],
 ): Cluster {
-  const slots = disks.flatMap(({ server, mountPoint, sizeBytes, thinPool }, index): ClusterSlot[] => {
-    const owner = cluster.servers.find(({ name }) => name === server);
-    const slot: Slot = {
-      path: mountPoint,
-      mountPoint,
-      tags: [],
-      problem: null,
-      entries: [],
-      disk: {
-        device: '/dev/new' as AbsolutePath,
-        hasPartition: false,
-        state: 'blank',
-        sentence: 'a new disk',
-        // No real device has the major number 0.
-        deviceNumber: `0:${cluster.slots.length + index}`,
-        sizeBytes,
-        serial: null,
-      },
-    };
-    const whole = filesystemToBe(slot);
-    const pool = thinPoolNamed(owner, thinPool ?? '');
-    const filesystem = whole && pool ? withinPool({ ...whole, thinPool: limitOf(pool) }) : whole;
-    return [{ server, slot, tags: owner?.tags ?? [], filesystem, isFresh: true, bricks: [] }];
-  });
+  const slots = disks.flatMap(
+    ({ server, mountPoint, sizeBytes, thinPool, sectorBytes }, index): ClusterSlot[] => {
+      const owner = cluster.servers.find(({ name }) => name === server);
+      const slot: Slot = {
+        path: mountPoint,
+        mountPoint,
+        tags: [],
+        problem: null,
+        entries: [],
+        disk: {
+          device: '/dev/new' as AbsolutePath,
+          hasPartition: false,
+          state: 'blank',
+          sentence: 'a new disk',
+          // No real device has the major number 0.
+          deviceNumber: `0:${cluster.slots.length + index}`,
+          sizeBytes,
+          serial: null,
+          ...(sectorBytes && { sectorBytes }),
+        },
+      };
+      const whole = filesystemToBe(slot);
+      const pool = thinPoolNamed(owner, thinPool ?? '');
+      const filesystem = whole && pool ? withinPool({ ...whole, thinPool: limitOf(pool) }) : whole;
+      return [{ server, slot, tags: owner?.tags ?? [], filesystem, isFresh: true, bricks: [] }];
+    },
+  );
   return {
     ...cluster,
     slots: sortedByText([...cluster.slots, ...slots], ({ server, slot }) => `${server} ${slot.path}`),

@@ -28,6 +28,7 @@ export function offerBlankDisks(growth: Growth): string[] {
 }
 
 interface BlankDisk extends Pick<SeenDisk, 'device' | 'sizeBytes'> {
+  readonly sectorBytes: number | undefined;
   readonly server: ServerName;
   readonly mountPoint: AbsolutePath;
 }
@@ -39,8 +40,9 @@ export function advisableDisks(cluster: Cluster): BlankDisk[] {
     .flatMap((server) =>
       freeDisks(server, cluster)
         .filter(isAdvisable)
-        .map(({ device, sizeBytes }) => {
-          return { server: server.name, device, sizeBytes, mountPoint: `/blank${device}` as AbsolutePath };
+        .map(({ device, sizeBytes, sectorBytes }) => {
+          const mountPoint = `/blank${device}` as AbsolutePath;
+          return { server: server.name, device, sizeBytes, sectorBytes, mountPoint };
         }),
     );
 }

@@ -4,6 +4,7 @@ import { counted } from '../../../shared/lib/counted.ts';
 import type { Candidate } from '../../../shared/model/plan/plan.ts';
 import { isBlankDisk } from '../../../shared/model/report/slot.ts';
 import type { ClusterSlot } from '../cluster/cluster.ts';
+import { whyIoDiffers } from '../cluster/disks/io-limits.ts';
 import { freeFor } from '../cluster/space/root-reserve.ts';
 import { listed } from '../cluster/wording.ts';
 import { describeDisconnected } from '../pool/disconnected.ts';
@@ -149,10 +150,13 @@ export function whatIsMissing(
 
 /** The first fault whose repair could give another server a usable slot, in one sentence. */
 function findRepair(
-  { pool, fixed }: PlacementRequest,
+  request: PlacementRequest,
   judge: SlotJudge,
   ground: PlacementGround,
 ): string | undefined {
+  const { pool, fixed } = request;
+  const hasOtherIo = ({ slot, reason }: SlotVerdict): boolean =>
+    reason === whyIoDiffers(slot.filesystem, request, false);
   const isFaulty = ({ slot }: SlotVerdict): boolean =>
     slot.slot.problem !== null && slot.bricks.length === 0 && whyNotAllowed(slot, ground) === null;
   for (const { server } of pool) {
@@ -160,8 +164,10 @@ function findRepair(
     const verdicts = judge(server.name);
     const withoutPort = verdicts.find(({ lacksPort }) => lacksPort);
     if (withoutPort) return withoutPort.reason;
-    if (verdicts.some(isUsable) || fixed.some((member) => member.server?.name === server.name)) continue;
-    const faulty = verdicts.find(isFaulty);
+    const hasPlace = verdicts.some(({ fits }) => fits === 'data');
+    if (hasPlace || fixed.some((member) => member.server?.name === server.name)) continue;
+    const faulty =
+      verdicts.find(hasOtherIo) ?? (verdicts.some(isUsable) ? undefined : verdicts.find(isFaulty));
     if (faulty) return `the slot ${server.name}:${faulty.slot.slot.path} cannot be used: ${faulty.reason}`;
   }
   return undefined;

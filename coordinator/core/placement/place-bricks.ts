@@ -2,8 +2,10 @@
 // choose-set.ts, the expected bytes in placement-request.ts.
 
 import type { Candidate, Plan, Space } from '../../../shared/model/plan/plan.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import type { ClusterBrick, ClusterServer } from '../cluster/cluster.ts';
 import { slotsByServer } from '../cluster/cluster-index.ts';
+import { ioModelsOf, whyIoDiffers } from '../cluster/disks/io-limits.ts';
 import { awaitedServers } from './awaited-servers.ts';
 import { type BrickSet, freeDirectory } from './brick-set.ts';
 import { chooseSets, type Wanted } from './choose-sets.ts';
@@ -18,7 +20,7 @@ import {
   requestReplacement,
   requestVolume,
 } from './placement-request.ts';
-import { createJudge, whyNotAllowed } from './slot-eligibility.ts';
+import { createJudge, type UsableSlot, whyNotAllowed } from './slot-eligibility.ts';
 import {
   buildTree,
   nodesOf,
@@ -98,8 +100,35 @@ export function placeVolumes(
   return volumes.map((volume) => setsOf(searchVolume(tree, ground, volume), ground));
 }
 
+/** If the best slots differ in the I/O that they take, each kind is tried alone. If none suffices, the first one explains why. */
 function searchVolume(tree: ZoneTree, ground: PlacementGround, volume: NewVolume): Found {
-  const searchFor = (count: number): Found => search(tree, ground, requestVolume(volume, count), { count });
+  const kept = tree.undo.length;
+  const best = searchSubvolumes(tree, ground, volume);
+  const [ioModel] = ioModelsOf(
+    best.sets.flatMap(({ data }) => data.flatMap(({ slot }) => slot.filesystem ?? [])),
+  );
+  if (best.isShort || ioModel === undefined) return best;
+  const areAlike = (picks: readonly UsableSlot[], isArbiter: boolean): boolean =>
+    picks.every(
+      ({ slot }) => whyIoDiffers(slot.filesystem, { ...best.request, ioModel }, isArbiter) === null,
+    );
+  if (best.sets.every(({ data, arbiters }) => areAlike(data, false) && areAlike(arbiters, true))) return best;
+  const models = ioModelsOf(ground.cluster.slots.flatMap(({ filesystem }) => filesystem ?? []));
+  const searchLike = (model: Filesystem): Found => {
+    rollBack(tree, kept);
+    return searchSubvolumes(tree, ground, volume, model);
+  };
+  return searchLike(models.find((model) => !searchLike(model).isShort) ?? ioModel);
+}
+
+function searchSubvolumes(
+  tree: ZoneTree,
+  ground: PlacementGround,
+  volume: NewVolume,
+  ioModel?: Filesystem,
+): Found {
+  const searchFor = (count: number): Found =>
+    search(tree, ground, { ...requestVolume(volume, count), ...(ioModel && { ioModel }) }, { count });
   if (volume.subvolumes !== undefined) return searchFor(volume.subvolumes);
   const kept = tree.undo.length;
   const largest = tree.leaves.reduce((most, leaf) => Math.max(most, leaf.sizeBytes), 1);

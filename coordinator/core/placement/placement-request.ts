@@ -10,6 +10,7 @@ import {
   type ClusterSlot,
   type ClusterVolume,
 } from '../cluster/cluster.ts';
+import type { IoNeed } from '../cluster/disks/io-limits.ts';
 import { brickSpace } from '../cluster/space/brick-space.ts';
 import { areThin } from '../cluster/space/thin-pools.ts';
 import { inodesToCopy, mostInodesPerBrick } from '../cluster/space/used-inodes.ts';
@@ -58,7 +59,7 @@ export interface NewVolume {
   readonly pool: readonly PoolMember[];
 }
 
-export interface PlacementRequest {
+export interface PlacementRequest extends IoNeed {
   readonly volume: VolumeName;
   /** The volume's options, which may reserve a part of each filesystem. */
   readonly options: Volume['options'];
@@ -108,6 +109,7 @@ function newSubvolumeOf(
   like: readonly ClusterBrick[],
 ): PlacementRequest {
   const { name, options } = volume.volume;
+  const alike = new Set(like);
   const sizes = like.flatMap(({ brick, sizeBytes }) => (brick.isArbiter ? [] : (sizeBytes ?? [])));
   return {
     ...firstSubvolumeOf({ name, options, shape: shapeOf(volume.volume), pool }),
@@ -115,6 +117,9 @@ function newSubvolumeOf(
     firstNumber: volume.subvolumes.length + 1,
     arbiterInodes: mostInodesPerBrick(volume),
     isThin: areThin(bricksOf(volume)),
+    ioSets: volume.subvolumes.flatMap(({ bricks }) =>
+      bricks.some((each) => alike.has(each)) ? [bricks] : [],
+    ),
     likeBytes: sizes.length === 0 ? null : Math.min(...sizes),
     likeTypes: new Set(
       like.flatMap(({ brick, filesystem }) => (brick.isArbiter ? [] : (filesystem?.type ?? []))),
@@ -146,6 +151,7 @@ function firstSubvolumeOf({
     isThin: false,
     isAnySize: false,
     likeTypes: new Set(),
+    ioSets: [],
   };
 }
 

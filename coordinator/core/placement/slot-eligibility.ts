@@ -3,6 +3,7 @@
 
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { brickSpec, type ClusterBrick, type ClusterSlot } from '../cluster/cluster.ts';
+import { whyIoDiffers } from '../cluster/disks/io-limits.ts';
 import { unusedOverhead } from '../cluster/space/brick-space.ts';
 import {
   freeFor,
@@ -149,6 +150,7 @@ function judgeSlot(place: TreeSlot, rules: Rules): SlotVerdict {
     whereMember(slot, rules) ??
     (occupants.isOpen ? null : occupants.whyNoData) ??
     whyNotThin(slot, rules.request) ??
+    whyIoDiffers(slot.filesystem, rules.request, true) ??
     whyShortOfInodes(slot, rules) ??
     whyFull(place, rules, 0);
   if (reason !== null) return refused(place, reason);
@@ -237,6 +239,7 @@ function judgeSize(place: TreeSlot, rules: Rules): SlotVerdict {
   const { volume, shape, likeBytes, mustHoldBytes, isAnySize } = rules.request;
   const size = place.slot.filesystem?.sizeBytes ?? 0;
   const unfit =
+    whyIoDiffers(place.slot.filesystem, rules.request, false) ??
     (mustHoldBytes > 0 ? whyFull(place, rules, mustHoldBytes) : null) ??
     whyShortOfBytes(place, rules) ??
     whyUnprotected(place, rules);

@@ -19,6 +19,15 @@ export const PlainPath = Type.Unsafe<AbsolutePath>(
   Type.Intersect([AbsolutePath, Type.String({ pattern: '^(/[A-Za-z0-9._:+@-]+)+$', maxLength: 200 })]),
 );
 
+/** The logical sector size of a device, in bytes, which is its unit of direct I/O. Missing for the usual 512. */
+export const SectorBytes = Type.Optional(Type.Integer({ minimum: 513 }));
+
+/** The field for `text`, which is queue/logical_block_size of the device in /sys. */
+export function sectorsIn(text: string | null): { sectorBytes?: number } {
+  const sectorBytes = Number(text);
+  return Number.isSafeInteger(sectorBytes) && sectorBytes > 512 ? { sectorBytes } : {};
+}
+
 /** Identifies a disk. All values except null must match. */
 export const DiskDeclaration = Type.Object({
   /** Null for any disk with the serial number and the size. */
@@ -51,6 +60,7 @@ export const SlotDisk = Type.Object({
   deviceNumber: Nullable(Type.String({ pattern: '^[0-9]+:[0-9]+$' })),
   sizeBytes: Nullable(Type.Integer({ minimum: 0 })),
   serial: Nullable(Type.String({ maxLength: 256 })),
+  sectorBytes: SectorBytes,
 });
 export type SlotDisk = Static<typeof SlotDisk>;
 
@@ -65,6 +75,7 @@ export const SeenDisk = Type.Object({
   /** Further names in /dev/disk/by-id. */
   links: Type.Array(AbsolutePath, { maxItems: 16 }),
   sizeBytes: Type.Integer({ minimum: 0 }),
+  sectorBytes: SectorBytes,
   serials: Type.Array(Type.String({ maxLength: 256 }), { maxItems: 16 }),
   /** Whether the disk is empty and unused. Null if unknown. */
   isBlank: Nullable(Type.Boolean()),

@@ -3,6 +3,7 @@
 import { type Static, Type } from 'typebox';
 import { AbsolutePath } from '../names.ts';
 import { Nullable } from '../schema.ts';
+import { SectorBytes } from './disk.ts';
 import { ThinLimit } from './thin-pool.ts';
 import { ZfsPool } from './zfs-pool.ts';
 
@@ -34,6 +35,7 @@ export const Filesystem = Type.Object({
   sizeBytes: Type.Integer({ minimum: 0 }),
   /** The size of the underlying block device. Null if there is no single one (btrfs, zfs). */
   deviceBytes: Type.Optional(Nullable(Type.Integer({ minimum: 0 }))),
+  sectorBytes: SectorBytes,
   freeBytes: Type.Integer({ minimum: 0 }),
   /** Additional free space that only root can use. */
   rootFreeBytes: Type.Optional(Type.Integer({ minimum: 0 })),

@@ -19,6 +19,10 @@ export interface DiskSpec {
   isReadOnly?: boolean;
   /** Of the filesystem; `xfs` by default. */
   type?: string;
+  /** Mount options besides `rw`. */
+  options?: string[];
+  /** Only if it is not 512. */
+  sectorBytes?: number;
   isRoot?: boolean;
   isDown?: boolean;
   /** The disk that shares its filesystem with this slot; by default each has its own. */
@@ -27,7 +31,11 @@ export interface DiskSpec {
 }
 
 /** Returns the declared disk of the slot `name`: blank, or formatted and mounted. */
-export function slotDiskOf(server: string, name: string, { isBlank, sizeGiB = 100 }: DiskSpec): SlotDisk {
+export function slotDiskOf(
+  server: string,
+  name: string,
+  { isBlank, sizeGiB = 100, sectorBytes }: DiskSpec,
+): SlotDisk {
   return {
     device: `/dev/disk/by-id/${server}-${name}` as AbsolutePath,
     hasPartition: false,
@@ -36,5 +44,6 @@ export function slotDiskOf(server: string, name: string, { isBlank, sizeGiB = 10
     deviceNumber: `8:${name.charCodeAt(name.length - 1)}`,
     sizeBytes: sizeGiB * 1024 ** 3,
     serial: `${server}-${name}`,
+    ...(sectorBytes && { sectorBytes }),
   };
 }

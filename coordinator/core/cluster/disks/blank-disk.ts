@@ -32,6 +32,7 @@ export function filesystemToBe(slot: Slot): Filesystem | null {
     isReadOnly: false,
     isRoot: false,
     sizeBytes,
+    ...(disk.sectorBytes && { sectorBytes: disk.sectorBytes }),
     freeBytes: Math.max(0, sizeBytes - reserved),
     // Unknown before formatting; 0 means no fixed number.
     inodes: 0,

@@ -4,7 +4,7 @@ import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import type { SeenDisk } from '../../../../shared/model/report/disk.ts';
 import { isBlankDisk } from '../../../../shared/model/report/slot.ts';
-import type { Cluster, ClusterSlot } from '../../cluster/cluster.ts';
+import { type Cluster, type ClusterSlot, serverNamed } from '../../cluster/cluster.ts';
 import { slotAt } from '../../cluster/cluster-index.ts';
 import { filesystemToBe } from '../../cluster/disks/blank-disk.ts';
 import { whyFormerDisk } from '../../cluster/disks/former-disks.ts';
@@ -82,9 +82,11 @@ export function afterFormat(cluster: Cluster, step: FormatDisk): Cluster {
   // No real device has the number 0:0.
   const deviceNumber = old.slot.disk?.deviceNumber ?? '0:0';
   const slot = { ...old.slot, problem: null, entries: [], disk: null };
+  const server = serverNamed(cluster, step.server);
+  const sectorBytes = (server && findDisk(server, step))?.sectorBytes ?? old.slot.disk?.sectorBytes;
   const filesystem = filesystemToBe({
     ...slot,
-    disk: { ...step, state: 'blank', sentence: '', deviceNumber },
+    disk: { ...step, state: 'blank', sentence: '', deviceNumber, ...(sectorBytes && { sectorBytes }) },
   });
   const formatted: ClusterSlot = { ...rest, slot, filesystem };
   return { ...cluster, slots: cluster.slots.map((each) => (each === old ? formatted : each)) };

@@ -16,6 +16,7 @@ import {
   type ClusterVolume,
 } from '../../cluster/cluster.ts';
 import { slotAt } from '../../cluster/cluster-index.ts';
+import { whyIoDiffers } from '../../cluster/disks/io-limits.ts';
 import { unusedOverhead } from '../../cluster/space/brick-space.ts';
 import { freeFor, leastUsablePercent } from '../../cluster/space/root-reserve.ts';
 import { areThin } from '../../cluster/space/thin-pools.ts';
@@ -85,8 +86,22 @@ export function checkSlot(
     ...checkNeighbours(asked, volume, slot),
     ...(isCancelled || isPrepared ? [] : checkEntries(slot, brick)),
     ...checkMember(asked, spec),
+    ...checkIo(asked, volume, slot),
     ...checkSize(asked, volume, slot, spec),
   ];
+}
+
+function checkIo(asked: PlannedBrick, { volume, subvolumes }: ClusterVolume, slot: ClusterSlot): Violation[] {
+  const { brick, isArbiter, old } = asked;
+  const ioSets = subvolumes
+    .map(({ bricks }) => bricks)
+    .filter((bricks) => old === undefined || bricks.some((member) => isSameBrick(member.brick, old)));
+  const why = whyIoDiffers(
+    slot.filesystem,
+    { volume: volume.name, options: volume.options, ioSets },
+    isArbiter,
+  );
+  return why === null ? [] : [broken('placement', `the slot of ${brickSpec(brick)} cannot be used: ${why}`)];
 }
 
 /** Law 3: only arbiters share a filesystem, and only if it has room for all of them. */

@@ -75,6 +75,15 @@ describe.skipIf(!canMakeLoopDisks())('a declared disk', () => {
     ]);
   });
 
+  test('is reported with its large sectors', async () => {
+    disk.close();
+    disk = makeLoopDisk(sizeBytes, false, 4096);
+    declared.device = disk.device as AbsolutePath;
+    expect(await lookAtDisks(edges, createOneAtATime(createManualClock()))).toMatchObject([
+      { state: 'blank', sectorBytes: 4096 },
+    ]);
+  });
+
   test('is found by a link to it, as udev makes them', async () => {
     const link = join(root, 'by-id');
     run('ln', '-s', disk.device, link);

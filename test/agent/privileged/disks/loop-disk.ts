@@ -24,7 +24,7 @@ export function canMakeLoopDisks(): boolean {
 }
 
 /** A blank disk of `sizeBytes`; every read of a broken one fails. */
-export function makeLoopDisk(sizeBytes: number, isBroken = false): LoopDisk {
+export function makeLoopDisk(sizeBytes: number, isBroken = false, sectorBytes = 512): LoopDisk {
   const directory = mkdtempSync(join(tmpdir(), 'mortar-loop-'));
   const file = join(directory, 'disk.img');
   try {
@@ -32,7 +32,8 @@ export function makeLoopDisk(sizeBytes: number, isBroken = false): LoopDisk {
     truncateSync(file, sizeBytes);
     // Reads past the end of the file fail, on older kernels only with direct I/O.
     const direct = isBroken ? ['--direct-io=on'] : [];
-    const device = run('losetup', '--find', '--show', '--partscan', ...direct, file).trim();
+    const sectors = `--sector-size=${sectorBytes}`;
+    const device = run('losetup', '--find', '--show', '--partscan', sectors, ...direct, file).trim();
     if (isBroken) truncateSync(file);
     const handle = openSync(device, 'r');
     run('losetup', '--detach', device);

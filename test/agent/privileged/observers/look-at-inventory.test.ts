@@ -54,6 +54,12 @@ describe.skipIf(!canMakeLoopDisks())('the inventory', () => {
     });
   });
 
+  test('names sectors that are larger than usual', async () => {
+    disk.close();
+    disk = makeLoopDisk(sizeBytes, false, 4096);
+    expect(await own()).toMatchObject({ isBlank: true, sectorBytes: 4096 });
+  });
+
   test('reads a disk again only when something was written to it', async () => {
     await own();
     await own();

@@ -39,6 +39,15 @@ test('with a provider, one disk is created on each server of the new subvolume',
   ]);
 });
 
+test('a provider whose last disk has too large sectors is not asked again', () => {
+  const disks = { b1: { freePercent: 12.35 }, 'mortar-1': { sectorBytes: 4096 } };
+  const providedDisks = new Map([providedDisk('gluster1', 1), providedDisk('gluster2', 1)]);
+  const servers = { ...full.servers, gluster1: disks, gluster2: disks };
+  const { decision, plan } = decide({ ...full, servers }, autoPolicy, withSupply({}, { providedDisks }));
+  expect(plan).toBeNull();
+  expect(JSON.stringify(decision)).toMatch(/new disks of 100 GiB would not help.*sectors of 4096 bytes/);
+});
+
 test('the mode of the policy applies as for bricks', () => {
   const { decision, plan, isAuto } = decide(full, { mode: 'plan' }, withSupply());
   expect({ kind: decision.kind, isAuto }).toEqual({ kind: 'proposed', isAuto: false });

@@ -44,6 +44,7 @@ test.each([
   ['a disk with data', [seenDisk('sdx', { isBlank: false })]],
   ['a disk with defects', [seenDisk('sdx', { smart: { health: 'warning', detail: null } })]],
   ['a tiny disk', [seenDisk('sdx', { sizeBytes: 1024 ** 2 })]],
+  ['a disk with larger sectors', [seenDisk('sdx', { sectorBytes: 4096 })]],
   ['a blank logical volume', [seenDisk('dm-3')]],
 ])('none if the third server has %s', (_, disks) => {
   expect(offered(disks)).toBeUndefined();
