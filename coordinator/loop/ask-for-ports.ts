@@ -8,7 +8,7 @@ import type { Clock } from '../../shared/runtime/clock.ts';
 import { onlineServers } from '../core/cluster/cluster.ts';
 import type { State } from '../core/cluster/state.ts';
 import { runningPlans } from '../core/plans/stored-plans.ts';
-import { hasMissedGlusterd } from '../core/reach/closed-ranges.ts';
+import { hasMissedGlusterd, rangeBlocksOn } from '../core/reach/closed-ranges.ts';
 import {
   inquiriesForPlans,
   nextChangeOf,
@@ -61,6 +61,8 @@ export function createPortAsker(bus: Bus, clock: Clock): (state: State) => void 
       key !== round.key ||
       clock.elapsed() - round.sentAt >= routineEveryMs ||
       onlineServers(cluster).some(hasMissedGlusterd) ||
+      // The last probe may be older than the rule that it outranks.
+      onlineServers(cluster).some((server) => rangeBlocksOn(server).some(({ isCertain }) => isCertain)) ||
       state.findings?.some(({ code }) => code === 'brick-range-closed');
     round = isDue
       ? { key, sentAt: clock.elapsed(), dueAt: send(inquiries, routine) }

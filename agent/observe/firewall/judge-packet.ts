@@ -27,7 +27,11 @@ type Verdict =
   | { readonly kind: 'jump' | 'goto'; readonly target: string };
 
 /** Returns the rule that drops `packet`, else the first that may drop it. Null if the packet passes as far as known. */
-export function findDrop(packet: Packet, ruleset: Ruleset): Drop | null {
+export function findDrop(sent: Packet, ruleset: Ruleset): Drop | null {
+  const mayBeUntracked = untrackingRules(ruleset).some(
+    ({ statements, table }) => readRule(statements, sent, table, ruleset).isMatch !== false,
+  );
+  const packet = { ...sent, mayBeUntracked };
   const drops = [...ruleset.chains.values()].flatMap((chain) => {
     const isMet =
       chain.hook !== null &&
@@ -38,6 +42,14 @@ export function findDrop(packet: Packet, ruleset: Ruleset): Drop | null {
   });
   return drops.find(({ isCertain }) => isCertain) ?? drops[0] ?? null;
 }
+
+const untrackingRules = memoize(({ chains }: Ruleset) => {
+  const untracks = ({ notrack, xt }: JsonObject): boolean =>
+    notrack !== undefined || (isObject(xt) && (xt.name === 'NOTRACK' || xt.name === 'CT'));
+  return [...chains.values()].flatMap(({ table, rules }) =>
+    rules.flatMap(({ statements }) => (statements.some(untracks) ? { statements, table } : [])),
+  );
+});
 
 function dropIn(base: Chain, packet: Packet, ruleset: Ruleset): Drop | null {
   let isCertain = true;
@@ -60,6 +72,7 @@ function dropIn(base: Chain, packet: Packet, ruleset: Ruleset): Drop | null {
       packet.target,
       packet.direction,
       packet.isLoopback,
+      packet.mayBeUntracked === true,
     )) {
       rules += 1;
       const { isMatch, verdict } = readRule(statements, packet, chain.table, ruleset);
@@ -105,8 +118,9 @@ const rulesBetween = memoize(
     target: Network,
     direction: Packet['direction'],
     isLoopback: boolean,
+    mayBeUntracked: boolean,
   ) => {
-    const packet = { protocol, source, target, direction, isLoopback, port: null };
+    const packet = { protocol, source, target, direction, isLoopback, mayBeUntracked, port: null };
     return chain.rules.filter(
       ({ statements }) => readRule(statements, packet, chain.table, ruleset).isMatch !== false,
     );

@@ -16,8 +16,9 @@ export function holds(match: JsonObject, packet: Packet, table: string, ruleset:
   if (isObject(left) && left['&'] !== undefined) {
     if (packet.protocol !== 'tcp') return false;
     // Of the tested flags, the packet has only SYN set.
-    const wanted = flagNames(right);
-    const isEqual = field.kind === 'words' ? wanted.join() === 'syn' : wanted.length === 0 || right === 0;
+    if (/[<>]/.test(`${op}`) || (typeof right === 'string' && right.startsWith('@'))) return null;
+    const wanted = (isObject(right) && Array.isArray(right.set) ? right.set : [right]).map(flagNames);
+    const isEqual = wanted.some((flags) => flags.join() === (field.kind === 'words' ? 'syn' : ''));
     return op === '!=' ? !isEqual : isEqual;
   }
   const value = contains(right, field, table, ruleset);

@@ -14,6 +14,8 @@ export interface Packet {
   /** Whether it uses lo. If not, the interface is unknown. */
   readonly isLoopback: boolean;
   readonly direction: 'in' | 'out';
+  /** Whether a rule may exempt it from connection tracking. */
+  readonly mayBeUntracked?: boolean;
 }
 
 export type Field =
@@ -38,7 +40,7 @@ export function fieldOf(left: Json | undefined, packet: Packet): Field {
   if (isObject(meta)) return metaOf(`${meta.key}`, packet);
   if (isObject(fib) && fib.result === 'type' && `${fib.flags}` === 'daddr')
     return packet.direction === 'in' || packet.isLoopback ? words('local') : unknown;
-  if (isObject(ct)) {
+  if (isObject(ct) && !packet.mayBeUntracked) {
     if (ct.key === 'state') return words('new');
     // No NAT applies to the packet, so no status flag is set.
     if (ct.key === 'status') return words();

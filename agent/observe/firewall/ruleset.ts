@@ -45,6 +45,10 @@ export function parseRuleset(json: string, listing: string): Ruleset | null {
   const items = itemsOf(json);
   if (items === null) return null;
   const texts = parseListing(listing);
+  // In JSON, nft 1.0.6 prints a random text for the flags of a table.
+  const dormant = [...listing.matchAll(/^table (\S+ \S+) \{.*\n(?:\tcomment .*\n)?\tflags .*dormant/gm)].map(
+    ([, table]) => table,
+  );
   const chains = new Map<string, Chain>();
   const sets = new Map<string, readonly Json[]>();
   for (const item of items) {
@@ -52,6 +56,7 @@ export function parseRuleset(json: string, listing: string): Ruleset | null {
     if (!isObject(value)) continue;
     const { family, table, name } = value;
     const ofTable = `${family} ${table}`;
+    if (dormant.includes(ofTable)) continue;
     if (kind === 'chain') {
       chains.set(chainKey(ofTable, `${name}`), {
         table: ofTable,

@@ -37,11 +37,30 @@ function newestCheck(prober: ClusterServer, host: string): PortCheck | undefined
     .sort((a, b) => b.askedAt - a.askedAt)[0];
 }
 
+/** The ports that `prober` has missed at `host`, and those on which `target` has listened for it. */
+function probesOf(prober: ClusterServer, target: ClusterServer, host: string) {
+  const check = newestCheck(prober, host);
+  return {
+    held: checksOf(target).find(({ isRoutine }) => isRoutine === check?.isRoutine)?.held ?? [],
+    missed: check?.targets.find((each) => each.host === host)?.failed ?? [],
+  };
+}
+
+/** Whether `prober` has connected to one of `ports`. A rule that is said to drop them on this path is then only a doubt. */
+export function hasReached(
+  prober: ClusterServer,
+  target: ClusterServer,
+  host: string,
+  { first, last }: BrickRange,
+): boolean {
+  const { held, missed } = probesOf(prober, target, host);
+  return held.some((port) => first <= port && port <= last && !missed.some((each) => each.port === port));
+}
+
 /** A refusal counts only at a port on which `target` has listened. Then it has come from a firewall. */
 export function failedProbe(prober: ClusterServer, target: ClusterServer, host: string): FailedProbe[] {
-  const check = newestCheck(prober, host);
-  const held = checksOf(target).find(({ isRoutine }) => isRoutine === check?.isRoutine)?.held ?? [];
-  const failed = (check?.targets.find((each) => each.host === host)?.failed ?? []).filter(
+  const { held, missed } = probesOf(prober, target, host);
+  const failed = missed.filter(
     ({ port, result }) => result !== 'refused' || port === glusterdPort || held.includes(port),
   );
   const ports = failed.map(({ port }) => port).sort((a, b) => a - b);
@@ -70,13 +89,22 @@ export function describeRules(need: PortNeed, isCertain: boolean): string[] {
     ...servers.flatMap((server) => addressesOf(server).map((address) => [address, server.name] as const)),
     ...clients.flatMap(({ name, addresses }) => addresses.map((address) => [address, name] as const)),
   ]);
-  return probersOf(need).flatMap((server) =>
+  const probers = probersOf(need);
+  return probers.flatMap((server) =>
     rangeBlocksOn(server).flatMap((block) => {
-      const { way, peers } = block;
-      if (block.isCertain !== isCertain || (way !== 'out' && server !== target)) return [];
-      const others =
-        way === 'in' ? peers.flatMap((peer) => names.get(peer) ?? []) : peers.filter((peer) => peer === host);
-      return way !== 'loopback' && others.length === 0 ? [] : describeRangeBlock(server.name, block, others);
+      const { way, peers, ports } = block;
+      if (way === 'out' ? !peers.includes(host) : server !== target) return [];
+      const sources = (way === 'in' ? peers.flatMap((peer) => names.get(peer) ?? []) : [server.name]).filter(
+        (name) => {
+          const isReached = probers.some(
+            (each) => each.name === name && hasReached(each, target, host, ports),
+          );
+          return (block.isCertain && !isReached) === isCertain;
+        },
+      );
+      return sources.length === 0
+        ? []
+        : describeRangeBlock(server.name, { ...block, isCertain }, way === 'in' ? sources : [host]);
     }),
   );
 }

@@ -19,13 +19,15 @@ export interface Checked {
   /** Left out before the first answer. */
   readonly askedAt?: number;
   readonly rules?: Readonly<Record<string, RangeBlock>>;
-  /** The probes of gluster1 to gluster2 that fail. Only port 60999 is held. */
+  /** The only port that is held; by default one outside of `closedRange`. */
+  readonly held?: number;
+  /** The probes of gluster1 to gluster2 that fail. */
   readonly failed?: readonly [port: number, result: ProbeResult];
 }
 
 /** The address of gluster1 is 10.0.0.1, and so on. */
 export const checking =
-  ({ askedAt, rules = {}, failed }: Checked = {}) =>
+  ({ askedAt, rules = {}, held = 49_153, failed }: Checked = {}) =>
   (report: Report): Report => {
     const { server, sections, sentAt } = report;
     const seen = seenAt(sentAt);
@@ -35,7 +37,7 @@ export const checking =
         failed && `${server} ${host}` === 'gluster1 gluster2' ? [{ port: failed[0], result: failed[1] }] : [],
     }));
     const portChecks: PortCheck[] =
-      askedAt === undefined ? [] : [{ askedAt, isRoutine: false, held: [60_999], targets }];
+      askedAt === undefined ? [] : [{ askedAt, isRoutine: false, held: [held], targets }];
     const glusterd = {
       protocol: 'tcp',
       address: '0.0.0.0',

@@ -1,6 +1,7 @@
 // Findings about the ports that bricks may get, and about clients that have not followed an expansion.
 import type { Finding } from '../../../../shared/model/findings/finding.ts';
 import { glusterdPort } from '../../../../shared/model/mesh/roster.ts';
+import type { RangeBlock } from '../../../../shared/model/report/firewall.ts';
 import { seen } from '../../../../shared/model/report/section.ts';
 import { lastingMissed } from '../../clients/cut-off-clients.ts';
 import { type Cluster, type ClusterServer, onlineServers } from '../../cluster/cluster.ts';
@@ -13,6 +14,7 @@ import {
   describeProbes,
   describeRangeBlock,
   failedProbe,
+  hasReached,
   rangeBlocksOn,
 } from '../../reach/closed-ranges.ts';
 import { missedNewBricks } from '../../reach/missed-new-bricks.ts';
@@ -29,7 +31,8 @@ export function portFindings(state: State, cluster: Cluster): Finding[] {
 /** Rules that drop the traffic of running bricks have their own finding, and explain the failed probes of their host. */
 function findClosedRanges(cluster: Cluster): Finding[] {
   const online = onlineServers(cluster);
-  const certainOn = (server: ClusterServer) => rangeBlocksOn(server).filter(({ isCertain }) => isCertain);
+  const certainOn = (server: ClusterServer) =>
+    rangeBlocksOn(server).filter((block) => block.isCertain && !isRefuted(block, server, cluster));
   const nameOf = (peer: string): string =>
     online.find((each) => addressesOf(each).includes(peer))?.name ?? peer;
   const byRules = online.flatMap((server) => {
@@ -48,10 +51,28 @@ function findClosedRanges(cluster: Cluster): Finding[] {
       .filter(({ ports }) => !ports.includes(glusterdPort));
     if (failed.length === 0) return [];
     const [suspect] = rangeBlocksOn(target);
-    const why = suspect ? describeRangeBlock(target.name, suspect, suspect.peers.map(nameOf)) : between;
+    const why = suspect
+      ? describeRangeBlock(target.name, { ...suspect, isCertain: false }, suspect.peers.map(nameOf))
+      : between;
     return closedRange(target, `${describeProbes(failed, host)}; ${why}`);
   });
   return [...byRules, ...byProbes];
+}
+
+/** Whether probes have passed `block`, a rule of `server`, on all its paths. */
+function isRefuted({ way, peers, ports }: RangeBlock, server: ClusterServer, cluster: Cluster): boolean {
+  const hostsOf = ({ name }: ClusterServer): readonly string[] =>
+    glusterHosts(cluster.servers).get(name) ?? [name];
+  const reaches = (prober: ClusterServer) =>
+    hostsOf(server).every((host) => hasReached(prober, server, host, ports));
+  if (way === 'loopback') return reaches(server);
+  return peers.every((peer) =>
+    onlineServers(cluster).some((other) =>
+      way === 'in'
+        ? addressesOf(other).includes(peer) && reaches(other)
+        : hostsOf(other).includes(peer) && hasReached(server, other, peer, ports),
+    ),
+  );
 }
 
 function closedRange({ name }: ClusterServer, why: string): Finding {

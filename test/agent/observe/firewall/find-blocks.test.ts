@@ -77,6 +77,18 @@ const cases: [string, string, Needs, string[]][] = [
     { own: ['fd00::1'], peers: ['fd00::2'], brickPorts: [] },
     [],
   ],
+  [
+    'ports that are not tracked, beside one that is',
+    'notrack',
+    { ...usual, peers: ['10.0.0.2'] },
+    [
+      `drops in 24007 10.0.0.2 inet own input: ${policyDrop}`,
+      `drops loopback 24007 - inet own input: ${policyDrop}`,
+      `may drop in 50000 10.0.0.2 inet own input: ${policyDrop}`,
+      `may drop loopback 50000 - inet own input: ${policyDrop}`,
+    ],
+  ],
+  ['a dormant table', 'dormant', usual, []],
   ['ufw with the ports of Gluster', 'ufw', usual, []],
   [
     'ufw without the port of a brick',

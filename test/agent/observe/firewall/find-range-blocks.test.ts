@@ -57,5 +57,7 @@ test.each(['bookworm', 'trixie'])('rules for single hosts, as nft of %s prints t
     'drops in 49152-60999 10.0.0.2',
   ]);
   expect(lines(of('firewalld'), { peers: ['10.0.9.7'] })).toEqual([]);
+  expect(lines(of('flags'), { peers: ['10.0.0.2', '10.0.0.3'] })).toEqual(['drops in 49152-60999 10.0.0.3']);
+  expect(lines(of('notrack')).join()).not.toContain('drops');
   expect(lines(of('seed'))).toEqual(['drops loopback 49152-60999', 'may drop in 49152-60999 10.0.0.2']);
 });

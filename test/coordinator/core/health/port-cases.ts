@@ -25,7 +25,7 @@ export const portCases: typeof findingCases = [
   ],
   [
     'a firewall between the hosts',
-    after({ failed: [60_999, 'refused'] }),
+    after({ held: 60_999, failed: [60_999, 'refused'] }),
     [
       [
         'brick-range-closed',

@@ -1,5 +1,6 @@
 // Steps with new bricks wait until their ports are proved open, and an expansion ends with a proof.
 import { expect, test } from 'vitest';
+import { portFindings } from '../../../../coordinator/core/health/findings/port-findings.ts';
 import { whyPortsClosed } from '../../../../coordinator/core/reach/port-gate.ts';
 import {
   inquiriesForPlans,
@@ -9,6 +10,7 @@ import {
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
+import type { RangeBlock } from '../../../../shared/model/report/firewall.ts';
 import {
   alikeServers,
   buildState,
@@ -65,12 +67,26 @@ test.each<[string, Checked, string]>([
     `from ${client} to`,
   ],
   [
+    'a rule that a probe confirms',
+    { held: 60_999, failed: [60_999, 'timeout'], rules: { gluster2: closedRange } },
+    'of gluster2 is blocked',
+  ],
+  [
+    'a rule that only the probe of another host has passed',
+    { held: 60_999, rules: { gluster2: { ...closedRange, peers: ['10.0.0.1', client] } } },
+    `traffic from ${client} to`,
+  ],
+  [
     'a timeout',
     { failed: [49_152, 'timeout'] },
     'gluster1 cannot reach port 49152 of gluster2 (no response); no rule',
   ],
   ['a rejection by ICMP', { failed: [49_152, 'no-route'] }, '(rejected, or no route)'],
-  ['a reset at a port that is held', { failed: [60_999, 'refused'] }, 'port 60999 of gluster2 (rejected)'],
+  [
+    'a reset at a port that is held',
+    { held: 60_999, failed: [60_999, 'refused'] },
+    'port 60999 of gluster2 (rejected)',
+  ],
   [
     'a timeout that a rule may explain',
     { failed: [49_152, 'timeout'], rules: { gluster2: { ...closedRange, isCertain: false } } },
@@ -90,8 +106,30 @@ test.each<[string, Checked]>([
   ['a refusal at a port without a listener', { failed: [49_152, 'refused'] }],
   ['a rule for another host', { rules: { gluster2: { ...closedRange, peers: ['192.0.2.9'] } } }],
   ['a rule that only may apply', { rules: { gluster2: { ...closedRange, isCertain: false } } }],
+  ['a rule of the target that a probe has passed', { held: 60_999, rules: { gluster2: closedRange } }],
+  [
+    'such a rule of the source',
+    { held: 60_999, rules: { gluster1: { ...closedRange, way: 'out', peers: ['gluster2'] } } },
+  ],
+  [
+    'such a rule for lo',
+    { held: 60_999, rules: { gluster1: { ...closedRange, way: 'loopback', peers: [] } } },
+  ],
 ])('%s does not hold it back', (_, checked) => {
   expect(expansion().run(checked).status).toBe('done');
+});
+
+test.each<[string, Partial<RangeBlock>]>([
+  ['gluster2', {}],
+  ['gluster1', { way: 'out', peers: ['gluster2'] }],
+  ['gluster1', { way: 'loopback', peers: [] }],
+])('a rule of %s is a finding unless a probe has passed it (%#)', (server, change) => {
+  const isFound = (held: number): boolean => {
+    const checked = checking({ askedAt: morning, held, rules: { [server]: { ...closedRange, ...change } } });
+    const state = buildState(fillingCluster, { change: checked });
+    return portFindings(state, viewCluster(state, morning)).some(({ code }) => code === 'brick-range-closed');
+  };
+  expect([isFound(49_153), isFound(60_999)]).toEqual([true, false]);
 });
 
 test('the alert about low space asks to open the ports', () => {
