@@ -40,6 +40,8 @@ export async function lookAtPorts(
     .map(({ port }) => port);
   const queued = parseQueuedPorts(tcp + tcp6, leastQueued).intersection(new Set(glusterPorts));
   const stalled = await stillQueued(queued, procDirectory);
+  const glusterd = [...owners.values()].find((owner) => owner?.name === 'glusterd');
+  const start = glusterd && (await readStart(glusterd.pid, procDirectory));
   return sockets
     .slice(0, maxPorts)
     .map(({ inode, ...socket }) => {
@@ -50,12 +52,21 @@ export async function lookAtPorts(
         pid: owner?.pid ?? null,
         process: owner?.name ?? null,
         ...connected,
+        ...(owner?.pid === glusterd?.pid && start),
         ...(stalled.has(socket.port) && { isStalled: true }),
       };
     })
     .sort(
       (a, b) => a.port - b.port || compareText(a.address, b.address) || compareText(a.protocol, b.protocol),
     );
+}
+
+/** Empty if the process has just ended. proc_pid_stat(5) has the start in hundredths of a second since the boot. */
+async function readStart(pid: number, procDirectory: string): Promise<Pick<ListeningPort, 'startedAt'>> {
+  const read = (name: string): Promise<string> => readFile(join(procDirectory, name), 'utf8').catch(() => '');
+  const ticks = /.*\) (?:\S+ ){19}(\d+)/.exec(await read(`${pid}/stat`))?.[1];
+  const bootedAt = /^btime (\d+)/m.exec(await read('stat'))?.[1];
+  return ticks && bootedAt ? { startedAt: Number(bootedAt) * 1_000 + Number(ticks) * 10 } : {};
 }
 
 /** Many clients connect at the same moment when a brick starts, so one look proves nothing. */

@@ -13,6 +13,7 @@ import { describeDifference, differencesFrom } from '../plans/risks/find-stakes.
 import { harmOf } from '../plans/risks/harm-table.ts';
 import { assessSteps } from '../plans/risks/step-hazards.ts';
 import { whyPortsClosed, whyPortsUnchecked } from '../reach/port-gate.ts';
+import { whyPoolStarting } from '../reach/starting-pool.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
 import { withEarlyLayout } from './early-layout.ts';
 import { mayRunUntil, onThisClock } from './latest-possible-end.ts';
@@ -129,6 +130,7 @@ function whyNotOrdered<K extends StepKind>({
   return (
     hazards.refusals()[0] ??
     rule.whyNotYet(step, cluster, progress) ??
+    whyPoolStarting(step, cluster) ??
     hazards.waits()[0] ??
     (plan === undefined ? null : whyCheckFails(step, plan, cluster, state))
   );

@@ -1,6 +1,5 @@
 // Holds back a step with new bricks until all hosts have shown that they reach the ports of these bricks, and says what stays unproved.
 // A client that misses one subvolume can lose access to the old directories too.
-import { glusterdPort } from '../../../shared/model/mesh/roster.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
 import { isAdding, isPlacing, type Step, type StepWith } from '../../../shared/model/plan/step.ts';
@@ -46,8 +45,6 @@ export function whyPortsUnchecked(step: Step, record: PlanRecord, cluster: Clust
         !isRoutine && since <= askedAt && askedAt <= now && targets.some((target) => target.host === host),
     );
   const needs = needsOfStep(step, cluster);
-  const starting = needs.find(({ target }) => checksPorts(target) && !showsGlusterd(target));
-  if (starting !== undefined) return `${starting.target.name} does not report the ports of its glusterd yet`;
   const silent = needs
     .filter(isCheckable)
     .flatMap((need) => probersOf(need).filter((prober) => !hasChecked(prober, need.host)));
@@ -55,11 +52,6 @@ export function whyPortsUnchecked(step: Step, record: PlanRecord, cluster: Clust
   // Names would change with each of the first answers.
   const late = changedAt < since ? `: no answer yet from ${listNames([...new Set(silent)])}` : '';
   return `the hosts are checking that they reach the ports of the new bricks${late}`;
-}
-
-/** After a restart of glusterd, the other sections of a report can show it first. The check must not be skipped then. */
-function showsGlusterd({ state }: ClusterServer): boolean {
-  return seen(state.report.sections.ports)?.some(({ port }) => port === glusterdPort) === true;
 }
 
 /** For all steps of a plan. A cluster in which no agent checks ports, as in what-if, has no such risk. */

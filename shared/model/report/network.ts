@@ -21,6 +21,8 @@ export const ListeningPort = Type.Object({
   freeBrickPorts: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Only for glusterd: the ports that it gives to bricks until it restarts. */
   brickRange: Type.Optional(BrickRange),
+  /** Only for glusterd: when its process started, by the clock of the server. */
+  startedAt: Type.Optional(Type.Integer({ minimum: 0 })),
 });
 export type ListeningPort = Static<typeof ListeningPort>;
 

@@ -55,6 +55,19 @@ test('the port of a brick is stalled while its process accepts no connections', 
   await expect.poll(isStalled).toBeUndefined();
 });
 
+test('the port of glusterd has the start of its process', async () => {
+  const program = `process.title = 'glusterd';
+    const server = require('node:net').createServer().listen(0, '127.0.0.1', () => process.stdout.write(String(server.address().port)));`;
+  const before = Date.now();
+  const glusterd = spawn(process.execPath, ['--eval', program]);
+  cleanups.push(() => glusterd.kill('SIGKILL'));
+  const port = Number(await once(glusterd.stdout, 'data'));
+  const startedAt = (await lookAtPorts()).find((one) => one.port === port)?.startedAt;
+  // The kernel rounds the time of the boot down to a second.
+  expect(startedAt).toBeGreaterThan(before - 2_000);
+  expect(startedAt).toBeLessThanOrEqual(Date.now());
+});
+
 test('without IPv6 the others are seen, and a socket without a visible owner is listed without one', async () => {
   const proc = mkdtempSync(join(tmpdir(), 'mortar-proc-'));
   cleanups.push(() => rmSync(proc, { recursive: true }));
