@@ -33,6 +33,7 @@ export const slowLabTests = {
     ['lab/expansion/hidden-space', 70, 'turn', 'reclaim-space deleted-files count-held'],
     ['lab/expansion/many-directories', 200, 'turn', 'work/directories/ directory-jobs parallel-directories'],
     ['lab/expansion/permissions', 126, 'turn', 'change-directories acls-inherited mode-forced mark-directories'],
+    ['lab/expansion/slot-io', 70, 'turn', 'io-limits starting-pool'],
     ['lab/expansion/small-arbiter', 120, 'turn', 'shared-disks arbiter-slots used-inodes'],
     ['lab/expansion/special-files', 203, 'turn', 'restore-directories directories-reset mode-forced'],
     ['lab/expansion/unsaved-bricks', 235, 'turn', 'half-added rejoin-pool'],
