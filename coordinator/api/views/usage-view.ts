@@ -3,12 +3,12 @@
 import { type Static, Type } from 'typebox';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { type BrickUsage, largestFirst, mostUsageRows } from '../../../shared/model/report/brick-usage.ts';
-import { WasteAmount } from '../../../shared/model/report/waste.ts';
+import { sumWaste, WasteAmount } from '../../../shared/model/report/waste.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
-import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
+import { dataBricksPerSubvolume, isSharded } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterBrick, ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
 import { bricksOf } from '../../core/cluster/cluster.ts';
-import { wasteOf } from '../../core/cluster/space/waste.ts';
+import { wasteCountedAt, wasteOf } from '../../core/cluster/space/waste.ts';
 import { DiskUsageView, lastScanOf, viewDiskUsages } from './disk-usage-view.ts';
 
 const Amount = Type.Object({ count: Type.Integer(), bytes: Type.Integer() });
@@ -50,12 +50,17 @@ export const UsageView = Type.Object({
     Type.Object(Amount.properties, { description: 'Deleted files that a client has open now.' }),
   ),
   orphans: Nullable(
-    Type.Object(Amount.properties, { description: 'Files in .glusterfs that have lost their name.' }),
+    Type.Object(Amount.properties, {
+      description: 'Files in .glusterfs that have lost their name, and shards without a file.',
+    }),
   ),
   waste: Type.Optional(
-    Type.Object(WasteAmount.properties, {
-      description: 'What no file holds. Missing until all bricks have counted it.',
-    }),
+    Type.Object(
+      { ...WasteAmount.properties, countedAt: Type.Integer() },
+      {
+        description: 'What no file holds. Missing until all bricks have counted it.',
+      },
+    ),
   ),
   directories: Type.Array(PathUsage, {
     description: 'The largest, each followed by its largest subdirectories.',
@@ -71,6 +76,9 @@ export type UsageView = Static<typeof UsageView>;
 /** If the gfid links have this much more than the names, the scan has missed names, such as those that are not UTF-8. */
 const tolerance = 1.02;
 
+/** A count that has not begun by then is not awaited. */
+const countBeginsMs = 10_000;
+
 interface Scan extends BrickUsage {
   readonly at: number;
 }
@@ -81,6 +89,7 @@ export function viewUsage(cluster: Cluster, whole: ClusterVolume): UsageView {
   const isComplete = scans.length === found.length;
   const sum = (key: 'files' | 'namedBytes' | 'linkedBytes'): number =>
     Math.round(scans.reduce((total, scan) => total + scan[key], 0));
+  const countedAt = wasteCountedAt(whole);
   return {
     volume: whole.volume.name,
     scannedAt: scans.length === 0 ? null : Math.min(...scans.map(({ at }) => at)),
@@ -91,21 +100,38 @@ export function viewUsage(cluster: Cluster, whole: ClusterVolume): UsageView {
     deletedOpen: amountIn(whole, ({ seen }) =>
       seen && seen.deletedFiles === undefined ? { count: 0, bytes: 0 } : seen?.deletedFiles,
     ),
-    orphans: amountIn(whole, ({ seen }) => lastScanOf(seen)?.usage.orphans),
-    ...(bricksOf(whole).every(({ seen }) => seen?.waste?.count) && { waste: wasteOf(whole) }),
+    orphans: amountIn(whole, (member) => orphansOn(member, isSharded(whole.volume))),
+    ...(countedAt !== null && { waste: { ...wasteOf(whole), countedAt } }),
     directories: asTree(sumDirectories(found, sum('linkedBytes') > tolerance * sum('namedBytes'))),
     largestFiles: largestFirst(scans.flatMap(({ largestFiles }) => largestFiles))
       .slice(0, mostUsageRows)
       .map((file) => ({ ...file, path: `/${file.path}`, isPartial: false })),
     disks: viewDiskUsages(cluster, whole),
-    refreshes: bricksOf(whole).flatMap(viewRefresh),
+    refreshes: bricksOf(whole).flatMap((member) => viewRefresh(member, cluster.now)),
   };
 }
 
-function viewRefresh({ server, seen }: ClusterBrick): Static<typeof Refresh>[] {
+/** From the scan or the count of waste, whichever is newer. Only the count finds shards. */
+function orphansOn({ server, seen }: ClusterBrick, hasShards: boolean): Amount | null {
+  const [scan, count] = [lastScanOf(seen), seen?.waste?.count];
+  if (count === undefined || server === null)
+    return hasShards && scan?.usage.orphans.count === 0 ? null : (scan?.usage.orphans ?? null);
+  const isScanNewer = scan && scan.from + server.state.reportAt - server.state.report.sentAt > count.askedAt;
+  const { inodes, bytes } = sumWaste(
+    count.parts.filter(({ kind }) => kind === 'shards' || (kind === 'orphans' && !isScanNewer)),
+  );
+  const scanned = isScanNewer ? scan.usage.orphans : { count: 0, bytes: 0 };
+  return { count: inodes + scanned.count, bytes: bytes + scanned.bytes };
+}
+
+/** A request also has the waste counted, unless something prevents that, such as a freeze. */
+function viewRefresh({ server, seen }: ClusterBrick, now: number): Static<typeof Refresh>[] {
   if (!server?.isFresh || seen?.usageRefresh === undefined) return [];
   const { last: _, ...refresh } = seen.usageRefresh;
-  return [{ brick: `${server.name}:${seen.path}`, ...refresh }];
+  const { waste } = seen;
+  const isOwed = waste !== undefined && (waste.count?.askedAt ?? 0) < refresh.askedAt;
+  const isCounting = isOwed && (waste.isCounting === true || now - refresh.askedAt < countBeginsMs);
+  return [{ brick: `${server.name}:${seen.path}`, ...refresh, isRunning: refresh.isRunning || isCounting }];
 }
 
 function dataBricksOf({ bricks }: Subvolume): ClusterBrick[] {

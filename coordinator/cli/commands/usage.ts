@@ -38,11 +38,14 @@ const size = (bytes: number | null): string => (bytes === null ? 'unknown' : for
 function renderUsage(usage: UsageView, width: number | null): string {
   const { scannedAt, unscanned, directories, largestFiles, disks } = usage;
   const line = (title: string, text: string): string => `${`${title}:`.padEnd(18)}${text}`;
+  const ago = (at: number): string => `${formatDuration(Math.max(0, Date.now() - at))} ago`;
   const lines = [
     describeUnscanned(unscanned, usage.volume),
-    scannedAt === null ? null : line('Scanned', `${formatDuration(Math.max(0, Date.now() - scannedAt))} ago`),
+    scannedAt === null ? null : line('Scanned', ago(scannedAt)),
     ...amountTitles.map(([key, title]) => line(title, describeAmount(usage[key]))),
-    usage.waste ? line(wasteTitle, describeWasteAmount(usage.waste)) : null,
+    usage.waste
+      ? line(wasteTitle, `${describeWasteAmount(usage.waste)}, counted ${ago(usage.waste.countedAt)}`)
+      : null,
   ];
   const tables: Table[] = [
     [[path('DIRECTORY'), number('SIZE'), number('FILES')], directories.map(cellsOf)],

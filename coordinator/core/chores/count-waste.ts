@@ -1,6 +1,6 @@
 // Decides when a brick counts its waste. A count reads every inode once, so there must be a reason: the volume is low, the walk has found
-// orphans, or an expansion is about to start.
-import { dayMs } from '../../../shared/lib/time.ts';
+// orphans, an operator has asked for the usage, or an expansion is about to start or to be proposed.
+import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import { isUnderWay } from '../../../shared/model/plan/plan.ts';
 import type { BrickWaste } from '../../../shared/model/report/waste.ts';
 import { type Chore, type ChoreStep, type Chores, subjectOf } from '../cluster/chore.ts';
@@ -11,8 +11,10 @@ import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { unaskedTable } from './unasked-table.ts';
 
 const { rests } = unaskedTable['count-waste'];
-/** An expansion only waits for a brick whose last count took less. */
+/** A brick whose last count took less counts again at any news. */
 const quickMs = 10_000;
+/** An expansion only waits for a brick whose last count took less. */
+const awaitedMs = 2 * minuteMs;
 /** A slower brick rests so many times as long as its count took. */
 const restFactor = 50;
 
@@ -22,9 +24,16 @@ export function dueCounts(state: State, cluster: Cluster, chores: Chores): Chore
     const { name, id } = whole.volume;
     const members = bricksOf(whole);
     const lowSince = state.crossedSince.get(name);
-    if (lowSince === undefined && !members.some(showsWaste)) return [];
+    const refreshedAt = usageAskedAt(whole);
+    const isStale = ({ seen }: ClusterBrick): boolean => (seen?.waste?.count?.askedAt ?? 0) < refreshedAt;
+    if (lowSince === undefined && !members.some(showsWaste) && !members.some(isStale)) return [];
     if (!mayCount(state, whole)) return [];
-    const occasion = { now, lowSince, askedAt: state.volumeTurns?.get(id)?.result?.countAskedAt };
+    const occasion = {
+      now,
+      lowSince,
+      refreshedAt,
+      askedAt: state.volumeTurns?.get(id)?.result?.countAskedAt,
+    };
     // All bricks count when one has a reason, because a repair needs them all.
     const removed = members.reduce((sum, member) => sum + removedOn(member), 0);
     return members.flatMap(({ brick: { path }, server, seen }) => {
@@ -36,13 +45,20 @@ export function dueCounts(state: State, cluster: Cluster, chores: Chores): Chore
   });
 }
 
-/** Whether a count of one of the volume's bricks since `askedAt` (ms since 1970) is missing, and may end soon. */
-export function awaitsCount(volume: ClusterVolume, askedAt: number): boolean {
-  return bricksOf(volume).some(({ seen }) => seen?.waste !== undefined && isAwaited(seen.waste, askedAt));
+/** How long the last count took on each brick whose count since `askedAt` (ms since 1970) is missing, and may end soon. */
+export function awaitedCounts(volume: ClusterVolume, askedAt: number): number[] {
+  return bricksOf(volume).flatMap(({ seen }) =>
+    seen?.waste !== undefined && isAwaited(seen.waste, askedAt) ? (seen.waste.count?.tookMs ?? 0) : [],
+  );
+}
+
+/** When an operator last asked for a scan of the usage; 0 for never. */
+function usageAskedAt(volume: ClusterVolume): number {
+  return Math.max(0, ...bricksOf(volume).map(({ seen }) => seen?.usageRefresh?.askedAt ?? 0));
 }
 
 function isAwaited({ count }: BrickWaste, askedAt: number): boolean {
-  return count === undefined || (count.askedAt < askedAt && count.tookMs < quickMs);
+  return count === undefined || (count.askedAt < askedAt && count.tookMs < awaitedMs);
 }
 
 interface Occasion {
@@ -50,30 +66,30 @@ interface Occasion {
   readonly lowSince: number | undefined;
   /** Since when an expansion waits for a count. */
   readonly askedAt: number | undefined;
+  readonly refreshedAt: number;
   readonly removed: number;
 }
 
 function isDue(
   waste: BrickWaste,
   last: Chore | undefined,
-  { now, lowSince, askedAt, removed }: Occasion,
+  { now, lowSince, askedAt, refreshedAt, removed }: Occasion,
 ): boolean {
   const { count } = waste;
   const ordered = last?.order.step.kind === 'count-waste' ? last.order.step : undefined;
   const orderedAt = ordered?.askedAt ?? count?.askedAt;
   if (orderedAt === undefined || orderedAt > now) return true;
+  if (orderedAt < refreshedAt && refreshedAt <= now) return true;
   if (askedAt !== undefined && orderedAt < askedAt && isAwaited(waste, askedAt)) return true;
   const ageMs = now - orderedAt;
   const isRefusedAgain = last?.isRetry && last.outcome?.kind !== 'done';
   if (count === undefined || count.askedAt < orderedAt)
-    return ageMs >= (waste.hasFailed || isRefusedAgain ? rests.usual : rests.unfinished);
+    return ageMs >= (waste.hasFailed || isRefusedAgain ? rests.failed : rests.unfinished);
   const isNews = orderedAt < (lowSince ?? 0) || removed > (ordered?.removed ?? 0);
   if (isNews && count.tookMs < quickMs) return true;
-  // Waste that has gone without a repair must not hold an expansion back for long.
-  const whileLowMs = count.parts.length > 0 ? rests.nearlyFull : rests.usual;
-  return (
-    ageMs >= Math.max(restFactor * count.tookMs, isNews ? 0 : lowSince === undefined ? dayMs : whileLowMs)
-  );
+  // Waste can come and go without a change of the free space, and a proposal or the advice to add disks relies on the count.
+  const usualMs = lowSince === undefined ? dayMs : rests.usual;
+  return ageMs >= Math.max(restFactor * count.tookMs, isNews ? 0 : usualMs);
 }
 
 /** A count asks all bricks, and would replace the list of a running repair. */

@@ -140,7 +140,7 @@ const rows = {
     by: 'chore',
     what: 'Count waste',
     when: 'Low space, or orphans',
-    rests: { usual: hourMs, nearlyFull: usualRestMs, unfinished: minuteMs },
+    rests: { usual: usualRestMs, unfinished: minuteMs, failed: hourMs },
     stoppedBy: ['freeze'],
     harmless: 'Only reads',
   },

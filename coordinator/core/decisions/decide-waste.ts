@@ -1,12 +1,13 @@
 // The questions about waste in the decision about a volume's space.
 
-import { awaitsCount } from '../chores/count-waste.ts';
+import { awaitedCounts } from '../chores/count-waste.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import { adviseFreeing, describeDiskWaste } from '../cluster/space/waste.ts';
+import { openProposal } from '../growth/past-growths.ts';
 import { growthForWaste, isLowByWaste, mayGrowForWaste, waitAfterFreeing } from '../growth/weigh-waste.ts';
 import { type Answer, describeCrossing, type VolumeQuestion, waiting } from './question.ts';
 
-/** An automatic expansion waits at most this long for a count. */
+/** An expansion waits at most this long for a count. Outside emergencies, twice the duration of the last one is added. */
 const longestWaitMs = 15_000;
 const askEveryMs = 1_000;
 
@@ -23,14 +24,16 @@ export function whetherOnlyWaste(question: VolumeQuestion): Answer | null {
   };
 }
 
-/** The wait for a count right before an automatic expansion, because files that are deleted on a brick do not change its free space. */
+/** The wait for a count right before an expansion starts or is first proposed, because files that are deleted on a brick do not change its free space. */
 export function whetherCounted(question: VolumeQuestion, { plan, isAuto }: GrowthConclusion): Answer | null {
-  if (!isAuto || !plan?.steps.some(({ kind }) => kind === 'add-brick' || kind === 'provide-disk'))
-    return null;
+  if (!plan?.steps.some(({ kind }) => kind === 'add-brick' || kind === 'provide-disk')) return null;
   const { state, volume, now } = question;
+  if (!isAuto && openProposal(state, volume.volume) !== undefined) return null;
   const countAskedAt = state.volumeTurns?.get(volume.volume.id)?.result?.countAskedAt ?? now;
-  const isOver = Math.abs(now - countAskedAt) >= longestWaitMs;
-  if (isOver || mayGrowForWaste(question) || !awaitsCount(volume, countAskedAt)) return null;
+  const awaited = awaitedCounts(volume, countAskedAt);
+  const extraMs = question.crossings.emergencySince === null ? 2 * Math.max(0, ...awaited) : 0;
+  const isOver = Math.abs(now - countAskedAt) >= longestWaitMs + extraMs;
+  if (isOver || mayGrowForWaste(question) || awaited.length === 0) return null;
   const sentence = `${describeCrossing(question)}; first counting the space that no file holds`;
   return { kind: 'waiting', sentence, countAskedAt, wakeAt: now + (countAskedAt === now ? 1 : askEveryMs) };
 }

@@ -4,10 +4,11 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
+import { minuteMs } from '../../../shared/lib/time.ts';
 import type { Candidate, Space } from '../../../shared/model/plan/plan.ts';
-import type { ClusterVolume } from '../cluster/cluster.ts';
+import { bricksOf, type ClusterVolume } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
-import { adviseFreeing, describeDiskWaste, hasMuchWaste } from '../cluster/space/waste.ts';
+import { adviseFreeing, describeDiskWaste, hasMuchWaste, wasteCountedAt } from '../cluster/space/waste.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
@@ -148,9 +149,7 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
   const reasons = [
     growth.trigger,
     ...describeGain(growth, sets.length, after),
-    hasMuchWaste(growth.volume)
-      ? `its disks have ${describeDiskWaste(growth.volume)}. ${adviseFreeing(growth.volume)}`
-      : null,
+    noteOfWaste(growth),
     ...effect.notes,
     ...limits,
     missing && `no more than that is possible: ${missing}`,
@@ -165,6 +164,17 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
   const violations = checkGrowth(plan, growth).map(describeViolation);
   if (violations.length === 0) return { kind: 'planned', plan, limits, changed };
   return { kind: 'refused', reasons: violations, limits, limitEndsAt: null, candidates, changed };
+}
+
+/** A count that a plan has waited for is younger. */
+const freshCountMs = 5 * minuteMs;
+
+/** An operator's request, an emergency and a very slow brick do not wait for a count. */
+function noteOfWaste({ cluster, volume }: Growth): string | null {
+  if (hasMuchWaste(volume)) return `its disks have ${describeDiskWaste(volume)}. ${adviseFreeing(volume)}`;
+  const isFresh = cluster.now - (wasteCountedAt(volume) ?? -Infinity) < freshCountMs;
+  if (isFresh || !bricksOf(volume).every(({ seen }) => seen?.waste)) return null;
+  return `the space that no file holds was not counted in the last ${formatDuration(freshCountMs)}. To count it: mortar volume usage ${volume.volume.name} --refresh`;
 }
 
 /** Why more subvolumes of the volume's shape would not hold more files, in one sentence; null if they would. */

@@ -24,7 +24,13 @@ export const counted = (
 
 type OnBricks = Partial<Brick> | ((brick: Brick, server: string) => Partial<Brick>);
 
-export function stateOf(of: ClusterSpec, fields: OnBricks, rest: Partial<State> = {}, now = morning): State {
+export function stateOf(
+  of: ClusterSpec,
+  fields: OnBricks,
+  rest: Partial<State> = {},
+  now = morning,
+  mode: 'auto' | 'plan' = 'auto',
+): State {
   const change = (report: Report): Report => {
     const section = report.sections.bricks;
     if (section.kind !== 'seen') return report;
@@ -39,7 +45,7 @@ export function stateOf(of: ClusterSpec, fields: OnBricks, rest: Partial<State> 
     };
   };
   const since = new Map([['vol1', morning - 3_600_000]]) as unknown as State['crossedSince'];
-  const policies = { vol1: { ...autoPolicy, cooldownSeconds: 0 } };
+  const policies = { vol1: { ...autoPolicy, mode, cooldownSeconds: 0 } };
   return buildState(of, {
     now,
     change,

@@ -60,6 +60,12 @@ export function wasteOf({ volume, subvolumes }: ClusterVolume, amountOn = wasteO
   );
 }
 
+/** When the oldest count of the volume's bricks was ordered, ms since 1970; null unless all have one. */
+export function wasteCountedAt(volume: ClusterVolume): number | null {
+  const times = bricksOf(volume).map(({ seen }) => seen?.waste?.count?.askedAt ?? null);
+  return times.every((time) => time !== null) ? Math.min(...times) : null;
+}
+
 /** Whether waste takes a noticeable share of one of its disks, whatever volume it belongs to. */
 export function hasMuchWaste({ subvolumes }: ClusterVolume): boolean {
   return subvolumes.some((subvolume) =>

@@ -50,7 +50,7 @@ function Scanned({ usage }: { usage: UsageView }) {
         ))}
         {usage.waste && (
           <span>
-            {wasteTitle}: {describeWasteAmount(usage.waste)}
+            {wasteTitle}: {describeWasteAmount(usage.waste)}, counted <Ago at={usage.waste.countedAt} />
           </span>
         )}
       </p>

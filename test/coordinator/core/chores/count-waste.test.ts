@@ -5,9 +5,11 @@ import { type Chore, subjectOf } from '../../../../coordinator/core/cluster/chor
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
+import type { Brick } from '../../../../shared/model/report/brick.ts';
 import type { Report } from '../../../../shared/model/report/report.ts';
 import { buildState, morning } from '../../../support/clusters/cluster-builder.ts';
 import { cluster } from '../../../support/plans/decided-growth.ts';
+import { counted, stateOf } from '../../../support/reports/waste-counts.ts';
 
 function uncounted(report: Report): Report {
   const { bricks } = report.sections;
@@ -30,4 +32,22 @@ test.each([
   });
   expect(chores).toHaveLength(2);
   expect(dueCounts(state, view, new Map(chores))).toHaveLength(due);
+});
+
+const cleanSince = (minutes: number) => counted(0, 0, 'orphans', morning - minutes * minuteMs);
+
+function dueWith(fields: Partial<Brick>, rest: Partial<State> = {}): number {
+  const state = stateOf(cluster(12), fields, rest);
+  return dueCounts(state, viewCluster(state, morning), new Map()).length;
+}
+
+test('a low volume without waste counts again after five minutes', () => {
+  expect([4, 5].map((minutes) => dueWith({ waste: cleanSince(minutes) }))).toEqual([0, 2]);
+});
+
+test('a request for the usage has any volume counted once', () => {
+  const usageRefresh = { askedAt: morning - 2 * minuteMs, isRunning: false };
+  const dueAfter = (waste: Brick['waste'] & {}) =>
+    dueWith({ waste, usageRefresh }, { crossedSince: new Map() });
+  expect([{}, cleanSince(3), cleanSince(1)].map(dueAfter)).toEqual([2, 2, 0]);
 });

@@ -99,19 +99,24 @@ describe('the decision', () => {
   });
 });
 
-describe('an automatic expansion', () => {
+describe('an expansion', () => {
   /** Runs an activation at each of `seconds`, with the reports that `wasteAt` gives for it. */
-  function live(seconds: readonly number[], wasteAt: (second: number) => BrickWaste | undefined) {
+  function live(
+    seconds: readonly number[],
+    wasteAt: (second: number) => BrickWaste | undefined,
+    mode: 'auto' | 'plan' = 'auto',
+  ) {
     let rest: Partial<State> = {};
     return seconds.map((second) => {
       const [now, waste] = [morning + second * 1000, wasteAt(second)];
       const { plans, chores, volumeTurns } = reconcile(
-        stateOf(cluster(12), waste ? { waste } : {}, rest, now),
+        stateOf(cluster(12), waste ? { waste } : {}, rest, now, mode),
         now,
       );
       rest = { ...(chores && { chores }), ...(volumeTurns && { volumeTurns }) };
       const counts = [...(chores?.values() ?? [])].filter(({ order }) => order.issuedAt === now);
       if (plans.some(({ status }) => status === 'running')) return 'starts';
+      if (plans.some(({ plan }) => plan.goal.kind === 'grow')) return 'proposes';
       return counts.some(({ order }) => order.step.kind === 'count-waste') ? 'counts' : 'waits';
     });
   }
@@ -128,6 +133,31 @@ describe('an automatic expansion', () => {
   test('does not start if that count finds waste', () => {
     const found = counted(60, 4, 'orphans', morning + 1000);
     expect(live([0, 1, 2, 60], (second) => (second < 2 ? old : found))).not.toContain('starts');
+  });
+
+  test('is only proposed after a fresh count, too', () => {
+    const livesWith = (fresh: BrickWaste) => live([0, 1, 2], (second) => (second < 2 ? old : fresh), 'plan');
+    expect(livesWith(clean(morning + 1000))).toEqual(['waits', 'counts', 'proposes']);
+    expect(livesWith(counted(60, 4, 'shards', morning + 1000))).toEqual(['waits', 'counts', 'waits']);
+  });
+
+  test('waits longer for a brick whose count takes a minute', () => {
+    const slow = { count: { ...old.count!, tookMs: 60_000 } };
+    expect(live([0, 1, 134, 135], (second) => ({ ...slow, isCounting: second > 1 }))).toEqual([
+      'waits',
+      'counts',
+      'waits',
+      'starts',
+    ]);
+  });
+
+  test('says so if it has no fresh count', () => {
+    const reasonsWith = (waste: BrickWaste) => decideIn(stateOf(cluster(12), { waste })).plan?.reasons.join();
+    expect(reasonsWith(old)).not.toContain('--refresh');
+    for (const waste of [{}, clean(morning - 600_000)])
+      expect(reasonsWith(waste)).toContain(
+        'not counted in the last 5m. To count it: mortar volume usage vol1 --refresh',
+      );
   });
 
   test('waits 15 seconds at most', () => {
