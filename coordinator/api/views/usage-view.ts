@@ -8,7 +8,7 @@ import { Nullable } from '../../../shared/model/schema.ts';
 import { dataBricksPerSubvolume, isSharded } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterBrick, ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
 import { bricksOf } from '../../core/cluster/cluster.ts';
-import { wasteCountedAt, wasteOf } from '../../core/cluster/space/waste.ts';
+import { trashOf, wasteCountedAt, wasteOf } from '../../core/cluster/space/waste.ts';
 import { DiskUsageView, lastScanOf, viewDiskUsages } from './disk-usage-view.ts';
 
 const Amount = Type.Object({ count: Type.Integer(), bytes: Type.Integer() });
@@ -62,6 +62,11 @@ export const UsageView = Type.Object({
       },
     ),
   ),
+  trash: Type.Optional(
+    Type.Object(Amount.properties, {
+      description: 'Deleted files that features.trash keeps. Missing if none are known.',
+    }),
+  ),
   directories: Type.Array(PathUsage, {
     description: 'The largest, each followed by its largest subdirectories.',
   }),
@@ -89,20 +94,22 @@ export function viewUsage(cluster: Cluster, whole: ClusterVolume): UsageView {
   const isComplete = scans.length === found.length;
   const sum = (key: 'files' | 'namedBytes' | 'linkedBytes'): number =>
     Math.round(scans.reduce((total, scan) => total + scan[key], 0));
+  const trash = trashOf(whole);
+  // The scan skips the names in the trash, but not their gfid links.
+  const linkedBytes = sum('linkedBytes') - trash.bytes;
   const countedAt = wasteCountedAt(whole);
   return {
     volume: whole.volume.name,
     scannedAt: scans.length === 0 ? null : Math.min(...scans.map(({ at }) => at)),
     unscanned: found.flatMap((scan, index) => (scan ? [] : [index])),
-    files: isComplete
-      ? { count: sum('files'), bytes: Math.max(sum('namedBytes'), sum('linkedBytes')) }
-      : null,
+    files: isComplete ? { count: sum('files'), bytes: Math.max(sum('namedBytes'), linkedBytes) } : null,
     deletedOpen: amountIn(whole, ({ seen }) =>
       seen && seen.deletedFiles === undefined ? { count: 0, bytes: 0 } : seen?.deletedFiles,
     ),
     orphans: amountIn(whole, (member) => orphansOn(member, isSharded(whole.volume))),
     ...(countedAt !== null && { waste: { ...wasteOf(whole), countedAt } }),
-    directories: asTree(sumDirectories(found, sum('linkedBytes') > tolerance * sum('namedBytes'))),
+    ...(trash.inodes > 0 && { trash: { count: trash.inodes, bytes: trash.bytes } }),
+    directories: asTree(sumDirectories(found, linkedBytes > tolerance * sum('namedBytes'))),
     largestFiles: largestFirst(scans.flatMap(({ largestFiles }) => largestFiles))
       .slice(0, mostUsageRows)
       .map((file) => ({ ...file, path: `/${file.path}`, isPartial: false })),

@@ -9,6 +9,7 @@ import {
   describeUnscanned,
   describeWasteAmount,
   diskPartTitles,
+  trashTitle,
   wasteTitle,
 } from '../../../shared/model/volume/usage-words.ts';
 import type { DiskUsageView } from '../../api/views/disk-usage-view.ts';
@@ -46,6 +47,7 @@ function renderUsage(usage: UsageView, width: number | null): string {
     usage.waste
       ? line(wasteTitle, `${describeWasteAmount(usage.waste)}, counted ${ago(usage.waste.countedAt)}`)
       : null,
+    usage.trash ? line(trashTitle, describeAmount(usage.trash)) : null,
   ];
   const tables: Table[] = [
     [[path('DIRECTORY'), number('SIZE'), number('FILES')], directories.map(cellsOf)],

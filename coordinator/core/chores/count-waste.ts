@@ -1,8 +1,9 @@
-// Decides when a brick counts its waste. A count reads every inode once, so there must be a reason: the volume is low, the walk has found
-// orphans, an operator has asked for the usage, or an expansion is about to start or to be proposed.
+// Decides when a brick counts its waste. A count reads every inode once, so there must be a reason: the volume is low or has a trash, the
+// walk has found orphans, an operator has asked for the usage, or an expansion is about to start or to be proposed.
 import { dayMs, minuteMs } from '../../../shared/lib/time.ts';
 import { isUnderWay } from '../../../shared/model/plan/plan.ts';
 import type { BrickWaste } from '../../../shared/model/report/waste.ts';
+import { isOptionOn } from '../../../shared/model/volume/volume.ts';
 import { type Chore, type ChoreStep, type Chores, subjectOf } from '../cluster/chore.ts';
 import { bricksOf, type Cluster, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
@@ -26,7 +27,9 @@ export function dueCounts(state: State, cluster: Cluster, chores: Chores): Chore
     const lowSince = state.crossedSince.get(name);
     const refreshedAt = usageAskedAt(whole);
     const isStale = ({ seen }: ClusterBrick): boolean => (seen?.waste?.count?.askedAt ?? 0) < refreshedAt;
-    if (lowSince === undefined && !members.some(showsWaste) && !members.some(isStale)) return [];
+    const hasReason =
+      isOptionOn(whole.volume, 'features.trash', false) || members.some(showsWaste) || members.some(isStale);
+    if (lowSince === undefined && !hasReason) return [];
     if (!mayCount(state, whole)) return [];
     const occasion = {
       now,
@@ -104,7 +107,10 @@ function mayCount(state: State, whole: ClusterVolume): boolean {
 function showsWaste(member: ClusterBrick): boolean {
   const { walk, waste } = member.seen ?? {};
   return (
-    removedOn(member) > 0 || (walk?.usage?.orphans.count ?? 0) > 0 || (waste?.count?.parts.length ?? 0) > 0
+    waste?.count?.trash !== undefined ||
+    removedOn(member) > 0 ||
+    (walk?.usage?.orphans.count ?? 0) > 0 ||
+    (waste?.count?.parts.length ?? 0) > 0
   );
 }
 

@@ -34,6 +34,7 @@ import { whyLittleGain } from './judge-balance.ts';
 import { crossedLevels } from './level.ts';
 import { openProposal } from './past-growths.ts';
 import { describeTarget, freePercentOf, type Growth, setsReserve, sizeGrowth } from './size-growth.ts';
+import { adviseSpaceAtHand } from './space-at-hand.ts';
 import { whyBricksAddNothing } from './weigh-quota.ts';
 import { type ReserveEffect, weighReserve } from './weigh-reserve.ts';
 
@@ -135,10 +136,13 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
   const { volume } = growth.volume;
   const { placement, limits, limitEndsAt } = sizeGrowth(growth, inputOf(growth));
   const { sets, missing, candidates } = placement;
+  const atHand = adviseSpaceAtHand(growth.volume);
   if (sets.length === 0) {
     const outcome = { limits, limitEndsAt, candidates, changed };
-    if (limits.length > 0) return { ...outcome, kind: 'limited', reasons: limits };
-    return { ...outcome, kind: 'no-room', reasons: [missing ?? 'no slot can take a brick'] };
+    const orAtHand = atHand === null ? '' : `; ${atHand}`;
+    if (limits.length > 0)
+      return { ...outcome, kind: 'limited', reasons: limits.with(0, `${limits[0]}${orAtHand}`) };
+    return { ...outcome, kind: 'no-room', reasons: [`${missing ?? 'no slot can take a brick'}${orAtHand}`] };
   }
   const effect = weighReserve(growth, placement);
   const { after } = effect;
@@ -148,6 +152,7 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
   const steps = growthSteps(growth, bricks, ending.kind);
   const reasons = [
     growth.trigger,
+    atHand,
     ...describeGain(growth, sets.length, after),
     noteOfWaste(growth),
     ...effect.notes,

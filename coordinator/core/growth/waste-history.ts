@@ -47,14 +47,14 @@ function isOnDiskOf({ server, seen }: ClusterBrick, path: string): boolean {
   );
 }
 
-/** The finished steps that have freed waste, the last one first. */
+/** The finished steps that have freed waste or emptied a trash, the last one first. */
 export const freeingsIn = memoize((plans: State['plans']) =>
   [...plans.values()]
     .filter(({ plan }) => plan.goal.kind === 'repair')
     .flatMap(({ plan, steps }) =>
       steps.flatMap(({ status, endedAt }, at) => {
         const step = plan.steps[at];
-        return step?.kind === 'free-waste' && status === 'done'
+        return (step?.kind === 'free-waste' || step?.kind === 'empty-trash') && status === 'done'
           ? { step, plan: plan.id, endedAt: endedAt ?? 0 }
           : [];
       }),

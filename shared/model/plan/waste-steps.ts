@@ -4,7 +4,7 @@ import { Type } from 'typebox';
 import { formatBytes } from '../../lib/bytes.ts';
 import { counted } from '../../lib/counted.ts';
 import { ServerName, VolumeName } from '../names.ts';
-import { OpenInodes, SparedGfids, WasteAmount, WasteId } from '../report/waste.ts';
+import { OpenInodes, SparedGfids, Trash, WasteAmount, WasteId } from '../report/waste.ts';
 import { defineStep, type StepIn } from './define-step.ts';
 import { onBrick } from './step-fields.ts';
 
@@ -57,6 +57,12 @@ export const wasteSteps = [
       ];
       return `delete ${what.filter(Boolean).join(' and ')} from ${server}:${path}`;
     },
+  }),
+  /** Deletes what was in the trash at `before`, unless that is more than `inodes` files. */
+  defineStep('empty-trash', {
+    fields: { ...onBrick, ...Trash.properties },
+    describe: ({ server, path, inodes }) =>
+      `delete up to ${counted(inodes, 'file')} from the trash of ${server}:${path}`,
   }),
 ];
 export type WasteStep = StepIn<typeof wasteSteps>;

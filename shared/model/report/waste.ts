@@ -44,6 +44,16 @@ export type WasteAmount = Static<typeof WasteAmount>;
 export const WastePart = Type.Object({ kind: OneOf(wasteKinds), ...WasteAmount.properties });
 export type WastePart = Static<typeof WastePart>;
 
+/** The deleted files that features.trash keeps on a brick. They have names, so they are no waste, but the same count finds them. */
+export const Trash = Type.Object({
+  /** All were deleted before this time of the brick's server, ms since 1970. */
+  before: Count,
+  ...WasteAmount.properties,
+  /** What the sharded ones occupy on all subvolumes. It is not in `bytes`. */
+  shardedBytes: Count,
+});
+export type Trash = Static<typeof Trash>;
+
 const WasteCount = Type.Object({
   /** From the order. */
   askedAt: Count,
@@ -54,6 +64,8 @@ const WasteCount = Type.Object({
   parts: Type.Array(WastePart, { maxItems: wasteKinds.length }),
   /** The former names of the largest. */
   examples: Type.Array(Type.String({ maxLength: maxWasteExampleChars }), { maxItems: mostWasteExamples }),
+  /** Missing if it is empty. */
+  trash: Type.Optional(Trash),
 });
 export type WasteCount = Static<typeof WasteCount>;
 

@@ -9,6 +9,7 @@ export const amountTitles = [
 ] as const;
 
 export const wasteTitle = 'Waste';
+export const trashTitle = 'Trash';
 
 export function describeWasteAmount({
   inodes,

@@ -170,6 +170,46 @@ for (const distribution of triedDistributions()) {
       await expectIntact(() => on(1, `${mount('images')}; md5sum -c ~/sums`));
     }, 300_000);
 
+    test.each([
+      ['replica', 'replica 3', ''],
+      ['disperse', 'disperse 3 redundancy 1', ''],
+      ['sharded', '', ' features.shard on features.shard-block-size 4MB'],
+    ])(
+      'the trash of a %s volume is named, and emptied after an approval',
+      async (name, shape, options) => {
+        const bricks = [1, 2, 3].map((n) => `gluster${n}:/bricks/b2/${name}`);
+        await create(name, shape, bricks);
+        await on(
+          1,
+          `gluster --mode=script volume set ${name} features.trash on features.trash-max-filesize 1GB${options}`,
+        );
+        const usedMiB = async () =>
+          (await onAll(`du -sm /bricks/b2/${name} | cut -f1`)).reduce((sum, text) => sum + Number(text), 0);
+        await on(
+          1,
+          `${mount(name)}; mkdir deep; head -c 1M /dev/urandom | tee kept >.trashcan/notes; md5sum kept .trashcan/notes >~/sums
+        for file in film deep/film; do head -c 20M /dev/urandom >$file; done`,
+        );
+        await on(1, `${mount(name)}; rm film deep/film`);
+        const before = await usedMiB();
+        expect(
+          await say('volume', 'usage', name, '--refresh'),
+          await on(1, `cd /bricks/b2/${name}; find .trashcan .glusterfs/00/00 -ls`),
+        ).toMatch(/Trash: +4\d(\.\d)? MiB in 2 files/);
+        expect(await runRepair(mortar, ['trash-kept', name], 30_000)).toMatch(/the trash of \S+ loses/);
+        const usage = await say('volume', 'usage', name, '--refresh');
+        expect(usage).not.toContain('Trash');
+        if (name === 'sharded') {
+          expect(usage).toMatch(/Orphans: +3\d(\.\d)? MiB/);
+          await runRepair(mortar, ['space-wasted', name], 30_000);
+        }
+        expect(before - (await usedMiB())).toBeGreaterThan(38);
+        await expectIntact(() => on(1, `${mount(name)}; md5sum -c ~/sums`));
+        expect(await on(1, `find /mnt/${name}/.trashcan -type f -printf %f`)).toBe('notes');
+      },
+      300_000,
+    );
+
     test('the leaked inodes of a small ext4 cause no expansion, and are freed', async () => {
       await on(
         1,

@@ -15,6 +15,7 @@ const unsimulated = [
   ...(['inspect-heals', 'count-files', 'level-times', 'repair', 'restore-step', 'paths-of-file'] as const),
   ...(['list-families', 'fix-families', 'mark-directories', 'visit-directories', 'put-back'] as const),
   ...(['waste-owners', 'waste-find', 'waste-spared', 'waste-delete', 'waste-directories'] as const),
+  ...(['trash-count', 'trash-empty'] as const),
 ];
 
 function fail(): never {

@@ -1,9 +1,10 @@
 // Counts and deletes the waste of a brick. The reader judges what this brick shows, and the other bricks are asked here which files still
 // have a name. Each is mounted separately, because a set would hide a name that only one of its bricks has.
 import { lstat } from 'node:fs/promises';
+import { present } from '../../../../shared/lib/assert.ts';
 import { systemCodeOf } from '../../../../shared/lib/errors.ts';
 import { hourMs, minuteMs } from '../../../../shared/lib/time.ts';
-import type { WasteAmount } from '../../../../shared/model/report/waste.ts';
+import type { Trash, WasteAmount } from '../../../../shared/model/report/waste.ts';
 import { mapAtMost } from '../../../../shared/runtime/map-at-most.ts';
 import type { WithReader } from '../../brick/run-task.ts';
 import { withMounts } from '../../mount/fresh-mounts.ts';
@@ -39,7 +40,7 @@ export async function listWaste(work: WasteWork, length = usualLength): Promise<
   const entries = closed.filter((each) => !named.has(each));
   const share = entries.length / Math.max(1, examined);
   const unlisted = { inodes: Math.round(dropped.inodes * share), bytes: Math.round(dropped.bytes * share) };
-  return { ...rest, entries, unlisted };
+  return { ...rest, entries, unlisted, trash: await runTask('trash-count', place, limits) };
 }
 
 /** Returns what was deleted. `spared` are the files that other servers use. Deletes nothing unless all bricks respond. */
@@ -51,6 +52,25 @@ export async function deleteWaste(
   const named = await namedElsewhere(entries, work);
   const remains = entries.filter((each) => !named.has(each));
   return work.runTask('waste-delete', { ...work.place, remains, spared }, deleteLimits);
+}
+
+/** No order lasts much longer. */
+const emptyingMs = 5 * minuteMs;
+
+/** Deletes the files of `approved`, and returns how many are left. Null if there are more of them than it says; all stay then. */
+export async function deleteTrash(
+  approved: Pick<Trash, 'before' | 'inodes'>,
+  work: WasteWork,
+): Promise<number | null> {
+  const { graph, position, runTask } = work;
+  const place = { ...work.place, before: approved.before };
+  const count = async (): Promise<number> => (await runTask('trash-count', place, deleteLimits)).inodes;
+  if ((await count()) > approved.inodes) return null;
+  await withMounts(work, async ({ rootOf }) => {
+    const root = await rootOf(present(graph.bricks[position], 'the brick').client);
+    await runTask('trash-empty', { ...place, root, forMs: emptyingMs }, deleteLimits);
+  });
+  return count();
 }
 
 /** Only the repair asks for the others: a lookup deletes a symbolic link without a name, and GlusterFS empties the landfill in any case. */

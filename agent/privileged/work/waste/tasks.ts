@@ -2,6 +2,7 @@
 import { deleteRemains, removeEmptyDirectories } from './delete-remains.ts';
 import { findSpared } from './find-in-use.ts';
 import { findRemains, findShardOwners } from './find-remains.ts';
+import { countTrash, emptyTrash } from './trash.ts';
 
 export const wasteTasks = {
   'waste-owners': findShardOwners,
@@ -9,4 +10,6 @@ export const wasteTasks = {
   'waste-spared': findSpared,
   'waste-delete': deleteRemains,
   'waste-directories': removeEmptyDirectories,
+  'trash-count': countTrash,
+  'trash-empty': emptyTrash,
 };

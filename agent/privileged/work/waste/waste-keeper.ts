@@ -81,7 +81,8 @@ export function createWasteKeeper(
     reduce(place, list) {
       const last = counts.resultOf(keyOf(place));
       if (last?.count === undefined) return;
-      void counts.setResult(keyOf(place), { ...last, list, count: { ...last.count, ...summaryOf(list) } });
+      const { trash: _, ...count } = last.count;
+      void counts.setResult(keyOf(place), { ...last, list, count: { ...count, ...summaryOf(list) } });
     },
     noteCheck: (place, checked) => void checks.set(keyOf(place), checked),
     noteOpen: (volume, checked) => void opened.set(volume, { at: clock.elapsed(), told: { checked } }),
@@ -113,5 +114,5 @@ function summaryOf(list: WasteList) {
   const examples = largestFirst(list.entries.filter(({ kind, name }) => kind === 'orphans' && name !== null))
     .slice(0, mostWasteExamples)
     .map(({ name }) => (name ?? '').slice(0, maxWasteExampleChars));
-  return { parts: partsOf(list), examples };
+  return { parts: partsOf(list), examples, ...(list.trash.inodes > 0 && { trash: list.trash }) };
 }

@@ -1,6 +1,7 @@
 // What a count of waste finds. PURE.
 import { shardAt, shardDirectory } from '../../../../shared/model/report/file-parts.ts';
 import {
+  type Trash,
   type WasteAmount,
   type WasteKind,
   type WastePart,
@@ -30,6 +31,7 @@ export interface WasteList {
   readonly open: readonly Remains[];
   readonly directories: WasteAmount;
   readonly unlisted: WasteAmount;
+  readonly trash: Trash;
 }
 
 /** What each task gets. */

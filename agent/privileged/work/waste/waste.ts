@@ -13,7 +13,7 @@ import { readStore } from '../../gluster/read-store.ts';
 import { readGraph } from '../../mount/volume-graph.ts';
 import { type Applied, refused, type StepEdges, type Verb } from '../verb.ts';
 import { volumeToRearrange } from '../volume-of-step.ts';
-import { deleteLimits, deleteWaste, type WasteWork } from './judge-waste.ts';
+import { deleteLimits, deleteTrash, deleteWaste, type WasteWork } from './judge-waste.ts';
 import { findOpenInodes, isOfGluster } from './open-inodes.ts';
 import type { WasteKeeper } from './waste-keeper.ts';
 import { filesWithInodes, noWaste, type WasteBrick } from './waste-list.ts';
@@ -70,16 +70,29 @@ export const wasteVerbs: { [K in WasteStep['kind']]: Verb<K, Own> } = {
     },
   },
 
-  'free-waste': {
-    isDone,
-    // A part may be deleted by then. The next attempt continues with the rest.
-    apply: (step, edges) =>
-      freeWaste(step, edges).catch((error: unknown): Applied => {
-        if (error instanceof AssertionError || errorCodeOf(error) === 'order-refused') throw error;
-        return { kind: 'busy', message: `not finished: ${describeError(error)}` };
-      }),
-  },
+  'free-waste': { isDone, apply: (step, edges) => freeWaste(step, edges).catch(asUnfinished) },
+  'empty-trash': { isDone, apply: (step, edges) => emptyTrash(step, edges).catch(asUnfinished) },
 };
+
+/** A part may be deleted by then. The next attempt continues with the rest. */
+function asUnfinished(error: unknown): Applied {
+  if (error instanceof AssertionError || errorCodeOf(error) === 'order-refused') throw error;
+  return { kind: 'busy', message: `not finished: ${describeError(error)}` };
+}
+
+async function emptyTrash(step: StepOf<'empty-trash'>, edges: StepEdges & Own): Promise<Applied> {
+  const { waste, runTask } = edges;
+  const work = await workFor(step, edges);
+  waste.stop(work.place);
+  const left = await deleteTrash(step, work);
+  if (left === null)
+    return refused(`the trash of ${step.path} has more files than were approved; repeat the repair`);
+  if (left > 0) return { kind: 'busy', message: `${counted(left, 'file')} left for the next attempt` };
+  const { list } = waste.lastOf(work.place);
+  if (list)
+    waste.reduce(work.place, { ...list, trash: await runTask('trash-count', work.place, deleteLimits) });
+  return { kind: 'begun', message: `emptied the trash of ${step.path}` };
+}
 
 async function freeWaste(step: StepOf<'free-waste'>, edges: StepEdges & Own): Promise<Applied> {
   const { waste, clock } = edges;

@@ -29,10 +29,12 @@ function wasteOn({ seen: own, brick }: ClusterBrick, { bricks }: Subvolume): Was
 }
 
 const bricksWithWaste = memoize((report: Report): Brick[] =>
-  (seen(report.sections.bricks) ?? []).filter(({ waste }) => waste?.count?.parts.length),
+  (seen(report.sections.bricks) ?? []).filter(
+    ({ waste }) => waste?.count?.parts.length || waste?.count?.trash,
+  ),
 );
 
-/** The other bricks on the filesystem of `member` that have waste. */
+/** The other bricks on the filesystem of `member` that have waste or trash. */
 function neighboursOf({ server, seen: own }: ClusterBrick): Brick[] {
   if (server === null || own?.mountPoint == null) return [];
   return bricksWithWaste(server.state.report).filter(
@@ -58,6 +60,25 @@ export function wasteOf({ volume, subvolumes }: ClusterVolume, amountOn = wasteO
       };
     }),
   );
+}
+
+/** What the trash of the volume holds, as a client counts it. */
+export function trashOf(whole: ClusterVolume): WasteAmount {
+  const trashOn = ({ seen }: ClusterBrick) =>
+    seen?.waste?.count?.trash ?? { inodes: 0, bytes: 0, shardedBytes: 0 };
+  const sharded = whole.subvolumes.map(({ bricks }) => ({
+    inodes: 0,
+    bytes: Math.max(0, ...bricks.map((member) => trashOn(member).shardedBytes)),
+  }));
+  return sumWaste([wasteOf(whole, trashOn), ...sharded]);
+}
+
+/** The other volumes that have files in the trash on the disks of this one. */
+export function neighboursWithTrash(whole: ClusterVolume): VolumeName[] {
+  const names = bricksOf(whole)
+    .flatMap(neighboursOf)
+    .flatMap(({ volume, waste }) => (waste?.count?.trash ? volume : []));
+  return [...new Set(names)].filter((name) => name !== whole.volume.name);
 }
 
 /** When the oldest count of the volume's bricks was ordered, ms since 1970; null unless all have one. */

@@ -15,6 +15,7 @@ export const wasteRules = {
   'count-waste': serverRule<'count-waste'>(),
   'check-waste': serverRule<'check-waste'>({ whyNotYet: whyNamesUnknown }),
   'check-open-files': serverRule<'check-open-files'>(),
+  'empty-trash': serverRule<'empty-trash'>({ whyNotYet: whyNamesUnknown }),
   'free-waste': serverRule<'free-waste'>({
     whyNotYet: (step, cluster) => whyNamesUnknown(step, cluster) ?? whyUnchecked(step, cluster),
     whyAbandoned(step, cluster) {

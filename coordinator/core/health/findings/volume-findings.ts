@@ -18,6 +18,7 @@ import { freshReportsOf } from '../../cluster/volume-reports.ts';
 import { listed } from '../../cluster/wording.ts';
 import { whyUnsupported } from '../../gates/unsupported-volume.ts';
 import { whyRemovalOpen } from '../../gates/volume-gates.ts';
+import { spaceAtHand } from '../../growth/space-at-hand.ts';
 import { policyOf } from '../../plans/policy-of.ts';
 import { oddOneOf } from '../../pool/divergence.ts';
 import { inMixedPools } from '../../pool/mixed-versions.ts';
@@ -37,6 +38,7 @@ export function volumeFindings(
       ...findUnattendedMoves(state, volume),
       ...findRemoval(state, volume),
       ...findUnsupported(volume),
+      ...spaceAtHand(volume).map(({ code, words }) => makeFinding(code, volume.volume.name, words)),
     ]),
     ...spaceFindings(state, cluster, conclusions),
   ];

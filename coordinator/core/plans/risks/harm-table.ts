@@ -24,7 +24,7 @@ import { levelRisks, levelStakes } from './level-risks.ts';
 import { reserveRisks } from './reserve-risks.ts';
 import { overwriteStakes, replacingRisks, savedStakes } from './saved-risks.ts';
 import type { StepHarm } from './step-harm.ts';
-import { emptyDirectoryRisks, wasteStakes } from './waste-stakes.ts';
+import { emptyDirectoryRisks, trashStakes, wasteStakes } from './waste-stakes.ts';
 
 export type HarmfulKind = Exclude<StepKind, KindWith<'isHarmless'>>;
 
@@ -84,6 +84,11 @@ export const harmTable: { readonly [K in HarmfulKind]: StepHarm<K> } = {
   'free-waste': {
     destroys: { what: 'the remains of files without a name', stakes: wasteStakes },
     risks: [emptyDirectoryRisks],
+    operations: [],
+  },
+  'empty-trash': {
+    destroys: { what: 'the files in the trash', stakes: trashStakes },
+    risks: [],
     operations: [],
   },
   'approve-heal': {

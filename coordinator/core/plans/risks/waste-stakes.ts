@@ -13,6 +13,14 @@ export function wasteStakes({ server, path, inodes, bytes }: StepOf<'free-waste'
   return inodes === 0 ? [] : [{ subject: name, survivors: [], writers: [], losses: [loss] }];
 }
 
+/** The agent leaves what was deleted after the count. */
+export function trashStakes(step: StepOf<'empty-trash'>): Stake[] {
+  const [name, files, bytes] = [`${step.server}:${step.path}`, step.inodes, step.bytes + step.shardedBytes];
+  const sentence = `the trash of ${name} loses ${counted(files, 'file')} (${formatBytes(bytes)}) for good: nothing is saved, so first restore what was deleted by mistake`;
+  const loss = { code: 'only-copy-lost', sentence, name, files, bytes } as const;
+  return [{ subject: name, survivors: [], writers: [], losses: [loss] }];
+}
+
 /** A brick checks for the directory, and then links the new entry there. If that fails, it removes the entry again. */
 export function emptyDirectoryRisks(own: readonly StepOf<'free-waste'>[]): Risk[] {
   const sentence =

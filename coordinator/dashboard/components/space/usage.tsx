@@ -6,6 +6,7 @@ import {
   describeUnscanned,
   describeWasteAmount,
   diskPartTitles,
+  trashTitle,
   wasteTitle,
 } from '../../../../shared/model/volume/usage-words.ts';
 import type { DiskUsageView } from '../../../api/views/disk-usage-view.ts';
@@ -51,6 +52,11 @@ function Scanned({ usage }: { usage: UsageView }) {
         {usage.waste && (
           <span>
             {wasteTitle}: {describeWasteAmount(usage.waste)}, counted <Ago at={usage.waste.countedAt} />
+          </span>
+        )}
+        {usage.trash && (
+          <span>
+            {trashTitle}: {describeAmount(usage.trash)}
           </span>
         )}
       </p>

@@ -15,6 +15,7 @@ import { aboutPlans } from './plans.ts';
 import { aboutRoots } from './roots.ts';
 import { aboutScrubs } from './scrubs.ts';
 import { aboutSpace } from './space.ts';
+import { aboutSpaceAtHand } from './space-at-hand.ts';
 import { inUnreadPool } from './unread-pool.ts';
 
 const divergenceCause =
@@ -228,5 +229,6 @@ export const aboutVolumes = {
     },
   },
   ...aboutSpace,
+  ...aboutSpaceAtHand,
   ...aboutPlans,
 } as const satisfies Record<string, FindingKind>;

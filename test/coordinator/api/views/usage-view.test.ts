@@ -45,3 +45,12 @@ test.each([
   const usageRefresh = { askedAt: morning - agoMs, isRunning: false };
   expect(usageWith({ waste, usageRefresh }).refreshes).toMatchObject([{ isRunning }, { isRunning }]);
 });
+
+test('the trash is not among the files', () => {
+  const trash = { before: 0, inodes: 3, bytes: GiB, shardedBytes: 0 };
+  const scanned = { ...walk, usage: { ...usage, files: 1, namedBytes: 512, linkedBytes: GiB + 512 } };
+  expect(usageWith({ walk: scanned, waste: { count: { ...counted(0, 0).count!, trash } } })).toMatchObject({
+    files: { count: 1, bytes: 512 },
+    trash: { count: 3, bytes: GiB },
+  });
+});

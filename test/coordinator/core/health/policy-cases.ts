@@ -31,4 +31,13 @@ export const policyCases: typeof findingCases = [
     },
     [['space-wasted', 'vol1', 'the bricks of vol1 have 4 KiB and 2 inodes that no file holds']],
   ],
+  [
+    'deleted files in the trash',
+    () => {
+      const trash = { before: 0, inodes: 2, bytes: 4096, shardedBytes: 0 };
+      const waste = { count: { askedAt: 0, tookMs: 1, list: 'a', parts: [], examples: [], trash } };
+      return found(buildState(clusterWith(), { change: bricks('gluster1', { waste }) }));
+    },
+    [['trash-kept', 'vol1', 'the trash of vol1 holds 4 KiB in 2 files']],
+  ],
 ];

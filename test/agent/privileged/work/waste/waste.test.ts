@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, onTestFinished, test } from 'vitest';
 import {
+  deleteTrash,
   deleteWaste,
   listWaste,
   type WasteWork,
@@ -144,5 +145,42 @@ describeWithAttributes('the waste of a brick', () => {
       mkdir .glusterfs-anonymous-inode-1; file $_/parked 5; rm .glusterfs/00/00/$(gfid 5)`);
     const query = { ...work.place, remains: [], isSmall: false };
     expect((await runTaskHere('waste-spared', query, limits)).sort()).toEqual([gfid(3), gfid(5)]);
+  });
+});
+
+describeWithAttributes('the trash of a brick', () => {
+  const stamp = '_2027-01-05-112820';
+  /** The brick stands in for its own mount. */
+  const brickWithTrash = () =>
+    brickWith(`ln -s brick ../own; mkdir -p bin/deep; adopt bin 5; ln -s ../../outside bin/link
+      file bin/deep/a${stamp} 10 8192; file "bin/$odd"${stamp} 11; file bin/restored${stamp} 12
+      file bin/notes 13; file live${stamp} 14; touch ../outside/b${stamp}; sleep 0.05`);
+
+  test('is counted under any name, and is no waste', async () => {
+    const list = await listWaste(brickWithTrash().work);
+    expect([list.trash, partsOf(list)]).toMatchObject([{ inodes: 3, bytes: 16_384, shardedBytes: 0 }, []]);
+  });
+
+  test('loses only the counted files that are still in it', async () => {
+    const { sh, work } = brickWithTrash();
+    const { trash } = await listWaste(work);
+    sh(`sleep 0.05; mv bin/restored${stamp} restored; mv live${stamp} bin/later${stamp}`);
+    expect(await deleteTrash(trash, work)).toBe(0);
+    expect(sh('find -L bin restored -type f | sort').split('\n')).toEqual([
+      `bin/later${stamp}`,
+      `bin/link/b${stamp}`,
+      'bin/link/secret',
+      'bin/notes',
+      'restored',
+    ]);
+  });
+
+  test('stays if it has more files than were approved, or if the directory is no longer the brick', async () => {
+    const { sh, work } = brickWithTrash();
+    const { trash } = await listWaste(work);
+    expect(await deleteTrash({ ...trash, inodes: 2 }, work)).toBeNull();
+    sh('setfattr -x trusted.glusterfs.volume-id .');
+    await expect(deleteTrash(trash, work)).rejects.toThrow('is not mounted');
+    expect(sh(`find bin -name '*${stamp}' -printf x`)).toBe('xxx');
   });
 });

@@ -1,0 +1,71 @@
+// Space that a volume can get without new disks is named first, delays no expansion, and is only used with an approval.
+import { describe, expect, test } from 'vitest';
+import { dueCounts } from '../../../../coordinator/core/chores/count-waste.ts';
+import type { State } from '../../../../coordinator/core/cluster/state.ts';
+import { reconcile } from '../../../../coordinator/core/reconcile.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import { unrequestedLosses } from '../../../../shared/model/plan/unrequested-losses.ts';
+import type { BrickWaste } from '../../../../shared/model/report/waste.ts';
+import { alikeServers, type ClusterSpec, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
+import { cluster, decideIn } from '../../../support/plans/decided-growth.ts';
+import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
+import { counted, stateOf } from '../../../support/reports/waste-counts.ts';
+
+const withoutSlots: ClusterSpec = { ...cluster(12), servers: alikeServers(2, { b1: { freePercent: 12 } }) };
+const started = (state: State) =>
+  reconcile(state, morning).plans.map(({ plan, status }) => [plan.goal.kind, status]);
+
+describe('the trash', () => {
+  const withTrash = (before = morning): BrickWaste => ({
+    count: { ...counted(0, 0).count!, trash: { before, inodes: 3, bytes: 60 * GiB, shardedBytes: 0 } },
+  });
+  const advice = 'the trash of vol1 holds 60 GiB in 3 files (mortar repair trash-kept vol1)';
+
+  test('is named by an expansion, which starts at once and leaves it', () => {
+    const state = stateOf(cluster(12), { waste: withTrash() });
+    expect(decideIn(state).plan?.reasons[1]).toContain(advice);
+    expect(started(state)).toEqual([['grow', 'running']]);
+  });
+
+  test('is named if no slot is free', () => {
+    const state = stateOf(withoutSlots, { waste: withTrash() });
+    const { findings } = reconcile(state, morning);
+    expect(findings.find(({ code }) => code === 'no-room-to-grow')?.sentence).toContain(advice);
+    expect(started(state)).toEqual([]);
+  });
+
+  test('of another volume on the same disks is named', () => {
+    const { servers, volumes } = withoutSlots;
+    const other = { ...volumes.vol1!, bricks: ['gluster1:b1/other', 'gluster2:b1/other'] };
+    const state = stateOf({ servers, volumes: { ...volumes, zother: other } }, ({ volume }) => ({
+      waste: volume === 'vol1' ? counted(0, 0) : withTrash(),
+    }));
+    expect(decideIn(state).decision.sentence).toContain('mortar repair trash-kept zother');
+  });
+
+  test.each([
+    ['on', 2],
+    ['off', 0],
+  ])('is counted on a volume with room if it is %s', (value, due) => {
+    const { servers, volumes } = cluster(90);
+    const vol1 = { ...volumes.vol1!, options: { 'features.trash': value } };
+    const state = stateOf({ servers, volumes: { vol1 } }, { waste: {} }, { crossedSince: new Map() });
+    expect(dueCounts(state, viewCluster(state, morning), new Map())).toHaveLength(due);
+  });
+
+  test('is emptied up to the same time on all bricks, and its losses need a choice', () => {
+    const state = stateOf(cluster(90), (_, server) => ({ waste: withTrash(server === 'gluster1' ? 9 : 7) }));
+    const { plan } = approveRepair(state, previewRepair(state, 'trash-kept', 'vol1'));
+    const step = { kind: 'empty-trash', before: 7, inodes: 3 };
+    expect(plan.steps).toMatchObject([step, step]);
+    const loss = { files: 3, bytes: 60 * GiB };
+    expect(unrequestedLosses('repair', plan.stakes)).toMatchObject([loss, loss]);
+  });
+
+  test('is not emptied on only some bricks', () => {
+    const state = stateOf(cluster(90), (_, server) => ({ waste: server === 'gluster1' ? withTrash() : {} }));
+    expect(previewRepair(state, 'trash-kept', 'vol1').decision.sentence).toMatch(
+      /gluster2.* is not counted yet/,
+    );
+  });
+});
