@@ -14,6 +14,7 @@ export const programs = {
     diffutils: 'cmp diff',
     dpkg: 'dpkg',
     e2fsprogs: 'mkfs.ext4',
+    fdisk: 'sfdisk',
     findutils: 'find xargs',
     git: 'git',
     grep: 'grep',
@@ -27,8 +28,8 @@ export const programs = {
     systemd: 'systemctl systemd-escape systemd-notify timedatectl',
     tar: 'tar',
     'util-linux':
-      'addpart blkid chrt flock ionice mkswap mountpoint nsenter prlimit setpriv setsid unshare wipefs',
-    xfsprogs: 'mkfs.xfs',
+      'addpart blkid blockdev chrt flock ionice mkswap mountpoint nsenter partx prlimit setpriv setsid unshare wipefs',
+    xfsprogs: 'mkfs.xfs xfs_growfs',
   },
   lab: {
     'debian-archive-keyring': '/usr/share/keyrings/debian-archive-keyring.gpg',
@@ -81,6 +82,7 @@ export const usesOf: Readonly<Record<Project, readonly Use[]>> = {
 export const skippedWithout: Readonly<Record<string, readonly string[]>> = {
   attr: ['agent/privileged/work/crash/list-changes', 'agent/privileged/work/volumes/purge-brick'],
   'btrfs-progs': ['agent/privileged/disks/filesystem-remains'],
+  fdisk: ['agent/privileged/work/slots/grow-layers'],
   flake8: ['python'],
   git: ['packaging/packages/build-suffix', 'support/runner/plan-run'],
   mypy: ['python'],
@@ -98,5 +100,5 @@ export const skippedWithout: Readonly<Record<string, readonly string[]>> = {
     'shared/runtime/nats-bus',
   ],
   systemd: ['coordinator/cli/first-lines'],
-  xfsprogs: ['agent/privileged/disks/filesystem-remains'],
+  xfsprogs: ['agent/privileged/disks/filesystem-remains', 'agent/privileged/work/slots/grow-layers'],
 };

@@ -54,6 +54,7 @@ import { createSmartHealth } from './observers/smart-health.ts';
 import { createBrickSync } from './observers/sync-new-bricks.ts';
 import { watchTaskProcesses } from './observers/task-processes.ts';
 import { watchTls } from './observers/tls-problems.ts';
+import { watchLayers } from './observers/watch-layers.ts';
 import { openJournal } from './orders/journal.ts';
 import { createKeyring } from './orders/keyring.ts';
 import { createObeyer } from './orders/obey-order.ts';
@@ -200,6 +201,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const syncNewBricks = createBrickSync(host);
     const holdCrashedHeals = createHealHolder(host);
     const markLost = watchLostDisks(disks);
+    const withLayers = watchLayers(disks, host);
     const markHanging = watchHangingDisks(host);
     const markProcesses = watchTaskProcesses(host);
     const checkTls = watchTls(host);
@@ -234,6 +236,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
             .then(syncNewBricks)
             .then(leftovers.withLeftovers)
             .then(waste.withWaste)
+            .then(withLayers)
             .then(refresher.withRefreshes)
             .then(rootMeter.noteBricks),
         clock,

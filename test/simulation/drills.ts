@@ -211,6 +211,7 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'check-open-files': null,
   'free-waste': null,
   'empty-trash': null,
+  'grow-layers': null,
   'detach-peer': 'retirement',
   'start-glusterd': 'declaration',
   'restore-peers': null,

@@ -22,7 +22,7 @@ import { scrubBrick } from '../work/scrub/scrub-brick.ts';
 import type { Scrubs } from '../work/scrub/scrubs.ts';
 import { setShare } from '../work/shares/set-share.ts';
 import { formatDisk } from '../work/slots/format-disk.ts';
-import { growFilesystem } from '../work/slots/grow-filesystem.ts';
+import { growFilesystem, growLayers } from '../work/slots/grow-filesystem.ts';
 import { mountDisk } from '../work/slots/mount-disk.ts';
 import { provideDisk } from '../work/slots/provide-disk.ts';
 import { reclaimSpace } from '../work/slots/reclaim-space.ts';
@@ -64,6 +64,7 @@ export const verbs: { [K in StepKind]: Verb<K, VerbEdges> } = {
   'fix-layout': fixLayout,
   rebalance,
   'grow-filesystem': growFilesystem,
+  'grow-layers': growLayers,
   'replace-brick': replaceBrick,
   heal,
   ...copyVerbs,

@@ -44,6 +44,7 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'fix-layout': fixLayoutRule,
   rebalance: rebalanceRule,
   'grow-filesystem': growFilesystemRule,
+  'grow-layers': serverRule<'grow-layers'>(),
   'replace-brick': replaceBrickRule,
   heal: healRule,
   'repair-files': repairFilesRule,

@@ -9,6 +9,7 @@ import type { ProvidedDisk } from '../../../shared/model/plan/provided-disk.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { aimPercentOf } from '../../../shared/model/policy/policy-problems.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import { leastGainBytes } from '../../../shared/model/report/layer.ts';
 import {
   brickSpec,
   bricksOf,
@@ -23,7 +24,7 @@ import type { ChosenDisks, NoDisks } from './choose-disks.ts';
 import { costOf } from './disk-cost.ts';
 import type { NewDisk } from './disks-to-be.ts';
 import { fillRateOf, lastsForLeadTime } from './fill-rate.ts';
-import { hasGrown, leastGainBytes, withGrownFilesystems } from './grow-in-place.ts';
+import { hasGrown, withGrownFilesystems } from './grow-in-place.ts';
 import { waitForNewSizes } from './hold-and-cooldown.ts';
 import { crossedLevels } from './level.ts';
 import { lastDiskFailure } from './past-growths.ts';

@@ -6,6 +6,7 @@ import { growableTypes } from '../../../shared/model/plan/brick-steps.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { aimPercentOf } from '../../../shared/model/policy/policy-problems.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
+import { type Layer, leastGainBytes } from '../../../shared/model/report/layer.ts';
 import { hasRoom, percentFree } from '../../../shared/model/report/thin-pool.ts';
 import { isLimitedByPool } from '../../../shared/model/report/thin-space.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
@@ -26,8 +27,7 @@ import { type Growth, judgeGrowthsPerDay } from './size-growth.ts';
 type GrowFilesystem = StepOf<'grow-filesystem'>;
 type Enlargement = Pick<GrowFilesystem, 'server' | 'mountPoint' | 'type' | 'deviceBytes' | 'sizeBytesBefore'>;
 
-/** A device counts as grown if it exceeds its filesystem and the overhead by this much. */
-export const leastGainBytes = 64 * 1024 ** 2;
+/** A device counts as grown if it exceeds its filesystem and the overhead by this share, and by `leastGainBytes`. */
 const leastGainShare = 0.01;
 
 /** The plan that grows the filesystems of `volume` whose devices have grown; null if there are none or a limit forbids it. */
@@ -82,12 +82,50 @@ function stepsFor(state: State, volume: ClusterVolume, bricks: readonly ClusterB
   return [...new Map(steps.map((step) => [`${step.server} ${step.mountPoint}`, step])).values()];
 }
 
-function stepFor(state: State, whole: ClusterVolume, member: ClusterBrick): GrowFilesystem | null {
+export interface LayerGrowth {
+  /** Each has the step for its filesystem once its layers are enlarged. */
+  readonly filesystems: readonly { readonly layers: Layer[]; readonly step: GrowFilesystem }[];
+  readonly gainBytes: number;
+}
+
+/** What the volume gains if the layers below its filesystems are enlarged. Null for nothing, as with one larger disk in a set of copies. */
+export function growthOfLayers(state: State, volume: ClusterVolume): LayerGrowth | null {
+  const found = bricksOf(volume).flatMap((member) => {
+    const layers = member.seen?.layers;
+    const top = layers?.at(-1);
+    if (layers === undefined || top?.device !== member.filesystem?.device || isProvided(state, member))
+      return [];
+    const step = stepFor(state, volume, member, top?.sizeBytes);
+    return step === null || step.thinPool !== undefined ? [] : { layers, step };
+  });
+  if (found.length === 0) return null;
+  const filesystems = [
+    ...new Map(found.map((each) => [`${each.step.server} ${each.step.mountPoint}`, each])).values(),
+  ];
+  const unasked = stepsFor(state, volume, bricksOf(volume));
+  const sizeWith = (steps: GrowFilesystem[]): number =>
+    withGrownFilesystems(volume, steps).space?.sizeBytes ?? 0;
+  const gainBytes = sizeWith([...unasked, ...filesystems.map(({ step }) => step)]) - sizeWith(unasked);
+  return gainBytes > 0 ? { filesystems, gainBytes } : null;
+}
+
+/** The provider enlarges its own disks, within its limits. */
+function isProvided(state: State, { server, filesystem }: ClusterBrick): boolean {
+  return existingDisks(state).some(
+    (disk) => disk.server === server?.name && disk.mountPoint === filesystem?.mountPoint,
+  );
+}
+
+function stepFor(
+  state: State,
+  whole: ClusterVolume,
+  member: ClusterBrick,
+  deviceBytes = member.filesystem?.deviceBytes ?? null,
+): GrowFilesystem | null {
   const { volume } = whole;
   const { server, filesystem } = member;
   if (server?.isFresh !== true || filesystem === null || filesystem.isReadOnly) return null;
   const type = growableTypes.find((growable) => growable === filesystem.type);
-  const deviceBytes = filesystem.deviceBytes ?? null;
   if (type === undefined || deviceBytes === null) return null;
   const larger = hasGrown(filesystem, type, deviceBytes)
     ? { deviceBytes }
@@ -186,20 +224,14 @@ function largerThinVolume(
   { volume, fullest }: ClusterVolume,
   member: ClusterBrick,
 ): Required<Pick<StepOf<'grow-filesystem'>, 'deviceBytes' | 'thinPool'>> | null {
-  const { brick, server, filesystem } = member;
+  const { brick, filesystem } = member;
   const under = thinPoolUnder(member);
   if (under.kind !== 'thin' || !under.isVolume || brick.isArbiter || filesystem?.deviceBytes == null)
     return null;
   const policy = policyOf(state, volume.name);
   if (!allowsPool(policy, under.pool.name) || !hasRoom(under.pool) || isLimitedByPool(filesystem))
     return null;
-  // The provider enlarges its own disks, within its limits.
-  if (
-    existingDisks(state).some(
-      (disk) => disk.server === server?.name && disk.mountPoint === filesystem.mountPoint,
-    )
-  )
-    return null;
+  if (isProvided(state, member)) return null;
   const reachesTarget = (factor: number): boolean =>
     100 - (100 - percentFree(filesystem)) / factor >= aimPercentOf(policy);
   if (reachesTarget(1) && !fullest?.bricks.includes(member)) return null;

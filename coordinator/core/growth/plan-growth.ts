@@ -136,7 +136,7 @@ function planBricks(growth: Growth, changed: string | null): GrowthPlan {
   const { volume } = growth.volume;
   const { placement, limits, limitEndsAt } = sizeGrowth(growth, inputOf(growth));
   const { sets, missing, candidates } = placement;
-  const atHand = adviseSpaceAtHand(growth.volume);
+  const atHand = adviseSpaceAtHand(state, growth.volume);
   if (sets.length === 0) {
     const outcome = { limits, limitEndsAt, candidates, changed };
     const orAtHand = atHand === null ? '' : `; ${atHand}`;

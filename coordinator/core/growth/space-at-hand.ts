@@ -1,23 +1,34 @@
 // The space that a volume can get without new disks, but only with an approval. It is named first, and no expansion waits for it.
+import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { arePlain, describeLayer } from '../../../shared/model/report/layer.ts';
 import { describeAmount } from '../../../shared/model/volume/usage-words.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import { neighboursWithTrash, trashOf } from '../cluster/space/waste.ts';
+import type { State } from '../cluster/state.ts';
+import { listed } from '../cluster/wording.ts';
+import { growthOfLayers } from './grow-in-place.ts';
 
 export interface AtHand {
-  readonly code: 'trash-kept';
+  readonly code: 'trash-kept' | 'space-unallocated';
+  /** Set if there is no repair. */
+  readonly as?: 'by-hand';
   /** A clause. */
   readonly words: string;
 }
 
+const mostNamed = 6;
+
 /** What the volume itself has. */
-export function spaceAtHand(whole: ClusterVolume): AtHand[] {
-  return inTrash(whole);
+export function spaceAtHand(state: State, whole: ClusterVolume): AtHand[] {
+  return [...inTrash(whole), ...inLayers(state, whole)];
 }
 
 /** One clause for all sources, with their commands; null without any. The trash of other volumes on the same disks is one too. */
-export function adviseSpaceAtHand(whole: ClusterVolume): string | null {
+export function adviseSpaceAtHand(state: State, whole: ClusterVolume): string | null {
   const sources = [
-    ...spaceAtHand(whole).map(({ code, words }) => `${words} (mortar repair ${code} ${whole.volume.name})`),
+    ...spaceAtHand(state, whole).map(
+      ({ code, words, as }) => `${words} (mortar ${as ? 'findings' : 'repair'} ${code} ${whole.volume.name})`,
+    ),
     ...neighboursWithTrash(whole).map(
       (name) => `the trash of ${name} is on the same disks (mortar repair trash-kept ${name})`,
     ),
@@ -29,4 +40,22 @@ function inTrash(whole: ClusterVolume): AtHand[] {
   const { inodes, bytes } = trashOf(whole);
   const words = `the trash of ${whole.volume.name} holds ${describeAmount({ count: inodes, bytes })}`;
   return inodes === 0 ? [] : [{ code: 'trash-kept', words }];
+}
+
+function inLayers(state: State, whole: ClusterVolume): AtHand[] {
+  const growth = growthOfLayers(state, whole);
+  if (growth === null) return [];
+  const { filesystems, gainBytes } = growth;
+  const names = [
+    ...new Set(
+      filesystems.flatMap(({ layers, step }) =>
+        layers.map((layer) => `${describeLayer(layer)} on ${step.server}`),
+      ),
+    ),
+  ];
+  const shown =
+    names.length > mostNamed ? [...names.slice(0, mostNamed), `${names.length - mostNamed} more`] : names;
+  const words = `${whole.volume.name} can gain ${formatBytes(gainBytes)} by enlarging ${listed(shown)}`;
+  const isPlain = filesystems.every(({ layers }) => arePlain(layers));
+  return [{ code: 'space-unallocated', words, ...(!isPlain && { as: 'by-hand' }) }];
 }

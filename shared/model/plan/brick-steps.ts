@@ -3,6 +3,7 @@
 import { Type } from 'typebox';
 import { formatBytes } from '../../lib/bytes.ts';
 import { AbsolutePath, PeerUuid, ServerName, VolumeId, VolumeName } from '../names.ts';
+import { describeLayer, Layers } from '../report/layer.ts';
 import { ThinPoolName } from '../report/thin-pool.ts';
 import { OneOf } from '../schema.ts';
 import { addCopies } from './add-copies.ts';
@@ -14,6 +15,14 @@ import { isForced, ofTask, onVolume, reservePercent } from './step-fields.ts';
 export const mostDaemonsToStart = 100;
 
 export const growableTypes = ['xfs', 'ext4', 'ext3'] as const;
+
+const onFilesystem = {
+  ...onVolume,
+  mountPoint: AbsolutePath,
+  /** The device as shown in the mount table. */
+  device: AbsolutePath,
+  type: OneOf(growableTypes),
+};
 
 export const brickSteps = [
   defineStep('make-brick-directory', {
@@ -56,14 +65,16 @@ export const brickSteps = [
     describe: ({ volume }) => `rebalance ${volume}: fix its layout and move files to emptier subvolumes`,
     traits: ['renewsLayout', 'movesFiles'],
   }),
+  /** Enlarges the device of a mounted filesystem into the unused space below it. */
+  defineStep('grow-layers', {
+    fields: { ...onFilesystem, layers: Layers },
+    describe: ({ server, layers }) =>
+      `on ${server}, enlarge ${layers.map((layer) => `${describeLayer(layer)} to ${formatBytes(layer.sizeBytes)}`).join(', then ')}`,
+  }),
   /** Grows a mounted filesystem to the size of its enlarged device. */
   defineStep('grow-filesystem', {
     fields: {
-      ...onVolume,
-      mountPoint: AbsolutePath,
-      /** The device as shown in the mount table. */
-      device: AbsolutePath,
-      type: OneOf(growableTypes),
+      ...onFilesystem,
       /** The old size of the filesystem and the new size of the device. They prevent the same growth from being planned twice. */
       sizeBytesBefore: Type.Integer({ minimum: 1 }),
       deviceBytes: Type.Integer({ minimum: 1 }),

@@ -36,6 +36,7 @@ export const riskCodes = [
   'mounts-unwatched',
   'disk-formatted',
   'disk-deleted',
+  'space-allocated',
   'disk-released',
   'only-copy-lost',
   'files-deleted',

@@ -10,6 +10,7 @@ import { BrickCrash, Marking } from './crash.ts';
 import { DamagedFiles } from './damaged-files.ts';
 import { BrickDirectoryQuota, mostDirectoryQuotas } from './directory-quota.ts';
 import { HealInspection } from './heal-entries.ts';
+import { Layers } from './layer.ts';
 import { LostDisk } from './lost-disk.ts';
 import { BrickReplica, mostSessions } from './replication.ts';
 import { BrickWaste } from './waste.ts';
@@ -151,6 +152,8 @@ export const Brick = Type.Object({
   usageRefresh: Type.Optional(UsageRefresh),
   /** Missing if the walk of its agent is turned off. */
   waste: Type.Optional(BrickWaste),
+  /** Missing unless the device of its filesystem could be larger. */
+  layers: Type.Optional(Layers),
   /** The former bricks on its filesystem. Only one brick of each filesystem has them, and none before the search has ended. */
   leftovers: Type.Optional(Type.Array(Leftover, { maxItems: mostUsageRows })),
   /**

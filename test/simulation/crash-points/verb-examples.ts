@@ -32,6 +32,7 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   ...{ 'mark-changes': [], 'approve-heal': [], 'settle-crash': [], 'resume-heals': [] },
   'prove-expansion': [],
   'scrub-brick': [],
+  'grow-layers': [],
   ...{ 'stage-saved': [], 'restore-saved': [], 'clear-restore': [], 'delete-saved': [] },
   ...{ 'count-waste': [], 'check-waste': [], 'check-open-files': [], 'free-waste': [], 'empty-trash': [] },
   'make-brick-directory': [

@@ -1,18 +1,17 @@
-// Grows a mounted filesystem to the size of its device. It never shrinks one, and the filesystem must be mounted at the given place from
-// the given device. Both programs work on a filesystem in use. The size is read from the filesystem itself, because statfs does not include
-// its log and tables.
-import { MortarError } from '../../../../shared/lib/errors.ts';
+// Grows a mounted filesystem to the size of its device, and that device into the space below it. Nothing ever shrinks, and the filesystem
+// must be mounted at the given place from the given device. All programs work on a filesystem in use. The size is read from the
+// filesystem itself, because statfs does not include its log and tables.
+import { describeError, MortarError } from '../../../../shared/lib/errors.ts';
 import { isReadOnly } from '../../../../shared/lib/mount-table.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
-import type { CommandResult } from '../../../../shared/runtime/run-command.ts';
+import { arePlain, describeLayer, leastGainBytes } from '../../../../shared/model/report/layer.ts';
+import { findLayers } from '../../disks/find-layers.ts';
 import { changeLogicalVolume, lvmSize, readLogicalVolume } from '../../disks/lvm.ts';
+import { limits, outputOf } from '../../disks/read-stack.ts';
 import { type Applied, refused, type StepEdges, type Verb } from '../verb.ts';
 
 type GrowFilesystem = StepOf<'grow-filesystem'>;
-
-/** The last allocation group of a filesystem may be too small to be used, so a smaller gain is not worth a change. */
-const leastGainBytes = 64 * 1024 ** 2;
-const limits = { timeoutMs: 100_000, maxOutputBytes: 64 * 1024 };
+type OnFilesystem = Pick<GrowFilesystem, 'mountPoint' | 'device' | 'type'>;
 
 export const growFilesystem: Verb<'grow-filesystem'> = {
   async isDone(step, edges) {
@@ -40,6 +39,38 @@ export const growFilesystem: Verb<'grow-filesystem'> = {
   },
 };
 
+export const growLayers: Verb<'grow-layers'> = {
+  async isDone(step, edges) {
+    if ((await whyNotGrow(step, edges)) !== null) return false;
+    return (await readDeviceBytes(step, edges)) >= (step.layers.at(-1)?.sizeBytes ?? 0);
+  },
+
+  async apply(step, edges): Promise<Applied> {
+    const why = await whyNotGrow(step, edges);
+    if (why !== null) return refused(why);
+    // The step only limits what the disks show now. A layer that is missing here has grown in an earlier attempt.
+    const found = (await findLayers([step.device], edges.disks)).get(step.device) ?? [];
+    const wanted = found.flatMap((layer) => {
+      const approved = step.layers.find(({ kind, device }) => kind === layer.kind && device === layer.device);
+      return approved ? { layer, sizeBytes: approved.sizeBytes } : [];
+    });
+    const isShort = wanted.some(({ layer, sizeBytes }) => layer.sizeBytes < sizeBytes);
+    if (isShort || !arePlain(found) || wanted.at(-1)?.layer.device !== step.device)
+      return refused(
+        `the space below ${step.device} has changed since the plan was created; repeat the repair`,
+      );
+    for (const { layer, sizeBytes } of wanted) {
+      try {
+        if (layer.nowBytes < sizeBytes) await layer.grow?.(sizeBytes);
+      } catch (error) {
+        if (!(error instanceof MortarError)) throw error;
+        return { kind: 'failed', message: `cannot enlarge ${describeLayer(layer)}: ${describeError(error)}` };
+      }
+    }
+    return { kind: 'applied', message: `enlarged ${step.device}` };
+  },
+};
+
 /** Null if the device needs no change. */
 async function enlargeThinVolume(step: GrowFilesystem, edges: StepEdges): Promise<Applied | null> {
   const { thinPool, device, deviceBytes } = step;
@@ -50,7 +81,7 @@ async function enlargeThinVolume(step: GrowFilesystem, edges: StepEdges): Promis
 }
 
 async function whyNotGrow(
-  { mountPoint, device, type }: GrowFilesystem,
+  { mountPoint, device, type }: OnFilesystem,
   edges: StepEdges,
 ): Promise<string | null> {
   const table = await edges.readMounts();
@@ -62,8 +93,8 @@ async function whyNotGrow(
   return isReadOnly(mount) ? `${mountPoint} is mounted read-only` : null;
 }
 
-async function readDeviceBytes({ device }: GrowFilesystem, edges: StepEdges): Promise<number> {
-  const { stdout } = await look('/usr/sbin/blockdev', ['--getsize64', device], edges);
+async function readDeviceBytes({ device }: OnFilesystem, edges: StepEdges): Promise<number> {
+  const stdout = await outputOf('/usr/sbin/blockdev', ['--getsize64', device], edges);
   return sizeFrom(Number(stdout.trim()), 1, `the size of ${device}`);
 }
 
@@ -71,24 +102,14 @@ async function readFilesystemBytes(
   { type, mountPoint, device }: GrowFilesystem,
   edges: StepEdges,
 ): Promise<number> {
-  const { stdout } =
+  const stdout =
     type === 'xfs'
-      ? await look('/usr/sbin/xfs_growfs', ['-n', mountPoint], edges)
-      : await look('/usr/sbin/dumpe2fs', ['-h', device], edges);
+      ? await outputOf('/usr/sbin/xfs_growfs', ['-n', mountPoint], edges)
+      : await outputOf('/usr/sbin/dumpe2fs', ['-h', device], edges);
   const xfs = /^data\s.*bsize=(\d+)\s+blocks=(\d+)/m.exec(stdout);
   const blocks = xfs?.[2] ?? /^Block count:\s+(\d+)$/m.exec(stdout)?.[1];
   const blockBytes = xfs?.[1] ?? /^Block size:\s+(\d+)$/m.exec(stdout)?.[1];
   return sizeFrom(Number(blocks), Number(blockBytes), `the size of the filesystem on ${mountPoint}`);
-}
-
-/** Runs a program that changes nothing and returns its output. Throws MortarError('command-failed'). */
-async function look(file: string, args: string[], edges: StepEdges): Promise<CommandResult> {
-  const result = await edges.runCommand({ file, args, ...limits });
-  if (!result.isTimedOut && result.code === 0) return result;
-  throw new MortarError(
-    'command-failed',
-    `${file} ${args.join(' ')}: ${result.stderr.trim().slice(0, 1000)}`,
-  );
 }
 
 function sizeFrom(count: number, unitBytes: number, what: string): number {

@@ -22,7 +22,7 @@ import type { Repair } from './repair.ts';
 import { replaceDisk } from './replace-disk.ts';
 import { requestHeal } from './request-heal.ts';
 import { restartSession } from './session-repairs.ts';
-import { emptyTrash } from './space-at-hand-repairs.ts';
+import { allocateSpace, emptyTrash } from './space-at-hand-repairs.ts';
 import { resolveSplitBrain } from './split-brain-repair.ts';
 import { startBrick, startHealDaemon, startQuotaDaemon } from './start-repairs.ts';
 import { clearStuckHeals } from './stuck-heal-repair.ts';
@@ -52,6 +52,7 @@ export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
   'brick-on-root': reserveForSystem,
   'space-wasted': freeWaste,
   'trash-kept': emptyTrash,
+  'space-unallocated': allocateSpace,
   'volume-low-on-space': freeWaste,
   'volume-full': freeWaste,
   'quota-full': raiseQuota,

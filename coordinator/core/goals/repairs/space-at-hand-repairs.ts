@@ -1,7 +1,8 @@
 // Gives a volume the space that it can get without new disks. That always needs an approval.
 import type { Step } from '../../../../shared/model/plan/step.ts';
-import { bricksOf } from '../../cluster/cluster.ts';
+import { bricksOf, filesystemAt } from '../../cluster/cluster.ts';
 import { listBricks } from '../../cluster/wording.ts';
+import { growthOfLayers } from '../../growth/grow-in-place.ts';
 import type { Repair } from './repair.ts';
 import { draftForVolume, proofInVolume, whyBricksUnseen } from './volume-parts.ts';
 
@@ -34,4 +35,33 @@ export const emptyTrash: Repair = {
   isPartial: () => true,
   // Each step has counted again before it ended.
   whyNotEnded: proofInVolume((volume) => whyBricksUnseen(bricksOf(volume))),
+};
+
+export const allocateSpace: Repair = {
+  summary: 'Enlarge the layers below the filesystems',
+  steps: ['grow-layers', 'grow-filesystem'],
+
+  draft: draftForVolume(({ state, volume, on }) => {
+    const growth = growthOfLayers(state, volume);
+    if (growth === null) return { refusal: `no disk of ${on.volume} has unused space` };
+    const steps = growth.filesystems.flatMap(({ layers, step }): Step[] => {
+      const { server, mountPoint, device, type } = step;
+      return [{ kind: 'grow-layers', ...on, server, mountPoint, device, type, layers }, step];
+    });
+    return { steps };
+  }),
+
+  // The bricks of other volumes may leave their share of a volume group unused.
+  isPartial: () => true,
+  whyNotEnded({ steps }, cluster) {
+    const small = steps
+      .filter((step) => step.kind === 'grow-filesystem')
+      .find(
+        ({ server, mountPoint, sizeBytesBefore }) =>
+          (filesystemAt(cluster, server, mountPoint)?.sizeBytes ?? 0) <= sizeBytesBefore,
+      );
+    return small === undefined
+      ? null
+      : `no report shows a larger filesystem on ${small.server}:${small.mountPoint}`;
+  },
 };

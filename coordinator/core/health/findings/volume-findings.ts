@@ -38,7 +38,9 @@ export function volumeFindings(
       ...findUnattendedMoves(state, volume),
       ...findRemoval(state, volume),
       ...findUnsupported(volume),
-      ...spaceAtHand(volume).map(({ code, words }) => makeFinding(code, volume.volume.name, words)),
+      ...spaceAtHand(state, volume).map(({ code, words, ...details }) =>
+        makeFinding(code, volume.volume.name, words, details),
+      ),
     ]),
     ...spaceFindings(state, cluster, conclusions),
   ];

@@ -103,6 +103,7 @@ export const harmTable: { readonly [K in HarmfulKind]: StepHarm<K> } = {
     risks: [formatRisks],
     operations: [],
   },
+  'grow-layers': { destroys: null, risks: [layerRisks], operations: [] },
   'release-disk': {
     destroys: { what: 'the access to the content of the disk', stakes: releaseStakes },
     risks: [],
@@ -169,6 +170,12 @@ function warnOfFormat(step: StepOf<'format-disk'>, cluster: Cluster): string | n
   if (state === 'unmounted' || state === 'mounted') return null;
   const facts = `${formatBytes(sizeBytes)}${serial === null ? '' : `, serial ${serial}`}`;
   return `${device} on ${server} (${facts}) will be formatted for ${mountPoint}: any data on it is lost`;
+}
+
+function layerRisks(steps: readonly StepOf<'grow-layers'>[]): Risk[] {
+  const places = listed(steps.map(({ server, device }) => `${device} on ${server}`));
+  const sentence = `the unused space is given to ${places} for good, because XFS cannot shrink. Data in that space, such as that of a deleted partition, is overwritten`;
+  return riskOf('space-allocated', steps.length === 0 ? null : sentence);
 }
 
 /** The risk of starting bricks. Unless a brick has crashed, an operator may have stopped it on purpose. */

@@ -5,6 +5,7 @@ import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { unrequestedLosses } from '../../../../shared/model/plan/unrequested-losses.ts';
+import type { Layer } from '../../../../shared/model/report/layer.ts';
 import type { BrickWaste } from '../../../../shared/model/report/waste.ts';
 import { alikeServers, type ClusterSpec, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
 import { cluster, decideIn } from '../../../support/plans/decided-growth.ts';
@@ -67,5 +68,55 @@ describe('the trash', () => {
     expect(previewRepair(state, 'trash-kept', 'vol1').decision.sentence).toMatch(
       /gluster2.* is not counted yet/,
     );
+  });
+});
+
+describe('a layer that can grow', () => {
+  function stateWith(of: ClusterSpec, kinds: Record<string, Layer['kind']>): State {
+    return stateOf(of, (_, server) =>
+      kinds[server]
+        ? { layers: [{ kind: kinds[server], device: '/dev/vd0', sizeBytes: 300 * GiB } as Layer] }
+        : {},
+    );
+  }
+  const partitions = { gluster1: 'partition', gluster2: 'partition' } as const;
+  const advice =
+    /vol1 can gain \d+ GiB by enlarging the partition \S+ on gluster1 and .*mortar repair space-unallocated vol1/;
+  const findingIn = (state: State, wanted: string) =>
+    reconcile(state, morning).findings.find(({ code }) => code === wanted);
+
+  test('is named by an expansion, which starts at once and leaves it', () => {
+    const state = stateWith(cluster(12), partitions);
+    expect(decideIn(state).plan?.reasons[1]).toMatch(advice);
+    expect(started(state)).toEqual([['grow', 'running']]);
+  });
+
+  test('is named if no slot is free, and changed only after an approval', () => {
+    const state = stateWith(withoutSlots, partitions);
+    expect(findingIn(state, 'no-room-to-grow')?.sentence).toMatch(advice);
+    expect(started(state)).toEqual([]);
+    const { plan } = approveRepair(state, previewRepair(state, 'space-unallocated', 'vol1'));
+    expect(plan.steps.map(({ kind }) => kind)).toEqual([
+      'grow-layers',
+      'grow-filesystem',
+      'grow-layers',
+      'grow-filesystem',
+    ]);
+    expect(plan.risks).toMatchObject([{ code: 'space-allocated' }]);
+  });
+
+  test('is not named below only one of the copies', () => {
+    expect(
+      findingIn(stateWith(withoutSlots, { gluster1: 'partition' }), 'space-unallocated'),
+    ).toBeUndefined();
+  });
+
+  test('has no repair if Mortar cannot enlarge all layers', () => {
+    const state = stateWith(withoutSlots, { ...partitions, gluster2: 'raid-array' });
+    expect(findingIn(state, 'space-unallocated')).toMatchObject({
+      sentence: expect.stringContaining('the RAID array'),
+      remedy: expect.stringContaining('mdadm --grow'),
+    });
+    expect(previewRepair(state, 'space-unallocated', 'vol1').plan).toBeNull();
   });
 });

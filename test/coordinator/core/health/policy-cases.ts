@@ -1,7 +1,9 @@
 // What each finding about moving files, or leaving them where they are, follows from.
 
-import { autoBalance, autoPolicy, buildState } from '../../../support/clusters/cluster-builder.ts';
+import type { Layer } from '../../../../shared/model/report/layer.ts';
+import { autoBalance, autoPolicy, buildState, GiB } from '../../../support/clusters/cluster-builder.ts';
 import { uneven } from '../../../support/plans/decided-growth.ts';
+import { stateOf } from '../../../support/reports/waste-counts.ts';
 import { bricks } from './cause-states.ts';
 import { clusterWith, type findingCases, found } from './finding-cases.ts';
 
@@ -39,5 +41,19 @@ export const policyCases: typeof findingCases = [
       return found(buildState(clusterWith(), { change: bricks('gluster1', { waste }) }));
     },
     [['trash-kept', 'vol1', 'the trash of vol1 holds 4 KiB in 2 files']],
+  ],
+  [
+    'partitions on enlarged disks',
+    () => {
+      const layers = [{ kind: 'partition', device: '/dev/vd0', sizeBytes: 300 * GiB } as Layer];
+      return found(stateOf(clusterWith(), { layers })).filter(([code]) => code === 'space-unallocated');
+    },
+    [
+      [
+        'space-unallocated',
+        'vol1',
+        'vol1 can gain 200 GiB by enlarging the partition /dev/vd0 on gluster1, the partition /dev/vd0 on gluster2 and the partition /dev/vd0 on gluster3',
+      ],
+    ],
   ],
 ];
