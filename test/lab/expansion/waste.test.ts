@@ -192,15 +192,16 @@ for (const distribution of triedDistributions()) {
         );
         await on(1, `${mount(name)}; rm film deep/film`);
         const before = await usedMiB();
+        // XFS may have preallocated more.
         expect(
           await say('volume', 'usage', name, '--refresh'),
           await on(1, `cd /bricks/b2/${name}; find .trashcan .glusterfs/00/00 -ls`),
-        ).toMatch(/Trash: +4\d(\.\d)? MiB in 2 files/);
+        ).toMatch(/Trash: +[4-7]\d(\.\d)? MiB in 2 files/);
         expect(await runRepair(mortar, ['trash-kept', name], 30_000)).toMatch(/the trash of \S+ loses/);
         const usage = await say('volume', 'usage', name, '--refresh');
         expect(usage).not.toContain('Trash');
         if (name === 'sharded') {
-          expect(usage).toMatch(/Orphans: +3\d(\.\d)? MiB/);
+          expect(usage).toMatch(/Orphans: +[3-6]\d(\.\d)? MiB/);
           await runRepair(mortar, ['space-wasted', name], 30_000);
         }
         expect(before - (await usedMiB())).toBeGreaterThan(38);

@@ -153,7 +153,7 @@ describeWithAttributes('the trash of a brick', () => {
   /** The brick stands in for its own mount. */
   const brickWithTrash = () =>
     brickWith(`ln -s brick ../own; mkdir -p bin/deep; adopt bin 5; ln -s ../../outside bin/link
-      file bin/deep/a${stamp} 10 8192; file "bin/$odd"${stamp} 11; file bin/restored${stamp} 12
+      file bin/deep/a_2027-01-05_222804_+0000 10 8192; file "bin/$odd"${stamp} 11; file bin/restored${stamp} 12
       file bin/notes 13; file live${stamp} 14; touch ../outside/b${stamp}; sleep 0.05`);
 
   test('is counted under any name, and is no waste', async () => {
@@ -181,6 +181,6 @@ describeWithAttributes('the trash of a brick', () => {
     expect(await deleteTrash({ ...trash, inodes: 2 }, work)).toBeNull();
     sh('setfattr -x trusted.glusterfs.volume-id .');
     await expect(deleteTrash(trash, work)).rejects.toThrow('is not mounted');
-    expect(sh(`find bin -name '*${stamp}' -printf x`)).toBe('xxx');
+    expect(sh(`find bin -name '*_2027*' -printf x`)).toBe('xxx');
   });
 });
