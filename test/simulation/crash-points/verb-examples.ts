@@ -32,8 +32,9 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   ...{ 'mark-changes': [], 'approve-heal': [], 'settle-crash': [], 'resume-heals': [] },
   'prove-expansion': [],
   'scrub-brick': [],
+  'grow-layers': [],
   ...{ 'stage-saved': [], 'restore-saved': [], 'clear-restore': [], 'delete-saved': [] },
-  ...{ 'count-waste': [], 'check-waste': [], 'check-open-files': [], 'free-waste': [] },
+  ...{ 'count-waste': [], 'check-waste': [], 'check-open-files': [], 'free-waste': [], 'empty-trash': [] },
   'make-brick-directory': [
     {
       name: 'make a directory and the one above it',
