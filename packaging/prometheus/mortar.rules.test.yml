@@ -42,20 +42,18 @@ tests:
               summary: 'GlusterFS warning: clock-differs'
               description: '1 × clock-differs. Affected objects and remedies: mortar health. To mute it: mortar finding mute clock-differs --for 2d'
 
-  - name: a volume that will be full in two days alerts by its fullest part, unless it grows automatically
+  - name: a volume that will be full in two days alerts, unless it grows automatically
     interval: 1m
     input_series:
-      - series: 'mortar_subvolume_full_timestamp_seconds{volume="films",subvolume="0",bound="likely"}'
-        values: '900000x120'
-      - series: 'mortar_subvolume_full_timestamp_seconds{volume="films",subvolume="1",bound="likely"}'
+      - series: 'mortar_volume_full_timestamp_seconds{volume="films",bound="likely"}'
         values: '180000x120'
       - series: 'mortar_volume_info{volume="films",kind="replicate",mode="plan",decision="waiting"}'
         values: '1x120'
-      - series: 'mortar_subvolume_full_timestamp_seconds{volume="home",subvolume="0",bound="likely"}'
+      - series: 'mortar_volume_full_timestamp_seconds{volume="home",bound="likely"}'
         values: '180000x120'
       - series: 'mortar_volume_info{volume="home",kind="replicate",mode="auto",decision="waiting"}'
         values: '1x120'
-      - series: 'mortar_subvolume_full_timestamp_seconds{volume="archive",subvolume="0",bound="likely"}'
+      - series: 'mortar_volume_full_timestamp_seconds{volume="archive",bound="likely"}'
         values: '900000x120'
     alert_rule_test:
       - alertname: MortarVolumeFullSoon
@@ -67,7 +65,7 @@ tests:
           - exp_labels: { volume: films, severity: warning }
             exp_annotations:
               summary: 'The volume films will be full in 2d 1h 0m 0s'
-              description: 'For its fullest subvolume, at the rate of the last weeks. Range: mortar volume forecast films. Possible expansion: mortar volume grow films --dry-run'
+              description: 'At the rate of the last weeks. Range: mortar volume forecast films. Possible expansion: mortar volume grow films --dry-run'
 
   - name: a plan that has waited for approval for half a day alerts, and a running one does not
     interval: 10m

@@ -25,14 +25,14 @@ groups:
       # Volumes with mode auto grow automatically, and a finding reports if they cannot.
       - alert: MortarVolumeFullSoon
         expr: |
-          min by (instance, volume) (mortar_subvolume_full_timestamp_seconds{bound="likely"}) - time() < 3 * 86400
+          min by (instance, volume) (mortar_volume_full_timestamp_seconds{bound="likely"}) - time() < 3 * 86400
             unless on (instance, volume) mortar_volume_info{mode="auto"}
         for: 1h
         labels:
           severity: warning
         annotations:
           summary: 'The volume {{ $labels.volume }} will be full in {{ $value | humanizeDuration }}'
-          description: 'For its fullest subvolume, at the rate of the last weeks. Range: mortar volume forecast {{ $labels.volume }}. Possible expansion: mortar volume grow {{ $labels.volume }} --dry-run'
+          description: 'At the rate of the last weeks. Range: mortar volume forecast {{ $labels.volume }}. Possible expansion: mortar volume grow {{ $labels.volume }} --dry-run'
 
       - alert: MortarPlanWaits
         expr: time() - mortar_plan_written_timestamp_seconds{status="proposed"} > 43200

@@ -9,6 +9,7 @@ import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import { quotaKey, type SubvolumeKey, subvolumeKey } from '../../core/cluster/subvolume-key.ts';
 import type { HourOfUse } from '../../core/forecast/fold-history.ts';
 import type { Sample } from '../../core/forecast/sample.ts';
+import { wholeSince } from '../../core/growth/volume-history.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { nextTurn } from '../take-turns.ts';
 import { type Api, routesOf } from '../typed-instance.ts';
@@ -20,7 +21,7 @@ import {
   viewCapacity,
 } from '../views/capacity-view.ts';
 import { ForecastView, HistoryView, pointsPerStep, viewForecast } from '../views/forecast-view.ts';
-import { newestPerStep, presentPoint, sumPerStep, wholeSince } from '../views/whole-history.ts';
+import { newestPerStep, presentPoint, sumPerStep } from '../views/whole-history.ts';
 import { findVolume } from './volumes.ts';
 
 /** Per subvolume. More than a screen has columns. */

@@ -18,7 +18,7 @@ import { ExpiryQuery, requireExpiryConfirmed } from '../confirm-expiry.ts';
 import { refuseUnknownPlaces } from '../known-names.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
-import { firstFullAt, outOfSpaceAt } from '../views/forecast-view.ts';
+import { outOfSpaceAt } from '../views/forecast-view.ts';
 import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, passes, searchText } from '../views/page.ts';
 import { risksOfPolicy } from '../views/policy-preview-view.ts';
 import { PolicyWarning, viewWarning } from '../views/policy-warning.ts';
@@ -76,7 +76,7 @@ export function addVolumeRoutes(api: Api, coordination: Coordination) {
         order: Type.Optional(
           OneOf(orders, {
             description:
-              '`fullest`: by the free space of the fullest subvolume in percent, least first; `full-in`: by the forecast time until the volume is full, then as `fullest`; `out-of-space`: the same by `outOfSpaceAt`',
+              '`fullest`: by the free space of the fullest subvolume in percent, least first; `full-in`: by the forecast time until the volume is full, then as `fullest`; `out-of-space`: the same',
           }),
         ),
       }),
@@ -153,7 +153,7 @@ export function addVolumeRoutes(api: Api, coordination: Coordination) {
 function sortKey(current: Current, volume: ClusterVolume, order: (typeof orders)[number]): string {
   if (order === 'name') return byName(volume);
   if (order === 'fullest') return fullestFirst(volume);
-  const at = (order === 'full-in' ? firstFullAt : outOfSpaceAt)(current, volume)?.likely ?? 8.64e15;
+  const at = outOfSpaceAt(current, volume)?.likely ?? 8.64e15;
   return keyOfParts(String(at).padStart(16, '0'), fullestFirst(volume));
 }
 

@@ -9,8 +9,10 @@ import { totalSpace, weighSubvolumes } from '../../core/cluster/space/counted-sp
 import { spaceUnder } from '../../core/cluster/space/server-space.ts';
 import type { State } from '../../core/cluster/state.ts';
 import { type SubvolumeKey, subvolumeKey } from '../../core/cluster/subvolume-key.ts';
+import { noHistory } from '../../core/forecast/fold-history.ts';
 import type { Sample } from '../../core/forecast/sample.ts';
 import { trendOf, usefulHistoryMs } from '../../core/forecast/trend.ts';
+import { sumOfHistories } from '../../core/growth/volume-history.ts';
 import type { Current } from '../../loop/current.ts';
 import { Amount, Count } from './page.ts';
 
@@ -77,7 +79,7 @@ export function viewCapacity(
     asOf: now,
     ...(totalSpace(cluster.volumes) ?? { sizeBytes: null, usedBytes: null, freeBytes: null }),
     emptySlots: emptySlotsOf(cluster),
-    bytesPerDay: rateOf(state, subvolumes),
+    bytesPerDay: rateOf(current),
     points: [
       ...past.filter((_, index) => (past.length - 1 - index) % hoursPerPoint === 0),
       ...(past.length === 0 ? [] : [{ at: now, ...sumNow(subvolumes, pastOf) }]),
@@ -114,11 +116,25 @@ function expansionsIn({ plans }: State, from: number): CapacityView['expansions'
     .sort((a, b) => a.at - b.at);
 }
 
-/** The sum of the trends of all subvolumes. A trend of their sum would take a volume that was added with its files for growth. */
-function rateOf({ histories }: State, subvolumes: readonly PresentUse[]): CapacityView['bytesPerDay'] {
-  const trends = subvolumes.flatMap(({ key, weight }) => {
-    const { fast, slow } = trendOf(histories.get(key)?.hours ?? []);
-    return fast === null
+/**
+ * The sum of the trends of all volumes. A trend of their sum would take a volume that was added with its files for growth. Subvolumes count
+ * one by one only where they share filesystems.
+ */
+function rateOf({ state, cluster }: Current): CapacityView['bytesPerDay'] {
+  const weights = weighSubvolumes(cluster.volumes, state.histories);
+  const counted = cluster.volumes.flatMap((whole) => {
+    const parts = whole.subvolumes.map((subvolume) => ({
+      ...(state.histories.get(subvolumeKey(whole.volume.id, subvolume)) ?? noHistory),
+      weight: weights.get(subvolume) ?? 1,
+    }));
+    const weight = parts[0]?.weight ?? 0;
+    return parts.every((part) => part.weight === weight)
+      ? { ...sumOfHistories(state, whole, parts), weight }
+      : parts;
+  });
+  const trends = counted.flatMap(({ hours, weight }) => {
+    const { fast, slow } = trendOf(hours);
+    return fast === null || weight === 0
       ? []
       : [{ fast: weight * fast.bytesPerDay, slow: weight * (slow ?? fast).bytesPerDay }];
   });

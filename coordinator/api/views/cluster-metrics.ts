@@ -21,7 +21,7 @@ import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Current } from '../../loop/current.ts';
 import { exposeDirectoryQuotas } from './directory-quota-view.ts';
 import { exposeGauges, type Gauge, info, seconds } from './expose-gauges.ts';
-import { viewForecast } from './forecast-view.ts';
+import { type FullAt, viewForecast } from './forecast-view.ts';
 import { exposeGroup } from './group-metrics.ts';
 import { viewHealth } from './health-view.ts';
 import { exposeLoad } from './load-metrics.ts';
@@ -128,14 +128,13 @@ export function* exposeCluster(current: Current): Generator<string> {
     subvolumes.map((subvolume): Of<Subvolume> => [volume, subvolume]),
   );
   const ofSubvolume = ([volume, { index }]: Of<Subvolume>) => ({ volume: volume.name, subvolume: index });
-  const forecasts = cluster.volumes.flatMap((each) =>
-    viewForecast(current, each).subvolumes.flatMap(({ index, fullAt }) =>
-      Object.entries(fullAt ?? {}).map(([bound, at]) => ({
-        labels: { volume: each.volume.name, subvolume: index, bound },
-        at,
-      })),
-    ),
+  const forecasts = cluster.volumes.map((each) => viewForecast(current, each));
+  const boundsOf = (fullAt: FullAt | null, labels: Record<string, string | number>) =>
+    Object.entries(fullAt ?? {}).map(([bound, at]) => ({ labels: { ...labels, bound }, at }));
+  const subvolumeEnds = forecasts.flatMap(({ volume, subvolumes }) =>
+    subvolumes.flatMap(({ index, fullAt }) => boundsOf(fullAt, { volume, subvolume: index })),
   );
+  const volumeEnds = forecasts.flatMap(({ volume, outOfSpace }) => boundsOf(outOfSpace.fullAt, { volume }));
   const readings = cluster.servers.flatMap(({ view }) => [...(view?.readings.values() ?? [])]);
   const open = openPlans(state);
   const heeded = findings.filter(({ mutedUntil }) => mutedUntil === null);
@@ -187,7 +186,13 @@ export function* exposeCluster(current: Current): Generator<string> {
       'The label subvolume counts from 0 like GlusterFS, and number from 1 like commands and findings',
     ),
   });
-  yield exposeGauges(forecasts, ({ labels }) => labels, {
+  yield exposeGauges(volumeEnds, ({ labels }) => labels, {
+    mortar_volume_full_timestamp_seconds: [
+      'Forecast time when the volume, one of its subvolumes or its quota will be full: early, likely and late',
+      ({ at }) => seconds(at),
+    ],
+  });
+  yield exposeGauges(subvolumeEnds, ({ labels }) => labels, {
     mortar_subvolume_full_timestamp_seconds: [
       'Forecast time when it will be full: earliest (early), most likely (likely), latest (late)',
       ({ at }) => seconds(at),

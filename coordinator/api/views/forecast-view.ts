@@ -1,34 +1,24 @@
 // Forecasts and usage history of a volume as the API returns them, PURE.
 
 import { type Static, Type } from 'typebox';
-import { hourMs } from '../../../shared/lib/time.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import { type Share, ShareName } from '../../../shared/model/share/share.ts';
 import type { ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
 import { type DirectoryQuota, directoryQuotasOf } from '../../core/cluster/space/directory-quotas.ts';
 import { shareUseOf } from '../../core/cluster/space/share-use.ts';
-import {
-  directoryKey,
-  quotaKey,
-  type SubvolumeKey,
-  shareKey,
-  subvolumeKey,
-} from '../../core/cluster/subvolume-key.ts';
+import { directoryKey, quotaKey, shareKey, subvolumeKey } from '../../core/cluster/subvolume-key.ts';
 import type { History, HourOfUse } from '../../core/forecast/fold-history.ts';
 import { type Forecast, forecastFull, historyMsOf } from '../../core/forecast/forecast-full.ts';
 import { judgeForecast } from '../../core/forecast/judge-forecast.ts';
-import { forecastQuota, forecastSubvolume, leadTimeOf } from '../../core/growth/fill-rate.ts';
-import { filledSubvolumes } from '../../core/growth/filled-subvolumes.ts';
+import { leadTimeOf } from '../../core/growth/fill-rate.ts';
 import { forecastPromise, forecastShare } from '../../core/growth/forecast-shares.ts';
-import { forecastVolume } from '../../core/growth/forecast-volume.ts';
+import { forecastVolume, type VolumeForecast } from '../../core/growth/forecast-volume.ts';
+import { leastHistoryMsOf } from '../../core/growth/volume-trends.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Current } from '../../loop/current.ts';
 import { Amount, Count } from './page.ts';
 import { newestPerStep } from './whole-history.ts';
-
-/** The history that is used if the policy ignores forecasts: a day, as in the default policy. */
-const usualHistoryMs = 24 * hourMs;
 
 /** By the faster of two robust rates, by their mean, and by the slower one. Null means more than two years. */
 export const FullAt = Type.Object({
@@ -67,6 +57,8 @@ export const ForecastView = Type.Object({
   asOf: Type.Integer(),
   /** From the policy. Null if the policy ignores forecasts. */
   leadTimeMs: Amount,
+  /** When the volume runs out of space: the earliest of `whole`, `subvolumes` and `quota`. */
+  outOfSpace: Type.Object(forecastOfSpace),
   /** All subvolumes together, without the quota. */
   whole: Type.Object(forecastOfSpace),
   /** Sorted by the time at which they will be full. Subvolumes without a forecast come last. */
@@ -124,7 +116,6 @@ export function viewForecast(current: Current, cluster: ClusterVolume): Forecast
   });
   return {
     ...viewSpaces(current, cluster),
-    whole: viewWhole(current, cluster),
     ...(directories.length > 0 && { directories }),
     shares: shares.map((share, at) => {
       const used = shareUseOf(cluster, share.name)?.usedBytes ?? null;
@@ -159,79 +150,62 @@ export function forecastDirectory(
 /** Returns the lead time, null if the policy ignores forecasts, and the least history. */
 function limitsFor({ state }: Current, volume: ClusterVolume) {
   const policy = policyOf(state, volume.volume.name);
-  const wanted = policy.forecast;
   return {
     leadTimeMs: leadTimeOf({ state, volume, policy }),
-    minimumHistoryMs: wanted === null ? usualHistoryMs : wanted.minHistoryHours * hourMs,
+    minimumHistoryMs: leastHistoryMsOf(policy),
   };
 }
 
-function viewSpaces(
-  current: Current,
-  cluster: ClusterVolume,
-): Omit<ForecastView, 'shares' | 'promised' | 'whole'> {
-  const { state } = current;
+function viewSpaces(current: Current, cluster: ClusterVolume): Omit<ForecastView, 'shares' | 'promised'> {
+  const { state, now } = current;
   const { volume, quota } = cluster;
-  const { leadTimeMs, minimumHistoryMs } = limitsFor(current, cluster);
-  const viewOne = (space: Space, key: SubvolumeKey, forecast: Forecast | null) =>
-    viewSpace(space, state.histories.get(key), forecast, leadTimeMs, current.now);
-  const subvolumes = cluster.subvolumes.map((subvolume) => {
-    const forecast = forecastSubvolume(state, volume, subvolume, minimumHistoryMs);
-    return { index: subvolume.index, ...viewOne(subvolume, subvolumeKey(volume.id, subvolume), forecast) };
-  });
+  const { leadTimeMs } = limitsFor(current, cluster);
+  const forecasts = forecastsOf(current, cluster);
+  const viewOne = (space: Space, history: History | undefined, forecast: Forecast | null) =>
+    viewSpace(space, history, forecast, leadTimeMs, now);
+  const historyOf = (subvolume: Subvolume) => state.histories.get(subvolumeKey(volume.id, subvolume));
+  const subvolumes = [...forecasts.subvolumes].map(([subvolume, forecast]) => ({
+    index: subvolume.index,
+    ...viewOne(subvolume, historyOf(subvolume), forecast),
+  }));
+  const [longest] = cluster.subvolumes
+    .flatMap((subvolume) => historyOf(subvolume) ?? [])
+    .sort((a, b) => historyMsOf(b) - historyMsOf(a));
+  const space = cluster.space ?? { sizeBytes: null, freeBytes: null };
+  const outOfSpace = viewOne(space, longest, forecasts.first);
   const fullAt = ({ fullAt }: (typeof subvolumes)[number]) => fullAt?.likely ?? Number.MAX_SAFE_INTEGER;
   return {
     volume: volume.name,
-    asOf: current.now,
+    asOf: now,
     leadTimeMs,
+    outOfSpace: { ...outOfSpace, sentence: `${nameFirst(forecasts)}${outOfSpace.sentence}` },
+    whole: viewOne(space, longest, forecasts.whole),
     subvolumes: subvolumes.sort((a, b) => fullAt(a) - fullAt(b) || a.index - b.index),
     quota:
       quota.kind === 'set'
         ? viewOne(
             { sizeBytes: quota.limitBytes, freeBytes: quota.freeBytes },
-            quotaKey(volume.id),
-            forecastQuota(state, cluster, minimumHistoryMs),
+            state.histories.get(quotaKey(volume.id)),
+            forecasts.quota,
           )
         : null,
   };
 }
 
-function viewWhole(current: Current, cluster: ClusterVolume): Static<typeof QuotaForecastView> {
-  const { state, now } = current;
-  const { leadTimeMs, minimumHistoryMs } = limitsFor(current, cluster);
-  const [longest] = cluster.subvolumes
-    .flatMap((subvolume) => state.histories.get(subvolumeKey(cluster.volume.id, subvolume)) ?? [])
-    .sort((a, b) => historyMsOf(b) - historyMsOf(a));
-  const space = cluster.space ?? { sizeBytes: null, freeBytes: null };
-  return viewSpace(space, longest, forecastVolume(state, cluster, minimumHistoryMs), leadTimeMs, now);
+/** The start of a sentence about the part that is full before the whole volume; empty if there is none. */
+function nameFirst({ first, whole, subvolumes }: VolumeForecast): string {
+  if (first === null || first === whole) return '';
+  const [subvolume] = [...subvolumes].find(([, forecast]) => forecast === first) ?? [];
+  return subvolume === undefined ? 'its quota is ' : `subvolume ${subvolume.index + 1} is `;
 }
 
-/**
- * Returns when `cluster` runs out of space. Unlike `firstFullAt`, a filled subvolume counts by the growth of its own files: its trend
- * includes new files, which now go elsewhere. Null without such a forecast.
- */
+/** Returns when `cluster` runs out of space. Null without such a forecast. */
 export function outOfSpaceAt(current: Current, cluster: ClusterVolume): FullAt | null {
-  const { state, now } = current;
-  const filled = filledSubvolumes(
-    { state, volume: cluster, policy: policyOf(state, cluster.volume.name) },
-    now,
-  );
-  if (filled.length === 0) return firstFullAt(current, cluster);
-  const { subvolumes, quota } = viewSpaces(current, cluster);
-  const others = subvolumes.filter(({ index }) => !filled.some(({ subvolume }) => subvolume.index === index));
-  const appends = filled
-    .filter(({ lastsMs }) => lastsMs !== Infinity)
-    .map(({ lastsMs }) => Math.round(now + lastsMs))
-    .map((at) => ({ early: at, likely: at, late: at }));
-  const times = [viewWhole(current, cluster), others[0], quota].flatMap((each) => each?.fullAt ?? []);
-  return [...times, ...appends].sort((a, b) => a.likely - b.likely)[0] ?? null;
+  return forecastsOf(current, cluster).first?.fullAt ?? null;
 }
 
-/** Returns when the first subvolume of `cluster`, or its quota, will be full. Null without such a forecast. */
-export function firstFullAt(current: Current, cluster: ClusterVolume): FullAt | null {
-  const { subvolumes, quota } = viewSpaces(current, cluster);
-  const times = [subvolumes[0]?.fullAt, quota?.fullAt].filter((time) => time != null);
-  return times.sort((a, b) => a.likely - b.likely)[0] ?? null;
+function forecastsOf({ state, now }: Current, volume: ClusterVolume): VolumeForecast {
+  return forecastVolume({ state, volume, policy: policyOf(state, volume.volume.name) }, now);
 }
 
 type Space = Pick<Subvolume, 'sizeBytes' | 'freeBytes'>;

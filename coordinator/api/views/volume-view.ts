@@ -22,7 +22,7 @@ import { AccessView, RefusedHostView, viewAccess, viewRefusedHosts } from './acc
 import { BrickView, countStates, viewBricksOf } from './brick-view.ts';
 import { DirectoryQuotaView, viewDirectoryQuotas } from './directory-quota-view.ts';
 import { ExpansionView, LastExpansionView, viewExpansions, viewLastExpansion } from './expansion-view.ts';
-import { FullAt, firstFullAt, outOfSpaceAt } from './forecast-view.ts';
+import { FullAt, outOfSpaceAt } from './forecast-view.ts';
 import { glusterMount } from './gluster-mount.ts';
 import { HostsLines, hostsLinesOf } from './hosts-lines.ts';
 import { Amount, Count } from './page.ts';
@@ -84,9 +84,9 @@ const summary = {
   fullest: Nullable(Fill),
   /** Used space of each subvolume in percent, in Gluster's order, of the first 100. Null if unknown. */
   usedPercents: Type.Array(Nullable(Type.Number({ minimum: 0, maximum: 100 }))),
-  /** When the first subvolume, or the quota, will be full. Null without such a forecast. */
+  /** When the whole volume, a subvolume or the quota will be full, whichever is first. Null without such a forecast. */
   fullAt: Nullable(FullAt),
-  /** The same, but filled subvolumes count only by the growth of their own files. */
+  /** The same as `fullAt`. */
   outOfSpaceAt: Nullable(FullAt),
   /** The indexes of the subvolumes that are nearly full but need nothing: their files have room to grow, and new ones have room elsewhere. */
   filledSubvolumes: Type.Array(Count),
@@ -145,6 +145,7 @@ export function summarizeVolume(current: Current, cluster: ClusterVolume): Volum
   const { state, now } = current;
   const decision = decisionOn(current, volume.name);
   const policy = policyOf(state, volume.name);
+  const fullAt = outOfSpaceAt(current, cluster);
   const critical = criticalByVolume(current.findings, current.cluster).get(volume.name);
   return {
     id: volume.id,
@@ -165,8 +166,8 @@ export function summarizeVolume(current: Current, cluster: ClusterVolume): Volum
     usedPercents: subvolumes
       .slice(0, mostBars)
       .map(({ freePercent }) => (freePercent === null ? null : Math.round(1_000 - 10 * freePercent) / 10)),
-    fullAt: firstFullAt(current, cluster),
-    outOfSpaceAt: outOfSpaceAt(current, cluster),
+    fullAt,
+    outOfSpaceAt: fullAt,
     filledSubvolumes: filledSubvolumes({ state, policy, volume: cluster }, now).map(
       ({ subvolume }) => subvolume.index,
     ),

@@ -1,9 +1,5 @@
 // The usage history of a whole volume, PURE: the sum of its subvolumes.
-import { includesBrick } from '../../../shared/model/plan/brick-name.ts';
-import type { Step } from '../../../shared/model/plan/step.ts';
 import type { ClusterVolume } from '../../core/cluster/cluster.ts';
-import { plansFor } from '../../core/cluster/plan-index.ts';
-import type { State } from '../../core/cluster/state.ts';
 import type { HourOfUse } from '../../core/forecast/fold-history.ts';
 
 /** Returns the newest point of each step in `use` (oldest first). It keeps its time, so it stays on its side of an expansion. */
@@ -38,21 +34,6 @@ export function sumPerStep(histories: readonly (readonly HourOfUse[])[], stepMs:
       }
       return sum;
     });
-}
-
-/**
- * Returns since when the histories of all subvolumes are kept, in ms since 1970. A subvolume loses its history when it is removed, or when
- * its first brick is replaced. An earlier sum would lack it, and its return would look like an expansion.
- */
-export function wholeSince(state: Pick<State, 'plans'>, { volume, subvolumes }: ClusterVolume): number {
-  const firstBricks = subvolumes.flatMap(({ bricks }) => bricks[0]?.brick ?? []);
-  const losesHistory = (step: Step | undefined): boolean =>
-    (step?.kind === 'remove-brick-commit' && step.volumeId === volume.id) ||
-    (step?.kind === 'replace-brick' && includesBrick(firstBricks, step.new));
-  const ends = plansFor(state, volume).flatMap(({ plan, steps }) =>
-    steps.map(({ status, endedAt }, at) => (status === 'done' && losesHistory(plan.steps[at]) ? endedAt : 0)),
-  );
-  return ends.reduce<number>((latest, end) => Math.max(latest, end ?? 0), 0);
 }
 
 /** Returns the usage at `now` as a point; none if it is unknown. */

@@ -13,10 +13,8 @@ export function addForecastCommand(program: MortarCommand): void {
   });
 }
 
-function renderForecast(
-  { subvolumes, quota, shares = [], directories = [], promised, asOf, leadTimeMs }: ForecastView,
-  width: number | null,
-): string {
+function renderForecast(forecast: ForecastView, width: number | null): string {
+  const { subvolumes, quota, shares = [], directories = [], promised, asOf, leadTimeMs } = forecast;
   const until = (time: number) => formatDuration(Math.max(0, time - asOf));
   const table = renderTable(
     [
@@ -51,5 +49,5 @@ function renderForecast(
       ? 'The policy ignores forecasts.'
       : `An expansion is due when a subvolume will be full within ${formatDuration(leadTimeMs)}.`;
   const promise = promised == null ? '' : `${promised.sentence}.\n`;
-  return `${table}\n${lead}\n${promise}`;
+  return `${table}\n${forecast.volume}: ${forecast.outOfSpace.sentence}.\n${lead}\n${promise}`;
 }

@@ -10,9 +10,8 @@ interface Growth {
   readonly volume: string;
   readonly fullestFreePercent: number | null;
   readonly freeBytes: number | null;
-  /** The sum of all subvolumes with a forecast. */
+  /** Of all subvolumes together. */
   readonly bytesPerDay: number | null;
-  /** Until the first subvolume is full. */
   readonly fullInMs: number | null;
 }
 
@@ -29,16 +28,13 @@ export function addTopCommand(program: MortarCommand): void {
 
 async function growthOf(client: Client, { name, fullest, space }: VolumeSummary): Promise<Growth> {
   const path = `/v1/volumes/${encodeURIComponent(name)}/forecast` as const;
-  const { asOf, subvolumes, quota } = await client.get(path);
-  const all = quota === null ? subvolumes : [...subvolumes, quota];
-  const ends = all.flatMap(({ fullAt }) => (fullAt === null ? [] : [fullAt.likely]));
-  const rates = subvolumes.flatMap(({ bytesPerDay }) => bytesPerDay ?? []);
+  const { asOf, whole, outOfSpace } = await client.get(path);
   return {
     volume: name,
     fullestFreePercent: fullest?.freePercent ?? null,
     freeBytes: space?.freeBytes ?? null,
-    bytesPerDay: rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate, 0),
-    fullInMs: ends.length === 0 ? null : Math.max(0, Math.min(...ends) - asOf),
+    bytesPerDay: whole.bytesPerDay,
+    fullInMs: outOfSpace.fullAt && Math.max(0, outOfSpace.fullAt.likely - asOf),
   };
 }
 

@@ -17,7 +17,6 @@ import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { declaredVolume } from '../cluster/declared-options.ts';
 import type { State } from '../cluster/state.ts';
-import { describeSharedBy } from '../goals/disk-sharing.ts';
 import { describeUnknownSlots } from '../goals/disks-to-prepare.ts';
 import { previewIn } from '../goals/goal-rules.ts';
 import { notOnePool, planFirstDisks } from '../goals/plan-first-disks.ts';
@@ -25,6 +24,7 @@ import { poolToForm } from '../goals/plan-pool.ts';
 import { bytesOf, type NewDisk, withDisks, withProvided } from '../growth/disks-to-be.ts';
 import { hashPlan } from '../plans/hash-plan.ts';
 import { proposePlan } from '../plans/propose-plan.ts';
+import { sharingNotes } from '../plans/sharing-notes.ts';
 import { viewCluster } from '../view/view-cluster.ts';
 import { declaredWork } from './declared-work.ts';
 import type { DeclaredWork } from './piece-of-work.ts';
@@ -178,10 +178,9 @@ function pieceOf(
       sentence: [...why, ...because.slice(0, mostSlots), ...rest].join('; '),
     });
   }
-  const sharing = plan === null ? null : describeSharedBy(cluster, plan);
   return {
     subject,
-    sentence: sharing === null ? sentence : `${sentence}; ${sharing}`,
+    sentence: [sentence, ...sharingNotes(state, cluster, plan?.steps ?? [])].join('; '),
     plan,
     waitsFor: decision.kind === 'proposed' ? [] : decision.reasons,
   };

@@ -37,33 +37,45 @@ export interface ForecastOptions {
  * explain.
  */
 export function forecastFull(history: History, options: ForecastOptions = {}): Forecast | null {
+  const sizeBytes = options.sizeBytes ?? (history.recent.at(-1) ?? history.hours.at(-1))?.sizeBytes ?? 0;
+  const pace = paceOf(history, options.minimumHistoryMs ?? 0);
+  return pace && forecastAt(pace, sizeBytes - highestUse(history, trendOf(history.hours)));
+}
+
+/** How fast a use grows, in bytes per day. */
+export interface Pace extends Omit<Forecast, 'fullAt'> {
+  readonly fastest: number;
+  readonly slowest: number;
+}
+
+/** Null if the use is flat or shrinks, or has too little history. */
+export function paceOf(history: History, minimumHistoryMs: number): Pace | null {
   const newest = history.recent.at(-1) ?? history.hours.at(-1);
   const historyMs = historyMsOf(history);
-  if (newest === undefined || historyMs < (options.minimumHistoryMs ?? 0)) return null;
-  const trend = trendOf(history.hours);
-  const { fast, slow } = trend;
+  if (newest === undefined || historyMs < minimumHistoryMs) return null;
+  const { fast, slow } = trendOf(history.hours);
   if (fast === null || newest.at - (history.hours.at(-1)?.at ?? 0) > longestGapMs) return null;
   const rates = slow === null ? [fast.bytesPerDay] : [fast.bytesPerDay, slow.bytesPerDay];
   const bytesPerDay = likelyRate(fast, slow);
   if (bytesPerDay <= 0 || !(fast.isRising || slow?.isRising)) return null;
-
-  const room = Math.max(0, (options.sizeBytes ?? newest.sizeBytes) - highestUse(history, trend));
-  const fullAt = (rate: number): number | null => {
-    const inMs = rate <= 0 ? Number.POSITIVE_INFINITY : (room / rate) * dayMs;
-    return inMs > horizonMs ? null : Math.round(newest.at + inMs);
-  };
-  const likely = fullAt(bytesPerDay);
-  if (likely === null) return null;
   return {
-    fullAt: {
-      early: fullAt(Math.max(...rates)) ?? likely,
-      likely,
-      late: fullAt(Math.min(...rates)),
-    },
     bytesPerDay,
+    fastest: Math.max(...rates),
+    slowest: Math.min(...rates),
     asOf: newest.at,
     historyMs,
   };
+}
+
+/** When `roomBytes` are used up; null if that is beyond the horizon. */
+export function forecastAt({ fastest, slowest, ...pace }: Pace, roomBytes: number): Forecast | null {
+  const fullAt = (rate: number): number | null => {
+    const inMs = rate <= 0 ? Number.POSITIVE_INFINITY : (Math.max(0, roomBytes) / rate) * dayMs;
+    return inMs > horizonMs ? null : Math.round(pace.asOf + inMs);
+  };
+  const likely = fullAt(pace.bytesPerDay);
+  if (likely === null) return null;
+  return { fullAt: { early: fullAt(fastest) ?? likely, likely, late: fullAt(slowest) }, ...pace };
 }
 
 /** The time from the first useful sample to the newest, ms; 0 without samples. Samples with dates from a wrong clock are ignored. */

@@ -28,7 +28,8 @@ import { openPlans } from '../cluster/plan-index.ts';
 import { reserveOption } from '../cluster/space/root-reserve.ts';
 import type { State } from '../cluster/state.ts';
 import { type BrickSet, shapeOf } from '../placement/brick-set.ts';
-import { placeLargest, placeVolume, type Sized } from '../placement/place-bricks.ts';
+import type { Sized } from '../placement/place-bricks.ts';
+import { placeNewVolume } from '../placement/place-new-volume.ts';
 import { type PlacementGround, rulesOf } from '../placement/placement-request.ts';
 import { reservationsFor } from '../placement/reservations.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
@@ -37,7 +38,7 @@ import { forceFor, reserveFor } from '../plans/root-steps.ts';
 import { placeSteps, writePlan } from '../plans/write-plan.ts';
 import { glusterHosts } from '../pool/gluster-hosts.ts';
 import { poolOf } from '../pool/pool.ts';
-import { describeDiskSharing } from './disk-sharing.ts';
+import { adviseOwnDisks } from './disk-sharing.ts';
 import { volumeToBe } from './volume-to-be.ts';
 
 type NoRoom = { readonly missing: string; readonly candidates: Candidate[] };
@@ -99,17 +100,13 @@ export function planCreation(
   const reasons = [
     `${goal.volume} is ${goal.requested ? 'requested' : 'declared'} as ${describeDeclared(goal)}`,
     `${counted(sets.length, 'subvolume')} of ${describeVolumeType(goal)} will have ${formatBytes(after.freeBytes)} for files`,
-    ...describeDiskSharing(cluster, goal.volume, bricks, placeIn),
     describeNewAccess(declaredIn(state), declared),
   ];
   const { reservePercent } = reserveFor(volume.volume, bricks);
   const reserve = reservePercent === undefined ? [] : [{ option: reserveOption, value: `${reservePercent}` }];
   const steps = stepsOf(state, cluster, goal, sets, expectedBytes, [...options, ...reserve]);
-  return writePlan(state, cluster, goal, steps, {
-    reasons,
-    after,
-    placement,
-  });
+  const plan = writePlan(state, cluster, goal, steps, { reasons, after, placement });
+  return { ...plan, reasons: [...plan.reasons, ...adviseOwnDisks(cluster, goal.volume, bricks, placeIn)] };
 }
 
 /** Finds places for the bricks of the new volume under its policy. Its declared tags narrow the choice further. */
@@ -136,8 +133,7 @@ function placeCreation({ state, cluster, volume, policy }: VolumeContext, declar
   const sizes = [...largest.filter((bytes) => bytes > 1).sort((a, b) => b - a), 1];
   const sizeBytes = sizeOf(declared);
   const [first = 1, ...others] = sizeBytes === null ? sizes : [sizeBytes];
-  const placeOn = (allowed: PlacementGround): Sized =>
-    placeLargest((bytes) => placeVolume(allowed, { ...asked, sizeBytes: bytes }), [first, ...others]);
+  const placeOn = (allowed: PlacementGround): Sized => placeNewVolume(allowed, asked, [first, ...others]);
   // A large root would otherwise win against smaller disks.
   const onDisks = placeOn({
     ...ground,

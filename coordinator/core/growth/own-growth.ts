@@ -2,7 +2,7 @@
 // files until it reaches cluster.min-free-disk. Only the growth of its own files continues from there, and can fill it.
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
-import type { Subvolume } from '../cluster/cluster.ts';
+import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { parseSpaceLimit } from '../cluster/space/brick-space.ts';
 import { subvolumeKeyAt } from '../cluster/subvolume-key.ts';
 import { type History, noHistory } from '../forecast/fold-history.ts';
@@ -10,6 +10,7 @@ import type { Sample } from '../forecast/sample.ts';
 import { freeDiskLimit } from '../hazards/moves-limited.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { endedGrowths } from './past-growths.ts';
+import { movedUntil } from './volume-history.ts';
 
 /** A lower limit diverts new files too late to rely on. */
 const leastLimitShare = 0.02;
@@ -27,8 +28,25 @@ interface Use extends History {
   readonly current: Sample;
 }
 
+export function emptiestOf(subvolumes: readonly Subvolume[]): Subvolume {
+  return subvolumes.reduce((a, b) => ((b.freePercent ?? 0) > (a.freePercent ?? 0) ? b : a));
+}
+
+/** The free bytes below which the new files of `subvolume` go to another one; null if none has room, or if the limit is too low. */
+export function divertingLimitOf(
+  { volume, subvolumes }: ClusterVolume,
+  { sizeBytes }: Subvolume,
+): number | null {
+  const limitOf = parseSpaceLimit(freeDiskLimit(volume)) ?? (() => 0);
+  const emptiest = emptiestOf(subvolumes);
+  const limit = limitOf(sizeBytes ?? 0);
+  const hasRoom = (emptiest.freeBytes ?? 0) > limitOf(emptiest.sizeBytes ?? 0);
+  return hasRoom && limit >= leastLimitShare * (sizeBytes ?? 0) ? limit : null;
+}
+
 /** Measures the subvolumes of a volume whose space is known at `now` (ms since 1970). */
-export function ownGrowthIn({ state, volume: { volume, subvolumes } }: VolumeFacts, now: number): OwnGrowth {
+export function ownGrowthIn({ state, volume: whole }: VolumeFacts, now: number): OwnGrowth {
+  const { volume, subvolumes } = whole;
   const useOf = ({ index, sizeBytes, freeBytes }: Subvolume): Use => ({
     ...(state.histories.get(subvolumeKeyAt(volume, index)) ?? noHistory),
     current: { at: now, sizeBytes: sizeBytes ?? 0, usedBytes: (sizeBytes ?? 0) - (freeBytes ?? 0) },
@@ -36,7 +54,9 @@ export function ownGrowthIn({ state, volume: { volume, subvolumes } }: VolumeFac
   const limitOf = parseSpaceLimit(freeDiskLimit(volume)) ?? (() => 0);
   const isAtLimit = ({ sizeBytes, usedBytes }: Sample): boolean =>
     sizeBytes - usedBytes <= limitOf(sizeBytes);
-  const emptiest = useOf(subvolumes.reduce((a, b) => ((b.freePercent ?? 0) > (a.freePercent ?? 0) ? b : a)));
+  const emptiest = useOf(emptiestOf(subvolumes));
+  // Moved files would hide the growth of their source, and count as growth of their target.
+  const movedAt = movedUntil(state, whole, now);
   const growths = endedGrowths(state, volume);
   // Until the fix-layout of an expansion has ended, the old subvolumes get more than their share.
   const sharedSince = Math.max(oldestOf(emptiest).at, growths.at(-1)?.endedAt ?? 0);
@@ -45,10 +65,9 @@ export function ownGrowthIn({ state, volume: { volume, subvolumes } }: VolumeFac
   return (subvolume, hours) => {
     const use = useOf(subvolume);
     const { current } = use;
-    const start = use.hours.at(-hours) ?? oldestOf(use);
-    const isDiverting =
-      !isAtLimit(emptiest.current) && limitOf(current.sizeBytes) >= leastLimitShare * current.sizeBytes;
-    if (!isDiverting) return riseBetween(start, current);
+    const oldest = use.hours.at(-hours) ?? oldestOf(use);
+    const start = oldest.at < movedAt ? sampleAt(use, movedAt) : oldest;
+    if (divertingLimitOf(whole, subvolume) === null) return riseBetween(start, current);
     const first = start.at < crowdedUntil ? sampleAt(use, crowdedUntil) : start;
     // The disks may have been smaller.
     const isFilled = ({ at, usedBytes }: Sample): boolean =>

@@ -2,15 +2,18 @@
 // threshold, hold and cooldown. The plan is shown even if gates are closed.
 
 import type { VolumeName } from '../../../shared/model/names.ts';
+import type { Plan } from '../../../shared/model/plan/plan.ts';
 import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
 import { policyObstacles } from '../../../shared/model/policy/policy-problems.ts';
 import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
+import type { Forecast } from '../forecast/forecast-full.ts';
 import { assess } from '../hazards/assess.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import type { Preview } from '../plans/goal-rule.ts';
 import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
-import { fillRateOf, lasts, lastsUntilFirstFull } from './fill-rate.ts';
+import { fillRateOf, lasts } from './fill-rate.ts';
+import { forecastVolume } from './forecast-volume.ts';
 import { growsInPlace } from './grow-in-place.ts';
 import { crossedLevels, describeFullest, judgeLevel } from './level.ts';
 import { planDisks } from './plan-disks.ts';
@@ -22,12 +25,19 @@ export function previewGrowth(state: State, cluster: Cluster, name: VolumeName):
   if (volume === undefined) return null;
   const context = contextOf(state, cluster, volume);
   const { decision, plan } = preview(context);
-  const beforeMs = lastsUntilFirstFull(context, cluster.now);
-  return {
-    decision,
-    plan,
-    timeToFull: { beforeMs, afterMs: plan && lasts(plan.after, fillRateOf(context)) },
-  };
+  const { first, quota, appends } = forecastVolume(context, cluster.now);
+  const until = (forecast: Forecast | null) => forecast && Math.max(0, forecast.fullAt.likely - cluster.now);
+  const ends =
+    plan === null
+      ? []
+      : [lasts(plan.after, fillRateOf(context)), until(quota), relieves(plan) ? null : until(appends)];
+  const [afterMs = null] = ends.filter((ms) => ms !== null).sort((a, b) => a - b);
+  return { decision, plan, timeToFull: { beforeMs: until(first), afterMs } };
+}
+
+/** Whether the plan gives the existing subvolumes space, which new bricks alone do not. */
+export function relieves({ steps }: Plan): boolean {
+  return steps.some(({ kind }) => kind === 'rebalance' || kind === 'grow-filesystem');
 }
 
 function preview(context: VolumeContext): Preview {
@@ -49,14 +59,13 @@ function preview(context: VolumeContext): Preview {
   if (growth.kind === 'planned') {
     const { plan } = growth;
     const isLow = crossedLevels(volume, policy).some(({ by }) => by === 'percent' || by === 'bytes');
-    const isRelieved = plan.steps.some(({ kind }) => kind === 'rebalance' || kind === 'grow-filesystem');
     const [whyStaying = null] = assess(context).refusals('move');
     const advice =
       whyStaying === null
         ? `: mortar volume rebalance ${name} does`
         : `, and its files cannot be moved: ${whyStaying}`;
     const relief =
-      isLow && !isRelieved && isUnbalanced(volume, policy.level)
+      isLow && !relieves(plan) && isUnbalanced(volume, policy.level)
         ? `; new bricks do not relieve that subvolume${advice}`
         : '';
     return answerWithPlan(plan, `${trigger}, and can be expanded${relief}`, mustNot, gates);

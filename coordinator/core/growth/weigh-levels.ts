@@ -75,7 +75,7 @@ export function isOnlyPartLow(facts: VolumeFacts, level: Crossed): boolean {
 }
 
 /** Why the volume has enough space although `level` is crossed, as a clause after "but"; null if it has not. */
-function whyEnoughAsWhole(facts: VolumeFacts, level: Crossed): string | null {
+export function whyEnoughAsWhole(facts: VolumeFacts, level: Crossed): string | null {
   const { volume, policy } = facts;
   const { space } = volume;
   if (space === null || space.subvolumes === 1 || level.by === 'promised') return null;
@@ -83,8 +83,8 @@ function whyEnoughAsWhole(facts: VolumeFacts, level: Crossed): string | null {
   const bytesPerDay = fillRateOf(facts);
   if (!lastsForLeadTime(space, policy, bytesPerDay, directoryMsOf(facts))) return null;
   if (level.by === 'forecast') {
-    const time = lasts(space, bytesPerDay) ?? 0;
-    return `the volume as a whole will not be full for ${formatDuration(time)}`;
+    const time = lasts(space, bytesPerDay);
+    return `the volume as a whole ${time === null ? 'is not filling up' : `will not be full for ${formatDuration(time)}`}`;
   }
   if (level.by === 'bytes') return whyEnoughBytes(space, policy);
   // Compares with the threshold, not the target. The old subvolume stays below its threshold after a growth, so with the target the volume

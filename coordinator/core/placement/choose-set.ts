@@ -16,7 +16,7 @@ import {
 import type { PlacementRequest } from './placement-request.ts';
 import { isUsable, type UsableSlot } from './slot-eligibility.ts';
 import type { BrickRole } from './slot-verdict.ts';
-import { fillWith, type TreeNode } from './zone-tree.ts';
+import { fillWith, isEmpty, type TreeNode } from './zone-tree.ts';
 
 /** 2 percentage points: less than the usual distance between thresholds and targets, and enough for sets to be reused. */
 const tolerance = 0.02;
@@ -40,7 +40,7 @@ export interface SlotSet {
  * The best set, or null. A member gets a root slot only if no other is left for it. The slots are ranked in this order:
  *
  * 1. Zones: one member in each zone of the level where law 3 separates members. If there are too few zones, members are spread as evenly as
- *    possible.
+ *    possible. Among equally good zones, a new volume gets empty disks before those of other volumes.
  * 2. Even expected fill at every level of the tree: the least filled zone, then its least filled server, then its least filled filesystem,
  *    each including the new brick and relative to its size. When a lost copy is replaced, the emptiest filesystem comes first, wherever it
  *    is. Another type of filesystem counts as fuller.
@@ -79,9 +79,34 @@ function pickWithSmall(choice: Choice, arbiters: readonly UsableSlot[], small: n
       descend({ ...choice, avoidsRoots: true }, partial, choice.tree.root, mostBytes) ??
       descend(choice, partial, choice.tree.root, mostBytes);
     if (pick === null) return null;
-    addMember(choice, partial, pick);
+    addMember(choice, partial, emptyInstead(choice, partial, pick, mostBytes) ?? pick);
   }
   return partial;
+}
+
+/** For a new volume, an empty disk in place of the shared `pick`; null if there is none, or if it spreads the set less well. */
+function emptyInstead(
+  choice: Choice,
+  partial: PartialSet,
+  pick: UsableSlot,
+  mostBytes: number,
+): UsableSlot | null {
+  if (sharedAmong(choice, [pick]) === 0 || !choice.tree.leaves.some(isEmpty)) return null;
+  const empty = descend({ ...choice, avoidsShared: true }, partial, choice.tree.root, mostBytes);
+  const spreadWith = (last: UsableSlot): number => {
+    const set = startSet(choice, [...partial.picks, last]);
+    return set === null ? Number.POSITIVE_INFINITY : spreadOf(set);
+  };
+  return empty !== null && spreadWith(empty) <= spreadWith(pick) ? empty : null;
+}
+
+function isFounding({ request }: Choice): boolean {
+  return request.bricks.length === 0 && request.replaced === undefined;
+}
+
+/** Counts only for a new volume. */
+function sharedAmong(choice: Choice, picks: readonly UsableSlot[]): number {
+  return isFounding(choice) ? picks.filter(({ leaf }) => !isEmpty(leaf)).length : 0;
 }
 
 function isSmallEnough({ mostBrickBytes }: Choice, data: readonly UsableSlot[]): boolean {
@@ -126,7 +151,7 @@ function compareFills(a: number, b: number): number {
 
 /** The remaining slots of a server that fit data and have at most `mostBytes`. */
 function dataSlotsOn(
-  { judge, taken, avoidsRoots }: Choice,
+  { judge, taken, avoidsRoots, avoidsShared }: Choice,
   server: TreeNode,
   mostBytes: number,
 ): UsableSlot[] {
@@ -136,7 +161,8 @@ function dataSlotsOn(
       pick.fits === 'data' &&
       !taken.has(pick.leaf) &&
       sizeOf(pick) <= mostBytes &&
-      !(avoidsRoots && pick.leaf.isRoot),
+      !(avoidsRoots && pick.leaf.isRoot) &&
+      !(avoidsShared && !isEmpty(pick.leaf)),
   );
 }
 
@@ -232,11 +258,13 @@ function reusedSet(choice: Choice, partial: PartialSet): UsableSlot[] | null {
   }
   const compare = (a: readonly TreeNode[], b: readonly TreeNode[]): number =>
     worstOf(a, request) - worstOf(b, request) || compareNames(a, b);
+  const onEmpty: Choice = isFounding(choice) ? { ...choice, avoidsShared: true } : choice;
   for (const servers of bestFirst(candidates, compare, mostReuseTrials)) {
-    const picks = servers.flatMap((server) => pickOn(choice, server) ?? []);
+    const picks = servers.flatMap((server) => pickOn(onEmpty, server) ?? pickOn(choice, server) ?? []);
     const reused = picks.length === size ? startSet(choice, picks) : null;
     if (reused === null || !isSmallEnough(choice, picks) || spreadOf(reused) > spreadOf(partial)) continue;
     if (rootsAmong(picks) > rootsAmong(partial.picks)) continue;
+    if (sharedAmong(choice, picks) > sharedAmong(choice, partial.picks)) continue;
     const isHardlyFuller = fillsOf(request, picks).every((fills, kind) =>
       fills.every((fill, at) => fill <= (limits[kind]?.[at] ?? 0) + tolerance),
     );

@@ -21,6 +21,8 @@ export interface Search {
 export interface Choice extends Search {
   /** Set while only slots outside root filesystems are tried. */
   readonly avoidsRoots?: true;
+  /** Set while only disks without another volume are tried. */
+  readonly avoidsShared?: true;
   /** The filesystems that earlier sets have used up. */
   readonly taken: ReadonlySet<TreeLeaf>;
   /** How many bricks of earlier sets each filesystem has. */

@@ -9,6 +9,7 @@ import type { Cluster, ClusterServer, ClusterSlot } from '../cluster/cluster.ts'
 import { slotsByServer } from '../cluster/cluster-index.ts';
 import { copysetsOf, scatterWidthOf } from './copysets.ts';
 import type { PlacementGround, Reservation } from './placement-request.ts';
+import { volumesOnDisk } from './volumes-on-disk.ts';
 
 /** A zone or a server; the root is a zone of level 0. All servers have the same level, one below the innermost zones. */
 export interface TreeNode {
@@ -27,6 +28,8 @@ export interface TreeNode {
 export interface TreeLeaf {
   readonly server: TreeNode;
   readonly isRoot: boolean;
+  /** Whether a volume has a brick on it. */
+  readonly hasBricks: boolean;
   readonly sizeBytes: number;
   usedBytes: number;
   /** The expected bytes that are not written yet but certain: a brick must fit in addition to them. */
@@ -132,6 +135,11 @@ export function rollBack(tree: ZoneTree, kept: number): void {
   while (tree.undo.length > kept) tree.undo.pop()?.();
 }
 
+/** Whether no volume has a brick on `leaf`, or is certain to get one. A root holds the system. */
+export function isEmpty({ isRoot, hasBricks, reservedBytes }: TreeLeaf): boolean {
+  return !isRoot && !hasBricks && reservedBytes === 0;
+}
+
 /** The fill of a zone, server or filesystem with `bytes` more on it, from 0 to 1 (or above). */
 export function fillWith({ sizeBytes, usedBytes }: TreeNode | TreeLeaf, bytes: number): number {
   return sizeBytes === 0 ? Number.POSITIVE_INFINITY : (usedBytes + bytes) / sizeBytes;
@@ -182,7 +190,7 @@ function attachLeaves(
       name,
       own.map((slot) => ({
         slot,
-        leaf: server === undefined ? null : leafUnder(slot, own, server, byDevice),
+        leaf: server === undefined ? null : leafUnder(cluster, slot, own, server, byDevice),
       })),
     );
     filesystems.set(name, byDevice);
@@ -202,11 +210,13 @@ function attachLeaves(
 }
 
 function leafUnder(
-  { slot, filesystem }: ClusterSlot,
+  cluster: Cluster,
+  place: ClusterSlot,
   slots: readonly ClusterSlot[],
   server: TreeNode,
   byDevice: Map<string, FilledLeaf>,
 ): TreeLeaf | null {
+  const { slot, filesystem } = place;
   if (filesystem === null || (filesystem.isRoot && !isRootSlot(slot)) || filesystem.sizeBytes === 0)
     return null;
   const { isRoot, zfsPool } = filesystem;
@@ -219,7 +229,8 @@ function leafUnder(
   const parts = [...new Map(onDisk.map((each) => [each.deviceNumber, each])).values()];
   const sizeBytes = sumInPool(parts, 'sizeBytes');
   const usedBytes = sizeBytes - sumInPool(parts, 'freeBytes');
-  const leaf = { server, isRoot, sizeBytes, usedBytes, reservedBytes: 0, fractions: 0, bricks: 0 };
+  const hasBricks = volumesOnDisk(cluster, place).length > 0;
+  const leaf = { server, isRoot, hasBricks, sizeBytes, usedBytes, reservedBytes: 0, fractions: 0, bricks: 0 };
   byDevice.set(disk, leaf);
   return leaf;
 }

@@ -30,6 +30,7 @@ import { harmOf } from './risks/harm-table.ts';
 import { withSettings } from './risks/step-hazards.ts';
 import { forceFor, reserveForAdded, rootNotes } from './root-steps.ts';
 import { stepsForNewServers } from './session-steps.ts';
+import { sharingNotes } from './sharing-notes.ts';
 
 /** What a plan states besides its goal and its steps. */
 export interface PlanNotes {
@@ -63,6 +64,7 @@ export function writePlan<G extends Goal>(
     steps: [...steps],
     reasons: [
       ...reasons,
+      ...sharingNotes(state, cluster, steps),
       ...rootNotes(steps),
       ...quotaNote(cluster, goal, Math.max(before.sizeBytes, after.sizeBytes)),
     ],

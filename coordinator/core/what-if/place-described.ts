@@ -5,7 +5,8 @@ import { counted } from '../../../shared/lib/counted.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { Candidate } from '../../../shared/model/plan/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { placeLargest, placeVolume, type Sized } from '../placement/place-bricks.ts';
+import type { Sized } from '../placement/place-bricks.ts';
+import { placeNewVolume } from '../placement/place-new-volume.ts';
 import type { Reservation } from '../placement/placement-request.ts';
 import type { PoolMember } from '../pool/pool.ts';
 import { viewCluster } from '../view/view-cluster.ts';
@@ -91,8 +92,7 @@ function place(
     isExplained: () => isExplained,
     ...volume.policy.placement,
   };
-  const tryWith = (sizeBytes: number) => placeVolume(ground, { ...asked, sizeBytes });
-  return placeLargest(tryWith, sizesOf(cluster, volume));
+  return placeNewVolume(ground, asked, sizesOf(cluster, volume));
 }
 
 /** Sizes to try, the largest first. */

@@ -1,10 +1,11 @@
 // After an expansion, the API, the command and one notification say when the volume grew, from what size to what, and where new files go.
 import { expect, onTestFinished, test } from 'vitest';
-import { sumPerStep, wholeSince } from '../../../coordinator/api/views/whole-history.ts';
+import { sumPerStep } from '../../../coordinator/api/views/whole-history.ts';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import type { SubvolumeKey } from '../../../coordinator/core/cluster/subvolume-key.ts';
 import type { Sample } from '../../../coordinator/core/forecast/sample.ts';
 import { filledSubvolumes } from '../../../coordinator/core/growth/filled-subvolumes.ts';
+import { wholeSince } from '../../../coordinator/core/growth/volume-history.ts';
 import { concludedIn } from '../../../coordinator/core/notifications/conclusions.ts';
 import { newNotifications } from '../../../coordinator/core/notifications/new-notifications.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
@@ -105,30 +106,30 @@ test('no filled subvolume of a sharded volume has room, because writes to its sh
   expect(await filledWith({ 'features.shard': 'on' })).toEqual([]);
 });
 
-test.each([
-  ['full-in', ['vol1', 'vol2']],
-  ['out-of-space', ['vol2', 'vol1']],
-])('the order %s follows its own forecast', async (order, names) => {
-  const cluster = uneven(9.9, 90, { freePercent: 40 });
-  const vol2 = { kind: 'distribute' as const, bricks: ['gluster1:b3/vol2'] };
-  const histories = new Map([
-    [keyOfSubvolume(1), historyOf(rising(90, 2))],
-    [`${volumeIdOf('vol2')} gluster1:/bricks/b3/vol2` as SubvolumeKey, historyOf(rising(60, 2))],
-  ]);
-  const { plans } = expandedState(9.9, 90);
-  const state = buildState(
-    { ...cluster, volumes: { ...cluster.volumes, vol2 } },
-    { rest: { plans, histories } },
-  );
-  const { items } = (await (await serveState(state)).api.inject(`/v1/volumes?order=${order}`)).json();
-  expect(items).toMatchObject(names.map((name) => ({ name })));
-});
+test.each(['full-in', 'out-of-space'])(
+  'the order %s ignores the trend of a filled subvolume',
+  async (order) => {
+    const cluster = uneven(9.9, 90, { freePercent: 40 });
+    const vol2 = { kind: 'distribute' as const, bricks: ['gluster1:b3/vol2'] };
+    const histories = new Map([
+      [keyOfSubvolume(1), historyOf(rising(90, 2))],
+      [`${volumeIdOf('vol2')} gluster1:/bricks/b3/vol2` as SubvolumeKey, historyOf(rising(60, 2))],
+    ]);
+    const { plans } = expandedState(9.9, 90);
+    const state = buildState(
+      { ...cluster, volumes: { ...cluster.volumes, vol2 } },
+      { rest: { plans, histories } },
+    );
+    const { items } = (await (await serveState(state)).api.inject(`/v1/volumes?order=${order}`)).json();
+    expect(items).toMatchObject([{ name: 'vol2' }, { name: 'vol1' }]);
+  },
+);
 
 test('the trend of a filled subvolume does not say when the volume runs out of space', async () => {
   const state = expandedState(9.9, 90, { samples: [rising(90, 2)] });
   const { fullAt, outOfSpaceAt } = await get(state);
   const daysTo = ({ likely }: { likely: number }) => Math.round((likely - morning) / dayMs);
-  expect([daysTo(fullAt), daysTo(outOfSpaceAt)]).toEqual([5, 50]);
+  expect([daysTo(fullAt), daysTo(outOfSpaceAt)]).toEqual([50, 50]);
   expect((await get(state, '/forecast')).whole.fullAt).toEqual(outOfSpaceAt);
 });
 

@@ -61,7 +61,7 @@ test('each metric is named once, with a help and a type, and each series is ther
   expect(new Set(names).size).toBe(names.length);
   expect([...text.matchAll(/^# HELP (\w+) ./gm)].map(([, name]) => name)).toEqual(names);
   const series = text.split('\n').flatMap((line) => (/^(mortar_.*) \S+$/.exec(line) ?? []).slice(1));
-  expect(series.length).toBeGreaterThan(names.length);
+  expect(series.length).toBeGreaterThan(50);
   expect(new Set(series).size).toBe(series.length);
 });
 

@@ -89,7 +89,7 @@ describe('a cluster with room to grow', () => {
     [['bricks', '--server', 'gluster1', '--volume', 'vol1'], /gluster1:/, 2],
     [['mounts', '--server', 'gluster2'], /^gluster2 +\/mnt\/films +films +answers +no +-$/m, 2],
     [['mounts', '--server', 'gluster1'], /^No mounts\.$/m, 1],
-    [['forecast', 'vol1'], /^ +1 +10 GiB +- +- +- +none +no forecast/m, 4],
+    [['forecast', 'vol1'], /^ +1 +10 GiB +- +- +- +none +no forecast/m, 5],
     [['plans', '--volume', 'vol1'], /pending approval/, 2],
     [['journal', '--event', 'decided', '--limit', '1'], /^2\S+ \S+Z +decided +vol1 +- +vol1 has /m, 2],
     [['journal', '--server', 'gluster4'], /^No matching events\.$/m, 1],

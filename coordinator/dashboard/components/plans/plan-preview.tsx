@@ -86,8 +86,9 @@ function PreviewCard({ choice, first, onClose }: CardProps) {
   const { decision, timeToFull, descriptions, guidance } = preview;
   // A plan that cannot run now is only an example, and cannot be created.
   const plan = decision.kind === 'proposed' && !isOutdated ? preview.plan : null;
-  // The first reason repeats the finding or the request.
-  const isExplained = guidance !== undefined || path === '/v1/volumes';
+  // The reasons name shared disks. The first one repeats the finding or the request.
+  const isExplained =
+    guidance !== undefined || plan?.steps.some(({ kind }) => kind === 'make-brick-directory');
   return (
     <article class="preview-card">
       <Sentence text={decision.sentence} />

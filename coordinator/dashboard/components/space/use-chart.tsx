@@ -23,7 +23,8 @@ export function UseChart({ volume }: { volume: VolumeView }) {
   const trend = shown === null ? forecast?.whole : forecast?.subvolumes.find(({ index }) => index === shown);
   // The trend of a filled subvolume includes new files, which now have room elsewhere.
   const isFilled = shown !== null && filledSubvolumes.includes(shown);
-  const sentence = isFilled ? 'filled, but its files have room to grow' : (trend?.sentence ?? '');
+  const told = shown === null ? forecast?.outOfSpace : trend;
+  const sentence = isFilled ? 'filled, but its files have room to grow' : (told?.sentence ?? '');
   const range = rangeNames.find((each) => each === filters.range) ?? usualRange(trend?.historyMs ?? null);
   // Rounded to the minute, because a new URL at each redraw would start an endless series of requests.
   const from = useMemo(() => Math.floor((coordinatorNow() - ranges[range]) / 60_000) * 60_000, [range]);

@@ -2,9 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { type SubvolumeKey, subvolumeKey } from '../../../../coordinator/core/cluster/subvolume-key.ts';
 import type { Sample } from '../../../../coordinator/core/forecast/sample.ts';
-import { forecastSubvolume } from '../../../../coordinator/core/growth/fill-rate.ts';
+import { forecastVolume } from '../../../../coordinator/core/growth/forecast-volume.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
+import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import { buildState, GiB, morning } from '../../../support/clusters/cluster-builder.ts';
 import { historyOf } from '../../../support/clusters/history-of.ts';
 
@@ -22,13 +23,19 @@ const history = Array.from(
 
 function forecastOf(sizeGiB: number, samples: readonly Sample[], minimumHistoryMs = 0) {
   const state = buildState({
-    servers: { gluster1: { b1: { sizeGiB, freePercent: 40 } } },
+    servers: { gluster1: { b1: { sizeGiB, freePercent: 100 - 6000 / sizeGiB } } },
     volumes: { vol1: { kind: 'distribute', bricks: ['gluster1:b1/vol1'] } },
   });
   const volume = viewCluster(state, morning).volumes[0]!;
   const subvolume = volume.subvolumes[0]!;
   const histories = new Map([[subvolumeKey(volume.volume.id, subvolume), historyOf(samples)]]);
-  return forecastSubvolume({ histories }, volume.volume, subvolume, minimumHistoryMs);
+  const policy = {
+    ...defaultPolicy,
+    forecast: { leadTimeHours: 72, minHistoryHours: minimumHistoryMs / hourMs },
+  };
+  return forecastVolume({ state: { ...state, histories }, volume, policy }, morning).subvolumes.get(
+    subvolume,
+  );
 }
 
 const daysLeft = (sizeGiB: number) => ((forecastOf(sizeGiB, history)?.fullAt.likely ?? 0) - morning) / dayMs;

@@ -1,0 +1,106 @@
+// "Full in" is that of the volume as it is now, after an expansion or a move, and the same wherever it is shown.
+import { expect, onTestFinished, test } from 'vitest';
+import type { State } from '../../../coordinator/core/cluster/state.ts';
+import type { Sample } from '../../../coordinator/core/forecast/sample.ts';
+import { dayMs, hourMs } from '../../../shared/lib/time.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import { autoPolicy, GiB, morning } from '../../support/clusters/cluster-builder.ts';
+import { expandedState } from '../../support/plans/expanded-volume.ts';
+import { fillingCluster } from '../../support/plans/plan-in-flight.ts';
+import { createPool, runToEnd } from '../../support/plans/simulated-pool.ts';
+import { runMortar } from '../cli/run-mortar.ts';
+import { serveOnPort, serveState } from './served-state.ts';
+
+/** Hourly samples of the last `days`, by the used GiB at each age in days. */
+function samplesOf(days: number, usedGiB: (age: number) => number): Sample[] {
+  const hours = Math.round(days * 24);
+  return Array.from({ length: hours + 1 }, (_, hour) => ({
+    at: morning - (hours - hour) * hourMs,
+    usedBytes: Math.round(usedGiB((hours - hour) / 24) * GiB),
+    sizeBytes: 100 * GiB,
+  }));
+}
+
+/** An expansion that ended about `days` ago. With `data`, it has moved files. */
+function expansion(days: number, rebalance: 'layout' | 'data'): PlanRecord {
+  const pool = createPool(fillingCluster);
+  pool.now = morning - days * dayMs - hourMs / 2;
+  return runToEnd(pool, { policies: { vol1: { ...autoPolicy, rebalance } } });
+}
+
+/** In all of them, clients write 2 GiB a day, and 130 GiB are free: 65 days. */
+const states: [string, () => State][] = [
+  [
+    'right after an expansion',
+    () => expandedState(30, 100, { samples: [samplesOf(20, (age) => 70 - 2 * age), samplesOf(0, () => 0)] }),
+  ],
+  [
+    'five days after an expansion',
+    () =>
+      expandedState(35, 95, {
+        record: expansion(5, 'layout'),
+        samples: [
+          samplesOf(20, (age) => (age < 5 ? 65 - age : 70 - 2 * age)),
+          samplesOf(5, (age) => 5 - age),
+        ],
+      }),
+  ],
+  ...[0.25, 2].map((days): [string, () => State] => [
+    `${days} days after a rebalance`,
+    () =>
+      expandedState(65, 65, {
+        record: expansion(days, 'data'),
+        samples: [
+          samplesOf(20, (age) => (age <= days ? 35 - age : 70 - 2 * age)),
+          samplesOf(days + 0.25, (age) => (age <= days ? 35 - age : 0)),
+        ],
+      }),
+  ]),
+];
+
+test.each(states)('%s, the volume lasts as long as its free space', async (_, state) => {
+  const { served, url } = await serveOnPort(state());
+  onTestFinished(() => served.api.close());
+  const get = async (path: string) => (await served.api.inject(path)).json();
+  const volume = await get('/v1/volumes/vol1');
+  const { outOfSpace, whole, subvolumes } = await get('/v1/volumes/vol1/forecast');
+  const { likely } = volume.fullAt;
+  expect(Math.abs((likely - morning) / dayMs - 65)).toBeLessThan(1);
+  expect(whole.bytesPerDay / GiB).toBeCloseTo(2, 1);
+  expect((await get('/v1/capacity')).bytesPerDay.likely / GiB).toBeCloseTo(2, 1);
+  for (const { bytesPerDay } of subvolumes) expect(bytesPerDay / GiB).toBeCloseTo(1, 1);
+
+  const [listed] = (await get('/v1/volumes')).items;
+  const times = [listed.fullAt, listed.outOfSpaceAt, volume.outOfSpaceAt, outOfSpace.fullAt];
+  expect([...times, subvolumes[0].fullAt].map((each) => each.likely)).toEqual(Array(5).fill(likely));
+  expect((await served.api.inject('/metrics')).body).toContain(
+    `mortar_volume_full_timestamp_seconds{volume="vol1",bound="likely"} ${likely / 1000}\n`,
+  );
+  const [, days = ''] = /^full in (\d+d)/.exec(outOfSpace.sentence) ?? [];
+  expect(days).toMatch(/^6[45]d$/);
+  for (const line of ['top', 'volume forecast vol1', 'volume grow vol1 --dry-run'])
+    expect((await runMortar(line.split(' '), { url })).stdout, line).toContain(days);
+});
+
+test('files that grow in an old subvolume end the volume first, and the forecast names it', async () => {
+  const samples = [samplesOf(20, (age) => 96 - age / 2), samplesOf(20, () => 10)];
+  const { api } = await serveState(expandedState(4, 90, { record: expansion(20, 'layout'), samples }));
+  const { outOfSpace, whole } = (await api.inject('/v1/volumes/vol1/forecast')).json();
+  expect(outOfSpace.sentence).toMatch(/^subvolume 1 is full in (7d|8d)/);
+  expect(whole.sentence).toMatch(/^full in 18[78]d/);
+  expect((await api.inject('/v1/volumes/vol1')).json().fullAt).toEqual(outOfSpace.fullAt);
+});
+
+test('the forecast has a time as soon as a finding says when appends fail', async () => {
+  const lately = (usedGiB: number, perMinuteGiB: number): Sample[] =>
+    [5, 4, 3, 2, 1].map((minutes) => ({
+      at: morning - minutes * 60_000,
+      usedBytes: Math.round((usedGiB - perMinuteGiB * minutes) * GiB),
+      sizeBytes: 100 * GiB,
+    }));
+  const { api } = await serveState(expandedState(3, 90, { samples: [lately(97, 1), lately(10, 0)] }));
+  const { items } = (await api.inject('/v1/findings?code=volume-full')).json();
+  const [, time] = /will fail in about (.+?) at/.exec(items[0].sentence) ?? [];
+  const { outOfSpace } = (await api.inject('/v1/volumes/vol1/forecast')).json();
+  expect(outOfSpace.sentence).toContain(`subvolume 1 is full in ${time}`);
+});
