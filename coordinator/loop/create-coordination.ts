@@ -38,7 +38,7 @@ export function createCoordination(edges: {
   clock: Clock;
   activation: Activation;
   membership: Membership;
-  findings: Muting & Pick<FindingTracker, 'list'>;
+  findings: Muting & Pick<FindingTracker, 'advise' | 'list'>;
   notifications: Pick<Notifier, 'targets' | 'own' | 'setOwn' | 'test'>;
   moving: Pick<Moving, 'moveTo'>;
   isConnected: () => boolean;
@@ -70,10 +70,11 @@ export function createCoordination(edges: {
 
   function takeCurrent(latest: Reconciliation | null, now: number): Current {
     const state = live.view();
+    const cluster = viewCluster(state, now);
     return {
       state,
-      cluster: viewCluster(state, now),
-      findings: edges.findings.list(latest?.findings ?? []),
+      cluster,
+      findings: edges.findings.list(edges.findings.advise(latest?.findings ?? [], state, cluster)),
       decisions: latest?.decisions ?? [],
       now,
     };

@@ -6,11 +6,13 @@ import { atTime } from '../../shared/lib/time.ts';
 import type { Finding, FindingCode, ListedFinding } from '../../shared/model/findings/finding.ts';
 import type { Mute } from '../../shared/model/findings/mute.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
-import type { EndedVolume } from '../core/cluster/state.ts';
+import type { Cluster } from '../core/cluster/cluster.ts';
+import type { EndedVolume, State } from '../core/cluster/state.ts';
 import { listed } from '../core/cluster/wording.ts';
 import { isAbout } from '../core/declared/follow-volumes.ts';
 import { findingId, followFindings, type KnownFindings } from '../core/health/follow-findings.ts';
 import { listFindings } from '../core/health/list-findings.ts';
+import { withoutVainRemedies } from '../core/health/vain-remedies.ts';
 import type { Store } from '../store/open-store.ts';
 import type { JournalEntry } from '../store/store.ts';
 
@@ -54,6 +56,9 @@ export function createFindingTracker({
     follow(findings: readonly Finding[]): void {
       known = followFindings(known, findings, clock.now());
     },
+    /** `findings` without the remedies that would not end them. */
+    advise: (findings: readonly Finding[], state: State, cluster: Cluster): Finding[] =>
+      withoutVainRemedies(findings, { state, cluster, known }),
     /** `findings` as shown to users now. */
     list: (findings: readonly Finding[]): ListedFinding[] =>
       listFindings(findings, known, mutes, clock.now()),

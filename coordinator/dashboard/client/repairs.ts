@@ -79,6 +79,7 @@ function offerFor(action: FindingAction): PlanChoice | Link | null {
     case 'repair':
       return repairPlanFor(action.code, action.subject);
     case 'grow':
+    case 'show-slots':
       return planFor(action.volume, 'Expand volume …', { goal: 'grow' });
     case 'rebalance':
       return planFor(action.volume, 'Rebalance …', { goal: 'rebalance' });

@@ -39,6 +39,7 @@ export const actionRules = {
   'show-volume': { fields: ['volume'], command: 'mortar volume show VOLUME' },
   'show-heals': { fields: ['volume'], command: 'mortar volume heals VOLUME' },
   'show-server': { fields: ['server'], command: 'mortar servers SERVER' },
+  'show-slots': { fields: ['volume'], command: 'mortar volume grow VOLUME --dry-run -o wide' },
   'show-disks': { fields: [], command: 'mortar disks' },
   'show-configuration': { fields: ['server'], command: 'mortar server config SERVER' },
   'show-differences': { fields: [], command: 'mortar diff' },

@@ -3,6 +3,7 @@
 import type { Finding } from '../../../../shared/model/findings/finding.ts';
 import type { PlanId } from '../../../../shared/model/names.ts';
 import { isGrowth } from '../../../../shared/model/plan/goal.ts';
+import type { Plan } from '../../../../shared/model/plan/plan.ts';
 import { isUnbalanced } from '../../../../shared/model/policy/is-unbalanced.ts';
 import { isSharedStorage } from '../../../../shared/model/volume/shared-storage.ts';
 import { isSharded } from '../../../../shared/model/volume/volume.ts';
@@ -18,17 +19,23 @@ import {
 } from '../../cluster/space/waste.ts';
 import type { State } from '../../cluster/state.ts';
 import { checkPlan } from '../../decisions/approve-plan.ts';
+import { whyLayoutIncomplete } from '../../decisions/decide-layout.ts';
 import { isHeldUp } from '../../execution/concurrent-plans.ts';
 import { whyAwaitsUpgrade } from '../../execution/release-hold.ts';
 import { whyNoInodesToBalance } from '../../gates/inode-room.ts';
-import { areInodesEven } from '../../gates/spread-evenly.ts';
+import { areInodesEven, isEven, spreadEvenly } from '../../gates/spread-evenly.ts';
 import { whyUnsupported } from '../../gates/unsupported-volume.ts';
+import { canGrowInPlace } from '../../growth/grow-in-place.ts';
+import { lacksLayout } from '../../growth/lacks-layout.ts';
 import { crossedLevels, describeFullest, fullPercent, type Trigger } from '../../growth/level.ts';
 import { lastRefusedRebalance, whyUseless } from '../../growth/past-rebalances.ts';
+import { relieves } from '../../growth/preview-growth.ts';
+import { freePercentOf } from '../../growth/size-growth.ts';
+import { whyEnoughAsWhole } from '../../growth/weigh-levels.ts';
 import { isLowByWaste } from '../../growth/weigh-waste.ts';
 import { assess } from '../../hazards/assess.ts';
 import { describeDeletedFiles } from '../../hazards/deleted-open-files.ts';
-import { policiesOf, policyOf } from '../../plans/policy-of.ts';
+import { policiesOf, policyOf, type VolumeFacts } from '../../plans/policy-of.ts';
 import { whyPortsClosed } from '../../reach/port-gate.ts';
 import { withAutomaticGrowth } from '../automatic-growth.ts';
 import { makeFinding } from '../make-finding.ts';
@@ -68,7 +75,6 @@ function findFull(
   const decision = conclusion?.decision;
   const headroom = conclusion?.headroom;
   const appends = headroom?.appends == null ? '' : `; ${headroom.appends}`;
-  const planned = detailsOfPlan(state, cluster, decision);
   const obstacle = conclusion && whyHeldBack(conclusion);
   // The version of an offline server is unknown, which is no lasting obstacle.
   const whyStaying = () =>
@@ -76,25 +82,32 @@ function findFull(
       ? (assess({ state, cluster, volume: whole }).refusals('move')[0] ??
         whyNoInodesToBalance(whole.subvolumes))
       : null;
-  const stayingAs = isSharded(whole.volume) ? 'sharded' : 'unmovable';
+  const facts = { state, volume: whole, policy };
+  // Promises to shares concern all subvolumes.
+  const levels = crossedLevels(volume, policy).filter(({ by }) => isSeen || by !== 'promised');
+  const isOnlyPart = (): boolean => levels.every((level) => whyEnoughAsWhole(facts, level) !== null);
+  const isStaying = (): boolean => levels.length > 0 && isOnlyPart() && whyStaying() !== null;
+  const planned = detailsOfPlan(state, cluster, decision, (plan) => endsShortage(plan, facts, isStaying));
   /** A rebalance adds no space for shares. */
   const detailsFor = (by: Trigger) => {
     const isPlanRunning = planned !== null && !planned.as.endsWith('proposed');
-    if (!isPlanRunning && isLowByWaste({ state, volume: whole, policy }, cluster.now))
-      return detailsOfWaste(whole);
+    if (!isPlanRunning && isLowByWaste(facts, cluster.now)) return detailsOfWaste(whole);
     // An obstacle also prevents the approval of a proposal.
     if (planned !== null && (isPlanRunning || obstacle === undefined)) return planned;
     if (whyUnsupported(whole.volume) !== null) return { as: 'unsupported' };
     if (obstacle !== undefined) return { as: 'held-back' };
     const isForInodes = by === 'inodes';
-    const isUnbalanced = isForInodes ? !areInodesEven(whole.subvolumes) : hasEnough && by !== 'promised';
-    const isUseful = isUnbalanced && whyUseless(state, whole, isForInodes) === null;
+    const isUnbalanced = isForInodes
+      ? !areInodesEven(whole.subvolumes)
+      : hasEnough && by !== 'promised' && !isLevel(whole);
+    const isUseful =
+      isUnbalanced && (whyStaying() === null ? whyUseless(state, whole, isForInodes) === null : isOnlyPart());
     if (!isUseful && conclusion?.isRebalanceUseful !== true) {
       const obstacle = conclusion && obstacleOf(conclusion);
       if (obstacle) return { as: obstacle };
       return describeDeletedFiles(whole) === null ? {} : { as: 'deleted-files' };
     }
-    if (whyStaying() !== null) return { as: stayingAs };
+    if (whyStaying() !== null) return { as: caseWithoutMoves(facts) };
     const isRefused = lastRefusedRebalance(state, whole.volume, cluster.now) !== undefined;
     return { as: isRefused ? 'cancelled' : 'unbalanced' };
   };
@@ -105,7 +118,9 @@ function findFull(
     }
     const { details, clause } = withAutomaticGrowth(detailsFor(by), state, conclusion, cluster.now);
     const heldBack = obstacle === undefined ? '' : `, and cannot be changed now: ${obstacle}`;
-    const staying = details.as === stayingAs ? `, and its files cannot be moved: ${whyStaying()}` : '';
+    const staying = casesWithoutMoves.some((as) => as === details.as)
+      ? `, and its files cannot be moved: ${whyStaying()}`
+      : '';
     const hidden = [
       hasMuchWaste(whole) ? describeDiskWaste(whole) : [],
       describeDeletedFiles(whole) ?? [],
@@ -122,8 +137,6 @@ function findFull(
   };
   if (fullest !== null && (fullest.freePercent ?? 0) < fullPercent)
     return found('volume-full', describeFullest(fullest), 'percent');
-  // Promises to shares concern all subvolumes.
-  const levels = crossedLevels(volume, policy).filter(({ by }) => isSeen || by !== 'promised');
   const inodes = levels.find((level) => level.by === 'inodes');
   if (inodes !== undefined && (freeInodesPercentOf(inodes.fullest) ?? 100) < fullPercent)
     return found('volume-full', inodes.words, 'inodes');
@@ -138,6 +151,40 @@ function findFull(
   const needsNothing = isSeen ? decision?.kind === 'nothing-to-do' : hasEnough;
   if (crossed === undefined || (needsNothing && !hasEmptierSubvolume(lastKnown))) return [];
   return found('volume-low-on-space', crossed.words, crossed.by);
+}
+
+/** Whether a rebalance would be refused as needless. */
+function isLevel({ subvolumes }: ClusterVolume): boolean {
+  const spread = spreadEvenly(subvolumes);
+  return spread !== null && isEven(spread);
+}
+
+const casesWithoutMoves = ['enlarged', 'without-layout', 'sharded', 'unmovable'] as const;
+
+/** What helps a full subvolume whose files stay where they are. */
+function caseWithoutMoves(facts: VolumeFacts): (typeof casesWithoutMoves)[number] {
+  const { state, volume } = facts;
+  if (volume.fullest !== null && canGrowInPlace(state, volume, volume.fullest)) return 'enlarged';
+  if (needsLayout(facts)) return 'without-layout';
+  return isSharded(volume.volume) ? 'sharded' : 'unmovable';
+}
+
+/** Whether a fix-layout can end the finding. A sharded volume is in danger as long as any subvolume is low. */
+function needsLayout(facts: VolumeFacts): boolean {
+  const { volume } = facts.volume;
+  return !isSharded(volume) && (lacksLayout(facts.state, volume) || whyLayoutIncomplete(facts) !== null);
+}
+
+/** Whether `plan` gives space where it lacks. `isStaying` if only a subvolume lacks it, and its files cannot be moved. */
+function endsShortage(plan: Plan, facts: VolumeFacts, isStaying: () => boolean): boolean {
+  const { goal, before } = plan;
+  if (goal.kind === 'rebalance') return !goal.isLayoutOnly || needsLayout(facts);
+  if (goal.kind !== 'grow' || relieves(plan)) return isGrowth(goal);
+  // A volume that was low as a whole comes to rest when its new files go to the new bricks.
+  const mayRest =
+    !isSharded(facts.volume.volume) &&
+    (before.subvolumes < 2 || freePercentOf(before) < facts.policy.level.freePercent);
+  return mayRest || !isStaying();
 }
 
 function detailsOfWaste(volume: ClusterVolume): { as: string; NAME: string } {
@@ -157,6 +204,7 @@ function detailsOfPlan(
   state: State,
   cluster: Cluster,
   decision: GrowthConclusion['decision'] | undefined,
+  isHelpful: (plan: Plan) => boolean,
 ): { as: string; PLAN: PlanId } | null {
   const record = decision?.plan == null ? undefined : state.plans.get(decision.plan);
   if (record === undefined) return null;
@@ -165,7 +213,7 @@ function detailsOfPlan(
   const isDoubtful = status === 'proposed' && decision?.kind !== 'proposed';
   if (isDoubtful && checkPlan(plan, cluster, policiesOf(state)).length > 0) return null;
   const isOpen = status === 'proposed' || status === 'running' || status === 'paused';
-  const givesSpace = isGrowth(plan.goal) || plan.goal.kind === 'rebalance';
+  const givesSpace = isHelpful(plan);
   if (status === 'proposed' && givesSpace && plan.risks.length > 0) {
     const isMove = plan.goal.kind === 'rebalance' && !plan.goal.isLayoutOnly;
     return { as: isMove ? 'move-proposed' : 'risk-proposed', PLAN: plan.id };

@@ -24,9 +24,9 @@ export const aboutMoves = {
       both: requireApproval(waysToMove.both),
       started: {
         cause: 'A change of the policy does not stop a plan in progress.',
-        remedy: `${riskOfMoves} Let the plan finish, or cancel it. If it has added bricks, fix the layout afterwards: mortar volume rebalance VOLUME --layout-only.`,
+        remedy: `${riskOfMoves} Let the plan finish, or cancel it. Bricks that it has added then need a fix-layout.`,
         command: 'mortar plan cancel PLAN',
-        actions: ['cancel-plan', 'fix-layout'],
+        actions: ['cancel-plan'],
       },
     },
   },

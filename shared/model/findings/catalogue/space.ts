@@ -21,20 +21,36 @@ const cancelled: Advice = {
 };
 
 const withoutMoving =
-  'delete files, or enlarge the disks of the full subvolume and expand their filesystems: mortar volume grow VOLUME. If bricks were added without a fix-layout, let new files use them: mortar volume rebalance VOLUME --layout-only.';
+  'delete files, or enlarge the disks of the full subvolume. Mortar then starts or offers the expansion of their filesystems. New bricks and a fix-layout do not relieve that subvolume.';
 
-const unmovable: Advice = {
-  cause: 'Some subvolumes are fuller than others, and a rebalance could damage or hide files of this volume.',
-  remedy: `Remove the obstacle named in the finding, if possible. Otherwise ${withoutMoving}`,
-  actions: ['grow', 'fix-layout'],
-};
+const staying =
+  'Some subvolumes are fuller than others, and a rebalance could damage or hide files of this volume.';
 
-const sharded: Advice = {
-  cause:
-    'Some subvolumes are fuller than others, and a rebalance could damage sharded files. Below cluster.min-free-disk (10% by default), GlusterFS can also fail writes with "Stale file handle", and their data is lost.',
-  remedy: `Writes can fail once a subvolume has less than 10% free, so ${withoutMoving}`,
-  actions: ['grow', 'fix-layout'],
-};
+/** Cases of a full subvolume whose files cannot be moved. */
+const unmoved = {
+  unmovable: {
+    cause: staying,
+    remedy: `Remove the obstacle named in the finding, if possible. Otherwise ${withoutMoving}`,
+  },
+  sharded: {
+    cause:
+      'Some subvolumes are fuller than others, and a rebalance could damage sharded files. Below cluster.min-free-disk (10% by default), GlusterFS can also fail writes with "Stale file handle", and their data is lost.',
+    remedy: `Writes can fail once a subvolume has less than 10% free, so ${withoutMoving}`,
+  },
+  enlarged: {
+    cause: staying,
+    remedy:
+      'The disks of the full subvolume have grown. Create a plan to expand their filesystems, then approve it.',
+    command: 'mortar volume grow VOLUME',
+    actions: ['grow'],
+  },
+  'without-layout': {
+    cause: 'Bricks were added without a fix-layout, so existing directories do not use them.',
+    remedy: 'Create a plan to fix the layout, then approve it.',
+    command: 'mortar volume rebalance VOLUME --layout-only',
+    actions: ['fix-layout'],
+  },
+} as const satisfies Record<string, Advice>;
 
 const unsupported: Advice = {
   cause:
@@ -164,8 +180,7 @@ const casesOfLowSpace: Readonly<Record<string, Advice>> = {
   },
   unbalanced,
   cancelled,
-  unmovable,
-  sharded,
+  ...unmoved,
   unsupported,
   ...planned,
   ...automatic,
@@ -184,7 +199,7 @@ const withoutSlots: Advice = {
   cause: 'The volume should be expanded, but there are not enough free slots on different servers.',
   remedy:
     'If the finding names a fault, repair it. Otherwise attach new disks; mortar health shows how many servers need one. Once enough of them are blank, this finding offers to add them. To list them: mortar disks. For a disk that is already mounted, add its mount point to the slots of its server in cluster.toml or agent.toml. A new server must also be in the pool: gluster peer probe NEW-SERVER. Or let a disk provider create the disks: see [disks] in man mortar-coordinator.toml. To see why each slot was rejected: mortar volume grow VOLUME --dry-run -o wide.',
-  actions: ['grow', 'show-disks'],
+  actions: ['show-slots', 'show-disks'],
 };
 
 const withBlankDisks: Advice = {

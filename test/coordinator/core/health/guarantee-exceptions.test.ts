@@ -82,9 +82,7 @@ describe.each<[string, State, string]>([
   test('has a finding with the reason, and a remedy that moves no files', () => {
     expect(findingOf(state)).toMatchObject({
       sentence: expect.stringContaining(`its files cannot be moved: ${reason}`),
-      remedy: expect.stringMatching(
-        /enlarge the disks.*mortar volume grow vol1.*without a fix-layout.*: mortar volume rebalance vol1 --layout-only\.$/,
-      ),
+      remedy: expect.stringMatching(/enlarge the disks.*New bricks and a fix-layout do not relieve/),
     });
   });
 

@@ -9,7 +9,7 @@ import { buildState, morning, type StateSpec } from '../../../support/clusters/c
 import { uneven } from '../../../support/plans/decided-growth.ts';
 
 function sharded(sparePercent: number, spec: StateSpec = {}) {
-  const { servers, volumes } = uneven(8, 90, { freePercent: sparePercent });
+  const { servers, volumes } = uneven(8, 12, { freePercent: sparePercent });
   const vol1 = { ...volumes.vol1!, options: { 'features.shard': 'on' } };
   return buildState({ servers, volumes: { vol1 } }, spec);
 }
@@ -26,5 +26,5 @@ test('a proposal that cannot be approved does not hide the remedy of low space',
       ({ code }) => code === 'volume-low-on-space',
     )?.remedy;
   expect(remedyWith(99)).toMatch(/approve/i);
-  expect(remedyWith(5)).toContain('enlarge the disks');
+  expect(remedyWith(5)).toMatch(/^Fix the problem that blocks the expansion/);
 });

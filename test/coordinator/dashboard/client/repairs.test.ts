@@ -16,8 +16,9 @@ const values = {
 test.each<[FindingCode, string | undefined, string[], boolean]>([
   ['volume-low-on-space', undefined, ['Expand volume …', 'Edit policy'], true],
   ['volume-full', 'cancelled', ['Rebalance …', 'View volume'], true],
-  ['volume-full', 'sharded', ['Expand volume …', 'Fix layout …'], false],
-  ['volume-low-on-space', 'unmovable', ['Expand volume …', 'Fix layout …'], false],
+  ['volume-full', 'sharded', [], false],
+  ['volume-low-on-space', 'without-layout', ['Fix layout …'], true],
+  ['no-room-to-grow', undefined, ['Expand volume …', 'View disks'], false],
   ['volume-full', 'proposed', ['View plan'], true],
   ['rebalance-failed', undefined, ['Rebalance …', 'Fix layout …'], false],
   ['server-dead', undefined, ['Retire server …'], false],
