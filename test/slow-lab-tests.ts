@@ -34,6 +34,7 @@ export const slowLabTests = {
     ['lab/expansion/hidden-space', 70, 'turn', 'reclaim-space deleted-files count-held'],
     ['lab/expansion/many-directories', 200, 'turn', 'work/directories/ directory-jobs parallel-directories'],
     ['lab/expansion/permissions', 126, 'turn', 'change-directories acls-inherited mode-forced mark-directories'],
+    ['lab/expansion/slot-io', 70, 'turn', 'io-limits starting-pool'],
     ['lab/expansion/small-arbiter', 120, 'turn', 'shared-disks arbiter-slots used-inodes'],
     ['lab/expansion/special-files', 203, 'turn', 'restore-directories directories-reset mode-forced'],
     ['lab/expansion/unsaved-bricks', 235, 'turn', 'half-added rejoin-pool'],
@@ -128,6 +129,7 @@ export const slowLabTests = {
   ],
   // A virtual machine starves all other tests, and alone it is too slow for the gate.
   'lab-virtual': [
+    ['lab/disks/grow-layers', 180, 'long', 'find-layers watch-layers partition-room space-at-hand'],
     ['lab/disks/own-kernel', 360, 'long', 'disks/lvm device-stack machinery/virtual-machines/'],
     ['lab/disks/snapshots', 330, 'long', 'snapshots.ts snapshot-'],
     ['lab/disks/thin-pools', 600, 'long', 'thin-pool grow-in-place pool-extension'],

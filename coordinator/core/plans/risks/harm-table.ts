@@ -25,7 +25,7 @@ import { levelRisks, levelStakes } from './level-risks.ts';
 import { reserveRisks } from './reserve-risks.ts';
 import { overwriteStakes, replacingRisks, savedStakes } from './saved-risks.ts';
 import type { StepHarm } from './step-harm.ts';
-import { emptyDirectoryRisks, wasteStakes } from './waste-stakes.ts';
+import { emptyDirectoryRisks, trashStakes, wasteStakes } from './waste-stakes.ts';
 
 export type HarmfulKind = Exclude<StepKind, KindWith<'isHarmless'>>;
 
@@ -87,6 +87,11 @@ export const harmTable: { readonly [K in HarmfulKind]: StepHarm<K> } = {
     risks: [emptyDirectoryRisks],
     operations: [],
   },
+  'empty-trash': {
+    destroys: { what: 'the files in the trash', stakes: trashStakes },
+    risks: [],
+    operations: [],
+  },
   'approve-heal': {
     destroys: { what: 'the recent changes on a crashed brick', stakes: crashStakes },
     risks: [],
@@ -99,6 +104,7 @@ export const harmTable: { readonly [K in HarmfulKind]: StepHarm<K> } = {
     risks: [formatRisks],
     operations: [],
   },
+  'grow-layers': { destroys: null, risks: [layerRisks], operations: [] },
   'release-disk': {
     destroys: { what: 'the access to the content of the disk', stakes: releaseStakes },
     risks: [],
@@ -165,6 +171,12 @@ function warnOfFormat(step: StepOf<'format-disk'>, cluster: Cluster): string | n
   if (state === 'unmounted' || state === 'mounted') return null;
   const facts = `${formatBytes(sizeBytes)}${serial === null ? '' : `, serial ${serial}`}`;
   return `${device} on ${server} (${facts}) will be formatted for ${mountPoint}: any data on it is lost`;
+}
+
+function layerRisks(steps: readonly StepOf<'grow-layers'>[]): Risk[] {
+  const places = listed(steps.map(({ server, device }) => `${device} on ${server}`));
+  const sentence = `the unused space is given to ${places} for good, because XFS cannot shrink. Data in that space, such as that of a deleted partition, is overwritten`;
+  return riskOf('space-allocated', steps.length === 0 ? null : sentence);
 }
 
 /** The risk of starting bricks. An operator may have stopped them on purpose. */
