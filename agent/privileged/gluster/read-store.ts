@@ -72,6 +72,7 @@ export interface StoredVolume {
   /** Whether Gluster stores the times of its files itself. */
   hasTimes: boolean;
   isDispersed: boolean;
+  isStarted: boolean;
   shape: VolumeShape;
   unsupported: UnsupportedPart[];
   /** Its geo-replication sessions. */
@@ -210,6 +211,7 @@ async function readVolume(edges: StoreEdges, directory: string, uuid: string): P
     checksum: isUnchanged && cksum !== null ? parseCksum(cksum) : null,
     hasTimes,
     isDispersed: Number(valueIn('disperse_count', info)) > 0,
+    isStarted: valueIn('status', info) === '1',
     shape: shapeIn(info),
     unsupported: unsupportedParts(info),
     sessions: parseSessions(info),

@@ -79,7 +79,7 @@ export async function lookAtBricks(edges: BrickEdges): Promise<Brick[]> {
     const known = { isMultiplexed, mounts, healDaemon, attributes: attributes.get(brick.path) };
     return { place: { ...brick, volume: name }, seen: await lookAtBrick(volume, brick, known, edges) };
   });
-  const started = new Set(store.volumes.flatMap(({ name, status }) => (status === 'started' ? name : [])));
+  const started = new Set(store.volumes.flatMap(({ name, isStarted }) => (isStarted ? name : [])));
   const marked = await answered(edges, 'the logs of ended processes', async () =>
     mapAtMost(1, await withFatalSignals(looks, edges), async (brick) =>
       started.has(brick.volume) && !isMultiplexed ? withFailedCheck(brick, edges) : brick,

@@ -1,7 +1,6 @@
 // A writer that outruns storage.reserve fills a disk completely, and the health check of GlusterFS then stops its brick.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { runMortar } from '../../coordinator/cli/run-mortar.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
 import { makeVolume, mountCommand, shapes } from '../machinery/cluster/volume.ts';
@@ -30,8 +29,11 @@ for (const distribution of triedDistributions()) {
     const sh = (script: string) => mortar.lab.server(1).sh(script, { timeoutMs: 120_000 });
     const onEachDisk = (act: (server: MortarLab['lab']['servers'][number], slot: string) => Promise<void>) =>
       Promise.all(mortar.lab.servers.flatMap((server) => volumes.map(({ slot }) => act(server, slot))));
-    const growthOf = async (volume: string) =>
-      (await mortar.get(`/v1/plans?volume=${volume}`)).items.find(({ goal }) => goal.kind === 'grow');
+    const growthOf = async (volume: string) => {
+      const { items } = await mortar.get(`/v1/plans?volume=${volume}`);
+      const plan = items.find(({ id }: { id: string }) => id.startsWith('grow'));
+      return plan === undefined ? null : mortar.get(`/v1/plans/${plan.id}`);
+    };
 
     beforeAll(async () => {
       mortar = await startMortarLab({
@@ -54,7 +56,7 @@ for (const distribution of triedDistributions()) {
     test('are named as the cause of the stopped bricks', async () => {
       const countStopped = async () => {
         const { items } = await mortar.get('/v1/findings');
-        const down = items.filter(({ code }) => code === 'brick-down');
+        const down = items.filter(({ code }: { code: string }) => code === 'brick-down');
         for (const { sentence } of down) expect(sentence).toContain('because its disk was full');
         // The arbiter has room.
         return down.length === 9;
@@ -68,13 +70,8 @@ for (const distribution of triedDistributions()) {
         ...eagerPolicy(2 * shapes[shape].bricks),
         mode,
       });
-      const { id } = await mortar.until(`a plan for ${name}`, async () => (await growthOf(name)) ?? null);
-      if (mode === 'plan') {
-        const { code, stdout, stderr } = await runMortar(['plan', 'approve', id, '--yes'], {
-          url: mortar.url,
-        });
-        expect(code, stdout + stderr).toBe(0);
-      }
+      const { id, hash } = await mortar.until(`a plan for ${name}`, () => growthOf(name));
+      if (mode === 'plan') await mortar.send('POST', `/v1/plans/${id}/approve`, { hash });
       const isDone = async () => {
         const plan = await mortar.get(`/v1/plans/${id}`);
         expect(plan.status, JSON.stringify(plan.steps)).toBe('done');

@@ -25,6 +25,7 @@ test('the volumes, whose bricks they are, and their generation are read', async 
         checksum: 865628872,
         hasTimes: true,
         isDispersed: false,
+        isStarted: true,
         shape: { subvolumes: 1, dataBricks: 1 },
         unsupported: [],
         sessions: [],

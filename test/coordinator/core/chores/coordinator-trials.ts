@@ -235,6 +235,7 @@ export const coordinatorTrials = {
     due: scene(cluster(60), bricks('gluster2', { isUp: false, fatalSignal: 11 })),
     harmful: {
       'a stopped brick': scene(cluster(60), bricks('gluster2', { isUp: false })),
+      'a failing disk': scene(cluster(60), bricks('gluster2', { isUp: false, failedCheck: 'other' })),
       'a stopped partner': scene(
         cluster(60),
         bricks('gluster1', { isUp: false }),
