@@ -1,4 +1,4 @@
-// The health check of GlusterFS stops a brick whose disk has no room for one small file. Nobody can then delete files or add bricks, so
+// The health check of GlusterFS stops a brick whose disk has no room for one small file. Then no file can be deleted and no brick added, so
 // Mortar suspends the check until the disks have room.
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';

@@ -1,3 +1,4 @@
+// What the log of a brick says about its health check.
 import { expect, test } from 'vitest';
 import { failedCheckIn } from '../../../../agent/privileged/observers/failed-checks.ts';
 
