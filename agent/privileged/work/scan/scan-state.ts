@@ -65,6 +65,8 @@ export interface Turn {
   readonly holeBytes: number;
   readonly hasHardLinks: boolean;
   readonly suspects: readonly Suspect[];
+  /** Whether it has left out suspects whose paths are too long. */
+  readonly hasMore: boolean;
   /** Why a directory was missed. */
   readonly gap: string | null;
   /** Of the whole filesystem. */
@@ -123,7 +125,7 @@ export function withSuspects(state: ScanState, suspects: readonly Suspect[], now
 
 export function afterTurn(before: ScanState, turn: Turn, now: number): ScanState {
   const state = {
-    ...withSuspects(before, turn.suspects, now),
+    ...withSuspects({ ...before, hasMore: before.hasMore || turn.hasMore }, turn.suspects, now),
     cursor: turn.cursor,
     entries: before.entries + turn.entries,
     hasGap: before.hasGap || turn.gap !== null,

@@ -9,7 +9,7 @@ import { type Entry, isDirectory, isFile, lettersOfText, pathOf, textOf } from '
 import { isLinkPath } from '../../brick/handles.ts';
 import { sleep } from '../../brick/limit-rate.ts';
 import { openTree, requireBrick, type Tree } from '../../brick/tree.ts';
-import { judgedAttributes, judgeHandle, judgeName, type LinkState } from './judge-entry.ts';
+import { judgedAttributes, judgeHandle, judgeName, type LinkState, type Sign } from './judge-entry.ts';
 import { type Cursor, firstCursor, mostCursorLevels, type Turn } from './scan-state.ts';
 import { countedAttributes, createTally, emptyTally, type TallyRules } from './tally-usage.ts';
 import { walkBrick } from './walk-brick.ts';
@@ -45,7 +45,7 @@ function readTurn(task: TurnTask): Turn {
   const tally = createTally(task.tally, task.rules);
   const hardLinks = watchHardLinks(tree);
   const suspects: Suspect[] = [];
-  let [entries, reads, holeBytes, pathChars] = [0, 0, 0, 0];
+  let [entries, reads, holeBytes, pathChars, hasMore] = [0, 0, 0, 0, false];
   let [cursor, gap]: [Cursor | null, string | null] = [null, null];
   const onUnreadable = (path: string, error: unknown, mayBeDirectory: boolean): void => {
     if (mayBeDirectory)
@@ -61,11 +61,16 @@ function readTurn(task: TurnTask): Turn {
     // A file may have many names, but has only one handle.
     if (isHandle && isFile(entry)) holeBytes += Math.max(0, entry.status.size - entry.status.usedBytes);
     // One more than can be watched shows that there are more.
-    const isFull = suspects.length > mostWatched || pathChars > mostWatchedChars;
-    const found = isFull ? null : orUnreadable(() => judge(tree, entry, isHandle, hasTimes));
-    if (found !== null && found !== 'unreadable') {
-      suspects.push(found);
-      pathChars += found.path.length;
+    const kind =
+      suspects.length > mostWatched ? null : orUnreadable(() => judge(tree, entry, isHandle, hasTimes));
+    if (kind !== null && kind !== 'unreadable') {
+      // The text of a byte has up to four characters.
+      const mostChars = 4 * pathOf(entry).length;
+      if (pathChars + mostChars > mostWatchedChars) hasMore = true;
+      else {
+        suspects.push(suspectOf(entry, kind));
+        pathChars += mostChars;
+      }
     }
     if (reads < mostReads && performance.now() < endsAt) continue;
     if (depth >= mostCursorLevels && performance.now() < endsAt + overtimeMs) continue;
@@ -83,6 +88,7 @@ function readTurn(task: TurnTask): Turn {
     reads,
     holeBytes,
     suspects,
+    hasMore,
     gap,
     usedBytes,
     tally: tally.sum(),
@@ -98,7 +104,10 @@ function lookAtPaths(
   const tree = openTree(brick, volumeId);
   const found = paths.map((path) =>
     orUnreadable(() =>
-      tree.at(lettersOfText(path), { attributes }, (entry) => judge(tree, entry, isLinkPath(path), hasTimes)),
+      tree.at(lettersOfText(path), { attributes }, (entry) => {
+        const kind = judge(tree, entry, isLinkPath(path), hasTimes);
+        return kind && suspectOf(entry, kind);
+      }),
     ),
   );
   requireBrick(brick, volumeId);
@@ -114,10 +123,13 @@ function countUsage({ brick, volumeId, rules }: OfBrick & { readonly rules: Tall
   return { ...tally.sum(), filesystemBytes: Math.min(usedAtStart, usedBytesAt(brick)) };
 }
 
-function judge(tree: Tree, entry: Entry, isHandle: boolean, hasTimes: boolean): Suspect | null {
-  const kind = isHandle ? judgeHandle(entry) : judgeName(entry, linkStateOf(tree, entry), hasTimes);
+function judge(tree: Tree, entry: Entry, isHandle: boolean, hasTimes: boolean): Sign | null {
+  return isHandle ? judgeHandle(entry) : judgeName(entry, linkStateOf(tree, entry), hasTimes);
+}
+
+function suspectOf(entry: Entry, kind: Sign): Suspect {
   const { inode, mtimeMs } = entry.status;
-  return kind && { path: textOf(pathOf(entry)), kind, inode, modifiedAt: Math.round(mtimeMs) };
+  return { path: textOf(pathOf(entry)), kind, inode, modifiedAt: Math.round(mtimeMs) };
 }
 
 function linkStateOf(tree: Tree, entry: Entry): LinkState {

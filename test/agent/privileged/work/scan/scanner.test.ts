@@ -1,7 +1,7 @@
 // The scan of real directories with real attributes. The lab scans the bricks of GlusterFS.
 
 import { hash } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { RunTask } from '../../../../../agent/privileged/brick/run-task.ts';
@@ -115,6 +115,23 @@ describe.runIf(canMakeBricks)('the scan', { timeout: 120_000 }, () => {
     await until(() => expect(records.length + (told()?.tampered.length ?? 0)).toBeGreaterThan(0));
     expect(records).toEqual([]);
     expect(told()).toMatchObject({ passedFrom: expect.any(Number), hasMore: true });
+  });
+
+  test('finds the other suspects beside one whose path alone is too long', async () => {
+    const { path, asClient, sh, start } = makeServer();
+    const [deep, outer] = [join(path, 'deep'), join(path, 'outer')];
+    mkdirSync(deep);
+    for (let level = 0; level < 2_200; level += 1) {
+      mkdirSync(outer);
+      renameSync(deep, Buffer.from(`${outer}/${'\xff'.repeat(250)}`, 'latin1'));
+      renameSync(outer, deep);
+    }
+    asClient('true');
+    sh(`find deep -empty -execdir touch {}/direct ';' -quit
+      touch before{1..9}; mv deep ../; mv ../deep .; touch after{1..9}`);
+    const { told, until } = start(onePass);
+    await until(() => expect(told()?.tampered.length).toBeGreaterThan(0));
+    expect(told()).toMatchObject({ tampered: [{ kind: 'foreign', count: 18 }], hasMore: true });
   });
 
   test('takes an unreadable file for unknown, and a pass that has missed a directory for incomplete', async () => {
