@@ -42,6 +42,8 @@ interface Query {
   readonly pattern: RegExp;
   readonly maxBytesPerPath: number;
   readonly timeoutMs: number;
+  /** Of getfattr. */
+  readonly options?: readonly string[];
 }
 
 interface Dump {
@@ -65,6 +67,8 @@ const ofQuotas: Query = {
   pattern: anyOf(attribute.volumeId, quotaAttributes),
   maxBytesPerPath: 16 * 1024,
   timeoutMs: 2_000,
+  // A client's link among the shares can lead anywhere on this server, also to a dead mount.
+  options: ['--no-dereference'],
 };
 
 /** What getfattr says of something that was just deleted, or of a client's link that leads to no attributes. */
@@ -74,10 +78,10 @@ const absent =
 /** The only place that runs getfattr. Finds nothing if that cannot be run, is killed, prints too much, or cannot read what exists. */
 export async function dumpAttributes(
   paths: readonly string[],
-  { pattern, maxBytesPerPath, timeoutMs }: Query,
+  { pattern, maxBytesPerPath, timeoutMs, options = [] }: Query,
   runCommand: RunCommand,
 ): Promise<Dump> {
-  const args = ['--absolute-names', '-d', '-m', pattern.source, '-e', 'hex', '--', ...paths];
+  const args = ['--absolute-names', ...options, '-d', '-m', pattern.source, '-e', 'hex', '--', ...paths];
   const limits = { timeoutMs, maxOutputBytes: maxBytesPerPath * paths.length };
   const { code, stdout, stderr, isTimedOut } = await runCommand({ file: 'getfattr', args, ...limits }).catch(
     (error: unknown) => {
@@ -92,7 +96,8 @@ export async function dumpAttributes(
   let [path = ''] = paths;
   for (const line of stdout.split('\n')) {
     const [name = '', hex] = line.split('=0x');
-    if (line.startsWith('# file: ')) path = Buffer.from(pathBytes(line.slice('# file: '.length))).toString();
+    if (line.startsWith('# file: '))
+      path = Buffer.from(pathBytes(line.replace(/^# file: |(?<=\S)\/$/g, ''))).toString();
     else if (hex !== undefined) found.set(path, { ...found.get(path), [name]: hex });
   }
   return { found, isComplete: code === 0, isTimedOut };
@@ -145,13 +150,16 @@ function quotaOf(numbersOf: QuotaNumbers): BrickQuota {
   return { limitBytes: numbersOf('limit-set')[0] || null, usedBytes: numbersOf('size')[0] ?? null };
 }
 
-/** Reads the quota attributes of `directories` of the brick at `path`, omitting those without any. Null if they cannot be read. */
+/**
+ * Reads the quota attributes of `directories` of the brick at `path`, omitting those without any. Null if they cannot be read. A link is
+ * only followed if its path ends with a slash, which the result omits.
+ */
 export async function readQuotaNumbers(
   path: string,
   directories: readonly string[],
   runCommand: RunCommand,
 ): Promise<Map<string, QuotaNumbers> | null> {
-  const { found } = await dumpAttributes([path, ...directories], ofQuotas, runCommand);
+  const { found } = await dumpAttributes([`${path}/`, ...directories], ofQuotas, runCommand);
   if (!found.has(path)) return null;
   return new Map([...found].map(([each, attributes]) => [each, quotaNumbersIn(attributes)]));
 }

@@ -56,7 +56,8 @@ export async function readDirectoryQuotas(
     }
   }
   if (limits.length === 0) return { quotas: [], isPartial };
-  const found = await readQuotaNumbers(path, [...new Set(limits.map(({ link }) => link))], edges.runCommand);
+  const links = new Set(limits.map(({ link }) => `${link}/`));
+  const found = await readQuotaNumbers(path, [...links], edges.runCommand);
   if (found === null) return null;
   const quotas = limits.map(({ link, path, unit }) => ({ path, unit, ...amountsOf(unit, found.get(link)) }));
   return { quotas, isPartial };

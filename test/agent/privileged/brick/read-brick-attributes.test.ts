@@ -1,5 +1,6 @@
 // Reading many bricks, or the shares on one, with one program. What it cannot answer is left for one program per brick, or is unknown.
 
+import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { describe, expect, test } from 'vitest';
 import {
@@ -9,7 +10,8 @@ import {
 } from '../../../../agent/privileged/brick/read-brick-attributes.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
-import type { CommandResult, RunCommand } from '../../../../shared/runtime/run-command.ts';
+import { type CommandResult, type RunCommand, runCommand } from '../../../../shared/runtime/run-command.ts';
+import { canMakeBricks, makeBrick } from '../../../support/agent/made-brick.ts';
 
 const volumeId = '748d9401-d47a-491c-9951-64c83628e3cf';
 const attribute = `trusted.glusterfs.volume-id=0x${volumeId.replaceAll('-', '')}\n`;
@@ -92,10 +94,19 @@ describe('readBrickShares', () => {
     ['/b/shares/photos: trusted.glusterfs.quota.limit-set.1: Input/output error', 0, null],
     ['getfattr: /b/shares/photos: Input/output error', 1, null],
     ['getfattr: /b/shares/photos: No such file or directory', 1, []],
-    ['getfattr: /b/shares/photos: Too many levels of symbolic links', 1, []],
   ])('tells an unreadable share from none: %s', async (line, code, shares) => {
     const run = async () => result({ code, stdout: brick, stderr: `${line}\n` });
     expect(await readBrickShares('/b', names(['photos']), run)).toEqual(shares);
+  });
+
+  // One to a dead mount of the server would make all shares unknown.
+  test.runIf(canMakeBricks)('follows a link to the brick, but no link of a client', async () => {
+    const { path, sh } = makeBrick();
+    sh(`mkdir -p shares/photos; setfattr -n trusted.glusterfs.quota.limit-set.1 -v 0x0000000000001000 shares/photos
+      ln -s photos shares/alias; ln -s loop shares/loop; ln -s brick ../link`);
+    expect(await readBrickShares(join(path, '../link'), systemFilesystem, runCommand)).toEqual([
+      { name: 'photos', limitBytes: 4096, usedBytes: null },
+    ]);
   });
 
   test('returns null if nothing could be read', async () => {
