@@ -1,6 +1,7 @@
 // The result of the work on each file of a step. A problem with one file does not stop the work on the others.
 import { AssertionError } from '../../../../../shared/lib/assert.ts';
 import { describeError, MortarError } from '../../../../../shared/lib/errors.ts';
+import { shortenText } from '../../../../../shared/lib/printed-commands.ts';
 import type { Applied } from '../../verb.ts';
 
 /**
@@ -79,9 +80,11 @@ export function expectDone<T>(results: readonly Result<File, T>[]): T[] {
   return valuesOf(results);
 }
 
-/** A sentence for each file that was left. */
+/** A sentence for each file that was left. A path can be longer than a whole outcome, and an error can repeat it. */
 export function problemsOf(results: readonly Result[]): string[] {
-  return leftOf(results).map(({ file, error }) => `${file.path}: ${describeError(error)}`);
+  return leftOf(results).map(
+    ({ file, error }) => `${shortenText(file.path, 300)}: ${shortenText(describeError(error), 1_000)}`,
+  );
 }
 
 /** The outcome of a step that fails if it has left a file. */
