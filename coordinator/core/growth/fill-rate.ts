@@ -29,7 +29,7 @@ export function leadTimeOf(facts: VolumeFacts): number | null {
 export function forecastLevel(facts: VolumeFacts, now: number): Crossed | null {
   const leadTimeMs = leadTimeOf(facts);
   if (leadTimeMs === null) return null;
-  const [due] = [...fillingOfParts(facts)]
+  const [due] = [...fillingOfParts(facts, now)]
     .flatMap(([subvolume, { pace, roomBytes }]) => {
       const forecast = forecastAt(pace, roomBytes);
       return forecast !== null && isGrowthDue(forecast, leadTimeMs, now) ? { subvolume, forecast } : [];
@@ -53,8 +53,14 @@ export function fillRateOf(facts: VolumeFacts): number | null {
   return (filling && forecastAt(filling.pace, filling.roomBytes))?.bytesPerDay ?? null;
 }
 
+/** How long the whole volume would last with `space`, ms; null without a forecast. Like the forecast, it leaves room for the daily peak. */
+export function wholeLasts(facts: VolumeFacts, space: Space): number | null {
+  const peakBytes = (facts.volume.space?.freeBytes ?? 0) - (fillingOfWhole(facts)?.roomBytes ?? 0);
+  return lasts({ ...space, freeBytes: Math.max(0, space.freeBytes - peakBytes) }, fillRateOf(facts));
+}
+
 /** How long `space` lasts at `bytesPerDay`, ms; null if it does not fill up. */
-export function lasts(space: Space, bytesPerDay: number | null): number | null {
+function lasts(space: Space, bytesPerDay: number | null): number | null {
   if (bytesPerDay === null || bytesPerDay <= 0) return null;
   return Math.round((space.freeBytes / bytesPerDay) * dayMs);
 }

@@ -31,7 +31,7 @@ export function forecastVolume(facts: VolumeFacts, now: number): VolumeForecast 
   const { state, volume, policy } = facts;
   const filling = fillingOfWhole(facts);
   const whole = filling && forecastAt(filling.pace, filling.roomBytes);
-  const fillings = fillingOfParts(facts);
+  const fillings = fillingOfParts(facts, now);
   const headrooms = judgeHeadroom(facts, judgeLevel(volume, policy), now);
   const appends = new Map(headrooms.map((each) => [each.subvolume, forecastAppends(each, now)]));
   // Writes to shards that GlusterFS diverts can fail.

@@ -28,7 +28,7 @@ import { mostNotChosen } from '../plans/propose-plan.ts';
 import { assessSteps, settingNotes } from '../plans/risks/step-hazards.ts';
 import { growthSteps, writePlan } from '../plans/write-plan.ts';
 import { brickHost } from '../pool/brick-host.ts';
-import { fillRateOf, lasts } from './fill-rate.ts';
+import { fillRateOf, wholeLasts } from './fill-rate.ts';
 import { growInPlace, isRestOfCancelled } from './grow-in-place.ts';
 import { whyLittleGain } from './judge-balance.ts';
 import { crossedLevels } from './level.ts';
@@ -213,7 +213,7 @@ function describeGain(growth: Growth, count: number, after: Space): string[] {
   const grown = `${counted(count, 'more subvolume')} ${verb}${count === 1 ? 's' : ''} the free space of the whole volume from ${amounts}; ${describeTarget(policy)}`;
   const bytesPerDay = fillRateOf(growth);
   if (bytesPerDay === null) return [grown];
-  const lasting = `at ${formatBytes(Math.round(bytesPerDay))} a day, the whole volume is full in ${formatDuration(lasts(after, bytesPerDay) ?? 0)} instead of ${formatDuration(lasts(before, bytesPerDay) ?? 0)}`;
+  const lasting = `at ${formatBytes(Math.round(bytesPerDay))} a day, the whole volume is full in ${formatDuration(wholeLasts(growth, after) ?? 0)} instead of ${formatDuration(wholeLasts(growth, before) ?? 0)}`;
   return [grown, lasting];
 }
 

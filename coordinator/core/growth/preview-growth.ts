@@ -3,8 +3,10 @@
 
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
+import { renewsLayout } from '../../../shared/model/plan/step.ts';
 import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
 import { policyObstacles } from '../../../shared/model/policy/policy-problems.ts';
+import { isSharded } from '../../../shared/model/volume/volume.ts';
 import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import type { Forecast } from '../forecast/forecast-full.ts';
@@ -12,7 +14,8 @@ import { assess } from '../hazards/assess.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import type { Preview } from '../plans/goal-rule.ts';
 import { contextOf, type VolumeContext } from '../plans/policy-of.ts';
-import { fillRateOf, lasts } from './fill-rate.ts';
+import { isDiverted } from './expansions.ts';
+import { wholeLasts } from './fill-rate.ts';
 import { forecastVolume } from './forecast-volume.ts';
 import { growsInPlace } from './grow-in-place.ts';
 import { crossedLevels, describeFullest, judgeLevel } from './level.ts';
@@ -25,14 +28,31 @@ export function previewGrowth(state: State, cluster: Cluster, name: VolumeName):
   if (volume === undefined) return null;
   const context = contextOf(state, cluster, volume);
   const { decision, plan } = preview(context);
-  const { first, quota, appends } = forecastVolume(context, cluster.now);
-  const until = (forecast: Forecast | null) => forecast && Math.max(0, forecast.fullAt.likely - cluster.now);
-  const ends =
-    plan === null
-      ? []
-      : [lasts(plan.after, fillRateOf(context)), until(quota), relieves(plan) ? null : until(appends)];
-  const [afterMs = null] = ends.filter((ms) => ms !== null).sort((a, b) => a - b);
-  return { decision, plan, timeToFull: { beforeMs: until(first), afterMs } };
+  return { decision, plan, timeToFull: timeToFull(context, plan) };
+}
+
+function timeToFull(context: VolumeContext, plan: Plan | null): Preview['timeToFull'] {
+  const {
+    cluster,
+    volume: { volume },
+  } = context;
+  const { first, quota, appends, subvolumes } = forecastVolume(context, cluster.now);
+  const until = (forecast: Forecast | null) =>
+    forecast ? Math.max(0, forecast.fullAt.likely - cluster.now) : Infinity;
+  const beforeMs = first && until(first);
+  if (plan === null) return { beforeMs, afterMs: null };
+  const { before, after, steps } = plan;
+  const hasLayout = steps.some(renewsLayout);
+  // Unless GlusterFS can divert new files, each old subvolume fills up with its share of them.
+  const filling = [...subvolumes].flatMap(([subvolume, forecast]) => {
+    if (!hasLayout) return until(forecast);
+    return isSharded(volume) && !isDiverted(volume, subvolume)
+      ? (until(forecast) * after.sizeBytes) / before.sizeBytes
+      : [];
+  });
+  const ofOld = relieves(plan) ? [] : [until(appends), ...filling];
+  const afterMs = Math.min(wholeLasts(context, after) ?? Infinity, until(quota), ...ofOld);
+  return { beforeMs, afterMs: afterMs === Infinity ? null : Math.round(afterMs) };
 }
 
 /** Whether the plan gives the existing subvolumes space, which new bricks alone do not. */

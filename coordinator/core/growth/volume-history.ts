@@ -50,14 +50,18 @@ function lastEnd(records: readonly PlanRecord[], isWanted: (step: Step) => boole
 }
 
 /** Since when the subvolumes with these `histories` get their present shares, in ms since 1970; 0 if they always have. */
-export function sharedSince(state: Plans, whole: ClusterVolume, histories: readonly History[]): number {
+export function sharedSince(
+  state: Plans,
+  whole: ClusterVolume,
+  histories: readonly History[],
+  now: number,
+): number {
   if (histories.length < 2 || lacksLayout(state, whole.volume)) return 0;
   // Only the start of its history shows a subvolume that was added by hand.
   const starts = histories.flatMap(({ hours, recent }) => (hours[0] ?? recent[0])?.at ?? []);
   const added = Math.max(...starts) > Math.min(...starts) + hourMs ? Math.max(...starts) : 0;
-  const newest = Math.max(...histories.map(({ hours, recent }) => (recent.at(-1) ?? hours.at(-1))?.at ?? 0));
   const changesShares = (step: Step): boolean => movesFiles(step) || renewsLayout(step);
-  return Math.max(added, lastEnd(plansFor(state, whole.volume), changesShares, newest));
+  return Math.max(added, lastEnd(plansFor(state, whole.volume), changesShares, now));
 }
 
 /** The part of `history` from `time` on. */

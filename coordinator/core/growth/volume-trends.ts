@@ -34,10 +34,10 @@ export function fillingOfWhole(facts: VolumeFacts): Filling | null {
 }
 
 /** Of each subvolume that fills. Until it has a trend of its own after an expansion or a move, it gets its share of what the volume gets. */
-export function fillingOfParts(facts: VolumeFacts): Map<Subvolume, Filling> {
+export function fillingOfParts(facts: VolumeFacts, now: number): Map<Subvolume, Filling> {
   const { state, volume, policy } = facts;
   const histories = historiesOf(facts);
-  const since = sharedSince(state, volume, histories);
+  const since = sharedSince(state, volume, histories, now);
   const leastMs = leastHistoryMsOf(policy);
   const fillings = new Map<Subvolume, Filling>();
   let shares: Map<Subvolume, Filling> | undefined;

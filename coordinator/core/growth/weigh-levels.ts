@@ -12,7 +12,7 @@ import { inPercent } from '../cluster/wording.ts';
 import { directoryMsOf } from '../plans/directory-time.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { whyTooEarly } from './defer-growth.ts';
-import { fillRateOf, forecastLevel, judgeTrigger, lasts, lastsForLeadTime } from './fill-rate.ts';
+import { fillRateOf, forecastLevel, judgeTrigger, lastsForLeadTime, wholeLasts } from './fill-rate.ts';
 import { describeAppends, type Headroom, judgeHeadroom } from './judge-headroom.ts';
 import { type Crossed, crossedLevels, describeFullest, type Level } from './level.ts';
 import { freePercentOf, hasFreeBytes } from './size-growth.ts';
@@ -83,7 +83,7 @@ export function whyEnoughAsWhole(facts: VolumeFacts, level: Crossed): string | n
   const bytesPerDay = fillRateOf(facts);
   if (!lastsForLeadTime(space, policy, bytesPerDay, directoryMsOf(facts))) return null;
   if (level.by === 'forecast') {
-    const time = lasts(space, bytesPerDay);
+    const time = wholeLasts(facts, space);
     return `the volume as a whole ${time === null ? 'is not filling up' : `will not be full for ${formatDuration(time)}`}`;
   }
   if (level.by === 'bytes') return whyEnoughBytes(space, policy);

@@ -2,10 +2,12 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import type { Sample } from '../../../coordinator/core/forecast/sample.ts';
+import { present } from '../../../shared/lib/assert.ts';
 import { dayMs, hourMs } from '../../../shared/lib/time.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
-import { autoPolicy, GiB, morning } from '../../support/clusters/cluster-builder.ts';
-import { expandedState } from '../../support/plans/expanded-volume.ts';
+import { autoPolicy, buildState, GiB, morning } from '../../support/clusters/cluster-builder.ts';
+import { historyOf } from '../../support/clusters/history-of.ts';
+import { expandedState, keyOfSubvolume } from '../../support/plans/expanded-volume.ts';
 import { fillingCluster } from '../../support/plans/plan-in-flight.ts';
 import { createPool, runToEnd } from '../../support/plans/simulated-pool.ts';
 import { runMortar } from '../cli/run-mortar.ts';
@@ -33,6 +35,16 @@ const states: [string, () => State][] = [
   [
     'right after an expansion',
     () => expandedState(30, 100, { samples: [samplesOf(20, (age) => 70 - 2 * age), samplesOf(0, () => 0)] }),
+  ],
+  [
+    'after an expansion that no sample shows yet',
+    () => {
+      const early = samplesOf(20, (age) => 69.5 - 2 * age).map((each) => ({
+        ...each,
+        at: each.at - 1.75 * hourMs,
+      }));
+      return expandedState(30.5, 100, { samples: [early] });
+    },
   ],
   [
     'five days after an expansion',
@@ -80,6 +92,48 @@ test.each(states)('%s, the volume lasts as long as its free space', async (_, st
   expect(days).toMatch(/^6[45]d$/);
   for (const line of ['top', 'volume forecast vol1', 'volume grow vol1 --dry-run'])
     expect((await runMortar(line.split(' '), { url })).stdout, line).toContain(days);
+});
+
+test.each([
+  ['that spreads new files', {}, 'layout', 107],
+  ['of a sharded volume', { 'features.shard': 'on' }, 'layout', 24],
+  ['without a new layout', {}, 'none', 12],
+] as const)(
+  'the preview of an expansion %s has the time that is shown afterwards',
+  async (_, options, rebalance, days) => {
+    const cluster = structuredClone(fillingCluster);
+    present(cluster.volumes.vol1, 'vol1').options = options;
+    const policies = { vol1: { ...autoPolicy, rebalance } };
+    const histories = new Map([[keyOfSubvolume(1), historyOf(samplesOf(20, (age) => 88 - age))]]);
+    const asking = { vol1: { ...policies.vol1, mode: 'plan' } } as const;
+    const before = await serveState(buildState(cluster, { policies: asking, rest: { histories } }));
+    const request = { method: 'POST', url: '/v1/volumes/vol1/plans', payload: { goal: 'grow' } } as const;
+    const { timeToFull } = (await before.api.inject(request)).json();
+
+    const pool = createPool(cluster);
+    pool.now = morning - hourMs / 2;
+    const record = runToEnd(pool, { policies });
+    const plans = new Map([[record.plan.id, record]]);
+    const after = await serveState(buildState(pool.cluster, { policies, rest: { plans, histories } }));
+    const { fullAt } = (await after.api.inject('/v1/volumes/vol1')).json();
+    expect([timeToFull.afterMs, fullAt.likely - morning].map((ms) => Math.round(ms / dayMs))).toEqual([
+      days,
+      days,
+    ]);
+  },
+);
+
+test('with a nightly peak, the preview names the time of the forecast', async () => {
+  const nightly = (age: number) => 70 - 2 * age + (age % 1 > 0.3 && age % 1 < 0.6 ? 20 : 0);
+  const { api } = await serveState(
+    expandedState(30, 100, { samples: [samplesOf(20, nightly), samplesOf(0, () => 0)] }),
+  );
+  const { whole } = (await api.inject('/v1/volumes/vol1/forecast')).json();
+  const [, days] = /^full in (5\dd)/.exec(whole.sentence) ?? [];
+  const { plan } = (
+    await api.inject({ method: 'POST', url: '/v1/volumes/vol1/plans', payload: { goal: 'grow' } })
+  ).json();
+  expect(plan.reasons).toContainEqual(expect.stringContaining(`instead of ${days}`));
 });
 
 test('files that grow in an old subvolume end the volume first, and the forecast names it', async () => {
