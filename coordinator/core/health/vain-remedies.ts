@@ -4,7 +4,7 @@
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { isSameJson } from '../../../shared/lib/same-json.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
-import { hourMs } from '../../../shared/lib/time.ts';
+import { dayMs, hourMs } from '../../../shared/lib/time.ts';
 import type { FindingAction } from '../../../shared/model/findings/action.ts';
 import { lastResortOf } from '../../../shared/model/findings/catalogue/last-resorts.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
@@ -33,8 +33,8 @@ interface Vain {
   readonly record?: PlanRecord;
 }
 
-/** A step can fail for a cause that no report shows, so that its end cannot be seen either. */
-const failedStepMs = hourMs;
+/** A plan can fail for a cause that no report shows, so that its end cannot be seen either. It is offered again after this time. */
+const withheldMs = { stepFailed: hourMs, hasRun: dayMs };
 /** Drafts for a finding of each of 1,000 volumes take a quarter of a second. The others get their turn as these end. */
 const mostDrafts = 30;
 
@@ -52,8 +52,9 @@ export function withoutVainRemedies(findings: readonly Finding[], context: Conte
     const [vain] = verdicts;
     if (vain === undefined) return finding;
     const others = actions.filter((action) => !verdicts.some((each) => each.action === action));
+    const retry = `Once the cause is removed: ${vain.action.command}.`;
     if (vain.record === undefined) {
-      const remedy = `${vain.why}. ${wordsBeforeCommand(finding)}`;
+      const remedy = `${vain.why}. ${wordsBeforeCommand(finding)} ${retry}`;
       return { ...rest, remedy, ...(others.length > 0 && { actions: others }) };
     }
     const plan = vain.record.plan.id;
@@ -61,7 +62,7 @@ export function withoutVainRemedies(findings: readonly Finding[], context: Conte
     const sentences = [
       `${vain.why}.`,
       lastResortOf(finding.code) ?? [],
-      vain.record.status === 'failed' ? `Once the cause is removed: ${vain.action.command}.` : [],
+      retry,
       ...others.map((other) => `${introductions[other.kind] ?? 'See also'}: ${other.command}.`),
     ];
     const remedy = writeRemedy({ remedy: sentences.flat().join(' '), command });
@@ -103,13 +104,10 @@ function judgeAction(
 function whyInVain(last: PlanRecord, context: Context): string | null {
   const { plan, status, steps, message, endedAt } = last;
   const { id, goal } = plan;
-  if (status === 'failed') {
-    const hasRun = steps.every((step) => step.status === 'done');
-    const isOver = !hasRun && context.cluster.now - (endedAt ?? 0) >= failedStepMs;
-    return isOver || wasInterrupted(last, context.known)
-      ? null
-      : `${id} has failed: ${message ?? 'unknown reason'}`;
-  }
+  const hasRun = status === 'done' || steps.every((step) => step.status === 'done');
+  if (context.cluster.now - (endedAt ?? 0) >= withheldMs[hasRun ? 'hasRun' : 'stepFailed']) return null;
+  if (status === 'failed')
+    return wasInterrupted(last, context.known) ? null : `${id} has failed: ${message ?? 'unknown reason'}`;
   // Clients can fill new space. The finding itself knows whether a rebalance that has counted its bytes can move more.
   const isCounted =
     goal.kind === 'rebalance' && !goal.isLayoutOnly && steps.some((step) => step.movedBytes !== undefined);

@@ -79,8 +79,9 @@ function offerFor(action: FindingAction): PlanChoice | Link | null {
     case 'repair':
       return repairPlanFor(action.code, action.subject);
     case 'grow':
-    case 'show-slots':
       return planFor(action.volume, 'Expand volume …', { goal: 'grow' });
+    case 'show-slots':
+      return planFor(action.volume, 'Check slots …', { goal: 'grow' });
     case 'rebalance':
       return planFor(action.volume, 'Rebalance …', { goal: 'rebalance' });
     case 'fix-layout':

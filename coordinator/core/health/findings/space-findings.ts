@@ -105,9 +105,11 @@ function findFull(
     if (!isUseful && conclusion?.isRebalanceUseful !== true) {
       const obstacle = conclusion && obstacleOf(conclusion);
       if (obstacle) return { as: obstacle };
-      return describeDeletedFiles(whole) === null ? {} : { as: 'deleted-files' };
+      if (describeDeletedFiles(whole) !== null) return { as: 'deleted-files' };
+      const isIdle = decision?.kind === 'nothing-to-do' || decision?.kind === 'off';
+      return isUnbalanced && isIdle && isOnlyPart() ? { as: 'settled' } : {};
     }
-    if (whyStaying() !== null) return { as: caseWithoutMoves(facts) };
+    if (whyStaying() !== null) return { as: caseWithoutMoves(facts, decision) };
     const isRefused = lastRefusedRebalance(state, whole.volume, cluster.now) !== undefined;
     return { as: isRefused ? 'cancelled' : 'unbalanced' };
   };
@@ -162,29 +164,31 @@ function isLevel({ subvolumes }: ClusterVolume): boolean {
 const casesWithoutMoves = ['enlarged', 'without-layout', 'sharded', 'unmovable'] as const;
 
 /** What helps a full subvolume whose files stay where they are. */
-function caseWithoutMoves(facts: VolumeFacts): (typeof casesWithoutMoves)[number] {
+function caseWithoutMoves(
+  facts: VolumeFacts,
+  decision: GrowthConclusion['decision'] | undefined,
+): (typeof casesWithoutMoves)[number] {
   const { state, volume } = facts;
   if (volume.fullest !== null && canGrowInPlace(state, volume, volume.fullest)) return 'enlarged';
-  if (needsLayout(facts)) return 'without-layout';
+  if (decision?.kind !== 'changing' && decision?.kind !== 'growing' && needsLayout(facts))
+    return 'without-layout';
   return isSharded(volume.volume) ? 'sharded' : 'unmovable';
 }
 
-/** Whether a fix-layout can end the finding. A sharded volume is in danger as long as any subvolume is low. */
 function needsLayout(facts: VolumeFacts): boolean {
-  const { volume } = facts.volume;
-  return !isSharded(volume) && (lacksLayout(facts.state, volume) || whyLayoutIncomplete(facts) !== null);
+  return lacksLayout(facts.state, facts.volume.volume) || whyLayoutIncomplete(facts) !== null;
 }
 
 /** Whether `plan` gives space where it lacks. `isStaying` if only a subvolume lacks it, and its files cannot be moved. */
 function endsShortage(plan: Plan, facts: VolumeFacts, isStaying: () => boolean): boolean {
   const { goal, before } = plan;
-  if (goal.kind === 'rebalance') return !goal.isLayoutOnly || needsLayout(facts);
+  // A sharded volume is in danger as long as any subvolume is low.
+  const canRest = !isSharded(facts.volume.volume);
+  if (goal.kind === 'rebalance') return !goal.isLayoutOnly || (canRest && needsLayout(facts));
   if (goal.kind !== 'grow' || relieves(plan)) return isGrowth(goal);
   // A volume that was low as a whole comes to rest when its new files go to the new bricks.
-  const mayRest =
-    !isSharded(facts.volume.volume) &&
-    (before.subvolumes < 2 || freePercentOf(before) < facts.policy.level.freePercent);
-  return mayRest || !isStaying();
+  const wasLow = before.subvolumes < 2 || freePercentOf(before) < facts.policy.level.freePercent;
+  return (canRest && wasLow) || !isStaying();
 }
 
 function detailsOfWaste(volume: ClusterVolume): { as: string; NAME: string } {

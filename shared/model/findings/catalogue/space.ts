@@ -20,8 +20,17 @@ const cancelled: Advice = {
   actions: ['rebalance', 'show-volume'],
 };
 
+const settled: Advice = {
+  cause:
+    'The last rebalance could not relieve the full subvolume, because the layout assigns its files to it.',
+  remedy:
+    'Delete files, or enlarge the disks of the full subvolume. Otherwise expand the volume, and then rebalance it: only new bricks change the layout.',
+  command: 'mortar volume grow VOLUME',
+  actions: ['grow'],
+};
+
 const withoutMoving =
-  'delete files, or enlarge the disks of the full subvolume. Mortar then starts or offers the expansion of their filesystems. New bricks and a fix-layout do not relieve that subvolume.';
+  'delete files, or enlarge the disks of the full subvolume. Mortar then starts or offers the expansion of their filesystems. New bricks do not relieve that subvolume. A fix-layout helps only if bricks were added by hand without one.';
 
 const staying =
   'Some subvolumes are fuller than others, and a rebalance could damage or hide files of this volume.';
@@ -46,7 +55,7 @@ const unmoved = {
   },
   'without-layout': {
     cause: 'Bricks were added without a fix-layout, so existing directories do not use them.',
-    remedy: 'Create a plan to fix the layout, then approve it.',
+    remedy: 'Create a plan to fix the layout, then approve it. That spreads new files, but frees no space.',
     command: 'mortar volume rebalance VOLUME --layout-only',
     actions: ['fix-layout'],
   },
@@ -180,6 +189,7 @@ const casesOfLowSpace: Readonly<Record<string, Advice>> = {
   },
   unbalanced,
   cancelled,
+  settled,
   ...unmoved,
   unsupported,
   ...planned,

@@ -82,7 +82,7 @@ describe.each<[string, State, string]>([
   test('has a finding with the reason, and a remedy that moves no files', () => {
     expect(findingOf(state)).toMatchObject({
       sentence: expect.stringContaining(`its files cannot be moved: ${reason}`),
-      remedy: expect.stringMatching(/enlarge the disks.*New bricks and a fix-layout do not relieve/),
+      remedy: expect.stringMatching(/enlarge the disks.*New bricks do not relieve/),
     });
   });
 

@@ -7,7 +7,7 @@ import type { Preview } from '../../../../coordinator/core/plans/goal-rule.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
-import { hourMs, minuteMs } from '../../../../shared/lib/time.ts';
+import { dayMs, hourMs, minuteMs } from '../../../../shared/lib/time.ts';
 import type { Finding, FindingCode } from '../../../../shared/model/findings/finding.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { PlanRequest } from '../../../../shared/model/plan/goal.ts';
@@ -93,18 +93,52 @@ test('once those disks have grown, the expansion of their filesystems is offered
   expect([offers(finding), finding.remedy]).toEqual([['grow'], expect.stringMatching(/have grown/)]);
 });
 
+/** An expansion that was cancelled before its fix-layout. */
+function withoutLayout(): PlanRecord {
+  const record = endedExpansion();
+  const first = record.plan.steps.findIndex(({ kind }) => kind === 'fix-layout');
+  const steps = record.steps.map((step, at) => (at < first ? step : { ...step, status: 'waiting' as const }));
+  return { ...record, status: 'cancelled', steps };
+}
+
+test('new bricks of a sharded volume that lack a fix-layout are offered one, and only one', () => {
+  const pool = createPool(sharded());
+  const cancelled = withoutLayout();
+  keep(pool, cancelled);
+  expect(offers(shown(pool, low))).toEqual(['fix-layout']);
+  start(pool, fixLayout);
+  const asOnlyPlan = pool.memory;
+  pool.memory = { ...asOnlyPlan, plans: new Map([...asOnlyPlan.plans, [cancelled.plan.id, cancelled]]) };
+  const during = shown(pool, low);
+  expect([offers(during), during.isAutomatic]).toEqual([[], undefined]);
+  pool.memory = asOnlyPlan;
+  const done = runToEnd(pool, off);
+  pool.memory = { ...pool.memory, plans: new Map([cancelled, done].map((each) => [each.plan.id, each])) };
+  pool.now += 2 * dayMs;
+  expect(offers(shown(pool, low))).toEqual([]);
+});
+
+test('after a rebalance that could move next to nothing, the finding says that bricks alone do not help', () => {
+  const pool = createPool(uneven(0.5, 90));
+  start(pool, { ...fixLayout, isLayoutOnly: false });
+  const record = runToEnd(pool, off);
+  const steps = record.steps.map((step) => ({ ...step, movedBytes: 1024 }));
+  keep(pool, { ...record, steps });
+  pool.cluster.servers = uneven(0.5, 90).servers;
+  const finding = shown(pool, 'volume-full');
+  expect(offers(finding)).toEqual(['grow']);
+  expect(finding.remedy).toMatch(/^Delete files, or enlarge the disks.*and then rebalance it/);
+});
+
 test('a fix-layout is offered for files that cannot be moved only if new bricks lack it', () => {
   const onUnsafeVersion = onServer('gluster1', ({ gluster }) => ({
     gluster: { kind: 'seen', seenAt: morning, value: { ...seenValue(gluster), version: '11.0' } },
   }));
   const spec = { ...off, change: onUnsafeVersion };
   const pool = createPool(uneven(12, 90));
-  const record = endedExpansion();
-  const first = record.plan.steps.findIndex(({ kind }) => kind === 'fix-layout');
-  const steps = record.steps.map((step, at) => (at < first ? step : { ...step, status: 'waiting' as const }));
-  keep(pool, { ...record, status: 'cancelled', steps });
+  keep(pool, withoutLayout());
   expect(offers(shown(pool, low, spec))).toEqual(['fix-layout']);
-  keep(pool, record);
+  keep(pool, endedExpansion());
   expect(offers(shown(pool, 'subvolume-filled', spec))).toEqual(['show-volume']);
 });
 
@@ -120,7 +154,9 @@ test('a repair that would be refused is not offered, and the finding says why', 
   pool.cluster.servers.gluster2 = { b1: { isDown: true, isReadOnly: true }, b2: {} };
   const finding = shown(pool, 'brick-down');
   expect([offers(finding), finding.command]).toEqual([['replace-brick'], undefined]);
-  expect(finding.remedy).toMatch(/^Mortar cannot repair this now: .*read-only/);
+  expect(finding.remedy).toMatch(
+    /^Mortar cannot repair this now: .*read-only.*Once the cause is removed: mortar repair/,
+  );
 });
 
 describe('a repair after which the brick is still down', () => {
@@ -141,6 +177,12 @@ describe('a repair after which the brick is still down', () => {
     expect(finding.remedy).toContain('Find the cause in the log of the brick');
     expect(finding.remedy).toContain(`Once the cause is removed: mortar repair brick-down ${subject}.`);
     expect(finding.command?.text).toBe(`mortar plan show ${record.plan.id}`);
+  });
+
+  test('is offered after a day, as no report shows whether the cause was removed', () => {
+    const { pool } = tried();
+    pool.now += dayMs;
+    expect(offers(shown(pool, 'brick-down'))).toContain('repair');
   });
 
   test('is offered for a later outage', () => {
@@ -196,4 +238,5 @@ test('a fix-layout that is done without ending its finding is not offered again'
   const finding = shown(pool, 'rebalance-failed');
   expect(offers(finding)).toEqual(['show-plan', 'rebalance']);
   expect(finding.remedy).toContain(`${record.plan.id} is done, but has not ended this finding`);
+  expect(finding.remedy).toContain('Once the cause is removed: mortar volume rebalance vol1 --layout-only.');
 });

@@ -18,7 +18,7 @@ test.each<[FindingCode, string | undefined, string[], boolean]>([
   ['volume-full', 'cancelled', ['Rebalance …', 'View volume'], true],
   ['volume-full', 'sharded', [], false],
   ['volume-low-on-space', 'without-layout', ['Fix layout …'], true],
-  ['no-room-to-grow', undefined, ['Expand volume …', 'View disks'], false],
+  ['no-room-to-grow', undefined, ['Check slots …', 'View disks'], false],
   ['volume-full', 'proposed', ['View plan'], true],
   ['rebalance-failed', undefined, ['Rebalance …', 'Fix layout …'], false],
   ['server-dead', undefined, ['Retire server …'], false],
