@@ -19,6 +19,9 @@ export function placeNewVolume(
   const { sets, missing } = anywhere.placement;
   if (missing !== null || !sets.some(({ bricks }) => bricks.some(({ slot }) => isShared(slot))))
     return anywhere;
+  const empty = ground.cluster.slots.filter((slot) => !isShared(slot));
+  // A search that fails tries every number of subvolumes, which takes half a second with 1,000 slots.
+  if (!maySuffice(empty, volume.shape, Math.min(...sizes))) return anywhere;
   const alone = placeOn({
     ...ground,
     whyUnwanted: (slot) =>
@@ -27,6 +30,14 @@ export function placeNewVolume(
   });
   const isAsSafe = crowdingOf(alone.placement, ground) <= crowdingOf(anywhere.placement, ground);
   return alone.placement.missing === null && isAsSafe ? alone : anywhere;
+}
+
+function maySuffice(slots: readonly ClusterSlot[], shape: NewVolume['shape'], sizeBytes: number): boolean {
+  const bytes = slots.reduce((sum, { filesystem }) => sum + (filesystem?.sizeBytes ?? 0), 0);
+  return (
+    new Set(slots.map(({ server }) => server)).size >= shape.members &&
+    (bytes * shape.dataBricks) / shape.data >= sizeBytes
+  );
 }
 
 /** The most bricks of one subvolume in a zone, summed over the levels of zones. */
