@@ -4,7 +4,7 @@
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { isSameJson } from '../../../shared/lib/same-json.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
-import { dayMs, hourMs } from '../../../shared/lib/time.ts';
+import { hourMs } from '../../../shared/lib/time.ts';
 import type { FindingAction } from '../../../shared/model/findings/action.ts';
 import { lastResortOf } from '../../../shared/model/findings/catalogue/last-resorts.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
@@ -33,8 +33,8 @@ interface Vain {
   readonly record?: PlanRecord;
 }
 
-/** A plan can fail for a cause that no report shows, so that its end cannot be seen either. It is offered again after this time. */
-const withheldMs = { stepFailed: hourMs, hasRun: dayMs };
+/** A step can fail for a cause that no report shows, so that its end cannot be seen either. */
+const failedStepMs = hourMs;
 /** Drafts for a finding of each of 1,000 volumes take a quarter of a second. The others get their turn as these end. */
 const mostDrafts = 30;
 
@@ -105,7 +105,7 @@ function whyInVain(last: PlanRecord, context: Context): string | null {
   const { plan, status, steps, message, endedAt } = last;
   const { id, goal } = plan;
   const hasRun = status === 'done' || steps.every((step) => step.status === 'done');
-  if (context.cluster.now - (endedAt ?? 0) >= withheldMs[hasRun ? 'hasRun' : 'stepFailed']) return null;
+  if (!hasRun && context.cluster.now - (endedAt ?? 0) >= failedStepMs) return null;
   if (status === 'failed')
     return wasInterrupted(last, context.known) ? null : `${id} has failed: ${message ?? 'unknown reason'}`;
   // Clients can fill new space. The finding itself knows whether a rebalance that has counted its bytes can move more.

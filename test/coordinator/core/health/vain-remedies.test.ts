@@ -179,10 +179,12 @@ describe('a repair after which the brick is still down', () => {
     expect(finding.command?.text).toBe(`mortar plan show ${record.plan.id}`);
   });
 
-  test('is offered after a day, as no report shows whether the cause was removed', () => {
+  test('is still only named after two days', () => {
     const { pool } = tried();
-    pool.now += dayMs;
-    expect(offers(shown(pool, 'brick-down'))).toContain('repair');
+    pool.now += 2 * dayMs;
+    const finding = shown(pool, 'brick-down');
+    expect(offers(finding)).not.toContain('repair');
+    expect(finding.remedy).toContain('Once the cause is removed: mortar repair');
   });
 
   test('is offered for a later outage', () => {
