@@ -34,11 +34,13 @@ export function emptyTrash(input: WasteBrick & { root: string; before: number; f
   return null;
 }
 
-/** The move into the trash sets the ctime on the brick. */
+/** The move into the trash sets the ctime on the brick. A filesystem that is mounted there is no part of it. */
 function* filesInTrash({ brick, volumeId }: WasteBrick, before: number): Generator<Entry> {
   const tree = openTree(brick, volumeId);
   const top = tree.at({ gfid: trashGfid }, {}, (entry) => (isDirectory(entry) ? pathOf(entry) : null));
   if (top === null) return;
-  for (const entry of tree.walk({ top, attributes: [attribute.shardSize], onUnreadable: () => {} }))
+  const skips = (entry: Entry): boolean =>
+    isDirectory(entry) && entry.status.filesystem !== entry.parent?.status.filesystem;
+  for (const entry of tree.walk({ top, skips, attributes: [attribute.shardSize], onUnreadable: () => {} }))
     if (!isDirectory(entry) && timeStamp.test(entry.name) && entry.status.ctimeMs < before) yield entry;
 }

@@ -13,6 +13,7 @@ import { partsOf } from '../../../../../agent/privileged/work/waste/waste-list.t
 import { runCommand } from '../../../../../shared/runtime/run-command.ts';
 import { runTaskHere } from '../../../../support/agent/run-task.ts';
 import { describeWithAttributes, scratchBrick } from '../../brick/entries/scratch-brick.ts';
+import { canMakeLoopDisks } from '../../disks/loop-disk.ts';
 
 const gfid = (number: number): string => `00000000-0000-0000-0000-${`${number}`.padStart(12, '0')}`;
 
@@ -173,6 +174,21 @@ describeWithAttributes('the trash of a brick', () => {
       'bin/notes',
       'restored',
     ]);
+  });
+
+  test.skipIf(!canMakeLoopDisks())('does not include a filesystem that is mounted in it', async () => {
+    const { sh, work } = brickWithTrash();
+    sh(`mkdir bin/mounted; mount -t tmpfs none bin/mounted; touch bin/mounted/c${stamp}; sleep 0.05`);
+    onTestFinished(() => void sh('umount bin/mounted'));
+    const { trash } = await listWaste(work);
+    expect([trash.inodes, await deleteTrash(trash, work), sh('ls bin/mounted')]).toEqual([3, 0, `c${stamp}`]);
+  });
+
+  test('loses only the name of a link', async () => {
+    const { sh, work } = brickWithTrash();
+    sh(`ln live${stamp} bin/hard${stamp}; ln -s ../../outside bin/soft${stamp}; sleep 0.05`);
+    expect(await deleteTrash((await listWaste(work)).trash, work)).toBe(0);
+    expect(sh(`ls bin; ls live${stamp} ../outside/b${stamp} | wc -l`)).toBe('deep\nlink\nnotes\n2');
   });
 
   test('stays if it has more files than were approved, or if the directory is no longer the brick', async () => {
