@@ -76,7 +76,10 @@ export async function growPartition(
   edges: StackEdges,
 ): Promise<void> {
   const end = own.start + sizeBytes;
-  if (own.end < end) await requireUnused(disk, Math.ceil(own.end / mebibyte) * mebibyte, end, edges);
+  // The content of a partition outlasts its entry. It would begin at once, at the next mebibyte, or after the record of a logical one.
+  const aligned = Math.ceil(own.end / mebibyte) * mebibyte;
+  for (const from of new Set([own.end, aligned, aligned + mebibyte]))
+    if (from < end) await requireUnused(disk, from, end, edges);
   const options = [
     '--quiet',
     '--lock',
@@ -93,7 +96,6 @@ export async function growPartition(
   await outputOf('/usr/bin/partx', ['--update', `--nr=${own.index}`, disk], edges);
 }
 
-/** The content of a partition outlasts its entry in the table. It would begin at the next mebibyte. */
 async function requireUnused(disk: string, from: number, to: number, edges: StackEdges): Promise<void> {
   const args = [
     '--probe',

@@ -18,17 +18,20 @@ const disks = { ...systemDisks, runCommand, filesystem: systemFilesystem };
 const edges = { runCommand, disks, readMounts: () => readMounts(systemFilesystem) } as unknown as VerbEdges;
 
 /** A disk of 1 GiB whose table was written when it had 500 MiB. `table` is a script of sfdisk. */
-async function enlargedDisk(table: string, index = 1) {
-  const { device: disk, close } = makeLoopDisk(1024 * MiB);
+async function enlargedDisk(table: string, index = 1, sectorBytes = 512) {
+  const { device: disk, close } = makeLoopDisk(1024 * MiB, false, sectorBytes);
+  const small = makeLoopDisk(500 * MiB, false, sectorBytes);
   const directory = mkdtempSync(join(tmpdir(), 'mortar-layers-'));
   const [device, mountPoint] = [`${disk}p${index}`, join(directory, 'mount')];
   const sh = (script: string): string => run('sh', '-ec', `cd ${directory}; ${script}`);
   onTestFinished(() => {
     sh('! mountpoint -q mount || umount mount');
     close();
+    small.close();
     rmSync(directory, { recursive: true });
   });
-  sh(`truncate -s 500M small; printf '${table}\\n' | sfdisk --quiet small; dd if=small of=${disk} bs=64K conv=sparse,fsync status=none
+  sh(`printf '${table}\\n' | sfdisk --quiet --no-reread --no-tell-kernel ${small.device}
+    dd if=${small.device} of=${disk} bs=64K conv=sparse,fsync status=none
     partx --add ${disk}; mkfs.xfs -q ${device}; mkdir mount; mount ${device} mount`);
   writeFileSync(join(mountPoint, 'file'), 'kept');
   const find = async () => (await findLayers([device], disks)).get(device);
@@ -67,6 +70,28 @@ describe.skipIf(!canMakeLoopDisks())('a partition on an enlarged disk', () => {
     ]);
   });
 
+  test.each([
+    ['a GPT', 'label: gpt\\nsize=310M\\nstart=450M, size=8M', 1, 512],
+    ['a GPT with sectors of 4096 bytes', 'label: gpt\\nsize=310M\\nstart=450M, size=8M', 1, 4096],
+    ['a DOS table that is out of order', 'label: dos\\nstart=450M, size=8M\\nstart=1M, size=310M', 2, 512],
+    ['a DOS table with logical ones', 'label: dos\\nsize=310M\\nstart=450M, type=5\\nstart=451M', 1, 512],
+  ])('in %s grows only up to the next one', async (_, table, index, sectorBytes) => {
+    const { disk, step, sh, entries } = await enlargedDisk(table, index, sectorBytes);
+    sh(`dd if=/dev/urandom of=${disk} bs=1M seek=451 count=7 conv=fsync status=none`);
+    const others = () => [
+      entries().replace(new RegExp(`^(${index} \\d+) \\d+`, 'm'), '$1'),
+      sh(`dd if=${disk} bs=1M skip=450 count=8 iflag=direct status=none | md5sum`),
+    ];
+    const before = others();
+    expect((await runStep(step, edges)).kind).toBe('done');
+    expect([others(), Number(sh(`blockdev --getsize64 ${step.device}`))]).toEqual([before, 449 * MiB]);
+  });
+
+  test('has no room before another logical one, whose record lies between them', async () => {
+    const { step } = await enlargedDisk('label: dos\\ntype=5\\nsize=310M\\nstart=450M', 5);
+    expect(step.layers).toBeUndefined();
+  });
+
   const single = 'label: gpt\\nsize=400M';
 
   test('has no room before another one, even if only the kernel still has that', async () => {
@@ -86,9 +111,14 @@ describe.skipIf(!canMakeLoopDisks())('a partition on an enlarged disk', () => {
     expect(entries()).toBe(before);
   });
 
-  test('stays if the filesystem of a deleted partition follows it', async () => {
-    const { disk, step, sh, entries } = await enlargedDisk(single);
-    sh(`truncate -s 8M lost; mkfs.ext4 -q lost; dd if=lost of=${disk} bs=1M seek=401 conv=fsync status=none`);
+  test.each([
+    ['at the next mebibyte', 'label: gpt\\nsize=819100', 401 * MiB],
+    ['at the next sector', 'label: dos\\nstart=63, size=803187', 803_250 * 512],
+    ['after the record of a logical one', 'label: dos\\nsize=400M', 402 * MiB],
+  ])('stays if the filesystem of a deleted partition follows it %s', async (_, table, at) => {
+    const { disk, step, sh, entries } = await enlargedDisk(table);
+    sh(`truncate -s 8M lost; mkfs.ext4 -q lost
+      dd if=lost of=${disk} bs=1M seek=${at} oflag=seek_bytes conv=fsync status=none`);
     const before = entries();
     expect(await runStep(step, edges)).toMatchObject({
       kind: 'failed',
