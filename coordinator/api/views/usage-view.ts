@@ -3,7 +3,7 @@
 import { type Static, Type } from 'typebox';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { type BrickUsage, largestFirst, mostUsageRows } from '../../../shared/model/report/brick-usage.ts';
-import { sumWaste, WasteAmount } from '../../../shared/model/report/waste.ts';
+import { sumWaste, WasteAmount, type WasteKind } from '../../../shared/model/report/waste.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import { dataBricksPerSubvolume, isSharded } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterBrick, ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
@@ -118,17 +118,19 @@ export function viewUsage(cluster: Cluster, whole: ClusterVolume): UsageView {
   };
 }
 
-/** From the scan or the count of waste, whichever is newer. Only the count finds shards. */
+/** A newer count of waste can add to the scan. It leaves out what other bricks still name, but only it finds shards. */
 function orphansOn({ server, seen }: ClusterBrick, hasShards: boolean): Amount | null {
   const [scan, count] = [lastScanOf(seen), seen?.waste?.count];
   if (count === undefined || server === null)
     return hasShards && scan?.usage.orphans.count === 0 ? null : (scan?.usage.orphans ?? null);
+  const partOf = (kind: WasteKind) => sumWaste(count.parts.filter((part) => part.kind === kind));
+  const [counted, shards] = [partOf('orphans'), partOf('shards')];
   const isScanNewer = scan && scan.from + server.state.reportAt - server.state.report.sentAt > count.askedAt;
-  const { inodes, bytes } = sumWaste(
-    count.parts.filter(({ kind }) => kind === 'shards' || (kind === 'orphans' && !isScanNewer)),
-  );
-  const scanned = isScanNewer ? scan.usage.orphans : { count: 0, bytes: 0 };
-  return { count: inodes + scanned.count, bytes: bytes + scanned.bytes };
+  const files =
+    scan && (isScanNewer || scan.usage.orphans.count > counted.inodes)
+      ? scan.usage.orphans
+      : { count: counted.inodes, bytes: counted.bytes };
+  return { count: files.count + shards.inodes, bytes: files.bytes + shards.bytes };
 }
 
 /** A request also has the waste counted, unless something prevents that, such as a freeze. */

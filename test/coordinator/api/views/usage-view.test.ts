@@ -32,6 +32,12 @@ test.each([
   });
 });
 
+test('a newer count does not hide the orphans that other bricks still name', () => {
+  const orphans = { count: 1, bytes: GiB };
+  const scanned = { ...walk, usage: { ...usage, orphans } };
+  expect(usageWith({ walk: scanned, waste: counted(0, 0) }).orphans).toEqual(orphans);
+});
+
 test('the orphans of a sharded volume are unknown without a count', () => {
   expect([usageWith({}).orphans, usageWith({}, { 'features.shard': 'on' }).orphans]).toEqual([none, null]);
 });
