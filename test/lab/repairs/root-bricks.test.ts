@@ -76,6 +76,7 @@ describeLab('bricks on root filesystems', () => {
     for (const server of servers) await server.sh('rm /opt/system');
     const bricks = servers.map(({ host }) => `${host}:/bricks/b1/tight`).join(' ');
     await first.sh(`gluster --mode=script volume create tight replica 3 ${bricks}; gluster volume start tight
+      gluster volume set tight user.mortar-check-io off # The roots have ext4, and the disks XFS.
       mkdir /mnt/tight; mount -t glusterfs ${first.host}:/tight /mnt/tight
       fallocate -l $(( $(stat -f -c '(%a - %b * 15 / 100) * %S' /mnt/tight) )) /mnt/tight/film`);
     await untilReported(mortar, 'tight', 3);
