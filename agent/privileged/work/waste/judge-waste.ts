@@ -68,7 +68,8 @@ export async function deleteTrash(
   if ((await count()) > approved.inodes) return null;
   await withMounts(work, async ({ rootOf }) => {
     const root = await rootOf(present(graph.bricks[position], 'the brick').client);
-    await runTask('trash-empty', { ...place, root, forMs: emptyingMs }, deleteLimits);
+    const volumeRoot = await rootOf(graph.distribute);
+    await runTask('trash-empty', { ...place, root, volumeRoot, forMs: emptyingMs }, deleteLimits);
   });
   return count();
 }

@@ -23,11 +23,25 @@ export function countTrash(place: WasteBrick & { readonly before?: number }): Tr
   return trash;
 }
 
-/** Deletes what was in the trash at `before`, through the mount at `root`. Stops after `forMs`. */
-export function emptyTrash(input: WasteBrick & { root: string; before: number; forMs: number }): null {
-  const mount = openTree(input.root);
+interface Emptying extends WasteBrick {
+  /** The mounts of the brick and of the whole volume. */
+  readonly root: string;
+  readonly volumeRoot: string;
+  readonly before: number;
+  readonly forMs: number;
+}
+
+/** Deletes what was in the trash at `before`. Stops after `forMs`. */
+export function emptyTrash(input: Emptying): null {
+  const [brick, mount, volume] = [openTree(input.brick), openTree(input.root), openTree(input.volumeRoot)];
   const endsAt = performance.now() + input.forMs;
-  for (const entry of filesInTrash(input, input.before)) {
+  // A directory in the trash gets its gfid at the first lookup. The mount of each brick would choose another one: a split-brain.
+  function ensureGfid(directory: Entry): boolean {
+    const path = pathOf(directory);
+    const hasGfid = (): boolean => brick.at(path, { gfid: true }, ({ gfid }) => gfid) !== null;
+    return hasGfid() || (volume.at(path, {}, () => true) !== null && hasGfid());
+  }
+  for (const entry of filesInTrash(input, input.before, ensureGfid)) {
     mount.at(pathOf(entry), {}, ({ directory, name }) => unlessGone(() => unlinkAt(directory, name, false)));
     if (performance.now() > endsAt) break;
   }
@@ -35,12 +49,16 @@ export function emptyTrash(input: WasteBrick & { root: string; before: number; f
 }
 
 /** The move into the trash sets the ctime on the brick. A filesystem that is mounted there is no part of it. */
-function* filesInTrash({ brick, volumeId }: WasteBrick, before: number): Generator<Entry> {
+function* filesInTrash(
+  { brick, volumeId }: WasteBrick,
+  before: number,
+  mayEnter = (_directory: Entry): boolean => true,
+): Generator<Entry> {
   const tree = openTree(brick, volumeId);
   const top = tree.at({ gfid: trashGfid }, {}, (entry) => (isDirectory(entry) ? pathOf(entry) : null));
   if (top === null) return;
   const skips = (entry: Entry): boolean =>
-    isDirectory(entry) && entry.status.filesystem !== entry.parent?.status.filesystem;
+    isDirectory(entry) && (entry.status.filesystem !== entry.parent?.status.filesystem || !mayEnter(entry));
   for (const entry of tree.walk({ top, skips, attributes: [attribute.shardSize], onUnreadable: () => {} }))
     if (!isDirectory(entry) && timeStamp.test(entry.name) && entry.status.ctimeMs < before) yield entry;
 }

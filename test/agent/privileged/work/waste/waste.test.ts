@@ -153,7 +153,7 @@ describeWithAttributes('the trash of a brick', () => {
   const stamp = '_2027-01-05-112820';
   /** The brick stands in for its own mount. */
   const brickWithTrash = () =>
-    brickWith(`ln -s brick ../own; mkdir -p bin/deep; adopt bin 5; ln -s ../../outside bin/link
+    brickWith(`ln -s brick ../own; ln -s brick ../set; mkdir -p bin/deep; adopt bin 5; adopt bin/deep 6 5; ln -s ../../outside bin/link
       file bin/deep/a_2027-01-05_222804_+0000 10 8192; file "bin/$odd"${stamp} 11; file bin/restored${stamp} 12
       file bin/notes 13; file live${stamp} 14; touch ../outside/b${stamp}; sleep 0.05`);
 
@@ -182,6 +182,15 @@ describeWithAttributes('the trash of a brick', () => {
     onTestFinished(() => void sh('umount bin/mounted'));
     const { trash } = await listWaste(work);
     expect([trash.inodes, await deleteTrash(trash, work), sh('ls bin/mounted')]).toEqual([3, 0, `c${stamp}`]);
+  });
+
+  test('keeps the files of a directory to which the volume has given no gfid', async () => {
+    const { sh, work } = brickWithTrash();
+    sh('setfattr -x trusted.gfid bin/deep');
+    expect([await deleteTrash((await listWaste(work)).trash, work), sh('ls bin/deep | wc -l')]).toEqual([
+      1,
+      '1',
+    ]);
   });
 
   test('loses only the name of a link', async () => {
