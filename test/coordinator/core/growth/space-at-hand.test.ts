@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { dueCounts } from '../../../../coordinator/core/chores/count-waste.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
+import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { unrequestedLosses } from '../../../../shared/model/plan/unrequested-losses.ts';
@@ -26,6 +27,13 @@ describe('the trash', () => {
     const state = stateOf(cluster(12), { waste: withTrash() });
     expect(decideIn(state).plan?.reasons[1]).toContain(advice);
     expect(started(state)).toEqual([['grow', 'running']]);
+  });
+
+  test('delays no expansion while its repair awaits an approval', () => {
+    const state = stateOf(cluster(12), { waste: withTrash() });
+    const plan = previewRepair(state, 'trash-kept', 'vol1').plan!;
+    const plans = new Map([[plan.id, proposePlan(plan, 'operator')]]);
+    expect(started({ ...state, plans })).toEqual([['grow', 'running']]);
   });
 
   test('is named if no slot is free', () => {
