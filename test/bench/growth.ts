@@ -1,5 +1,6 @@
 // How much longer Mortar takes than hands: from the beat that crosses the level to the new space in `df` on the mount,
 // beside the same gluster commands typed one after the other. Both in one lab, in turn, hold set to 0. The full form also expands large trees.
+import { setTimeout } from 'node:timers/promises';
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import { defaultPolicy, type Policy } from '../../shared/model/policy/policy.ts';
@@ -39,6 +40,8 @@ export const growth: Bench = {
     const silent = { debug() {}, info() {}, warn() {}, error() {} };
     const bus = await connectNatsBus({ access: await busAccessOf(mortar), name: 'bench', log: silent });
     try {
+      // Mortar adds no brick in the first half minute of a glusterd.
+      await setTimeout(30_000);
       const byMortar: number[] = [];
       const byHand: number[] = [];
       for (let run = 1; run <= (isShort ? shortRuns : runs); run += 1) {

@@ -10,7 +10,7 @@ import { waitForThinPools } from '../chores/relieve-thin-pools.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
-import { isRetirement, onlyAwaitsEnd } from '../execution/concurrent-plans.ts';
+import { emptiesTrash, isRetirement, onlyAwaitsEnd } from '../execution/concurrent-plans.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { canGrowInPlace } from '../growth/grow-in-place.ts';
 import { waitForHold } from '../growth/hold-and-cooldown.ts';
@@ -103,12 +103,14 @@ export function answerAlone(question: VolumeQuestion): Answer | null {
   );
 }
 
-/** A retirement does not prevent an expansion, so it is an answer only while none is needed. */
+/** A retirement or an emptying of the trash does not prevent an expansion, so it is an answer only while none is needed. */
 function whileRunning({ state, level, volume: { volume } }: VolumeQuestion): Answer | null {
   const running = openPlansFor(state, volume).filter(
     (each) => isUnderWay(each.status) && !onlyAwaitsEnd(each),
   );
-  const record = running.find((each) => level.kind !== 'below' || !isRetirement(each));
+  const record = running.find(
+    (each) => level.kind !== 'below' || !(isRetirement(each) || emptiesTrash(each)),
+  );
   return record === undefined ? null : describeRunning(record);
 }
 

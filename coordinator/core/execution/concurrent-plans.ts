@@ -39,7 +39,7 @@ export function ongoing(
   isForSpace = false,
 ): Required<Pick<PoolQuestion, 'running' | 'intent'>> {
   const isInTheWay = (record: PlanRecord): boolean => {
-    if (onlyAwaitsEnd(record)) return false;
+    if (onlyAwaitsEnd(record) || (isForSpace && emptiesTrash(record))) return false;
     if (volume === undefined || isChangingPool(state, cluster, record)) return true;
     if (volume === null) return isRetirement(record);
     const { id } = volume.volume;
@@ -58,7 +58,7 @@ export function isChangingPool(state: State, cluster: Cluster, record: PlanRecor
   const isOfPool = volumeOf(plan.goal) === null && !isRetirement(record) && plan.goal.kind !== 'repair';
   if (isOrderOut(state, record, cluster.now)) return true;
   // Other pools go on.
-  if (whyAwaitsUpgrade(cluster, record) !== null) return false;
+  if (whyAwaitsUpgrade(cluster, record) !== null || emptiesTrash(record)) return false;
   if (isOfPool) return true;
   if (status === 'stopping') return isRetirement(record) || !isStopHeldUp(record, cluster.now);
   if (status === 'paused') return false;
@@ -96,6 +96,11 @@ export function isHeldUp({ status, stalled, refusals = 0 }: StepProgress, now: n
 /** Whether the plan is a repair that has done its steps. Its finding can take an hour to end, so it holds back no other plan. */
 export function onlyAwaitsEnd({ plan, steps }: PlanRecord): boolean {
   return plan.goal.kind === 'repair' && steps.every(({ status }) => status === 'done');
+}
+
+/** That can take hours, so it gives way between its orders. */
+export function emptiesTrash({ plan }: PlanRecord): boolean {
+  return plan.steps[0]?.kind === 'empty-trash';
 }
 
 export function isRetirement({ plan }: PlanRecord): boolean {

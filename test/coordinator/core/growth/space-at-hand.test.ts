@@ -36,6 +36,23 @@ describe('the trash', () => {
     expect(started({ ...state, plans })).toEqual([['grow', 'running']]);
   });
 
+  test('gives its turn to an expansion while it is emptied', () => {
+    const state = stateOf(cluster(12), { waste: withTrash() });
+    const emptying = approveRepair(state, previewRepair(state, 'trash-kept', 'vol1'));
+    const plans = new Map([[emptying.plan.id, emptying]]);
+    const [ordered] = reconcile({ ...state, plans }, morning).plans.filter(
+      ({ plan }) => plan.goal.kind === 'repair',
+    );
+    const growth = reconcile(
+      { ...state, plans: new Map([[emptying.plan.id, ordered ?? emptying]]) },
+      morning,
+    ).plans.find(({ plan }) => plan.goal.kind === 'grow')!;
+    expect(growth?.status).toBe('running');
+    const { orders } = reconcile({ ...state, plans: new Map(plans).set(growth.plan.id, growth) }, morning);
+    expect(orders[0]?.step).toEqual(growth.plan.steps[0]);
+    expect(orders.map(({ step }) => step.kind)).not.toContain('empty-trash');
+  });
+
   test('is named if no slot is free', () => {
     const state = stateOf(withoutSlots, { waste: withTrash() });
     const { findings } = reconcile(state, morning);
