@@ -106,7 +106,8 @@ export function judgeName(
     end({ kind: 'differs', aspects: found, outliers: findOutliers(copies, by, judging) });
   if (isQuiet && !lacksContent) {
     const isOfName = aspects.includes('name') || aspects.includes('gfid');
-    const isMarked = looks.some(({ mark, isParentMarked }) => mark ?? (isOfName && isParentMarked));
+    // Only the heal of its directory creates or deletes a name. A replica that blames a missing one is reported as `heals-stuck`.
+    const isMarked = isPending || looks.some((look) => (isOfName ? look.isParentMarked : look.mark));
     // No heal ends the marks of fragments of which too few agree.
     const isBeyondHeal = () =>
       count >= mostLooks && judging.redundancy > 0 && findOutliers(copies, digests, judging).length === 0;

@@ -169,6 +169,27 @@ describe.runIf(process.getuid?.() === 0)('a scrub', { timeout: 120_000 }, () => 
     expect(linesOf(bricks.scrub())).toEqual(['/d/b content [1]', '/a healing', '/d/e/c healing']);
   });
 
+  test.for([
+    { mark: 'trusted.ec.dirty', redundancy: 1 },
+    { mark: 'trusted.afr.dirty', redundancy: 0 },
+  ])(
+    'leaves a missing name with $mark to the heal only if its directory is marked',
+    ({ mark, redundancy }) => {
+      const bricks = bricksWith('mkdir -p d/lost e; touch d/missing d/remains e/waiting', { redundancy });
+      bricks.sh('rm -d 1/d/{lost,missing} 1/e/waiting {0,1}/d/remains');
+      for (const path of ['d/lost', 'd/missing', 'd/remains', 'e', 'e/waiting']) {
+        bricks.setAttribute(`2/${path}`, mark, '0001');
+        bricks.sh(`touch 2/.glusterfs/indices/xattrop/${asUuid(gfidOf(path))}`);
+      }
+      expect(linesOf(bricks.scrub())).toEqual([
+        '/d/lost name [1]',
+        '/d/missing name [1]',
+        '/d/remains name [2]',
+        '/e/waiting healing',
+      ]);
+    },
+  );
+
   test('raises no alarm under writers, and still finds a bad block of a busy file', () => {
     const bricks = bricksWith('truncate -s 1M good bad; touch log');
     bricks.sh(overwrite('2/bad', 900_000));
