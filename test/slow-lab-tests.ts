@@ -39,6 +39,7 @@ export const slowLabTests = {
     ['lab/expansion/special-files', 203, 'turn', 'restore-directories directories-reset mode-forced'],
     ['lab/expansion/unsaved-bricks', 235, 'turn', 'half-added rejoin-pool'],
     ['lab/expansion/waste', 240, 'turn', 'waste'],
+    ['lab/expansion/while-healing', 150, 'turn', 'gates/volume-gates'],
     ['lab/expansion/zones', 112, 'turn', 'core/placement/'],
     ['lab/health/hanging-volumes', 89, 'turn', 'hanging-disks lookups-hang process-activity'],
     ['lab/health/quotas', 100, 'turn', 'quota'],

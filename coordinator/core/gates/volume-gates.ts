@@ -239,8 +239,8 @@ function findClosed(input: GateInput, except: readonly VolumeGateName[], changes
  */
 const triedWhileHealing: Readonly<Record<string, readonly number[]>> = {
   'replica 3': [10, 11],
-  'replica 3 arbiter 1': [10],
-  'disperse 3 redundancy 1': [10],
+  'replica 3 arbiter 1': [10, 11],
+  'disperse 3 redundancy 1': [10, 11],
 };
 
 /**
