@@ -8,7 +8,12 @@ import { brickSpec, type Cluster, type ClusterBrick, type ClusterVolume } from '
 import { asDeclared } from '../cluster/declared-options.ts';
 import { openPlansFor, plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
-import { healthCheckOption, isStoppedForSpace, needsSuspension } from '../redundancy/health-check.ts';
+import {
+  healthCheckOption,
+  isStoppedForSpace,
+  needsSuspension,
+  whyHealWontFit,
+} from '../redundancy/health-check.ts';
 import { stoppedBricks, whyNoForcedStart, whyNotStartable } from './forced-start.ts';
 
 /** A process that crashes more often has a cause that a restart does not remove. */
@@ -107,5 +112,5 @@ function whyNotNow({ intent, declaration }: State, cluster: Cluster, volume: Clu
   const { options } = asDeclared(declaration?.cluster ?? null, volume.volume.name);
   if (healthCheckOption in options && needsSuspension(volume))
     return `${healthCheckOption} is declared, so Mortar cannot suspend the check`;
-  return whyNoForcedStart(cluster, volume);
+  return whyNoForcedStart(cluster, volume) ?? whyHealWontFit(volume);
 }

@@ -233,14 +233,10 @@ function findClosed(input: GateInput, except: readonly VolumeGateName[], changes
   return [...new Set([...closedPoolGates(question), ...ofVolume, ...ofLayout])];
 }
 
-/**
- * The major versions of GlusterFS on which volumes of a type were expanded with hundreds of pending heals of files and directories. All
- * were healed completely afterwards.
- */
-const triedWhileHealing: Readonly<Record<string, readonly number[]>> = {
-  'replica 3': [10, 11],
-  'replica 3 arbiter 1': [10, 11],
-  'disperse 3 redundancy 1': [10, 11],
+/** These were expanded with hundreds of pending heals of files and directories, and all were healed completely afterwards. */
+const triedWhileHealing = {
+  types: ['replica 3', 'replica 3 arbiter 1', 'disperse 3 redundancy 1'],
+  majorVersions: [10, 11],
 };
 
 /**
@@ -249,10 +245,12 @@ const triedWhileHealing: Readonly<Record<string, readonly number[]>> = {
  */
 export function closedGrowthGates(input: GateInput, { isInPlace = false } = {}): string[] {
   const { volume } = input;
-  const versions = triedWhileHealing[describeVolumeType(volume.volume)] ?? [];
-  const isTried = serversOf(volume).every(({ gluster }) =>
-    versions.includes(versionNumbers(gluster?.version ?? '').major),
-  );
+  const { types, majorVersions } = triedWhileHealing;
+  const isTried =
+    types.includes(describeVolumeType(volume.volume)) &&
+    serversOf(volume).every(({ gluster }) =>
+      majorVersions.includes(versionNumbers(gluster?.version ?? '').major),
+    );
   // A full volume must not wait for single files that are marked on all bricks: their heal may need the new space.
   const ignoresHeals = isEvenlyMarked(volume) || (isTried && !mayBeInSplitBrain(volume));
   return findClosed(input, ignoresHeals ? ['heals-done'] : [], !isInPlace);

@@ -56,6 +56,23 @@ export function bricksAtBrim(volume: ClusterVolume): ClusterBrick[] {
   );
 }
 
+/** Why a start of the stopped bricks risks the hazard `fragments-torn`; null if it does not. */
+export function whyHealWontFit(whole: ClusterVolume): string | null {
+  if (whole.volume.kind !== 'disperse') return null;
+  const full = bricksAtBrim(whole).filter(({ isUp }) => isUp === false);
+  const marksOf = ({ seen }: ClusterBrick): number => seen?.pendingHeals ?? Number.POSITIVE_INFINITY;
+  // A file that was being written when all of them stopped has a mark on each.
+  const behind = whole.subvolumes.flatMap(({ bricks }) =>
+    bricks.filter(
+      (member) =>
+        full.includes(member) && bricks.some((other) => marksOf(other) > (other.isUp ? 0 : marksOf(member))),
+    ),
+  );
+  return behind.length === 0
+    ? null
+    : `${listBricks(behind)} may have missed writes, and a heal onto a full disk can damage fragments`;
+}
+
 /** Whether the check has stopped a brick for lack of space, and may do so again. */
 export function needsSuspension(volume: ClusterVolume): boolean {
   return bricksOf(volume).some(isStoppedForSpace) && bricksAtBrim(volume).length > 0;

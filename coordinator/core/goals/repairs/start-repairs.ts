@@ -1,5 +1,6 @@
 // Repairs that start a process of GlusterFS again: a brick, the self-heal daemon or the quota daemon. One command starts all of them.
 import type { ServerName } from '../../../../shared/model/names.ts';
+import { riskOf } from '../../../../shared/model/plan/risk.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { servedQuotasOn, unsafeQuotasOn } from '../../../../shared/model/volume/quota-daemon.ts';
 import { brickBySpec } from '../../cluster/brick-by-spec.ts';
@@ -24,6 +25,7 @@ import {
   needsSuspension,
   nextFailureMs,
   suspendedInterval,
+  whyHealWontFit,
 } from '../../redundancy/health-check.ts';
 import { draftOption } from './option-repairs.ts';
 import type { Draft, NoDraft, Repair } from './repair.ts';
@@ -36,14 +38,15 @@ export const startBrick: Repair = {
   steps: ['set-option', 'force-start'],
   summary: 'Start the brick',
   draft: draftForVolume((context) => {
-    const { state, cluster, volume, member, on, isUnasked } = context;
+    const { state, cluster, volume, member, isUnasked } = context;
     const restart = isUnasked ? judgeRestart(state, cluster, volume, member ? [member] : []) : null;
     if (restart !== null && restart.kind !== 'due') return withoutRestart(restart);
     const refusal = member && whyNotStartable(volume, member);
     if (refusal) return { refusal };
-    if (needsSuspension(volume)) return startOnFullDisks(context);
-    const watchMs = bricksOf(volume).some(({ seen }) => seen?.failedCheck) ? nextFailureMs(volume.volume) : 0;
-    return { steps: [{ ...startStep(volume, on.server), ...(watchMs > 0 && { watchMs }) }] };
+    const draft = needsSuspension(volume) ? startOnFullDisks(context) : startAndWatch(context);
+    return 'refusal' in draft
+      ? draft
+      : { ...draft, risks: riskOf('heal-fills-disk', whyHealWontFit(volume)) };
   }),
   unattended({ state, cluster, finding }) {
     const found = brickBySpec(cluster, finding.subject);
@@ -54,6 +57,11 @@ export const startBrick: Repair = {
   whyNotEnded: ({ goal: { subject } }, cluster) =>
     brickBySpec(cluster, subject)?.member.isUp === true ? null : `${subject} is not known to be up`,
 };
+
+function startAndWatch({ volume, on }: VolumeRepairContext): Draft {
+  const watchMs = bricksOf(volume).some(({ seen }) => seen?.failedCheck) ? nextFailureMs(volume.volume) : 0;
+  return { steps: [{ ...startStep(volume, on.server), ...(watchMs > 0 && { watchMs }) }] };
+}
 
 /** The other bricks on full disks are named too, because they may be about to stop. */
 function startOnFullDisks(context: VolumeRepairContext): Draft | NoDraft {

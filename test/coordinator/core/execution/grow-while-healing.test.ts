@@ -218,9 +218,10 @@ test.each<[string, string, string, Partial<VolumeSpec>]>([
   ['replica 3', '11.1', 'growing', {}],
   ['replica 3', '9.6', 'blocked', {}],
   ['arbiter', '10.3', 'growing', arbiter],
-  ['arbiter', '11.1', 'blocked', arbiter],
+  ['arbiter', '11.1', 'growing', arbiter],
   ['disperse 2+1', '10.3', 'growing', disperse],
-  ['disperse 2+1', '11.1', 'blocked', disperse],
+  ['disperse 2+1', '11.1', 'growing', disperse],
+  ['disperse 2+1', '9.6', 'blocked', disperse],
 ])('with pending heals, a full %s volume on GlusterFS %s is %s', (_, version, decision, type) => {
   const vol1 = { ...(full.volumes.vol1 as VolumeSpec), ...type };
   const pool = createPool({ ...full, volumes: { vol1 } });

@@ -10,6 +10,7 @@ import {
   buildState,
   morning,
   type PolicyChange,
+  type VolumeSpec,
 } from '../../../support/clusters/cluster-builder.ts';
 import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
 import { bricksOn } from '../../../support/plans/replacement-cases.ts';
@@ -22,6 +23,7 @@ interface Scene {
   bricks?: Record<string, object>;
   freePercent?: number;
   interval?: string;
+  type?: Partial<VolumeSpec>;
   policy?: PolicyChange;
   now?: number;
 }
@@ -32,6 +34,7 @@ function stateOf(scene: Scene, rest: Partial<State> = {}): State {
     kind: 'replicate' as const,
     members: 3,
     bricks: [1, 2, 3].map((n) => `gluster${n}:b1/vol1`),
+    ...scene.type,
     ...(interval && { options: { [option]: interval } }),
   };
   const changes = Object.entries(bricks).map(([server, brick]) => bricksOn(server, brick).change!);
@@ -75,6 +78,33 @@ test.each([
   ['on a failing disk', { isUp: false, failedCheck: 'other' }],
 ])('no brick is started beside one that is %s', (_, gluster3) => {
   expect(settle({ bricks: { ...allFull, gluster3 } }).kinds).toEqual([]);
+});
+
+const marked = { ...noSpace, pendingHeals: 1 };
+
+test.each([
+  [
+    'if all have stopped during the same write',
+    { gluster1: marked, gluster2: marked, gluster3: marked },
+    true,
+  ],
+  ['not if one has stopped earlier', { gluster1: noSpace, gluster2: marked, gluster3: marked }, false],
+  [
+    'not if the others have written on',
+    { gluster1: marked, gluster2: { pendingHeals: 1 }, gluster3: { pendingHeals: 1 } },
+    false,
+  ],
+])('dispersed bricks are started %s', (_, bricks, isStarted) => {
+  const { state, kinds } = settle({ bricks, type: { kind: 'disperse', redundancy: 1 } });
+  expect(kinds.includes('force-start')).toBe(isStarted);
+  const { plan } = previewRepair(
+    stateOf({ bricks, type: { kind: 'disperse', redundancy: 1 } }),
+    'brick-down',
+    'gluster1:/bricks/b1/vol1',
+  );
+  const warning = 'a heal onto a full disk can damage fragments';
+  expect(JSON.stringify(state.findings).includes(warning)).toBe(!isStarted);
+  expect(plan?.risks.some(({ sentence }) => sentence.includes(warning))).toBe(!isStarted);
 });
 
 test('in mode plan, the approval of the expansion also starts the bricks', () => {
