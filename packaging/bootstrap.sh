@@ -21,8 +21,8 @@ is_set_up() {
 # The pinned Node only exists for Linux. Programs that do not need Linux, such as the simulated demo, use the machine's own Node elsewhere.
 run_elsewhere() {
   case "$(node --version 2>/dev/null)" in
-  v24.*) ;;
-  *) fail "on $(uname -s) this needs Node 24, and the demo a nats-server; with Homebrew, \"brew install node@24 nats-server\" brings both" ;;
+  v26.*) ;;
+  *) fail "on $(uname -s) this needs Node 26, and the demo a nats-server; with Homebrew, \"brew install node@26 nats-server\" brings both" ;;
   esac
   [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --ignore-scripts --loglevel=error >&2 ||
     fail "npm could not install the packages, and its words above say what is in the way"
@@ -62,10 +62,18 @@ fetch_node() {
   unstuck npm install --prefix .cache/node.new --no-save --no-package-lock --ignore-scripts --no-audit --no-fund \
     --loglevel=error "$package@$node" "npm@$npm" >&2 ||
     fail "npm could not fetch Node $node: it needs the npm registry, and its words above say what is in the way"
-  .cache/node.new/node_modules/.bin/node --version >/dev/null ||
-    fail "Node $node does not run on this machine (it needs glibc 2.28 or newer)"
+  fetched=.cache/node.new/node_modules/.bin/node
+  case $($fetched --version 2>&1) in *libatomic*) install_libatomic ;; esac
+  $fetched --version >/dev/null || fail "Node $node does not run on this machine (it needs glibc 2.28 or newer)"
   rm -rf .cache/node
   mv .cache/node.new .cache/node
+}
+
+# A minimal Debian lacks it.
+install_libatomic() {
+  say "installing libatomic1"
+  { apt-get update -qq && apt-get install -qq --yes libatomic1; } >&2 ||
+    fail "Node $node needs libatomic; on Debian, run as root: apt-get install libatomic1"
 }
 
 # Only the install script of the package `node` runs: it puts the pinned Node where `npm run` finds it first.

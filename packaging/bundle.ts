@@ -67,7 +67,7 @@ async function bundle(
     splitting: hasParts,
     chunkNames: `${commandParts}/[name]-[hash]`,
     platform: 'node',
-    target: 'node24',
+    target: 'node26',
     format: 'esm',
     define: { buildSuffix: JSON.stringify(suffix) },
     // The main file of this package hides its imports from a bundler.

@@ -17,7 +17,7 @@ export async function readLog<T>(
   { limit, from: start }: Position,
 ): Promise<LogPage<T>> {
   const items: T[] = [];
-  for (let from = start; ; ) {
+  for (let from = start; ;) {
     const page = read({ from, limit: limit - items.length });
     items.push(...page.items);
     from = page.next;

@@ -15,7 +15,7 @@ export async function awaitUsage(
   pauseMs = pollMs,
 ): Promise<UsageView> {
   const { askedAt, bricks } = await client.send('POST', path, {});
-  for (let silentPolls = 0; ; ) {
+  for (let silentPolls = 0; ;) {
     await delay(pauseMs);
     const usage = await client.get(path);
     const answers = (usage.refreshes ?? []).filter(

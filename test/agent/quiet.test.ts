@@ -15,7 +15,7 @@ async function quietAgent(prepare: (agent: Awaited<ReturnType<typeof started>>) 
   const tell = (mayBeQuiet: boolean) =>
     agent.coordinator.publish(subjects.pace(), encodeMessage('pace', { mayBeQuiet }));
   async function passRounds(rounds: number): Promise<void> {
-    for (const count = agent.reports.length + rounds; agent.reports.length < count; ) {
+    for (const count = agent.reports.length + rounds; agent.reports.length < count;) {
       tell(true);
       await agent.clock.advance(1_000);
     }

@@ -1,12 +1,13 @@
 // Simulated years of a volume on unequal disks that fills at varying speed, and unevenly: how much clients could not write although the
 // volume had space, and how much was moved to avoid that. The default of mode auto, beside a policy that moves files without approval.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { dayMs } from '../../shared/lib/time.ts';
 import {
   anyWeeks,
   autoPolicy,
   liveAYear,
   movingPolicy,
+  type Week,
   type Year,
 } from '../coordinator/core/balance/live-a-year.ts';
 import { TiB } from '../coordinator/core/what-if/describe.ts';
@@ -32,20 +33,22 @@ export const year: Bench = {
   name: 'year',
   question: 'Which writes fail in a year, and how much moves, if files move only with approval?',
   async run(say) {
+    const samples = await fc.sample(anyWeeks, { numRuns: years, seed });
     return cases.flatMap((each) => {
       say(`  ${each.group}`);
-      return rowsOf(each);
+      return rowsOf(each, samples);
     });
   },
 };
 
-function rowsOf({ group, isAppending, isApproving }: (typeof cases)[number]): BenchRow[] {
+function rowsOf(
+  { group, isAppending, isApproving }: (typeof cases)[number],
+  samples: readonly Week[][],
+): BenchRow[] {
   // One subvolume holds the files that are appended to all year.
-  const weeks = fc
-    .sample(anyWeeks, { numRuns: years, seed })
-    .map((each, index) =>
-      each.map((week) => ({ ...week, hot: index % 3, extra: isAppending ? week.extra : 0 })),
-    );
+  const weeks = samples.map((each, index) =>
+    each.map((week) => ({ ...week, hot: index % 3, extra: isAppending ? week.extra : 0 })),
+  );
   const mine = weeks.map((each) => liveAYear(each, autoPolicy, isApproving ? dayMs : Infinity));
   const theirs = weeks.map((each) => liveAYear(each, movingPolicy));
   const row = (what: string, unit: string, figuresOf: Figures, isNoneWanted: boolean): BenchRow => ({

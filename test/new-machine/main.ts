@@ -9,12 +9,15 @@ import { installPrograms } from '../support/programs/install-programs.ts';
 import { listenForStop } from '../support/runner/run-checks.ts';
 import { buildRoot, runInRoot } from './debian-root.ts';
 
+/** Node needs it, and only root can install it. */
+const withLibatomic = 'apt-get update -qq; apt-get install -qq --yes libatomic1';
+
 /** Each runs as root in /srv/mortar, in a copy of the new system. */
 const cases: Readonly<Record<string, string>> = {
   root: 'MORTAR_REQUIRE_LAB=1 exec npm test',
-  user: `useradd --create-home newcomer; chown -R newcomer .; export HOME=~newcomer PATH=/usr/local/bin:/usr/bin:/bin
+  user: `${withLibatomic}; useradd --create-home newcomer; chown -R newcomer .; export HOME=~newcomer PATH=/usr/local/bin:/usr/bin:/bin
     exec setpriv --reuid=newcomer --regid=newcomer --init-groups npm test`,
-  'without-apt': 'rm /usr/bin/apt*; exec npm test',
+  'without-apt': `${withLibatomic}; rm /usr/bin/apt*; exec npm test`,
 };
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);

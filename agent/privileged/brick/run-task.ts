@@ -48,14 +48,13 @@ export interface Answer {
 
 export const readerProgram = '/usr/lib/mortar/reader.mjs';
 
-/** These keep it small: else the engine takes a batch of entries for long-lived. Early versions of Node 24 warn of their SQLite. */
+/** These keep it small: else the engine takes a batch of entries for long-lived. */
 export const readerOptions = [
   '--max-semi-space-size=1',
   '--max-old-space-size=256',
   '--heap-growing-percent=25',
   '--no-allocation-site-pretenuring',
   '--single-threaded',
-  '--no-warnings',
 ];
 
 /** A start costs as much as reading thousands of entries, so a reader waits this long for another task. */

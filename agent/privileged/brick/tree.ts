@@ -109,7 +109,7 @@ export function* namesIn(entry: WithMode, descriptor: number): Generator<string>
 
 function pathOfDirectory(brick: string, gfid: string): string | null {
   const names: string[] = [];
-  for (let at = gfid; at !== rootGfid; ) {
+  for (let at = gfid; at !== rootGfid;) {
     const handle = handleOf(brick, at);
     const stats = unlessGone(() => lstatSync(handle));
     // The handle of a client's symbolic link is a hard link to it. Damaged handles can form a circle.

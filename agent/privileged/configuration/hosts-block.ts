@@ -17,8 +17,7 @@ export interface HostsTable {
 }
 
 export type SplitTable =
-  | ({ readonly kind: 'split' } & HostsTable)
-  | { readonly kind: 'refused'; readonly sentence: string };
+  ({ readonly kind: 'split' } & HostsTable) | { readonly kind: 'refused'; readonly sentence: string };
 
 /** Finds the block in `text`. Refuses a text whose markers form more than one block or an incomplete one. */
 export function splitHosts(text: string): SplitTable {

@@ -53,8 +53,7 @@ export function createHostsFile(filesystem: Filesystem, path: string): Part<'hos
 }
 
 type ReadTable =
-  | { kind: 'read'; bytes: Buffer; mode: number; table: HostsTable }
-  | { kind: 'refused'; sentence: string };
+  { kind: 'read'; bytes: Buffer; mode: number; table: HostsTable } | { kind: 'refused'; sentence: string };
 
 async function readTable(filesystem: Filesystem, path: string): Promise<ReadTable> {
   try {

@@ -9,8 +9,7 @@ import { holdScript, mountLog, mountScript, volfileWriter } from './scripts.ts';
 
 /** A translator of a client's volfile with all below it, or a whole volume as a glusterd serves it, with its later changes. */
 type Source =
-  | { readonly volfile: string; readonly part: string }
-  | { readonly volume: string; readonly host?: string };
+  { readonly volfile: string; readonly part: string } | { readonly volume: string; readonly host?: string };
 
 export interface MountSpec {
   readonly source: Source;

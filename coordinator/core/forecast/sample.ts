@@ -20,7 +20,7 @@ export function hourlyUse(samples: readonly Sample[], count: number): Float64Arr
   const lastHour = Math.floor(newest.at / hourMs);
   const length = Math.min(count, Math.max(1, lastHour - Math.floor(first.at / hourMs) + 1));
   const hours = new Float64Array(length).fill(Number.NaN);
-  for (let end = samples.length; end > 0; ) {
+  for (let end = samples.length; end > 0;) {
     const hour = Math.floor((samples[end - 1] as Sample).at / hourMs);
     if (lastHour - hour >= length) break;
     let start = end - 1;

@@ -21,8 +21,7 @@ export interface BrickInSet {
 }
 
 export type Liveness =
-  | { readonly kind: 'alive' }
-  | { readonly kind: 'dead' | 'unknown'; readonly sentence: string };
+  { readonly kind: 'alive' } | { readonly kind: 'dead' | 'unknown'; readonly sentence: string };
 
 export function findBrick({ subvolumes }: ClusterVolume, wanted: BrickName): BrickInSet | undefined {
   for (const { bricks, index } of subvolumes) {

@@ -14,8 +14,7 @@ export interface YamlRequest {
 
 /** The places stay serialised, because they are larger than the value and only needed for errors. */
 export type YamlAnswer =
-  | (Omit<YamlContent, 'root'> & { readonly packedRoot: Uint8Array })
-  | { readonly problem: string };
+  (Omit<YamlContent, 'root'> & { readonly packedRoot: Uint8Array }) | { readonly problem: string };
 
 function answer({ text, isSecret }: YamlRequest): YamlAnswer {
   try {

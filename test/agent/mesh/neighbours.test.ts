@@ -1,5 +1,5 @@
 // Whom each agent watches: those who share data with it first, enough of the others, and never more than it can bear.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { chooseNeighbours, mostNeighbours } from '../../../agent/mesh/neighbours.ts';
 import { named, rosterOf, rosterServer } from './rosters.ts';
@@ -27,11 +27,11 @@ test('in a cluster of a thousand the servers that hold the same files are neighb
   expect(ofVolume.length).toBeGreaterThanOrEqual(mostNeighbours - 6 - 2);
 });
 
-test('whatever the cluster, neighbours and others cover all other servers, and the number of neighbours is limited', () => {
+test('whatever the cluster, neighbours and others cover all other servers, and the number of neighbours is limited', async () => {
   const cluster = fc
     .uniqueArray(fc.integer({ min: 0, max: 5000 }), { minLength: 1, maxLength: 200 })
     .map((all) => all.map((index) => rosterServer(index, { sets: [index % 7], volumes: [index % 3] })));
-  fc.assert(
+  await fc.assert(
     fc.property(cluster, (servers) => {
       const self = servers[0]!.name;
       const { neighbours, others } = chooseNeighbours(servers, self);

@@ -1,5 +1,5 @@
 // Every pair in bounded time, neighbours within seconds.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createRounds, othersEvery } from '../../../agent/mesh/rounds.ts';
 import { sample } from '../../../agent/mesh/sample.ts';
@@ -8,8 +8,8 @@ import { named } from './rosters.ts';
 const names = (from: number, count: number) =>
   Array.from({ length: count }, (_, index) => named(from + index));
 
-test('each neighbour comes round in a quarter more probes than there are neighbours, each other one in five times as many', () => {
-  fc.assert(
+test('each neighbour comes round in a quarter more probes than there are neighbours, each other one in five times as many', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 30 }), fc.nat(60), (near, far) => {
       const rounds = createRounds();
       rounds.set(names(0, near), names(100, far));
@@ -47,14 +47,14 @@ test('more turns than servers name each server once', () => {
   expect(rounds.next(5, [])).toEqual(names(0, 3));
 });
 
-test('a sample has different items, as many as wanted and there are', () => {
-  fc.assert(
+test('a sample has different items, as many as wanted and there are', async () => {
+  await fc.assert(
     fc.property(
       fc.uniqueArray(fc.nat()),
       fc.nat(10),
-      fc.infiniteStream(fc.double({ min: 0, max: 1, noNaN: true })),
+      fc.iterator(fc.double({ min: 0, max: 1, noNaN: true })),
       (items, count, chance) => {
-        const taken = sample(items, count, () => chance.next().value);
+        const taken = sample(items, count, () => chance.next().value ?? 0);
         expect(taken.length).toBe(Math.min(count, items.length));
         expect(new Set(taken).size).toBe(taken.length);
         for (const item of taken) expect(items).toContain(item);

@@ -1,5 +1,5 @@
 // How long a suspicion lasts: shorter for each who confirms it, longer for an agent that is slow itself.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createLocalHealth, mostSlowness } from '../../../agent/mesh/local-health.ts';
 import {
@@ -26,8 +26,8 @@ test.each([
   expect(Math.round(suspicionMs(confirmations, expected))).toBe(ms);
 });
 
-test('each confirmation shortens it, within its limits', () => {
-  fc.assert(
+test('each confirmation shortens it, within its limits', async () => {
+  await fc.assert(
     fc.property(fc.nat(20), fc.nat(10), (confirmations, expected) => {
       const ms = suspicionMs(confirmations, expected);
       expect(ms).toBeGreaterThanOrEqual(leastSuspicionMs);

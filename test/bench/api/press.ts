@@ -44,7 +44,7 @@ function askAgainAndAgain(socket: Socket, request: string, endAt: number, tookMs
     socket.on('connect', ask);
     socket.on('error', reject);
     socket.on('close', () => resolve());
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       if (missingBytes > 0) missingBytes -= chunk.length;
       else missingBytes = lengthOf(chunk) - chunk.length;
       if (missingBytes > 0) return;

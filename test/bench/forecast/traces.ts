@@ -117,7 +117,7 @@ function toothOf(family: Family, seed: number, step: number): number {
 }
 
 function makeGaps(seen: Uint8Array, between: Between): void {
-  for (let step = between(1, 8) * stepsPerDay; step < seen.length; ) {
+  for (let step = between(1, 8) * stepsPerDay; step < seen.length;) {
     const end = step + between(3 / 24, 2) * stepsPerDay;
     seen.fill(sight.missing, Math.floor(step), Math.floor(end));
     step = end + between(1, 8) * stepsPerDay;

@@ -1,6 +1,6 @@
 // Whatever is sent to whatever the OpenAPI document names gets an answer that the document describes, and is survived: random
 // requests of an admin, one after the other, with the coordinator drawing its conclusions in between.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { TSchema } from 'typebox';
 import { Compile, type Validator } from 'typebox/compile';
 import { beforeAll, expect, test } from 'vitest';
@@ -62,7 +62,7 @@ beforeAll(async () => {
 
 test('every request is answered as the document says, and never with a mistake of Mortar', () =>
   fc.assert(
-    fc.asyncProperty(requests, async (sequence) => {
+    fc.property(requests, async (sequence) => {
       const { api, settle } = await serveState(state);
       for (const { operation, payload, ...request } of sequence) {
         const answer = await api.inject({

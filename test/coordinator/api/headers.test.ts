@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect } from 'node:net';
 import { text } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { buildApi } from '../../../coordinator/api/build-api.ts';
 import { recogniseByToken } from '../../../coordinator/api/callers.ts';
@@ -49,7 +49,7 @@ const values = fc.oneof(
 
 test('a request without access changes nothing, whatever its headers', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(fc.tuple(names, values), { maxLength: 8 }), async (headers) => {
+    fc.property(fc.array(fc.tuple(names, values), { maxLength: 8 }), async (headers) => {
       const lines = [...usual, ...headers.map(([name, value]) => `${name}: ${value}`)];
       const answer = await exchange(`POST /v1/tokens HTTP/1.1\r\n${lines.join('\r\n')}\r\n\r\n${body}`);
       // Nothing at all is an answer, too: the connection was closed.

@@ -1,5 +1,5 @@
 // Random values with texts that some reader of YAML takes for something else.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const pieces = [
   ...' \t\n\r:#-?,[]{}"\'\\&*!|>%@`=~._+eExob0179\0\u007f\u0085\u009b\u00a0\u2028\u202e\ufeff\uffff😀',

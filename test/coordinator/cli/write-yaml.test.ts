@@ -1,5 +1,5 @@
 // The output of -o yaml reads back equal in YAML 1.1, in YAML 1.2 and in Mortar.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { writeYaml } from '../../../coordinator/cli/write-yaml.ts';
@@ -12,7 +12,7 @@ const permitted = /^[\n -~\u00a0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd\u
 
 test('any value reads back equal', async () => {
   await fc.assert(
-    fc.asyncProperty(awkwardValues, async (a) => {
+    fc.property(awkwardValues, async (a) => {
       const text = writeYaml({ a });
       expect(text).toMatch(permitted);
       expect(parse(text, { version: '1.1' })).toEqual({ a });

@@ -1,6 +1,6 @@
 // What is kept from one activation to the next changes no conclusion: a copy of the same state, of which nothing is known yet, gives the same.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Cluster } from '../../../coordinator/core/cluster/cluster.ts';
 import type { Reconciliation, State } from '../../../coordinator/core/cluster/state.ts';
@@ -209,8 +209,8 @@ const anyStep = fc.record({
   ),
 });
 
-test('also if only one server has news, or only the time has passed', () => {
-  fc.assert(
+test('also if only one server has news, or only the time has passed', async () => {
+  await fc.assert(
     fc.property(fc.array(anyStep, { minLength: 20, maxLength: 40 }), (steps) => {
       const { live, activate, compareWithCopies } = createActivations();
       let now = morning;

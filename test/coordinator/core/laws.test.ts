@@ -1,7 +1,7 @@
 // The laws over random clusters: what is planned keeps law 3, what is carried out keeps it too whatever becomes of the
 // orders, the same state gives the same conclusion in any order, and an ended plan leaves the cluster quiet.
 import { dirname } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkPlan } from '../../../coordinator/core/decisions/approve-plan.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
@@ -22,9 +22,9 @@ const vol1 = 'vol1' as VolumeName;
 const policies = { vol1: autoPolicy };
 const runs = { numRuns: randomCases(400) };
 
-test('every preview with a plan keeps every law, by the independent checker', () => {
+test('every preview with a plan keeps every law, by the independent checker', async () => {
   let plans = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryCluster, (cluster) => {
       const state = buildState(cluster, { policies });
       const preview = previewGrowthAt(state, vol1, morning);
@@ -42,8 +42,8 @@ test('every preview with a plan keeps every law, by the independent checker', ()
   expectPlans(plans, runs.numRuns, 1 / 10);
 });
 
-test('every slot has one verdict and a reason', () => {
-  fc.assert(
+test('every slot has one verdict and a reason', async () => {
+  await fc.assert(
     fc.property(arbitraryCluster, (cluster) => {
       const state = buildState(cluster, { policies });
       const preview = previewGrowthAt(state, vol1, morning);
@@ -60,8 +60,8 @@ test('every slot has one verdict and a reason', () => {
   );
 });
 
-test('the same state in any order gives the same conclusion, byte for byte', () => {
-  fc.assert(
+test('the same state in any order gives the same conclusion, byte for byte', async () => {
+  await fc.assert(
     fc.property(arbitraryCluster, fc.integer({ min: 1, max: 1_000_000 }), (cluster, seed) => {
       const state = buildState(cluster, { policies });
       const conclude = (of: typeof state): string => {
@@ -91,7 +91,7 @@ test('the same state in any order gives the same conclusion, byte for byte', () 
   );
 });
 
-test('a pool that is grown with whatever mishaps keeps law 3 and law 2, and every plan ends', () => {
+test('a pool that is grown with whatever mishaps keeps law 3 and law 2, and every plan ends', async () => {
   // Every second pool is spared, or hardly a plan would come to its end.
   const mishaps = fc.oneof(
     fc.constant(['done']),
@@ -102,7 +102,7 @@ test('a pool that is grown with whatever mishaps keeps law 3 and law 2, and ever
     ),
   );
   const ends = { done: 0, failed: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryCluster, mishaps, (cluster, fates) => {
       const pool = createPool(cluster);
       pool.interfere = () => {
@@ -140,8 +140,8 @@ test('a pool that is grown with whatever mishaps keeps law 3 and law 2, and ever
   expect(Math.min(ends.done, ends.failed)).toBeGreaterThan(0);
 });
 
-test('each step is ordered once, and only directories on different servers do not wait for each other', () => {
-  fc.assert(
+test('each step is ordered once, and only directories on different servers do not wait for each other', async () => {
+  await fc.assert(
     fc.property(arbitraryCluster, (cluster) => {
       const pool = createPool(cluster);
       for (let turn = 0; turn < 40; turn += 1) {

@@ -30,8 +30,9 @@ async function buildPreviousRelease(tree: string, dist: string): Promise<void> {
   mkdirSync(tree);
   await run('sh', ['-c', `git archive ${previousRelease} | tar -x -C "$0"`, tree], { cwd: root });
   for (const name of ['node_modules', '.cache']) symlinkSync(join(root, name), join(tree, name));
-  const script = `const { buildPrograms } = await import('./packaging/packages/build-packages.ts');
-    await buildPrograms(process.argv[1], { compression: 'none' });`;
+  const script = `const { buildPrograms, buildRuntime } = await import('./packaging/packages/build-packages.ts');
+    await buildPrograms(process.argv[1], { compression: 'none' });
+    await buildRuntime(process.argv[1], { compression: 'none' });`;
   await run(process.execPath, ['--input-type=module', '--eval', script, dist], { cwd: tree });
 }
 
@@ -45,8 +46,8 @@ describeLab('a pool with the packages of the previous release', () => {
       buildPreviousRelease(join(packages, 'previous'), dist),
       buildPrograms(join(packages, 'new'), { compression: 'none' }),
     ]);
-    await buildRuntime(dist, { compression: 'none' });
-    await writeAptIndex(dist);
+    await buildRuntime(join(packages, 'new'), { compression: 'none' });
+    for (const each of [dist, join(packages, 'new')]) await writeAptIndex(each);
     const program = join(import.meta.dirname, '../machinery/clients/writer.ts');
     lab = createLab({
       ...{ name: 'release-upgrade', servers: 3, disks: slots.length, diskSizeBytes: 400 * mebibyte },
@@ -114,6 +115,8 @@ describeLab('a pool with the packages of the previous release', () => {
     };
     const settings = Object.entries(policy).map(([key, value]) => `--set ${key}=${value}`);
     await sh(`mortar policy films ${settings.join(' ')}`);
+    for (const server of lab.servers)
+      await server.sh("echo 'deb [trusted=yes] file:/packages ./' >/etc/apt/sources.list; apt-get update");
     await sh(
       `systemd-run --quiet --unit=clients sh -c '${writer} write /mnt/films /var/tmp/films.jsonl ${100 * mebibyte} ${mebibyte / 5} >/var/tmp/written'`,
     );
@@ -126,8 +129,11 @@ describeLab('a pool with the packages of the previous release', () => {
       await sleep(500);
       return (await lab.server(1).run(['systemctl', 'is-active', 'upgrade'])).stdout.trim() === 'inactive';
     });
-    await sh('dpkg --install /packages/mortar-c*.deb; systemctl start mortar-coordinator');
-    await untilHeldFor('gluster1, gluster2 and gluster3');
+    // The agent on that host shares the runtime.
+    await sh(
+      'apt-get install --yes --no-remove mortar-coordinator mortar-cli; systemctl start mortar-coordinator',
+    );
+    await untilHeldFor('gluster2 and gluster3');
     // Each turn of a maintenance takes minutes, so only the first is awaited.
     await sh("systemd-run --quiet --unit=turns mortar server maintenance --all --run 'touch /var/tmp/turn'");
     await waitFor('the first turn of the maintenance', planLimitMs, async () => {
@@ -137,8 +143,7 @@ describeLab('a pool with the packages of the previous release', () => {
     await sh('systemctl stop turns; mortar server maintenance --end');
 
     const upgradeAgent = (number: number) =>
-      lab.server(number).sh('dpkg --install /packages/mortar-agent_*.deb');
-    await upgradeAgent(1);
+      lab.server(number).sh('apt-get install --yes --no-remove mortar-agent');
     await upgradeAgent(2);
     await untilHeldFor('gluster3');
     await upgradeAgent(3);

@@ -62,7 +62,7 @@ for (const distribution of triedDistributions()) {
         bundle: true,
         platform: 'node',
         format: 'esm',
-        target: 'node24',
+        target: 'node26',
         logLevel: 'error',
       });
       await bundlePrograms(['reader'], directory);

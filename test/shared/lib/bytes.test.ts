@@ -1,5 +1,5 @@
 // Sizes as people write and read them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   formatBytes,
@@ -28,10 +28,10 @@ test.each(written)('%d bytes are written "%s"', (bytes, text) => {
   expect(formatBytes(bytes)).toBe(text);
 });
 
-test('a size for a command is exact', () => {
+test('a size for a command is exact', async () => {
   expect([5 * 1024 ** 3, 1500 * 1024 ** 2, 1001].map(formatExactBytes)).toEqual(['5GiB', '1500MiB', '1001B']);
   const sizes = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER });
-  fc.assert(fc.property(sizes, (bytes) => parseBytes(formatExactBytes(bytes)) === bytes));
+  await fc.assert(fc.property(sizes, (bytes) => parseBytes(formatExactBytes(bytes)) === bytes));
 });
 
 const read = [
@@ -82,8 +82,8 @@ test('a size that is too large is refused with the limit', () => {
 });
 
 describe('formatBytes and parseBytes', () => {
-  test('what one writes the other reads, to within what three digits can say', () => {
-    fc.assert(
+  test('what one writes the other reads, to within what three digits can say', async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: 2 ** 52 }), (bytes) => {
         const again = parseBytes(formatBytes(bytes));
         expect(Math.abs(again - bytes)).toBeLessThanOrEqual(bytes * 0.06);

@@ -1,5 +1,5 @@
 // One value, one text: the hash of a plan hangs on it.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 
@@ -40,8 +40,8 @@ test.each(impossible)('%s is a bug of the caller', (_, value) => {
   expect(() => canonicalJson(value)).toThrow(expect.objectContaining({ name: 'AssertionError' }));
 });
 
-test('any JSON is written so that it reads back the same, and the order of its keys makes no difference', () => {
-  fc.assert(
+test('any JSON is written so that it reads back the same, and the order of its keys makes no difference', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 5 }), (value) => {
       const json = canonicalJson(value);
       expect(JSON.parse(json)).toEqual(JSON.parse(JSON.stringify(value)));

@@ -1,5 +1,5 @@
 // Durations as people write and read them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatDuration, parseDuration } from '../../../shared/lib/duration.ts';
 
@@ -64,8 +64,8 @@ test.each([
   expect(() => parseDuration(text)).toThrow(expect.objectContaining({ code: 'bad-input' }));
 });
 
-test('what one writes the other reads, to within the smaller unit', () => {
-  fc.assert(
+test('what one writes the other reads, to within the smaller unit', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 1000 * day }), (ms) => {
       expect(Math.abs(parseDuration(formatDuration(ms)) - ms)).toBeLessThanOrEqual(Math.max(0.5, ms * 0.05));
     }),

@@ -1,5 +1,5 @@
 // Networks as texts: one text for each, and what lies in what.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   callerNetwork,
@@ -55,12 +55,12 @@ test.each([
   expect(isWithinNetwork(network(inner), network(outer))).toBe(isIn);
 });
 
-test('each address lies in the networks around it, whose texts are read as they are written', () => {
+test('each address lies in the networks around it, whose texts are read as they are written', async () => {
   const of = (family: 4 | 6, bits: number) =>
     fc
       .tuple(fc.bigInt({ min: 0n, max: (1n << BigInt(bits)) - 1n }), fc.integer({ min: 0, max: bits }))
       .map(([first, length]) => ({ address: { family, first, length: bits }, length }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(of(4, 32), of(6, 128)), ({ address, length }) => {
       const around = networkAround(address, length);
       expect(isWithinNetwork(address, around)).toBe(true);

@@ -1,7 +1,7 @@
 // systemd's own spelling, held against systemd-escape where this machine has it.
 import { execFileSync } from 'node:child_process';
 import { accessSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { mountPointOf, mountUnitName } from '../../../shared/lib/mount-unit-name.ts';
 
@@ -29,12 +29,12 @@ function isThere(): boolean {
   }
 }
 
-test.skipIf(!isThere())('any path is spelled as systemd-escape spells it', () => {
+test.skipIf(!isThere())('any path is spelled as systemd-escape spells it', async () => {
   const name = fc
     .string({ unit: 'binary', minLength: 1, maxLength: 12 })
     .map((text) => text.replaceAll(/[\0/\n]/g, '-'))
     .filter((text) => text !== '.' && text !== '..' && Buffer.from(text).toString() === text);
-  const paths = fc.sample(
+  const paths = await fc.sample(
     fc.array(name, { minLength: 1, maxLength: 4 }).map((names) => `/${names.join('/')}`),
     { numRuns: 300, seed: 7 },
   );

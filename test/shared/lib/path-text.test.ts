@@ -1,5 +1,5 @@
 // Any bytes have one readable text, from which they can be restored.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pathBytes, pathText } from '../../../shared/lib/path-text.ts';
 
@@ -13,9 +13,9 @@ test.each([
   expect(pathText(bytes)).toBe(text);
 });
 
-test('no byte is lost, and no text has a control character', () => {
+test('no byte is lost, and no text has a control character', async () => {
   const texts = fc.string({ unit: 'binary' }).map((text) => new TextEncoder().encode(text));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 255, size: 'max' }), texts), (bytes) => {
       expect(pathBytes(pathText(bytes))).toEqual(bytes);
       expect(pathText(bytes)).not.toMatch(/[\p{Cc}\p{Cs}]/u);

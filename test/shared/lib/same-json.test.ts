@@ -1,6 +1,6 @@
 // Equality of JSON, held against Node's own.
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isSameJson } from '../../../shared/lib/same-json.ts';
 
@@ -23,9 +23,9 @@ for (const [a, b, isSame] of cases) {
   });
 }
 
-test('it answers as Node does for any JSON', () => {
+test('it answers as Node does for any JSON', async () => {
   const json = fc.jsonValue({ maxDepth: 3 }).map((value) => JSON.parse(JSON.stringify(value)));
-  fc.assert(
+  await fc.assert(
     fc.property(json, json, (a, b) => {
       expect(isSameJson(a, b)).toBe(isDeepStrictEqual(a, b));
       expect(isSameJson(a, structuredClone(a))).toBe(true);

@@ -1,6 +1,6 @@
 // Everything that may come out of the bus, and that nothing of it is an exception.
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ServerState } from '../../../coordinator/core/cluster/cluster.ts';
 import {
@@ -113,8 +113,8 @@ describe('what does not fit is one sentence and no exception', () => {
     expect(decodeMessage('report', data)).toEqual({ ok: false, problem: expect.stringMatching(problem) });
   });
 
-  test.each(kinds)('any bytes and any JSON as a message of kind %s', (kind) => {
-    fc.assert(
+  test.each(kinds)('any bytes and any JSON as a message of kind %s', async (kind) => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.uint8Array(),

@@ -1,5 +1,5 @@
 // Every key that the parser finds has a line, in any TOML.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parse, stringify } from 'smol-toml';
 import { describe, expect, test } from 'vitest';
 import { pointerOf } from '../../../shared/lib/json-pointer.ts';
@@ -68,7 +68,7 @@ describe('tomlPlaces', () => {
     });
   });
 
-  test('knows every key of any value that TOML can say', () => {
+  test('knows every key of any value that TOML can say', async () => {
     const key = fc.stringMatching(/^[a-z0-9_ "'.=#[\]{}/~-]{1,6}$/);
     const leaf = fc.oneof(fc.integer(), fc.boolean(), fc.string(), fc.constant('"""\n[x]\ny = 1'));
     const { value } = fc.letrec((tie) => ({
@@ -84,7 +84,7 @@ describe('tomlPlaces', () => {
         { maxKeys: 4 },
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(value, (table) => {
         const text = stringify(table);
         const places = tomlPlaces(text);

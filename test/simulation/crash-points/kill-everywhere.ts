@@ -58,7 +58,7 @@ async function carryOut({ prepare, point, loss }: Attempt) {
   let isKilled = false;
   let beganAt: number | null = null;
   let order = orderOf(step, 1, epoch, world.now());
-  for (let attempt = 1; attempt <= maxAttempts; ) {
+  for (let attempt = 1; attempt <= maxAttempts;) {
     const outcome = await obey(world, run, order);
     if (outcome === null) {
       isKilled = true;

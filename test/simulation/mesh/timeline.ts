@@ -21,7 +21,7 @@ export function createTimeline(startMs: number): Timeline {
       else list.push(work);
     },
     pass(ms) {
-      for (const until = now + ms; now < until; ) {
+      for (const until = now + ms; now < until;) {
         now += 1;
         const list = due.get(now);
         if (list === undefined) continue;

@@ -68,7 +68,7 @@ async function live(seed: number) {
   let declared: DeclaredCluster | null = null;
   let repairs = 0;
   const spoiled = () => world.truth.takenDisks().filter(({ isIntact }) => !isIntact);
-  for (let turn = 1; turn <= 6; ) {
+  for (let turn = 1; turn <= 6;) {
     await run(random.between(100, 10_000));
     const api = cluster.api();
     if (api === null) continue;

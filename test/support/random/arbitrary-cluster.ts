@@ -1,6 +1,6 @@
 // Random clusters for property tests: servers with different disks, some of them unusable, and one volume of any type that satisfies the
 // placement laws. They shrink to fewer servers and disks.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { bricksOf } from '../../../coordinator/core/cluster/cluster.ts';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';

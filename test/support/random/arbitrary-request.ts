@@ -1,6 +1,6 @@
 // Random requests for property tests: replace a brick, shrink a volume, rebalance it, or retire a server. The clusters are random too; a
 // brick may be down, and the servers may be in zones.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { AbsolutePath, ServerName, VolumeName } from '../../../shared/model/names.ts';
 import type { PlanRequest } from '../../../shared/model/plan/goal.ts';
 import type { ClusterSpec } from '../clusters/cluster-builder.ts';

@@ -1,5 +1,5 @@
 // Random JSON for a schema: valid values, and values that an attacker or a mistake could send.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** The parts of JSON Schema that the API uses; others are ignored. */
 interface Schema {

@@ -3,8 +3,7 @@
 import { spawn } from 'node:child_process';
 
 export type ProbeAnswer =
-  | { readonly kind: 'answers' }
-  | { readonly kind: 'failed'; readonly message: string };
+  { readonly kind: 'answers' } | { readonly kind: 'failed'; readonly message: string };
 
 /**
  * Resolves when the process that reads `mountPoint` has really ended, which may be never. It is killed after `limitMs`. Throws if it cannot

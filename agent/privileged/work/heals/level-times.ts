@@ -83,7 +83,10 @@ export function chooseTimes(copies: readonly TimedCopy[], needed: number): { roo
   const equal = copies.filter(({ times }) => isDeepStrictEqual(times, newest[0]?.times));
   if (newest.length < needed || equal.length >= needed) return [];
   const latest = (name: keyof Times): string =>
-    newest.map(({ times }) => times?.[name] ?? '').reduce((a, b) => (a > b ? a : b));
+    newest
+      .map(({ times }) => times?.[name] ?? '')
+      .sort()
+      .at(-1) ?? '';
   const times = { ctime: latest('ctime'), mtime: latest('mtime'), atime: latest('atime') };
   return newest.flatMap((copy) => (isDeepStrictEqual(copy.times, times) ? [] : { root: copy.root, times }));
 }

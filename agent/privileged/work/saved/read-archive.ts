@@ -62,7 +62,7 @@ export async function* readArchive(source: OpenSource, name: string): AsyncGener
   /** The data of a sparse file follows a list: the number of extents, and the offset and length of each. */
   async function takeExtents(): Promise<Extent[]> {
     const numbers: number[] = [];
-    for (let rest = ''; numbers.length <= 2 * (numbers[0] ?? 0); ) {
+    for (let rest = ''; numbers.length <= 2 * (numbers[0] ?? 0);) {
       const lines = (rest + (await take(blockBytes))).split('\n');
       rest = lines.pop() ?? '';
       if (lines.length === 0) throw damaged();
@@ -132,7 +132,7 @@ function checksumOf(header: string): number {
 /** Each record is `LENGTH KEY=VALUE\n`, and its value can have any bytes. */
 function parseRecords(text: string): Map<string, string> {
   const records = new Map<string, string>();
-  for (let rest = text; rest !== ''; ) {
+  for (let rest = text; rest !== '';) {
     const length = Number.parseInt(rest, 10);
     const [, key, value] = /^\d+ ([^=]+)=(.*)\n$/s.exec(rest.slice(0, length)) ?? [];
     if (key === undefined || value === undefined)

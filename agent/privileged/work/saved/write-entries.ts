@@ -116,7 +116,7 @@ async function writeFile(place: Buffer, { extents, sizeBytes }: Member): Promise
     let end = 0;
     for await (const { offset, bytes } of chunksOf(extents)) {
       if (bytes.equals(zeros.subarray(0, bytes.length))) continue;
-      for (let done = 0; done < bytes.length; )
+      for (let done = 0; done < bytes.length;)
         done += (await file.write(bytes, done, bytes.length - done, offset + done)).bytesWritten;
       end = Math.max(end, offset + bytes.length);
     }

@@ -17,9 +17,7 @@ interface OnThinPool {
 }
 
 type Provisioning =
-  | OnThinPool
-  | { readonly kind: 'thick' }
-  | { readonly kind: 'unknown'; readonly why: string };
+  OnThinPool | { readonly kind: 'thick' } | { readonly kind: 'unknown'; readonly why: string };
 
 /** Empty if they are unknown. */
 export function thinPoolsOn(server: ClusterServer | undefined): readonly ThinPool[] {

@@ -80,7 +80,7 @@ describe.each([
     const { brick } = aged('mkdir -p {a,b}/{c,d}; touch {a,b}/c/{1..3} a/long-name-{1..400} z');
     const seen: string[] = [];
     let after: Position | undefined;
-    for (let count = -1; count < seen.length; ) {
+    for (let count = -1; count < seen.length;) {
       count = seen.length;
       const walk = openTree(brick).walk(after === undefined ? {} : { after });
       for (const entry of walk) {

@@ -1,5 +1,5 @@
 // The block in a table of hosts: what is written, what is refused, and that nothing else ever changes, byte for byte.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   isAsDeclared,
@@ -71,7 +71,7 @@ describe('refused', () => {
   });
 });
 
-test('whatever is pushed, a thousand times over, everything outside of the block stays byte for byte what it is', () => {
+test('whatever is pushed, a thousand times over, everything outside of the block stays byte for byte what it is', async () => {
   const name = fc.stringMatching(/^[a-z][a-z0-9-]{0,8}$/);
   const hosts = fc.array(fc.tuple(fc.ipV4(), fc.array(name, { minLength: 1, maxLength: 3 })), {
     maxLength: 5,
@@ -95,7 +95,7 @@ test('whatever is pushed, a thousand times over, everything outside of the block
     .chain((lines) => fc.tuple(fc.constant(lines.map((each) => each.join('')).join('')), line))
     .map(([text, last]) => text + last)
     .filter((text) => !/^\s*# (BEGIN|END) mortar\b/m.test(text));
-  fc.assert(
+  await fc.assert(
     fc.property(file, fc.array(hosts, { minLength: 1, maxLength: 4 }), fc.nat(), (text, pushes, at) => {
       // An operator may have moved the block to any line.
       const lines = text.match(/[^\n]*\n|[^\n]+$/g) ?? [];

@@ -2,7 +2,7 @@
 // has the same shape as the truth. A number that was there never becomes 0, null or missing, and a no never a yes. Of peers and
 // volumes only what is named among the unread may be missing.
 // New bytes are never digits, decimal or of a UUID: 3 for 8 makes a true-looking number that no parser can tell.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseVersion } from '../../../../agent/privileged/gluster/gluster-cli.ts';
 import { parseGetState } from '../../../../agent/privileged/gluster/parse-get-state.ts';
@@ -132,9 +132,9 @@ describe('captured output', () => {
     .filter((value) => !/[0-9a-f]/.test(String.fromCharCode(value)));
   const place = fc.double({ min: 0, max: 0.999_999, noNaN: true });
 
-  it('with bytes replaced is an error, or has the shape of the truth', () => {
+  it('with bytes replaced is an error, or has the shape of the truth', async () => {
     const damage = fc.array(fc.tuple(place, byte), { minLength: 1, maxLength: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...cases), damage, ({ text, parse, truth }, replacements) => {
         const bytes = Buffer.from(text);
         for (const [at, value] of replacements) bytes[Math.floor(at * bytes.length)] = value;
@@ -144,9 +144,9 @@ describe('captured output', () => {
     );
   });
 
-  it('with a digit replaced is an error, or has the shape of the truth', () => {
+  it('with a digit replaced is an error, or has the shape of the truth', async () => {
     const withNumbers = cases.filter(({ truth }) => truth.kind === 'value');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...withNumbers), place, byte, ({ text, parse, truth }, at, value) => {
         const bytes = Buffer.from(text);
         // The first digit of a number alone in its place: only there would a loose parser find nothing, and say 0.
@@ -158,8 +158,8 @@ describe('captured output', () => {
     );
   });
 
-  it('of any text whatever is an error or a value, never another crash', () => {
-    fc.assert(
+  it('of any text whatever is an error or a value, never another crash', async () => {
+    await fc.assert(
       fc.property(
         fc.string({ unit: 'binary', maxLength: 400 }),
         fc.constantFrom('', '<', '<cliOutput>'),

@@ -1,6 +1,6 @@
 // Captured output in which one line of one peer or volume is changed, taken away or doubled: all the others are read as before,
 // and that one is read or named among the unread.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseGetState } from '../../../../agent/privileged/gluster/parse-get-state.ts';
 import { parsePeerStatus } from '../../../../agent/privileged/gluster/parse-peer-status.ts';
@@ -71,9 +71,9 @@ describe('one line of one entry', () => {
       expect(cases.filter(({ name }) => pattern.test(name.split('/')[1] ?? '')).length).toBeGreaterThan(1);
   });
 
-  it.each(Object.entries(damages))('%s takes no other entry away', (_, damage) => {
+  it.each(Object.entries(damages))('%s takes no other entry away', async (_, damage) => {
     const place = fc.double({ min: 0, max: 0.999_999, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...cases), place, place, ({ text, read, entries }, which, where) => {
         const { from, to } = entries[Math.floor(which * entries.length)] as Span;
         const lines = text.slice(from, to).split(/(?<=\n)/);

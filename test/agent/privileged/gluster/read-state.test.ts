@@ -2,7 +2,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { parseGetState } from '../../../../agent/privileged/gluster/parse-get-state.ts';
 import { readState, type StateEdges } from '../../../../agent/privileged/gluster/read-state.ts';
@@ -146,7 +146,7 @@ test('however a get-state is damaged, no volume and no peer is missing without a
   const damaged = (kind: string, line: string) =>
     ({ doubled: line + line, gone: '' })[kind] ?? line.replace(/: .*/, ': ?');
   await fc.assert(
-    fc.asyncProperty(damage, async ({ kind, place: where }) => {
+    fc.property(damage, async ({ kind, place: where }) => {
       const lines = whole.split(/(?<=\n)/);
       const at = Math.floor(where * lines.length);
       const state =

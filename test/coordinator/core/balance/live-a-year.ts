@@ -1,6 +1,6 @@
 // A simulated year of a volume on unequal disks, with the real core. The volume fills at varying speed, and one subvolume gets more than
 // its share, as where old files are appended to.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fillVolumes } from '../../../../coordinator/core/what-if/fill-volumes.ts';
 import { placeDescribed } from '../../../../coordinator/core/what-if/place-described.ts';
 import { createSampleLog } from '../../../../coordinator/core/what-if/sample-log.ts';

@@ -1,5 +1,5 @@
 // Whatever the tasks are, an activation works on few of them, none waits forever, and the first that can start does.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   type LastTurns,
@@ -16,8 +16,8 @@ const anyTasks = fc
   })
   .map((tasks) => tasks.map((task, at) => ({ ...task, key: `task${at}`, inputs: [] })));
 
-test('every task gets a turn, although others are emergencies or always due', () => {
-  fc.assert(
+test('every task gets a turn, although others are emergencies or always due', async () => {
+  await fc.assert(
     fc.property(anyTasks, (tasks) => {
       let last: LastTurns<number> = new Map();
       const round = Math.ceil(tasks.length / 3);
@@ -33,8 +33,8 @@ test('every task gets a turn, although others are emergencies or always due', ()
   );
 });
 
-test('when an obstacle ends for several tasks, the first of them starts', () => {
-  fc.assert(
+test('when an obstacle ends for several tasks, the first of them starts', async () => {
+  await fc.assert(
     fc.property(anyTasks, fc.integer({ min: 20, max: 30 }), (tasks, endsAt) => {
       const started = firstStart(
         () => tasks,

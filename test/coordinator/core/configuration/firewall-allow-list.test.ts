@@ -1,5 +1,5 @@
 // Who may reach whom, from what is declared.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { contentFor, wantedContent } from '../../../../coordinator/core/configuration/compile-bundles.ts';
 import { unknownVolumes } from '../../../../coordinator/core/configuration/compile-mounts.ts';
@@ -64,7 +64,7 @@ test('machines that are alike share one content, and a machine that is not decla
   expect(contentFor(cluster, 'gamma').content).toEqual({ drift: 'repair', hosts: [] });
 });
 
-test('whatever is allowed, in whatever order: the same bytes, none within another, and no server is left out', () => {
+test('whatever is allowed, in whatever order: the same bytes, none within another, and no server is left out', async () => {
   const network = fc
     .tuple(fc.integer({ min: 0, max: 255 }), fc.constantFrom(8, 16, 24, 30, 32))
     .map(([byte, length]) => {
@@ -73,7 +73,7 @@ test('whatever is allowed, in whatever order: the same bytes, none within anothe
       return formatNetwork({ family: 4, first: (value >> rest) << rest, length });
     });
   const parse = (text: string) => parseNetwork(text) as Network;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(network, { maxLength: 20 }), (allow) => {
       const compiled = of({ allow })?.allow ?? [];
       expect(of({ allow: allow.toReversed() })?.allow).toEqual(compiled);

@@ -1,6 +1,6 @@
 // For any outcome of a plan's orders, any offline servers and any requests meanwhile: one change is in flight, a plan that has
 // ended stays so and orders nothing, and one that is left in peace comes to its end.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
@@ -144,9 +144,9 @@ const numRuns = 100;
 test.each([
   ['a growth with a rebalance', growthApproved],
   ['a removal of bricks', removalApproved],
-])('%s', (_, begin) => {
+])('%s', async (_, begin) => {
   const ends = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(moment, { maxLength: 25 }), (moments) => {
       const pool = begin();
       live(pool, moments);

@@ -1,5 +1,5 @@
 // The rests between attempts at a Gluster that would not: longer each time, never in step with other programs, and bounded.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { afterFailure, afterRefusal } from '../../../../coordinator/core/execution/retry-and-timeout.ts';
 import { untouchedStep } from '../../../../coordinator/core/plans/propose-plan.ts';
@@ -26,8 +26,8 @@ describe('the rest after a refusal', () => {
     [5, 16_000],
     [6, 30_000],
     [11, 30_000],
-  ])('number %i is %i ms, and up to half as much more', (attempts, leastMs) => {
-    fc.assert(
+  ])('number %i is %i ms, and up to half as much more', async (attempts, leastMs) => {
+    await fc.assert(
       fc.property(fc.string({ minLength: 1 }), (orderId) => {
         const restMs = restAfter(attempts, orderId) ?? 0;
         expect(restMs).toBeGreaterThanOrEqual(leastMs);

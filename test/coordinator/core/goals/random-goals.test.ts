@@ -1,5 +1,5 @@
 // Goals in random clusters: no plan breaks a law, on paper or carried out; order of input does not matter; every no is told.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { approvePlan, checkPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
@@ -68,9 +68,9 @@ function carryOut({ cluster }: WishCase, plan: Plan, look: (pool: SimulatedPool,
 }
 
 describe.each(['replace-brick', 'shrink', 'rebalance', 'retire'] as const)('%s', (kind) => {
-  test('a plan passes the judge or is blocked by a gate, and every refusal has its sentences', () => {
+  test('a plan passes the judge or is blocked by a gate, and every refusal has its sentences', async () => {
     let plans = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryRequest(kind), (one) => {
         const preview = previewOf(one);
         if (preview === null) return;
@@ -93,8 +93,8 @@ describe.each(['replace-brick', 'shrink', 'rebalance', 'retire'] as const)('%s',
     expectPlans(plans, randomCases(150), 1 / 15);
   });
 
-  test('carried out, it ends with every law kept, and never takes the last good copy', () => {
-    fc.assert(
+  test('carried out, it ends with every law kept, and never takes the last good copy', async () => {
+    await fc.assert(
       fc.property(arbitraryRequest(kind), (one) => {
         const preview = previewOf(one);
         if (preview?.plan == null || preview.decision.kind !== 'proposed') return;
@@ -113,8 +113,8 @@ describe.each(['replace-brick', 'shrink', 'rebalance', 'retire'] as const)('%s',
     );
   });
 
-  test('the same state in any order gives the same answer, byte for byte', () => {
-    fc.assert(
+  test('the same state in any order gives the same answer, byte for byte', async () => {
+    await fc.assert(
       fc.property(arbitraryRequest(kind), fc.nat(), (one, seed) => {
         expect(JSON.stringify(previewOf(one, seed))).toBe(JSON.stringify(previewOf(one)));
       }),

@@ -1,6 +1,6 @@
 // A year of a volume on unequal disks that fills at varying speed, and unevenly: new files always find room. If files may move, appends
 // do too, and what a rebalance moved does not move back.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dayMs } from '../../../../shared/lib/time.ts';
 import { randomCases } from '../../../support/random/random-cases.ts';
@@ -47,9 +47,9 @@ test('writes fail in the same year if files never move', () => {
   ).toBeGreaterThan(0);
 });
 
-test('the same holds for any year', () => {
+test('the same holds for any year', async () => {
   // A year takes a second: a failure is not shrunk.
-  fc.assert(
+  await fc.assert(
     fc.property(anyWeeks, (weeks) => expectSteady(liveAYear(weeks, movingPolicy))),
     { numRuns: randomCases(3), endOnFailure: true },
   );

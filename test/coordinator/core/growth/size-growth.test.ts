@@ -1,5 +1,5 @@
 // How large a growth is: what limits.maxSizeBytes leaves of it, and that it gains something at all.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import {
@@ -101,12 +101,12 @@ describe('limits.maxSizeBytes', () => {
     expect(sizeAfter([disks, disks, disks], 3, 1420)).toBe(700);
   });
 
-  test('keeps no growth off that would fit, and none exceeds it', () => {
+  test('keeps no growth off that would fit, and none exceeds it', async () => {
     const sizes = fc.array(fc.constantFrom(60, 100, 200, 400, 1000), { maxLength: 3 });
     const members = fc.constantFrom(1, 2, 3);
     const clusters = fc.record({ disks: fc.array(sizes, { minLength: 3, maxLength: 6 }), members });
     let grown = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(clusters, fc.constantFrom(150, 160, 200, 300, 600), ({ disks, members }, maxGiB) => {
         const after = sizeAfter(disks, members, maxGiB);
         expect(after).toBeLessThanOrEqual(maxGiB);

@@ -1,5 +1,5 @@
 // What is news: each thing once, whatever comes and goes, and nothing that no target wants.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { returnMs } from '../../../../coordinator/core/health/follow-findings.ts';
 import { makeFinding } from '../../../../coordinator/core/health/make-finding.ts';
@@ -217,7 +217,7 @@ test('how plans end is told for an hour, but not that an operator cancelled one'
   expect(tellAll([{ at: 0, findings: [found('plan-failed', 'vol1')] }])).toEqual([[]]);
 });
 
-test('however findings come and go, beginnings and ends of each take turns, and an end waits for ten minutes', () => {
+test('however findings come and go, beginnings and ends of each take turns, and an end waits for ten minutes', async () => {
   const all = [full, down, found('clock-differs', 'gluster2'), found('server-dead', 'gluster3')];
   const moment = fc.record({ pauseMs: fc.integer({ min: 0, max: returnMs }), there: fc.subarray(all) });
   const property = fc.property(fc.array(moment, { maxLength: 40 }), (moments) => {
@@ -244,7 +244,7 @@ test('however findings come and go, beginnings and ends of each take turns, and 
       });
     }
   });
-  fc.assert(property, { numRuns: randomCases(500) });
+  await fc.assert(property, { numRuns: randomCases(500) });
 });
 
 test('a consequence that outlasts its cause by two minutes is told as a finding of its own, once', () => {

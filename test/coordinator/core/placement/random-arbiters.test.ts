@@ -1,5 +1,5 @@
 // Sets with arbiters over random clusters: as many as there can be, told by counting, however many are asked for.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { placeSubvolumes, placeVolume } from '../../../../coordinator/core/placement/place-bricks.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
@@ -61,9 +61,9 @@ function roomOf({ servers, isZoned, data }: Case): { data: number; all: number }
   return [...room.values()];
 }
 
-test('as many sets with an arbiter as there can be, and never fewer for who asks for more', () => {
+test('as many sets with an arbiter as there can be, and never fewer for who asks for more', async () => {
   let most = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(clusters, (one) => {
       const room = roomOf(one);
       const total = (kind: 'data' | 'all', sets: number): number =>

@@ -1,6 +1,6 @@
 // Placement over thousands of random clusters of 1 to 300 servers: law 3 with zones, as many sets as there can be, the
 // same answer for shuffled input.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { placeSubvolumes, placeVolume } from '../../../../coordinator/core/placement/place-bricks.ts';
 import type { Reservation } from '../../../../coordinator/core/placement/placement-request.ts';
@@ -85,9 +85,9 @@ function partsOf(cluster: ReturnType<typeof viewCluster>, members: number): (ser
   return (server) => server;
 }
 
-test('every set keeps law 3 with zones, no filesystem is used twice, and each brick fits', () => {
+test('every set keeps law 3 with zones, no filesystem is used twice, and each brick fits', async () => {
   let placed = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(clusters, (one) => {
       const { cluster, placement } = place(one);
       const part = partsOf(cluster, one.members);
@@ -112,8 +112,8 @@ test('every set keeps law 3 with zones, no filesystem is used twice, and each br
   expect(placed).toBeGreaterThan(runs);
 });
 
-test('there is never "no space" with space left: as many sets as there can be', () => {
-  fc.assert(
+test('there is never "no space" with space left: as many sets as there can be', async () => {
+  await fc.assert(
     fc.property(clusters, (one) => {
       const { cluster, placement } = place(one);
       const part = partsOf(cluster, one.members);
@@ -131,8 +131,8 @@ test('there is never "no space" with space left: as many sets as there can be', 
   );
 });
 
-test('shuffled input gives the same bytes, for new volumes and for growth', () => {
-  fc.assert(
+test('shuffled input gives the same bytes, for new volumes and for growth', async () => {
+  await fc.assert(
     fc.property(clusters, fc.integer({ min: 1, max: 1_000_000 }), (one, seed) => {
       const isGrowable =
         one.spec.zones.length >= 3 && one.spec.zones.every((_, index) => one.spec.disksOf(index).length > 0);

@@ -1,6 +1,6 @@
 // Growths and new volumes of every shape over random clusters of 1 to 300 servers: unlike disks, zones, tags, bricks that are
 // there, plans in flight. The laws are told here by counting, and the independent judge must never find a plan wrong.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Cluster, ClusterVolume } from '../../../../coordinator/core/cluster/cluster.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
@@ -164,9 +164,9 @@ function setsOfPlan(plan: Plan, { volume }: ClusterVolume): Placed[][] {
   );
 }
 
-test('a growth of any shape keeps the laws and the policy, beside bricks that are there and plans in flight', () => {
+test('a growth of any shape keeps the laws and the policy, beside bricks that are there and plans in flight', async () => {
   let planned = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(clusters, (one) => {
       const { cluster, plans } = planInTurn(stateOf(one));
       const sizes = new Map(
@@ -220,9 +220,9 @@ function placeNew(one: Case, state: State) {
   return { cluster, promised, placement: placeVolume(ground, volume) };
 }
 
-test('a new volume of any shape keeps the laws and the policy, and each of its bricks fits', () => {
+test('a new volume of any shape keeps the laws and the policy, and each of its bricks fits', async () => {
   let placed = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(clusters, (one) => {
       const { promised, placement } = placeNew(one, stateOf(one));
       const sets = placement.sets.map(({ bricks }) => bricks);
@@ -245,8 +245,8 @@ test('a new volume of any shape keeps the laws and the policy, and each of its b
   expectPlans(placed, runs, 1 / 4);
 });
 
-test('shuffled input gives the same bytes for every shape', () => {
-  fc.assert(
+test('shuffled input gives the same bytes for every shape', async () => {
+  await fc.assert(
     fc.property(clusters, fc.integer({ min: 1, max: 1_000_000 }), (one, seed) => {
       const tell = (state: State): string => {
         const { sets, ...rest } = placeNew(one, state).placement;

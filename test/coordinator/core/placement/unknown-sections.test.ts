@@ -1,5 +1,5 @@
 // Law 6 in random clusters: a plan that is made without one section of one report is also lawful with it, and buys no needless disk.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { checkPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
@@ -39,13 +39,13 @@ function allowedPlans(state: State, request: PlanRequest): readonly Plan[] {
     : [preview.plan];
 }
 
-function expectLawful(
+async function expectLawful(
   requests: ReturnType<typeof arbitraryRequest>,
   spec: Omit<StateSpec, 'change'>,
   plansIn: typeof allowedPlans,
-): void {
+): Promise<void> {
   let plans = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(requests, fc.nat(), ({ cluster, request }, pick) => {
       const server = `gluster${1 + (pick % Object.keys(cluster.servers).length)}`;
       const whole = buildState(cluster, spec);
@@ -65,24 +65,24 @@ function expectLawful(
   expectPlans(plans, cases, 1 / 50);
 }
 
-test.each(['replace-brick', 'shrink', 'rebalance', 'retire'] as const)('a request to %s', (kind) => {
-  expectLawful(arbitraryRequest(kind), lenient, allowedPlans);
+test.each(['replace-brick', 'shrink', 'rebalance', 'retire'] as const)('a request to %s', async (kind) => {
+  await expectLawful(arbitraryRequest(kind), lenient, allowedPlans);
 });
 
-test('a new volume', () => {
+test('a new volume', async () => {
   const volume = { name: 'vol2' as VolumeName, type: 'replica 2', subvolumes: 1, tags: [], options: {} };
   const { rest = {} } = declaring({ ...declare({ gluster1: '10.0.0.1' }), volumes: [volume] });
-  expectLawful(arbitraryRequest('retire'), { rest }, (state) =>
+  await expectLawful(arbitraryRequest('retire'), { rest }, (state) =>
     allowedPlans(state, { kind: 'create-volume', volume: volume.name }),
   );
 });
 
-test('automatic plans, with a disk provider', () => {
+test('automatic plans, with a disk provider', async () => {
   const spec = {
     policies: { vol1: { ...autoPolicy, balance: autoBalance } },
     rest: { diskSupply },
   };
-  expectLawful(arbitraryRequest('retire'), spec, (state) =>
+  await expectLawful(arbitraryRequest('retire'), spec, (state) =>
     reconcile(state, morning).plans.map(({ plan }) => plan),
   );
 });

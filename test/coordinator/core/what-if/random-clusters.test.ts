@@ -1,6 +1,6 @@
 // Random described clusters, lived through for some days: whatever is described, the answer keeps the law of placement,
 // nothing holds more than it has, and the order of the description does not matter.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type {
   DescribedCluster,
@@ -95,8 +95,8 @@ const clusters: fc.Arbitrary<DescribedCluster> = fc
     });
   });
 
-test('every answer keeps law 3, holds no more than fits, and is the same for the same description in another order', () => {
-  fc.assert(
+test('every answer keeps law 3, holds no more than fits, and is the same for the same description in another order', async () => {
+  await fc.assert(
     fc.property(clusters, (described) => {
       const answer = simulate(described);
       const turned = {

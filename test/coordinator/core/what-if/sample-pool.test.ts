@@ -1,6 +1,6 @@
 // The samples of a pool of numbers are those that the coordinator would take from its reports, and the log of them holds for each
 // subvolume just its own.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { takeSamples } from '../../../../coordinator/core/growth/take-samples.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
@@ -48,9 +48,9 @@ function poolOf({
   return pool;
 }
 
-test('every hour, also while a server is lost, both take the same samples', () => {
+test('every hour, also while a server is lost, both take the same samples', async () => {
   let taken = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(pools, (one) => {
       const pool = poolOf(one);
       for (let hour = 0; hour < 6; hour += 1) {
@@ -71,12 +71,12 @@ test('every hour, also while a server is lost, both take the same samples', () =
   expect(taken).toBeGreaterThan(500);
 });
 
-test('each subvolume has the hours that were its own, however alike some are for a while', () => {
+test('each subvolume has the hours that were its own, however alike some are for a while', async () => {
   const hours = fc.array(
     fc.array(fc.option(fc.integer({ min: 1, max: 2 }), { freq: 8 }), { minLength: 4, maxLength: 4 }),
     { maxLength: 12 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(hours, (rows) => {
       const log = createSampleLog();
       const expected = new Map<string, object[]>();

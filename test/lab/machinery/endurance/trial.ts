@@ -125,7 +125,7 @@ async function reachOk(
   endsEarly: (health: HealthView) => boolean = () => false,
 ): Promise<boolean> {
   const { scene, watch, random, note, tally, signal } = trial;
-  for (const endAt = Date.now() + limitMs; Date.now() < endAt && !signal.aborted; ) {
+  for (const endAt = Date.now() + limitMs; Date.now() < endAt && !signal.aborted;) {
     const health = await watch.next();
     if (health !== null && endsEarly(health)) return false;
     if (health?.status !== 'ok') continue;

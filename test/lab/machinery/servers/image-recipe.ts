@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 /** Packages on every server. Servers cannot reach a mirror, so the dependencies of all packages that tests install belong here. */
 export const packages = [
   ...['systemd', 'systemd-sysv', 'dbus', 'procps', 'util-linux', 'kmod', 'ca-certificates', 'curl'],
-  ...['iproute2', 'nftables', 'iputils-ping'],
+  ...['iproute2', 'nftables', 'iputils-ping', 'libatomic1'],
   ...['xfsprogs', 'e2fsprogs', 'parted', 'gdisk', 'attr'],
   ...['glusterfs-server', 'glusterfs-client', 'nats-server', 'prometheus-node-exporter'],
 ];

@@ -1,5 +1,5 @@
 // A policy as people write it into a file: read with the place of each mistake, and written so that it is read as the same.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { defaultPolicy, type Policy } from '../../../../shared/model/policy/policy.ts';
 import { readPolicyTable, writePolicyTable } from '../../../../shared/model/policy/policy-table.ts';
@@ -83,8 +83,8 @@ const policies: fc.Arbitrary<Policy> = fc.record({
   }),
 }) as fc.Arbitrary<never>;
 
-test('what is written of a policy is read as the same, whatever the policy is by then', () => {
-  fc.assert(
+test('what is written of a policy is read as the same, whatever the policy is by then', async () => {
+  await fc.assert(
     fc.property(policies, policies, (policy, present) => {
       expect(readPolicyTable(present, writePolicyTable(policy))).toEqual({ policy, problems: [] });
     }),

@@ -1,5 +1,5 @@
 // YAML in the forms that people and programs write.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { parseSettings } from '../../../../shared/runtime/input/parse-settings.ts';
@@ -56,8 +56,8 @@ test('passwords stay as they are written, and out of errors', () => {
   );
 });
 
-test('any value is read as it was written', () => {
-  fc.assert(
+test('any value is read as it was written', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 4 }), (a) => {
       const text = stringify({ a }, { defaultKeyType: 'QUOTE_DOUBLE' });
       expect(JSON.stringify(parseYaml(text).value)).toBe(JSON.stringify({ a }));

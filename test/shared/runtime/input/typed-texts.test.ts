@@ -2,7 +2,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { readPolicyFile } from '../../../../coordinator/cli/policy-file.ts';
 import { lookAhead } from '../../../../coordinator/cli/what-if/look-ahead.ts';
@@ -57,7 +57,7 @@ volumes:
     options: {user.a: ${text}, user.list: [${text}, b], user: {${name}: ${text}}}
 mounts: [{volume: ${name}, on: a, at: /mnt/a}]`;
   await fc.assert(
-    fc.asyncProperty(names, texts, async (name, text) => {
+    fc.property(names, texts, async (name, text) => {
       const cluster = await declared(write(name, text));
       expect(cluster).toEqual(await declared(write(`"${name}"`, `"${text}"`)));
       expect(cluster.servers).toMatchObject([{ zone: name, disks: [{ serial: text }] }]);
@@ -70,7 +70,7 @@ mounts: [{volume: ${name}, on: a, at: /mnt/a}]`;
 test('so does a policy, also within the output of mortar policy', async () => {
   const frames = fc.constantFrom('placement:', 'policy:\n  placement:', 'defaults:\n  placement:');
   await fc.assert(
-    fc.asyncProperty(frames, texts, async (frame, text) => {
+    fc.property(frames, texts, async (frame, text) => {
       const path = await fileWith(`${frame} {allowTags: [${text}], excludeTags: ${text}}`);
       expect((await readPolicyFile(path, defaultPolicy)).placement).toMatchObject({
         allowTags: [text],

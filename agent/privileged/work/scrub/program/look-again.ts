@@ -135,7 +135,7 @@ function movesOf(brick: string, traces: readonly string[], present: readonly str
 
 /** Of the nearest directory that exists. */
 function isParentMarked(brick: string, path: string): boolean {
-  for (let at = path; at !== '.'; ) {
+  for (let at = path; at !== '.';) {
     at = dirname(at);
     const parent = openTree(brick).at(at, { gfid: true, attributes: markAttributes }, (entry) => ({
       mark: markOf(brick, entry),

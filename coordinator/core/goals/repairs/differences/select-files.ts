@@ -58,7 +58,7 @@ export function selectFiles(
     return !isWhole && hasFiles ? later : null;
   }
 
-  for (let before = Infinity; settled.size < before; ) {
+  for (let before = Infinity; settled.size < before;) {
     before = settled.size;
     for (const [file, own] of settled) {
       const why = whyWaits(file, own);

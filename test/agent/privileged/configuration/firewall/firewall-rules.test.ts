@@ -1,5 +1,5 @@
 // The text of Mortar's table: that real nft takes it is shown in the lab.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   renderRules,
@@ -45,10 +45,10 @@ test('a machine that only runs NATS protects that port alone', () => {
   expect(rulesOf({ ...content, gluster: false, natsPort: 4222 }, gluster).ports).toEqual([[4222, 4222]]);
 });
 
-test('ports that touch or lie in each other are one range, whatever they are', () => {
+test('ports that touch or lie in each other are one range, whatever they are', async () => {
   const port = fc.integer({ min: 1, max: 65_535 });
   const range = fc.tuple(port, port).map(([a, b]) => [Math.min(a, b), Math.max(a, b)] as const);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(range, { minLength: 1, maxLength: 6 }), fc.option(port), (ranges, natsPort) => {
       const { ports } = rulesOf({ ...content, natsPort }, ranges);
       const all = [...ranges, ...(natsPort === null ? [] : [[natsPort, natsPort] as const])];

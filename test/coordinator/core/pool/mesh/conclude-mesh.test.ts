@@ -1,5 +1,5 @@
 // What larger clusters add: groups instead of long lists, no cause told twice, nothing from who is not heard.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { concludeMesh } from '../../../../../coordinator/core/pool/mesh/conclude-mesh.ts';
 import { unreachablePairs } from '../../../../../coordinator/core/pool/mesh/unreachable-pairs.ts';
@@ -145,7 +145,7 @@ test('the pairs that do not reach each other are told with their ports, as far a
   ]);
 });
 
-test('whatever agents say, no server that is online is dead, nothing is reported twice, and the order of the views does not matter', () => {
+test('whatever agents say, no server that is online is dead, nothing is reported twice, and the order of the views does not matter', async () => {
   const word = fc.constantFrom<ReturnType<ChangeReading>>(
     {},
     null,
@@ -160,7 +160,7 @@ test('whatever agents say, no server that is online is dead, nothing is reported
   );
   const words = fc.array(word, { minLength: 144, maxLength: 144 });
   const silent = fc.subarray(names);
-  fc.assert(
+  await fc.assert(
     fc.property(words, silent, (said, silentOnes) => {
       const change: ChangeReading = (from, to) => said[names.indexOf(from) * 12 + names.indexOf(to)] ?? null;
       const cluster = clusterOf(change, Object.fromEntries(silentOnes.map((name) => [name, 20_000])));

@@ -1,5 +1,5 @@
 // The views that are selected for conclusions lead to the same ones as all views, even if they were selected before.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Cluster } from '../../../../../coordinator/core/cluster/cluster.ts';
 import { concludeFrom, concludeMesh } from '../../../../../coordinator/core/pool/mesh/conclude-mesh.ts';
@@ -68,7 +68,7 @@ test('a blocked connection is not a split if only other views connect its ends',
   expect(concludeMesh(cluster)).toMatchObject([{ code: 'path-blocked', subject: 'gluster2' }]);
 });
 
-test('the conclusions are those from all views', () => {
+test('the conclusions are those from all views', async () => {
   const good = [{}, null, null, { reach: 'suspect', result: 'timeout' }] as const;
   const bad = [unreachable(), unreachable(1), { closed: [{ port: 50_000, result: 'timeout' as const }] }];
   const table = (words: readonly ReturnType<ChangeReading>[]) =>
@@ -76,7 +76,7 @@ test('the conclusions are those from all views', () => {
   const oddOnes = fc.array(fc.tuple(fc.nat(count ** 2), fc.constantFrom(...bad, { address: '10.0.0.99' })));
   const online = fc.oneof(table(good), table([...good, ...Array(6).fill(null)]));
   const tables = fc.record({ online, offline: table([...good, ...bad]), oddOnes });
-  fc.assert(
+  await fc.assert(
     fc.property(tables, fc.subarray(names, { maxLength: 4 }), (said, offline) => {
       const cluster = clusterOf((from, to) => {
         const at = names.indexOf(from) * count + names.indexOf(to);
