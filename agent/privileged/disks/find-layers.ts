@@ -47,8 +47,7 @@ export async function findLayers(
   async function readLvm(program: string, fields: string): Promise<string[][]> {
     const format = ['--nolocking', '--noheadings', '--nosuffix', '--units=b', '--separator=|'];
     const args = [...format, `--options=${fields}`];
-    const report = reports.get(program) ?? outputOf(`/usr/sbin/${program}`, args, edges);
-    reports.set(program, report);
+    const report = reports.getOrInsertComputed(program, () => outputOf(`/usr/sbin/${program}`, args, edges));
     return (await report).split('\n').map((line) => line.trim().split('|'));
   }
   const search = { ...edges, sharers: numbers, readLvm };

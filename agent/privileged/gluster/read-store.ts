@@ -161,8 +161,7 @@ const knownIn = new WeakMap<Filesystem, KnownVolumes>();
 /** As readVolume, which is only called if the files have changed. */
 async function readChanged(edges: StoreEdges, directory: string, uuid: string): Promise<StoredVolume | null> {
   const sign = await signOf(edges, directory);
-  const known: KnownVolumes = knownIn.get(edges.filesystem) ?? new Map();
-  knownIn.set(edges.filesystem, known);
+  const known: KnownVolumes = knownIn.getOrInsertComputed(edges.filesystem, () => new Map());
   const before = known.get(directory);
   if (sign !== null && before?.sign === sign) return before.volume;
   const volume = await readVolume(edges, directory, uuid);

@@ -91,8 +91,7 @@ function itemsOf(fields: StateFields, prefix: string): Map<number, StateFields> 
     const [, digits, rest] = pattern.exec(key) ?? [];
     if (!digits || !rest) continue;
     const index = Number(digits);
-    const item = items.get(index) ?? emptyItem(fields, prefix, index);
-    items.set(index, item);
+    const item = items.getOrInsertComputed(index, () => emptyItem(fields, prefix, index));
     item.values.set(rest, values);
   }
   return items;

@@ -28,9 +28,7 @@ export async function withMounts<Edges extends MountEdges, T>(
   }
 
   function rootOf(part: string): Promise<string> {
-    const root = roots.get(part) ?? mount(part);
-    roots.set(part, root);
-    return root;
+    return roots.getOrInsertComputed(part, () => mount(part));
   }
 
   return await use({ ...edges, rootOf: edges.rootOf ?? rootOf });

@@ -72,10 +72,9 @@ export async function lookAtBricks(edges: BrickEdges): Promise<Brick[]> {
   const healDaemons = new Map<string, Known['healDaemon']>();
   const looks = await mapAtMost(maxAtOnce, bricks, async ({ volume, brick }) => {
     const { name } = volume;
-    const healDaemon =
-      healDaemons.get(name) ??
-      answered(edges, `the self-heal daemon of ${name}`, () => isHealDaemonUp(name, edges));
-    healDaemons.set(name, healDaemon);
+    const healDaemon = healDaemons.getOrInsertComputed(name, () =>
+      answered(edges, `the self-heal daemon of ${name}`, () => isHealDaemonUp(name, edges)),
+    );
     const known = { isMultiplexed, mounts, healDaemon, attributes: attributes.get(brick.path) };
     return { place: { ...brick, volume: name }, seen: await lookAtBrick(volume, brick, known, edges) };
   });

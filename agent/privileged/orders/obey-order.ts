@@ -67,8 +67,7 @@ export function createObeyer(edges: ObeyEdges): Obeyer {
       if (order.isWithdrawn === true) running.taken.order = order;
       return running.outcome;
     }
-    const turns = lanes.get(laneOf(order.step)) ?? createTurns(maxOrders);
-    lanes.set(laneOf(order.step), turns);
+    const turns = lanes.getOrInsertComputed(laneOf(order.step), () => createTurns(maxOrders));
     const turn = turns.take(() => carryOut(taken, edges));
     // This is an error, not an outcome. After an outcome the coordinator would treat the order as ended, although another copy could still
     // start.

@@ -207,9 +207,7 @@ const compile = memoize((cluster: DeclaredCluster): { declared: Map<string, Cont
       ...(slots.length === 0 ? {} : { slots }),
     };
     const variant = canonicalJson(own);
-    const made = variants.get(variant) ?? withHash({ drift, hosts, ...own });
-    variants.set(variant, made);
-    return made;
+    return variants.getOrInsertComputed(variant, () => withHash({ drift, hosts, ...own }));
   };
   return {
     declared: new Map(machines.map(({ name }) => [name as string, contentOf(name)])),

@@ -103,11 +103,9 @@ export function createJudge(
   };
   const judged = new Map<string, readonly SlotVerdict[]>();
   return (server) => {
-    const verdicts =
-      judged.get(server) ??
-      limitToPorts(judgeServer(tree.slots.get(server) ?? [], rules), freePortsOn(ground.cluster, server));
-    judged.set(server, verdicts);
-    return verdicts;
+    return judged.getOrInsertComputed(server, () =>
+      limitToPorts(judgeServer(tree.slots.get(server) ?? [], rules), freePortsOn(ground.cluster, server)),
+    );
   };
 }
 

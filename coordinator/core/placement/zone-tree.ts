@@ -69,9 +69,7 @@ export function buildTree(cluster: Cluster): ZoneTree {
     let parent = root;
     for (let level = 1; level <= levels; level += 1) {
       const zone = zoneAt(server, level);
-      const node = nodes.get(`${level} ${zone}`) ?? makeNode(zone, level, parent, null);
-      nodes.set(`${level} ${zone}`, node);
-      parent = node;
+      parent = nodes.getOrInsertComputed(`${level} ${zone}`, () => makeNode(zone, level, parent, null));
     }
     if (!servers.has(server.name))
       servers.set(server.name, makeNode(server.name, levels + 1, parent, server));

@@ -42,8 +42,10 @@ export function createSampleLog(): SampleLog {
       const useful = new Map<Series, { hours: Sample[]; recent: Sample[] }>();
       return new Map(
         [...all].map(([key, series]) => {
-          const history = useful.get(series) ?? { hours: series.samples.slice(-usefulHours), recent: [] };
-          useful.set(series, history);
+          const history = useful.getOrInsertComputed(series, () => ({
+            hours: series.samples.slice(-usefulHours),
+            recent: [],
+          }));
           return [key, history];
         }),
       );
@@ -64,8 +66,7 @@ function groupAlike(
   const bySeries = new Map<Series, Group[]>();
   for (const { key, sample } of samples) {
     const series = seriesOf(key);
-    const groups = bySeries.get(series) ?? [];
-    bySeries.set(series, groups);
+    const groups = bySeries.getOrInsert(series, []);
     const alike = groups.find(
       (group) => group.sample.usedBytes === sample.usedBytes && group.sample.sizeBytes === sample.sizeBytes,
     );

@@ -113,8 +113,7 @@ function groupByFilesystems(volumes: readonly ClusterVolume[]): ClusterVolume[][
       ...dataFilesystemsOf({ bricks }),
       ...bricks.flatMap((brick) => poolKeyOf(brick) ?? []),
     ]) {
-      const first = firstUsers.get(filesystem) ?? volume;
-      firstUsers.set(filesystem, first);
+      const first = firstUsers.getOrInsert(filesystem, volume);
       if (leaderOf(first) !== leaderOf(volume)) mergedInto.set(leaderOf(volume), leaderOf(first));
     }
   }
