@@ -24,7 +24,7 @@ beforeEach(async () => {
     { version: 'glusterfs 10.3\n' },
     {
       readMounts: () => diskAt('/b/b'),
-      runCommand: async () => ({ code: 0, stdout: attributes }) as CommandResult,
+      runCommand: async () => ({ code: 0, stdout: attributes, stderr: '' }) as CommandResult,
       runTask: () => (found instanceof MortarError ? Promise.reject(found) : Promise.resolve(found as never)),
     },
   ));
