@@ -18,6 +18,9 @@ export function failedCheckIn(log: string): Brick['failedCheck'] {
 export async function withFailedCheck(brick: Brick, edges: SignalEdges): Promise<Brick> {
   const log = join(edges.logDirectory ?? defaultLogDirectory, brickLogFile(brick.path));
   if (brick.isUp !== false || (await edges.filesystem.lstat(log).catch(() => null)) === null) return brick;
-  const failedCheck = failedCheckIn(await readLogTail(log, tailBytes));
+  const newest = await readLogTail(log, tailBytes);
+  // logrotate empties the log each day, and a stopped brick writes no more.
+  const rotated = newest.length < tailBytes ? await readLogTail(`${log}.1`, tailBytes) : '';
+  const failedCheck = failedCheckIn(rotated + newest);
   return failedCheck === undefined ? brick : { ...brick, failedCheck };
 }

@@ -63,6 +63,8 @@ function leftChangelog(state: State, whole: ClusterVolume, now: number): Leftove
 function leftHealthCheck(state: State, whole: ClusterVolume, now: number): Leftover | null {
   const value = formerInterval(whole.volume);
   if (value === null || bricksAtBrim(whole).length > 0) return null;
+  if (healthCheckOption in asDeclared(state.declaration?.cluster ?? null, whole.volume.name).options)
+    return null;
   if (bricksOf(whole).some(({ isUp, filesystem }) => isUp !== true || filesystem === null)) return null;
   const restored = { option: healthCheckOption, value };
   const isTried = (record: PlanRecord): boolean =>

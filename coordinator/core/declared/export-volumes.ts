@@ -18,6 +18,7 @@ import { type AccessSituation, declaredIn, isListKept, isOpenOnPurpose } from '.
 import { withoutShareAccess } from '../clients/share-access.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
+import { withoutSuspension } from '../redundancy/health-check.ts';
 
 /** Options that Gluster itself sets when it creates a volume. */
 const ownOptions: ReadonlySet<string> = new Set([
@@ -65,7 +66,7 @@ function withAccess(declared: DeclaredVolume, situation: AccessSituation): Decla
 }
 
 function declarationOf({ volume, subvolumes }: ClusterVolume): DeclaredVolume {
-  const options = Object.entries(volume.options)
+  const options = Object.entries(withoutSuspension(volume))
     // Shares are declared on their own.
     .map(([option, value]) => [option, option === allowOption ? withoutShareAccess(value) : value] as const)
     .filter(

@@ -4,7 +4,13 @@ import { dayMs } from '../../../shared/lib/time.ts';
 import { includesBrick } from '../../../shared/model/plan/brick-name.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
-import { brickSpec, type Cluster, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
+import {
+  brickSpec,
+  bricksOf,
+  type Cluster,
+  type ClusterBrick,
+  type ClusterVolume,
+} from '../cluster/cluster.ts';
 import { asDeclared } from '../cluster/declared-options.ts';
 import { openPlansFor, plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
@@ -42,12 +48,28 @@ export function judgeRestart(
   volume: ClusterVolume,
   members: readonly ClusterBrick[],
 ): Restart {
-  const { name } = volume.volume;
   if (members.length === 0 || !members.every(hasEndedItself)) return { kind: 'manual' };
   // The preview of an expansion names the bricks that it needs.
   const isAwaited = members.every(isStoppedForSpace) && openPlansFor(state, volume.volume).some(isExpanding);
-  if (!isAwaited && !allowsRestarts(state.policies.get(name) ?? state.intent.defaults))
+  if (!isAwaited && !allowsRestarts(state.policies.get(volume.volume.name) ?? state.intent.defaults))
     return { kind: 'manual' };
+  return judgeObstacles(state, cluster, volume, members);
+}
+
+/** The bricks that do not hold back an expansion, because Mortar starts them when it has begun. */
+export function startedForGrowth(state: State, cluster: Cluster, volume: ClusterVolume): ClusterBrick[] {
+  const stopped = bricksOf(volume).filter(isStoppedForSpace);
+  return stopped.length === 0 || judgeObstacles(state, cluster, volume, stopped).kind === 'held'
+    ? []
+    : stopped;
+}
+
+function judgeObstacles(
+  state: State,
+  cluster: Cluster,
+  volume: ClusterVolume,
+  members: readonly ClusterBrick[],
+): Restart {
   const recent = plansFor(state, volume.volume).filter(
     ({ status, endedAt, startedAt }) =>
       status !== 'proposed' && Math.abs(cluster.now - (endedAt ?? startedAt ?? 0)) < dayMs,

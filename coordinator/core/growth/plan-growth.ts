@@ -11,6 +11,7 @@ import { openPlans } from '../cluster/plan-index.ts';
 import { adviseFreeing, describeDiskWaste, hasMuchWaste, wasteCountedAt } from '../cluster/space/waste.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
+import { startedForGrowth } from '../gates/crash-restarts.ts';
 import { whyNoInodesToBalance } from '../gates/inode-room.ts';
 import { closedGrowthGates, closedHealGate } from '../gates/volume-gates.ts';
 import { assess } from '../hazards/assess.ts';
@@ -28,7 +29,7 @@ import { mostNotChosen } from '../plans/propose-plan.ts';
 import { assessSteps, settingNotes } from '../plans/risks/step-hazards.ts';
 import { growthSteps, writePlan } from '../plans/write-plan.ts';
 import { brickHost } from '../pool/brick-host.ts';
-import { describeStopped, isStoppedForSpace } from '../redundancy/health-check.ts';
+import { describeStopped } from '../redundancy/health-check.ts';
 import { fillRateOf, wholeLasts } from './fill-rate.ts';
 import { growInPlace, isRestOfCancelled } from './grow-in-place.ts';
 import { whyLittleGain } from './judge-balance.ts';
@@ -113,8 +114,7 @@ export function gatesOfGrowth(
   { state, cluster, volume }: VolumeContext,
   { isInPlace = false } = {},
 ): string[] {
-  // Mortar starts them when the growth has begun.
-  const givenUp = { bricks: bricksOf(volume).filter(isStoppedForSpace), members: [] };
+  const givenUp = { bricks: startedForGrowth(state, cluster, volume), members: [] };
   const gates = closedGrowthGates(
     { cluster, volume, givenUp, ...ongoing(state, cluster, volume, true) },
     { isInPlace },

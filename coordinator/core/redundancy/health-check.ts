@@ -9,11 +9,13 @@ export const healthCheckOption = 'storage.health-check-interval';
 /** This many seconds are added to the interval, so that the value keeps the former one, and differs from what an operator would set. */
 const suspension = 1_000_000_000;
 
+const defaultInterval = '30';
+
 /** Between a failed check and the end of the process, with a margin. */
 const endingSeconds = 35;
 
 function intervalOf({ options }: Volume): number {
-  return Number.parseInt(options[healthCheckOption] ?? '30', 10);
+  return Number.parseInt(options[healthCheckOption] ?? defaultInterval, 10);
 }
 
 /** The value that suspends the check; null if none runs. */
@@ -26,6 +28,13 @@ export function suspendedInterval(volume: Volume): string | null {
 export function formerInterval(volume: Volume): string | null {
   const former = intervalOf(volume) - suspension;
   return former > 0 && former < suspension ? `${former}` : null;
+}
+
+/** The options without a suspension, and without the default that remains of one. */
+export function withoutSuspension(volume: Volume): Volume['options'] {
+  const { [healthCheckOption]: set = defaultInterval, ...others } = volume.options;
+  const interval = formerInterval(volume) ?? set;
+  return interval === defaultInterval ? others : { ...others, [healthCheckOption]: interval };
 }
 
 /** The time within which a check that fails again ends a brick that was just started; 0 if none runs. */
@@ -60,17 +69,19 @@ export function bricksAtBrim(volume: ClusterVolume): ClusterBrick[] {
 export function whyHealWontFit(whole: ClusterVolume): string | null {
   if (whole.volume.kind !== 'disperse') return null;
   const full = bricksAtBrim(whole).filter(({ isUp }) => isUp === false);
-  const marksOf = ({ seen }: ClusterBrick): number => seen?.pendingHeals ?? Number.POSITIVE_INFINITY;
-  // A file that was being written when all of them stopped has a mark on each.
   const behind = whole.subvolumes.flatMap(({ bricks }) =>
-    bricks.filter(
-      (member) =>
-        full.includes(member) && bricks.some((other) => marksOf(other) > (other.isUp ? 0 : marksOf(member))),
-    ),
+    bricks.filter((member) => full.includes(member) && bricks.some((other) => mayBeAhead(other, member))),
   );
   return behind.length === 0
     ? null
     : `${listBricks(behind)} may have missed writes, and a heal onto a full disk can damage fragments`;
+}
+
+/** A file that was being written when both stopped has a mark on each, and about the same size. */
+function mayBeAhead(other: ClusterBrick, stopped: ClusterBrick): boolean {
+  const marksOf = ({ seen }: ClusterBrick): number => seen?.pendingHeals ?? Number.POSITIVE_INFINITY;
+  const holdsMore = (other.heldBytes ?? 0) > (stopped.heldBytes ?? 0) * 1.01;
+  return marksOf(other) > (other.isUp || holdsMore ? 0 : marksOf(stopped));
 }
 
 /** Whether the check has stopped a brick for lack of space, and may do so again. */

@@ -56,7 +56,7 @@ export function findingsAbout(
   return findings.flatMap((finding) => {
     const consequences = finding.consequences?.filter(({ subject }) => subjects.has(subject)) ?? [];
     const isOfDisk =
-      isAboutDisk(finding.code) && subjects.values().some((each) => isWithin(each, finding.subject));
+      isAboutDisk(finding.code) && [...subjects].some((each) => isWithin(each, finding.subject));
     return subjects.has(finding.subject) || isOfDisk || consequences.length > 0
       ? [{ ...finding, consequences }]
       : [];

@@ -1,6 +1,5 @@
 // Repairs that start a process of GlusterFS again: a brick, the self-heal daemon or the quota daemon. One command starts all of them.
 import type { ServerName } from '../../../../shared/model/names.ts';
-import { riskOf } from '../../../../shared/model/plan/risk.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { servedQuotasOn, unsafeQuotasOn } from '../../../../shared/model/volume/quota-daemon.ts';
 import { brickBySpec } from '../../cluster/brick-by-spec.ts';
@@ -25,7 +24,6 @@ import {
   needsSuspension,
   nextFailureMs,
   suspendedInterval,
-  whyHealWontFit,
 } from '../../redundancy/health-check.ts';
 import { draftOption } from './option-repairs.ts';
 import type { Draft, NoDraft, Repair } from './repair.ts';
@@ -43,10 +41,7 @@ export const startBrick: Repair = {
     if (restart !== null && restart.kind !== 'due') return withoutRestart(restart);
     const refusal = member && whyNotStartable(volume, member);
     if (refusal) return { refusal };
-    const draft = needsSuspension(volume) ? startOnFullDisks(context) : startAndWatch(context);
-    return 'refusal' in draft
-      ? draft
-      : { ...draft, risks: riskOf('heal-fills-disk', whyHealWontFit(volume)) };
+    return needsSuspension(volume) ? startOnFullDisks(context) : startAndWatch(context);
   }),
   unattended({ state, cluster, finding }) {
     const found = brickBySpec(cluster, finding.subject);

@@ -10,6 +10,7 @@ import { brickSpec, volumeById } from '../../cluster/cluster.ts';
 import { slotAt } from '../../cluster/cluster-index.ts';
 import { listed } from '../../cluster/wording.ts';
 import { hasEndedItself } from '../../gates/crash-restarts.ts';
+import { whyHealWontFit } from '../../redundancy/health-check.ts';
 import { unverifiedRisks } from '../verified-moves.ts';
 import { accessRisks } from './access-risks.ts';
 import { detachRisks, mixedTypeRisks, restartRisks, thickBrickRisks } from './brick-risks.ts';
@@ -58,7 +59,7 @@ export const harmTable: { readonly [K in HarmfulKind]: StepHarm<K> } = {
     risks: [],
     operations: ['commit'],
   },
-  'force-start': { destroys: null, risks: [startRisks], operations: [] },
+  'force-start': { destroys: null, risks: [startRisks, unfitHealRisks], operations: [] },
 
   // Files
   'discard-copies': {
@@ -177,6 +178,11 @@ function layerRisks(steps: readonly StepOf<'grow-layers'>[]): Risk[] {
   const places = listed(steps.map(({ server, device }) => `${device} on ${server}`));
   const sentence = `the unused space is given to ${places} for good, because XFS cannot shrink. Data in that space, such as that of a deleted partition, is overwritten`;
   return riskOf('space-allocated', steps.length === 0 ? null : sentence);
+}
+
+function unfitHealRisks(steps: readonly StepOf<'force-start'>[], cluster: Cluster): Risk[] {
+  const volumes = steps.flatMap(({ volumeId }) => volumeById(cluster, volumeId) ?? []);
+  return volumes.flatMap((volume) => riskOf('heal-fills-disk', whyHealWontFit(volume)));
 }
 
 /** The risk of starting bricks. An operator may have stopped them on purpose. */

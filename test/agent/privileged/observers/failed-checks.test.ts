@@ -1,6 +1,10 @@
 // What the log of a brick says about its health check.
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { expect, test } from 'vitest';
-import { failedCheckIn } from '../../../../agent/privileged/observers/failed-checks.ts';
+import { failedCheckIn, withFailedCheck } from '../../../../agent/privileged/observers/failed-checks.ts';
+import type { Brick } from '../../../../shared/model/report/brick.ts';
+import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 
 const started =
   'I [MSGID: 100030] [glusterfsd.c:2767:main] 0-/usr/sbin/glusterfsd: Started running version\n';
@@ -17,3 +21,21 @@ test.each([
   ['a brick that was stopped on a full disk', started + refusedWrite, undefined],
   ['a failed check of an earlier process', failedWith('No space left on device') + started, undefined],
 ])('%s', (_, log, cause) => expect(failedCheckIn(log)).toBe(cause));
+
+test.each([
+  ['outlasts the rotation of the log', '', 'no-space'],
+  ['ends with the next process', started, undefined],
+])('the cause %s', async (_, newest, cause) => {
+  const { path, remove } = mkdtempDisposableSync(`${tmpdir()}/mortar-checks-`);
+  mkdirSync(`${path}/bricks`);
+  writeFileSync(`${path}/bricks/b-v.log.1`, started + failedWith('No space left on device'));
+  writeFileSync(`${path}/bricks/b-v.log`, newest);
+  const edges = {
+    filesystem: systemFilesystem,
+    logDirectory: path,
+    runDirectory: path,
+    procDirectory: '/proc',
+  };
+  const brick = await withFailedCheck({ path: '/b/v', isUp: false } as Brick, edges).finally(remove);
+  expect(brick.failedCheck).toBe(cause);
+});

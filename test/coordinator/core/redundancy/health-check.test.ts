@@ -1,8 +1,11 @@
 // Bricks that the health check of GlusterFS has stopped.
 import { expect, test } from 'vitest';
+import type { ClusterVolume } from '../../../../coordinator/core/cluster/cluster.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
+import { withoutSuspension } from '../../../../coordinator/core/redundancy/health-check.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import {
   alikeServers,
@@ -23,6 +26,7 @@ interface Scene {
   bricks?: Record<string, object>;
   freePercent?: number;
   interval?: string;
+  firstGiB?: number;
   type?: Partial<VolumeSpec>;
   policy?: PolicyChange;
   now?: number;
@@ -39,7 +43,13 @@ function stateOf(scene: Scene, rest: Partial<State> = {}): State {
   };
   const changes = Object.entries(bricks).map(([server, brick]) => bricksOn(server, brick).change!);
   return buildState(
-    { servers: alikeServers(3, { b1: { freePercent }, b2: {} }), volumes: { vol1 } },
+    {
+      servers: {
+        ...alikeServers(3, { b1: { freePercent }, b2: {} }),
+        gluster1: { b1: { freePercent, sizeGiB: scene.firstGiB ?? 100 }, b2: {} },
+      },
+      volumes: { vol1 },
+    },
     { now, policies: { vol1: policy }, change: (report) => changes.reduce((r, f) => f(r), report), rest },
   );
 }
@@ -96,7 +106,10 @@ test.each([
   ],
 ])('dispersed bricks are started %s', (_, bricks, isStarted) => {
   const { state, kinds } = settle({ bricks, type: { kind: 'disperse', redundancy: 1 } });
-  expect(kinds.includes('force-start')).toBe(isStarted);
+  expect(['force-start', 'add-brick'].map((wanted) => kinds.some((kind) => kind === wanted))).toEqual([
+    isStarted,
+    isStarted,
+  ]);
   const { plan } = previewRepair(
     stateOf({ bricks, type: { kind: 'disperse', redundancy: 1 } }),
     'brick-down',
@@ -105,6 +118,28 @@ test.each([
   const warning = 'a heal onto a full disk can damage fragments';
   expect(JSON.stringify(state.findings).includes(warning)).toBe(!isStarted);
   expect(plan?.risks.some(({ sentence }) => sentence.includes(warning))).toBe(!isStarted);
+});
+
+test('a dispersed brick that has filled long before its partners is not started', () => {
+  const bricks = { gluster1: marked, gluster2: marked, gluster3: marked };
+  expect(settle({ bricks, firstGiB: 50, type: { kind: 'disperse', redundancy: 1 } }).kinds).toEqual([]);
+});
+
+test('the start of a self-heal daemon names the risk for a full dispersed brick', () => {
+  const bricks = { gluster1: noSpace, gluster2: { pendingHeals: 1, isHealDaemonDown: true } };
+  const state = stateOf({ bricks, type: { kind: 'disperse', redundancy: 1 } });
+  const { plan } = previewRepair(state, 'heal-daemon-down', 'vol1');
+  expect(plan?.risks.map(({ code }) => code)).toEqual(['heal-fills-disk']);
+});
+
+test.each([
+  ['1000000030', undefined],
+  ['30', undefined],
+  ['1000000007', '7'],
+  ['0', '0'],
+])('an interval of %s is exported as %s', (interval, exported) => {
+  const [{ volume }] = viewCluster(stateOf({ interval }), morning).volumes as [ClusterVolume];
+  expect(withoutSuspension(volume)[option]).toBe(exported);
 });
 
 test('in mode plan, the approval of the expansion also starts the bricks', () => {
