@@ -29,15 +29,17 @@ type Enlargement = Pick<GrowFilesystem, 'server' | 'mountPoint' | 'type' | 'devi
 
 /** A device counts as grown if it exceeds its filesystem and the overhead by this share, and by `leastGainBytes`. */
 const leastGainShare = 0.01;
+/** Copies of the same files differ by less. */
+const leastFreedPercent = 5;
 
 /** The plan that grows the filesystems of `volume` whose devices have grown; null if there are none or a limit forbids it. */
 export function growInPlace(growth: Growth): PlanFor<'grow'> | null {
   const { state, cluster, volume, policy, before, trigger } = growth;
   const wanted = stepsFor(state, volume, bricksOf(volume));
   if (wanted.length === 0 || judgeGrowthsPerDay(growth) !== null) return null;
-  const after = withGrownFilesystems(volume, wanted).space ?? before;
-  // One larger disk does not enlarge a set of copies. The others may follow within a minute.
-  if (after.sizeBytes <= before.sizeBytes) return null;
+  const grown = withGrownFilesystems(volume, wanted);
+  if (!volume.subvolumes.some((subvolume) => gainsIn(grown, subvolume))) return null;
+  const after = grown.space ?? before;
   const { maxSizeBytes } = policy.limits;
   if (maxSizeBytes !== null && after.sizeBytes > maxSizeBytes) return null;
   const reasons = wanted.map((step) =>
@@ -63,15 +65,19 @@ function overheadBytes(type: GrowFilesystem['type'], deviceBytes: number): numbe
   return deviceBytes * 0.02 + Math.min(1024 ** 3, deviceBytes / 16);
 }
 
-/** Whether growing its filesystems would enlarge this subvolume of `volume`. */
-export function canGrowInPlace(
-  state: State,
-  volume: ClusterVolume,
-  { index, bricks, sizeBytes }: Subvolume,
-): boolean {
-  const steps = stepsFor(state, volume, bricks);
-  if (steps.length === 0) return false;
-  return (withGrownFilesystems(volume, steps).subvolumes[index]?.sizeBytes ?? 0) > (sizeBytes ?? Infinity);
+/** Whether growing its filesystems would give this subvolume of `volume` more room. */
+export function canGrowInPlace(state: State, volume: ClusterVolume, subvolume: Subvolume): boolean {
+  const steps = stepsFor(state, volume, subvolume.bricks);
+  return steps.length > 0 && gainsIn(withGrownFilesystems(volume, steps), subvolume);
+}
+
+/** One larger disk does not enlarge a set of copies, and the others may follow within a minute. It helps only a much fuller copy. */
+function gainsIn(grown: ClusterVolume, { index, sizeBytes, freePercent }: Subvolume): boolean {
+  const after = grown.subvolumes[index];
+  return (
+    (after?.sizeBytes ?? 0) > (sizeBytes ?? Infinity) ||
+    (after?.freePercent ?? 0) >= (freePercent ?? Infinity) + leastFreedPercent
+  );
 }
 
 /** One untried step for each filesystem: a manually created volume may have two bricks on one. */

@@ -114,6 +114,20 @@ describe('carried out', () => {
     expect(record.plan.after.sizeBytes).toBeGreaterThan(199 * 1024 ** 3);
   });
 
+  test('one larger disk is used if its copy takes much more space than the other', () => {
+    const spec = cluster({ freePercent: 55 });
+    spec.servers.gluster1 = { ...spec.servers.gluster1, b1: { freePercent: 12, deviceGiB: 200 } };
+    const pool = createPool(spec);
+    const { status, plan } = runToEnd(pool, { policies });
+    expect([status, plan.steps.map(({ kind, server }) => [kind, server])]).toEqual([
+      'done',
+      [['grow-filesystem', 'gluster1']],
+    ]);
+    expect(activate(pool, { policies }).findings.map(({ code }) => code)).not.toContain(
+      'volume-low-on-space',
+    );
+  });
+
   test('what finds nothing to grow is not tried again, and new bricks follow without a cooldown', () => {
     const pool = createPool(cluster({ deviceGiB: 200 }));
     const apply = { ...pool.cluster.servers };

@@ -33,7 +33,7 @@ export function resizeDisk(server: Server, device: string, sizeBytes: number): v
   server.growDisk(device.charCodeAt(device.length - 1) - 'a'.charCodeAt(0), sizeBytes);
 }
 
-/** Makes each working disk of `volume` that is more than half full twice as large as its filesystem. Returns their devices. */
+/** Makes each working disk of `volume` that is more than half full twice as large as its filesystem. Returns their devices, with the used space. */
 export async function enlargeDisks(server: Server, volume: string): Promise<string[]> {
   const enlarged: string[] = [];
   for (const [device, bricks] of await findDisks(server)) {
@@ -46,7 +46,7 @@ export async function enlargeDisks(server: Server, volume: string): Promise<stri
       .map(Number);
     if (disk === 0 || disk >= 2 * size || 2 * used < size) continue;
     resizeDisk(server, device, 2 * size);
-    enlarged.push(device);
+    enlarged.push(`${device} (${Math.round((100 * used) / size)}% used)`);
   }
   return enlarged;
 }

@@ -30,7 +30,7 @@ async function describeCopies({ servers }: Cluster, volume: string, path: string
 }
 
 export async function describeMortar({ mortar }: Cluster): Promise<string[]> {
-  const commands = [['health'], ['volumes'], ['plans']];
+  const commands = [['health'], ['volumes'], ['bricks'], ['plans']];
   const answers = await Promise.all(commands.map((words) => mortar(words)));
   return answers.map(({ stdout, stderr }, at) => `$ mortar ${commands[at]}\n${stdout}${stderr}`);
 }
