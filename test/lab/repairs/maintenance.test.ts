@@ -156,6 +156,9 @@ describeLab('servers in maintenance', () => {
       .toContain('gluster1 sees 2 of 3 servers, and the server quorum needs 3');
 
     await one.sh(codeUnder('servers.md', 'Server quorum').replace('films', 'vol1'));
-    await mortar.until('a write', async () => (await one.run(['touch', `${mountPoint}/again`])).code === 0);
+    // Its first mount has ended with the reboot.
+    const write = `mkdir -p /mnt/again; mountpoint -q /mnt/again || mount -t glusterfs gluster1:/vol1 /mnt/again
+      mountpoint -q /mnt/again && touch /mnt/again/file`;
+    await mortar.until('a write', async () => (await one.run(['sh', '-c', write])).code === 0);
   });
 });
