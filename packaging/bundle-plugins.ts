@@ -1,4 +1,4 @@
-// Plugins for esbuild that let the bundled `mortar` command start faster. Shell completion starts it at each press of Tab.
+// Plugins for esbuild that save memory in the agent, and let the `mortar` command start faster. Shell completion starts it at each press of Tab.
 import { join, relative } from 'node:path';
 import type { Plugin } from 'esbuild';
 
@@ -41,3 +41,4 @@ const oneSharedChunk: Plugin = {
 };
 
 export const commandPlugins: Plugin[] = [lazyBuiltins, oneSharedChunk];
+export const residentPlugins: Plugin[] = [lazyBuiltins];

@@ -3,8 +3,8 @@
 // `mortar` command has further files for what few commands need (`commandParts`), because each start would have to read them.
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build, type Metafile } from 'esbuild';
-import { commandPlugins } from './bundle-plugins.ts';
+import { build, type Metafile, type Plugin } from 'esbuild';
+import { commandPlugins, residentPlugins } from './bundle-plugins.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -33,6 +33,12 @@ const helpers: { readonly [Name in ProgramName]?: Readonly<Record<string, string
   mortar: { [`${commandParts}/yaml-reader`]: yamlReader },
 };
 
+const pluginsOf: Readonly<Record<string, Plugin[]>> = {
+  agent: residentPlugins,
+  privileged: residentPlugins,
+  mortar: commandPlugins,
+};
+
 /**
  * Writes NAME.mjs and its source map for each program to `outDirectory`, which is created if it is missing, and `commandParts` for `mortar`.
  * `suffix` is appended to their version. Returns the directories of the npm packages in them.
@@ -42,21 +48,18 @@ export async function bundlePrograms(
   outDirectory: string,
   suffix = '',
 ): Promise<string[]> {
-  const whole = names.flatMap((name) => [
-    ...(name === 'mortar' ? [] : [[name, entryPoints[name]]]),
-    ...Object.entries(helpers[name] ?? {}),
-  ]);
-  const packages = [
-    ...(await bundle(Object.fromEntries(whole), outDirectory, suffix)),
-    ...(names.includes('mortar') ? await bundle({ mortar: entryPoints.mortar }, outDirectory, suffix) : []),
-  ];
-  return [...new Set(packages)].sort();
+  const sources = names.flatMap((name) => Object.entries({ [name]: entryPoints[name], ...helpers[name] }));
+  const packages = await Promise.all(
+    sources.map(([name, source]) => bundle({ [name]: source }, outDirectory, suffix, pluginsOf[name])),
+  );
+  return [...new Set(packages.flat())].sort();
 }
 
 async function bundle(
   sources: Readonly<Record<string, string>>,
   outDirectory: string,
   suffix: string,
+  plugins: Plugin[] = [],
 ): Promise<string[]> {
   const hasParts = 'mortar' in sources;
   const { metafile } = await build({
@@ -86,7 +89,7 @@ async function bundle(
     lineLimit: 160,
     logLevel: 'error',
     metafile: true,
-    plugins: hasParts ? commandPlugins : [],
+    plugins,
   });
   return packagesIn(metafile);
 }

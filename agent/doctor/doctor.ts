@@ -1,6 +1,5 @@
 // `mortar-agent doctor`: checks everything that joining and reporting need, and prints the fixes. It changes nothing and works without a
 // running agent.
-import { stderr, stdout } from 'node:process';
 import { parseArgs, styleText } from 'node:util';
 import {
   badConfiguration,
@@ -24,7 +23,7 @@ import { lookAround } from './look-around.ts';
 const usage = 'usage: mortar-agent doctor [TOKEN | - | --coordinator HOST[:PORT]] [--config FILE] [--json]';
 
 /** Runs the command with `args` and prints the results to `terminal`. Returns the exit code: 0 OK, 1 error, 2 attention required. */
-export async function runDoctor(args: string[], terminal: Terminal = { stdout, stderr }): Promise<number> {
+export async function runDoctor(args: string[], terminal: Terminal = process): Promise<number> {
   try {
     const { endpoint, config, isJson } = await readArguments(args);
     const examined = await readAgentConfig(config)
@@ -77,5 +76,5 @@ function placeOf(coordinator: string | undefined): KnownEndpoint | null {
 
 /** Colours are used only on terminals. */
 function paint(word: string, condition: Condition): string {
-  return styleText(conditionColours[condition], word, { stream: stdout });
+  return styleText(conditionColours[condition], word, { stream: process.stdout });
 }
