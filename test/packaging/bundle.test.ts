@@ -41,7 +41,9 @@ test.each(['agent', 'privileged'])('%s.mjs only has ASCII characters', (name) =>
 
 // See shared/runtime/http-client.ts.
 test.each(['agent', 'privileged'])('%s.mjs does not import node:http', (name) => {
-  const imported = readFileSync(join(directory, `${name}.mjs`), 'utf8').match(/(?<=from ?")node:\w+/g);
+  const imported = readFileSync(join(directory, `${name}.mjs`), 'utf8').match(
+    /(?<=getBuiltinModule\(")node:\w+(?="\)\[)/g,
+  );
   expect(imported).toContain('node:fs');
   expect(imported).not.toContain('node:http');
 });

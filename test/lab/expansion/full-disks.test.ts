@@ -16,9 +16,13 @@ const volumes = [
 ] as const;
 const names = volumes.map(({ name }) => name).join(' ');
 
-/** On XFS, attributes take the last blocks, and only a check that has to create its file fails: the first one of a brick. */
+/**
+ * On a busy machine, the writer is too slow to outrun the reserve. On XFS, attributes take the last blocks, and only a check that has to
+ * create its file fails: the first one of a brick.
+ */
 const takeTheRest = `for disk in /bricks/b[1-4]; do
-    [ $(df --output=avail $disk | tail -n 1) -lt 1024 ] || continue
+    [ -s $disk/*/large ] || continue
+    for size in 64K 4K; do dd if=/dev/zero of=$disk/.lab-fill bs=$size oflag=append conv=notrunc,fsync || true; done
     for number in $(seq 60); do setfattr -n trusted.pad$number -v $(printf %03000d 0) $disk/.lab-fill || true; done
     rm -f $disk/*/.glusterfs/health_check
   done`;
