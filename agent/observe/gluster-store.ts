@@ -16,7 +16,7 @@ const maxVolumes = 1000;
 const volumesPerCall = 50;
 
 /**
- * Returns a function that reads a text which changes whenever peers, volumes, snapshots or brick processes change; empty without glusterd. The volume
+ * Returns a function that reads a text which changes whenever peers, volumes, snapshots, holds or brick processes change; empty without glusterd. The volume
  * names are cached until their directory changes.
  */
 export function createStoreReader(files: Files, { store, run } = debianDirectories): () => Promise<string> {
@@ -38,7 +38,7 @@ export function createStoreReader(files: Files, { store, run } = debianDirectori
     const turns = Math.ceil(volumes.length / volumesPerCall);
     const due = volumes.filter(({ times }, index) => times === '' || index % turns === turn % turns);
     const [common] = await Promise.all([
-      timesOf(`${store}/peers`, `${store}/snaps`, run),
+      timesOf(store, `${store}/peers`, `${store}/snaps`, run),
       ...due.map(async (volume) => {
         volume.times = await timesOf(`${volumesDirectory}/${volume.name}`, `${run}/${volume.name}`);
       }),

@@ -65,9 +65,9 @@ import { openCrashWatch } from './work/crash/crash-watch.ts';
 import { createHealHolder } from './work/crash/hold-heals.ts';
 import { createLateBrickStarter } from './work/crash/late-bricks.ts';
 import { createMarkings } from './work/crash/markings.ts';
-import { createDirectoryGuard } from './work/directories/directory-guard.ts';
 import { openHalfMovedSearch } from './work/half-moved/half-moved-search.ts';
 import { createHealInspector } from './work/heals/heal-inspector.ts';
+import { watchHolds } from './work/hold/holds.ts';
 import { createComparisons } from './work/replication/comparisons.ts';
 import { createSavedLister } from './work/saved/list-parts.ts';
 import { startScanner } from './work/scan/scanner.ts';
@@ -145,8 +145,6 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const readPublicKey = createKeyring(filesystem, config.publicKeyPath, stateDirectory);
     const tickets = createTickets(clock, filesystem.randomName);
     stack.defer('the jobs', () => host.runner.stop());
-    const directories = createDirectoryGuard(host, gluster);
-    await directories.resume();
     const censuses = await openCensuses(host);
     const scanner = startScanner({ ...host, config: config.brickWalk });
     const scrubs = await openScrubs({ ...host, suspect: scanner.suspect });
@@ -158,7 +156,6 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       gluster,
       disks,
       slots,
-      directories,
       censuses,
       waste,
       crashes,
@@ -204,6 +201,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const withLayers = watchLayers(disks, host);
     const markHanging = watchHangingDisks(host);
     const markProcesses = watchTaskProcesses(host);
+    const withHolds = watchHolds(host, server);
     const checkTls = watchTls(host);
     const rootMeter = createRootMeter(host);
     const leftovers = createLeftoverFinder(host, config.brickWalk);
@@ -219,7 +217,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
             .then(halfMoved.withMoves)
             .then(censuses.withCensuses)
             .then(scrubs.withScrubs)
-            .then(directories.withJobs),
+            .then(withHolds),
         clock,
       ),
       bricks: shareLook(

@@ -176,7 +176,6 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'reclaim-space': 'enlargement',
   'trim-thin-pool': 'thin-pool',
   'extend-thin-pool': 'thin-pool',
-  'mark-directories': 'preparation',
   'grow-filesystem': 'enlargement',
   'provide-disk': 'logical-volume',
   'set-throttle': 'move-and-shrink',

@@ -85,6 +85,17 @@ export function clientAttributes(attributes: Attributes): Attributes {
   );
 }
 
+/** Quota limits, the times, and the mark of the subvolume with the true permissions. */
+const ofDirectories = /^trusted\.glusterfs\.(quota\.limit-|namespace$|mdata$|dht\.mds$)/;
+
+/** Whether a directory has this attribute on all subvolumes. Each counts the size for a quota itself. */
+export function isOfDirectoryCopy(name: string): boolean {
+  return (
+    ofDirectories.test(name) ||
+    (ofClients.test(name) && !ofBricks.test(name) && !name.endsWith('.squota.size'))
+  );
+}
+
 // Distribution
 
 /** Setgid and sticky. A file has both while it is moved, but users can set them too. */
@@ -221,21 +232,6 @@ export function timeOfNs(ns: bigint): string {
 
 /** Since 3.7.6, their names end with the number of times that quota was enabled. */
 export const quotaAttributes = /^trusted\.glusterfs\.quota\.(limit-set|limit-objects|size)(\.([0-9]+))?$/;
-
-const quotaLimits = /^(trusted\.glusterfs\.quota\.limit-(?:set|objects))(?:\.(\d+))?$/;
-
-/** What clients can have set on the root of a volume. */
-export const rootAttributes = new RegExp(
-  `^(system\\.posix_acl_|security\\.NTACL$|user\\.)|${quotaLimits.source}`,
-);
-
-/** The names and values that a client would set. `times` is how often quota was enabled: limits of earlier times are left out. */
-export function asClientsSet(attributes: Attributes, times: string): [string, string][] {
-  return Object.entries(attributes).flatMap(([name, hex]): [string, string][] => {
-    const [, limit, time = '0'] = quotaLimits.exec(name) ?? [];
-    return limit === undefined || time === times ? [[limit ?? name, hex]] : [];
-  });
-}
 
 /** The numbers in a quota attribute; none if it is missing. A limit begins with the hard one, and `size` has bytes, files and directories. */
 export type QuotaNumbers = (name: 'limit-set' | 'limit-objects' | 'size') => number[];

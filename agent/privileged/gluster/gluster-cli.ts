@@ -69,13 +69,7 @@ export function createGlusterCli(edges: GlusterCliEdges): GlusterCli {
   let newest: { readonly inode: number | null; readonly version: string } | null = null;
 
   async function read(what: string, args: readonly string[]): Promise<CommandResult> {
-    const result = await edges.runCommand({
-      file: edges.command,
-      args: ['--mode=script', ...args],
-      env: withoutPython,
-      timeoutMs: readTimeoutMs,
-      maxOutputBytes,
-    });
+    const result = await runGluster(args, readTimeoutMs, edges);
     if (!result.isTimedOut) return result;
     throw new MortarError('command-timed-out', `no response from ${what} within ${readTimeoutMs / 1000}s`);
   }
@@ -145,6 +139,20 @@ export function createGlusterCli(edges: GlusterCliEdges): GlusterCli {
   };
 }
 
+export function runGluster(
+  args: readonly string[],
+  timeoutMs: number,
+  { runCommand, command }: Pick<GlusterCliEdges, 'runCommand' | 'command'>,
+): Promise<CommandResult> {
+  return runCommand({
+    file: command,
+    args: ['--mode=script', ...args],
+    ...(!args.includes('geo-replication') && { env: withoutPython }),
+    timeoutMs,
+    maxOutputBytes,
+  });
+}
+
 /** As `GlusterCli.change`. */
 export async function requestChange(
   args: readonly string[],
@@ -152,13 +160,7 @@ export async function requestChange(
 ): Promise<ChangeAnswer> {
   let result: CommandResult;
   try {
-    result = await edges.runCommand({
-      file: edges.command,
-      args: ['--mode=script', '--xml', ...args],
-      ...(!args.includes('geo-replication') && { env: withoutPython }),
-      timeoutMs: changeTimeoutMs,
-      maxOutputBytes,
-    });
+    result = await runGluster(['--xml', ...args], changeTimeoutMs, edges);
   } catch (error) {
     if (errorCodeOf(error) !== 'output-too-large') throw error;
     return { kind: 'unknown', message: 'the output of gluster is too large' };

@@ -24,7 +24,8 @@ export async function withMounts<Edges extends MountEdges, T>(
     // A file that was put on a brick is rarely on the subvolume that its name selects.
     const search = part === graph.distribute ? [`--xlator-option=${part}.lookup-optimize=off`] : [];
     const source = { volfile: graph.path, part };
-    return (await mounts.add({ source, options: [...partOptions, ...search, ...options] })).root;
+    return (await mounts.add({ ...edges.mounting, source, options: [...partOptions, ...search, ...options] }))
+      .root;
   }
 
   function rootOf(part: string): Promise<string> {

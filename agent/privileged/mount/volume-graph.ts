@@ -5,6 +5,7 @@ import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { type ClientGraph, isGraphOf, parseGraph } from '../gluster/parse-client-graph.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import type { HostEdges } from '../host/host-edges.ts';
+import type { MountSpec } from './mount.ts';
 
 export interface VolumeGraph {
   readonly path: string;
@@ -19,6 +20,7 @@ export interface WholeGraph extends ClientGraph {
 export interface MountEdges {
   readonly graph: WholeGraph;
   readonly runCommand: RunCommand;
+  readonly mounting?: Pick<MountSpec, 'bricks' | 'lifeMs'>;
   /** Replaces the real mounts. */
   rootOf?(part: string): Promise<string>;
 }

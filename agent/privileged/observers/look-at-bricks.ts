@@ -17,6 +17,7 @@ import {
   readBrickShares,
 } from '../brick/read-brick-attributes.ts';
 import type { HealIndex } from '../brick/read-heal-index.ts';
+import type { WithReader } from '../brick/run-task.ts';
 import { findBrickProcess, isHealDaemonUp } from '../gluster/gluster-processes.ts';
 import {
   expectGlusterd,
@@ -26,6 +27,7 @@ import {
   type StoredVolume,
 } from '../gluster/read-store.ts';
 import type { HostEdges } from '../host/host-edges.ts';
+import { isReplacedAndWritten, listNameless } from '../host/open-files.ts';
 import { type ReplicaEdges, readReplicas } from '../work/replication/read-worker.ts';
 import { inspectMarks } from './busy-files.ts';
 import { withFailedCheck } from './failed-checks.ts';
@@ -42,6 +44,7 @@ export interface BrickEdges
   extends ReplicaEdges,
     DiskEdges,
     SignalEdges,
+    WithReader,
     Pick<HostEdges, 'oneAtATime' | 'readMounts' | 'runCommand'> {
   /** Entries of the heal indices at earlier looks. */
   healMarks: HealMarks;
@@ -131,6 +134,11 @@ async function lookAtBrick(
     volume.sessions.length === 0 || isHanging
       ? undefined
       : await answered(edges, `the replicas of ${path}`, () => readReplicas(volume, path, edges));
+  const pid = process?.value?.pid;
+  const replaced =
+    volume.isDispersed && pid !== undefined && disk !== null
+      ? await answered(edges, `the open files of ${path}`, () => findReplacedFiles(path, pid, edges))
+      : null;
   return {
     volume: volume.name as VolumeName,
     volumeId: volume.id as VolumeId,
@@ -159,9 +167,17 @@ async function lookAtBrick(
     ...(disk?.value.corruptFiles?.[0] && { hasCorruptFiles: true, corruptFiles: disk.value.corruptFiles }),
     ...(process?.value != null && healDaemon?.value === false && { isHealDaemonDown: true }),
     ...(disk?.value.deletedFiles?.count !== 0 && { deletedFiles: disk?.value.deletedFiles ?? null }),
+    ...(replaced?.value[0] !== undefined && { replacedFiles: replaced.value }),
     ...(sharers > 1 && { sharers }),
     walk: edges.walkOf({ volumeId: volume.id, path }),
   };
+}
+
+/** Only the reader can tell their names, and it is rarely needed. */
+async function findReplacedFiles(brick: string, pid: number, edges: BrickEdges): Promise<string[]> {
+  const open = listNameless(edges.procDirectory, pid, await edges.filesystem.realpath(brick));
+  if (!open.some((file) => isReplacedAndWritten(file, edges.clock.now()))) return [];
+  return edges.runTask('name-replaced-files', { brick, pid }, { timeoutMs: answerLimitMs });
 }
 
 /** Null after a timeout or an error: the value is then unknown, which is neither down nor 0. */

@@ -8,8 +8,6 @@ import { copyVerbs } from '../work/copies/verbs.ts';
 import type { CrashWatch } from '../work/crash/crash-watch.ts';
 import { crashVerbs } from '../work/crash/crashes.ts';
 import type { Markings } from '../work/crash/markings.ts';
-import type { DirectoryGuard } from '../work/directories/directory-guard.ts';
-import { markDirectories } from '../work/directories/mark-directories.ts';
 import { detachPeer, probePeer } from '../work/glusterd/peers.ts';
 import { restartGlusterd } from '../work/glusterd/restart-glusterd.ts';
 import { restorePeers } from '../work/glusterd/restore-peers.ts';
@@ -49,7 +47,6 @@ import type { WasteKeeper } from '../work/waste/waste-keeper.ts';
 
 /** What all verbs together need. */
 export interface VerbEdges extends StepEdges {
-  directories: DirectoryGuard;
   censuses: Censuses;
   scrubs: Scrubs;
   waste: WasteKeeper;
@@ -101,7 +98,6 @@ export const verbs: { [K in StepKind]: Verb<K, VerbEdges> } = {
   'reclaim-space': reclaimSpace,
   'trim-thin-pool': trimThinPool,
   'extend-thin-pool': extendThinPool,
-  'mark-directories': markDirectories,
   'resume-heals': resumeHeals,
   'prove-expansion': proveExpansion,
   ...upkeepVerbs,

@@ -6,9 +6,9 @@ import { takeCensusTask } from '../work/census/program/census-task.ts';
 import type { Repair } from '../work/copies/run-repair.ts';
 import { listChanges } from '../work/crash/list-changes.ts';
 import { readBlames } from '../work/crash/read-blames.ts';
-import { directoryTasks } from '../work/directories/tasks.ts';
 import { findMarked } from '../work/half-moved/marked-files.ts';
 import { healTasks } from '../work/heals/tasks.ts';
+import { holdTasks } from '../work/hold/program/tasks.ts';
 import { tryVolume } from '../work/proof/try-volume.ts';
 import { compareFiles } from '../work/replication/compare-files.ts';
 import { savedTasks } from '../work/saved/tasks.ts';
@@ -37,7 +37,7 @@ export const tasks = {
   ...scanTasks,
   'compare-files': compareFiles,
   'try-volume': tryVolume,
-  ...directoryTasks,
+  ...holdTasks,
   ...savedTasks,
   ...shareTasks,
   ...healTasks,

@@ -20,7 +20,6 @@ import { policyOf } from '../plans/policy-of.ts';
 import { viewCluster } from '../view/view-cluster.ts';
 import { dueCounts } from './count-waste.ts';
 import { dueCrashChores } from './heal-crashes.ts';
-import { dueMarks } from './mark-directories.ts';
 import { dueReclaims, withFreeSpace } from './reclaim-space.ts';
 import { duePoolChores } from './relieve-thin-pools.ts';
 import { dueResumptions } from './resume-heals.ts';
@@ -42,7 +41,6 @@ const finders: readonly Finder[] = [
   { kinds: ['reclaim-space'], due: dueReclaims },
   { kinds: ['count-waste'], due: dueCounts },
   { kinds: ['take-census'], due: dueCensusTasks },
-  { kinds: ['mark-directories'], due: dueMarks },
   { kinds: ['create-snapshot', 'delete-snapshot'], due: dueSnapshots },
   { kinds: ['settle-crash'], due: dueSettlements },
   { kinds: ['scrub-brick'], due: dueScrubTasks },

@@ -99,15 +99,6 @@ const rows = {
     needs: { setting: 'thinPools.allow', isSet: ({ thinPools }) => thinPools.allow.length > 0 },
     harmless: 'Only adds space',
   },
-  'mark-directories': {
-    by: 'chore',
-    what: 'Mark directories',
-    when: 'There is one subvolume',
-    rests: { usual: dayMs, unfinished: usualRestMs, failed: hourMs },
-    stoppedBy: unlessAuto,
-    isGated: true,
-    harmless: 'Sets only internal attributes',
-  },
   'create-snapshot': {
     by: 'chore',
     what: 'Create snapshots',
@@ -159,7 +150,7 @@ const rows = {
     when: 'It is low',
     rests: '`cooldownSeconds`',
     stoppedBy: unlessAuto,
-    needsApproval: ['reserve-raised'],
+    needsApproval: ['reserve-raised', 'deleted-open-files', 'clients-unheld'],
     harmless: 'Moves files only [if you allow it](#moves-without-approval)',
   },
   rebalance: {
@@ -264,7 +255,7 @@ const rows = {
   'restore-directories': {
     by: 'agent',
     what: 'Restore permissions',
-    when: 'An expansion reset them',
+    when: 'An expansion could not hold the clients',
     rests: '10s',
     stoppedBy: [],
     harmless: '[Keeps the changes of clients](risks.md#permissions)',

@@ -45,7 +45,7 @@ export function subjectOf(step: ChoreStep): string {
   if (step.kind === 'scrub-brick') return scrubSubject(step.server, step.path);
   if (step.kind === 'count-waste') return `waste ${step.server}:${step.path}`;
   if ('pool' in step) return poolChoreSubject(step.kind, poolSubject(step.server, step.pool));
-  return step.kind === 'reclaim-space' ? `${step.server}:${step.mountPoint}` : step.volumeId;
+  return `${step.server}:${step.mountPoint}`;
 }
 
 /** Whether its server may still begin it, or has not answered yet. */

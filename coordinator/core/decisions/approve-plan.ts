@@ -7,7 +7,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { endPlan } from '../execution/cancel-plan.ts';
-import { namesOpenFiles } from '../execution/protect-clients.ts';
+import { isUnseen } from '../execution/protect-clients.ts';
 import { whyStepsAwaitUpgrade } from '../execution/release-hold.ts';
 import { goalRuleOf, whyObsolete } from '../goals/goal-rules.ts';
 import { changePlan, type PlanChange } from '../plans/change-plan.ts';
@@ -30,10 +30,7 @@ export function approvePlan(
     if (record.plan.hash !== hash) return `has the hash ${record.plan.hash}, and ${hash} was approved`;
     const why = whyNotStarted(state, cluster, record);
     if (why !== null) return `cannot be carried out: ${why}`;
-    // Files that were deleted after the proposal may not have been shown, so the plan waits for them.
-    const risks = findRisks(record.plan.steps, cluster, state).filter(
-      ({ code }) => code !== 'deleted-open-files' || namesOpenFiles(record.plan),
-    );
+    const risks = findRisks(record.plan.steps, cluster, state).filter((risk) => !isUnseen(risk, record.plan));
     return startPlan({ ...record, plan: { ...record.plan, risks } }, who, now);
   });
 }

@@ -5,13 +5,11 @@ import type { Plan, Space } from '../../../shared/model/plan/plan.ts';
 import type { Risk } from '../../../shared/model/plan/risk.ts';
 import { isAllowedBy } from '../chores/stops.ts';
 import { unaskedTable } from '../chores/unasked-table.ts';
-import { mayLoseOpenFiles } from '../execution/protect-clients.ts';
 import { type Wait, waitAfterLast, waitForWindow } from '../growth/hold-and-cooldown.ts';
 import { offerBlankDisks } from '../growth/offer-blank-disks.ts';
 import { plansOfKind, refusalsAmong } from '../growth/past-growths.ts';
 import { type NoGrowth, type PlannedGrowth, planGrowth, planInPlace } from '../growth/plan-growth.ts';
 import type { Growth } from '../growth/size-growth.ts';
-import { whyOpenFilesLost } from '../hazards/deleted-open-files.ts';
 import { awaitedServers, describeAwaited, isSlotAwaited } from '../placement/awaited-servers.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';
 import { bricksToAdd } from '../plans/plan-validity.ts';
@@ -80,24 +78,7 @@ function whetherPlanned(question: Question): Answer {
     const isHeldBack = answer.kind === 'no-room' || answer.kind === 'blocked';
     return (isHeldBack ? decideEnlargement(wanted) : null) ?? answer;
   }
-  return (
-    whetherRefused(question, growth, proposal) ??
-    whetherFilesOpen(question, growth) ??
-    answerGrowth(question, growth)
-  );
-}
-
-/** A proposal does not wait: it names the risk. */
-function whetherFilesOpen(question: Question, { plan }: PlannedGrowth): Answer | null {
-  const { state, volume, policy, now } = question;
-  const { name } = volume.volume;
-  const why = policy.mode === 'auto' && bricksToAdd(plan).length > 0 ? whyOpenFilesLost(volume) : null;
-  if (why === null || mayLoseOpenFiles(state, volume, now) || riskToApprove(question, plan)) return null;
-  const until = `The expansion waits until they are closed, or less than ${policy.emergency.freePercent}% of the volume is free`;
-  return {
-    kind: 'waiting',
-    sentence: `${describeCrossing(question)}; ${why}. ${until}. To expand it now: mortar volume grow ${name}`,
-  };
+  return whetherRefused(question, growth, proposal) ?? answerGrowth(question, growth);
 }
 
 /** The open proposal, or else the growth that an operator has refused. The refusal holds as long as the cancelled plan would. */

@@ -5,6 +5,7 @@ import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { type DeclaredVolume, mostSubvolumes } from '../../../shared/model/declared/declared-volumes.ts';
 import { longestNewName } from '../../../shared/model/names.ts';
 import { changelogOption, hasOwnChangelog } from '../../../shared/model/volume/changelog.ts';
+import { lazyOpenOption, ownLazyOpenValue } from '../../../shared/model/volume/lazy-open.ts';
 import { whyNeverSet } from '../../../shared/model/volume/unsettable-options.ts';
 import {
   isVolumeOption,
@@ -73,6 +74,7 @@ function declarationOf({ volume, subvolumes }: ClusterVolume): DeclaredVolume {
       ([option, value]) =>
         !ownOptions.has(option) &&
         !(option === changelogOption && hasOwnChangelog(volume)) &&
+        !(option === lazyOpenOption && value === ownLazyOpenValue) &&
         isVolumeOption(option) &&
         value.length <= longestOptionValue &&
         (whyNoValue(value) ?? whyNeverSet(volume.name, option, value)) === null,

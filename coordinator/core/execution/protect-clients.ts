@@ -1,14 +1,13 @@
-// What an add-brick waits for, so that it harms nothing that clients have: the work on the directories, and deleted files that are still open.
+// What an add-brick waits for, so that it harms nothing that clients have: the work on the directories, and an operator's consent to what
+// the hold cannot prevent.
 
 import type { Plan, PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { Risk, RiskCode } from '../../../shared/model/plan/risk.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
-import { describeDirectoryJob } from '../../../shared/model/report/directory-job.ts';
-import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
-import { directoryJobsIn } from '../cluster/directory-jobs.ts';
-import { freeInodesPercentOf } from '../cluster/space/volume-space.ts';
-import { emergencyHoldMs, type State } from '../cluster/state.ts';
-import { whyOpenFilesLost } from '../hazards/deleted-open-files.ts';
-import { policyOf } from '../plans/policy-of.ts';
+import { type Cluster, volumeById } from '../cluster/cluster.ts';
+import { directoryJobsOf } from '../cluster/directory-jobs.ts';
+import { whyReplacedFilesLost } from '../hazards/deleted-open-files.ts';
+import { whyClientsUnheld } from '../hazards/directories-reset.ts';
 import { running, type StepObservation } from './step-rule.ts';
 
 type AddBrick = StepOf<'add-brick'>;
@@ -20,59 +19,45 @@ export function withDirectoryJob(
   cluster: Cluster,
   { status }: StepProgress,
 ): StepObservation {
-  const jobs = directoryJobsIn(cluster).filter(({ volumeId }) => volumeId === step.volumeId);
-  const active = jobs.find((job) => job.status === 'running');
+  const jobs = directoryJobsOf(cluster, step.volumeId);
+  const active = jobs.filter((job) => job.status === 'running');
+  const shown = active.find(({ server }) => server === step.server) ?? active[0];
   // An order without effect has its own outcome, and is repeated.
   const isBetweenOrders = bricks.kind === 'shown' || (bricks.kind === 'absent' && status !== 'ordered');
-  if (active !== undefined && isBetweenOrders)
-    return running(`${active.server} is ${describeDirectoryJob(active, step.volume)}`);
-  const ended = jobs.find(({ task, server }) => task === 'restore' && server === step.server);
-  return bricks.kind === 'shown' && ended !== undefined
-    ? { kind: 'shown', note: describeDirectoryJob(ended, step.volume) }
-    : bricks;
+  if (shown !== undefined && isBetweenOrders) return running(`${shown.server} is ${shown.message ?? 'busy'}`);
+  const notes = new Set(jobs.flatMap(({ message }) => message ?? []));
+  return bricks.kind === 'shown' && notes.size > 0 ? { kind: 'shown', note: [...notes].join('; ') } : bricks;
 }
 
-/**
- * Whether the volume needs space so urgently that its expansion does not wait for deleted files. This is the one exception to law 15. The
- * emergency of one old subvolume does not count, because new bricks do not end it.
- */
-export function mayLoseOpenFiles(
-  state: State,
-  { volume: { name }, subvolumes, space }: ClusterVolume,
-  now: number,
-): boolean {
-  if (space === null || now - (state.emergencySince.get(name) ?? now) < emergencyHoldMs) return false;
-  const least = policyOf(state, name).emergency.freePercent;
-  return (
-    100 * space.freeBytes < least * space.sizeBytes ||
-    subvolumes.every((each) => (freeInodesPercentOf(each) ?? 100) < least)
-  );
+/** Whether `risk` has appeared after `plan` was shown, and is one that the add-brick then waits for. */
+export function isUnseen({ code }: Risk, plan: Plan): boolean {
+  return (code === 'deleted-open-files' || code === 'clients-unheld') && !names(plan, code);
 }
 
-/** Returns `step` with `sparesOpenFiles`, which is true unless an operator has approved that risk or the volume is in an emergency. */
-export function sparingOpenFiles(
-  step: AddBrick,
-  { plan, approvedBy }: PlanRecord,
-  state: State,
-  cluster: Cluster,
-): AddBrick {
-  const volume = volumeById(cluster, step.volumeId);
-  const isByOperator = approvedBy !== 'policy' && approvedBy !== 'declaration';
-  const isUrgent =
-    plan.goal.kind === 'grow' && volume !== undefined && mayLoseOpenFiles(state, volume, cluster.now);
-  return { ...step, sparesOpenFiles: !(isUrgent || (isByOperator && namesOpenFiles(plan))) };
+/** Returns `step` with the harm that an operator has accepted. No policy accepts any. */
+export function withConsent(step: AddBrick, { plan, approvedBy }: PlanRecord): AddBrick {
+  const isAccepted = (code: RiskCode): boolean =>
+    approvedBy !== 'policy' && approvedBy !== 'declaration' && names(plan, code);
+  return {
+    ...step,
+    sparesOpenFiles: !isAccepted('deleted-open-files'),
+    ...(isAccepted('clients-unheld') && { mayGoUnheld: true }),
+  };
 }
 
-export function namesOpenFiles({ risks }: Plan): boolean {
-  return risks.some(({ code }) => code === 'deleted-open-files');
+function names({ risks }: Plan, code: RiskCode): boolean {
+  return risks.some((risk) => risk.code === code);
 }
 
-/** Why `step` waits for deleted files, with the way out; null if it does not. */
-export function whyFilesAwaited(
-  { volumeId, sparesOpenFiles = true }: AddBrick,
+/** Why `step` waits for an operator, with the way out; null if it does not. */
+export function whyConsentAwaited(
+  { volumeId, sparesOpenFiles = true, mayGoUnheld }: AddBrick,
   cluster: Cluster,
 ): string | null {
   const volume = volumeById(cluster, volumeId);
-  const why = sparesOpenFiles && volume !== undefined ? whyOpenFilesLost(volume) : null;
-  return why && `${why}. Close them, or cancel this plan and request a new one, which names this risk`;
+  if (volume === undefined) return null;
+  const why =
+    (sparesOpenFiles ? whyReplacedFilesLost(volume) : null) ??
+    (mayGoUnheld ? null : whyClientsUnheld({ cluster, volume }));
+  return why && `${why}. To accept that, cancel this plan and request a new one, which names this risk`;
 }

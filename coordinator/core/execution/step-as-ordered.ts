@@ -11,7 +11,7 @@ import type { State } from '../cluster/state.ts';
 import { censusIdOf } from '../plans/verified-moves.ts';
 import { withAddedBricks } from './added-bricks.ts';
 import { fixingLayout } from './early-layout.ts';
-import { sparingOpenFiles } from './protect-clients.ts';
+import { withConsent } from './protect-clients.ts';
 import { restartsHeal } from './rules/heal-rule.ts';
 import { withSpared } from './rules/waste-rules.ts';
 import { daemonsToStart } from './stopped-daemons.ts';
@@ -29,8 +29,7 @@ export function stepAsOrdered(
   if (planned.kind === 'rebalance-stop') return sparingForeignTask(planned, record, cluster);
   if (planned.kind === 'free-waste') return withSpared(planned, cluster);
   const step = withAddedBricks(withReported(planned, progress, cluster), record, state, cluster);
-  if (step.kind === 'add-brick')
-    return fixingLayout(sparingOpenFiles(step, record, state, cluster), record.plan, state, cluster);
+  if (step.kind === 'add-brick') return fixingLayout(withConsent(step, record), record.plan, state, cluster);
   return withAccess(step, state.orders.get(progress.orderId ?? '')?.step, record, cluster);
 }
 

@@ -86,7 +86,6 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'reclaim-space': serverRule(),
   'trim-thin-pool': serverRule(),
   'extend-thin-pool': serverRule(),
-  'mark-directories': serverRule(),
   'resume-heals': serverRule(),
   'prove-expansion': proveExpansionRule,
   ...upkeepRules,

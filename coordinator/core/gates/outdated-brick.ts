@@ -1,5 +1,5 @@
-// The server that adds bricks reads the directories and the root attributes of the volume from one of its own bricks. If that brick has missed
-// changes, newer directories can be reset to mode 000, and an old ACL comes back.
+// The server that adds bricks copies the directories of the volume from the first of its own bricks. If that brick has missed changes,
+// deleted directories and old permissions come back.
 
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { VolumeKind } from '../../../shared/model/volume/volume.ts';
@@ -11,7 +11,7 @@ import { healSources } from './heal-backlog.ts';
 
 /** Why `server` must not add bricks to the volume now, in one sentence; null if its brick is not known to be outdated. */
 export function whyBrickOutdated(volume: ClusterVolume, server: ServerName): string | null {
-  const own = brickReadOn(volume, server);
+  const own = bricksOf(volume).find((member) => member.server?.name === server);
   if (own === undefined) return null;
   const set = volume.subvolumes.find(({ bricks }) => bricks.includes(own))?.bricks ?? [];
   return isOutdated(own, set, volume.volume.kind)
@@ -27,16 +27,10 @@ export function isOutdated(own: ClusterBrick, set: readonly ClusterBrick[], kind
   return isBehind || (hasCrashed(own) && !set.every(hasCrashed)) || unfilledBricks(set).includes(own);
 }
 
-/** The first online server of the volume that may add bricks. */
+/** The first online server of the volume that may add bricks. One of the oldest subvolume is preferred, because that has all directories. */
 export function upToDateServer(volume: ClusterVolume): ServerName | undefined {
-  return serversOf(volume).find(({ name, isFresh }) => isFresh && whyBrickOutdated(volume, name) === null)
-    ?.name;
-}
-
-/** The agent takes the first path in the volume under which its server has a brick (volume-script.ts). */
-export function brickReadOn(volume: ClusterVolume, server: ServerName): ClusterBrick | undefined {
-  const own = bricksOf(volume).filter((member) => member.server?.name === server);
-  const byPath = new Map(own.map((member) => [member.brick.path, member]));
-  const first = volume.volume.bricks.find(({ path }) => byPath.has(path));
-  return first && byPath.get(first.path);
+  const oldest = serversOf({ ...volume, subvolumes: volume.subvolumes.slice(0, 1) });
+  return [...oldest, ...serversOf(volume)].find(
+    ({ name, isFresh }) => isFresh && whyBrickOutdated(volume, name) === null,
+  )?.name;
 }

@@ -1,23 +1,25 @@
-// Files that were deleted while a client has them open. They take space that `du` does not show. When the bricks of their volume change, the
-// client cannot open them again, so all further reads and writes fail.
+// Files that were deleted or replaced while a client has them open. They take space that `du` does not show. When the bricks of their volume
+// change, the client cannot open them again, unless the agents keep them (agent/privileged/work/hold).
 
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { type DeletedFiles, mostDeletedFiles } from '../../../shared/model/report/brick.ts';
 import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
-import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
+import { bricksOf, type ClusterVolume, type Subvolume } from '../cluster/cluster.ts';
 import { type Hazard, warn } from './hazard.ts';
 
 /** An add-brick also waits unless this risk was approved (execution/protect-clients.ts). */
-const risk = warn('deleted-open-files', ({ volume }) => whyOpenFilesLost(volume));
+const ofReplaced = warn('deleted-open-files', ({ volume }) => whyReplacedFilesLost(volume));
+const ofAll = warn('deleted-open-files', ({ volume }) => whyOpenFilesLost(volume));
 
 export const deletedOpenFiles: Hazard = {
   id: 'deleted-open-files',
-  trigger: 'Bricks change while a deleted file is open.',
+  trigger: 'Bricks change while a deleted or replaced file is open.',
   harm: 'Its program loses the file.',
-  response: 'Warns. Automatic expansions wait, except in an emergency.',
-  advice: 'Close such files first.',
-  effects: { add: [risk], layout: [], move: [], remove: [risk], commit: [], replace: [risk] },
+  response: 'Keeps such files, except in a removal. Waits for those that it cannot keep, or names them.',
+  advice: 'Close the files that a plan names.',
+  guide: { page: 'risks.md', heading: 'Clients during an expansion' },
+  effects: { add: [ofReplaced], layout: [], move: [], remove: [ofAll], commit: [], replace: [ofReplaced] },
   findings({ volume }) {
     const { name } = volume.volume;
     const files = describeDeletedFiles(volume);
@@ -36,17 +38,24 @@ export function describeDeletedFiles(volume: ClusterVolume): string | null {
   return `${atLeast}${counted(sum('count'), 'deleted file')} (${formatBytes(sum('bytes'))}) that clients still have open`;
 }
 
-/** Why new bricks could destroy open files of `volume`, in one sentence; null if they cannot. */
-export function whyOpenFilesLost(volume: ClusterVolume): string | null {
+/** Why any change of the bricks would destroy open files of `volume`, in one sentence; null if it would not. */
+export function whyReplacedFilesLost(volume: ClusterVolume): string | null {
+  const names = new Set(bricksOf(volume).flatMap(({ seen }) => seen?.replacedFiles ?? []));
+  return names.size === 0
+    ? null
+    : `a change of the bricks of ${volume.volume.name} can destroy the replaced files that programs still write to: ${[...names].slice(0, 5).join(', ')}`;
+}
+
+function whyOpenFilesLost(volume: ClusterVolume): string | null {
   const { name } = volume.volume;
   const files = describeDeletedFiles(volume);
-  if (files !== null) return `${name} has ${files}, and a change of its bricks destroys such files`;
+  if (files !== null) return `${name} has ${files}, and a removal destroys such files`;
   const isUnread = volume.subvolumes.some(({ bricks }) =>
     bricks.every(({ seen }) => seen?.deletedFiles === null),
   );
   return isUnread
-    ? `${name} could not be searched for deleted files that are still open, which a change of its bricks destroys`
-    : null;
+    ? `${name} could not be searched for deleted files that are still open, which a removal destroys`
+    : whyReplacedFilesLost(volume);
 }
 
 function deletedIn({ bricks }: Subvolume, { volume }: ClusterVolume): DeletedFiles | null {

@@ -28,7 +28,7 @@ const onLayout = [
   setFirst(
     {
       ...off,
-      note: `${lookupOption} is turned off and stays off: clients that mount a directory would otherwise miss older files`,
+      note: `${lookupOption} is turned off and stays off if GlusterFS fixes the layout: clients that mount a directory would otherwise miss older files`,
     },
     isWorthTurningOff,
   ),
@@ -109,7 +109,7 @@ function findHiddenFiles({ cluster, volume: { volume, subvolumes } }: Situation)
     const sentence = `files of ${volume.name} were moved, and ${lookupOption} is on: clients may not find some of them`;
     return [{ code: 'files-hidden', subject: volume.name, sentence }];
   }
-  // An expansion that fixes the layout itself leaves no task.
+  // A replacement of a brick erases the task.
   const isChanged =
     volume.rebalance.taskId !== null ||
     subvolumes.some(({ bricks }) => bricks.some(({ seen }) => seen?.hasCommitHash));

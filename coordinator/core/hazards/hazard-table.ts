@@ -10,7 +10,6 @@ import { callsFailBriefly } from './calls-fail-briefly.ts';
 import { clientsStranded } from './clients-stranded.ts';
 import { deletedOpenFiles } from './deleted-open-files.ts';
 import { deletionsHang } from './deletions-hang.ts';
-import { directoriesMissing } from './directories-missing.ts';
 import { directoriesReset } from './directories-reset.ts';
 import { directoriesUnlisted } from './directories-unlisted.ts';
 import { filesDuplicatedInCrash } from './files-duplicated-in-crash.ts';
@@ -52,7 +51,6 @@ export const hazardTable: readonly Hazard[] = [
   modeForced,
   unsafeOptions,
   thinArbiter,
-  directoriesMissing,
   filesHidden,
   shardsCorrupted,
   shardsDiverted,

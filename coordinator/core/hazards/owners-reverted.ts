@@ -5,10 +5,9 @@ import type { Hazard } from './hazard.ts';
 
 export const ownersReverted: Hazard = {
   id: 'owners-reverted',
-  trigger:
-    'With several subvolumes, a directory is looked up while another client or an expansion creates it.',
+  trigger: 'With several subvolumes, a directory is looked up while another client creates it.',
   harm: 'A chown or chmod at that moment can be undone.',
   response: 'Does not detect this.',
-  advice: 'Create directories as their owner, with their final mode. Avoid changing them in an expansion.',
+  advice: 'Create directories as their owner, with their final mode.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },
 };

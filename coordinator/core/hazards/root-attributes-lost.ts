@@ -22,7 +22,7 @@ export const rootAttributesLost: Hazard = {
   trigger: 'Bricks are added while the root has an ACL or quota.',
   harm: 'They can refuse some users, and ignore the quota.',
   response: 'Copies both. Refuses removals that would lose them.',
-  advice: 'Follow the finding if the copy fails.',
+  advice: 'Follow the finding after adding bricks by hand.',
   effects: { add: [], layout: [], move: [], remove: [refusal], commit: [refusal], replace: [] },
   findings: ({ volume }) => [...findMissingAcl(volume), ...findMissingQuota(volume)],
 };

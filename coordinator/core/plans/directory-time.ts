@@ -7,12 +7,10 @@ import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import { directoriesIn } from '../cluster/directory-jobs.ts';
 import { plansFor } from '../cluster/plan-index.ts';
-import { canFixLayoutFromMount } from '../gates/layout-from-mount.ts';
-import { upToDateServer } from '../gates/outdated-brick.ts';
 import type { VolumeFacts } from './policy-of.ts';
 
 /** For each directory and brick of a subvolume, as measured with three servers on two cores. */
-const usualMs = { fromMount: 11, byGluster: 28 };
+const usualMs = 4;
 /** With fewer, the time of an expansion says little about its directories. */
 const leastMeasured = 2_000;
 
@@ -34,8 +32,7 @@ export function directoryTimeOf({ state, volume }: Facts): DirectoryTime | null 
     .toSorted((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0))
     .flatMap((record) => measuredMs(record) ?? [])
     .at(-1);
-  const method = canFixLayoutFromMount(volume, upToDateServer(volume)) ? 'fromMount' : 'byGluster';
-  const totalMs = directories * (measured ?? usualMs[method] * subvolumeSize(volume.volume));
+  const totalMs = directories * (measured ?? usualMs * subvolumeSize(volume.volume));
   if (totalMs < minuteMs) return null;
   return {
     directories,

@@ -43,9 +43,11 @@ export const brickSteps = [
       brickCountBefore: Type.Integer({ minimum: 1 }),
       /** In Gluster's order: each consecutive set is a subvolume, with an arbiter last. */
       bricks: Type.Array(NewBrick, { minItems: 1, maxItems: 1000 }),
-      /** Set when the step is ordered. No bricks are added while the volume has deleted files that are still open. */
+      /** Set when the step is ordered. No bricks are added while the volume has open files that cannot be kept. */
       sparesOpenFiles: Type.Optional(Type.Boolean()),
-      /** Set when the step is ordered. It then also turns cluster.lookup-optimize off and fixes the layout, for the steps that follow it. */
+      /** Set when the step is ordered. The bricks are added even if the clients cannot be held. */
+      mayGoUnheld: Type.Optional(Type.Literal(true)),
+      /** Set when the step is ordered. It then also fixes the layout, for the steps that follow it. */
       fixesLayout: Type.Optional(Type.Literal(true)),
       isForced,
       reservePercent,

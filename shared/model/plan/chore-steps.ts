@@ -41,12 +41,6 @@ export const choreSteps = [
     traits: ['isHarmless', 'isChore', 'hasOwnLane'],
     changes: ['thinPools'],
   }),
-  /** Marks the directories of a volume with one subvolume, which shortens its first add-brick. */
-  defineStep('mark-directories', {
-    fields: onVolume,
-    describe: ({ volume }) => `mark the directories of ${volume} for its first expansion`,
-    traits: ['isHarmless', 'isChore'],
-  }),
   /** Starts an index heal. On a dispersed brick, it first makes the times of marked directories equal where their heal needs that. */
   defineStep('resume-heals', {
     fields: onBrick,

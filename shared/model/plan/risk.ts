@@ -12,7 +12,7 @@ export const riskCodes = [
   'acls-inherited',
   'hard-links-lost',
   'older-files-hidden',
-  'directories-missing',
+  'clients-unheld',
   'shard-writes-fail',
   'deleted-open-files',
   'mixed-filesystems',
@@ -53,7 +53,9 @@ export type RiskCode = (typeof riskCodes)[number];
 
 export const Risk = Type.Object({
   /** Stored plans keep the codes of their time. */
-  code: Type.Unsafe<RiskCode>(OneOf([...riskCodes, 'heal-overwrites', 'thin-arbiter-unknown'])),
+  code: Type.Unsafe<RiskCode>(
+    OneOf([...riskCodes, 'directories-missing', 'heal-overwrites', 'thin-arbiter-unknown']),
+  ),
   /** The harm, and how to avoid it. */
   sentence: Type.String(),
 });

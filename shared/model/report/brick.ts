@@ -146,6 +146,8 @@ export const Brick = Type.Object({
   refused: Type.Optional(Type.Array(Refusal, { maxItems: mostRefusals })),
   /** Null if unknown. Missing if there are none. */
   deletedFiles: Type.Optional(Nullable(DeletedFiles)),
+  /** On a dispersed brick: the former paths of some files that a rename has replaced and that programs still write to. */
+  replacedFiles: Type.Optional(Type.Array(Type.String({ maxLength: 1024 }), { minItems: 1, maxItems: 10 })),
   /** The number by which the brick divides its space in `df` (shared-brick-count). Missing if it is 1. */
   sharers: Type.Optional(Type.Integer({ minimum: 2 })),
   /** Files that were written to the brick outside GlusterFS. Null before the first walk. */

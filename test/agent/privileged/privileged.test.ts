@@ -22,15 +22,12 @@ import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
 import { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
 import { runCommand } from '../../../shared/runtime/run-command.ts';
 import { noWalk } from '../../support/agent/agent-config.ts';
-import { answerTasks } from '../../support/agent/answer-tasks.ts';
-import { runTaskHere } from '../../support/agent/run-task.ts';
+import { runTaskWithoutHolds } from '../../support/agent/run-task.ts';
 import { makeBundle } from './configuration/make-bundle.ts';
 import { createGlusterStandIn, type GlusterStandIn, glusterFixture, withBricks } from './gluster-stand-in.ts';
 import { makeGlusterdStore } from './glusterd-store.ts';
 import { addBrickStep, makeOrder, self } from './orders/make-order.ts';
 
-/** The bricks of the volumes are not on this machine. */
-const noBrick = { 'sample-entries': () => 0, 'list-directories': () => [] };
 const keys = generateSigningKeys();
 const log = { debug() {}, info() {}, warn() {}, error() {} };
 let root: string;
@@ -64,8 +61,7 @@ function start(): Promise<void> {
     log,
     clock: systemClock,
     runCommand,
-    runTask: (task, input, limits) =>
-      (task in noBrick ? answerTasks(noBrick) : runTaskHere)(task, input, limits),
+    runTask: runTaskWithoutHolds,
     filesystem: systemFilesystem,
     entrance: createUnixSocket({ path: join(root, 'socket'), group: ownGroup(), log }),
     lookAtPorts: () => lookAtPorts('/proc'),

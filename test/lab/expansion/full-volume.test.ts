@@ -29,8 +29,8 @@ for (const distribution of triedDistributions()) {
       await mortar.send('PUT', '/v1/volumes/films/policy', { ...eagerPolicy(2), rebalance: 'none' });
       const isDone = async () => (await mortar.get('/v1/plans?status=done')).items[0] ?? null;
       const { id } = await mortar.until('the expansion', isDone, planLimitMs);
-      expect(JSON.stringify(await mortar.get(`/v1/plans/${id}`))).not.toContain('not protected');
-      const marks = await server.sh('getfattr -n trusted.glusterfs.dht.mds /bricks/b1/films-1/*');
+      expect(JSON.stringify(await mortar.get(`/v1/plans/${id}`))).toContain('clients were held');
+      const marks = await server.sh('getfattr -n trusted.glusterfs.dht.mds /bricks/b2/films-2/*');
       expect(marks.match(/dht\.mds/g)).toHaveLength(40);
       await expectIntact(async () =>
         expect(

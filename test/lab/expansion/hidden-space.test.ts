@@ -25,32 +25,29 @@ describeLab('a volume that only looks half full', () => {
   });
   afterAll(() => mortar?.stop());
 
-  test('gets its preallocated space back, and its directories marked, instead of new bricks', async () => {
+  test('gets its preallocated space back instead of new bricks', async () => {
     await sh(`cd /mnt/films; mkdir logs
       for bytes in 4M 64K 64K 64K; do for n in $(seq 25); do head -c $bytes /dev/urandom >>logs/$n; done; done; md5sum logs/* >~/sums`);
     expect(await freeShare()).toBeLessThan(0.5);
     await mortar.send('PUT', '/v1/volumes/films/policy', eagerPolicy(2));
     await untilJournaled('reclaimed the space that XFS had preallocated on /bricks/b1');
-    await untilJournaled('marked the directories of films');
     expect(await freeShare()).toBeGreaterThan(0.55);
-    expect(await sh('getfattr -m mds /bricks/b1/films-1/logs')).toContain('dht.mds');
     expect(await plans()).toEqual([]);
     await expectIntact(() => sh('cd /bricks/b1/films-1; md5sum -c ~/sums'));
   });
 
-  test('is expanded only after a deleted file is closed', async () => {
+  test('names a deleted file that is open, and is expanded without harm to it', async () => {
     await sh(`systemd-run --unit holder sh -ec 'exec 3>/mnt/films/tmp; head -c 8M /dev/zero >&3; rm /mnt/films/tmp
         touch /var/tmp/deleted; while sleep 0.2; do dd status=none conv=fsync if=/etc/hostname >&3; done'
       until [ -e /var/tmp/deleted ]; do sleep 0.1; done; fallocate -l 100M /mnt/films/large`);
-    await mortar.until('the reason for the wait', async () =>
-      /1 deleted file \(\d.* MiB\) that clients still have open/.test(
-        JSON.stringify((await mortar.get('/v1/volumes/films')).decision),
-      ),
-    );
-    expect((await mortar.get('/v1/findings?code=deleted-open-files')).items).toHaveLength(1);
-    expect(await sh('gluster volume info films')).toContain('Number of Bricks: 1');
-    await expectIntact(() => sh('systemctl is-active holder'));
-    await sh('systemctl stop holder');
     await mortar.until('the expansion', async () => (await plans())[0]?.status === 'done', planLimitMs);
+    const { items } = await mortar.get('/v1/findings?code=deleted-open-files');
+    expect(items).toMatchObject([
+      { sentence: expect.stringMatching(/1 deleted file \(\d.* MiB\) that clients/) },
+    ]);
+    await expectIntact(() => sh('sleep 4; systemctl is-active holder'));
+    const before = await freeShare();
+    await sh('systemctl stop holder');
+    await expect.poll(freeShare, { timeout: 20_000 }).toBeGreaterThan(before + 0.005);
   });
 });

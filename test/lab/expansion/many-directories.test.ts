@@ -1,5 +1,5 @@
 // A volume with many directories of mixed owners and modes is expanded under busy clients, and its agent is killed in between.
-// MORTAR_LAB_ALL=1 adds the other types and versions whose layout Mortar fixes itself, and a tree of 100,000 directories.
+// MORTAR_LAB_ALL=1 adds other types and versions, and a tree of 100,000 directories.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { mixedClientBind, mountMixedClients } from '../machinery/clients/mixed-clients.ts';
@@ -16,7 +16,7 @@ const cases: Case[] = [['bookworm', 'replica 3', 600]];
 if (wantsAllCases())
   cases.push(
     ['trixie', 'replica 3', 600],
-    ['bookworm', 'distribute', 600],
+    ['trixie', 'disperse 2+1', 600],
     ['bookworm', 'distribute', 100_000],
   );
 
@@ -85,16 +85,12 @@ for (const [distribution, shape, count] of cases) {
       const progressOf = async (kind: string) =>
         (await plan()).steps.find(({ step }: { step: { kind: string } }) => step.kind === kind).progress;
       const kill = () => first.sh('systemctl kill --signal KILL mortar-privileged');
-      await until(
-        'the first marks',
-        async () => (await first.sh('getfattr -m mds /bricks/b1/teams-1/tree/*/*')) !== '',
-      );
-      await kill();
-      // The layout is named only after the add-brick. During it, a kill would leave new directories unrecorded, which is a known limit.
-      await until('the new bricks', async () =>
-        /checking the owners .* fixing their layout: \d+% done/.test((await progressOf('add-brick')).message),
-      );
-      await kill();
+      for (const phase of ['preparing', 'switched'])
+        await first.sh(
+          `until grep -qs '"phase":"${phase}"' /var/lib/glusterd/mortar-hold.*.lead; do sleep 0.02; done
+          systemctl kill --signal KILL mortar-privileged mortar-agent`,
+          { timeoutMs },
+        );
       await first.sh(
         `until pgrep -f '^setfattr -n distribute.fix.layout -v yes .{99}'; do sleep 0.05; done`,
         { timeoutMs },
@@ -128,12 +124,6 @@ for (const [distribution, shape, count] of cases) {
       ]);
       expect(errors).toEqual([]);
       await second.sh('systemctl stop reader');
-      // A few copies on new bricks can stay unfinished, as pending heals. Clients do not read those.
-      const isHealed = async () =>
-        (await sh('gluster volume heal teams; gluster volume heal teams info')).match(/entries: 0$/gm)
-          ?.length ===
-        2 * setSize;
-      if (setSize > 1) await mortar.until('the heals', isHealed, planLimitMs);
       const bricks = [...(await sh('gluster volume info teams')).matchAll(/^Brick\d+: gluster(\d):(.*)$/gm)];
       expect(bricks).toHaveLength(2 * setSize);
       for (const [index, [, number, path = '']] of bricks.entries()) {
@@ -158,9 +148,10 @@ for (const [distribution, shape, count] of cases) {
         expect.soft(new Set(tenths), where).toEqual(new Set([index < setSize ? 4 : 6]));
       }
       await clients.verify();
+      expect(await sh('gluster volume get teams cluster.lookup-optimize')).toMatch(/optimize +on/);
 
       // Names come first, because a listing would show the client where the files are.
-      await sh(`gluster volume set teams cluster.lookup-optimize on; ${mountAnew}`);
+      await sh(mountAnew);
       await expectIntact(() =>
         sh(`cd /mnt/acl; cut -d ' ' -f 1 ~/times | grep /file$ | xargs stat >/dev/null`),
       );

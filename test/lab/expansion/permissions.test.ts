@@ -106,7 +106,7 @@ describeLab('a volume whose first brick has missed changes', () => {
     // A fix-layout would add the mark too.
     await mortar.send('PUT', '/v1/volumes/films/policy', { ...defaultPolicy, rebalance: 'none' });
     await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'grow' });
-    expect.soft(await current.sh('getfattr -m mds /bricks/b1/films/old/new')).toContain('dht.mds');
+    expect.soft(await current.sh('getfattr -m mds /bricks/b2/films*/old/new')).toContain('dht.mds');
     await expectIntact(async () =>
       expect(await current.sh('getfattr --only-values -n user.state /bricks/b?/films*')).toBe('newnew'),
     );

@@ -4,11 +4,7 @@ import { self, volumeIn } from './crash-world.ts';
 import type { VerbExample } from './verb-example.ts';
 
 export const choreExamples: {
-  readonly [K in
-    | 'reclaim-space'
-    | 'mark-directories'
-    | 'trim-thin-pool'
-    | 'extend-thin-pool']: readonly VerbExample<K>[];
+  readonly [K in 'reclaim-space' | 'trim-thin-pool' | 'extend-thin-pool']: readonly VerbExample<K>[];
 } = {
   'reclaim-space': [
     {
@@ -40,16 +36,6 @@ export const choreExamples: {
         pool.server(self).makeThinPool(1024 ** 3);
         const sizes = { dataBytes: 2 * 1024 ** 3, metadataBytes: 8 * 1024 ** 2 };
         return { kind: 'extend-thin-pool', server: self, ...volumeIn(pool), pool: 'data/pool', ...sizes };
-      },
-    },
-  ],
-  'mark-directories': [
-    {
-      name: 'mark the directories of a volume',
-      async prepare({ pool, gluster }) {
-        await gluster(`volume create vol2 ${self}:/bricks/b3/vol2`);
-        await gluster('volume start vol2');
-        return { kind: 'mark-directories', server: self, ...volumeIn(pool, 'vol2') };
       },
     },
   ],

@@ -1,22 +1,40 @@
 // The answers to the tasks that work on a mounted volume. It has no files, and its root stands for all directories.
-import { MortarError } from '../../../shared/lib/errors.ts';
-import { makeDirectories, removeWhole } from './machine.ts';
+import { holdPrefix, type Request } from '../../../agent/privileged/work/hold/files.ts';
+import { present } from '../../../shared/lib/assert.ts';
+import { makeDirectories, removeWhole, writeWhole } from './machine.ts';
 import { directoriesOf } from './quota.ts';
 import type { TaskAnswers } from './task-answer.ts';
 import { extendLayout } from './tasks.ts';
 import type { World } from './world.ts';
 
+const armed = new WeakMap<object, { request: Omit<Request, 'id'>; fixesLayout: boolean }>();
+
 export const mountTasks = {
-  'sample-entries': () => 0,
-  'read-root-share': () => 0.5,
-  'list-directories': () => [],
-  'copy-root-attributes': () => {},
-  'mark-root': () => {},
-  'renew-commit-hash': () => {},
-  'fix-layouts'({ volume }, { world, daemon }) {
-    const config = daemon.volumes.get(volume);
-    if (config?.status !== 'started') throw new MortarError('command-failed', `${volume} cannot be mounted`);
+  'arm-hold'({ request, wish }, { daemon }) {
+    armed.set(daemon, { request, fixesLayout: wish.fixesLayout });
+    return { obstacle: null, unkept: [] };
+  },
+  /** No helper is simulated, so this fixes the layout at once, and leaves the files of a hold that has ended. */
+  'end-hold'({ helper, isRefused }, { world, daemon }) {
+    const { request, fixesLayout } = present(armed.get(daemon), 'an armed hold');
+    const config = daemon.volumes.get(request.volume);
+    const layoutBricks = request.staying.length + request.added.length;
+    if (isRefused || !fixesLayout || config?.status !== 'started' || config.bricks.length !== layoutBricks)
+      return;
     extendLayout(world, config);
+    const id = `${layoutBricks}`;
+    const job = { status: 'done', layoutBricks, message: 'fixed the layout of all directories' };
+    const files = {
+      part: { request: { ...request, id }, phase: 'ended', until: 0, unkept: [], job: null },
+      lead: { id, phase: 'over', isUncertain: false, unkept: [], job },
+      request: { ...request, id },
+    };
+    for (const [name, value] of Object.entries(files))
+      writeWhole(
+        daemon.machine,
+        `${helper.storeDirectory}/${holdPrefix}${request.volumeId}.${name}`,
+        JSON.stringify(value),
+      );
   },
   'try-volume': () => ({ directories: 1, files: 0, badDirectories: [], badFiles: [], refusals: [] }),
   'make-share': (share, { world }) => changeShare(world, share, makeDirectories),

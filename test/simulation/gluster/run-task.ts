@@ -13,7 +13,7 @@ import type { TaskAnswers, TaskHost } from './task-answer.ts';
 const unsimulated = [
   ...(['scan-turn', 'scan-look', 'usage', 'find-former-bricks', 'read-blames'] as const),
   ...(['inspect-heals', 'count-files', 'level-times', 'repair', 'restore-step', 'paths-of-file'] as const),
-  ...(['list-families', 'fix-families', 'mark-directories', 'visit-directories', 'put-back'] as const),
+  ...(['help-hold', 'lock-roots', 'try-lock', 'name-replaced-files'] as const),
   ...(['waste-owners', 'waste-find', 'waste-spared', 'waste-delete', 'waste-directories'] as const),
   ...(['trash-count', 'trash-empty'] as const),
 ];

@@ -88,7 +88,6 @@ const localKinds: ReadonlySet<StepKind> = new Set([
   'reclaim-space',
   'trim-thin-pool',
   'extend-thin-pool',
-  'mark-directories',
   'heal',
   'force-start',
   'request-heal',

@@ -8,7 +8,6 @@ import type { LawMaker } from './law.ts';
 const modesOf: { readonly [K in StepKind]?: readonly Policy['mode'][] } = {
   'reclaim-space': ['plan', 'auto'],
   'resume-heals': ['plan', 'auto'],
-  'mark-directories': ['auto'],
   'create-snapshot': ['plan', 'auto'],
   'delete-snapshot': ['plan', 'auto'],
   'take-census': ['off', 'plan', 'auto'],

@@ -95,6 +95,7 @@ function deedOf(step: Step, planned: Step, { plan: { goal } }: PlanRecord): stri
     'isHealed',
     'census',
     'sparesOpenFiles',
+    'mayGoUnheld',
     ...(goal.kind === 'grow' ? ['fixesLayout'] : []),
     ...counts,
     ...unknown,

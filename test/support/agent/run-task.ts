@@ -2,6 +2,7 @@
 import type { RunTask } from '../../../agent/privileged/brick/run-task.ts';
 import { tasks } from '../../../agent/privileged/reader/tasks.ts';
 import { describeError, MortarError } from '../../../shared/lib/errors.ts';
+import { answerTasks } from './answer-tasks.ts';
 
 const throughJson = (value: unknown): never => JSON.parse(JSON.stringify(value ?? null)) as never;
 
@@ -16,6 +17,15 @@ export const runTaskHere: RunTask = async (task, input, { signal, maxOutputBytes
     throw new MortarError(error instanceof MortarError ? error.code : 'command-failed', describeError(error));
   }
 };
+
+/** For volumes whose bricks are not on this machine: a hold is armed at once. */
+export const runTaskWithoutHolds: RunTask = (task, input, limits) =>
+  (task.endsWith('-hold') ? withoutHolds : runTaskHere)(task, input, limits);
+
+const withoutHolds = answerTasks({
+  'arm-hold': () => ({ obstacle: null, unkept: [] }),
+  'end-hold': () => {},
+});
 
 /** As on a disk that does not respond. */
 export const runHangingTask: RunTask = async (_task, _input, { signal }) => {

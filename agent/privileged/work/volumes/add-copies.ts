@@ -9,6 +9,7 @@ import {
 import { describeVolumeType } from '../../../../shared/model/volume/volume-type.ts';
 import { nameOf, positionOf, specOf } from '../../gluster/brick-sets.ts';
 import type { VolumeInfo } from '../../gluster/parse-volume-info.ts';
+import { withHold } from '../hold/holds.ts';
 import { type Applied, applyChange, refused, type Verb } from '../verb.ts';
 import { volumeToReconnect } from '../volume-of-step.ts';
 import { problemOfReserve } from './root-brick.ts';
@@ -41,7 +42,9 @@ export const addCopies: Verb<'add-copies'> = {
       ...step.bricks.map(specOf),
       ...force,
     ];
-    return applyChange(words, `changed ${volume.name} to ${type}`, edges);
+    return withHold({ ...step, volume }, edges, () =>
+      applyChange(words, `changed ${volume.name} to ${type}`, edges),
+    );
   },
 };
 

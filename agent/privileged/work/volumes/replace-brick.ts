@@ -6,6 +6,7 @@ import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { subvolumeSize } from '../../../../shared/model/volume/volume.ts';
 import { positionOf, specOf } from '../../gluster/brick-sets.ts';
 import type { VolumeInfo } from '../../gluster/parse-volume-info.ts';
+import { withHold } from '../hold/holds.ts';
 import { type Applied, applyChange, refused, type Verb } from '../verb.ts';
 import { volumeToReconnect } from '../volume-of-step.ts';
 import { makeBrickDirectory } from './make-brick-directory.ts';
@@ -33,7 +34,13 @@ export const replaceBrick: Verb<'replace-brick'> = {
     if (noReserve !== null) return noReserve;
     const specs = [step.old, step.new].map(specOf);
     const words = ['volume', 'replace-brick', step.volume, ...specs, 'commit', 'force'];
-    return applyChange(words, `replaced ${specs[0]} by ${specs[1]}`, edges);
+    const { peers, uuid } = await edges.gluster.readState();
+    const online = [uuid, ...peers.filter(({ connected }) => connected).map((peer) => peer.uuid)];
+    const old = positionOf(found.volume, step.old);
+    const staying = found.volume.bricks.filter(({ hostUuid }, at) => at !== old && online.includes(hostUuid));
+    return withHold({ server, volume: { ...found.volume, bricks: staying }, bricks: [step.new] }, edges, () =>
+      applyChange(words, `replaced ${specs[0]} by ${specs[1]}`, edges),
+    );
   },
 };
 

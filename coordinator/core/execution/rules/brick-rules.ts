@@ -12,7 +12,7 @@ import { livingMembers, offlineMembers, type PoolMember, poolOf, poolWith } from
 import { findBrick } from '../../redundancy/brick-in-set.ts';
 import { byOthers, observeChange } from '../observe-change.ts';
 import { observeBeforeAdding } from '../observe-new-bricks.ts';
-import { whyFilesAwaited, withDirectoryJob } from '../protect-clients.ts';
+import { whyConsentAwaited, withDirectoryJob } from '../protect-clients.ts';
 import { changeByCommand, failed, poolServers, type StepRule, unknown } from '../step-rule.ts';
 import { whySessionRuns } from './session-rules.ts';
 
@@ -38,7 +38,7 @@ export const addBrickRule: StepRule<'add-brick'> = {
     if (volume === undefined) return `no server knows ${name}`;
     return closedGrowthGates({ cluster, volume, adding: bricks })[0] ?? whyBrickOutdated(volume, server);
   },
-  awaitsOperator: whyFilesAwaited,
+  awaitsOperator: whyConsentAwaited,
 };
 
 /** Dead servers are not waited for: when one comes back, its glusterd takes over the newer configuration of the others. */

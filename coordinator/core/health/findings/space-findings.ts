@@ -105,7 +105,6 @@ function findFull(
     if (!isUseful && conclusion?.isRebalanceUseful !== true) {
       const obstacle = conclusion && obstacleOf(conclusion);
       if (obstacle) return { as: obstacle };
-      if (describeDeletedFiles(whole) !== null) return { as: 'deleted-files' };
       const isIdle = decision?.kind === 'nothing-to-do' || decision?.kind === 'off';
       return isUnbalanced && isIdle && isOnlyPart() ? { as: 'settled' } : {};
     }

@@ -196,13 +196,6 @@ const casesOfLowSpace: Readonly<Record<string, Advice>> = {
   ...automatic,
   ...stuck,
   'held-back': heldBack,
-  'deleted-files': {
-    cause: 'The volume needs space, but new bricks would destroy deleted files that programs still use.',
-    remedy:
-      'Restart the programs that keep deleted files open: lsof +L1 on the clients lists them. An automatic expansion waits for that, except in an emergency.',
-    command: 'mortar volume show VOLUME',
-    actions: ['show-volume'],
-  },
 };
 
 const withoutSlots: Advice = {

@@ -14,6 +14,7 @@ import { type Brick, mostBricks } from '../../../../shared/model/report/brick.ts
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
 import { type CommandResult, runCommand } from '../../../../shared/runtime/run-command.ts';
+import { answerTasks } from '../../../support/agent/answer-tasks.ts';
 import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 import { makeGlusterdStore } from '../glusterd-store.ts';
 
@@ -39,6 +40,7 @@ beforeEach(() => {
     healMarks: createHealMarks(),
     readHealIndex: createHealIndexReader({ filesystem: systemFilesystem, runCommand }),
     countHeld: (path) => countHeld(path, { filesystem: systemFilesystem, runCommand }),
+    runTask: answerTasks({}),
     walkOf: () => null,
     comparisons: { checkOf: () => null, noteInterruption: () => {} },
   };

@@ -12,11 +12,10 @@ import type { SignedOrder } from '../../../../shared/protocol/messages.ts';
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
-import { runTaskHere } from '../../../support/agent/run-task.ts';
+import { runTaskWithoutHolds } from '../../../support/agent/run-task.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import { noCensuses } from '../work/census/no-censuses.ts';
 import { noCrashes } from '../work/crash/no-crashes.ts';
-import { noDirectories } from '../work/directories/no-directories.ts';
 import { noScrubs } from '../work/scrub/no-scrubs.ts';
 import { noWaste } from '../work/waste/no-waste.ts';
 import { lastingTicket, self } from './make-order.ts';
@@ -46,8 +45,7 @@ const obeyer = createObeyer({
     filesystem: systemFilesystem,
     storeDirectory: directory,
     disks: noDisks,
-    runTask: runTaskHere,
-    directories: noDirectories,
+    runTask: runTaskWithoutHolds,
     stateDirectory: '/nonexistent',
     censuses: noCensuses,
     scrubs: noScrubs,

@@ -15,7 +15,7 @@ import { generateSigningKeys, signAsCoordinator } from '../../../../shared/proto
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
-import { runTaskHere } from '../../../support/agent/run-task.ts';
+import { runTaskWithoutHolds } from '../../../support/agent/run-task.ts';
 import { type LogRecord, recordLog } from '../../../support/runtime/log-recorder.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import {
@@ -26,7 +26,6 @@ import {
 } from '../gluster-stand-in.ts';
 import { noCensuses } from '../work/census/no-censuses.ts';
 import { noCrashes } from '../work/crash/no-crashes.ts';
-import { noDirectories } from '../work/directories/no-directories.ts';
 import { noScrubs } from '../work/scrub/no-scrubs.ts';
 import { noWaste } from '../work/waste/no-waste.ts';
 import { addBrickStep, lastingTicket, makeOrder, self } from './make-order.ts';
@@ -100,8 +99,7 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           filesystem: systemFilesystem,
           storeDirectory: directory,
           disks: noDisks,
-          runTask: runTaskHere,
-          directories: noDirectories,
+          runTask: runTaskWithoutHolds,
           stateDirectory: '/nonexistent',
           censuses: noCensuses,
           scrubs: noScrubs,

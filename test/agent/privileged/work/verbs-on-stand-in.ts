@@ -9,12 +9,11 @@ import { createMountTable } from '../../../../shared/lib/mount-table.ts';
 import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
-import { runTaskHere } from '../../../support/agent/run-task.ts';
+import { runTaskWithoutHolds } from '../../../support/agent/run-task.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import { createGlusterStandIn, type GlusterStandIn } from '../gluster-stand-in.ts';
 import { noCensuses } from './census/no-censuses.ts';
 import { noCrashes } from './crash/no-crashes.ts';
-import { noDirectories } from './directories/no-directories.ts';
 import { noScrubs } from './scrub/no-scrubs.ts';
 import { noWaste } from './waste/no-waste.ts';
 
@@ -45,8 +44,7 @@ export async function openVerbs(
       filesystem: systemFilesystem,
       storeDirectory: workDirectory,
       disks: noDisks,
-      runTask: runTaskHere,
-      directories: noDirectories,
+      runTask: runTaskWithoutHolds,
       stateDirectory: '/nonexistent',
       censuses: noCensuses,
       scrubs: noScrubs,

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { renderBlock } from '../../../../agent/privileged/configuration/hosts-block.ts';
 import { createHostsFile } from '../../../../agent/privileged/configuration/hosts-file.ts';
-import { compare, type Directory } from '../../../../agent/privileged/work/directories/directory.ts';
+import { isDamaged, type Seen } from '../../../../agent/privileged/work/hold/program/judge-damage.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { two } from '../../../agent/privileged/configuration/make-bundle.ts';
 import {
@@ -86,13 +86,10 @@ export const agentTrials = {
   },
 
   async 'restore-directories'() {
-    const team: Directory = {
-      ...{ gfid: 'a', uid: 12, gid: 34, mode: 0o2770, ctime: '1', mtime: '0' },
-      ...{ isMarked: true, parent: { uid: 0, gid: 0, mode: 0o755 } },
-    };
-    const restored = (change: Partial<Directory>) =>
-      compare(new Map([['a', team]]), [{ ...team, ...change }]);
-    expect(restored({ uid: 0, gid: 0, mode: 0 })).toEqual([team]);
-    expect(restored({ uid: 1000, ctime: '2' })).toEqual([]);
+    const team = { uid: 12, gid: 34, mode: 0o2770, times: { ctimeMs: 1, mtimeMs: 0 } };
+    const isUndone = (change: Partial<Seen>) =>
+      isDamaged(team, { ...team, ...change }, { uid: 0, gid: 0, mode: 0o755 });
+    expect(isUndone({ uid: 0, gid: 0, mode: 0 })).toBe(true);
+    expect(isUndone({ uid: 1000, times: { ctimeMs: 2, mtimeMs: 0 } })).toBe(false);
   },
 };

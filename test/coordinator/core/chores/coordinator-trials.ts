@@ -171,11 +171,6 @@ export const coordinatorTrials = {
     due: thin({ freeGiB: 2 }),
     harmful: { 'another pool': thin({ freeGiB: 2, name: 'vg/other' }) },
   },
-  'mark-directories': {
-    step: 'mark-directories',
-    due: scene(cluster(90)),
-    harmful: { 'a brick that is down': scene(cluster(90), bricks('gluster2', { isUp: false })) },
-  },
   'create-snapshot': {
     step: 'create-snapshot',
     consent: hourly,
@@ -204,9 +199,9 @@ export const coordinatorTrials = {
     due: scene(cluster(15)),
     harmful: {
       'a reserve for a root slot': scene(withVolume(cluster(15, { root: {} }), { reserve: null }), onRoots()),
-      'a deleted file that is open': scene(
+      'a replaced file that is open for writing': scene(
         cluster(15),
-        bricks('gluster1', { deletedFiles: { count: 1, bytes: 1 } }),
+        bricks('gluster1', { replacedFiles: ['/log'] }),
       ),
     },
   },

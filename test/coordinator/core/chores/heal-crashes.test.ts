@@ -43,7 +43,7 @@ function stateWith(type: keyof typeof types, changes: Change[], mode: 'plan' | '
 function choresOf(state: State) {
   return [...(reconcile(state, morning).chores?.values() ?? [])]
     .map(({ order }) => order.step)
-    .filter(({ kind }) => kind !== 'scrub-brick' && kind !== 'reclaim-space' && kind !== 'mark-directories');
+    .filter(({ kind }) => kind !== 'scrub-brick' && kind !== 'reclaim-space');
 }
 
 const findingOf = (state: State) =>

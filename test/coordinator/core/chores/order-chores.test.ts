@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Chores } from '../../../../coordinator/core/cluster/chore.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { journalEntries } from '../../../../coordinator/loop/journal-entries.ts';
-import { dayMs, hourMs, minuteMs } from '../../../../shared/lib/time.ts';
+import { hourMs, minuteMs } from '../../../../shared/lib/time.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { OutcomeKind } from '../../../../shared/model/plan/order.ts';
 import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
@@ -120,31 +120,5 @@ describe('preallocated space', () => {
       [...after.servers].map(([name, server]) => [name, { ...server, beat: before.servers.get(name)!.beat }]),
     );
     expect(reconcile({ ...after, servers }, now).decisions[0]?.kind).toBe('waiting');
-  });
-});
-
-describe('directories', () => {
-  test('are marked ahead of time in mode auto, without a plan', () => {
-    expect(activate(cluster(90), auto)).toMatchObject({ sent: ['mark-directories gluster1'], plans: [] });
-  });
-
-  test.each<[string, ClusterSpec, StateSpec]>([
-    ['in mode plan', cluster(90), {}],
-    ['with two subvolumes', uneven(90, 90), auto],
-    ['while frozen', cluster(90), { ...auto, rest: { intent: frozen } }],
-    ['while a server is offline', cluster(90), { ...auto, silentMs: { gluster2: hourMs } }],
-  ])('are not marked %s', (_, of, spec) => {
-    expect(activate(of, spec).sent).toEqual([]);
-  });
-
-  test.each<[OutcomeKind, number]>([
-    ['done', dayMs],
-    ['busy', 5 * minuteMs],
-    ['failed', hourMs],
-  ])('after %s are marked again in %d ms', (kind, afterMs) => {
-    const chores = answered(activate(cluster(90), auto), kind);
-    expect([afterMs - 1, afterMs].map((ms) => activate(cluster(90), auto, ms, chores).sent.length)).toEqual([
-      0, 1,
-    ]);
   });
 });

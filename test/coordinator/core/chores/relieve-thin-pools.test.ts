@@ -39,9 +39,7 @@ function stateWith(
 
 function activate(pools: PoolSpec | PoolSpec[], given: Case = {}) {
   const result = reconcile(stateWith(pools, given), given.now ?? morning);
-  const sent = result.ordersToSend.flatMap(({ step }) =>
-    step.server === 'gluster1' && step.kind !== 'mark-directories' ? step : [],
-  );
+  const sent = result.ordersToSend.flatMap(({ step }) => (step.server === 'gluster1' ? step : []));
   return {
     ...result,
     sent,

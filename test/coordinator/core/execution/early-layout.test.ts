@@ -1,4 +1,4 @@
-// The add-brick of an expansion fixes the layout where that was tried. Otherwise, and after a fault, GlusterFS does.
+// The add-brick of an expansion fixes the layout itself. Outside the window, and after a fault, GlusterFS does.
 import { expect, test } from 'vitest';
 import { fixingLayout } from '../../../../coordinator/core/execution/early-layout.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
@@ -19,20 +19,19 @@ const reporting = (change: Change): StateSpec => ({
     sections: { ...report.sections, ...gluster(change)(report.sections) },
   }),
 });
-const withVolume = (change: object, { version = '10.3' } = {}): StateSpec =>
+const withVolume = (change: object): StateSpec =>
   reporting(({ volumes }) => ({
-    version,
     volumes: volumes.map((volume) => ({ ...volume, kind: 'distribute', replicaCount: 1, ...change })),
   }));
 const off = { 'cluster.lookup-optimize': 'off' };
 const window = { days: ['sun'], from: '02:00', to: '03:00' };
 
 test.each([
-  ['a distributed volume on GlusterFS 10', withVolume({}), true],
-  ['replica 2', withVolume({ kind: 'replicate', replicaCount: 2 }), undefined],
-  ['GlusterFS 9', withVolume({}, { version: '9.2' }), undefined],
-  ['shards', withVolume({ options: { ...off, 'features.shard': 'on' } }), undefined],
-  ['cluster.lookup-optimize that stays on', withVolume({ options: {} }), undefined],
+  ['a distributed volume', withVolume({}), true],
+  ['replica 2', withVolume({ kind: 'replicate', replicaCount: 2 }), true],
+  ['shards', withVolume({ options: { ...off, 'features.shard': 'on' } }), true],
+  ['cluster.lookup-optimize that stays on', withVolume({ options: {} }), true],
+  ['cluster.nufa', withVolume({ options: { ...off, 'cluster.nufa': 'on' } }), undefined],
   ['a closed window', { ...withVolume({}), policies: { vol1: { ...autoPolicy, window } } }, undefined],
 ] as [string, StateSpec, true | undefined][])('with %s, fixesLayout is right', (_, spec, expected) => {
   const { pool, order } = poolAt(addBrick);
@@ -50,9 +49,7 @@ function afterJob(job: Partial<DirectoryJob>) {
   const directoryJobs = (volumes: readonly { id: DirectoryJob['volumeId'] }[]): DirectoryJob[] =>
     volumes.map(({ id }) => ({
       volumeId: id,
-      task: 'restore',
       status: 'done',
-      percent: 100,
       message: 'ended',
       ...job,
     }));
@@ -66,25 +63,23 @@ function afterJob(job: Partial<DirectoryJob>) {
 test('the fix-layout is done without an order if the server reports the new layout', () => {
   const { record, isOrdered } = afterJob({ layoutBricks: 4 });
   expect([record.steps[fixLayout]?.status, isOrdered]).toEqual(['done', false]);
-  expect(record.steps[fixLayout]?.message).toBe('gluster1 has fixed the layout while it added the bricks');
+  expect(record.steps[fixLayout]?.message).toBe('not needed: gluster1 has fixed the layout');
 });
 
-test.each([{}, { layoutBricks: 2 }, { layoutBricks: 4, status: 'failed' }] as const)(
+test.each([{}, { layoutBricks: 2 }, { status: 'failed' }] as const)(
   'it is ordered after the job %j',
   (job) => {
     expect(afterJob(job)).toMatchObject({ record: { status: 'running' }, isOrdered: true });
   },
 );
 
-test('the progress has the time that is left', () => {
+test('it waits while the server fixes the layout', () => {
   const { record, isOrdered } = afterJob({
-    layoutBricks: 4,
     status: 'running',
-    percent: 30,
-    leftMs: 7_530_000,
+    message: 'fixing the layout of vol1: 30% done',
   });
   expect(isOrdered).toBe(false);
-  expect(record.steps[addBrick]?.message).toMatch(/, and fixing their layout: 30% done, about 2h 5m left$/);
+  expect(record.steps[addBrick]?.message).toBe('gluster1 is fixing the layout of vol1: 30% done');
 });
 
 test('an order notes the number of directories, for later estimates', () => {

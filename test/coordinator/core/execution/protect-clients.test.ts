@@ -1,4 +1,4 @@
-// An add-brick waits for the work on the directories, and for deleted files that are still open.
+// An add-brick waits for the work on the directories, and for the consent to what a hold cannot prevent.
 import { describe, expect, test } from 'vitest';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { isChangingPool } from '../../../../coordinator/core/execution/concurrent-plans.ts';
@@ -7,7 +7,7 @@ import { hourMs } from '../../../../shared/lib/time.ts';
 import type { DirectoryJob } from '../../../../shared/model/report/directory-job.ts';
 import type { Report } from '../../../../shared/model/report/report.ts';
 import { GiB, onServer, type StateSpec } from '../../../support/clusters/cluster-builder.ts';
-import { cluster, uneven } from '../../../support/plans/decided-growth.ts';
+import { cluster } from '../../../support/plans/decided-growth.ts';
 import {
   addBrick,
   fillingCluster,
@@ -35,30 +35,28 @@ const count = (pool: SimulatedPool, kind: string) =>
   pool.orders.filter(({ step }) => step.kind === kind).length;
 const messageOf = (pool: SimulatedPool) => recordOf(pool).steps[addBrick]?.message;
 
-describe('the work on directories', () => {
-  const withJob = (job: Partial<DirectoryJob>): StateSpec => ({
-    policies,
-    change: onServer(
-      'gluster1',
-      gluster(({ volumes }) => ({
-        directoryJobs: volumes.map(({ id }) => ({
-          volumeId: id,
-          task: 'record',
-          status: 'running',
-          percent: 40,
-          message: null,
-          ...job,
-        })),
+const withJob = (job: Partial<DirectoryJob>): StateSpec => ({
+  policies,
+  change: onServer(
+    'gluster1',
+    gluster(({ volumes }) => ({
+      directoryJobs: volumes.map(({ id }) => ({
+        volumeId: id,
+        status: 'running',
+        message: 'copying',
+        ...job,
       })),
-    ),
-  });
+    })),
+  ),
+});
 
+describe('the work on directories', () => {
   test('delays the add-brick for hours, shows its progress, and holds back no other volume', () => {
     const { pool } = poolAt(addBrick);
     answer(pool, 'busy');
     pass(pool, withJob({}), 5, hourMs);
     expect(count(pool, 'add-brick')).toBe(1);
-    expect(messageOf(pool)).toBe('gluster1 is marking and recording the directories of vol1: 40% done');
+    expect(messageOf(pool)).toBe('gluster1 is copying');
     const state = stateOf(pool, withJob({}));
     expect(isChangingPool(state, viewCluster(state, pool.now), recordOf(pool))).toBe(false);
     pass(pool, { policies });
@@ -72,66 +70,70 @@ describe('the work on directories', () => {
     const { pool, order } = poolAt(addBrick);
     apply(pool, order);
     answer(pool, 'done');
-    pass(pool, withJob({ task: 'restore' }), 5, hourMs);
+    pass(pool, withJob({}), 5, hourMs);
     expect(count(pool, 'fix-layout')).toBe(0);
-    const { findings } = activate(pool, withJob({ task: 'restore', status, message }));
+    const { findings } = activate(pool, withJob({ status, message }));
     expect([count(pool, 'add-brick'), count(pool, 'fix-layout')]).toEqual([1, 1]);
     expect(messageOf(pool)).toContain(message);
     expect(findings.map(({ code }) => code).filter((code) => code.startsWith('directories'))).toEqual(codes);
   });
 });
 
-describe('deleted files that are still open', () => {
-  const reporting = (deletedFiles: { count: number; bytes: number } | null) => (report: Report) => ({
-    ...report,
-    sections: { ...report.sections, ...bricks({ deletedFiles })(report.sections) },
-  });
-  const change = reporting({ count: 2, bytes: 3 * GiB });
-  const words = /2 deleted files \(3(\.0)? GiB\) that clients still have open/;
+const onBricks = (change: Parameters<typeof bricks>[0]) => (report: Report) => ({
+  ...report,
+  sections: { ...report.sections, ...bricks(change)(report.sections) },
+});
 
-  test('are named with their size, and an automatic expansion waits for them', () => {
-    const { findings, decisions, plans } = activate(createPool(fillingCluster), { policies, change });
-    const naming = findings.filter(({ sentence }) => words.test(sentence));
-    expect(naming.map(({ code }) => code)).toEqual(['volume-low-on-space', 'deleted-open-files']);
-    expect(naming[0]?.remedy).toContain('An automatic expansion waits');
-    expect(decisions).toMatchObject([{ kind: 'waiting', sentence: expect.stringMatching(words) }]);
-    expect(plans).toEqual([]);
-  });
+test('deleted files that are still open are named with their size, and delay no expansion', () => {
+  const pool = createPool(fillingCluster);
+  const change = onBricks({ deletedFiles: { count: 2, bytes: 3 * GiB } });
+  const { findings } = activate(pool, { policies, change });
+  expect(findings.find(({ code }) => code === 'deleted-open-files')?.sentence).toMatch(
+    /2 deleted files \(3(\.0)? GiB\)/,
+  );
+  pass(pool, { policies, change });
+  expect([count(pool, 'add-brick'), recordOf(pool).plan.risks]).toEqual([1, []]);
+});
 
-  test('are assumed if no brick could be read', () => {
-    expect(activate(createPool(fillingCluster), { policies, change: reporting(null) }).plans).toEqual([]);
-  });
+describe.each([
+  ['deleted-open-files', onBricks({ replacedFiles: ['/db/log'] }), '/db/log', { sparesOpenFiles: false }],
+  [
+    'clients-unheld',
+    withJob({ status: 'failed', fault: 'unheld', message: 'no lock' }).change!,
+    'no lock; without it, directories can have wrong permissions',
+    { sparesOpenFiles: true, mayGoUnheld: true },
+  ],
+])('the risk %s', (code, change, words, consent) => {
+  const orderedBrick = (pool: SimulatedPool) =>
+    pool.orders.find(({ step }) => step.kind === 'add-brick')?.step;
 
-  test('are lost after ten seconds of an emergency, as the plan says', () => {
+  test('needs an approval in mode auto, even in an emergency, until it is gone', () => {
     const pool = createPool(cluster(2));
-    pass(pool, { policies, change }, 10);
+    pass(pool, { policies, change }, 30);
     expect(pool.orders).toEqual([]);
-    pass(pool, { policies, change });
-    expect(count(pool, 'add-brick')).toBe(1);
-    expect(recordOf(pool).plan.risks).toMatchObject([{ code: 'deleted-open-files' }]);
+    expect(recordOf(pool)).toMatchObject({
+      status: 'proposed',
+      plan: { risks: [{ code, sentence: expect.stringContaining(words) }] },
+    });
+    pass(pool, { policies });
+    expect(orderedBrick(pool)).toMatchObject({ sparesOpenFiles: true });
+    expect(orderedBrick(pool)).not.toHaveProperty('mayGoUnheld');
   });
 
-  test('are not lost for the emergency of one old subvolume', () => {
-    const pool = createPool(uneven(0.5, 30));
-    pass(pool, { policies, change }, 20);
-    expect(activate(pool, { policies, change }).decisions[0]?.sentence).toContain('4 deleted files');
-    expect(pool.orders).toEqual([]);
-  });
-
-  test('stop an automatic plan that has started', () => {
+  test('stops an automatic plan that has started', () => {
     const pool = createPool(fillingCluster);
     activate(pool, { policies });
     pass(pool, { policies, change }, 5, hourMs);
     expect(count(pool, 'add-brick')).toBe(0);
-    expect(messageOf(pool)).toMatch(words);
+    expect(messageOf(pool)).toContain(words);
     pass(pool, { policies }, 1);
-    expect(pool.orders.at(-1)?.step).toMatchObject({ kind: 'add-brick', sparesOpenFiles: true });
+    expect(orderedBrick(pool)).toMatchObject({ sparesOpenFiles: true });
   });
 
   test.each([
-    ['before', { change }, 1],
-    ['after', {}, 0],
-  ])('that appear %s the proposal of an approved plan', (_, atProposal, orders) => {
+    ['is accepted if it appears before', { change }, expect.objectContaining(consent)],
+    ['is not accepted if it appears after', {}, undefined],
+  ])('%s the proposal of an approved plan', (_, atProposal, ordered) => {
     const pool = createPool(fillingCluster);
     const asking = { policies: { vol1: {} } };
     activate(pool, { ...asking, ...atProposal });
@@ -144,6 +146,6 @@ describe('deleted files that are still open', () => {
     if (!('record' in approval)) throw new Error(JSON.stringify(approval));
     pool.memory = { ...pool.memory, plans: new Map([[id, approval.record]]) };
     pass(pool, { ...asking, change });
-    expect(count(pool, 'add-brick')).toBe(orders);
+    expect(orderedBrick(pool)).toEqual(ordered);
   });
 });

@@ -7,7 +7,6 @@ import {
   everywhere,
   type HazardCase,
   moves,
-  peers,
   placements,
   removals,
   replacements,
@@ -34,14 +33,14 @@ export const passingCases: Record<string, HazardCase> = {
     warns: ['acls-inherited', moves],
   },
   'a volume without a thin arbiter': { of: 'thin-arbiter', appears: {} },
-  'a mounted directory': {
-    of: 'directories-missing',
-    appears: set({ 'auth.allow': `/web(10.0.0.9),/(${peers.replaceAll(',', '|')})` }),
-    warns: ['directories-missing', { 'expansion without layout': ['add-brick'] }],
-  },
   'a deleted open file': {
     of: 'deleted-open-files',
     appears: { change: everywhere(bricks({ deletedFiles: { count: 1, bytes: 1 } })) },
+    warns: ['deleted-open-files', removals],
+  },
+  'a replaced file that is open for writing': {
+    of: 'deleted-open-files',
+    appears: { change: everywhere(bricks({ replacedFiles: ['/log'] })) },
     warns: ['deleted-open-files', { ...placements, ...removals }],
   },
   'a snapshot and moves': {

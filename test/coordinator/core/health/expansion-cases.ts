@@ -7,13 +7,11 @@ import { clusterWith, type findingCases, found } from './finding-cases.ts';
 const foundWith = (change: Parameters<typeof onServer>[1]) =>
   found(buildState(clusterWith(), { change: onServer('gluster1', change) }));
 
-const withMarks = (status: DirectoryJob['status']) =>
+const withJob = (status: DirectoryJob['status']) =>
   gluster(({ volumes }) => ({
     directoryJobs: volumes.map(({ id }) => ({
       volumeId: id,
-      task: 'mark',
       status,
-      percent: 0,
       message: 'it cannot be mounted',
     })),
   }));
@@ -31,15 +29,9 @@ export const expansionCases: typeof findingCases = [
     ],
   ],
   [
-    'directories that cannot be marked',
-    () => foundWith(withMarks('failed')),
-    [
-      [
-        'directories-unprotected',
-        'vol1',
-        'on gluster1, marking the directories of vol1 failed: it cannot be mounted',
-      ],
-    ],
+    'directories that cannot be copied',
+    () => foundWith(withJob('failed')),
+    [['directories-unprotected', 'vol1', 'on gluster1, it cannot be mounted']],
   ],
-  ['nothing while directories are marked', () => foundWith(withMarks('running')), []],
+  ['nothing while directories are copied', () => foundWith(withJob('running')), []],
 ];

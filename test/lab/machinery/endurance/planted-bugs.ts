@@ -23,8 +23,8 @@ export const plantedBugs = {
   // An expansion leaves out a brick, so GlusterFS refuses it.
   expansion: {
     file: 'agent/privileged/work/volumes/add-brick.ts',
-    find: 'const bricks = step.bricks.map(specOf);',
-    replace: 'const bricks = step.bricks.slice(1).map(specOf);',
+    find: '...step.bricks.map(specOf),',
+    replace: '...step.bricks.slice(1).map(specOf),',
     faults: [],
   },
   // The marks for the heal change their files on all bricks alike, so no scrub notices it.

@@ -3,15 +3,11 @@ import { expect, onTestFinished, test } from 'vitest';
 import { runStep } from '../../../../../agent/privileged/orders/run-step.ts';
 import type { VerbEdges } from '../../../../../agent/privileged/orders/table.ts';
 import type { VolumeId } from '../../../../../shared/model/names.ts';
-import { systemFilesystem } from '../../../../../shared/runtime/filesystem.ts';
-import type { RunCommand } from '../../../../../shared/runtime/run-command.ts';
 import { answerTasks } from '../../../../support/agent/answer-tasks.ts';
 import { glusterFixture, withBricks } from '../../gluster-stand-in.ts';
 import { addBrickStep } from '../../orders/make-order.ts';
-import { noDirectories } from '../directories/no-directories.ts';
 import { openVerbs } from '../verbs-on-stand-in.ts';
 
-const succeeded = { code: 0, signal: null, stdout: '', stderr: '', isTimedOut: false, durationMs: 1 };
 const volumeId = '428170b9-ae3c-412e-93d4-375eb2e34b6b' as VolumeId;
 const info = glusterFixture('volume-info-after-busy.xml');
 const bricks = ['fx1:/b/c/dist'];
@@ -26,67 +22,56 @@ async function open(others: Partial<VerbEdges>) {
   return verbs;
 }
 
-const withRootAttribute =
-  (attribute: string): RunCommand =>
-  async () => ({ ...succeeded, stdout: `# file: b/user.a\n${attribute}\n` });
+const armed = { obstacle: null, unkept: [] };
 
-test.each([
-  ['running', null, 'marking and recording the directories of dist: 40% done'],
-  ['failed', 'no mount', 'marking and recording the directories of dist failed: no mount'],
-] as const)(
-  'no bricks are added while the record of the directories is %s',
-  async (status, message, expected) => {
-    const record = async () => ({ volumeId, task: 'record', status, percent: 40, message }) as const;
-    const { gluster, edges } = await open({ directories: { ...noDirectories, record } });
-    expect(await runStep(step, edges)).toEqual({ kind: 'busy', message: expected });
-    expect(gluster.changes()).toEqual([]);
-  },
-);
-
-test('no bricks are added if the volume was expanded while its directories were recorded', async () => {
-  const record = async () => {
-    gluster.set({ info: withBricks(info, ['fx1:/other']) });
-    return null;
-  };
-  const { gluster, edges } = await open({ directories: { ...noDirectories, record } });
-  expect(await runStep(step, edges)).toMatchObject({ kind: 'refused' });
+test('no bricks are added until the hold is armed', async () => {
+  const obstacle = 'copying the directories of dist to the new bricks: 12,000 so far';
+  const { gluster, edges } = await open({
+    runTask: answerTasks({ 'arm-hold': () => ({ obstacle, unkept: [] }) }),
+  });
+  expect(await runStep(step, edges)).toEqual({ kind: 'busy', message: obstacle });
   expect(gluster.changes()).toEqual([]);
 });
 
-test.each([
-  [true, 'busy'],
-  [false, 'done'],
-])(
-  'with a deleted file that is still open and sparesOpenFiles=%s, the step is %s',
-  async (sparesOpenFiles, kind) => {
-    const here = (path: string) => path.replace(/.*\.glusterfs\/unlink/, import.meta.dirname);
-    const { edges } = await open({
-      runCommand: withRootAttribute(`trusted.glusterfs.volume-id=0x${volumeId.replaceAll('-', '')}`),
-      filesystem: {
-        ...systemFilesystem,
-        opendir: (path) => systemFilesystem.opendir(here(path)),
-        lstat: (path) => systemFilesystem.lstat(here(path)),
-      },
-    });
-    expect(await runStep({ ...step, ...{ sparesOpenFiles } }, edges)).toMatchObject({ kind });
-  },
-);
-
-test('the attributes of the root are copied from an old brick, after the change', async () => {
-  const copied: unknown[] = [];
-  const runTask = answerTasks({
-    'copy-root-attributes': ({ paths }) =>
-      void copied.push(gluster.changes().length, paths.includes('/b/c/dist')),
-  });
-  const { gluster, edges } = await open({ runTask });
-  expect(await runStep(step, edges)).toEqual({ kind: 'done', message: 'added 1 brick to dist' });
-  expect(copied).toEqual([1, false]);
+test('no bricks are added if the reader fails', async () => {
+  const { gluster, edges } = await open({ runTask: () => Promise.reject(new Error('no reader')) });
+  expect(await runStep(step, edges)).toEqual({ kind: 'busy', message: 'no reader' });
+  expect(gluster.changes()).toEqual([]);
 });
 
-test('the outcome says that the attributes of the root were not copied', async () => {
-  const { edges } = await open({ runTask: () => Promise.reject(new Error('no mount')) });
-  expect(await runStep(step, edges)).toMatchObject({
-    kind: 'done',
-    message: expect.stringMatching(/^added 1 brick to dist; .* may lack the ACL and quota .*no mount$/),
+test('the hold ends without a command if the volume was expanded during its preparation', async () => {
+  const ends: boolean[] = [];
+  const runTask = answerTasks({
+    'arm-hold'() {
+      gluster.set({ info: withBricks(info, ['fx1:/other']) });
+      return armed;
+    },
+    'end-hold': ({ isRefused }) => void ends.push(isRefused),
   });
+  const { gluster, edges } = await open({ runTask });
+  expect(await runStep(step, edges)).toMatchObject({ kind: 'refused' });
+  expect([gluster.changes(), ends]).toEqual([[], [true]]);
+});
+
+test('the command runs within the hold, which gets the consent of the step', async () => {
+  const calls: unknown[] = [];
+  const runTask = answerTasks({
+    'arm-hold'({ request, wish }) {
+      calls.push([
+        gluster.changes().length,
+        request.added.map(({ path }) => path),
+        request.mayGoUnheld,
+        wish,
+      ]);
+      return armed;
+    },
+    'end-hold': ({ isRefused }) => void calls.push([gluster.changes().length, isRefused]),
+  });
+  const { gluster, edges } = await open({ runTask });
+  const result = await runStep({ ...step, ...{ fixesLayout: true as const } }, edges);
+  expect(result).toEqual({ kind: 'done', message: 'added 1 brick to dist' });
+  expect(calls).toEqual([
+    [0, ['/b/c/dist'], false, { fixesLayout: true }],
+    [1, false],
+  ]);
 });

@@ -1,0 +1,114 @@
+// Gives each directory a layout with the new bricks, from one mount. That saves the crawl of GlusterFS by all servers, and keeps the commit
+// hash of the new bricks, so cluster.lookup-optimize can stay on. It can end at any point, because old and new layouts work side by side.
+import { readFileSync } from 'node:fs';
+import { lstat } from 'node:fs/promises';
+import { MortarError } from '../../../../../shared/lib/errors.ts';
+import { dayMs, minuteMs } from '../../../../../shared/lib/time.ts';
+import { mapAtMost } from '../../../../../shared/runtime/map-at-most.ts';
+import { runCommand } from '../../../../../shared/runtime/run-command.ts';
+import { attribute, layoutShareIn } from '../../../brick/attributes.ts';
+import { asUuid, rootGfid } from '../../../brick/handles.ts';
+import { setAttribute } from '../../../brick/system-calls.ts';
+import { openTree, type Tree } from '../../../brick/tree.ts';
+import { asGluster, type MountSpec, withMount } from '../../../mount/mount.ts';
+import { graphOf, type Pool, patiently } from './pool.ts';
+
+const wholeLayout = '000000010000000000000000ffffffff';
+const [callsAtOnce, pathsPerCall] = [6, 50];
+const pathsPerBatch = 4 * callsAtOnce * pathsPerCall;
+/** Enough for a brick that restarts. After a longer fault, the plan waits for the gates of a fix-layout. */
+const mostAttempts = 6;
+/** Shares are rounded, and some filesystems vary in size. */
+const shareTolerance = 1.01;
+const isGone = /: (No such file or directory|Stale file handle)$/;
+
+/** GlusterFS omits it while a volume has one subvolume. Clients would then give the root a new layout, and reset its permissions. */
+export async function giveRootLayout(pool: Pool, brick: string): Promise<void> {
+  const { staying, setSize } = pool.request;
+  if (staying.length > setSize || shareOf(openTree(brick), rootGfid) !== undefined) return;
+  const { path: volfile, bricks } = await graphOf(pool);
+  if (bricks.length > setSize) throw new MortarError('conflict', 'it was expanded meanwhile');
+  const source = { volfile, part: bricks[0]?.subvolume ?? '' };
+  await withMount({ source, options: [asGluster], bricks: 'awaited' }, runCommand, async ({ root }) =>
+    openTree(root).at('.', {}, (_, file) => setAttribute(file, attribute.layout, wholeLayout)),
+  );
+}
+
+/** `gfids` begins with the root. `brick` is an old one on this server. Throws MortarError unless all layouts were fixed. */
+export async function fixLayouts(
+  pool: Pool,
+  brick: string,
+  gfids: Iterator<string, undefined>,
+  report: (done: number) => Promise<void>,
+): Promise<void> {
+  const { volumeId, staying, added } = pool.request;
+  const next = (): string[] => Array.from({ length: pathsPerBatch }, () => gfids.next().value ?? []).flat();
+  let [batch, done] = [next(), 0];
+
+  /** The mount does not follow later changes, and must not put leaving bricks into a layout. */
+  async function plannedGraph() {
+    const graph = await graphOf(pool);
+    if (
+      graph.bricks.length === staying.length + added.length &&
+      !graph.bricks.some(({ isLeaving }) => isLeaving)
+    )
+      return graph;
+    throw new MortarError('conflict', 'the volume has other bricks than planned');
+  }
+
+  await patiently(mostAttempts, async () => {
+    const { path: volfile, distribute: part } = await plannedGraph();
+    const options = [asGluster, '--aux-gfid-mount'];
+    const spec: MountSpec = { source: { volfile, part }, options, bricks: 'awaited', lifeMs: 30 * dayMs };
+    await withMount(spec, runCommand, async ({ root }) => {
+      for (; batch.length > 0; batch = next()) {
+        await plannedGraph();
+        if (
+          /^subvolume_status.*= 0$/m.test(readFileSync(`${root}/.meta/graphs/active/${part}/private`, 'utf8'))
+        )
+          throw new MortarError('command-failed', 'the mount has not reached all subvolumes');
+        const paths = batch.map((gfid) => (gfid === rootGfid ? root : `${root}/.gfid/${asUuid(gfid)}`));
+        await mapAtMost(
+          callsAtOnce,
+          [...Map.groupBy(paths, (_, at) => Math.floor(at / pathsPerCall)).values()],
+          fix,
+        );
+        // After the end of the mount, every directory seems to be deleted.
+        await lstat(root);
+        expectFixed(openTree(brick, volumeId), batch);
+        done += batch.length;
+        await report(done);
+      }
+    });
+  });
+}
+
+/** With a program, because this one makes only one call at a time. */
+async function fix(paths: readonly string[]): Promise<void> {
+  const args = ['-n', 'distribute.fix.layout', '-v', 'yes', '-h', ...paths];
+  const { code, stderr } = await runCommand({
+    file: 'setfattr',
+    args,
+    timeoutMs: 30 * minuteMs,
+    maxOutputBytes: 65_536,
+  });
+  const problem = stderr.split('\n').find((line) => line !== '' && !isGone.test(line));
+  if (problem !== undefined || code === null)
+    throw new MortarError('command-failed', problem ?? 'setfattr was stopped');
+}
+
+/** GlusterFS also reports success if it has skipped a directory. A brick has the same share in all new layouts. */
+function expectFixed(tree: Tree, gfids: readonly string[]): void {
+  const share = shareOf(tree, rootGfid) ?? 1;
+  const old =
+    share === 1 ? rootGfid : gfids.find((gfid) => (shareOf(tree, gfid) ?? 0) > share * shareTolerance);
+  if (old !== undefined)
+    throw new MortarError('conflict', `the directory ${asUuid(old)} has kept its layout`);
+}
+
+function shareOf(tree: Tree, gfid: string): number | undefined {
+  return (
+    tree.at({ gfid }, { attributes: [attribute.layout] }, ({ attributes }) => layoutShareIn(attributes)) ??
+    undefined
+  );
+}

@@ -1,0 +1,224 @@
+// The work of every server in a hold, also of the leader's: it builds the directories of its new bricks, and keeps the open files of its
+// old ones. After a failure or a restart, it takes back what is unfinished, and restores the directories if the bricks were added.
+import { counted } from '../../../../../shared/lib/counted.ts';
+import { describeError, MortarError } from '../../../../../shared/lib/errors.ts';
+import { dayMs, minuteMs } from '../../../../../shared/lib/time.ts';
+import { delay } from '../../../../../shared/runtime/delay.ts';
+import { nameOf } from '../../../gluster/brick-sets.ts';
+import type { Answer, Part } from '../files.ts';
+import { type Keeper, openKeeper } from './keep-files.ts';
+import {
+  beatMs,
+  hasSwitched,
+  isReplaced,
+  type Message,
+  openInbox,
+  ownBricksOf,
+  type Pool,
+  patiently,
+  poll,
+  processOf,
+  readAnswers,
+  send,
+  silenceMs,
+} from './pool.ts';
+import { type Restoration, restoreDirectories } from './restore.ts';
+import { openStage, type Stage } from './stage.ts';
+
+/** A command that has not answered can still change the bricks. A half-added brick joins when an operator has repaired that. */
+const [lateMs, halfAddedMs] = [3 * minuteMs, 7 * dayMs];
+/** Together more than a server with new bricks needs to restart. */
+const mostAttempts = 60;
+
+interface Follower extends Pool {
+  readonly stages: readonly Stage[];
+  readonly keeper: Keeper;
+  part(): Part;
+  note(change: Partial<Part>): Promise<void>;
+  answer(change: Partial<Answer>): Promise<void>;
+}
+
+/** `earlier` is what an interrupted process has left. Resolves when no file is kept any more, or another change takes them over. */
+export async function follow(pool: Pool, earlier: Part | null): Promise<void> {
+  const follower = await followerOf(pool, earlier);
+  const { stages, keeper, part, note, answer } = follower;
+  if (part().phase !== 'keeping') {
+    const interrupted = new Error('its program was interrupted');
+    const problem = await (earlier === null ? obey(follower) : Promise.reject(interrupted)).then(
+      () => null,
+      (error: unknown) => describeError(error).slice(0, 500),
+    );
+    if (problem !== null) await answer({ problem }).catch(() => null);
+    const job = await finish(follower).catch((error: unknown): Part['job'] =>
+      lossOf([`the directories were not restored: ${describeError(error)}`]),
+    );
+    await note({ phase: 'keeping', job });
+  }
+  for (const stage of stages) stage.discard();
+  const isSwitched = await hasSwitched(pool);
+  await poll(
+    Number.POSITIVE_INFINITY,
+    async () => (await keeper.release(isSwitched)) || isReplaced(pool),
+    500,
+  );
+  await answer({ isEnded: true }).catch(() => null);
+}
+
+async function followerOf(pool: Pool, earlier: Part | null): Promise<Follower> {
+  const { files, request, server } = pool;
+  const own = ownBricksOf(pool);
+  const added = request.added.filter((brick) => brick.server === server);
+  const marked = request.staying.length === request.setSize ? request.added.slice(0, request.setSize) : [];
+  const pids = await Promise.all(own.map((brick) => processOf(pool, brick)));
+  const running = own.flatMap(({ path }, at) => (pids[at] == null ? [] : { path, pid: pids[at] }));
+  const bricks = [...own, ...added].map(nameOf);
+  const file = files.answerOf(server);
+  let part: Part = earlier ?? { request, phase: 'copying', until: 0, unkept: [], job: null };
+  let answer: Answer = {
+    id: request.id,
+    bricks,
+    pieces: 0,
+    unkept: [],
+    problem: null,
+    restoringAt: 0,
+    isEnded: false,
+  };
+  await files.part.write(part);
+  return {
+    ...pool,
+    stages: added.map((brick) => openStage(brick.path, marked.includes(brick))),
+    keeper: await openKeeper(running, files.kept),
+    part: () => part,
+    note(change) {
+      part = { ...part, ...change };
+      return files.part.write(part);
+    },
+    async answer(change) {
+      if (bricks.length === 0) return;
+      answer = { ...answer, unkept: part.unkept, ...change };
+      await file.write(answer);
+      await send(file.path);
+    },
+  };
+}
+
+/** Carries out the leader's messages until it has ended. */
+async function obey(follower: Follower): Promise<void> {
+  const { stages, keeper, part, answer } = follower;
+  const next = openInbox(follower);
+  for (const stage of stages) stage.begin();
+  for (let [pieces, answeredAt] = [1, performance.now()]; ; pieces += 1) {
+    const messages = await poll(silenceMs, async () => {
+      if (await hasEnded(follower)) return 'ended';
+      if (part().phase === 'armed') await keeper.link();
+      return next();
+    });
+    if (messages === 'ended') return;
+    if (messages === null) throw new MortarError('command-timed-out', 'the leader is silent');
+    for (const message of messages) await carryOut(message, follower);
+    if (messages.some((each) => 'signal' in each) || performance.now() - answeredAt > beatMs) {
+      await answer({ pieces });
+      answeredAt = performance.now();
+    }
+  }
+}
+
+async function hasEnded(follower: Follower): Promise<boolean> {
+  const { phase, until } = follower.part();
+  const isLate = phase !== 'copying' && Date.now() > until;
+  return isLate || (await follower.files.end.read())?.id === follower.request.id || isReplaced(follower);
+}
+
+async function carryOut(message: Message, follower: Follower): Promise<void> {
+  const { stages, keeper, note } = follower;
+  if (!('signal' in message)) {
+    for (const stage of stages)
+      if ('removed' in message) stage.remove(message.removed, message.gfid);
+      else stage.put(message);
+  } else if (message.signal === 'arm') {
+    // Copies of large files take time, which must not count.
+    const unkept = await keeper.keep(false);
+    const job =
+      stages.length === 0 ? null : ({ status: 'running', message: 'waiting for the new bricks' } as const);
+    await note({ phase: 'armed', until: Date.now() + message.limitMs, unkept, job });
+    for (const stage of stages) stage.arm(message.roots, message.isHeld);
+  } else if (message.signal === 'publish') {
+    if (await hasEnded(follower)) return;
+    for (const stage of stages) stage.publish();
+    await note({ phase: 'published', unkept: await keeper.keep(true) });
+  } else for (const stage of stages) stage[message.signal]();
+}
+
+/** Returns what there is to report. */
+async function finish(follower: Follower): Promise<Part['job']> {
+  const { stages, keeper, part, note, files, request } = follower;
+  if (part().phase === 'copying') return null;
+  // The other servers may still be holding the clients.
+  await poll(Number.POSITIVE_INFINITY, () => hasEnded(follower));
+  await patiently(mostAttempts, async () => {
+    for (const stage of stages) stage.release();
+  });
+  if (part().phase === 'published') return lossOf(ofFiles(part().unkept));
+  for (const stage of stages) stage.disarm();
+  const end = await files.end.read();
+  if ((end?.id !== request.id || end.isUncertain) && !(await hasSwitched(follower))) {
+    await note({ job: null });
+    const waitMs = stages.some((stage) => stage.hasStarted()) ? halfAddedMs : lateMs;
+    await poll(waitMs, async () => (await hasSwitched(follower)) || isReplaced(follower), 200);
+  }
+  if (!(await hasSwitched(follower))) return null;
+  const unkept = [...new Set([...part().unkept, ...(await keeper.keep(true))])];
+  const lost = stages[0] === undefined ? null : await restore(follower, stages[0]);
+  const ofDirectories = lost?.length
+    ? [
+        `GlusterFS has reset ${counted(lost.length, 'directory', 'directories')} to mode 000: ${lost.slice(0, 10).join(', ')}`,
+      ]
+    : [];
+  const loss = lossOf([...ofDirectories, ...ofFiles(unkept)]);
+  return (
+    loss ??
+    (lost && {
+      status: 'done',
+      message: `clients were not held, so the permissions of ${request.volume} were restored`,
+    })
+  );
+}
+
+/** Returns the directories whose permissions are lost. */
+async function restore(follower: Follower, { tree }: Stage): Promise<string[]> {
+  const { note, answer, request, server } = follower;
+  const work: Restoration = { waiting: ['.'], done: 0, lost: [] };
+  let reportedAt = 0;
+  async function report(): Promise<void> {
+    if (Math.abs(Date.now() - reportedAt) < beatMs) return;
+    reportedAt = Date.now();
+    const message = `restoring the permissions of ${request.volume}: ${counted(work.done, 'directory', 'directories')} so far`;
+    await note({ job: { status: 'running', message } });
+    await answer({ restoringAt: reportedAt }).catch(() => null);
+  }
+
+  // Two lookups at once cause the damage, so the servers take turns.
+  await report();
+  for (let before = ''; ;) {
+    await delay(before === '' ? 1_000 : 3 * beatMs);
+    const earlier = [...(await readAnswers(follower))].filter(
+      ([name, each]) => name < server && each.restoringAt > 0,
+    );
+    if (earlier.length === 0 || JSON.stringify(earlier) === before) break;
+    before = JSON.stringify(earlier);
+    await report();
+  }
+  await patiently(mostAttempts, () => restoreDirectories(follower, tree, work, report));
+  await answer({ restoringAt: 0 }).catch(() => null);
+  return [...new Set(work.lost)];
+}
+
+function ofFiles(unkept: readonly string[]): string[] {
+  return unkept.length === 0 ? [] : [`programs may have lost files that they had open: ${unkept.join(', ')}`];
+}
+
+function lossOf(sentences: readonly string[]): Part['job'] {
+  return sentences.length === 0
+    ? null
+    : { status: 'failed', fault: 'loss', message: sentences.join('; ').slice(0, 1_000) };
+}

@@ -1,0 +1,249 @@
+// The work of the server that has the order: it describes its directories to the others, holds the clients at the switch, and then fixes
+// the layouts. README.md has the sequence.
+import { join } from 'node:path';
+import { formatDuration } from '../../../../../shared/lib/duration.ts';
+import { describeError, MortarError } from '../../../../../shared/lib/errors.ts';
+import { minuteMs } from '../../../../../shared/lib/time.ts';
+import { delay } from '../../../../../shared/runtime/delay.ts';
+import { nameOf } from '../../../gluster/brick-sets.ts';
+import type { Answer, Lead, Wish } from '../files.ts';
+import { fixLayouts, giveRootLayout } from './fix-layouts.ts';
+import { suspendLazyOpen } from './lazy-open.ts';
+import { type Lock, takeLock, whyLockFails } from './lock.ts';
+import {
+  graphOf,
+  hasSwitched,
+  type Message,
+  openOutbox,
+  ownBricksOf,
+  type Pool,
+  poll,
+  processOf,
+  readAnswers,
+  send,
+  silenceMs,
+} from './pool.ts';
+import { type Tracker, trackDirectories } from './track-directories.ts';
+import { findClients, watchClients } from './watch-clients.ts';
+
+/** The next order follows within a minute, unless its plan was paused or cancelled. */
+const readyMs = 10 * minuteMs;
+/** For the command and the hold together, beside the time for the directories. */
+const lockMs = 45_000;
+/** For servers that clients are waiting for, and for those that a replacement can do without. */
+const answerMs = 10_000;
+/** Without a hold, busy clients have switched after this time. */
+const switchMs = 5_000;
+/** A longer pass leaves too many changes for the next one. */
+const shortPassMs = 3_000;
+const mostPasses = 5;
+
+type Job = Lead['job'];
+type Signal = Extract<Message, { signal: string }>;
+
+interface Leader extends Pool {
+  note(change: Partial<Lead>): Promise<void>;
+  tell(...messages: Message[]): Promise<void>;
+  /** Sends a signal, and returns the answers when all are there. Without `limitMs`, it throws if one fails to come. */
+  ask(signal: Signal, limitMs?: number): Promise<{ answers: Answer[]; problem: string | null }>;
+}
+
+/** Resolves when the clients are free and the layouts are fixed. After a restart, it only tells the others that the hold has ended. */
+export async function lead(pool: Pool): Promise<void> {
+  const { files, request } = pool;
+  const earlier = await files.lead.read();
+  const isRestart = earlier?.id === request.id;
+  let state: Lead = isRestart
+    ? earlier
+    : { id: request.id, phase: 'preparing', isUncertain: false, unkept: [], job: null };
+  if (state.phase === 'over') return;
+  const leader = leaderOf(pool, (change) => {
+    state = { ...state, ...change };
+    return files.lead.write(state);
+  });
+  const work = request.added.length > 0 ? expand : keepOnly;
+  const job = await (isRestart
+    ? Promise.reject(new Error('its program was interrupted'))
+    : work(leader)
+  ).catch(async (error: unknown): Promise<Job> => {
+    const why = describeError(error).slice(0, 800);
+    if (work === keepOnly) return null;
+    if (await hasSwitched(pool))
+      return { status: 'done', message: `the layout is left to GlusterFS: ${why}` };
+    return { status: 'failed', message: `cannot prepare ${request.volume} for new bricks: ${why}` };
+  });
+  await end(leader, state.isUncertain).catch(() => null);
+  await leader.note({ phase: 'over', job });
+}
+
+async function end({ files, request }: Pool, isUncertain: boolean): Promise<void> {
+  await files.end.write({ id: request.id, isUncertain });
+  await send(files.end.path);
+}
+
+function leaderOf(pool: Pool, note: Leader['note']): Leader {
+  const outbox = openOutbox(pool);
+  const bricks = [...pool.request.staying, ...pool.request.added].map(nameOf);
+  return {
+    ...pool,
+    note,
+    tell: outbox.add,
+    async ask(signal, limitMs) {
+      await outbox.add(signal);
+      const pieces = await outbox.flush();
+      let [answers, missing, heard, heardAt] = [new Map<string, Answer>(), bricks, '', performance.now()];
+      await poll(limitMs ?? Number.POSITIVE_INFINITY, async () => {
+        await outbox.add();
+        answers = await readAnswers(pool);
+        const [settled, behind] = [true, false].map((wanted) =>
+          [...answers.values()].filter((each) => (each.pieces >= pieces || each.problem !== null) === wanted),
+        );
+        const answered = new Set(settled?.flatMap((each) => each.bricks));
+        missing = bricks.filter((brick) => !answered.has(brick));
+        if (JSON.stringify(behind) !== heard) [heard, heardAt] = [JSON.stringify(behind), performance.now()];
+        return missing.length === 0 || performance.now() - heardAt > silenceMs;
+      });
+      const [failure] = [...answers].flatMap(([server, { problem }]) =>
+        problem ? `on ${server}, ${problem}` : [],
+      );
+      const problem =
+        failure ?? (missing[0] === undefined ? null : `the server of ${missing[0]} does not answer`);
+      if (problem !== null && limitMs === undefined) throw new MortarError('command-failed', problem);
+      return { answers: [...answers.values()], problem };
+    },
+  };
+}
+
+/** A brick that joins a subvolume leaves the layout as it is, so no fault can hold the clients. */
+async function keepOnly(leader: Leader): Promise<Job> {
+  if ((await awaitWish(leader)) === null) return null;
+  await suspendLazyOpen(leader).catch(() => null);
+  const { answers } = await leader.ask(
+    { signal: 'arm', roots: [], limitMs: 4 * lockMs, isHeld: false },
+    answerMs,
+  );
+  if (await awaitSwitch(leader, unkeptIn(answers), 4 * lockMs, null)) await delay(switchMs);
+  return null;
+}
+
+async function expand(leader: Leader): Promise<Job> {
+  const { request, note, stateDirectory } = leader;
+  const { volume } = request;
+  const [own] = ownBricksOf(leader);
+  const pid = own === undefined ? null : await processOf(leader, own);
+  if (own === undefined || pid === null)
+    throw new MortarError('conflict', 'none of its bricks runs on this server');
+  await note({ job: running(`copying the directories of ${volume} to the new bricks`) });
+  using tracker = trackDirectories(own.path, request.volumeId, stateDirectory);
+  const [whyUnheld] = await Promise.all([whyLockFails(), giveRootLayout(leader, own.path)]);
+  if (whyUnheld !== null && !request.mayGoUnheld) {
+    const message = `the lock that holds clients does not work on ${leader.server}: ${whyUnheld.slice(0, 500)}`;
+    return { status: 'failed', fault: 'unheld', message };
+  }
+  for (let passes = 1; (await timed(() => copyAll(leader, tracker))) > shortPassMs && passes < mostPasses;)
+    passes += 1;
+  const wish = await awaitWish(leader);
+  if (wish === null) return null;
+  const problem = await holdClients(leader, { path: own.path, pid }, tracker, whyUnheld);
+  if (problem === undefined) return null;
+  await end(leader, false);
+  if (problem !== null) throw new MortarError('command-failed', problem);
+  const copied = `clients were held while ${volume} got its new bricks`;
+  if (!wish.fixesLayout) return { status: 'done', message: copied };
+  const [total, beganAt] = [tracker.count(), performance.now()];
+  await fixLayouts(leader, own.path, tracker.busiestFirst(), (done) => {
+    const leftMs = ((performance.now() - beganAt) * (total - done)) / done;
+    const left = leftMs < minuteMs ? '' : `, about ${formatDuration(leftMs - (leftMs % minuteMs))} left`;
+    return note({
+      job: running(`fixing the layout of ${volume}: ${Math.floor((100 * done) / total)}% done${left}`),
+    });
+  });
+  const layoutBricks = request.staying.length + request.added.length;
+  return { status: 'done', layoutBricks, message: `${copied}; fixed the layout of all directories` };
+}
+
+async function copyAll({ tell, ask, note, request }: Leader, tracker: Tracker): Promise<void> {
+  let notedAt = performance.now();
+  await tracker.pass(async (...messages) => {
+    await tell(...messages);
+    if (performance.now() - notedAt < shortPassMs) return;
+    const count = tracker.count().toLocaleString('en-US');
+    await note({
+      job: running(`copying the directories of ${request.volume} to the new bricks: ${count} so far`),
+    });
+    notedAt = performance.now();
+  });
+  await ask({ signal: 'sync' });
+}
+
+/** Returns why a new brick has not got its directories, null if all have, or undefined if GlusterFS has refused the command. */
+async function holdClients(
+  leader: Leader,
+  brick: { path: string; pid: number },
+  tracker: Tracker,
+  whyUnheld: string | null,
+): Promise<string | null | undefined> {
+  const { ask, tell, request, storeDirectory, files } = leader;
+  await suspendLazyOpen(leader);
+  const passMs = await timed(() => tracker.pass(tell));
+  const clients = await findClients(brick);
+  const [{ roots }, limitMs] = [clients, Math.round(lockMs + 5 * passMs)];
+  const unkept = unkeptIn(
+    (await ask({ signal: 'arm', roots, limitMs: limitMs + answerMs, isHeld: whyUnheld === null })).answers,
+  );
+  const flag = join(storeDirectory, `${files.prefix}locked`);
+  const { path: volfile } = await graphOf(leader);
+  await using lock: Lock | null =
+    whyUnheld === null ? await takeLock({ volfile, roots, flag }, limitMs) : null;
+  const untilConnected = watchClients(brick, clients);
+  if (!(await awaitSwitch(leader, unkept, limitMs, running(`holding the clients of ${request.volume}`))))
+    return undefined;
+  await untilConnected();
+  await tracker.pass(tell);
+  if (!lock?.isHeld()) return whyUnheld ?? 'the lock has ended too early';
+  const published = await ask({ signal: 'publish' }, answerMs + 3 * passMs);
+  // While one brick has its fault, a client that wakes up now is held too.
+  const released = await ask({ signal: 'release' }, published.problem === null ? answerMs : 1_000);
+  return published.problem ?? released.problem;
+}
+
+/** Null if no order wants the change any more. */
+async function awaitWish({ files, request, note, tell }: Leader): Promise<Wish | null> {
+  await note({ phase: 'ready', job: null });
+  const wish = await poll(readyMs, async () => {
+    await tell();
+    const found = await files.wish.read();
+    return found?.id === request.id && found;
+  });
+  return wish?.kind === 'arm' ? wish : null;
+}
+
+/** Lets the order run its command. Returns false if GlusterFS has refused that. */
+async function awaitSwitch(leader: Leader, unkept: string[], limitMs: number, job: Job): Promise<boolean> {
+  const { note, files, tell } = leader;
+  await note({ phase: 'armed', isUncertain: true, unkept, job });
+  const result = await poll(limitMs, async () => {
+    await tell();
+    return (
+      ((await hasSwitched(leader)) && 'switched') || ((await files.wish.read())?.kind === 'stop' && 'stopped')
+    );
+  });
+  if (result === null)
+    throw new MortarError('command-timed-out', 'GlusterFS has not changed the bricks in time');
+  await note({ isUncertain: false, ...(result === 'switched' && { phase: 'switched' }) });
+  return result === 'switched';
+}
+
+function unkeptIn(answers: readonly Answer[]): string[] {
+  return [...new Set(answers.flatMap(({ unkept }) => unkept))];
+}
+
+function running(message: string): Job {
+  return { status: 'running', message };
+}
+
+async function timed(work: () => Promise<void>): Promise<number> {
+  const beganAt = performance.now();
+  await work();
+  return performance.now() - beganAt;
+}

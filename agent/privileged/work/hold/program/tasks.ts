@@ -1,0 +1,126 @@
+// The reader's tasks for a hold: two for the order, the helper of each server, and the lock.
+import { randomUUID } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
+import { dayMs, minuteMs } from '../../../../../shared/lib/time.ts';
+import { runCommand } from '../../../../../shared/runtime/run-command.ts';
+import { patienceMs } from '../../../jobs/runner.ts';
+import type { HoldFiles, Lead, Request, Wish } from '../files.ts';
+import { type Helper, startHelper } from '../start-helper.ts';
+import { follow } from './follow.ts';
+import { nameReplacedFiles } from './keep-files.ts';
+import { resumeLazyOpen } from './lazy-open.ts';
+import { lead } from './lead.ts';
+import { lockRoots, tryLock } from './lock.ts';
+import {
+  filesOf,
+  hasSwitched,
+  isReplaced,
+  type Pool,
+  poll,
+  readAnswers,
+  removePieces,
+  send,
+} from './pool.ts';
+
+/** An order that is refused waits for the reports, which costs more than the preparation of a small volume. */
+const prepareMs = 20_000;
+const armMs = 5 * minuteMs;
+
+interface Arming {
+  readonly helper: Helper;
+  readonly request: Omit<Request, 'id'>;
+  readonly wish: Omit<Wish, 'id' | 'kind'>;
+}
+
+/** Begins a hold or continues one. Without an obstacle, the command must follow at once. */
+async function armHold({
+  helper,
+  request,
+  wish,
+}: Arming): Promise<{ obstacle: string | null; unkept: string[] }> {
+  const files = filesOf(helper);
+  const [last, led] = [await files.request.read(), await files.lead.read()];
+  const isOpen = last?.leader === helper.server && (led?.id !== last.id || led.phase !== 'over');
+  const id = isOpen ? last.id : randomUUID();
+  if (isOpen && (led?.phase === 'armed' || led?.phase === 'switched') && led.id === id)
+    return { obstacle: 'an earlier command may still change the bricks', unkept: [] };
+  if (isOpen && !isDeepStrictEqual(last, { ...request, id })) {
+    await files.wish.write({ ...wish, id, kind: 'stop' });
+    return { obstacle: 'the preparation of another change is ending', unkept: [] };
+  }
+  await files.request.write({ ...request, id });
+  await send(files.request.path);
+  await startHelper(helper, runCommand);
+  let now = await awaitLead(files, id, prepareMs, ({ phase }) => phase !== 'preparing');
+  if (now?.phase === 'ready') {
+    await files.wish.write({ ...wish, id, kind: 'arm' });
+    now = await awaitLead(files, id, armMs, ({ phase }) => phase !== 'ready');
+  }
+  if (now?.phase === 'armed') return { obstacle: null, unkept: now.unkept };
+  return {
+    obstacle: now?.job?.message ?? `the preparation of ${request.volume} is not finished`,
+    unkept: [],
+  };
+}
+
+/** Waits briefly, so that the next report shows the end of a small expansion. */
+async function endHold({ helper, isRefused }: { helper: Helper; isRefused: boolean }): Promise<void> {
+  const files = filesOf(helper);
+  const wish = await files.wish.read();
+  if (wish === null) return;
+  if (isRefused) await files.wish.write({ ...wish, kind: 'stop' });
+  await awaitLead(files, wish.id, patienceMs, ({ job }) => job?.status !== 'running');
+}
+
+/** Returns the leader's state when `isReached`, or after `limitMs`. */
+async function awaitLead(
+  files: HoldFiles,
+  id: string,
+  limitMs: number,
+  isReached: (lead: Lead) => boolean,
+): Promise<Lead | null> {
+  const read = () => files.lead.read().then((found) => (found?.id === id ? found : null));
+  await poll(limitMs, () => read().then((found) => found !== null && isReached(found)));
+  return read();
+}
+
+/** Finishes what an earlier process has left, and then takes each new request. */
+async function helpHold(helper: Helper): Promise<void> {
+  const files = filesOf(helper);
+  for (;;) {
+    const [newest, part] = [await files.request.read(), await files.part.read()];
+    const earlier = part?.phase === 'ended' ? null : part;
+    const request = earlier?.request ?? (newest?.id === part?.request.id ? null : newest);
+    if (request === null) return;
+    const pool = { ...helper, files, request };
+    const isLeader = request.leader === helper.server;
+    await Promise.allSettled([isLeader && lead(pool), follow(pool, earlier)]);
+    removePieces(pool);
+    if (isLeader) await resumeWhenUnneeded(pool).catch(() => null);
+    const { job = null } = (await files.part.read()) ?? {};
+    await files.part.write({
+      request,
+      phase: 'ended',
+      until: 0,
+      unkept: [],
+      job: job?.status === 'running' ? null : job,
+    });
+  }
+}
+
+/** If only some servers have new bricks, any change of the volume would give its clients different ones. The next hold resumes it then. */
+async function resumeWhenUnneeded(pool: Pool): Promise<void> {
+  const haveEnded = async () => (await readAnswers(pool)).values().every(({ isEnded }) => isEnded);
+  await poll(dayMs, async () => (await isReplaced(pool)) || haveEnded(), 200);
+  const isUncertain = (await pool.files.lead.read())?.isUncertain && !(await hasSwitched(pool));
+  if (!isUncertain && !(await isReplaced(pool))) await resumeLazyOpen(pool);
+}
+
+export const holdTasks = {
+  'arm-hold': armHold,
+  'end-hold': endHold,
+  'help-hold': helpHold,
+  'lock-roots': lockRoots,
+  'try-lock': tryLock,
+  'name-replaced-files': nameReplacedFiles,
+};

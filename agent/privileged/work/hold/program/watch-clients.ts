@@ -1,0 +1,73 @@
+// Finds the clients of the leader's brick, and notices when they have connected to it again. A client does that for each new volfile, and
+// then switches before its next request.
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { MortarError } from '../../../../../shared/lib/errors.ts';
+import { listFileLinks, socketAt } from '../../../host/open-files.ts';
+import type { RunningBrick } from './keep-files.ts';
+import { poll } from './pool.ts';
+
+/** For the requests that a client has sent before. */
+const drainMs = 1_000;
+/** Some clients never switch, such as those with a volfile of their own. */
+const stragglerMs = 4_000;
+const longestWaitMs = 10_000;
+
+export interface Clients {
+  readonly count: number;
+  /** The root, and the directories that clients have mounted. */
+  readonly roots: readonly string[];
+}
+
+/** Only a state dump shows the mounted directories, also those of hosts without an agent. This one has only the connections. */
+export async function findClients({ path, pid }: RunningBrick): Promise<Clients> {
+  const options = `/run/gluster/glusterdump.${pid}.options`;
+  const directory = mkdtempSync('/run/gluster/mortar-dump-');
+  try {
+    writeFileSync(options, `fd=yes\npath=${directory}\n`);
+    process.kill(pid, 'SIGUSR1');
+    const dump = await poll(longestWaitMs, () => {
+      const name = readdirSync(directory).find((each) => each.includes('.dump.'));
+      return name !== undefined && readFileSync(join(directory, name), 'latin1');
+    });
+    if (dump === null) throw new MortarError('command-timed-out', `${path} does not list its clients`);
+    return clientsIn(dump, path);
+  } finally {
+    for (const each of [options, directory]) rmSync(each, { recursive: true, force: true });
+  }
+}
+
+/** With multiplexing, the dump has the connections of other bricks too, once for each of them. PURE. */
+export function clientsIn(dump: string, brick: string): Clients {
+  const valuesOf = (key: string): Map<string | undefined, string> =>
+    new Map(
+      dump
+        .matchAll(new RegExp(`^conn\\.(\\d+)\\.${key}=(.*)$`, 'gm'))
+        .map(([, number, value = '']) => [number, value]),
+    );
+  const own = [...valuesOf('bound_xl')].filter(
+    ([, name]) => Buffer.from(name, 'latin1').toString() === brick,
+  );
+  const mounted = valuesOf('subdir');
+  const roots = own.map(([number]) =>
+    (mounted.get(number) ?? '').split('/').filter((name) => !/^\.?$/.test(name)),
+  );
+  const usable = roots.filter((names) => !names.includes('..')).map((names) => names.join('/') || '.');
+  return { count: own.length, roots: [...new Set(['.', ...usable])] };
+}
+
+/** Call it before the change. The result resolves when all clients have the new volfile, or have had enough time. */
+export function watchClients({ pid }: RunningBrick, { count }: Clients): () => Promise<unknown> {
+  const socketsNow = (): Set<number> =>
+    new Set(listFileLinks('/proc', pid).flatMap((link) => [socketAt(link)].filter((each) => each !== null)));
+  const before = socketsNow();
+  return () => {
+    let [seen, changedAt] = [new Set<number>(), performance.now()];
+    const haveConnected = (): boolean => {
+      const now = seen.union(socketsNow().difference(before));
+      if (now.size > seen.size) [seen, changedAt] = [now, performance.now()];
+      return performance.now() - changedAt > (seen.size >= count ? drainMs : stragglerMs);
+    };
+    return poll(longestWaitMs, haveConnected, 50);
+  };
+}
