@@ -11,7 +11,7 @@ import type { Bus } from '../../shared/runtime/bus.ts';
 import { connectNatsBus } from '../../shared/runtime/nats-bus.ts';
 import { busAccessOf } from '../lab/machinery/cluster/bus-access.ts';
 import { eagerPolicy } from '../lab/machinery/cluster/eager-policy.ts';
-import { makeVolume, spaceOf } from '../lab/machinery/cluster/volume.ts';
+import { makeVolume, type Shape, spaceOf } from '../lab/machinery/cluster/volume.ts';
 import type { Server } from '../lab/machinery/servers/server.ts';
 import { type MortarLab, startMortarLab } from '../lab/mortar.ts';
 import type { Bench, BenchRow } from './bench.ts';
@@ -35,7 +35,7 @@ export const growth: Bench = {
   question:
     'How much longer than hands does Mortar take from the beat that crosses the level to the new space in df, and how long with many directories?',
   async run(say, isShort) {
-    const directories = directoryCount();
+    const trees = { count: directoryCount(), shapes: chosenShapes() };
     const mortar = await startMortarLab({ name: 'bench-growth', diskSizeBytes: 640 * mebibyte, say });
     const silent = { debug() {}, info() {}, warn() {}, error() {} };
     const bus = await connectNatsBus({ access: await busAccessOf(mortar), name: 'bench', log: silent });
@@ -49,7 +49,7 @@ export const growth: Bench = {
         byMortar.push(await growByMortar(mortar, bus, `mortar${run}`));
         say(`  run ${run}: by hand ${byHand.at(-1)} ms, by Mortar ${byMortar.at(-1)} ms`);
       }
-      return [rowOf(byMortar, byHand), ...(isShort ? [] : await measureLargeTrees(mortar, directories, say))];
+      return [rowOf(byMortar, byHand), ...(isShort ? [] : await measureLargeTrees(mortar, trees, say))];
     } finally {
       await bus.close();
       await mortar.stop();
@@ -61,6 +61,13 @@ function directoryCount(): number {
   const count = Number(process.env.MORTAR_BENCH_DIRECTORIES ?? 10_000);
   if (Number.isInteger(count) && count >= 10) return count;
   throw new MortarError('bad-input', 'MORTAR_BENCH_DIRECTORIES must be a whole number of at least 10');
+}
+
+function chosenShapes(): Shape[] {
+  const all: Shape[] = ['replica 3', 'arbiter', 'disperse 2+1', 'distribute'];
+  const chosen = all.filter((shape) => process.env.MORTAR_BENCH_TYPES?.split(',').includes(shape) ?? true);
+  if (chosen.length > 0) return chosen;
+  throw new MortarError('bad-input', `MORTAR_BENCH_TYPES must name some of ${all.join(', ')}`);
 }
 
 function rowOf(byMortar: number[], byHand: number[]): BenchRow {

@@ -258,7 +258,7 @@ const rows = {
     when: 'An expansion could not hold the clients',
     rests: '10s',
     stoppedBy: [],
-    harmless: '[Keeps the changes of clients](risks.md#permissions)',
+    harmless: '[Keeps the changes of clients](risks.md#clients-during-an-expansion)',
   },
 } as const satisfies Record<string, Unasked> & Record<ChoreStep['kind'], Unasked & { by: 'chore' }>;
 
