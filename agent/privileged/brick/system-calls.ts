@@ -1,6 +1,6 @@
 // The calls of Linux that Node lacks. With getfattr, a listing would cost twice as much. Names are strings with one letter for each byte.
 // A call throws an error with the `code` of its errno, as those of Node do.
-import { constants } from 'node:fs';
+import { closeSync, constants, openSync } from 'node:fs';
 import { getSystemErrorMessage, getSystemErrorName } from 'node:util';
 import koffi from 'koffi';
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
@@ -156,6 +156,16 @@ export function unlessGone<T>(call: () => T): T | null {
   } catch (error) {
     if (['ENOENT', 'ENOTDIR'].includes(systemCodeOf(error) ?? '')) return null;
     throw error;
+  }
+}
+
+/** Unlike `openAt`, this follows links. */
+export function withDescriptor<T>(path: string, flags: number, use: (descriptor: number) => T): T {
+  const descriptor = openSync(path, flags);
+  try {
+    return use(descriptor);
+  } finally {
+    closeSync(descriptor);
   }
 }
 

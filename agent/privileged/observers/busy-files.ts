@@ -28,7 +28,7 @@ export async function inspectMarks(
   path: string,
   marks: readonly string[],
   { filesystem, runCommand, clock }: Pick<HostEdges, 'filesystem' | 'runCommand' | 'clock'>,
-): Promise<Pick<Brick, 'isOnlyBusy' | 'busyHash'>> {
+): Promise<Partial<Pick<Brick, 'isOnlyBusy' | 'busyHash' | 'lingeringHeals'>>> {
   if (marks.length > mostBusyFiles) return { isOnlyBusy: false };
   const files: string[] = [];
   const unwritten = new Set<string>();
@@ -44,7 +44,9 @@ export async function inspectMarks(
     if (unwritten.size > mostUnwritten) return { isOnlyBusy: false };
     files.push(file);
   }
-  if (files.length === 0) return busyWith([]);
+  // The marks of deleted files need no heal, and each brick drops them at another time.
+  const counted = files.length < marks.length && { lingeringHeals: files.length };
+  if (files.length === 0) return { ...busyWith([]), ...counted };
   const { found, isComplete } = await dumpAttributes(files, query, runCommand);
   if (!isComplete) return { isOnlyBusy: null };
   const states = files.map((file) => {
@@ -53,7 +55,9 @@ export async function inspectMarks(
     // An outdated copy can have such attributes too. But it gets no writes while the others do, and has another version afterwards.
     return `${basename(file)} ${unwritten.has(file) ? version : 'written'}`;
   });
-  return states.every((state) => state !== null) ? busyWith(states) : { isOnlyBusy: false };
+  return states.every((state) => state !== null)
+    ? { ...busyWith(states), ...counted }
+    : { isOnlyBusy: false };
 }
 
 /** Null if the copy has missed a write, or is being healed. Servers compare hashes of this text, so its form must not change. */

@@ -85,7 +85,7 @@ for (const distribution of triedDistributions()) {
 
     test.each<[string, string, Shape, number[], string]>([
       ['the lock', 'lock', 'distribute', [1], "systemctl kill --signal KILL 'mortar-task-*'"],
-      ['all helpers', 'all', 'replica 3', [1, 2, 3], killHelper],
+      ['all helpers', 'helpers', 'replica 3', [1, 2, 3], killHelper],
       ['the helper of one replica', 'replica', 'replica 3', [3], killHelper],
       ['the helper of one fragment', 'fragment', 'disperse 2+1', [2], killHelper],
       ["the leader's server", 'power', 'arbiter', [1], ':'],

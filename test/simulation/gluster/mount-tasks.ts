@@ -12,7 +12,7 @@ const armed = new WeakMap<object, { request: Omit<Request, 'id'>; fixesLayout: b
 export const mountTasks = {
   'arm-hold'({ request, wish }, { daemon }) {
     armed.set(daemon, { request, fixesLayout: wish.fixesLayout });
-    return { obstacle: null, unkept: [] };
+    return null;
   },
   /** No helper is simulated, so this fixes the layout at once, and leaves the files of a hold that has ended. */
   'end-hold'({ helper, isRefused }, { world, daemon }) {
@@ -25,8 +25,8 @@ export const mountTasks = {
     const id = `${layoutBricks}`;
     const job = { status: 'done', layoutBricks, message: 'fixed the layout of all directories' };
     const files = {
-      part: { request: { ...request, id }, phase: 'ended', until: 0, unkept: [], job: null },
-      lead: { id, phase: 'over', isUncertain: false, unkept: [], job },
+      part: { request: { ...request, id }, phase: 'ended', until: 0, job: null },
+      lead: { id, phase: 'over', isUncertain: false, job },
       request: { ...request, id },
     };
     for (const [name, value] of Object.entries(files))

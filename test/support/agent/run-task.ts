@@ -23,7 +23,7 @@ export const runTaskWithoutHolds: RunTask = (task, input, limits) =>
   (task.endsWith('-hold') ? withoutHolds : runTaskHere)(task, input, limits);
 
 const withoutHolds = answerTasks({
-  'arm-hold': () => ({ obstacle: null, unkept: [] }),
+  'arm-hold': () => null,
   'end-hold': () => {},
 });
 

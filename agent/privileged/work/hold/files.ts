@@ -44,8 +44,6 @@ const Lead = Type.Object({
   phase: OneOf(['preparing', 'ready', 'armed', 'switched', 'over']),
   /** Whether the bricks may still change, or have changed on some servers only. */
   isUncertain: Type.Boolean(),
-  /** The open files that cannot be kept. */
-  unkept: Type.Array(Type.String()),
   job,
 });
 export type Lead = Static<typeof Lead>;
@@ -56,7 +54,6 @@ const Part = Type.Object({
   phase: OneOf(['copying', 'armed', 'published', 'keeping', 'ended']),
   /** When the lock ends at the latest, ms since 1970. */
   until: Type.Number(),
-  unkept: Type.Array(Type.String()),
   job,
 });
 export type Part = Static<typeof Part>;
@@ -67,7 +64,6 @@ const Answer = Type.Object({
   bricks: Type.Array(Type.String()),
   /** How many pieces of the leader it has carried out. */
   pieces: Type.Integer(),
-  unkept: Type.Array(Type.String()),
   problem: Nullable(Type.String()),
   /** When it last worked on a restoration, by its own clock; 0 if it does not. */
   restoringAt: Type.Number(),
@@ -78,7 +74,7 @@ export type Answer = Static<typeof Answer>;
 /** The leader's last word: clients are no longer held. */
 const End = Type.Object({ id, isUncertain: Type.Boolean() });
 
-/** The handles that were created for open files. */
+/** The open files that have got a handle, or should get one. */
 const Kept = Type.Array(
   Type.Object({
     brick: Type.String(),
@@ -86,6 +82,7 @@ const Kept = Type.Array(
     /** The inode that clients had open, and the descriptors of the brick for it, as links in /proc. */
     inode: Type.Number(),
     links: Type.Optional(Type.Array(Type.String())),
+    name: Type.Optional(Type.String()),
   }),
 );
 export type Kept = Static<typeof Kept>[number];

@@ -51,9 +51,7 @@ export async function withHold(
     mayGoUnheld: wishes.mayGoUnheld === true,
   };
   const wish = { fixesLayout: wishes.fixesLayout === true };
-  const { obstacle, unkept } = await runTask('arm-hold', { helper, request, wish }, limits).catch(
-    (error: unknown) => ({ obstacle: describeError(error), unkept: [] }),
-  );
+  const obstacle = await runTask('arm-hold', { helper, request, wish }, limits).catch(describeError);
   if (obstacle !== null && isExpansion) return { kind: 'busy', message: obstacle };
   let applied: Applied | undefined;
   try {
@@ -63,10 +61,11 @@ export async function withHold(
     // The leader gives up by itself if this fails.
     await runTask('end-hold', { helper, isRefused }, limits).catch(() => null);
   }
-  if (applied.kind !== 'applied' || isExpansion) return applied;
-  const lost = obstacle === null ? unkept : [`all deleted files that were open, because ${obstacle}`];
-  const loss = lost.length === 0 ? '' : `; programs may have lost ${lost.join(', ')}`;
-  return { ...applied, message: `${applied.message}${loss}`.slice(0, 2_000) };
+  if (applied.kind !== 'applied' || obstacle === null) return applied;
+  return {
+    ...applied,
+    message: `${applied.message}; deleted files that were open were not kept: ${obstacle}`,
+  };
 }
 
 /** Returns a function that adds `directoryJobs` to a look. It comes after that look, so no report shows new bricks without their job. */

@@ -47,6 +47,10 @@ test.each<[string, boolean | null, Parameters<typeof inspect>[0]]>([
   expect((await inspect(file)).isOnlyBusy).toBe(answer);
 });
 
+test('the mark of a deleted file does not count as a pending heal', async () => {
+  expect(await inspect({ marks: [gfid, gfid.replace('a', 'b')] })).toMatchObject({ lingeringHeals: 1 });
+});
+
 test.each([
   ['both are written', true, {}, { version: 'f7b' }],
   ['both are only read', true, { ageS: 61 }, { ageS: 90 }],

@@ -50,7 +50,7 @@ export async function follow(pool: Pool, earlier: Part | null): Promise<void> {
     );
     if (problem !== null) await answer({ problem }).catch(() => null);
     const job = await finish(follower).catch((error: unknown): Part['job'] =>
-      lossOf([`the directories were not restored: ${describeError(error)}`]),
+      jobOf([], [`the directories were not restored: ${describeError(error)}`]),
     );
     await note({ phase: 'keeping', job });
   }
@@ -73,12 +73,11 @@ async function followerOf(pool: Pool, earlier: Part | null): Promise<Follower> {
   const running = own.flatMap(({ path }, at) => (pids[at] == null ? [] : { path, pid: pids[at] }));
   const bricks = [...own, ...added].map(nameOf);
   const file = files.answerOf(server);
-  let part: Part = earlier ?? { request, phase: 'copying', until: 0, unkept: [], job: null };
+  let part: Part = earlier ?? { request, phase: 'copying', until: 0, job: null };
   let answer: Answer = {
     id: request.id,
     bricks,
     pieces: 0,
-    unkept: [],
     problem: null,
     restoringAt: 0,
     isEnded: false,
@@ -95,7 +94,7 @@ async function followerOf(pool: Pool, earlier: Part | null): Promise<Follower> {
     },
     async answer(change) {
       if (bricks.length === 0) return;
-      answer = { ...answer, unkept: part.unkept, ...change };
+      answer = { ...answer, ...change };
       await file.write(answer);
       await send(file.path);
     },
@@ -137,50 +136,45 @@ async function carryOut(message: Message, follower: Follower): Promise<void> {
       else stage.put(message);
   } else if (message.signal === 'arm') {
     // Copies of large files take time, which must not count.
-    const unkept = await keeper.keep(false);
+    await keeper.keep('before');
     const job =
       stages.length === 0 ? null : ({ status: 'running', message: 'waiting for the new bricks' } as const);
-    await note({ phase: 'armed', until: Date.now() + message.limitMs, unkept, job });
+    await note({ phase: 'armed', until: Date.now() + message.limitMs, job });
     for (const stage of stages) stage.arm(message.roots, message.isHeld);
   } else if (message.signal === 'publish') {
     if (await hasEnded(follower)) return;
     for (const stage of stages) stage.publish();
-    await note({ phase: 'published', unkept: await keeper.keep(true) });
+    await keeper.keep('held');
+    await note({ phase: 'published' });
   } else for (const stage of stages) stage[message.signal]();
 }
 
 /** Returns what there is to report. */
 async function finish(follower: Follower): Promise<Part['job']> {
-  const { stages, keeper, part, note, files, request } = follower;
+  const { stages, keeper, part, note, request } = follower;
   if (part().phase === 'copying') return null;
   // The other servers may still be holding the clients.
   await poll(Number.POSITIVE_INFINITY, () => hasEnded(follower));
   await patiently(mostAttempts, async () => {
     for (const stage of stages) stage.release();
   });
-  if (part().phase === 'published') return lossOf(ofFiles(part().unkept));
+  if (part().phase === 'published') return jobOf([], ofFiles(keeper.lost(true)));
   for (const stage of stages) stage.disarm();
-  const end = await files.end.read();
+  const end = await follower.files.end.read();
   if ((end?.id !== request.id || end.isUncertain) && !(await hasSwitched(follower))) {
     await note({ job: null });
     const waitMs = stages.some((stage) => stage.hasStarted()) ? halfAddedMs : lateMs;
     await poll(waitMs, async () => (await hasSwitched(follower)) || isReplaced(follower), 200);
   }
   if (!(await hasSwitched(follower))) return null;
-  const unkept = [...new Set([...part().unkept, ...(await keeper.keep(true))])];
-  const lost = stages[0] === undefined ? null : await restore(follower, stages[0]);
-  const ofDirectories = lost?.length
-    ? [
-        `GlusterFS has reset ${counted(lost.length, 'directory', 'directories')} to mode 000: ${lost.slice(0, 10).join(', ')}`,
-      ]
-    : [];
-  const loss = lossOf([...ofDirectories, ...ofFiles(unkept)]);
-  return (
-    loss ??
-    (lost && {
-      status: 'done',
-      message: `clients were not held, so the permissions of ${request.volume} were restored`,
-    })
+  await keeper.keep('unheld');
+  const files = ofFiles(keeper.lost(false));
+  if (stages[0] === undefined) return jobOf([], files);
+  const reset = await restore(follower, stages[0]);
+  const directories = `GlusterFS has reset ${counted(reset.length, 'directory', 'directories')} to mode 000`;
+  return jobOf(
+    [`clients were not held, so the permissions of ${request.volume} were restored`],
+    [...(reset.length === 0 ? [] : [`${directories}: ${reset.slice(0, 10).join(', ')}`]), ...files],
   );
 }
 
@@ -199,15 +193,17 @@ async function restore(follower: Follower, { tree }: Stage): Promise<string[]> {
 
   // Two lookups at once cause the damage, so the servers take turns.
   await report();
-  for (let before = ''; ;) {
-    await delay(before === '' ? 1_000 : 3 * beatMs);
+  await delay(1_000);
+  let [heard, heardAt] = ['', 0];
+  const hasTurn = async (): Promise<boolean> => {
+    await report();
     const earlier = [...(await readAnswers(follower))].filter(
       ([name, each]) => name < server && each.restoringAt > 0,
     );
-    if (earlier.length === 0 || JSON.stringify(earlier) === before) break;
-    before = JSON.stringify(earlier);
-    await report();
-  }
+    if (JSON.stringify(earlier) !== heard) [heard, heardAt] = [JSON.stringify(earlier), performance.now()];
+    return earlier.length === 0 || performance.now() - heardAt > 4 * beatMs;
+  };
+  await poll(Number.POSITIVE_INFINITY, hasTurn, 200);
   await patiently(mostAttempts, () => restoreDirectories(follower, tree, work, report));
   await answer({ restoringAt: 0 }).catch(() => null);
   return [...new Set(work.lost)];
@@ -217,8 +213,8 @@ function ofFiles(unkept: readonly string[]): string[] {
   return unkept.length === 0 ? [] : [`programs may have lost files that they had open: ${unkept.join(', ')}`];
 }
 
-function lossOf(sentences: readonly string[]): Part['job'] {
-  return sentences.length === 0
-    ? null
-    : { status: 'failed', fault: 'loss', message: sentences.join('; ').slice(0, 1_000) };
+function jobOf(done: readonly string[], lost: readonly string[]): Part['job'] {
+  const message = [...done, ...lost].join('; ').slice(0, 1_000);
+  if (lost.length > 0) return { status: 'failed', fault: 'loss', message };
+  return message === '' ? null : { status: 'done', message };
 }

@@ -2,13 +2,11 @@
 // deleted file gets a hard link to its entry in .glusterfs/unlink. One that a rename has replaced has no link left, so it is copied. Each
 // handle is removed when its clients have switched, and GlusterFS then frees the space as usual.
 import {
-  closeSync,
   constants,
   copyFileSync,
   linkSync,
   lstatSync,
   mkdirSync,
-  openSync,
   readdirSync,
   realpathSync,
   rmSync,
@@ -16,14 +14,20 @@ import {
   statSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { delay } from '../../../../../shared/runtime/delay.ts';
 import { tryOrNull } from '../../../../../shared/runtime/failures.ts';
 import { attribute, gfidIn } from '../../../brick/attributes.ts';
 import { textOf } from '../../../brick/entry.ts';
 import { handleOf, isUuid } from '../../../brick/handles.ts';
 import { bookkeepingPaths } from '../../../brick/own-entries.ts';
 import { readAttributes } from '../../../brick/read-entry.ts';
-import { attributeOf, pathOnly, statusAt } from '../../../brick/system-calls.ts';
+import {
+  attributeOf,
+  pathOnly,
+  pinnedPath,
+  statusAt,
+  unlessGone,
+  withDescriptor,
+} from '../../../brick/system-calls.ts';
 import { openTree } from '../../../brick/tree.ts';
 import { isReplacedAndWritten, listNameless, type NamelessFile } from '../../../host/open-files.ts';
 import type { StateFile } from '../../../host/state-file.ts';
@@ -33,12 +37,16 @@ import { poll } from './pool.ts';
 
 /** A client opens a file again in the background, a moment after it has closed the old descriptor. */
 const reopenMs = 3_000;
-const closeMs = 100;
+/** Without a hold, a client that has written within this time may not have switched yet. */
+const idleMs = 2_000;
 /** A client unlocks a file a second after its last use. */
 const settleMs = 4_000;
 const mostNames = 10;
 
-type NamedFile = NamelessFile & { readonly gfid: string; readonly name: string };
+type NamedFile = NamelessFile & { readonly brick: string; readonly gfid: string; readonly name: string };
+
+/** Before the switch, or after it with or without a hold. */
+type Moment = 'before' | 'held' | 'unheld';
 
 export interface RunningBrick {
   readonly path: string;
@@ -48,8 +56,10 @@ export interface RunningBrick {
 export interface Keeper {
   /** Links the files that were deleted since the last call. It is cheap. */
   link(): Promise<void>;
-  /** Also copies the replaced files. Those that are open for writing are only copied if `isFinal`. Returns the names of the others. */
-  keep(isFinal: boolean): Promise<string[]>;
+  /** Also copies the replaced files, but before the switch only those that are not open for writing. */
+  keep(moment: Moment): Promise<void>;
+  /** The names of files that were open, and have no handle. In a hold, a client cannot have lost one that it has closed. */
+  lost(wasHeld: boolean): string[];
   /** Removes the handles that no client needs any more, which are all unless `isSwitched`. Returns whether none is left. */
   release(isSwitched: boolean): Promise<boolean>;
 }
@@ -60,43 +70,44 @@ export async function openKeeper(bricks: readonly RunningBrick[], file: StateFil
   const watched = new Map<string, { times: string; neededAt: number }>();
   const save = () => file.write([...kept.values()]);
 
-  async function add(files: readonly Kept[], create: (file: Kept, handle: string) => void): Promise<void> {
-    const wanted = files.filter(({ brick, gfid }) => statusOf(handleOf(brick, gfid)) === null);
-    for (const each of wanted) kept.set(handleOf(each.brick, each.gfid), each);
-    if (wanted.length > 0) await save();
-    for (const each of wanted) {
-      const handle = handleOf(each.brick, each.gfid);
-      // It fails if the file was closed meanwhile, or if the disk is full.
-      tryOrNull(() => {
-        mkdirSync(dirname(handle), { recursive: true, mode: 0o700 });
-        create(each, handle);
-      });
-    }
+  const lacksHandle = ({ brick, gfid }: Kept): boolean => statusOf(handleOf(brick, gfid)) === null;
+
+  async function note(files: readonly Kept[]): Promise<void> {
+    for (const each of files) kept.set(handleOf(each.brick, each.gfid), each);
+    if (files.length > 0) await save();
   }
 
-  function link(): Promise<void> {
-    const deleted = bricks.flatMap(({ path: brick }) =>
-      (tryOrNull(() => readdirSync(join(brick, bookkeepingPaths.unlinked))) ?? [])
-        .filter(isUuid)
-        .map((gfid) => ({ brick, gfid, inode: statusOf(unlinkedOf({ brick, gfid }))?.ino ?? 0 })),
+  async function link(): Promise<void> {
+    const deleted = bricks
+      .flatMap(({ path: brick }) =>
+        (tryOrNull(() => readdirSync(join(brick, bookkeepingPaths.unlinked))) ?? [])
+          .filter(isUuid)
+          .map((gfid) => ({ brick, gfid, inode: 0 })),
+      )
+      .filter(lacksHandle);
+    await note(deleted.filter(({ brick, gfid }) => !kept.has(handleOf(brick, gfid))));
+    for (const each of deleted) createHandle(each, (handle) => linkSync(unlinkedOf(each), handle));
+  }
+
+  async function keep(moment: Moment): Promise<void> {
+    const open = bricks.flatMap(findNameless);
+    // Without a hold, a later descriptor can be that of a client which has switched.
+    const isNew = (each: Kept): boolean => {
+      const known = kept.get(handleOf(each.brick, each.gfid));
+      return known === undefined ? lacksHandle(each) : moment !== 'unheld' || known.links === undefined;
+    };
+    await note(
+      open.filter(isNew).map(({ brick, gfid, inode, links, name }) => ({ brick, gfid, inode, links, name })),
     );
-    return add(deleted, (each, handle) => linkSync(unlinkedOf(each), handle));
-  }
-
-  async function keepOn(brick: RunningBrick, isFinal: boolean): Promise<NamedFile[]> {
-    const open = findNameless(brick);
     await link();
-    const settledBy = performance.now() + settleMs;
-    for (const { gfid, inode, links, isReplaced, isWritable } of open) {
-      const [handle, original = ''] = [handleOf(brick.path, gfid), links[0]];
-      const isDue = isReplaced && (isFinal || !isWritable);
-      if (isDue && (await poll(isFinal ? settledBy - performance.now() : 0, () => isSettled(original))))
-        await add([{ brick: brick.path, gfid, inode }], () => copy(original, handle));
-      const known = kept.get(handle);
-      // Without a hold, a later descriptor can be that of a client which has switched.
-      if (known !== undefined && (!isFinal || known.links === undefined)) known.links = links;
+    const settledBy = performance.now() + (moment === 'before' ? 0 : settleMs);
+    for (const each of open.filter(lacksHandle)) {
+      if (!each.isReplaced || (each.isWritable && moment === 'before')) continue;
+      const isDue = () =>
+        withOpen(each, (original) => isSettled(original, each.isWritable && moment === 'unheld')) ?? true;
+      if (await poll(settledBy - performance.now(), isDue))
+        createHandle(each, (handle) => withOpen(each, (original) => copy(original, handle)));
     }
-    return open.filter(({ gfid }) => statusOf(handleOf(brick.path, gfid)) === null);
   }
 
   /** A client closes its old descriptor when it switches, and cannot write before that. If it does, a copy is outdated. */
@@ -110,15 +121,14 @@ export async function openKeeper(bricks: readonly RunningBrick[], file: StateFil
 
   return {
     link,
+    keep,
 
-    async keep(isFinal) {
-      const unkept: NamedFile[] = [];
-      for (const brick of bricks) unkept.push(...(await keepOn(brick, isFinal)));
-      await save();
-      // A brick closes its descriptor a moment after the client.
-      if (unkept.length > 0) await delay(closeMs);
-      return namesOf(unkept.filter((each) => openStatusOf(each) !== undefined));
-    },
+    lost: (wasHeld) =>
+      namesOf(
+        [...kept.values()].filter(
+          (each) => lacksHandle(each) && !(wasHeld && openStatusOf(each) === undefined),
+        ),
+      ),
 
     async release(isSwitched) {
       for (const [handle, each] of kept) {
@@ -140,17 +150,22 @@ export function nameReplacedFiles({ brick, pid }: { brick: string; pid: number }
   return namesOf(findNameless({ path: brick, pid }).filter((file) => isReplacedAndWritten(file, Date.now())));
 }
 
-function namesOf(files: readonly NamedFile[]): string[] {
-  return files.slice(0, mostNames).map(({ name }) => name.slice(0, 1_000));
+function namesOf(files: readonly Kept[]): string[] {
+  return files.flatMap(({ name }) => name?.slice(0, 1_000) ?? []).slice(0, mostNames);
+}
+
+/** It fails if the file was closed meanwhile, or if the disk is full. */
+function createHandle({ brick, gfid }: Kept, create: (handle: string) => void): void {
+  tryOrNull(() => {
+    mkdirSync(dirname(handleOf(brick, gfid)), { recursive: true, mode: 0o700 });
+    create(handleOf(brick, gfid));
+  });
 }
 
 /** A dispersed volume stores the size of its writes only when the client unlocks the file. An earlier copy would have wrong content. */
-function isSettled(link: string): boolean {
-  return (
-    tryOrNull(() =>
-      withOpen(link, (file) => !/[^0]/.test(attributeOf(file, attribute.fragmentDirty) ?? '')),
-    ) ?? true
-  );
+function isSettled(file: number, mustBeIdle: boolean): boolean {
+  const isIdle = Date.now() - statusAt(file, '').mtimeMs > idleMs;
+  return (isIdle || !mustBeIdle) && !/[^0]/.test(attributeOf(file, attribute.fragmentDirty) ?? '');
 }
 
 /** Undefined if the brick has closed these descriptors. */
@@ -161,15 +176,14 @@ function openStatusOf({ inode, links = [] }: Pick<Kept, 'inode' | 'links'>): Sta
 function findNameless({ path, pid }: RunningBrick): NamedFile[] {
   const tree = openTree(path);
   return listNameless('/proc', pid, realpathSync(path)).flatMap((file) => {
-    const attributes = tryOrNull(() =>
-      withOpen(file.links[0] ?? '', (open) => readAttributes(open, wholeDirectory)),
-    );
+    const attributes = withOpen(file, (open) => readAttributes(open, wholeDirectory));
     const gfid = gfidIn(attributes ?? {});
     // A file that a move has replaced on this brick is opened on its new one.
     if (attributes === null || gfid === null || attribute.linkTo in attributes) return [];
     const [name] = tree.pathsOfFile(attributes, 1);
     return {
       ...file,
+      brick: path,
       gfid,
       name: name === undefined ? `the file with the gfid ${gfid}` : `/${textOf(name)}`,
     };
@@ -177,17 +191,14 @@ function findNameless({ path, pid }: RunningBrick): NamedFile[] {
 }
 
 /** The handle appears only when the copy is complete. */
-function copy(link: string, handle: string): void {
-  const unfinished = `${handle}.copy`;
+function copy(original: number, handle: string): void {
+  const [unfinished, status] = [`${handle}.copy`, statusAt(original, '')];
   try {
-    withOpen(link, (original) => {
-      const status = statusAt(original, '');
-      copyFileSync(link, unfinished, constants.COPYFILE_FICLONE);
-      withOpen(unfinished, (file) => {
-        const attributes = readAttributes(original, wholeDirectory);
-        writeDirectory(file, { ...status, mode: status.mode & 0o7777, attributes }, {});
-        setTimes(file, status.mtimeMs);
-      });
+    copyFileSync(pinnedPath(original), unfinished, constants.COPYFILE_FICLONE);
+    withDescriptor(unfinished, pathOnly, (file) => {
+      const attributes = readAttributes(original, wholeDirectory);
+      writeDirectory(file, { ...status, mode: status.mode & 0o7777, attributes }, {});
+      setTimes(file, status.mtimeMs);
     });
     linkSync(unfinished, handle);
   } finally {
@@ -195,13 +206,17 @@ function copy(link: string, handle: string): void {
   }
 }
 
-function withOpen<T>(path: string, use: (file: number) => T): T {
-  const file = openSync(path, pathOnly);
-  try {
-    return use(file);
-  } finally {
-    closeSync(file);
+/** Null if the brick has closed the file. The numbers of its descriptors may belong to other files by now. */
+function withOpen<T>({ inode, links }: NamelessFile, use: (file: number) => T): T | null {
+  for (const link of links) {
+    const found = unlessGone(() =>
+      withDescriptor(link, pathOnly, (file) =>
+        statusAt(file, '').inode === inode ? { value: use(file) } : null,
+      ),
+    );
+    if (found !== null) return found.value;
   }
+  return null;
 }
 
 function unlinkedOf({ brick, gfid }: Pick<Kept, 'brick' | 'gfid'>): string {

@@ -44,8 +44,8 @@ type Signal = Extract<Message, { signal: string }>;
 interface Leader extends Pool {
   note(change: Partial<Lead>): Promise<void>;
   tell(...messages: Message[]): Promise<void>;
-  /** Sends a signal, and returns the answers when all are there. Without `limitMs`, it throws if one fails to come. */
-  ask(signal: Signal, limitMs?: number): Promise<{ answers: Answer[]; problem: string | null }>;
+  /** Sends a signal, and waits for all answers. Returns why one has failed to come, or without `limitMs` throws that. */
+  ask(signal: Signal, limitMs?: number): Promise<string | null>;
 }
 
 /** Resolves when the clients are free and the layouts are fixed. After a restart, it only tells the others that the hold has ended. */
@@ -55,7 +55,7 @@ export async function lead(pool: Pool): Promise<void> {
   const isRestart = earlier?.id === request.id;
   let state: Lead = isRestart
     ? earlier
-    : { id: request.id, phase: 'preparing', isUncertain: false, unkept: [], job: null };
+    : { id: request.id, phase: 'preparing', isUncertain: false, job: null };
   if (state.phase === 'over') return;
   const leader = leaderOf(pool, (change) => {
     state = { ...state, ...change };
@@ -109,7 +109,7 @@ function leaderOf(pool: Pool, note: Leader['note']): Leader {
       const problem =
         failure ?? (missing[0] === undefined ? null : `the server of ${missing[0]} does not answer`);
       if (problem !== null && limitMs === undefined) throw new MortarError('command-failed', problem);
-      return { answers: [...answers.values()], problem };
+      return problem;
     },
   };
 }
@@ -118,11 +118,8 @@ function leaderOf(pool: Pool, note: Leader['note']): Leader {
 async function keepOnly(leader: Leader): Promise<Job> {
   if ((await awaitWish(leader)) === null) return null;
   await suspendLazyOpen(leader).catch(() => null);
-  const { answers } = await leader.ask(
-    { signal: 'arm', roots: [], limitMs: 4 * lockMs, isHeld: false },
-    answerMs,
-  );
-  if (await awaitSwitch(leader, unkeptIn(answers), 4 * lockMs, null)) await delay(switchMs);
+  await leader.ask({ signal: 'arm', roots: [], limitMs: 4 * lockMs, isHeld: false }, answerMs);
+  if (await awaitSwitch(leader, 4 * lockMs, null)) await delay(switchMs);
   return null;
 }
 
@@ -188,23 +185,21 @@ async function holdClients(
   const passMs = await timed(() => tracker.pass(tell));
   const clients = await findClients(brick);
   const [{ roots }, limitMs] = [clients, Math.round(lockMs + 5 * passMs)];
-  const unkept = unkeptIn(
-    (await ask({ signal: 'arm', roots, limitMs: limitMs + answerMs, isHeld: whyUnheld === null })).answers,
-  );
+  await ask({ signal: 'arm', roots, limitMs: limitMs + answerMs, isHeld: whyUnheld === null });
   const flag = join(storeDirectory, `${files.prefix}locked`);
   const { path: volfile } = await graphOf(leader);
   await using lock: Lock | null =
     whyUnheld === null ? await takeLock({ volfile, roots, flag }, limitMs) : null;
   const untilConnected = watchClients(brick, clients);
-  if (!(await awaitSwitch(leader, unkept, limitMs, running(`holding the clients of ${request.volume}`))))
+  if (!(await awaitSwitch(leader, limitMs, running(`holding the clients of ${request.volume}`))))
     return undefined;
   await untilConnected();
   await tracker.pass(tell);
   if (!lock?.isHeld()) return whyUnheld ?? 'the lock has ended too early';
   const published = await ask({ signal: 'publish' }, answerMs + 3 * passMs);
   // While one brick has its fault, a client that wakes up now is held too.
-  const released = await ask({ signal: 'release' }, published.problem === null ? answerMs : 1_000);
-  return published.problem ?? released.problem;
+  const released = await ask({ signal: 'release' }, published === null ? answerMs : 1_000);
+  return published ?? released;
 }
 
 /** Null if no order wants the change any more. */
@@ -219,9 +214,9 @@ async function awaitWish({ files, request, note, tell }: Leader): Promise<Wish |
 }
 
 /** Lets the order run its command. Returns false if GlusterFS has refused that. */
-async function awaitSwitch(leader: Leader, unkept: string[], limitMs: number, job: Job): Promise<boolean> {
+async function awaitSwitch(leader: Leader, limitMs: number, job: Job): Promise<boolean> {
   const { note, files, tell } = leader;
-  await note({ phase: 'armed', isUncertain: true, unkept, job });
+  await note({ phase: 'armed', isUncertain: true, job });
   const result = await poll(limitMs, async () => {
     await tell();
     return (
@@ -232,10 +227,6 @@ async function awaitSwitch(leader: Leader, unkept: string[], limitMs: number, jo
     throw new MortarError('command-timed-out', 'GlusterFS has not changed the bricks in time');
   await note({ isUncertain: false, ...(result === 'switched' && { phase: 'switched' }) });
   return result === 'switched';
-}
-
-function unkeptIn(answers: readonly Answer[]): string[] {
-  return [...new Set(answers.flatMap(({ unkept }) => unkept))];
 }
 
 function running(message: string): Job {

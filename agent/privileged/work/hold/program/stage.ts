@@ -1,12 +1,10 @@
 // Builds the directories of a new brick beside it, and moves them in while clients are held. Until then they may be outdated, and a client
 // that found one would bring a deleted or renamed directory back. So a crash at any line leaves only correct directories on the brick.
 import {
-  closeSync,
   existsSync,
   fsyncSync,
   lstatSync,
   mkdirSync,
-  openSync,
   renameSync,
   rmdirSync,
   rmSync,
@@ -20,11 +18,13 @@ import { bytesOf, type Entry, isDirectory, textOf } from '../../../brick/entry.t
 import { asUuid, gfidLink, handleOf, handleStore, rootGfid } from '../../../brick/handles.ts';
 import {
   attributeOf,
+  forListing,
   pinnedPath,
   removeAttribute,
   setAttribute,
   syncFilesystem,
   unlessGone,
+  withDescriptor,
 } from '../../../brick/system-calls.ts';
 import { openTree, type Tree } from '../../../brick/tree.ts';
 import {
@@ -172,7 +172,7 @@ export function openStage(brick: string, takesMarks: boolean): Stage {
       inParent(staged, path, (place) => rmdirSync(place));
     },
 
-    sync: () => withFile(top, syncFilesystem),
+    sync: () => withDescriptor(top, forListing, syncFilesystem),
 
     arm(roots, isHeld) {
       if ([...live.names('.')].some((name) => name !== handleStore))
@@ -195,7 +195,7 @@ export function openStage(brick: string, takesMarks: boolean): Stage {
 
     publish() {
       merge('.');
-      withFile(brick, fsyncSync);
+      withDescriptor(brick, forListing, fsyncSync);
     },
 
     release: () => release('.'),
@@ -226,13 +226,4 @@ function inParent(tree: Tree, path: string, change: (place: Buffer, parent: Entr
 
 function childrenOf(tree: Tree, path: string): string[] {
   return unlessGone(() => tree.at(path, {}, (_, file) => listSubdirectories(path, file))) ?? [];
-}
-
-function withFile(path: string, use: (file: number) => void): void {
-  const file = openSync(path, 'r');
-  try {
-    use(file);
-  } finally {
-    closeSync(file);
-  }
 }

@@ -32,21 +32,17 @@ interface Arming {
   readonly wish: Omit<Wish, 'id' | 'kind'>;
 }
 
-/** Begins a hold or continues one. Without an obstacle, the command must follow at once. */
-async function armHold({
-  helper,
-  request,
-  wish,
-}: Arming): Promise<{ obstacle: string | null; unkept: string[] }> {
+/** Begins a hold or continues one. Returns what the command must wait for, or null: then it must follow at once. */
+async function armHold({ helper, request, wish }: Arming): Promise<string | null> {
   const files = filesOf(helper);
   const [last, led] = [await files.request.read(), await files.lead.read()];
   const isOpen = last?.leader === helper.server && (led?.id !== last.id || led.phase !== 'over');
   const id = isOpen ? last.id : randomUUID();
   if (isOpen && (led?.phase === 'armed' || led?.phase === 'switched') && led.id === id)
-    return { obstacle: 'an earlier command may still change the bricks', unkept: [] };
+    return 'an earlier command may still change the bricks';
   if (isOpen && !isDeepStrictEqual(last, { ...request, id })) {
     await files.wish.write({ ...wish, id, kind: 'stop' });
-    return { obstacle: 'the preparation of another change is ending', unkept: [] };
+    return 'the preparation of another change is ending';
   }
   await files.request.write({ ...request, id });
   await send(files.request.path);
@@ -56,11 +52,8 @@ async function armHold({
     await files.wish.write({ ...wish, id, kind: 'arm' });
     now = await awaitLead(files, id, armMs, ({ phase }) => phase !== 'ready');
   }
-  if (now?.phase === 'armed') return { obstacle: null, unkept: now.unkept };
-  return {
-    obstacle: now?.job?.message ?? `the preparation of ${request.volume} is not finished`,
-    unkept: [],
-  };
+  if (now?.phase === 'armed') return null;
+  return now?.job?.message ?? `the preparation of ${request.volume} is not finished`;
 }
 
 /** Waits briefly, so that the next report shows the end of a small expansion. */
@@ -102,7 +95,6 @@ async function helpHold(helper: Helper): Promise<void> {
       request,
       phase: 'ended',
       until: 0,
-      unkept: [],
       job: job?.status === 'running' ? null : job,
     });
   }

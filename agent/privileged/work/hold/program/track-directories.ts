@@ -1,11 +1,10 @@
 // Follows the directories of the leader's brick. A pass reads only the status of each known directory, because every change of its
 // permissions or of its names changes its ctime. A renamed directory counts as removed and created, with all below it.
-import { closeSync, openSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { tryOrNull } from '../../../../../shared/runtime/failures.ts';
 import { isDirectory } from '../../../brick/entry.ts';
 import { openDatabase } from '../../../brick/list-store.ts';
-import { pathOnly, statusAt } from '../../../brick/system-calls.ts';
+import { pathOnly, statusAt, withDescriptor } from '../../../brick/system-calls.ts';
 import { openTree, requireBrick } from '../../../brick/tree.ts';
 import { directoryOf, listSubdirectories, parentOf, wholeDirectory } from './directory.ts';
 import type { Message } from './pool.ts';
@@ -99,13 +98,12 @@ export function trackDirectories(brick: string, volumeId: string, scratch: strin
   }
 
   function changedAmong(page: readonly Row[]): Row[] {
-    const root = openSync(brick, pathOnly);
-    const changed = page.filter(({ path, inode, ctimeMs }) => {
-      const status = tryOrNull(() => statusAt(root, path));
-      return path !== '.' && (status?.inode !== inode || status.ctimeMs !== ctimeMs);
-    });
-    closeSync(root);
-    return changed;
+    return withDescriptor(brick, pathOnly, (root) =>
+      page.filter(({ path, inode, ctimeMs }) => {
+        const status = tryOrNull(() => statusAt(root, path));
+        return path !== '.' && (status?.inode !== inode || status.ctimeMs !== ctimeMs);
+      }),
+    );
   }
 
   return {

@@ -22,12 +22,10 @@ async function open(others: Partial<VerbEdges>) {
   return verbs;
 }
 
-const armed = { obstacle: null, unkept: [] };
-
 test('no bricks are added until the hold is armed', async () => {
   const obstacle = 'copying the directories of dist to the new bricks: 12,000 so far';
   const { gluster, edges } = await open({
-    runTask: answerTasks({ 'arm-hold': () => ({ obstacle, unkept: [] }) }),
+    runTask: answerTasks({ 'arm-hold': () => obstacle }),
   });
   expect(await runStep(step, edges)).toEqual({ kind: 'busy', message: obstacle });
   expect(gluster.changes()).toEqual([]);
@@ -44,7 +42,7 @@ test('the hold ends without a command if the volume was expanded during its prep
   const runTask = answerTasks({
     'arm-hold'() {
       gluster.set({ info: withBricks(info, ['fx1:/other']) });
-      return armed;
+      return null;
     },
     'end-hold': ({ isRefused }) => void ends.push(isRefused),
   });
@@ -63,7 +61,7 @@ test('the command runs within the hold, which gets the consent of the step', asy
         request.mayGoUnheld,
         wish,
       ]);
-      return armed;
+      return null;
     },
     'end-hold': ({ isRefused }) => void calls.push([gluster.changes().length, isRefused]),
   });
