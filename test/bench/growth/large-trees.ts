@@ -35,6 +35,7 @@ export async function measureLargeTrees(
 ): Promise<BenchRow[]> {
   const { count } = trees;
   const rows: BenchRow[] = [];
+  const waits: number[] = [];
   const seconds = (value: number) => ({ unit: 's', values: [value] });
   const measure = async (name: string, shape: Shape, directories: number, expand: Expand): Promise<Times> => {
     const times = await timeExpansion(mortar, name, shape, directories, expand);
@@ -44,6 +45,7 @@ export async function measureLargeTrees(
   for (const shape of trees.shapes) {
     const own = await measure('mortar', shape, count, byMortar);
     const hands = await measure('hands', shape, count, byHand);
+    waits.push(own.waitSeconds);
     const row = (what: string, key: keyof Times, mostTimes: number): BenchRow => ({
       what: `${shape}, ${count} directories: ${what}`,
       samples: seconds(own[key]),
@@ -63,6 +65,7 @@ export async function measureLargeTrees(
     {
       what: `replica 3, ${10 * count} directories: longest call of a client`,
       samples: seconds(waitSeconds),
+      besides: { what: 'a tenth of the directories', samples: seconds(waits[0] ?? 0) },
       goal,
     },
   ];

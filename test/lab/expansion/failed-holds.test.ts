@@ -76,9 +76,18 @@ for (const distribution of triedDistributions()) {
       return JSON.stringify((await mortar.get(`/v1/plans/${id}`)).steps);
     }
 
+    async function expectFilesKept(name: string, clients: Awaited<ReturnType<typeof createVolume>>) {
+      const { errors, lost } = await clients.stop();
+      // Only the replaced file that is open for writing needs a hold. If it is lost, it must be named.
+      const findings = JSON.stringify(await mortar.get('/v1/findings?code=directories-unprotected'));
+      const named = findings.includes(`/${name}-0/idle-3`) ? ['idle-3'] : [];
+      await expectIntact(() => expect(named).toEqual(expect.arrayContaining(lost)));
+      expect(errors.length, errors.join()).toBeLessThanOrEqual(20 * lost.length);
+    }
+
     async function expectUnharmed(name: string, clients: Awaited<ReturnType<typeof createVolume>>) {
       await onAll("systemctl stop 'stat-*'");
-      await expectIntact(async () => expect(await clients.stop()).toMatchObject({ errors: [], lost: [] }));
+      await expectFilesKept(name, clients);
       await expectIntact(async () => expect(await clients.findWrong()).toEqual([]));
       await expectEqualDirectories(mortar.lab.servers, name);
     }
@@ -193,10 +202,7 @@ for (const distribution of triedDistributions()) {
         brick,
       });
       expect(steps.at(-1).progress.status).toBe('done');
-      const { lost } = await clients.stop();
-      const findings = JSON.stringify((await mortar.get('/v1/findings?code=directories-unprotected')).items);
-      expect(findings).toContain('/replaced-0/idle-3');
-      await expectIntact(() => expect(lost.filter((name) => !name.startsWith('idle-3'))).toEqual([]));
+      await expectFilesKept('replaced', clients);
     });
   });
 }

@@ -1,9 +1,10 @@
 // The hazards that hold back no plan: how each appears, and which plans must warn of it.
 
 import { onVolumes, snapshotFrom } from '../../../support/clusters/volume-snapshots.ts';
-import { bricks } from '../../../support/reports/section-changes.ts';
+import { bricks, gluster } from '../../../support/reports/section-changes.ts';
 import { all } from '../health/cause-states.ts';
 import {
+  adds,
   everywhere,
   type HazardCase,
   moves,
@@ -62,6 +63,22 @@ export const passingCases: Record<string, HazardCase> = {
     of: 'hard-links-lost',
     appears: { change: everywhere(runs('11.1')) },
     warns: ['hard-links-lost', removals],
+  },
+  'a lock that does not work': {
+    of: 'directories-reset',
+    appears: {
+      change: everywhere(
+        gluster(({ volumes }) => ({
+          directoryJobs: volumes.map(({ id }) => ({
+            volumeId: id,
+            status: 'failed',
+            fault: 'unheld',
+            message: 'no lock',
+          })),
+        })),
+      ),
+    },
+    warns: ['clients-unheld', adds],
   },
   'a root with mode 000': {
     of: 'directories-reset',

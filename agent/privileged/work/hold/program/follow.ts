@@ -9,6 +9,7 @@ import type { Answer, Part } from '../files.ts';
 import { type Keeper, openKeeper } from './keep-files.ts';
 import {
   beatMs,
+  hasBrickFiles,
   hasSwitched,
   isReplaced,
   type Message,
@@ -48,6 +49,9 @@ export async function follow(pool: Pool, earlier: Part | null): Promise<void> {
       () => null,
       (error: unknown) => describeError(error).slice(0, 500),
     );
+    // The leader still waits for this answer, so clients may be held.
+    if (problem !== null && part().phase === 'armed' && (await hasSwitched(pool)))
+      await keeper.keep('unheld');
     if (problem !== null) await answer({ problem }).catch(() => null);
     const job = await finish(follower).catch((error: unknown): Part['job'] =>
       jobOf([], [`the directories were not restored: ${describeError(error)}`]),
@@ -109,7 +113,9 @@ async function obey(follower: Follower): Promise<void> {
   for (let [pieces, answeredAt] = [1, performance.now()]; ; pieces += 1) {
     const messages = await poll(silenceMs, async () => {
       if (await hasEnded(follower)) return 'ended';
-      if (part().phase === 'armed') await keeper.link();
+      if (part().phase !== 'armed') return next();
+      for (const stage of stages) stage.syncIfClaimed();
+      await keeper.link();
       return next();
     });
     if (messages === 'ended') return;
@@ -159,7 +165,7 @@ async function finish(follower: Follower): Promise<Part['job']> {
     for (const stage of stages) stage.release();
   });
   if (part().phase === 'published') return jobOf([], ofFiles(keeper.lost(true)));
-  for (const stage of stages) stage.disarm();
+  for (const stage of stages) stage.disarm(hasBrickFiles(follower));
   const end = await follower.files.end.read();
   if ((end?.id !== request.id || end.isUncertain) && !(await hasSwitched(follower))) {
     await note({ job: null });

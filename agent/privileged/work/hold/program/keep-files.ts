@@ -123,12 +123,13 @@ export async function openKeeper(bricks: readonly RunningBrick[], file: StateFil
     link,
     keep,
 
-    lost: (wasHeld) =>
-      namesOf(
-        [...kept.values()].filter(
-          (each) => lacksHandle(each) && !(wasHeld && openStatusOf(each) === undefined),
-        ),
-      ),
+    lost(wasHeld) {
+      // What a brick has lost by its own restart, its copies still have.
+      const isOfRunning = ({ links = [] }: Kept): boolean =>
+        bricks.some(({ pid }) => links[0]?.startsWith(`/proc/${pid}/`));
+      const missing = [...kept.values()].filter(isOfRunning).filter(lacksHandle);
+      return namesOf(wasHeld ? missing.filter((each) => openStatusOf(each) !== undefined) : missing);
+    },
 
     async release(isSwitched) {
       for (const [handle, each] of kept) {

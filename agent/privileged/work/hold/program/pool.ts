@@ -159,6 +159,13 @@ export async function hasSwitched(pool: Pool): Promise<boolean> {
   return graph?.bricks.some(({ spec }) => spec.toLowerCase() === arriving) ?? false;
 }
 
+/** Whether this server's glusterd has stored the new bricks, which it does before it starts them. */
+export function hasBrickFiles({ storeDirectory, request: { volume, arriving } }: Pool): boolean {
+  const name = nameOf(arriving).replaceAll('/', '-').toLowerCase();
+  const names = tryOrNull(() => readdirSync(join(storeDirectory, 'vols', volume, 'bricks'))) ?? [];
+  return names.some((each) => each.toLowerCase() === name);
+}
+
 /** Whether another change of the volume has begun. */
 export async function isReplaced({ files, request }: Pool): Promise<boolean> {
   return ((await files.request.read()) ?? request).id !== request.id;

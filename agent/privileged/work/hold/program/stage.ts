@@ -58,10 +58,12 @@ export interface Stage {
   publish(): void;
   /** Removes the faults. */
   release(): void;
+  /** glusterd does not sync the volume ID that it gives the brick, and without it the brick would not start after a power failure. */
+  syncIfClaimed(): void;
   /** Whether GlusterFS has ever served the brick. */
   hasStarted(): boolean;
-  /** Takes back what `arm` has done, unless it was published. */
-  disarm(): void;
+  /** Takes back what `arm` has done. A brick that `isInVolume` or has started keeps its directories. */
+  disarm(isInVolume: boolean): void;
   discard(): void;
 }
 
@@ -72,6 +74,7 @@ export function openStage(brick: string, takesMarks: boolean): Stage {
   const live = openTree(brick);
   // The handles are outside the brick until it is armed, and then this is a link to them.
   const store = `${top}/${handleStore}`;
+  let isSynced = false;
   const hasStarted = (): boolean => unlessGone(() => live.at(gfidLink(rootGfid), {}, () => true)) ?? false;
 
   function link(root: string, gfid: string, parent: Entry, name: string): void {
@@ -200,10 +203,16 @@ export function openStage(brick: string, takesMarks: boolean): Stage {
 
     release: () => release('.'),
 
-    disarm() {
+    syncIfClaimed() {
+      if (isSynced || !live.at('.', {}, (_, file) => attributeOf(file, attribute.volumeId))) return;
+      withDescriptor(brick, forListing, fsyncSync);
+      isSynced = true;
+    },
+
+    disarm(isInVolume) {
       // While the handles are outside, the directory is as it was found.
       if (!existsSync(top) || unlessGone(() => lstatSync(store).isDirectory())) return;
-      if (hasStarted()) return unlinkHandles();
+      if (isInVolume || hasStarted()) return unlinkHandles();
       empty('.');
       live.at('.', {}, (_, file) => {
         writeDirectory(file, { uid: 0, gid: 0, mode: 0o755, attributes: {} });

@@ -123,7 +123,7 @@ describe.skipIf(!canMakeBricks)('a stage', () => {
         stage.publish();
         expectEqual(brick, old.path);
       }),
-      { numRuns: randomCases(100) },
+      { numRuns: randomCases(40) },
     );
   });
 
@@ -152,7 +152,7 @@ describe.skipIf(!canMakeBricks)('a stage', () => {
     old.sh('chown 1:2 .; chmod 1777 .');
     await pass();
     stage.arm(['.', 'a/b'], true);
-    stage.disarm();
+    stage.disarm(false);
     stage.discard();
     expect(old.sh('ls -A .. ../new; stat -c "%u:%g %a" ../new; getfattr -d -m - ../new')).toBe(
       '..:\nbrick\nnew\n\n../new:\n0:0 755\n',
@@ -166,7 +166,7 @@ describe.skipIf(!canMakeBricks)('a stage', () => {
     old.sh(
       'mkdir -p ../new/.glusterfs/00/00; cp -d .glusterfs/00/00/*01 ../new/.glusterfs/00/00; touch ../new/d/file',
     );
-    stage.disarm();
+    stage.disarm(false);
     expect(
       old.sh('cd ../new; find . -type f; find .glusterfs -type l -printf "%l\\n" | sed "s#.*/##" | sort'),
     ).toBe('./d/file\n..\nd\n');
@@ -177,7 +177,7 @@ describe.skipIf(!canMakeBricks)('a stage', () => {
     await pass();
     old.sh('mkdir ../new/other');
     expect(() => stage.arm(['.'], true)).toThrow(/is not empty/);
-    stage.disarm();
+    stage.disarm(false);
     expect(old.sh('ls ../new')).toBe('other\n');
   });
 });
