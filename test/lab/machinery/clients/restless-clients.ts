@@ -197,7 +197,9 @@ for brick in sys.argv[1:]:
     print(*sorted(lines), sep='\\n', end='\\f')`;
   const outputs = await Promise.all(
     servers.map((server) =>
-      server.sh(`python3 - $(ls -d /bricks/b?/${volume}-?/.glusterfs 2>&- | xargs -r dirname)`, { input: list }),
+      server.sh(`python3 - $(ls -d /bricks/b?/${volume}-?/.glusterfs 2>&- | xargs -r dirname)`, {
+        input: list,
+      }),
     ),
   );
   const [first = '', ...others] = outputs.join('').split('\f').slice(0, -1);

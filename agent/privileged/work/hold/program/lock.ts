@@ -1,7 +1,6 @@
 // The lock that holds clients. A client's first act after a switch is a lookup of its root. If the layout there is faulty, it needs a write
 // lock in DHT's domain, and all its requests wait. GlusterFS has no public call for that lock, so a trial checks the private ones first.
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import koffi from 'koffi';
 import { describeError, MortarError } from '../../../../../shared/lib/errors.ts';
@@ -19,6 +18,8 @@ import { faultyLayout } from './stage.ts';
 /** F_SETLKW, F_RDLCK and F_UNLCK */
 const [setAndWait, forReading, unlocked] = [7, 0, 2];
 const warningLevel = 5;
+/** The unit of the trial has a filesystem of its own here, so a full disk does not matter. */
+const top = '/mnt';
 const trialMs = 30_000;
 /** A lookup that is not held takes a millisecond. */
 const heldMs = 200;
@@ -60,23 +61,22 @@ export async function takeLock(input: Omit<LockInput, 'caller'>, limitMs: number
 
 /** Why the lock does not hold a client of the installed GlusterFS; null if it does. */
 export function whyLockFails(): Promise<string | null> {
-  return createTaskRunner(runCommand)('try-lock', null, { timeoutMs: trialMs, unit: [] }).then(
-    () => null,
-    describeError,
-  );
+  return createTaskRunner(runCommand)('try-lock', null, {
+    timeoutMs: trialMs,
+    unit: [`TemporaryFileSystem=${top}`],
+  }).then(() => null, describeError);
 }
 
 /** The locks end with this process. */
 export async function lockRoots({ volfile, roots, flag, caller }: LockInput): Promise<void> {
   const client = connect(volfile);
-  for (const root of roots) client.lock(root, forReading);
+  for (const root of roots) client.lock(root);
   writeFileSync(flag, '');
   await poll(Number.POSITIVE_INFINITY, () => !existsSync(flag) || !existsSync(`/proc/${caller}`));
 }
 
 /** Holds a lookup in a volume of two temporary directories, whose brick process listens on a socket there and ends with the unit. */
 export async function tryLock(_: null): Promise<void> {
-  const top = mkdtempSync(join(tmpdir(), 'mortar-lock-'));
   const names = ['old', 'new'];
   const unix = ['option transport-type socket', 'option transport.address-family unix'];
   const write = (file: string, translators: readonly (readonly string[])[]): string => {
@@ -114,7 +114,7 @@ export async function tryLock(_: null): Promise<void> {
       ['trial', 'type cluster/distribute', `subvolumes ${names.join(' ')}`],
     ]),
   );
-  const unlock = client.lock('.', forReading);
+  const unlock = client.lock('.');
   openTree(join(top, 'new')).at('.', {}, (_entry, file) =>
     setAttribute(file, attribute.layout, faultyLayout),
   );
@@ -124,7 +124,13 @@ export async function tryLock(_: null): Promise<void> {
   await lookup;
 }
 
-function connect(volfile: string) {
+interface Client {
+  lookUpRoot(): Promise<true>;
+  /** Takes a read lock, and returns the function that unlocks. A directory that no longer exists needs no lock. */
+  lock(root: string): () => void;
+}
+
+function connect(volfile: string): Client {
   const [api, core] = [koffi.load('libgfapi.so.0', { global: true }), koffi.load('libglusterfs.so.0')];
   // A regular exit would race with the threads of GlusterFS.
   process.once('exit', koffi.load('libc.so.6').func('void _exit(int)'));
@@ -146,24 +152,23 @@ function connect(volfile: string) {
     lookUpRoot: () =>
       new Promise<true>((done) => lookUp.async(volume, null, textAt('.'), null, 0, () => done(true))),
 
-    /** Returns the function that unlocks. A directory that no longer exists needs no lock. */
-    lock(root: string, type: number): () => void {
+    lock(root) {
       const path = textAt(root);
       const object: unknown = lookUp(volume, null, path, null, 0);
       if (object === null && root !== '.') return () => {};
       // A loc_t has pointers to the path, the name, the inode and the parent, and then the gfid. An object begins with its inode.
       const location = Buffer.alloc(64);
-      location.writeBigUInt64LE(koffi.address(path), 0);
       if (object !== null) location.writeBigUInt64LE(BigInt(koffi.decode(object, 'uint64_t')), 16);
       const call = (kind: number): number => {
         // All other fields of a gf_flock are zero, which means the whole range.
         const range = Buffer.alloc(2_048);
         range.writeInt16LE(kind);
-        return path && inodelk(graph, 'dht.layout.heal', location, setAndWait, range, null, null);
+        location.writeBigUInt64LE(koffi.address(path), 0);
+        return inodelk(graph, 'dht.layout.heal', location, setAndWait, range, null, null);
       };
       if (object !== null)
         api.func('int glfs_h_extract_handle(void *, void *, int)')(object, location.subarray(32), 16);
-      if (object === null || call(type) !== 0)
+      if (object === null || call(forReading) !== 0)
         throw new MortarError('command-failed', `GlusterFS refuses the lock on ${textOf(root)}`);
       return () => call(unlocked);
     },
