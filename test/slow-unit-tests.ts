@@ -17,6 +17,7 @@ export const slowUnitTests = [
   ['agent/privileged/gluster/gluster-cli', 3, 'main'],
   ['agent/privileged/gluster/damaged-output', 15, 'main+turn', 'privileged/gluster/'],
   ['agent/privileged/gluster/one-damaged-entry', 15, 'main+turn', 'privileged/gluster/'],
+  ['agent/privileged/work/acls/', 2, 'main'],
   ['agent/privileged/work/heals/', 8, 'main'],
   ['agent/privileged/work/hold/program/stage', 12, 'gate', 'agent/privileged/work/hold/ agent/privileged/brick/'],
   ['agent/privileged/work/copies/split-brain', 20, 'gate', 'agent/privileged/work/copies/'],

@@ -60,6 +60,7 @@ import { createKeyring } from './orders/keyring.ts';
 import { createObeyer } from './orders/obey-order.ts';
 import type { Entrance } from './orders/socket/unix-socket.ts';
 import { createTickets } from './orders/tickets.ts';
+import { openAclSearches } from './work/acls/acl-searches.ts';
 import { openCensuses } from './work/census/censuses.ts';
 import { openCrashWatch } from './work/crash/crash-watch.ts';
 import { createHealHolder } from './work/crash/hold-heals.ts';
@@ -161,6 +162,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       crashes,
       markings,
       scrubs,
+      acls: await openAclSearches(host),
     };
     const obeyer = createObeyer({ server, readPublicKey, epochs, journal, tickets, clock, log, step });
     stack.defer('the order under way', () => obeyer.idle(), lastOrderLimitMs);
@@ -234,6 +236,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
             .then(syncNewBricks)
             .then(leftovers.withLeftovers)
             .then(waste.withWaste)
+            .then(step.acls.withAcls)
             .then(withLayers)
             .then(refresher.withRefreshes)
             .then(rootMeter.noteBricks),

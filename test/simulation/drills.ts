@@ -210,6 +210,7 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'check-open-files': null,
   'free-waste': null,
   'empty-trash': null,
+  'restore-acls': null,
   'grow-layers': null,
   'detach-peer': 'retirement',
   'start-glusterd': 'declaration',

@@ -35,6 +35,8 @@ export const attribute = {
   replaceBrick: 'trusted.replace-brick',
   badFile: 'trusted.bit-rot.bad-file',
   quotaLimit: 'trusted.glusterfs.quota.limit-set',
+  accessAcl: 'system.posix_acl_access',
+  defaultAcl: 'system.posix_acl_default',
 } as const;
 
 /** A pattern for exactly these names, and for all that match one of the patterns. */

@@ -24,6 +24,8 @@ export interface WalkOptions extends Wanted {
   readonly top?: string;
   /** Such an entry is neither returned nor entered. */
   readonly skips?: (entry: Entry) => boolean;
+  /** Reads only directories, and what the filesystem lists without a type. */
+  readonly skipsFiles?: boolean;
   /** Also enters `.glusterfs`, and the anonymous inodes, where a heal parks the directories of users. */
   readonly withBookkeeping?: boolean;
   /** Is called after the last entry of each directory below the top. */
@@ -172,6 +174,7 @@ function listMore(level: Level, options: WalkOptions): boolean {
     if (listed.length === 0) return false;
     level.waiting = listed
       .filter(({ name }) => name !== '.' && name !== '..' && !(hasBookkeeping && isBookkeeping(name)))
+      .filter(({ mayBeDirectory }) => mayBeDirectory || !options.skipsFiles)
       .reverse();
   }
   return true;

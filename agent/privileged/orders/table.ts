@@ -2,6 +2,7 @@
 // here.
 
 import type { StepKind } from '../../../shared/model/plan/step.ts';
+import { type AclSearches, restoreAcls } from '../work/acls/acl-searches.ts';
 import { recordFiles, takeCensus, verifyFiles } from '../work/census/census.ts';
 import type { Censuses } from '../work/census/censuses.ts';
 import { copyVerbs } from '../work/copies/verbs.ts';
@@ -52,6 +53,7 @@ export interface VerbEdges extends StepEdges {
   waste: WasteKeeper;
   crashes: CrashWatch;
   markings: Markings;
+  acls: AclSearches;
 }
 
 export const verbs: { [K in StepKind]: Verb<K, VerbEdges> } = {
@@ -104,4 +106,5 @@ export const verbs: { [K in StepKind]: Verb<K, VerbEdges> } = {
   ...savedVerbs,
   ...crashVerbs,
   ...wasteVerbs,
+  'restore-acls': restoreAcls,
 };

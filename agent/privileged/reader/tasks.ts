@@ -2,6 +2,7 @@
 
 import { describeEntries } from '../brick/describe-entries.ts';
 import { findFormerBricks } from '../observers/find-former-bricks.ts';
+import { compareAcls } from '../work/acls/compare-acls.ts';
 import { takeCensusTask } from '../work/census/program/census-task.ts';
 import type { Repair } from '../work/copies/run-repair.ts';
 import { listChanges } from '../work/crash/list-changes.ts';
@@ -35,6 +36,7 @@ export const tasks = {
   'scrub-list': listBrick,
   'scrub-look': lookAgain,
   ...scanTasks,
+  'compare-acls': compareAcls,
   'compare-files': compareFiles,
   'try-volume': tryVolume,
   ...holdTasks,

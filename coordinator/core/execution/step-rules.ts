@@ -93,6 +93,7 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'approve-heal': serverRule(),
   'settle-crash': serverRule(),
   ...wasteRules,
+  'restore-acls': serverRule(),
 };
 
 export function ruleOf<K extends StepKind>({ kind }: StepOf<K> & Step): StepRule<K> {

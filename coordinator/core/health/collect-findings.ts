@@ -15,6 +15,7 @@ import { withoutEarlySilences } from './awaited-servers.ts';
 import { markExpected } from './expected-findings.ts';
 import { accessFindings } from './findings/access-findings.ts';
 import { accountFindings } from './findings/account-findings.ts';
+import { aclFindings } from './findings/acl-findings.ts';
 import { subvolumeFindings } from './findings/brick-findings.ts';
 import { censusFindings } from './findings/census-findings.ts';
 import { configurationFindings } from './findings/configuration-findings.ts';
@@ -74,6 +75,7 @@ export function collectFindings(
     ...diskSupplyFindings(state, cluster),
     ...cluster.volumes.flatMap((volume) => subvolumeFindings(state, cluster, volume)),
     ...cluster.volumes.flatMap(optionFindings),
+    ...cluster.volumes.flatMap(aclFindings),
     ...accessFindings(state, cluster),
     ...hazardFindings(state, cluster),
     ...redundancyFindings(state, cluster),

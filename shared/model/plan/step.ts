@@ -15,6 +15,7 @@ import { levelCopies } from './level-copies.ts';
 import { poolSteps } from './pool-steps.ts';
 import { emptyingSteps, taskSteps } from './removal-steps.ts';
 import { repairFiles } from './repair-files.ts';
+import { restoreAcls } from './restore-acls.ts';
 import { savedSteps } from './saved-steps.ts';
 import { scrubBrick } from './scrub-steps.ts';
 import { sessionSteps } from './session-steps.ts';
@@ -45,6 +46,7 @@ const records = [
   ...endingSteps,
   ...crashSteps,
   ...wasteSteps,
+  restoreAcls,
 ];
 
 export type Step = StepIn<typeof records>;

@@ -43,6 +43,8 @@ export const BrickWalk = Type.Object({
   holeBytes: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Whether a file had several names in one of these two passes. Missing if none had. */
   hasHardLinks: Type.Optional(Type.Boolean()),
+  /** The same for a default ACL below the root. */
+  hasDefaultAcls: Type.Optional(Type.Boolean()),
   /** Of the last complete pass. Missing before it. */
   usage: Type.Optional(BrickUsage),
 });

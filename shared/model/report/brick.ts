@@ -10,6 +10,7 @@ import { BrickCrash, Marking } from './crash.ts';
 import { DamagedFiles } from './damaged-files.ts';
 import { BrickDirectoryQuota, mostDirectoryQuotas } from './directory-quota.ts';
 import { HealInspection } from './heal-entries.ts';
+import { InheritedAcls } from './inherited-acls.ts';
 import { Layers } from './layer.ts';
 import { LostDisk } from './lost-disk.ts';
 import { BrickReplica, mostSessions } from './replication.ts';
@@ -152,6 +153,8 @@ export const Brick = Type.Object({
   sharers: Type.Optional(Type.Integer({ minimum: 2 })),
   /** Files that were written to the brick outside GlusterFS. Null before the first walk. */
   walk: Type.Optional(Nullable(BrickWalk)),
+  /** Only the first brick of an added subvolume has them. Missing if none are known. */
+  inheritedAcls: Type.Optional(InheritedAcls),
   /** Missing until an operator has asked for a count of its usage. */
   usageRefresh: Type.Optional(UsageRefresh),
   /** Missing if the walk of its agent is turned off. */

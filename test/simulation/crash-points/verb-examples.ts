@@ -33,6 +33,7 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   'prove-expansion': [],
   'scrub-brick': [],
   'grow-layers': [],
+  'restore-acls': [],
   ...{ 'stage-saved': [], 'restore-saved': [], 'clear-restore': [], 'delete-saved': [] },
   ...{ 'count-waste': [], 'check-waste': [], 'check-open-files': [], 'free-waste': [], 'empty-trash': [] },
   'make-brick-directory': [

@@ -15,7 +15,7 @@ const unsimulated = [
   ...(['inspect-heals', 'count-files', 'level-times', 'repair', 'restore-step', 'paths-of-file'] as const),
   ...(['help-hold', 'lock-roots', 'try-lock', 'name-replaced-files'] as const),
   ...(['waste-owners', 'waste-find', 'waste-spared', 'waste-delete', 'waste-directories'] as const),
-  ...(['trash-count', 'trash-empty'] as const),
+  ...(['trash-count', 'trash-empty', 'compare-acls'] as const),
 ];
 
 function fail(): never {

@@ -20,7 +20,18 @@ const coreFolders = [
 /** The same for the root process. The files that stand directly in `work/` are below all its folders. */
 const privilegedFolders = [
   ...['host', 'gluster', 'brick', 'mount', 'jobs', 'disks', 'configuration'],
-  ...['verb.ts', 'volume-of-step.ts', 'scan', 'half-moved', 'crash', 'saved', 'copies', 'heals', 'hold']
+  ...[
+    'verb.ts',
+    'volume-of-step.ts',
+    'scan',
+    'acls',
+    'half-moved',
+    'crash',
+    'saved',
+    'copies',
+    'heals',
+    'hold',
+  ]
     .concat('proof', 'replication', 'glusterd', 'volumes', 'scrub', 'census', 'waste', 'shares', 'slots')
     .map((name) => `work/${name}`),
   ...['observers', 'orders', 'reader'],

@@ -43,6 +43,8 @@ export const ScanState = Type.Object({
   holeBytes: Count,
   /** The start of the last pass that saw a file with several names. */
   linkedPass: Type.Optional(Count),
+  /** The same for a default ACL. */
+  aclPass: Type.Optional(Count),
   /** The usage in the last complete pass, and in the current one. */
   usage: Type.Optional(BrickUsage),
   tally: UsageTally,
@@ -64,6 +66,7 @@ export interface Turn {
   readonly tally: UsageTally;
   readonly holeBytes: number;
   readonly hasHardLinks: boolean;
+  readonly hasDefaultAcls: boolean;
   readonly suspects: readonly Suspect[];
   /** Whether it has left out suspects whose paths are too long. */
   readonly hasMore: boolean;
@@ -134,6 +137,7 @@ export function afterTurn(before: ScanState, turn: Turn, now: number): ScanState
     holeBytes: Math.min(Number.MAX_SAFE_INTEGER, before.holeBytes + turn.holeBytes),
     tally: turn.tally,
     ...(turn.hasHardLinks && { linkedPass: before.beganAt }),
+    ...(turn.hasDefaultAcls && { aclPass: before.beganAt }),
   };
   if (turn.cursor !== null) return state;
   const ended = { ...state, endedAt: Math.round(now), tally: emptyTally, hadMore: state.hasMore };
@@ -148,18 +152,19 @@ export function afterTurn(before: ScanState, turn: Turn, now: number): ScanState
 }
 
 export function reportOf(state: ScanState): BrickWalk {
-  const { passed, linkedPass, entries, usage } = state;
+  const { passed, linkedPass, aclPass, entries, usage } = state;
   const holeBytes = Math.max(state.passedHoleBytes, state.holeBytes);
-  // Only a complete pass without them shows that the hard links are gone.
-  const hasHardLinks =
-    linkedPass !== undefined && (linkedPass === state.beganAt || linkedPass >= (passed?.from ?? 0));
+  // Only a complete pass without them shows that they are gone.
+  const isCurrent = (pass: number | undefined): boolean =>
+    pass !== undefined && (pass === state.beganAt || pass >= (passed?.from ?? 0));
   return {
     passedFrom: passed?.from ?? null,
     entries,
     ...summarize(state.watched),
     hasMore: state.hadMore || state.hasMore,
     ...(holeBytes > 0 && { holeBytes }),
-    ...(hasHardLinks && { hasHardLinks }),
+    ...(isCurrent(linkedPass) && { hasHardLinks: true }),
+    ...(isCurrent(aclPass) && { hasDefaultAcls: true }),
     ...(usage && { usage }),
   };
 }

@@ -4,10 +4,11 @@ import { statfsSync } from 'node:fs';
 import { describeError, systemCodeOf } from '../../../../shared/lib/errors.ts';
 import type { BrickUsage, UsageTally } from '../../../../shared/model/report/brick-usage.ts';
 import { maxExampleChars, mostWatched } from '../../../../shared/model/report/brick-walk.ts';
-import { gfidIn } from '../../brick/attributes.ts';
+import { attribute, gfidIn } from '../../brick/attributes.ts';
 import { type Entry, isDirectory, isFile, lettersOfText, pathOf, textOf } from '../../brick/entry.ts';
 import { isLinkPath } from '../../brick/handles.ts';
 import { sleep } from '../../brick/limit-rate.ts';
+import { attributeOf, pinnedPath } from '../../brick/system-calls.ts';
 import { openTree, requireBrick, type Tree } from '../../brick/tree.ts';
 import { judgedAttributes, judgeHandle, judgeName, type LinkState, type Sign } from './judge-entry.ts';
 import { type Cursor, firstCursor, mostCursorLevels, type Turn } from './scan-state.ts';
@@ -45,7 +46,7 @@ function readTurn(task: TurnTask): Turn {
   const tally = createTally(task.tally, task.rules);
   const hardLinks = watchHardLinks(tree);
   const suspects: Suspect[] = [];
-  let [entries, reads, holeBytes, pathChars, hasMore] = [0, 0, 0, 0, false];
+  let [entries, reads, holeBytes, pathChars, hasMore, hasDefaultAcls] = [0, 0, 0, 0, false, false];
   let [cursor, gap]: [Cursor | null, string | null] = [null, null];
   const onUnreadable = (path: string, error: unknown, mayBeDirectory: boolean): void => {
     if (mayBeDirectory)
@@ -58,6 +59,7 @@ function readTurn(task: TurnTask): Turn {
     reads = walked.reads;
     tally.add(walked);
     hardLinks.add(entry);
+    hasDefaultAcls ||= isDirectory(entry) && orUnreadable(() => hasDefaultAcl(entry)) === true;
     // A file may have many names, but has only one handle.
     if (isHandle && isFile(entry)) holeBytes += Math.max(0, entry.status.size - entry.status.usedBytes);
     // One more than can be watched shows that there are more.
@@ -93,6 +95,7 @@ function readTurn(task: TurnTask): Turn {
     usedBytes,
     tally: tally.sum(),
     hasHardLinks: hardLinks.hasAny(),
+    hasDefaultAcls,
   };
 }
 
@@ -125,6 +128,11 @@ function countUsage({ brick, volumeId, rules }: OfBrick & { readonly rules: Tall
 
 function judge(tree: Tree, entry: Entry, isHandle: boolean, hasTimes: boolean): Sign | null {
   return isHandle ? judgeHandle(entry) : judgeName(entry, linkStateOf(tree, entry), hasTimes);
+}
+
+/** The walk would also ask each file for it. */
+function hasDefaultAcl({ directory, name }: Entry): boolean {
+  return attributeOf(`${pinnedPath(directory)}/${name}`, attribute.defaultAcl) !== null;
 }
 
 function suspectOf(entry: Entry, kind: Sign): Suspect {

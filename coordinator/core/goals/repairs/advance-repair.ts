@@ -108,7 +108,8 @@ function awaitEnd(state: State, cluster: Cluster, record: RecordFor<'repair'>): 
   const since = onThisClock(record.steps.at(-1)?.endedAt ?? now, state, now) + watchMs;
   const why = whyNotEnded(state, cluster, record, since);
   if (why === null) return resting({ ...record, status: 'done', endedAt: now, message: null });
-  const vain = repairTable[code]?.whyInVain?.(record.plan, cluster, state) ?? null;
+  const hasReports = unheardSince(since, record.plan, cluster).length === 0;
+  const vain = repairTable[code]?.whyInVain?.(record.plan, cluster, state, hasReports) ?? null;
   if (vain !== null) return resting({ ...record, status: 'failed', endedAt: now, message: vain });
   const limitMs = repairTable[code]?.endsWithinMs ?? usualLimitMs;
   if (now >= since + limitMs) {

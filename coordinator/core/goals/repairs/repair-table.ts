@@ -2,6 +2,7 @@
 
 import type { Finding, FindingCode } from '../../../../shared/model/findings/finding.ts';
 import { closeVolume, updateOwnHosts } from './access-repairs.ts';
+import { restoreAcls } from './acl-repair.ts';
 import { addThirdBricks } from './add-third-bricks.ts';
 import { levelDifferences } from './differences/differing-copies-repair.ts';
 import { raiseDirectoryQuota, raiseFileQuota } from './directory-quota-repairs.ts';
@@ -60,6 +61,7 @@ export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
   'directory-quota-full': raiseDirectoryQuota,
   'file-quota-full': raiseFileQuota,
   'root-quota-missing': copyQuota,
+  'acls-differ': restoreAcls,
   'removal-open': stopRemoval,
   'get-state-fails': renewTask,
   'replication-broken': restartSession,

@@ -69,8 +69,11 @@ export interface Repair {
    * becomes unknown.
    */
   whyNotEnded(plan: PlanFor<'repair'>, cluster: Cluster, state: State): string | null;
-  /** Why its finished steps can no longer end the finding, in one sentence. The plan then fails at once, and makes way for another. */
-  whyInVain?(plan: PlanFor<'repair'>, cluster: Cluster, state: State): string | null;
+  /**
+   * Why its finished steps can no longer end the finding, in one sentence. The plan then fails at once, and makes way for another.
+   * `hasReports`: whether all its servers have reported since the last step.
+   */
+  whyInVain?(plan: PlanFor<'repair'>, cluster: Cluster, state: State, hasReports: boolean): string | null;
   /** Whether the plan repairs only a part of the finding, such as some of its files. Then `whyNotEnded` alone decides. */
   isPartial?(plan: PlanFor<'repair'>): boolean;
   /** How long the finding may outlast the last step, ms. Five minutes if left out. */

@@ -59,6 +59,10 @@ const table: readonly (readonly [readonly FindingCode[], string])[] = [
     ['replication-broken', 'replication-behind'],
     `Check the other cluster and the logs under /var/log/glusterfs/geo-replication, and see ${guide('geo-replication')}.`,
   ],
+  [
+    ['acls-differ'],
+    'Check journalctl -u mortar-privileged on the servers, or set both ACLs of the directories again with setfacl on a mount.',
+  ],
   [['two-copies', 'copies-together', 'arbiter-full'], 'Offer a free slot on another server.'],
 ];
 

@@ -1,4 +1,4 @@
-// Findings about the root directory of a volume.
+// Findings about the attributes of a volume's root and other directories.
 import { minuteMs } from '../../../lib/time.ts';
 import { byRepair, type FindingKind } from './finding-kind.ts';
 
@@ -30,6 +30,13 @@ export const aboutRoots = {
     graceMs,
     cause: `${notCopied} Clients can write beyond the quota on these subvolumes.`,
     remedy: 'Set the limit again, and also limit-objects if the root has one.',
+    ...byRepair,
+  },
+  'acls-differ': {
+    severity: 'warning',
+    cause:
+      'On added bricks, GlusterFS gives existing directories the default ACL of their parent. Other users may be able to read private files there.',
+    remedy: 'Restore the ACLs that the first subvolume still has. Do this before you remove that subvolume.',
     ...byRepair,
   },
 } as const satisfies Record<string, FindingKind>;

@@ -14,6 +14,7 @@ import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { runTaskWithoutHolds } from '../../../support/agent/run-task.ts';
 import { noDisks } from '../disks/no-disks.ts';
+import { noAcls } from '../work/acls/no-acls.ts';
 import { noCensuses } from '../work/census/no-censuses.ts';
 import { noCrashes } from '../work/crash/no-crashes.ts';
 import { noScrubs } from '../work/scrub/no-scrubs.ts';
@@ -50,6 +51,7 @@ const obeyer = createObeyer({
     censuses: noCensuses,
     scrubs: noScrubs,
     waste: noWaste,
+    acls: noAcls,
     ...noCrashes,
     runDirectory: '/nonexistent',
     procDirectory: '/nonexistent',

@@ -24,6 +24,7 @@ import {
   glusterFixture,
   withBricks,
 } from '../gluster-stand-in.ts';
+import { noAcls } from '../work/acls/no-acls.ts';
 import { noCensuses } from '../work/census/no-censuses.ts';
 import { noCrashes } from '../work/crash/no-crashes.ts';
 import { noScrubs } from '../work/scrub/no-scrubs.ts';
@@ -104,6 +105,7 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           censuses: noCensuses,
           scrubs: noScrubs,
           waste: noWaste,
+          acls: noAcls,
           ...noCrashes,
           runDirectory: '/nonexistent',
           procDirectory: '/nonexistent',

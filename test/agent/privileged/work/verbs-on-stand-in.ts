@@ -12,6 +12,7 @@ import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { runTaskWithoutHolds } from '../../../support/agent/run-task.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import { createGlusterStandIn, type GlusterStandIn } from '../gluster-stand-in.ts';
+import { noAcls } from './acls/no-acls.ts';
 import { noCensuses } from './census/no-censuses.ts';
 import { noCrashes } from './crash/no-crashes.ts';
 import { noScrubs } from './scrub/no-scrubs.ts';
@@ -49,6 +50,7 @@ export async function openVerbs(
       censuses: noCensuses,
       scrubs: noScrubs,
       waste: noWaste,
+      acls: noAcls,
       ...noCrashes,
       runDirectory: '/nonexistent',
       procDirectory: '/nonexistent',

@@ -1,4 +1,4 @@
-// What is found about the root directory of a volume.
+// What is found about the attributes of a volume's root and other directories.
 import type { Brick } from '../../../../shared/model/report/brick.ts';
 import type { Report } from '../../../../shared/model/report/report.ts';
 import { buildState, GiB, seenValue } from '../../../support/clusters/cluster-builder.ts';
@@ -24,7 +24,7 @@ export function withRoots(
 }
 
 const foundWith = (...roots: Parameters<typeof withRoots>) =>
-  found(withRoots(...roots)).filter(([code]) => code?.startsWith('root-'));
+  found(withRoots(...roots)).filter(([code]) => /^(root|acls)-/.test(code ?? ''));
 
 export const limited = { quota: { limitBytes: GiB, usedBytes: 0 } };
 export const unlimited = { quota: { limitBytes: null, usedBytes: 0 } };
@@ -59,6 +59,11 @@ export const rootCases: typeof findingCases = [
     'a root that lacks the quota',
     () => foundWith(limited, unlimited),
     [['root-quota-missing', 'vol1', 'the quota of vol1 is missing on subvolume 2']],
+  ],
+  [
+    'directories with inherited ACLs',
+    () => foundWith({}, {}, { last: { inheritedAcls: { count: 7, examples: ['a', 'b'] } } }),
+    [['acls-differ', 'vol1', 'an expansion has changed the ACLs of 7 directories of vol1, such as a and b']],
   ],
   ['nothing of a limit that cannot be read', () => foundWith(limited, { quota: null }), []],
   ['nothing of a limit after quota was disabled', () => foundWith(limited, unlimited, { option: 'off' }), []],

@@ -12,6 +12,7 @@ import type { Brick } from '../../../../../shared/model/report/brick.ts';
 import type { UsageInquiry } from '../../../../../shared/model/report/brick-usage.ts';
 import type { BrickWalkConfig } from '../../../../../shared/protocol/agent-config.ts';
 import { systemFilesystem } from '../../../../../shared/runtime/filesystem.ts';
+import { setAcl } from '../../../../lab/machinery/clients/set-acl.ts';
 import { withRunner } from '../../../../support/agent/job-runner.ts';
 import { canMakeBricks, type MadeBrick, makeBrick } from '../../../../support/agent/made-brick.ts';
 import { runHangingTask, runTaskHere } from '../../../../support/agent/run-task.ts';
@@ -233,6 +234,16 @@ describe.runIf(canMakeBricks)('the scan', { timeout: 120_000 }, () => {
     const { start, clock } = makeServer();
     const { told } = start({ entriesPerSecond: 0 });
     expect([clock.pending(), told()]).toEqual([0, null]);
+  });
+
+  test('reports a default ACL until a whole pass finds none', async () => {
+    const { asClient, sh, start } = makeServer();
+    asClient(`mkdir -p a/b; ${setAcl('u::7,g::5,o::0', 'default')} a/b`);
+    const { nextPass } = start();
+    expect(await nextPass()).toMatchObject({ hasDefaultAcls: true });
+    sh('setfattr -x system.posix_acl_default a/b');
+    await nextPass();
+    expect(await nextPass()).not.toHaveProperty('hasDefaultAcls');
   });
 
   test('reports holes once for each file, and them and hard links until a whole pass finds none', async () => {
