@@ -59,9 +59,8 @@ for (const distribution of triedDistributions()) {
         `chmod 755 .; cd proj; mkdir -m 750 private/late; ${setAcl(aclFor(guest))} granted
         for d in ${directories.join(' ')}; do for n in $(seq ${files}); do echo $n >$d/$n; chmod 644 $d/$n; done; done`,
       );
-      const before = await readable(name, guest);
-      expect(before.private).toBeGreaterThan(0);
-      expect(before.own).toBeGreaterThan(0);
+      // If both copies have an ACL, as those of `own` do, a client uses that of the last reply.
+      expect((await readable(name, guest)).private).toBeGreaterThan(0);
 
       const preview = await runRepair(mortar, ['acls-differ', name]);
       expect(preview).toContain('proj/own');

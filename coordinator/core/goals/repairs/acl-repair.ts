@@ -25,7 +25,9 @@ export const restoreAcls: Repair = {
         ({ server, brick: { path } }): Step => ({ kind: 'restore-acls', ...on, server, path }),
       ),
       details: [{ title: 'Inherited ACLs', columns: ['Brick', 'Directories', 'Examples'], rows }],
-      reasons: ['files keep the ACLs that they have inherited from these directories'],
+      reasons: [
+        'what was created in these directories since the expansion keeps the ACLs that it has inherited',
+      ],
       obstacles: unseen === null ? [] : [unseen],
     };
   }),
