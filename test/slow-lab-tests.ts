@@ -107,7 +107,7 @@ export const slowLabTests = {
     ['lab/remedies/glusterd', 240, 'turn', 'glusterd rejoin-pool restore-peers heal-daemon start-daemons volumes/upkeep'],
     ['lab/remedies/third-bricks', 150, 'turn', 'third-bricks add-copies'],
     ['lab/remedies/processes', 260, 'turn', 'start-repairs volumes/upkeep start-daemons start-volume request-heal stopped-daemons'],
-    ['lab/remedies/inherited-acls', 120, 'turn', 'work/acls/ acl-repair acl-findings'],
+    ['lab/remedies/inherited-acls', 80, 'turn', 'work/acls/ acl-repair acl-findings'],
     ['lab/remedies/settings', 300, 'turn', 'option-repairs quota-repairs task-repairs set-option'],
     ['lab/remedies/remedies', 560, 'turn', 'core/health/ findings/catalogue/'],
     ['lab/remedies/split-brain', 360, 'turn', 'split-brain copy-parts copy-rules advance-repair copies/executor/ brick/entries/'],

@@ -14,7 +14,7 @@ import { readGraph } from '../../mount/volume-graph.ts';
 import { type BrickKey, keyOfBrick } from '../scan/own-bricks.ts';
 import { refused, type Verb } from '../verb.ts';
 import { volumeOfStep } from '../volume-of-step.ts';
-import type { AclProgress } from './compare-acls.ts';
+import type { AclProgress, AclTask } from './compare-acls.ts';
 
 const Found = Type.Object({ key: Type.String(), found: InheritedAcls });
 
@@ -97,7 +97,10 @@ export async function openAclSearches(edges: HostEdges & WithReader & WithRunner
 }
 
 /** Null unless it is the first brick of a later subvolume. */
-async function placeOf({ volume, volumeId, path }: Search, edges: HostEdges) {
+async function placeOf(
+  { volume, volumeId, path }: Search,
+  edges: HostEdges,
+): Promise<Pick<AclTask, 'graph' | 'subvolume'> | null> {
   const { uuid, volumes } = await readStore(edges, edges.storeDirectory);
   const bricks = volumes.find(({ id }) => id === volumeId)?.bricks ?? [];
   const at = bricks.findIndex((brick) => brick.peer === uuid && brick.path === path);
