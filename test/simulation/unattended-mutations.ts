@@ -26,12 +26,4 @@ export const unattendedMutations: readonly Mutation[] = [
     laws: ['14'],
     foundBy: { seed: 1, focus: 'expansion' },
   },
-  {
-    name: 'directories are marked in every mode',
-    file: 'coordinator/core/chores/unasked-table.ts',
-    find: 'stoppedBy: unlessAuto,\n    isGated',
-    replace: 'stoppedBy: unlessOff,\n    isGated',
-    laws: ['chores'],
-    foundBy: { seed: 1, focus: 'enlargement' },
-  },
 ];

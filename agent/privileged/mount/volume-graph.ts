@@ -5,7 +5,6 @@ import type { RunCommand } from '../../../shared/runtime/run-command.ts';
 import { type ClientGraph, isGraphOf, parseGraph } from '../gluster/parse-client-graph.ts';
 import type { VolumeInfo } from '../gluster/parse-volume-info.ts';
 import type { HostEdges } from '../host/host-edges.ts';
-import type { MountSpec } from './mount.ts';
 
 export interface VolumeGraph {
   readonly path: string;
@@ -20,7 +19,7 @@ export interface WholeGraph extends ClientGraph {
 export interface MountEdges {
   readonly graph: WholeGraph;
   readonly runCommand: RunCommand;
-  readonly mounting?: Pick<MountSpec, 'bricks' | 'lifeMs'>;
+  readonly mounting?: { readonly bricks: 'awaited'; readonly lifeMs: number };
   /** Replaces the real mounts. */
   rootOf?(part: string): Promise<string>;
 }

@@ -177,7 +177,7 @@ async function lookAtBrick(
 async function findReplacedFiles(brick: string, pid: number, edges: BrickEdges): Promise<string[]> {
   const open = listNameless(edges.procDirectory, pid, await edges.filesystem.realpath(brick));
   if (!open.some((file) => isReplacedAndWritten(file, edges.clock.now()))) return [];
-  return edges.runTask('name-replaced-files', { brick, pid }, { timeoutMs: answerLimitMs });
+  return edges.runTask('name-replaced-files', { path: brick, pid }, { timeoutMs: answerLimitMs });
 }
 
 /** Null after a timeout or an error: the value is then unknown, which is neither down nor 0. */

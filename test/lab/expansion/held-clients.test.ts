@@ -54,9 +54,14 @@ for (const distribution of distributions) {
         await first.sh(`mkdir -p /mnt/${name}/share/inner; ${setUp}
         head -c 9M /dev/urandom >/mnt/${name}/large; md5sum /mnt/${name}/large >~/sums`);
         await untilReported(mortar, name, shapes[shape].bricks);
+        // GlusterFS loses the shards of a volume of which a directory is mounted, also without an expansion.
         const clients = await startRestlessClients(
           name,
-          [{ server: first }, { server: second, mounted: '/share/inner' }, { server: second, isIdle: true }],
+          [
+            { server: first },
+            { server: second, mounted: name === 'shards' ? '' : '/share/inner' },
+            { server: second, isIdle: true },
+          ],
           shape !== 'disperse 2+1',
         );
         onTestFinished(async () => {

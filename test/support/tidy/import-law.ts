@@ -180,7 +180,7 @@ const packageHomes: Record<string, string[]> = {
   fastify: ['coordinator/api'],
   helmet: ['coordinator/api'],
   'jsonc-parser': ['shared/lib/parse-json.ts'],
-  koffi: ['agent/privileged/brick/system-calls.ts'],
+  koffi: ['agent/privileged/brick/system-calls.ts', 'agent/privileged/work/hold/program/lock.ts'],
   nats: ['shared/runtime'],
   nodemailer: ['coordinator/notify'],
   pino: ['shared/runtime'],

@@ -36,6 +36,7 @@ const Wish = Type.Object({
   id,
   kind: OneOf(['arm', 'stop']),
   fixesLayout: Type.Boolean(),
+  sparesOpenFiles: Type.Boolean(),
 });
 export type Wish = Static<typeof Wish>;
 
@@ -83,6 +84,8 @@ const Kept = Type.Array(
     inode: Type.Number(),
     links: Type.Optional(Type.Array(Type.String())),
     name: Type.Optional(Type.String()),
+    /** Set when the bricks have changed since it was listed. */
+    isSwitched: Type.Optional(Type.Boolean()),
   }),
 );
 export type Kept = Static<typeof Kept>[number];

@@ -17,7 +17,7 @@ import { holdPrefix, openHoldFiles } from './files.ts';
 import { startHelper } from './start-helper.ts';
 
 /** After this time, the next order tests the lock again. */
-const unheldMs = 15 * minuteMs;
+const unheldMs = 5 * minuteMs;
 const limits = { timeoutMs: 6 * minuteMs };
 
 export interface Change {
@@ -28,6 +28,7 @@ export interface Change {
   readonly bricks: readonly NewBrick[];
   readonly isExpansion?: true;
   readonly fixesLayout?: boolean | undefined;
+  readonly sparesOpenFiles?: boolean | undefined;
   readonly mayGoUnheld?: boolean | undefined;
 }
 
@@ -50,7 +51,7 @@ export async function withHold(
     arriving: places[0] ?? { host: '', path: '/' },
     mayGoUnheld: wishes.mayGoUnheld === true,
   };
-  const wish = { fixesLayout: wishes.fixesLayout === true };
+  const wish = { fixesLayout: wishes.fixesLayout === true, sparesOpenFiles: wishes.sparesOpenFiles === true };
   const obstacle = await runTask('arm-hold', { helper, request, wish }, limits).catch(describeError);
   if (obstacle !== null && isExpansion) return { kind: 'busy', message: obstacle };
   let applied: Applied | undefined;
@@ -58,7 +59,7 @@ export async function withHold(
     applied = await command();
   } finally {
     const isRefused = applied?.kind !== 'applied' && applied?.kind !== 'unknown';
-    // The leader gives up by itself if this fails.
+    // If this fails, the leader gives up after its time limit.
     await runTask('end-hold', { helper, isRefused }, limits).catch(() => null);
   }
   if (applied.kind !== 'applied' || obstacle === null) return applied;
@@ -86,6 +87,8 @@ export function watchHolds(edges: HostEdges, server: string): (gluster: Gluster)
     const stats = isOver ? await filesystem.lstat(part === null ? (paths[0] ?? '') : files.part.path) : null;
     const ageMs = clock.now() - (stats?.mtimeMs ?? clock.now());
     if (ageMs > dayMs && (request === null || request.id === part?.request.id)) {
+      // Alone, it would count as new.
+      await files.request.remove();
       for (const path of paths) await filesystem.rm(path, { force: true });
       return [];
     }

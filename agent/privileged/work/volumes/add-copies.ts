@@ -10,7 +10,7 @@ import { describeVolumeType } from '../../../../shared/model/volume/volume-type.
 import { nameOf, positionOf, specOf } from '../../gluster/brick-sets.ts';
 import type { VolumeInfo } from '../../gluster/parse-volume-info.ts';
 import { withHold } from '../hold/holds.ts';
-import { type Applied, applyChange, refused, type Verb } from '../verb.ts';
+import { type Applied, applyChange, refused, type StepEdges, type Verb } from '../verb.ts';
 import { volumeToReconnect } from '../volume-of-step.ts';
 import { problemOfReserve } from './root-brick.ts';
 
@@ -27,26 +27,28 @@ export const addCopies: Verb<'add-copies'> = {
     const { volume } = found;
     const sentence = whyNotAdd(step, volume);
     if (sentence !== null) return refused(sentence);
-    const up = (await edges.gluster.readBricks(volume.name)).filter(({ isUp }) => isUp);
-    const down = volume.bricks.find((brick) => positionOf({ bricks: up }, brick) < 0);
-    if (down !== undefined) return { kind: 'busy', message: `${specOf(down)} is down` };
-    const noReserve = await problemOfReserve(step, volume, edges);
-    if (noReserve !== null) return noReserve;
-    const type = typeWithCopies(step);
-    const force = needsForce(step) ? ['force'] : [];
-    const words = [
-      'volume',
-      'add-brick',
-      volume.name,
-      ...type.split(' '),
-      ...step.bricks.map(specOf),
-      ...force,
-    ];
-    return withHold({ ...step, volume }, edges, () =>
-      applyChange(words, `changed ${volume.name} to ${type}`, edges),
-    );
+    return withHold({ ...step, volume }, edges, () => addIfAllUp(step, volume, edges));
   },
 };
+
+async function addIfAllUp(step: AddCopies, volume: VolumeInfo, edges: StepEdges): Promise<Applied> {
+  const up = (await edges.gluster.readBricks(volume.name)).filter(({ isUp }) => isUp);
+  const down = volume.bricks.find((brick) => positionOf({ bricks: up }, brick) < 0);
+  if (down !== undefined) return { kind: 'busy', message: `${specOf(down)} is down` };
+  const noReserve = await problemOfReserve(step, volume, edges);
+  if (noReserve !== null) return noReserve;
+  const type = typeWithCopies(step);
+  const force = needsForce(step) ? ['force'] : [];
+  const words = [
+    'volume',
+    'add-brick',
+    volume.name,
+    ...type.split(' '),
+    ...step.bricks.map(specOf),
+    ...force,
+  ];
+  return applyChange(words, `changed ${volume.name} to ${type}`, edges);
+}
 
 function whyNotAdd(step: AddCopies, volume: VolumeInfo): string | null {
   const { name, status, bricks } = volume;

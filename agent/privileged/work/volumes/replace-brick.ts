@@ -7,8 +7,8 @@ import { subvolumeSize } from '../../../../shared/model/volume/volume.ts';
 import { positionOf, specOf } from '../../gluster/brick-sets.ts';
 import type { VolumeInfo } from '../../gluster/parse-volume-info.ts';
 import { withHold } from '../hold/holds.ts';
-import { type Applied, applyChange, refused, type Verb } from '../verb.ts';
-import { volumeToReconnect } from '../volume-of-step.ts';
+import { type Applied, applyChange, refused, type StepEdges, type Verb } from '../verb.ts';
+import { type FoundVolume, volumeToRearrange, volumeToReconnect } from '../volume-of-step.ts';
 import { makeBrickDirectory } from './make-brick-directory.ts';
 import { problemOfReserve } from './root-brick.ts';
 
@@ -22,27 +22,48 @@ export const replaceBrick: Verb<'replace-brick'> = {
   },
 
   async apply(step, edges): Promise<Applied> {
-    const found = await volumeToReconnect(step, edges, (volume) => bricksToReach(step, volume));
-    if (!found.ok) return refused(found.sentence);
-    const sentence = whyNotReplace(step, found.volume);
-    if (sentence) return refused(sentence);
-    const { server, mountPoint } = step;
-    const directory = { kind: 'make-brick-directory', server, mountPoint, path: step.new.path } as const;
-    if (!(await makeBrickDirectory.isDone(directory, edges)))
-      return refused(`${step.new.path} is not an empty directory below the mount point ${mountPoint}`);
-    const noReserve = await problemOfReserve(step, found.volume, edges);
-    if (noReserve !== null) return noReserve;
-    const specs = [step.old, step.new].map(specOf);
-    const words = ['volume', 'replace-brick', step.volume, ...specs, 'commit', 'force'];
-    const { peers, uuid } = await edges.gluster.readState();
-    const online = [uuid, ...peers.filter(({ connected }) => connected).map((peer) => peer.uuid)];
-    const old = positionOf(found.volume, step.old);
-    const staying = found.volume.bricks.filter(({ hostUuid }, at) => at !== old && online.includes(hostUuid));
-    return withHold({ server, volume: { ...found.volume, bricks: staying }, bricks: [step.new] }, edges, () =>
-      applyChange(words, `replaced ${specs[0]} by ${specs[1]}`, edges),
+    const before = await ifReplaceable(
+      step,
+      await volumeToReconnect(step, edges, (volume) => bricksToReach(step, volume)),
+      edges,
+    );
+    if (!before.ok) return refused(before.sentence);
+    const state = await edges.gluster.readState().catch(() => null);
+    const offline = state?.peers.filter(({ connected }) => !connected).map(({ uuid }) => uuid) ?? [];
+    const old = positionOf(before.volume, step.old);
+    const bricks = before.volume.bricks.filter(
+      ({ hostUuid }, at) => at !== old && !offline.includes(hostUuid),
+    );
+    return withHold(
+      { server: step.server, volume: { ...before.volume, bricks }, bricks: [step.new] },
+      edges,
+      async () => {
+        const found = await ifReplaceable(step, await volumeToRearrange(step, edges), edges);
+        if (!found.ok) return refused(found.sentence);
+        const specs = [step.old, step.new].map(specOf);
+        const words = ['volume', 'replace-brick', step.volume, ...specs, 'commit', 'force'];
+        return (
+          (await problemOfReserve(step, found.volume, edges)) ??
+          applyChange(words, `replaced ${specs[0]} by ${specs[1]}`, edges)
+        );
+      },
     );
   },
 };
+
+async function ifReplaceable(step: ReplaceBrick, found: FoundVolume, edges: StepEdges): Promise<FoundVolume> {
+  if (!found.ok) return found;
+  const sentence = whyNotReplace(step, found.volume);
+  if (sentence !== null) return { ok: false, sentence };
+  const { server, mountPoint } = step;
+  const directory = { kind: 'make-brick-directory', server, mountPoint, path: step.new.path } as const;
+  return (await makeBrickDirectory.isDone(directory, edges))
+    ? found
+    : {
+        ok: false,
+        sentence: `${step.new.path} is not an empty directory below the mount point ${mountPoint}`,
+      };
+}
 
 function whyNotReplace(step: ReplaceBrick, volume: VolumeInfo): string | null {
   const { name, bricks } = volume;

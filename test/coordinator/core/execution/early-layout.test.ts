@@ -34,9 +34,9 @@ test.each([
   ['cluster.nufa', withVolume({ options: { ...off, 'cluster.nufa': 'on' } }), undefined],
   ['a closed window', { ...withVolume({}), policies: { vol1: { ...autoPolicy, window } } }, undefined],
 ] as [string, StateSpec, true | undefined][])('with %s, fixesLayout is right', (_, spec, expected) => {
-  const { pool, order } = poolAt(addBrick);
+  const { pool } = poolAt(addBrick);
   const state = stateOf(pool, spec);
-  const step = order.step as StepOf<'add-brick'>;
+  const step = recordOf(pool).plan.steps[addBrick] as StepOf<'add-brick'>;
   expect(fixingLayout(step, recordOf(pool).plan, state, viewCluster(state, pool.now)).fixesLayout).toBe(
     expected,
   );

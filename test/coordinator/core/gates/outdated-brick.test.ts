@@ -61,7 +61,7 @@ test('a proposal is replaced once', () => {
 test.each([
   { kind: 'replicate', redundancy: 0 },
   { kind: 'disperse', redundancy: 1 },
-] as const)('$kind: the brick that counts is the one that the agent reads', (type) => {
+] as const)('$kind: the first brick of a server counts, which its agent reads', (type) => {
   const places = ['1:b2', '2:b1', '3:b1', '1:b1', '2:b2', '3:b2'];
   const vol1 = { ...type, members: 3, bricks: places.map((place) => `gluster${place}/vol1`) };
   const state = buildState(
@@ -69,7 +69,7 @@ test.each([
     { change: healing('vol1', 'gluster2') },
   );
   expect(whyBrickOutdated(viewCluster(state, morning).volumes[0]!, 'gluster2' as ServerName)).toBe(
-    'gluster2 cannot add bricks until gluster2:/bricks/b2/vol1 is healed',
+    'gluster2 cannot add bricks until gluster2:/bricks/b1/vol1 is healed',
   );
 });
 

@@ -6,7 +6,7 @@ import { dayMs, minuteMs } from '../../../../../shared/lib/time.ts';
 import { delay } from '../../../../../shared/runtime/delay.ts';
 import { nameOf } from '../../../gluster/brick-sets.ts';
 import type { Answer, Part } from '../files.ts';
-import { type Keeper, openKeeper } from './keep-files.ts';
+import { type Keeper, nameReplacedFiles, openKeeper, type RunningBrick } from './keep-files.ts';
 import {
   beatMs,
   hasBrickFiles,
@@ -25,14 +25,17 @@ import {
 } from './pool.ts';
 import { type Restoration, restoreDirectories } from './restore.ts';
 import { openStage, type Stage } from './stage.ts';
+import { hasRequests } from './watch-clients.ts';
 
 /** A command that has not answered can still change the bricks. A half-added brick joins when an operator has repaired that. */
 const [lateMs, halfAddedMs] = [3 * minuteMs, 7 * dayMs];
 /** Together more than a server with new bricks needs to restart. */
 const mostAttempts = 60;
+const nextRequestMs = 100;
 
 interface Follower extends Pool {
   readonly stages: readonly Stage[];
+  readonly running: readonly RunningBrick[];
   readonly keeper: Keeper;
   part(): Part;
   note(change: Partial<Part>): Promise<void>;
@@ -62,7 +65,7 @@ export async function follow(pool: Pool, earlier: Part | null): Promise<void> {
   const isSwitched = await hasSwitched(pool);
   await poll(
     Number.POSITIVE_INFINITY,
-    async () => (await keeper.release(isSwitched)) || isReplaced(pool),
+    async () => (await keeper.release(isSwitched, pool.request.added.length === 0)) || isReplaced(pool),
     500,
   );
   await answer({ isEnded: true }).catch(() => null);
@@ -90,6 +93,7 @@ async function followerOf(pool: Pool, earlier: Part | null): Promise<Follower> {
   return {
     ...pool,
     stages: added.map((brick) => openStage(brick.path, marked.includes(brick))),
+    running,
     keeper: await openKeeper(running, files.kept),
     part: () => part,
     note(change) {
@@ -135,24 +139,40 @@ async function hasEnded(follower: Follower): Promise<boolean> {
 }
 
 async function carryOut(message: Message, follower: Follower): Promise<void> {
-  const { stages, keeper, note } = follower;
+  const { stages, running, keeper, note, request } = follower;
   if (!('signal' in message)) {
     for (const stage of stages)
       if ('removed' in message) stage.remove(message.removed, message.gfid);
       else stage.put(message);
-  } else if (message.signal === 'arm') {
-    // Copies of large files take time, which must not count.
-    await keeper.keep('before');
-    const job =
-      stages.length === 0 ? null : ({ status: 'running', message: 'waiting for the new bricks' } as const);
-    await note({ phase: 'armed', until: Date.now() + message.limitMs, job });
-    for (const stage of stages) stage.arm(message.roots, message.isHeld);
-  } else if (message.signal === 'publish') {
-    if (await hasEnded(follower)) return;
-    for (const stage of stages) stage.publish();
-    await keeper.keep('held');
-    await note({ phase: 'published' });
-  } else for (const stage of stages) stage[message.signal]();
+    return;
+  }
+  switch (message.signal) {
+    case 'keep': {
+      // The reports can be half a minute old.
+      const spared = message.sparesOpenFiles && request.isDispersed ? running.flatMap(nameReplacedFiles) : [];
+      if (spared.length > 0)
+        throw new MortarError('conflict', `programs write to replaced files: ${spared.join(', ')}`);
+      return keeper.keep('before');
+    }
+    case 'arm': {
+      const job =
+        stages.length === 0 ? null : ({ status: 'running', message: 'waiting for the new bricks' } as const);
+      await note({ phase: 'armed', until: Date.now() + message.limitMs, job });
+      for (const stage of stages) stage.arm(message.roots, message.isHeld);
+      return;
+    }
+    case 'drain':
+      for (const brick of running)
+        while (!(await hasEnded(follower)) && (await hasRequests(brick))) await delay(nextRequestMs);
+      return;
+    case 'publish':
+      if (await hasEnded(follower)) return;
+      for (const stage of stages) stage.publish();
+      await keeper.keep('held');
+      return note({ phase: 'published' });
+    default:
+      for (const stage of stages) stage[message.signal]();
+  }
 }
 
 /** Returns what there is to report. */

@@ -11,6 +11,7 @@ import {
   realpathSync,
   rmSync,
   type Stats,
+  statfsSync,
   statSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -41,6 +42,7 @@ const reopenMs = 3_000;
 const idleMs = 2_000;
 /** A client unlocks a file a second after its last use. */
 const settleMs = 4_000;
+const mostLateBytes = 256 * 1024 ** 2;
 const mostNames = 10;
 
 type NamedFile = NamelessFile & { readonly brick: string; readonly gfid: string; readonly name: string };
@@ -60,8 +62,11 @@ export interface Keeper {
   keep(moment: Moment): Promise<void>;
   /** The names of files that were open, and have no handle. In a hold, a client cannot have lost one that it has closed. */
   lost(wasHeld: boolean): string[];
-  /** Removes the handles that no client needs any more, which are all unless `isSwitched`. Returns whether none is left. */
-  release(isSwitched: boolean): Promise<boolean>;
+  /**
+   * Removes the handles that no client needs any more. Unless `isSwitched`, those are all but the ones of an earlier switch. With `isHealed`,
+   * a write ends a handle too, because it would stay a pending heal. Returns whether none is left.
+   */
+  release(isSwitched: boolean, isHealed: boolean): Promise<boolean>;
 }
 
 /** `file` lists each handle before it is created, so a later process removes what a crash has left. */
@@ -73,7 +78,7 @@ export async function openKeeper(bricks: readonly RunningBrick[], file: StateFil
   const lacksHandle = ({ brick, gfid }: Kept): boolean => statusOf(handleOf(brick, gfid)) === null;
 
   async function note(files: readonly Kept[]): Promise<void> {
-    for (const each of files) kept.set(handleOf(each.brick, each.gfid), each);
+    for (const each of files) Object.assign(kept.getOrInsert(handleOf(each.brick, each.gfid), each), each);
     if (files.length > 0) await save();
   }
 
@@ -106,14 +111,18 @@ export async function openKeeper(bricks: readonly RunningBrick[], file: StateFil
       const isDue = () =>
         withOpen(each, (original) => isSettled(original, each.isWritable && moment === 'unheld')) ?? true;
       if (await poll(settledBy - performance.now(), isDue))
-        createHandle(each, (handle) => withOpen(each, (original) => copy(original, handle)));
+        createHandle(each, (handle) =>
+          withOpen(each, (original) =>
+            copy(original, handle, moment === 'before' ? Number.POSITIVE_INFINITY : mostLateBytes),
+          ),
+        );
     }
   }
 
-  /** A client closes its old descriptor when it switches, and cannot write before that. If it does, a copy is outdated. */
-  function isNeeded(handle: string, each: Kept): boolean {
-    const old = openStatusOf(each);
-    const [times, now] = [`${statusOf(handle)?.mtimeMs} ${old?.mtimeMs}`, performance.now()];
+  /** A client closes its old descriptor when it switches. If it writes there before that, a copy is outdated. */
+  function isNeeded(handle: string, each: Kept, isHealed: boolean): boolean {
+    const [old, own, now] = [openStatusOf(each), statusOf(handle), performance.now()];
+    const times = `${isHealed && own?.mtimeMs} ${old?.ino !== own?.ino && old?.mtimeMs}`;
     const first = watched.getOrInsert(handle, { times, neededAt: now });
     if (old !== undefined && times === first.times) first.neededAt = now;
     return now - first.neededAt < reopenMs;
@@ -131,9 +140,10 @@ export async function openKeeper(bricks: readonly RunningBrick[], file: StateFil
       return namesOf(wasHeld ? missing.filter((each) => openStatusOf(each) !== undefined) : missing);
     },
 
-    async release(isSwitched) {
+    async release(isSwitched, isHealed) {
       for (const [handle, each] of kept) {
-        if (isSwitched && isNeeded(handle, each)) continue;
+        if (isSwitched) each.isSwitched = true;
+        if (each.isSwitched && isNeeded(handle, each, isHealed)) continue;
         const [status, unlinked] = [statusOf(handle), statusOf(unlinkedOf(each))];
         // With another link, a client has given the file a name again.
         if (status?.isFile() && status.nlink === (unlinked?.ino === status.ino ? 2 : 1)) rmSync(handle);
@@ -147,8 +157,8 @@ export async function openKeeper(bricks: readonly RunningBrick[], file: StateFil
 }
 
 /** The task that names the replaced files which programs are writing to. */
-export function nameReplacedFiles({ brick, pid }: { brick: string; pid: number }): string[] {
-  return namesOf(findNameless({ path: brick, pid }).filter((file) => isReplacedAndWritten(file, Date.now())));
+export function nameReplacedFiles(brick: RunningBrick): string[] {
+  return namesOf(findNameless(brick).filter((file) => isReplacedAndWritten(file, Date.now())));
 }
 
 function namesOf(files: readonly Kept[]): string[] {
@@ -192,10 +202,17 @@ function findNameless({ path, pid }: RunningBrick): NamedFile[] {
 }
 
 /** The handle appears only when the copy is complete. */
-function copy(original: number, handle: string): void {
+function copy(original: number, handle: string, mostBytes: number): void {
   const [unfinished, status] = [`${handle}.copy`, statusAt(original, '')];
   try {
-    copyFileSync(pinnedPath(original), unfinished, constants.COPYFILE_FICLONE);
+    // Without reflinks, a copy must neither fill the disk nor keep clients waiting.
+    const { bavail, bsize } = statfsSync(dirname(handle));
+    const fits = status.size <= Math.min(mostBytes, (bavail * bsize) / 2);
+    copyFileSync(
+      pinnedPath(original),
+      unfinished,
+      fits ? constants.COPYFILE_FICLONE : constants.COPYFILE_FICLONE_FORCE,
+    );
     withDescriptor(unfinished, pathOnly, (file) => {
       const attributes = readAttributes(original, wholeDirectory);
       writeDirectory(file, { ...status, mode: status.mode & 0o7777, attributes }, {});

@@ -2,17 +2,19 @@
 // the layouts. README.md has the sequence.
 import { join } from 'node:path';
 import { formatDuration } from '../../../../../shared/lib/duration.ts';
-import { describeError, MortarError } from '../../../../../shared/lib/errors.ts';
+import { describeError, errorCodeOf, MortarError } from '../../../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../../../shared/lib/time.ts';
 import { delay } from '../../../../../shared/runtime/delay.ts';
 import { nameOf } from '../../../gluster/brick-sets.ts';
 import type { Answer, Lead, Wish } from '../files.ts';
 import { fixLayouts, giveRootLayout } from './fix-layouts.ts';
+import type { RunningBrick } from './keep-files.ts';
 import { suspendLazyOpen } from './lazy-open.ts';
-import { type Lock, takeLock, whyLockFails } from './lock.ts';
+import { takeLock, whyLockFails } from './lock.ts';
 import {
   graphOf,
   hasSwitched,
+  isReplaced,
   type Message,
   openOutbox,
   ownBricksOf,
@@ -44,8 +46,8 @@ type Signal = Extract<Message, { signal: string }>;
 interface Leader extends Pool {
   note(change: Partial<Lead>): Promise<void>;
   tell(...messages: Message[]): Promise<void>;
-  /** Sends a signal, and waits for all answers. Returns why one has failed to come, or without `limitMs` throws that. */
-  ask(signal: Signal, limitMs?: number): Promise<string | null>;
+  /** Sends a signal, and waits for all answers. Without `limitMs`, it throws a problem. */
+  ask(signal: Signal, limitMs?: number): Promise<{ problem: string | null; haveAllAnswered: boolean }>;
 }
 
 /** Resolves when the clients are free and the layouts are fixed. After a restart, it only tells the others that the hold has ended. */
@@ -67,7 +69,8 @@ export async function lead(pool: Pool): Promise<void> {
     : work(leader)
   ).catch(async (error: unknown): Promise<Job> => {
     const why = describeError(error).slice(0, 800);
-    if (work === keepOnly) return null;
+    if (work === keepOnly || (await isReplaced(pool))) return null;
+    if (errorCodeOf(error) === 'order-refused') return { status: 'failed', fault: 'unheld', message: why };
     if (await hasSwitched(pool))
       return { status: 'done', message: `the layout is left to GlusterFS: ${why}` };
     return { status: 'failed', message: `cannot prepare ${request.volume} for new bricks: ${why}` };
@@ -84,16 +87,23 @@ async function end({ files, request }: Pool, isUncertain: boolean): Promise<void
 function leaderOf(pool: Pool, note: Leader['note']): Leader {
   const outbox = openOutbox(pool);
   const bricks = [...pool.request.staying, ...pool.request.added].map(nameOf);
+
+  async function tell(...messages: Message[]): Promise<void> {
+    await outbox.add(...messages);
+    if (messages.length === 0 && (await isReplaced(pool)))
+      throw new MortarError('conflict', 'another change has begun');
+  }
+
   return {
     ...pool,
     note,
-    tell: outbox.add,
+    tell,
     async ask(signal, limitMs) {
       await outbox.add(signal);
       const pieces = await outbox.flush();
       let [answers, missing, heard, heardAt] = [new Map<string, Answer>(), bricks, '', performance.now()];
       await poll(limitMs ?? Number.POSITIVE_INFINITY, async () => {
-        await outbox.add();
+        await tell();
         answers = await readAnswers(pool);
         const [settled, behind] = [true, false].map((wanted) =>
           [...answers.values()].filter((each) => (each.pieces >= pieces || each.problem !== null) === wanted),
@@ -109,7 +119,7 @@ function leaderOf(pool: Pool, note: Leader['note']): Leader {
       const problem =
         failure ?? (missing[0] === undefined ? null : `the server of ${missing[0]} does not answer`);
       if (problem !== null && limitMs === undefined) throw new MortarError('command-failed', problem);
-      return problem;
+      return { problem, haveAllAnswered: missing.length === 0 };
     },
   };
 }
@@ -118,6 +128,7 @@ function leaderOf(pool: Pool, note: Leader['note']): Leader {
 async function keepOnly(leader: Leader): Promise<Job> {
   if ((await awaitWish(leader)) === null) return null;
   await suspendLazyOpen(leader).catch(() => null);
+  await leader.ask({ signal: 'keep', sparesOpenFiles: false }, answerMs);
   await leader.ask({ signal: 'arm', roots: [], limitMs: 4 * lockMs, isHeld: false }, answerMs);
   if (await awaitSwitch(leader, 4 * lockMs, null)) await delay(switchMs);
   return null;
@@ -132,19 +143,16 @@ async function expand(leader: Leader): Promise<Job> {
     throw new MortarError('conflict', 'none of its bricks runs on this server');
   await note({ job: running(`copying the directories of ${volume} to the new bricks`) });
   using tracker = trackDirectories(own.path, request.volumeId, stateDirectory);
-  const [whyUnheld] = await Promise.all([whyLockFails(), giveRootLayout(leader, own.path)]);
-  if (whyUnheld !== null && !request.mayGoUnheld) {
-    const message = `the lock that holds clients does not work on ${leader.server}: ${whyUnheld.slice(0, 500)}`;
-    return { status: 'failed', fault: 'unheld', message };
-  }
+  const [trial] = await Promise.all([whyLockFails(), giveRootLayout(leader, own.path)]);
+  if (trial !== null) requireConsent(leader, trial);
   for (let passes = 1; (await timed(() => copyAll(leader, tracker))) > shortPassMs && passes < mostPasses;)
     passes += 1;
   const wish = await awaitWish(leader);
   if (wish === null) return null;
-  const problem = await holdClients(leader, { path: own.path, pid }, tracker, whyUnheld);
-  if (problem === undefined) return null;
+  await suspendLazyOpen(leader);
+  await leader.ask({ signal: 'keep', sparesOpenFiles: wish.sparesOpenFiles });
+  if (!(await holdClients(leader, { path: own.path, pid }, tracker, trial))) return null;
   await end(leader, false);
-  if (problem !== null) throw new MortarError('command-failed', problem);
   const copied = `clients were held while ${volume} got its new bricks`;
   if (!wish.fixesLayout) return { status: 'done', message: copied };
   const [total, beganAt] = [tracker.count(), performance.now()];
@@ -173,33 +181,53 @@ async function copyAll({ tell, ask, note, request }: Leader, tracker: Tracker): 
   await ask({ signal: 'sync' });
 }
 
-/** Returns why a new brick has not got its directories, null if all have, or undefined if GlusterFS has refused the command. */
+/** Returns false if GlusterFS has refused the command. Throws unless all new bricks have got their directories in a hold. */
 async function holdClients(
   leader: Leader,
-  brick: { path: string; pid: number },
+  brick: RunningBrick,
   tracker: Tracker,
-  whyUnheld: string | null,
-): Promise<string | null | undefined> {
+  trial: string | null,
+): Promise<boolean> {
   const { ask, tell, request, storeDirectory, files } = leader;
-  await suspendLazyOpen(leader);
   const passMs = await timed(() => tracker.pass(tell));
-  const clients = await findClients(brick);
-  const [{ roots }, limitMs] = [clients, Math.round(lockMs + 5 * passMs)];
-  await ask({ signal: 'arm', roots, limitMs: limitMs + answerMs, isHeld: whyUnheld === null });
+  // A server that is behind would be armed too late.
+  await ask({ signal: 'sync' });
+  const limitMs = Math.round(lockMs + 5 * passMs);
   const flag = join(storeDirectory, `${files.prefix}locked`);
+  const unheld = (error: unknown): null => requireConsent(leader, describeError(error));
+  const clients = await findClients(brick).catch(unheld);
   const { path: volfile } = await graphOf(leader);
-  await using lock: Lock | null =
-    whyUnheld === null ? await takeLock({ volfile, roots, flag }, limitMs) : null;
-  const untilConnected = watchClients(brick, clients);
+  const roots = clients?.roots ?? ['.'];
+  await using lock =
+    trial === null && clients !== null
+      ? await takeLock({ volfile, roots, flag }, limitMs).catch(unheld)
+      : null;
+  await ask({ signal: 'arm', roots, limitMs: limitMs + answerMs, isHeld: lock !== null });
+  const expectHeld = (): void => {
+    if (!lock?.isHeld()) throw new MortarError('command-failed', 'the clients were not held to the end');
+  };
+  if (lock !== null) expectHeld();
+  const untilConnected = watchClients(brick, clients?.count ?? 0);
   if (!(await awaitSwitch(leader, limitMs, running(`holding the clients of ${request.volume}`))))
-    return undefined;
+    return false;
   await untilConnected();
+  // A request that ended after the last pass would leave a directory under two names.
+  const drained = await ask({ signal: 'drain' }, 1.5 * answerMs);
+  if (!drained.haveAllAnswered) throw new MortarError('command-timed-out', `${drained.problem}`);
   await tracker.pass(tell);
-  if (!lock?.isHeld()) return whyUnheld ?? 'the lock has ended too early';
+  expectHeld();
   const published = await ask({ signal: 'publish' }, answerMs + 3 * passMs);
+  expectHeld();
   // While one brick has its fault, a client that wakes up now is held too.
-  const released = await ask({ signal: 'release' }, published === null ? answerMs : 1_000);
-  return published ?? released;
+  const { problem } = await ask({ signal: 'release' }, published.haveAllAnswered ? answerMs : 1_000);
+  if (problem !== null) throw new MortarError('command-failed', problem);
+  return true;
+}
+
+/** Throws unless an operator has accepted an expansion without a hold. */
+function requireConsent({ request, server }: Leader, why: string): null {
+  if (request.mayGoUnheld) return null;
+  throw new MortarError('order-refused', `the lock that holds clients does not work on ${server}: ${why}`);
 }
 
 /** Null if no order wants the change any more. */

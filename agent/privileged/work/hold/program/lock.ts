@@ -20,7 +20,7 @@ const [setAndWait, forReading, unlocked] = [7, 0, 2];
 const warningLevel = 5;
 /** The unit of the trial has a filesystem of its own here, so a full disk does not matter. */
 const top = '/mnt';
-const trialMs = 30_000;
+const [trialMs, takeMs] = [30_000, 15_000];
 /** A lookup that is not held takes a millisecond. */
 const heldMs = 200;
 
@@ -39,17 +39,21 @@ export interface Lock extends AsyncDisposable {
 /** Takes the lock in a unit of its own, which systemd ends after `limitMs`, whatever else hangs. */
 export async function takeLock(input: Omit<LockInput, 'caller'>, limitMs: number): Promise<Lock> {
   let problem: string | null = null;
+  const stopping = new AbortController();
   rmSync(input.flag, { force: true });
   const unit = ['Description=Mortar: holds the clients of a volume', 'KillSignal=SIGKILL'];
   const ended = createTaskRunner(runCommand)(
     'lock-roots',
     { ...input, caller: process.pid },
-    { timeoutMs: limitMs, unit },
+    { timeoutMs: limitMs, unit, signal: stopping.signal },
   )
     .then(() => 'it has ended', describeError)
     .then((why) => (problem = why));
-  await poll(limitMs, () => problem !== null || existsSync(input.flag));
-  if (problem !== null) throw new MortarError('command-failed', `cannot take the lock: ${problem}`);
+  await poll(takeMs, () => problem !== null || existsSync(input.flag));
+  if (problem !== null || !existsSync(input.flag)) {
+    stopping.abort();
+    throw new MortarError('command-failed', problem ?? 'GlusterFS does not grant it');
+  }
   return {
     isHeld: () => problem === null,
     async [Symbol.asyncDispose]() {

@@ -28,7 +28,8 @@ const sendLimitMs = 30_000;
 export type Message =
   | Directory
   | { readonly removed: string; readonly gfid: string }
-  | { readonly signal: 'sync' | 'publish' | 'release' }
+  | { readonly signal: 'sync' | 'drain' | 'publish' | 'release' }
+  | { readonly signal: 'keep'; readonly sparesOpenFiles: boolean }
   /** `roots` are the directories that clients have mounted. */
   | {
       readonly signal: 'arm';
@@ -131,9 +132,12 @@ export function openInbox(pool: Pool): () => Message[] | null {
   };
 }
 
-export function removePieces({ storeDirectory, files, request }: Pool): void {
-  for (const name of readdirSync(storeDirectory))
-    if (name.startsWith(`${files.prefix}piece.${request.id}.`))
+/** Also those of earlier requests, which the leader may have sent after this server had given up. */
+export async function removePieces({ storeDirectory, files, request }: Pool): Promise<void> {
+  const names = readdirSync(storeDirectory).filter((name) => name.startsWith(`${files.prefix}piece.`));
+  const { id } = (await files.request.read()) ?? {};
+  for (const name of names)
+    if (name.includes(request.id) || (id !== undefined && !name.includes(id)))
       rmSync(join(storeDirectory, name), { force: true });
 }
 

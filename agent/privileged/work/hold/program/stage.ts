@@ -45,7 +45,6 @@ const emptyLayout = '00000001000000000000000000000000';
 export const faultyLayout = '00000001000000000000000100000002';
 
 export interface Stage {
-  readonly brick: string;
   /** The directories as the leader has last described them, until they are published. */
   readonly tree: Tree;
   begin(): void;
@@ -75,6 +74,8 @@ export function openStage(brick: string, takesMarks: boolean): Stage {
   // The handles are outside the brick until it is armed, and then this is a link to them.
   const store = `${top}/${handleStore}`;
   let isSynced = false;
+  /** What `arm` has created, parents first. */
+  const mounted = new Set<string>();
   const hasStarted = (): boolean => unlessGone(() => live.at(gfidLink(rootGfid), {}, () => true)) ?? false;
 
   function link(root: string, gfid: string, parent: Entry, name: string): void {
@@ -114,7 +115,8 @@ export function openStage(brick: string, takesMarks: boolean): Stage {
       const there = live.at(child, { gfid: true }, ({ gfid }) => ({ gfid }));
       if (there === null)
         inParent(staged, child, (from) => inParent(live, child, (to) => renameSync(from, to)));
-      else if (there.gfid === staged.at(child, { gfid: true }, ({ gfid }) => gfid)) merge(child);
+      else if (there.gfid === gfidAt(staged, child)) merge(child);
+      else throw new MortarError('conflict', `${brick} has another ${textOf(child)}`);
     }
     if (found !== null) create(live, found.directory);
   }
@@ -153,7 +155,6 @@ export function openStage(brick: string, takesMarks: boolean): Stage {
   const discard = (): void => rmSync(top, { recursive: true, force: true });
 
   return {
-    brick,
     tree: staged,
     hasStarted,
     discard,
@@ -186,9 +187,10 @@ export function openStage(brick: string, takesMarks: boolean): Stage {
         const names = root === '.' ? [] : root.split('/');
         for (const path of ['.', ...names.map((_, last) => names.slice(0, last + 1).join('/'))]) {
           const directory = staged.at(path, wholeDirectory, (entry) => directoryOf(path, entry));
+          if (directory === null) continue;
           // With the mark, its permissions would count before they are final.
-          if (directory !== null)
-            create(live, { ...directory, attributes: withoutMark(directory.attributes) });
+          create(live, { ...directory, attributes: withoutMark(directory.attributes) });
+          if (path !== '.') mounted.add(path);
         }
         live.at(root, {}, (_, file) =>
           setAttribute(file, attribute.layout, isHeld ? faultyLayout : emptyLayout),
@@ -197,6 +199,9 @@ export function openStage(brick: string, takesMarks: boolean): Stage {
     },
 
     publish() {
+      // A directory that was mounted may have been renamed since.
+      for (const path of [...mounted].reverse())
+        if (gfidAt(live, path) !== gfidAt(staged, path)) inParent(live, path, (place) => rmdirSync(place));
       merge('.');
       withDescriptor(brick, forListing, fsyncSync);
     },
@@ -231,6 +236,10 @@ function inParent(tree: Tree, path: string, change: (place: Buffer, parent: Entr
     return true;
   });
   if (!isDone) throw new MortarError('not-found', `${tree.root} lacks the parent of ${textOf(path)}`);
+}
+
+function gfidAt(tree: Tree, path: string): string | null {
+  return tree.at(path, { gfid: true }, ({ gfid }) => gfid);
 }
 
 function childrenOf(tree: Tree, path: string): string[] {

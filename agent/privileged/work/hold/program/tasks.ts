@@ -13,9 +13,11 @@ import { lead } from './lead.ts';
 import { lockRoots, tryLock } from './lock.ts';
 import {
   filesOf,
+  hasBrickFiles,
   hasSwitched,
   isReplaced,
   type Pool,
+  patiently,
   poll,
   readAnswers,
   removePieces,
@@ -25,6 +27,7 @@ import {
 /** An order that is refused waits for the reports, which costs more than the preparation of a small volume. */
 const prepareMs = 20_000;
 const armMs = 5 * minuteMs;
+const mostAttempts = 30;
 
 interface Arming {
   readonly helper: Helper;
@@ -37,13 +40,9 @@ async function armHold({ helper, request, wish }: Arming): Promise<string | null
   const files = filesOf(helper);
   const [last, led] = [await files.request.read(), await files.lead.read()];
   const isOpen = last?.leader === helper.server && (led?.id !== last.id || led.phase !== 'over');
-  const id = isOpen ? last.id : randomUUID();
-  if (isOpen && (led?.phase === 'armed' || led?.phase === 'switched') && led.id === id)
+  const id = isOpen && isDeepStrictEqual(last, { ...request, id: last.id }) ? last.id : randomUUID();
+  if (isOpen && (led?.phase === 'armed' || led?.phase === 'switched') && led.id === last.id)
     return 'an earlier command may still change the bricks';
-  if (isOpen && !isDeepStrictEqual(last, { ...request, id })) {
-    await files.wish.write({ ...wish, id, kind: 'stop' });
-    return 'the preparation of another change is ending';
-  }
   await files.request.write({ ...request, id });
   await send(files.request.path);
   await startHelper(helper, runCommand);
@@ -87,8 +86,11 @@ async function helpHold(helper: Helper): Promise<void> {
     if (request === null) return;
     const pool = { ...helper, files, request };
     const isLeader = request.leader === helper.server;
-    await Promise.allSettled([isLeader && lead(pool), follow(pool, earlier)]);
-    removePieces(pool);
+    const works = [isLeader && lead(pool), follow(pool, earlier)];
+    await Promise.allSettled(works);
+    // After a failure, the next look of the agent starts this program again.
+    await Promise.all(works);
+    await removePieces(pool);
     if (isLeader) await resumeWhenUnneeded(pool).catch(() => null);
     const { job = null } = (await files.part.read()) ?? {};
     await files.part.write({
@@ -103,9 +105,9 @@ async function helpHold(helper: Helper): Promise<void> {
 /** If only some servers have new bricks, any change of the volume would give its clients different ones. The next hold resumes it then. */
 async function resumeWhenUnneeded(pool: Pool): Promise<void> {
   const haveEnded = async () => (await readAnswers(pool)).values().every(({ isEnded }) => isEnded);
-  await poll(dayMs, async () => (await isReplaced(pool)) || haveEnded(), 200);
-  const isUncertain = (await pool.files.lead.read())?.isUncertain && !(await hasSwitched(pool));
-  if (!isUncertain && !(await isReplaced(pool))) await resumeLazyOpen(pool);
+  await poll(7 * dayMs, async () => (await isReplaced(pool)) || haveEnded(), 500);
+  if (hasBrickFiles(pool) && !(await hasSwitched(pool))) return;
+  await patiently(mostAttempts, async () => (await isReplaced(pool)) || resumeLazyOpen(pool));
 }
 
 export const holdTasks = {

@@ -1,4 +1,4 @@
-// Finds the clients of the leader's brick, and notices when they have connected to it again. A client does that for each new volfile, and
+// Finds the clients of a brick and their requests, and notices when they have connected to it again. A client does that for each new volfile, and
 // then switches before its next request.
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,8 +7,8 @@ import { listFileLinks, socketAt } from '../../../host/open-files.ts';
 import type { RunningBrick } from './keep-files.ts';
 import { poll } from './pool.ts';
 
-/** For the requests that a client has sent before. */
-const drainMs = 1_000;
+/** For the other bricks that a client connects to. */
+const settleMs = 1_000;
 /** Some clients never switch, such as those with a volfile of their own. */
 const stragglerMs = 4_000;
 const longestWaitMs = 10_000;
@@ -19,19 +19,31 @@ export interface Clients {
   readonly roots: readonly string[];
 }
 
-/** Only a state dump shows the mounted directories, also those of hosts without an agent. This one has only the connections. */
-export async function findClients({ path, pid }: RunningBrick): Promise<Clients> {
+/** Only a state dump shows the mounted directories, also those of hosts without an agent. */
+export async function findClients(brick: RunningBrick): Promise<Clients> {
+  return clientsIn(await dumpState(brick, 'fd'), brick.path);
+}
+
+/** Whether a request that changes names, permissions or content is under way. With a quota, one can wait for seconds. */
+export async function hasRequests(brick: RunningBrick): Promise<boolean> {
+  return /^op=(MKDIR|RMDIR|RENAME|UNLINK|ENTRYLK|WRITE|F?SETATTR|F?SETXATTR|F?REMOVEXATTR)$/m.test(
+    await dumpState(brick, 'callpool'),
+  );
+}
+
+/** With one part, a dump takes a millisecond. */
+async function dumpState({ path, pid }: RunningBrick, part: 'fd' | 'callpool'): Promise<string> {
   const options = `/run/gluster/glusterdump.${pid}.options`;
   const directory = mkdtempSync('/run/gluster/mortar-dump-');
   try {
-    writeFileSync(options, `fd=yes\npath=${directory}\n`);
+    writeFileSync(options, `${part}=yes\npath=${directory}\n`);
     process.kill(pid, 'SIGUSR1');
     const dump = await poll(longestWaitMs, () => {
       const name = readdirSync(directory).find((each) => each.includes('.dump.'));
       return name !== undefined && readFileSync(join(directory, name), 'latin1');
     });
-    if (dump === null) throw new MortarError('command-timed-out', `${path} does not list its clients`);
-    return clientsIn(dump, path);
+    if (dump === null) throw new MortarError('command-timed-out', `${path} does not write a state dump`);
+    return dump;
   } finally {
     for (const each of [options, directory]) rmSync(each, { recursive: true, force: true });
   }
@@ -57,7 +69,7 @@ export function clientsIn(dump: string, brick: string): Clients {
 }
 
 /** Call it before the change. The result resolves when all clients have the new volfile, or have had enough time. */
-export function watchClients({ pid }: RunningBrick, { count }: Clients): () => Promise<unknown> {
+export function watchClients({ pid }: RunningBrick, count: number): () => Promise<unknown> {
   const socketsNow = (): Set<number> =>
     new Set(listFileLinks('/proc', pid).flatMap((link) => [socketAt(link)].filter((each) => each !== null)));
   const before = socketsNow();
@@ -66,7 +78,7 @@ export function watchClients({ pid }: RunningBrick, { count }: Clients): () => P
     const haveConnected = (): boolean => {
       const now = seen.union(socketsNow().difference(before));
       if (now.size > seen.size) [seen, changedAt] = [now, performance.now()];
-      return performance.now() - changedAt > (seen.size >= count ? drainMs : stragglerMs);
+      return performance.now() - changedAt > (seen.size >= count ? settleMs : stragglerMs);
     };
     return poll(longestWaitMs, haveConnected, 50);
   };

@@ -69,7 +69,7 @@ test('the command runs within the hold, which gets the consent of the step', asy
   const result = await runStep({ ...step, ...{ fixesLayout: true as const } }, edges);
   expect(result).toEqual({ kind: 'done', message: 'added 1 brick to dist' });
   expect(calls).toEqual([
-    [0, ['/b/c/dist'], false, { fixesLayout: true }],
+    [0, ['/b/c/dist'], false, { fixesLayout: true, sparesOpenFiles: false }],
     [1, false],
   ]);
 });

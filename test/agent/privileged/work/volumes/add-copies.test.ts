@@ -4,6 +4,7 @@ import type { VerbEdges } from '../../../../../agent/privileged/orders/table.ts'
 import { addCopies } from '../../../../../agent/privileged/work/volumes/add-copies.ts';
 import type { AddCopies } from '../../../../../shared/model/plan/add-copies.ts';
 import { systemFilesystem } from '../../../../../shared/runtime/filesystem.ts';
+import { runTaskWithoutHolds } from '../../../../support/agent/run-task.ts';
 
 /** `a1 b1` are the bricks a:/1 and b:/1. The server `x` has its bricks down. */
 const bricksIn = (text: string) =>
@@ -25,7 +26,12 @@ async function add(present: string, added: string, volume: object = {}) {
     readBricks: async () => bricks,
     change: async (words: string[]) => commands.push(words.join(' ')) && { kind: 'accepted' },
   };
-  const edges = { gluster, filesystem: systemFilesystem, storeDirectory: '/nonexistent' };
+  const edges = {
+    gluster,
+    filesystem: systemFilesystem,
+    storeDirectory: '/nonexistent',
+    runTask: runTaskWithoutHolds,
+  };
   const step = { volume: 'v', volumeId: 'id', bricks: bricksIn(added), isArbiter: true };
   return {
     commands,

@@ -86,7 +86,7 @@ describe.skipIf(!canMakeBricks)('a stage', () => {
   ])('follows %s', async (_, change) => {
     const { old, brick, stage, pass } = open();
     await pass();
-    stage.arm(['.'], true);
+    stage.arm(['.', 'a/b'], true);
     old.asClient(change);
     await pass();
     stage.publish();

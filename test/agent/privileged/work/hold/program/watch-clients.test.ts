@@ -1,3 +1,4 @@
+// Reads the clients of a brick from its state dump.
 import { expect, test } from 'vitest';
 import { clientsIn } from '../../../../../../agent/privileged/work/hold/program/watch-clients.ts';
 
