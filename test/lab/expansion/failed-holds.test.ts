@@ -38,10 +38,11 @@ for (const distribution of triedDistributions()) {
       await sh(
         `gluster volume set ${name} network.ping-timeout 5; mkdir -p /mnt/${name}/early/inner /mnt/${name}/gone`,
       );
+      // After a pause, a dispersed volume refuses writes to a replaced file anyway.
       const clients = await startRestlessClients(
         name,
         [{ server: mortar.lab.server(2), isIdle: true }],
-        true,
+        shape !== 'disperse 2+1',
       );
       onTestFinished(async () => {
         await clients.unmount();
