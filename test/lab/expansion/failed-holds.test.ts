@@ -32,6 +32,14 @@ for (const distribution of triedDistributions()) {
     });
     afterAll(() => mortar?.stop());
 
+    async function remove(name: string): Promise<void> {
+      await onAll(`rm -f ${hook}; systemctl stop 'stat-*'; umount -l /mnt/${name} || true`);
+      await sh(
+        `gluster --mode=script volume stop ${name} force; gluster --mode=script volume delete ${name}`,
+      );
+      await onAll('rm -rf /bricks/b?/*');
+    }
+
     /** Its clients run on the second server and hold nameless files, but change no directories. */
     async function createVolume(name: string, shape: Shape) {
       await makeVolume(mortar.lab.servers, { name, shape, slot: '/bricks/b1' });
@@ -44,14 +52,7 @@ for (const distribution of triedDistributions()) {
         [{ server: mortar.lab.server(2), isIdle: true }],
         shape !== 'disperse 2+1',
       );
-      onTestFinished(async () => {
-        await clients.unmount();
-        await onAll(`rm -f ${hook}; systemctl stop 'stat-*'; umount -l /mnt/${name} || true`);
-        await sh(
-          `gluster --mode=script volume stop ${name} force; gluster --mode=script volume delete ${name}`,
-        );
-        await onAll('rm -rf /bricks/b?/*');
-      }, planLimitMs);
+      onTestFinished(() => clients.unmount().then(() => remove(name)), planLimitMs);
       await untilReported(mortar, name, shapes[shape].bricks);
       return clients;
     }
@@ -172,6 +173,24 @@ for (const distribution of triedDistributions()) {
         sh(
           'sleep 5; touch /run/written; while systemctl is-active --quiet writer; do sleep 0.1; done; cmp /run/wanted /run/read',
         ),
+      );
+    });
+
+    test('a slow rename that began before the switch is waited for', {
+      timeout: 2 * planLimitMs,
+    }, async () => {
+      await sh(`gluster volume create slow gluster1:/bricks/b1/slow-1; gluster volume set slow debug.delay-gen posix
+        gluster volume set slow delay-gen.enable rename delay-gen.delay-percentage 100 delay-gen.delay-duration 8000000
+        gluster volume start slow; mkdir /mnt/slow; mount -t glusterfs gluster1:slow /mnt/slow; mkdir -p /mnt/slow/a/inner /mnt/slow/b
+        printf '#!/bin/sh\\nsystemd-run mv /mnt/slow/a /mnt/slow/b; sleep 0.3\\n' | install /dev/stdin ${hook}`);
+      onTestFinished(() => remove('slow'), planLimitMs);
+      await untilReported(mortar, 'slow', 1);
+      expect(JSON.stringify(await carryOut(mortar, '/v1/volumes/slow/plans', { goal: 'grow' }))).toContain(
+        'clients were held',
+      );
+      await expectEqualDirectories(mortar.lab.servers, 'slow');
+      await expectIntact(async () =>
+        expect(await sh('cd /mnt/slow; find * | sort')).toBe('b\nb/a\nb/a/inner\n'),
       );
     });
 

@@ -41,13 +41,20 @@ for (const distribution of triedDistributions()) {
           'cannot be changed now: new TLS connections',
         ),
       );
-      await server.sh(`seq 1000 >/mnt/films/d/before; ${renew(365)}`);
+      await server.sh(`cd /mnt/films/d; seq 1000 >before
+        systemd-run --unit holder --remain-after-exit sh -ec 'cd /mnt/films/d; exec 3>tmp 4<tmp; rm tmp
+          until [ -e after ]; do echo x >&3; sleep 0.1; done; grep -q x <&4; touch /run/kept'
+        ${renew(365)}`);
 
       const isDone = async () => (await mortar.get('/v1/plans?status=done')).items[0] ?? null;
       const { id } = await mortar.until('the expansion', isDone, planLimitMs);
-      expect(JSON.stringify(await mortar.get(`/v1/plans/${id}`))).not.toContain('not protected');
+      expect(JSON.stringify(await mortar.get(`/v1/plans/${id}`))).toContain('clients were held');
       await server.sh('cd /mnt/films/d; cp before after');
-      await expectIntact(() => server.sh('seq 1000 | cmp - /mnt/films/d/after'));
+      await expectIntact(() =>
+        server.sh(
+          'seq 1000 | cmp - /mnt/films/d/after; timeout 10 sh -c "until [ -e /run/kept ]; do sleep 0.1; done"',
+        ),
+      );
       await server.sh('rm /bricks/b1/filler');
       expect(await findings()).toEqual([]);
     });

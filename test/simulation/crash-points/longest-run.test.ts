@@ -1,15 +1,15 @@
 // Checks the time after which the coordinator considers an order ended. It must be at least the sum of the time limits of all commands, for
 // every kind of step.
 import { expect, test } from 'vitest';
+import { holdLimitsMs } from '../../../agent/privileged/work/hold/holds.ts';
 import { longestRunMs } from '../../../coordinator/core/execution/latest-possible-end.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
+import { isAdding } from '../../../shared/model/plan/step.ts';
 import { signAsCoordinator } from '../../../shared/protocol/signing.ts';
 import { createCrashWorld, self, signingKeys } from './crash-world.ts';
 import { verbExamples } from './verb-examples.ts';
 
 const examples = Object.values(verbExamples).flat();
-/** The work on directories runs in the background. directory-guard.test.ts shows that an order waits only so long for it. */
-const directoryWaitsMs = 150_000;
 
 test.each(examples)('to $name takes no longer than an order is waited for', async ({ prepare }) => {
   const world = await createCrashWorld();
@@ -19,10 +19,9 @@ test.each(examples)('to $name takes no longer than an order is waited for', asyn
   const server = world.pool.server(self);
   const { runCommand } = server;
   let limitMs = 0;
-  let waitMs = 0;
+  const waitMs = isAdding(step) ? holdLimitsMs.arm + holdLimitsMs.end : 0;
   const counted: typeof runCommand = (command) => {
     if (command.signal === undefined) limitMs += command.timeoutMs;
-    else waitMs = directoryWaitsMs;
     return runCommand(command);
   };
   Object.assign(server, { runCommand: counted });

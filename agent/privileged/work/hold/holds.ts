@@ -18,7 +18,8 @@ import { startHelper } from './start-helper.ts';
 
 /** After this time, the next order tests the lock again. */
 const unheldMs = 5 * minuteMs;
-const limits = { timeoutMs: 6 * minuteMs };
+/** They count towards the longest run of an order. */
+export const holdLimitsMs = { arm: 160_000, end: 20_000 };
 
 export interface Change {
   readonly server: string;
@@ -52,7 +53,11 @@ export async function withHold(
     mayGoUnheld: wishes.mayGoUnheld === true,
   };
   const wish = { fixesLayout: wishes.fixesLayout === true, sparesOpenFiles: wishes.sparesOpenFiles === true };
-  const obstacle = await runTask('arm-hold', { helper, request, wish }, limits).catch(describeError);
+  const obstacle = await runTask(
+    'arm-hold',
+    { helper, request, wish },
+    { timeoutMs: holdLimitsMs.arm },
+  ).catch(describeError);
   if (obstacle !== null && isExpansion) return { kind: 'busy', message: obstacle };
   let applied: Applied | undefined;
   try {
@@ -60,7 +65,7 @@ export async function withHold(
   } finally {
     const isRefused = applied?.kind !== 'applied' && applied?.kind !== 'unknown';
     // If this fails, the leader gives up after its time limit.
-    await runTask('end-hold', { helper, isRefused }, limits).catch(() => null);
+    await runTask('end-hold', { helper, isRefused }, { timeoutMs: holdLimitsMs.end }).catch(() => null);
   }
   if (applied.kind !== 'applied' || obstacle === null) return applied;
   return {

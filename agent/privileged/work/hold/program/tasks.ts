@@ -26,7 +26,7 @@ import {
 
 /** An order that is refused waits for the reports, which costs more than the preparation of a small volume. */
 const prepareMs = 20_000;
-const armMs = 5 * minuteMs;
+const armMs = 2 * minuteMs;
 const mostAttempts = 30;
 
 interface Arming {
