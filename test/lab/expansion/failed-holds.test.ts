@@ -91,6 +91,9 @@ for (const distribution of triedDistributions()) {
       await onAll("systemctl stop 'stat-*'");
       await expectFilesKept(name, clients);
       await expectIntact(async () => expect(await clients.findWrong()).toEqual([]));
+      const isHealed = async () =>
+        !/entries: [1-9]/.test(await sh(`gluster volume heal ${name} info || true`));
+      await mortar.until('the heals', isHealed);
       await expectEqualDirectories(mortar.lab.servers, name);
     }
 

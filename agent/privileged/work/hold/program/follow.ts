@@ -1,5 +1,6 @@
 // The work of every server in a hold, also of the leader's: it builds the directories of its new bricks, and keeps the open files of its
 // old ones. After a failure or a restart, it takes back what is unfinished, and restores the directories if the bricks were added.
+import { setPriority } from 'node:os';
 import { counted } from '../../../../../shared/lib/counted.ts';
 import { describeError, MortarError } from '../../../../../shared/lib/errors.ts';
 import { dayMs, minuteMs } from '../../../../../shared/lib/time.ts';
@@ -155,6 +156,8 @@ async function carryOut(message: Message, follower: Follower): Promise<void> {
       return keeper.keep('before');
     }
     case 'arm': {
+      // Clients will be waiting for this process.
+      setPriority(0);
       const job =
         stages.length === 0 ? null : ({ status: 'running', message: 'waiting for the new bricks' } as const);
       await note({ phase: 'armed', until: Date.now() + message.limitMs, job });

@@ -6,6 +6,7 @@ import { attribute, clientAttributes, msOf, timesIn } from '../../../brick/attri
 import { type Attributes, type Entry, isDirectory, textOf } from '../../../brick/entry.ts';
 import { attributeOf, setAttribute, statusAt } from '../../../brick/system-calls.ts';
 import { openTree, type Tree } from '../../../brick/tree.ts';
+import { requestChange } from '../../../gluster/gluster-cli.ts';
 import { subvolumesIn } from '../../../gluster/parse-client-graph.ts';
 import { withMounts, withoutQuorum } from '../../../mount/fresh-mounts.ts';
 import { listSubdirectories, type Permissions, wholeDirectory, writeDirectory } from './directory.ts';
@@ -64,6 +65,9 @@ export async function restoreDirectories(
     },
     options,
   );
+  // A copy that a lookup has created gets its permissions from a heal.
+  if (setSize > 1)
+    await requestChange(['volume', 'heal', pool.request.volume], { runCommand, command: 'gluster' });
 }
 
 /** Returns the subdirectories. */
