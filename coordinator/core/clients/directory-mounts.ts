@@ -9,11 +9,11 @@ import type { Cluster, ClusterServer } from '../cluster/cluster.ts';
 import { allowOption, readAllowList } from './allow-list.ts';
 
 /** Mounts of hosts without an agent are unknown, unless auth.allow names their directory. */
-export function hasDirectoryMounts({ servers }: Cluster, volume: Volume): boolean {
+export function hasDirectoryMounts({ servers }: Cluster, volume: Pick<Volume, 'name' | 'options'>): boolean {
   return allowsDirectory(volume) || withMountedDirectory(servers).has(volume.name);
 }
 
-function allowsDirectory({ options }: Volume): boolean {
+function allowsDirectory({ options }: Pick<Volume, 'options'>): boolean {
   return readAllowList(options[allowOption] ?? '')
     .keys()
     .some((directory) => directory !== '/');

@@ -18,7 +18,12 @@ import {
   type ShareName,
   withShareDefaults,
 } from '../../../shared/model/share/share.ts';
-import { clientProblems, isUnspecified, sortedClients } from '../../../shared/model/share/share-clients.ts';
+import {
+  clientProblems,
+  coversClient,
+  isUnspecified,
+  sortedClients,
+} from '../../../shared/model/share/share-clients.ts';
 import { noShares, type ShareIntents } from '../../../shared/model/share/share-intents.ts';
 import { longestOptionValue } from '../../../shared/model/volume/volume-options.ts';
 import { allowOption, readAllowList } from '../clients/allow-list.ts';
@@ -29,6 +34,7 @@ import type { State } from '../cluster/state.ts';
 import { isDeclaredVolume, noSuchVolume } from '../cluster/unknown-names.ts';
 import { hadTimeToReport, whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { whyTooMuch } from '../growth/promised-space.ts';
+import { whyNoDirectoryMount } from '../hazards/shards-hidden.ts';
 import { whyNoShare } from './why-no-share.ts';
 
 export type ShareChange =
@@ -125,6 +131,9 @@ export function changeShares(state: State, cluster: Cluster, change: ShareChange
     (client) => !changed.allow.includes(sortedClients([client])[0] ?? client),
   );
   const share = { ...changed, allow: [...changed.allow, ...added] };
+  const newClient = share.allow.find((client) => !coversClient(known.allow, client));
+  const unsafe = newClient && whyNoDirectoryMount(state, cluster, known.volume);
+  if (unsafe) return refuse('conflict', `cannot allow ${newClient} for ${known.name}, because ${unsafe}`);
   return replace(state, cluster, others, share, { deleted, adopted }, known.size);
 }
 
@@ -200,6 +209,14 @@ function create(
   }
   if (found === undefined && !isDeclaredVolume(state, volume))
     return refuse('not-found', noSuchVolume(cluster, volume));
+  // A share that is already set up must not block the declaration that restores it.
+  const isSetUp = isRestored && found !== undefined && limitBytes !== null && admits(found, share);
+  const unsafe = isSetUp ? null : whyNoDirectoryMount(state, cluster, volume);
+  if (unsafe !== null)
+    return refuse(
+      'conflict',
+      `cannot create the share ${name}, because ${unsafe}. Use a volume without sharding`,
+    );
   const why = whyNoShare(state, cluster, found, share);
   if (why !== null) return refuse('conflict', why);
   const mustBeUnused = !mayHaveFiles && before === undefined;

@@ -3,11 +3,15 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared/declared-volumes.ts';
-import { whyNotAfterStart, whyNotWithoutQuota } from '../../../shared/model/volume/unsettable-options.ts';
+import {
+  ownHostsOption,
+  whyNotAfterStart,
+  whyNotWithoutQuota,
+} from '../../../shared/model/volume/unsettable-options.ts';
 import { hasQuota } from '../../../shared/model/volume/volume.ts';
 import { isSameValue } from '../../../shared/model/volume/volume-options.ts';
 import { describeVolumeType } from '../../../shared/model/volume/volume-type.ts';
-import { allowOption, isSameAllowList, withPeerNames } from '../clients/allow-list.ts';
+import { allowOption, isSameAllowList, readAllowList, withPeerNames } from '../clients/allow-list.ts';
 import {
   type AccessSituation,
   accessOptions,
@@ -20,6 +24,7 @@ import { withShareAccess } from '../clients/share-access.ts';
 import { declaredClients, declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
 import { variantsOf } from '../cluster/volume-reports.ts';
 import { whyBrickVersionsDiffer } from '../hazards/mixed-versions.ts';
+import { whyNoDirectoryMount } from '../hazards/shards-hidden.ts';
 
 export interface VolumeDifferences {
   readonly options: readonly WantedOption[];
@@ -27,7 +32,7 @@ export interface VolumeDifferences {
   readonly needsStart: boolean;
   /** Differences that no plan of the declaration resolves, one sentence each. */
   readonly told: readonly string[];
-  /** Options that Gluster cannot change after the volume was started, with the reason. Such a declaration is refused. */
+  /** Options that cannot or must not be set on this volume, with the reason. Such a declaration is refused. */
   readonly refused: readonly { readonly option: string; readonly sentence: string }[];
 }
 
@@ -102,15 +107,28 @@ export function compareOptions(
     !hasQuota(volume) && whyNotWithoutQuota(name, option) !== null;
   told.push(...differing.filter(isEarly).flatMap(({ option }) => whyNotWithoutQuota(name, option) ?? []));
   const refused = differing.flatMap(({ option, value }) => {
+    if (option === allowOption) return refuseNewDirectory(situation, value);
     const sentence = volume.status === 'created' ? null : whyNotAfterStart(name, option, value);
     return sentence === null ? [] : [{ option, sentence }];
   });
-  const isRefused = ({ option }: WantedOption): boolean => refused.some((each) => each.option === option);
+  // The record of own hosts changes only with the list.
+  const isRefused = ({ option }: WantedOption): boolean =>
+    refused.some((each) => each.option === (option === ownHostsOption ? allowOption : option));
   return {
     options: differing.filter((each) => !isShard(each) && !isEarly(each) && !isRefused(each)),
     told,
     refused,
   };
+}
+
+function refuseNewDirectory(
+  { state, cluster, volume: { volume } }: AccessSituation,
+  list: string,
+): VolumeDifferences['refused'] {
+  const present = readAllowList(volume.options[allowOption] ?? '');
+  const added = [...readAllowList(list).keys()].find((each) => each !== '/' && !present.has(each));
+  const why = added && whyNoDirectoryMount(state, cluster, volume.name);
+  return why ? [{ option: allowOption, sentence: `cannot allow mounts of ${added}, because ${why}` }] : [];
 }
 
 /** Own hosts that come and go are no difference (repairs/access-repairs.ts). An exported value of a list that is not kept stays as it is. */

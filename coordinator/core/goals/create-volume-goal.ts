@@ -13,6 +13,7 @@ import type { State } from '../cluster/state.ts';
 import { unreadOn } from '../cluster/unread.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { closedCreationGates } from '../gates/pool-gates.ts';
+import { whyNoSharding } from '../hazards/shards-hidden.ts';
 import { isSlotAwaited } from '../placement/awaited-servers.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkAllowed } from '../plans/checks/check-allowed.ts';
@@ -44,7 +45,9 @@ export const createVolumeGoal: GoalRule<'create-volume'> = {
       const kind = requested ? 'blocked' : 'nothing-to-do';
       return answerWithoutPlan({ volume: name, kind, what: `there is a volume ${name} already` });
     }
-    const refusal = requested && (whyNotRequestable(state, name) ?? whyNoClients(state, requested.allow));
+    const refusal =
+      (requested && (whyNotRequestable(state, name) ?? whyNoClients(state, requested.allow))) ??
+      whyNoSharding(state, cluster, declared);
     if (refusal) return answerWithoutPlan({ volume: name, kind: 'blocked', what: refusal });
     const pool = poolFor(state, cluster);
     const names = pool.servers.map((server) => server.name);

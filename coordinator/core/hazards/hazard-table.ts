@@ -35,6 +35,7 @@ import { restoreRevertsBricks } from './restore-reverts-bricks.ts';
 import { rootAttributesLost } from './root-attributes-lost.ts';
 import { shardsCorrupted } from './shards-corrupted.ts';
 import { shardsDiverted } from './shards-diverted.ts';
+import { shardsHidden } from './shards-hidden.ts';
 import { sizesOutdated } from './sizes-outdated.ts';
 import { snapshotsFillPool } from './snapshots-fill-pool.ts';
 import { thinArbiter } from './thin-arbiter.ts';
@@ -54,6 +55,7 @@ export const hazardTable: readonly Hazard[] = [
   filesHidden,
   shardsCorrupted,
   shardsDiverted,
+  shardsHidden,
   movesLimited,
   allowListIncomplete,
   allowListOutdated,

@@ -56,6 +56,12 @@ function whyCovered(
   return text === other ? `${text} is listed twice` : `${text} is part of ${other}: leave one of the two out`;
 }
 
+/** Whether `allow` admits every address of `client`. */
+export function coversClient(allow: readonly string[], client: string): boolean {
+  const inner = parseNetwork(client);
+  return allow.map(parseNetwork).some((outer) => inner && outer && isWithinNetwork(inner, outer));
+}
+
 /** Whether `client`, in canonical notation, is the address that no host has. */
 export function isUnspecified(client: string): boolean {
   return client === '0.0.0.0' || client === '::';

@@ -125,7 +125,7 @@ export function hasQuota(volume: Pick<Volume, 'options'>): boolean {
   return isOptionOn(volume, 'features.quota', false);
 }
 
-export function isSharded(volume: Volume): boolean {
+export function isSharded(volume: Pick<Volume, 'options'>): boolean {
   return isOptionOn(volume, 'features.shard', false);
 }
 

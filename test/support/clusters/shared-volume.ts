@@ -22,16 +22,18 @@ interface Settings {
   changes?: Partial<ShareChanges>;
   lookupOptimize?: 'on' | 'off';
   aggregateSize?: string;
+  isSharded?: boolean;
 }
 
 /** The volume has 100 GiB, half of them free. `seen` are the shares that its bricks report; without it, it has no quota. */
 export function stateWith(
   shares: readonly Share[],
-  { seen, allow, changes, lookupOptimize = 'off', aggregateSize = '0' }: Settings = {},
+  { seen, allow, changes, lookupOptimize = 'off', aggregateSize = '0', isSharded }: Settings = {},
 ): State {
   const options = {
     'cluster.lookup-optimize': lookupOptimize,
     'performance.aggregate-size': aggregateSize,
+    ...(isSharded && { 'features.shard': 'on' }),
     ...(seen === undefined ? {} : { 'features.quota': 'on' }),
     ...(allow === undefined ? {} : { 'auth.allow': allow }),
   };

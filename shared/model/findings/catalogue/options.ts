@@ -39,4 +39,11 @@ export const aboutOptions = {
     remedy:
       'Delete files, or enlarge the disks of that subvolume. A lower limit gains time while more than 1% is free. Set it in cluster.toml if it is there, or else: gluster volume set VOLUME cluster.min-free-disk 1%.',
   },
+  'shards-hidden': {
+    severity: 'critical',
+    cause:
+      'A deletion through a mount of a directory creates a second .shard there, which hides the real one from new mounts.',
+    remedy:
+      'Unmount the directories of VOLUME, and mount only the whole volume. Delete its shares, keeping their files, and remove other directories from auth.allow. This repairs no earlier damage: compare files larger than one shard with a backup, through a new mount.',
+  },
 } as const satisfies Record<string, FindingKind>;

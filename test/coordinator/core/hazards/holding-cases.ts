@@ -184,6 +184,13 @@ export const holdingCases: Record<string, HazardCase> = {
     holds: moves,
     replans,
   },
+  'hidden shards': {
+    of: 'shards-hidden',
+    appears: set({ 'features.shard': 'on' }),
+    says: /is sharded/,
+    holds: moves,
+    replans,
+  },
   'half-added bricks': {
     of: 'bricks-half-added',
     appears: {

@@ -70,6 +70,20 @@ export const optionCases: typeof findingCases = [
       ],
     ],
   ]),
+  [
+    'a sharded volume with clients for a directory',
+    () =>
+      foundWith({ 'features.shard': 'on', 'auth.allow': '/a(10.0.5.1)' }).filter(
+        ([code]) => code === 'shards-hidden',
+      ),
+    [
+      [
+        'shards-hidden',
+        'vol1',
+        'vol1 is sharded, and clients mount or may mount its directories: a deletion there can make large files read wrong',
+      ],
+    ],
+  ],
   ['nothing of a sharded volume above its limit', () => foundWith(sharded('40%')), []],
   ['nothing of that limit without shards', () => foundWith({ 'cluster.min-free-disk': '60%' }), []],
 ];
