@@ -128,12 +128,15 @@ export async function readSessions(volume: VolumeName, edges: InfoEdges): Promis
   return parseSessions(await readInfoFile(volume, edges));
 }
 
-/** Returns the longest normal time between two health checks of a volume's bricks; infinite if they are turned off. */
-export async function readHealthCheckLimitMs(volume: VolumeName, edges: InfoEdges): Promise<number> {
+/** Returns the interval of a volume's health checks in seconds, and the longest normal time between two; null if they are turned off. */
+export async function readHealthCheck(
+  volume: VolumeName,
+  edges: InfoEdges,
+): Promise<{ interval: number; limitMs: number } | null> {
   const info = await readInfoFile(volume, edges);
   const interval = Number(valueIn('storage.health-check-interval', info) ?? 30);
   const timeout = Number(valueIn('storage.health-check-timeout', info) ?? 20);
-  return interval === 0 ? Infinity : (interval + timeout) * 1_000;
+  return interval === 0 ? null : { interval, limitMs: (interval + timeout) * 1_000 };
 }
 
 /** Returns the options that were set with `gluster volume set all`. */

@@ -1,15 +1,14 @@
 // The health check of GlusterFS stops a brick whose disk has no room for one small file. Then no file can be deleted and no brick added, so
 // Mortar suspends the check until the disks have room.
+import { isSuspension, suspension } from '../../../shared/model/volume/health-check.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
 
 export const healthCheckOption = 'storage.health-check-interval';
 
-/** This many seconds are added to the interval, so that the value keeps the former one, and differs from what an operator would set. */
-const suspension = 1_000_000_000;
-
-const defaultInterval = '30';
+/** A step cannot remove an option. GlusterFS stores the sign, which tells a restored default from the 30 of an operator. */
+const defaultInterval = '+30';
 
 /** Between a failed check and the end of the process, with a margin. */
 const endingSeconds = 35;
@@ -21,13 +20,15 @@ function intervalOf({ options }: Volume): number {
 /** The value that suspends the check; null if none runs. */
 export function suspendedInterval(volume: Volume): string | null {
   const interval = intervalOf(volume);
-  return interval > 0 && interval < suspension ? `${suspension + interval}` : null;
+  if (!(interval > 0 && interval < suspension)) return null;
+  const isDefault = (volume.options[healthCheckOption] ?? defaultInterval) === defaultInterval;
+  return `${suspension + (isDefault ? 0 : interval)}`;
 }
 
 /** The value before Mortar has suspended the check; null if it has not. */
 export function formerInterval(volume: Volume): string | null {
-  const former = intervalOf(volume) - suspension;
-  return former > 0 && former < suspension ? `${former}` : null;
+  const interval = intervalOf(volume);
+  return isSuspension(interval) ? `${interval - suspension || defaultInterval}` : null;
 }
 
 /** The options without a suspension, and without the default that remains of one. */

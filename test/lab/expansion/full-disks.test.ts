@@ -5,6 +5,8 @@ import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
 import { makeVolume, mountCommand, shapes } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
+import { whileFrozen } from '../machinery/faults/freeze-filesystem.ts';
+import { untilFindings } from '../machinery/operator/terminal.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { type MortarLab, planLimitMs, startMortarLab } from '../mortar.ts';
 
@@ -15,6 +17,7 @@ const volumes = [
   { name: 'parts', shape: 'disperse 2+1', slot: '/bricks/b4' },
 ] as const;
 const names = volumes.map(({ name }) => name).join(' ');
+const stoppedBrick = /^Brick .* N +N\/A/m;
 
 /**
  * On a busy machine, the writer is too slow to outrun the reserve. On XFS, attributes take the last blocks, and only a check that has to
@@ -33,6 +36,13 @@ for (const distribution of triedDistributions()) {
     const sh = (script: string) => mortar.lab.server(1).sh(script, { timeoutMs: 120_000 });
     const onEachDisk = (act: (server: MortarLab['lab']['servers'][number], slot: string) => Promise<void>) =>
       Promise.all(mortar.lab.servers.flatMap((server) => volumes.map(({ slot }) => act(server, slot))));
+    const intervals = () =>
+      Promise.all(
+        volumes.map(
+          async ({ name }) =>
+            /health-check-interval: (.*)/.exec(await sh(`gluster volume info ${name}`))?.[1],
+        ),
+      );
     const growthOf = async (volume: string) => {
       const { items } = await mortar.get(`/v1/plans?volume=${volume}`);
       const plan = items.find(({ id }: { id: string }) => id.startsWith('grow'));
@@ -49,7 +59,8 @@ for (const distribution of triedDistributions()) {
       });
       for (const volume of volumes) await makeVolume(mortar.lab.servers, volume);
       await sh(`for name in ${names}; do
-        mkdir /mnt/$name/old; seq 9999 >/mnt/$name/old/kept; gluster volume set $name storage.health-check-interval 7
+        mkdir /mnt/$name/old; seq 9999 >/mnt/$name/old/kept
+        [ $name = plain ] || gluster volume set $name storage.health-check-interval 7
       done`);
       await onEachDisk((server, slot) => server.fillFilesystem(slot, 20 * 1024 ** 2));
       await sh(`for name in ${names}; do dd if=/dev/zero of=/mnt/$name/large bs=1M count=60 || true; done`);
@@ -86,18 +97,43 @@ for (const distribution of triedDistributions()) {
       await expectIntact(() => sh(`${fresh}; seq 9999 | cmp - /mnt/new-${name}/old/kept`));
     });
 
+    test('are noticed if they hang while the health check is suspended', async () => {
+      const hanging = async () => (await mortar.get('/v1/findings?code=disk-not-answering')).items;
+      expect([await intervals(), await hanging()]).toEqual([
+        ['1000000000', ...Array(3).fill('1000000007')],
+        [],
+      ]);
+      await whileFrozen(mortar.lab.server(2), '/bricks/b3', async () => {
+        const { sentence } = await mortar.until('the finding', async () => (await hanging())[0], 240_000);
+        expect(sentence).toBe(
+          'writes to the filesystem gluster2:/bricks/b3 hang, which blocks the clients of judged',
+        );
+      });
+      await untilFindings(mortar, 'disk-not-answering', []);
+      expect(await sh('gluster volume status')).not.toMatch(stoppedBrick);
+    }, 360_000);
+
     test('get their health check back when a client has deleted files', async () => {
-      await sh(`for name in ${names}; do rm /mnt/new-$name/large; done`);
-      const intervals = `for name in ${names}; do gluster volume info $name | sed -n 's/.*health-check-interval: //p'; done`;
-      await mortar.until(
-        'the former intervals',
-        async () => (await sh(intervals)) === '7\n'.repeat(4),
-        120_000,
-      );
+      const freed = 'plain judged parts';
+      await sh(`for name in ${freed}; do rm /mnt/new-$name/large; done`);
+      const isRestored = async () => `${await intervals()}` === '+30,1000000007,7,7';
+      await mortar.until('the former intervals', isRestored, 120_000);
       await sh(
-        `for name in ${names}; do for file in $(seq 8); do seq 99 >/mnt/new-$name/old/$file; done; done`,
+        `for name in ${freed}; do for file in $(seq 8); do seq 99 >/mnt/new-$name/old/$file; done; done`,
       );
-      expect(await sh('gluster volume status')).not.toMatch(/^Brick .* N +N\/A/m);
-    }, 180_000);
+      expect(await sh('gluster volume status')).not.toMatch(stoppedBrick);
+      const isChecked = () => sh('test -s /bricks/b1/plain*/.glusterfs/health_check; echo yes');
+      await mortar.until('a check at the default interval', isChecked, 60_000);
+    }, 240_000);
+
+    test('lose their brick if they fail while the health check is suspended', async () => {
+      const server = mortar.lab.server(3);
+      server.growDisk(2, 0);
+      const isFailed = async () => (await mortar.get('/v1/findings?code=disk-failed')).items[0];
+      expect((await mortar.until('the finding', isFailed, 180_000)).subject).toBe('gluster3:/bricks/b2');
+      const hasEnded = async () => (await server.run(['pgrep', '-f', 'brick-name /bricks/b2/'])).code === 1;
+      await mortar.until('the end of the brick', hasEnded, 120_000);
+      await expectIntact(() => sh('seq 9999 | cmp - /mnt/new-copies/old/kept'));
+    }, 330_000);
   });
 }

@@ -3,17 +3,10 @@ import type { Finding } from '../../../../shared/model/findings/finding.ts';
 import { isOptionOn } from '../../../../shared/model/volume/volume.ts';
 import type { ClusterVolume } from '../../cluster/cluster.ts';
 import { hasNoReserve } from '../../cluster/space/brick-space.ts';
-import { formerInterval } from '../../redundancy/health-check.ts';
 import { makeFinding } from '../make-finding.ts';
 
 export function optionFindings(volume: ClusterVolume): Finding[] {
-  return [...findNoReserve(volume), ...findUnweighted(volume), ...findSuspendedCheck(volume)];
-}
-
-function findSuspendedCheck({ volume }: ClusterVolume): Finding[] {
-  if (formerInterval(volume) === null) return [];
-  const sentence = `the health check of ${volume.name} is suspended: a hanging disk would not be noticed`;
-  return [makeFinding('health-check-off', volume.name, sentence)];
+  return [...findNoReserve(volume), ...findUnweighted(volume)];
 }
 
 function findNoReserve({ volume }: ClusterVolume): Finding[] {

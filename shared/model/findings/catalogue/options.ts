@@ -18,13 +18,6 @@ export const aboutOptions = {
     remedy: `${undeclare} Restore the default of 1%.`,
     ...byRepair,
   },
-  'health-check-off': {
-    severity: 'warning',
-    cause: 'Mortar has suspended it, because it stops the bricks on completely full disks.',
-    remedy:
-      'Delete files, enlarge the disks or rebalance, until each disk has 0.5% free. Mortar then restores storage.health-check-interval, unless cluster.toml declares it. To see the disks: mortar volume show VOLUME.',
-    actions: ['show-volume'],
-  },
   'layout-unweighted': {
     severity: 'warning',
     cause:

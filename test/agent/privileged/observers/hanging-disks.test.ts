@@ -1,11 +1,13 @@
-// Only a health check that is both overdue and blocked marks a brick. The lab freezes a real filesystem.
+// Only a health check that is both overdue and blocked marks a brick, or the probe that replaces it. The lab freezes a real filesystem.
 import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { watchHangingDisks } from '../../../../agent/privileged/observers/hanging-disks.ts';
 import type { Brick } from '../../../../shared/model/report/brick.ts';
 import { type FileStats, systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { createOneAtATime } from '../../../../shared/runtime/one-at-a-time.ts';
+import type { Command, CommandResult } from '../../../../shared/runtime/run-command.ts';
+import { recordLog } from '../../../support/runtime/log-recorder.ts';
 import { createManualClock } from '../../../support/runtime/manual-clock.ts';
 import { makeGlusterdStore } from '../glusterd-store.ts';
 
@@ -18,8 +20,11 @@ function watch({ thread = '(glfs_posixhc) D', interval = '' } = {}) {
   writeFileSync(join(directory, '431/task/572/stat'), `572 ${thread} 1 431 431 0 -1\n`);
   const clock = createManualClock();
   const lstat = vi.fn(async () => ({ ctimeMs: 1 }) as FileStats);
+  const runCommand = vi.fn(async (_: Command) => ({ code: 0, stderr: '' }) as CommandResult);
   const mark = watchHangingDisks({
     clock,
+    runCommand,
+    log: recordLog().log,
     filesystem: { ...systemFilesystem, lstat },
     oneAtATime: createOneAtATime(clock),
     procDirectory: directory,
@@ -32,7 +37,8 @@ function watch({ thread = '(glfs_posixhc) D', interval = '' } = {}) {
     ]);
     return brick?.isDiskHanging === true;
   }
-  return { hangsAfter, lstat, mark, clock, directory };
+  const programs = (): string[] => runCommand.mock.calls.map(([{ file }]) => file);
+  return { hangsAfter, lstat, mark, clock, directory, runCommand, programs };
 }
 
 test.each([
@@ -52,8 +58,8 @@ test.each([
 test.each([{ thread: '(glfs_posixhc) S' }, { thread: '(glfs_iotwr005) D' }, { interval: '0' }])(
   'an old check is no hang with %j',
   async (options) => {
-    const { hangsAfter } = watch(options);
-    expect([await hangsAfter(0), await hangsAfter(3_600)]).toEqual([false, false]);
+    const { hangsAfter, programs } = watch(options);
+    expect([await hangsAfter(0), await hangsAfter(3_600), programs()]).toEqual([false, false, []]);
   },
 );
 
@@ -101,4 +107,50 @@ test('in a shared process, a brick with an unknown check is not blamed', async (
   await mark(bricks);
   await clock.advance(50_000);
   expect((await mark(bricks)).map(({ isDiskHanging }) => isDiskHanging)).toEqual([true, undefined]);
+});
+
+describe('while Mortar has suspended the check', () => {
+  const suspended = { thread: '(glfs_posixhc) S', interval: '1000000030' };
+  const failure = (error: string) => ({ code: 1, stderr: `touch: setting times: ${error}` }) as CommandResult;
+
+  test('a disk is probed at most every 20 s', async () => {
+    const { hangsAfter, programs } = watch(suspended);
+    for (const seconds of [0, 20, 10, 10, 10]) expect(await hangsAfter(seconds)).toBe(false);
+    expect(programs()).toEqual(['touch', 'sync', 'touch', 'sync']);
+  });
+
+  test('a disk hangs as long as its one probe does, also after the end of the brick', async () => {
+    const { hangsAfter, runCommand, programs } = watch(suspended);
+    const probe = Promise.withResolvers<CommandResult>();
+    runCommand.mockReturnValueOnce(probe.promise);
+    const killed = { pid: null, isUp: false };
+    for (const seconds of [0, 20, 19]) expect(await hangsAfter(seconds)).toBe(false);
+    expect([await hangsAfter(1), await hangsAfter(600), await hangsAfter(5, killed)]).toEqual([
+      true,
+      true,
+      true,
+    ]);
+    expect(programs()).toEqual(['touch']);
+    // The PID may belong to another process by now.
+    probe.resolve(failure('Input/output error'));
+    await hangsAfter(1, killed);
+    expect([await hangsAfter(1, killed), programs()]).toEqual([false, ['touch']]);
+  });
+
+  test.each([
+    ['Input/output error', 1, true],
+    ['Read-only file system', 1, true],
+    ['No space left on device', 1, false],
+    ['Disk quota exceeded', 1, false],
+    ['Input/output error', 2, false],
+  ])('after "%s", a process with %i bricks is stopped: %s', async (error, length, isStopped) => {
+    const { mark, clock, runCommand, programs } = watch(suspended);
+    runCommand.mockResolvedValue(failure(error));
+    const bricks = Array.from({ length }, (_, at) => ({ volume: 'rep', path: `/b${at}`, pid: 431 }) as Brick);
+    await mark(bricks);
+    await clock.advance(20_000);
+    await mark(bricks);
+    await clock.advance(1);
+    expect(programs().includes('start-stop-daemon')).toBe(isStopped);
+  });
 });

@@ -47,17 +47,6 @@ export const optionCases: typeof findingCases = [
       ],
     ],
   ],
-  [
-    'a health check that Mortar has suspended',
-    () => foundWith({ 'storage.health-check-interval': '1000000030' }),
-    [
-      [
-        'health-check-off',
-        'vol1',
-        'the health check of vol1 is suspended: a hanging disk would not be noticed',
-      ],
-    ],
-  ],
   ['nothing of it on similar disks', () => foundWith(unweighted, { sizeGiB: 110 }), []],
   ...['60%', '60', '60GB'].map((limit): (typeof findingCases)[number] => [
     `a sharded volume below a limit of ${limit}`,

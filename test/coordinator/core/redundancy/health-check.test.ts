@@ -1,10 +1,9 @@
 // Bricks that the health check of GlusterFS has stopped.
 import { expect, test } from 'vitest';
-import type { ClusterVolume } from '../../../../coordinator/core/cluster/cluster.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
+import { exportVolumes } from '../../../../coordinator/core/declared/export-volumes.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
-import { withoutSuspension } from '../../../../coordinator/core/redundancy/health-check.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import {
@@ -84,6 +83,16 @@ test('in mode auto, the check is suspended, the bricks are started and the volum
 });
 
 test.each([
+  ['', '1000000000'],
+  ['+30', '1000000000'],
+  ['30', '1000000030'],
+])('the interval %j is suspended as %s', (interval, value) => {
+  expect(settle({ bricks: allFull, interval }).running).toContainEqual(
+    expect.objectContaining({ option, value }),
+  );
+});
+
+test.each([
   ['stopped by an operator', { isUp: false }],
   ['on a failing disk', { isUp: false, failedCheck: 'other' }],
 ])('no brick is started beside one that is %s', (_, gluster3) => {
@@ -133,13 +142,15 @@ test('the start of a self-heal daemon names the risk for a full dispersed brick'
 });
 
 test.each([
-  ['1000000030', undefined],
-  ['30', undefined],
+  ['1000000000', undefined],
+  ['+30', undefined],
+  ['1000000030', '30'],
+  ['30', '30'],
   ['1000000007', '7'],
   ['0', '0'],
 ])('an interval of %s is exported as %s', (interval, exported) => {
-  const [{ volume }] = viewCluster(stateOf({ interval }), morning).volumes as [ClusterVolume];
-  expect(withoutSuspension(volume)[option]).toBe(exported);
+  const state = stateOf({ interval });
+  expect(exportVolumes(state, viewCluster(state, morning)).volumes[0]?.options[option]).toBe(exported);
 });
 
 test('in mode plan, the approval of the expansion also starts the bricks', () => {
@@ -155,6 +166,7 @@ test('in mode plan, the approval of the expansion also starts the bricks', () =>
 
 test.each<[string, Scene, string[]]>([
   ['with room', { freePercent: 50, interval: '1000000007' }, ['7']],
+  ['to the default', { freePercent: 50, interval: '1000000000' }, ['+30']],
   ['not on full disks', { interval: '1000000007' }, []],
   [
     'not while a brick is down',
