@@ -1,5 +1,6 @@
 // A disk provider that is a program of the operator: one call for each request, with JSON on standard input and output.
 import { Type } from 'typebox';
+import { decodeText } from '../../shared/lib/decode-text.ts';
 import { formatDuration } from '../../shared/lib/duration.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { parseJson } from '../../shared/lib/parse-json.ts';
@@ -97,7 +98,7 @@ function listingIn(output: string, source: string): Listing {
   let answer: unknown;
   try {
     // Some languages begin their output with a byte-order mark.
-    answer = parseJson(output.replace(/^\ufeff/, ''));
+    answer = parseJson(decodeText(Buffer.from(output)));
   } catch (cause) {
     throw new MortarError('bad-output', `${what} is not JSON`, { cause });
   }

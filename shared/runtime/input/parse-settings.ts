@@ -1,5 +1,6 @@
 // Reads the files of settings that people write, in TOML, JSON or YAML. The first line decides the format, because pipes and requests have
 // no file name. The agent reads only TOML and does not import this file, which would add the YAML parser to it.
+import { decodeText } from '../../lib/decode-text.ts';
 import { describeError, MortarError } from '../../lib/errors.ts';
 import { describeTooLarge, inputLimits, yamlLimits } from '../../lib/input-limits.ts';
 import { jsonPlaces, parseJson } from '../../lib/parse-json.ts';
@@ -35,7 +36,7 @@ export async function parseSettings(
 ): Promise<ParsedFile> {
   if (written.length > inputLimits.bytes) throw new ConfigError(path, [describeTooLarge('the file')]);
   // The text in a request has not been decoded by Mortar.
-  const text = written.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
+  const text = inFile(path, () => decodeText(Buffer.from(written)));
   const scanner = new Scanner(text);
   do scanner.skipBlank();
   while (scanner.match(/\/\/[^\n]*|\/\*.*?\*\//sy) !== '');
