@@ -50,24 +50,18 @@ export async function bundlePrograms(
 ): Promise<string[]> {
   const sources = names.flatMap((name) => Object.entries({ [name]: entryPoints[name], ...helpers[name] }));
   const packages = await Promise.all(
-    sources.map(([name, source]) => bundle({ [name]: source }, outDirectory, suffix, pluginsOf[name])),
+    sources.map(([name, source]) => bundle(name, source, outDirectory, suffix)),
   );
   return [...new Set(packages.flat())].sort();
 }
 
-async function bundle(
-  sources: Readonly<Record<string, string>>,
-  outDirectory: string,
-  suffix: string,
-  plugins: Plugin[] = [],
-): Promise<string[]> {
-  const hasParts = 'mortar' in sources;
+async function bundle(name: string, source: string, outDirectory: string, suffix: string): Promise<string[]> {
   const { metafile } = await build({
     absWorkingDir: root,
-    entryPoints: sources,
+    entryPoints: { [name]: source },
     outdir: outDirectory,
     bundle: true,
-    splitting: hasParts,
+    splitting: name === 'mortar',
     chunkNames: `${commandParts}/[name]-[hash]`,
     platform: 'node',
     target: 'node26',
@@ -89,7 +83,7 @@ async function bundle(
     lineLimit: 160,
     logLevel: 'error',
     metafile: true,
-    plugins,
+    plugins: pluginsOf[name] ?? [],
   });
   return packagesIn(metafile);
 }
