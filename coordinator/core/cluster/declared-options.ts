@@ -62,6 +62,10 @@ export function asDeclared(
   return { options: (cluster && optionsByVolume(cluster).get(name)) ?? {} };
 }
 
+export function isOptionDeclared({ declaration }: State, volume: string, option: string): boolean {
+  return option in asDeclared(declaration?.cluster ?? null, volume).options;
+}
+
 const optionsByVolume = memoize((cluster: DeclaredCluster) => {
   const recordOf = (volume: DeclaredVolume) =>
     Object.fromEntries(declaredOptions(cluster, volume).map(({ option, value }) => [option, value]));

@@ -6,7 +6,7 @@ import { changelogOption } from '../../../shared/model/volume/changelog.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { unaskedTable } from '../chores/unasked-table.ts';
 import { bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
-import { asDeclared } from '../cluster/declared-options.ts';
+import { isOptionDeclared } from '../cluster/declared-options.ts';
 import { plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import { mustStopChangelog } from '../execution/census-work.ts';
@@ -46,11 +46,7 @@ export function restoreLimit(state: State, cluster: Cluster): PlanRecord | null 
 
 function leftChangelog(state: State, whole: ClusterVolume, now: number): Leftover | null {
   const { volume } = whole;
-  if (
-    !mustStopChangelog(whole) ||
-    changelogOption in asDeclared(state.declaration?.cluster ?? null, volume.name).options
-  )
-    return null;
+  if (!mustStopChangelog(whole) || isOptionDeclared(state, volume.name, changelogOption)) return null;
   const off = { option: changelogOption, value: 'off' };
   const records = plansFor(state, volume);
   const hasFailed = ({ status, plan }: PlanRecord): boolean =>
@@ -63,8 +59,7 @@ function leftChangelog(state: State, whole: ClusterVolume, now: number): Leftove
 function leftHealthCheck(state: State, whole: ClusterVolume, now: number): Leftover | null {
   const value = formerInterval(whole.volume);
   if (value === null || bricksAtBrim(whole).length > 0) return null;
-  if (healthCheckOption in asDeclared(state.declaration?.cluster ?? null, whole.volume.name).options)
-    return null;
+  if (isOptionDeclared(state, whole.volume.name, healthCheckOption)) return null;
   if (bricksOf(whole).some(({ isUp, filesystem }) => isUp !== true || filesystem === null)) return null;
   const restored = { option: healthCheckOption, value };
   const isTried = (record: PlanRecord): boolean =>

@@ -11,7 +11,7 @@ import {
   type ClusterBrick,
   type ClusterVolume,
 } from '../cluster/cluster.ts';
-import { asDeclared } from '../cluster/declared-options.ts';
+import { isOptionDeclared } from '../cluster/declared-options.ts';
 import { openPlansFor, plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 import {
@@ -128,11 +128,11 @@ function whyGivenUp(records: readonly PlanRecord[]): string | null {
     : `the limit of ${mostRestartsPerDay} restarts a day is reached`;
 }
 
-function whyNotNow({ intent, declaration }: State, cluster: Cluster, volume: ClusterVolume): string | null {
+function whyNotNow(state: State, cluster: Cluster, volume: ClusterVolume): string | null {
+  const { intent } = state;
   if (intent.isFrozen) return 'the cluster is frozen';
   if (intent.maintenance !== undefined) return `${intent.maintenance.server} is in maintenance`;
-  const { options } = asDeclared(declaration?.cluster ?? null, volume.volume.name);
-  if (healthCheckOption in options && needsSuspension(volume))
+  if (isOptionDeclared(state, volume.volume.name, healthCheckOption) && needsSuspension(volume))
     return `${healthCheckOption} is declared, so Mortar cannot suspend the check`;
   return whyNoForcedStart(cluster, volume) ?? whyHealWontFit(volume);
 }
