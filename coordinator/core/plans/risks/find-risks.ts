@@ -36,8 +36,9 @@ function risksOfKind<K extends HarmfulKind>(
 /** The risks that `plan`, which has not started, has now. Only its placement knew whether the heal fits, so that risk is kept. */
 export function currentRisks({ steps, risks }: Plan, cluster: Cluster, state: State): Risk[] {
   const found = findRisks(steps, cluster, state);
-  const isOfHeal = ({ code }: Risk): boolean => code === 'heal-fills-disk';
-  return found.some(isOfHeal) ? found : [...risks.filter(isOfHeal), ...found];
+  const isKept = ({ code, sentence }: Risk): boolean =>
+    code === 'heal-fills-disk' && !found.some((risk) => risk.sentence === sentence);
+  return [...risks.filter(isKept), ...found];
 }
 
 export function withCurrentRisks<P extends Plan>(plan: P, cluster: Cluster, state: State): P {

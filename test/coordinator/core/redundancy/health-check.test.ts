@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { exportVolumes } from '../../../../coordinator/core/declared/export-volumes.ts';
+import { currentRisks } from '../../../../coordinator/core/plans/risks/find-risks.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
@@ -139,6 +140,14 @@ test('the start of a self-heal daemon names the risk for a full dispersed brick'
   const state = stateOf({ bricks, type: { kind: 'disperse', redundancy: 1 } });
   const { plan } = previewRepair(state, 'heal-daemon-down', 'vol1');
   expect(plan?.risks.map(({ code }) => code)).toEqual(['heal-fills-disk']);
+});
+
+test('the risk of a start does not replace that of a placement, and is named once', () => {
+  const bricks = { gluster1: noSpace, gluster2: marked, gluster3: marked };
+  const state = stateOf({ bricks, type: { kind: 'disperse', redundancy: 1 } });
+  const plan = previewRepair(state, 'brick-down', 'gluster1:/bricks/b1/vol1').plan!;
+  const risks = [{ code: 'heal-fills-disk', sentence: 'the holes may not fit' } as const, ...plan.risks];
+  expect(currentRisks({ ...plan, risks }, viewCluster(state, morning), state)).toEqual(risks);
 });
 
 test.each([
