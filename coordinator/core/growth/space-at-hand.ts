@@ -1,6 +1,6 @@
 // The space that a volume can get without new disks, but only with an approval. It is named first, and no expansion waits for it.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
-import { arePlain, describeLayer } from '../../../shared/model/report/layer.ts';
+import { arePlain, describeLayer, type Layer } from '../../../shared/model/report/layer.ts';
 import { describeAmount } from '../../../shared/model/volume/usage-words.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import { neighboursWithTrash, trashOf } from '../cluster/space/waste.ts';
@@ -44,18 +44,30 @@ function inTrash(whole: ClusterVolume): AtHand[] {
 
 function inLayers(state: State, whole: ClusterVolume): AtHand[] {
   const growth = growthOfLayers(state, whole);
-  if (growth === null) return [];
-  const { filesystems, gainBytes } = growth;
+  const stacks =
+    growth?.filesystems.map(({ layers, step }) => ({ layers, server: step.server })) ?? belowBtrfs(whole);
   const names = [
     ...new Set(
-      filesystems.flatMap(({ layers, step }) =>
-        layers.map((layer) => `${describeLayer(layer)} on ${step.server}`),
-      ),
+      stacks.flatMap(({ layers, server }) => layers.map((layer) => `${describeLayer(layer)} on ${server}`)),
     ),
   ];
+  if (names.length === 0) return [];
   const shown =
     names.length > mostNamed ? [...names.slice(0, mostNamed), `${names.length - mostNamed} more`] : names;
-  const words = `${whole.volume.name} can gain ${formatBytes(gainBytes)} by enlarging ${listed(shown)}`;
-  const isPlain = filesystems.every(({ layers }) => arePlain(layers));
+  const gain = growth === null ? 'space' : formatBytes(growth.gainBytes);
+  const words = `${whole.volume.name} can gain ${gain} by enlarging ${listed(shown)}`;
+  const isPlain = growth !== null && stacks.every(({ layers }) => arePlain(layers));
   return [{ code: 'space-unallocated', words, ...(!isPlain && { as: 'by-hand' }) }];
+}
+
+/** What a btrfs gains depends on its profile and its other devices, so it is unknown. */
+function belowBtrfs({ subvolumes }: ClusterVolume): { layers: Layer[]; server: string }[] {
+  return subvolumes
+    .filter(({ bricks }) => bricks.every(({ brick, seen }) => brick.isArbiter || seen?.layers))
+    .flatMap(({ bricks }) => bricks)
+    .flatMap(({ server, filesystem, seen }) =>
+      server && seen?.layers && filesystem?.type === 'btrfs'
+        ? { layers: seen.layers, server: server.name }
+        : [],
+    );
 }
