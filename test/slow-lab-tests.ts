@@ -25,6 +25,7 @@ export const slowLabTests = {
     ['lab/expansion/brick-ports', 20, 'turn', 'brick-port glusterd-ports'],
     ['lab/expansion/busy-clients', 275, 'turn', 'add-brick protect-clients deleted-files deleted-open-files'],
     ['lab/expansion/closed-ports', 240, 'turn', 'core/reach/ check-ports range-blocks work/proof/ prove-expansion'],
+    ['lab/expansion/emptying-trash', 120, 'turn', 'orders-to-send obey-order judge-waste'],
     ['lab/expansion/full-disks', 420, 'turn', 'health-check failed-checks hanging-disks'],
     ['lab/expansion/full-volume', 14, 'turn', 'mark-directories directory-guard privileged/mount/'],
     ['lab/expansion/growth', 400, 'gate', 'core/growth/ core/placement/ core/forecast/ agent/link/ agent/agent.ts agent/main.ts coordinator/link/ shared/lib/ shared/runtime/ lab/machinery/ lab/mortar.ts'],

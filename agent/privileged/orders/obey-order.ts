@@ -49,6 +49,7 @@ interface Taken {
   /** The newest copy of the order; it may be withdrawn until it starts. */
   order: Order;
   readonly payloadHash: string;
+  readonly withdrawal: AbortController;
 }
 
 /** Carries out one order of each lane at a time; a repeated order runs only once. */
@@ -60,11 +61,14 @@ export function createObeyer(edges: ObeyEdges): Obeyer {
     const verified = verifyOrder(signed, await edges.readPublicKey(signed), edges.server);
     if (!verified.ok) throw new MortarError('order-refused', verified.sentence);
     const { order } = verified;
-    const taken = { order, payloadHash: sha256Hex(textOf(order, signed)) };
+    const taken = { order, payloadHash: sha256Hex(textOf(order, signed)), withdrawal: new AbortController() };
     const running = inProgress.get(order.id);
     if (running) {
       refuseOther(order, running.taken.payloadHash, taken.payloadHash);
-      if (order.isWithdrawn === true) running.taken.order = order;
+      if (order.isWithdrawn === true) {
+        running.taken.order = order;
+        running.taken.withdrawal.abort();
+      }
       return running.outcome;
     }
     const turns = lanes.getOrInsertComputed(laneOf(order.step), () => createTurns(maxOrders));
@@ -96,7 +100,7 @@ function refuseOther({ id }: Order, known: string, payloadHash: string): void {
   throw new MortarError('order-refused', `this server has received another order with the id ${id}`);
 }
 
-async function carryOut({ order, payloadHash }: Taken, edges: ObeyEdges): Promise<Outcome> {
+async function carryOut({ order, payloadHash, withdrawal }: Taken, edges: ObeyEdges): Promise<Outcome> {
   const recorded = edges.journal.find(order.id);
   if (recorded.kind !== 'new') refuseOther(order, recorded.payloadHash, payloadHash);
   if (recorded.kind === 'ended') return recorded.outcome;
@@ -118,7 +122,8 @@ async function carryOut({ order, payloadHash }: Taken, edges: ObeyEdges): Promis
   }
   await epochs.raise(order.epoch);
   if (recorded.kind === 'new') await edges.journal.begin(order.id, beganAt, payloadHash);
-  return record({ order, payloadHash, beganAt }, await runStep(order.step, edges.step), edges);
+  const result = await runStep(order.step, { ...edges.step, withdrawal: withdrawal.signal });
+  return record({ order, payloadHash, beganAt }, result, edges);
 }
 
 /** Handles an order that started before a crash and may not start now: only its result is checked. */

@@ -27,6 +27,8 @@ export interface StepEdges
   disks: DiskEdges;
   /** The slots of agent.toml and of the newest bundle. */
   slots(): readonly OfferedSlot[];
+  /** Aborts when the order is withdrawn. Only for a step that `givesWay`. */
+  withdrawal?: AbortSignal;
 }
 
 /**

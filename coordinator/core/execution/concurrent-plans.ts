@@ -54,11 +54,11 @@ export function ongoing(
 /** Whether the plan in progress changes the pool, or may do so at any moment. A paused one does so only while its last order may run. */
 export function isChangingPool(state: State, cluster: Cluster, record: PlanRecord): boolean {
   const { plan, status, steps } = record;
-  if (runsBeside(record)) return false;
+  if (runsBeside(record) || emptiesTrash(record)) return false;
   const isOfPool = volumeOf(plan.goal) === null && !isRetirement(record) && plan.goal.kind !== 'repair';
   if (isOrderOut(state, record, cluster.now)) return true;
   // Other pools go on.
-  if (whyAwaitsUpgrade(cluster, record) !== null || emptiesTrash(record)) return false;
+  if (whyAwaitsUpgrade(cluster, record) !== null) return false;
   if (isOfPool) return true;
   if (status === 'stopping') return isRetirement(record) || !isStopHeldUp(record, cluster.now);
   if (status === 'paused') return false;
@@ -98,7 +98,7 @@ export function onlyAwaitsEnd({ plan, steps }: PlanRecord): boolean {
   return plan.goal.kind === 'repair' && steps.every(({ status }) => status === 'done');
 }
 
-/** That can take hours, so it gives way between its orders. */
+/** That can take hours, so it gives way to other plans (orders-to-send.ts). */
 export function emptiesTrash({ plan }: PlanRecord): boolean {
   return plan.steps[0]?.kind === 'empty-trash';
 }

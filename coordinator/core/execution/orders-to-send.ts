@@ -3,20 +3,26 @@
 
 import { type Order, ticketLifeMs } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import { givesWay } from '../../../shared/model/plan/step.ts';
 import type { State } from '../cluster/state.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { latestPossibleEnd } from './latest-possible-end.ts';
 import { whyPaused } from './pause-plan.ts';
 
 export function ordersToSend(state: State): Order[] {
-  return runningPlans(state).flatMap((record) =>
-    record.steps.flatMap((progress, index) => {
-      const order = state.orders.get(progress.orderId ?? '');
+  const open = runningPlans(state).flatMap((record) =>
+    record.steps.flatMap(({ orderId, reminders = 0 }, index) => {
+      const order = state.orders.get(orderId ?? '');
       if (order === undefined || state.outcomes.has(order.id)) return [];
       const isWanted =
         order.epoch === state.epoch && isAtStep(record, index) && whyPaused(state, record) === null;
-      return isWanted ? order : { ...order, isWithdrawn: true as const };
+      return { order, isWanted, isChange: isWanted && reminders === 0 && !givesWay(order.step) };
     }),
+  );
+  // The mounts of a step that gives way would not see the bricks that another plan adds.
+  const isChanging = open.some(({ isChange }) => isChange);
+  return open.map(({ order, isWanted }) =>
+    isWanted && !(isChanging && givesWay(order.step)) ? order : { ...order, isWithdrawn: true },
   );
 }
 

@@ -9,6 +9,8 @@ export type StepTrait =
   | 'isChore'
   /** It runs beside any other order of its server. */
   | 'hasOwnLane'
+  /** It is long, and can be continued. It holds back no other order, and its withdrawal also stops it once it has begun. */
+  | 'givesWay'
   /** It only prepares the place of a new brick. The ports are checked meanwhile. */
   | 'isPlacing'
   /** It gives a volume new bricks. */

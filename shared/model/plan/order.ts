@@ -37,7 +37,7 @@ export const Order = Type.Object({
   step: Step,
   /** From the server's last report. An order without one does not begin. */
   ticket: Type.Optional(Ticket),
-  /** Withdraws the order: it must not begin any more. If it already did, its outcome is returned as usual. */
+  /** Withdraws the order: it must not begin any more. If it already did, it returns its outcome, and stops only if its step `givesWay`. */
   isWithdrawn: Type.Optional(Type.Literal(true)),
 });
 export type Order = Static<typeof Order>;

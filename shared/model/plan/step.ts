@@ -85,6 +85,7 @@ function testFor<Trait extends StepTrait>(trait: Trait) {
 
 // `StepTrait` explains each of these.
 export const hasOwnLane = testFor('hasOwnLane');
+export const givesWay = testFor('givesWay');
 export const isPlacing = testFor('isPlacing');
 export const isAdding = testFor('isAdding');
 export const completesBricks = testFor('completesBricks');
@@ -99,7 +100,7 @@ export const isDoneWithoutVolume = testFor('isDoneWithoutVolume');
 
 /** A server runs one order of each lane at a time. A thin pool cannot wait for a long order, and a long trim delays nothing else. */
 export function laneOf(step: Step): string {
-  return hasOwnLane(step) ? step.kind : 'main';
+  return hasOwnLane(step) || givesWay(step) ? step.kind : 'main';
 }
 
 /** Empty for steps that add no bricks. */

@@ -63,6 +63,7 @@ export const wasteSteps = [
     fields: { ...onBrick, ...Trash.properties },
     describe: ({ server, path, inodes }) =>
       `delete up to ${counted(inodes, 'file')} from the trash of ${server}:${path}`,
+    traits: ['givesWay'],
   }),
 ];
 export type WasteStep = StepIn<typeof wasteSteps>;

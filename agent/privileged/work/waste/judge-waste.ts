@@ -62,14 +62,15 @@ export async function deleteTrash(
   approved: Pick<Trash, 'before' | 'inodes'>,
   work: WasteWork,
 ): Promise<number | null> {
-  const { graph, position, runTask } = work;
+  const { graph, position, runTask, signal } = work;
+  const limits = { ...deleteLimits, ...(signal && { signal }) };
   const place = { ...work.place, before: approved.before };
-  const count = async (): Promise<number> => (await runTask('trash-count', place, deleteLimits)).inodes;
+  const count = async (): Promise<number> => (await runTask('trash-count', place, limits)).inodes;
   if ((await count()) > approved.inodes) return null;
   await withMounts(work, async ({ rootOf }) => {
     const root = await rootOf(present(graph.bricks[position], 'the brick').client);
     const volumeRoot = await rootOf(graph.distribute);
-    await runTask('trash-empty', { ...place, root, volumeRoot, forMs: emptyingMs }, deleteLimits);
+    await runTask('trash-empty', { ...place, root, volumeRoot, forMs: emptyingMs }, limits);
   });
   return count();
 }

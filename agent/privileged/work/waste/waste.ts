@@ -81,10 +81,10 @@ function asUnfinished(error: unknown): Applied {
 }
 
 async function emptyTrash(step: StepOf<'empty-trash'>, edges: StepEdges & Own): Promise<Applied> {
-  const { waste, runTask } = edges;
+  const { waste, runTask, withdrawal } = edges;
   const work = await workFor(step, edges);
   waste.stop(work.place);
-  const left = await deleteTrash(step, work);
+  const left = await deleteTrash(step, { ...work, ...(withdrawal && { signal: withdrawal }) });
   if (left === null)
     return refused(`the trash of ${step.path} has more files than were approved; repeat the repair`);
   if (left > 0) return { kind: 'busy', message: `${counted(left, 'file')} left for the next attempt` };

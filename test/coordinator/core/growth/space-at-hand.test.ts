@@ -40,17 +40,23 @@ describe('the trash', () => {
     const state = stateOf(cluster(12), { waste: withTrash() });
     const emptying = approveRepair(state, previewRepair(state, 'trash-kept', 'vol1'));
     const plans = new Map([[emptying.plan.id, emptying]]);
-    const [ordered] = reconcile({ ...state, plans }, morning).plans.filter(
-      ({ plan }) => plan.goal.kind === 'repair',
-    );
-    const growth = reconcile(
-      { ...state, plans: new Map([[emptying.plan.id, ordered ?? emptying]]) },
-      morning,
-    ).plans.find(({ plan }) => plan.goal.kind === 'grow')!;
-    expect(growth?.status).toBe('running');
-    const { orders } = reconcile({ ...state, plans: new Map(plans).set(growth.plan.id, growth) }, morning);
-    expect(orders[0]?.step).toEqual(growth.plan.steps[0]);
+    const growth = reconcile(state, morning).plans.find(({ plan }) => plan.goal.kind === 'grow')!;
+    const { orders } = reconcile({ ...state, plans: plans.set(growth.plan.id, growth) }, morning);
     expect(orders.map(({ step }) => step.kind)).not.toContain('empty-trash');
+  });
+
+  test('delays no expansion while an order to empty it runs, which is withdrawn', () => {
+    const stateAt = (freePercent: number) => stateOf(cluster(freePercent), { waste: withTrash() });
+    const emptying = approveRepair(stateAt(90), previewRepair(stateAt(90), 'trash-kept', 'vol1'));
+    const first = reconcile({ ...stateAt(90), plans: new Map([[emptying.plan.id, emptying]]) }, morning);
+    const plans = new Map(first.plans.map((record) => [record.plan.id, record]));
+    const orders = new Map(first.orders.map((order) => [order.id, order]));
+    const sentAt = (freePercent: number) =>
+      reconcile({ ...stateAt(freePercent), plans, orders }, morning).ordersToSend.map(
+        ({ step, isWithdrawn }) => `${step.kind}${isWithdrawn ? ' withdrawn' : ''}`,
+      );
+    expect(sentAt(90)).toEqual(['empty-trash']);
+    expect(new Set(sentAt(12))).toEqual(new Set(['empty-trash withdrawn', 'make-brick-directory']));
   });
 
   test('is named if no slot is free', () => {
@@ -134,6 +140,20 @@ describe('a layer that can grow', () => {
     expect(
       findingIn(stateWith(withoutSlots, { gluster1: 'partition' }), 'space-unallocated'),
     ).toBeUndefined();
+  });
+
+  test.each([
+    [
+      partitions,
+      /vol1 can gain space by enlarging the partition \S+ on gluster1 and .* btrfs filesystem resize/,
+    ],
+    [{ gluster1: 'partition' }, /^$/],
+  ] as const)('below btrfs is left to the operator: %j', (kinds, words) => {
+    const servers = alikeServers(2, { b1: { freePercent: 12, type: 'btrfs' } });
+    const state = stateWith({ ...withoutSlots, servers }, kinds);
+    const finding = findingIn(state, 'space-unallocated');
+    expect(finding ? `${finding.sentence} ${finding.remedy}` : '').toMatch(words);
+    if (finding) expect(previewRepair(state, 'space-unallocated', 'vol1').plan).toBeNull();
   });
 
   test('has no repair if Mortar cannot enlarge all layers', () => {

@@ -184,6 +184,13 @@ describeWithAttributes('the trash of a brick', () => {
     expect([trash.inodes, await deleteTrash(trash, work), sh('ls bin/mounted')]).toEqual([3, 0, `c${stamp}`]);
   });
 
+  test('stays after the order is withdrawn', async () => {
+    const { work } = brickWithTrash();
+    const { trash } = await listWaste(work);
+    await expect(deleteTrash(trash, { ...work, signal: AbortSignal.abort() })).rejects.toThrow('stopped');
+    expect((await listWaste(work)).trash.inodes).toBe(3);
+  });
+
   test('keeps the files of a directory to which the volume has given no gfid', async () => {
     const { sh, work } = brickWithTrash();
     sh('setfattr -x trusted.gfid bin/deep');
