@@ -131,7 +131,7 @@ for (const distribution of triedDistributions()) {
       server.growDisk(2, 0);
       const isFailed = async () => (await mortar.get('/v1/findings?code=disk-failed')).items[0];
       expect((await mortar.until('the finding', isFailed, 180_000)).subject).toBe('gluster3:/bricks/b2');
-      const hasEnded = async () => (await server.run(['pgrep', '-f', 'brick-name /bricks/b2/'])).code === 1;
+      const hasEnded = async () => (await server.run(['pgrep', '-f', 'brick-name [/]bricks/b2/'])).code === 1;
       await mortar.until('the end of the brick', hasEnded, 120_000);
       await expectIntact(() => sh('seq 9999 | cmp - /mnt/new-copies/old/kept'));
     }, 330_000);
