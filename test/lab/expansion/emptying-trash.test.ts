@@ -8,6 +8,12 @@ import { carryOut, type MortarLab, startMortarLab, untilReported } from '../mort
 import { expectDone, startRepair } from '../remedies/run-repair.ts';
 
 const files = 30_000;
+/** As GlusterFS leaves deleted files, with a gfid, its link and that of the parent. A client would need minutes for that. */
+const fillTrash = String.raw`mkdir -p ../.glusterfs/ab/cd; perl -e 'for (1 .. ${files}) {
+    my ($name, $gfid) = ($_ . "_2027-01-05-112820", sprintf("abcd0000-0000-4000-8000-%012d", $_));
+    open(my $file, ">", $name) && link($name, "../.glusterfs/ab/cd/$gfid") or die $!;
+    print "# file: $name\ntrusted.gfid=0x", $gfid =~ s/-//gr, "\ntrusted.pgfid.00000000-0000-0000-0000-000000000005=0x00000001\n\n";
+  }' | setfattr --restore=-`;
 
 describeLab('a trash that is being emptied', () => {
   let mortar: MortarLab;
@@ -21,7 +27,7 @@ describeLab('a trash that is being emptied', () => {
     const server = mortar.lab.server(1);
     await makeVolume([server], { name: 'films', shape: 'distribute', slot: '/bricks/b1' });
     await server.sh(`gluster --mode=script volume set films features.trash on; seq 9999 >/mnt/films/kept
-      until cd /bricks/b1/films*/.trashcan; do sleep 0.2; done; seq -f %g_2027-01-05-112820 ${files} | xargs touch`);
+      until cd /bricks/b1/films*/.trashcan; do sleep 0.2; done; ${fillTrash}`);
     const left = async () => Number(await server.sh('ls -U /bricks/b1/films*/.trashcan | wc -l'));
     await untilReported(mortar, 'films', 1);
     await typeMortar(mortar, 'volume usage films --refresh');
@@ -32,7 +38,7 @@ describeLab('a trash that is being emptied', () => {
     expect(await left()).toBeGreaterThan(0);
 
     await expectDone(mortar, id);
-    expect(await left()).toBe(0);
+    expect(await server.sh('find /bricks/b?/films*/.trashcan -mindepth 1 -ls')).toBe('');
     await server.sh(`mkdir /mnt/new; ${mountCommand(server, 'films', '/mnt/new')}`);
     await expectIntact(() => server.sh('seq 9999 | cmp - /mnt/new/kept'));
   }, 400_000);
