@@ -91,8 +91,11 @@ for (const distribution of triedDistributions()) {
       await onAll("systemctl stop 'stat-*'");
       await expectFilesKept(name, clients);
       await expectIntact(async () => expect(await clients.findWrong()).toEqual([]));
+      // The fix-layout of GlusterFS can begin before it has reached all bricks, and leaves heals then.
       const isHealed = async () =>
-        !/entries: [1-9]/.test(await sh(`gluster volume heal ${name} info || true`));
+        !/entries: [1-9]/.test(
+          await sh(`gluster volume heal ${name} || true; gluster volume heal ${name} info || true`),
+        );
       await mortar.until('the heals', isHealed);
       await expectEqualDirectories(mortar.lab.servers, name);
     }
