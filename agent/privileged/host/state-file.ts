@@ -1,7 +1,6 @@
 // Opens a JSON file in the state directory. After a power failure, it has either its old or its new value.
 import { hash } from 'node:crypto';
 import { dirname, join } from 'node:path';
-import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Static, TSchema } from 'typebox';
 import { errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
 import { createInTurn } from '../../../shared/lib/in-turn.ts';
@@ -21,7 +20,6 @@ interface StateFileOptions<Schema extends TSchema> {
   readonly ifDamaged: 'ignore' | 'throw';
   /** Converts an older form before the check. */
   upgrade?(stored: unknown): unknown;
-  readonly isCompressed?: boolean;
   readonly maxBytes?: number;
 }
 
@@ -37,7 +35,7 @@ export interface StateFile<Value> {
 /** Does no I/O yet. */
 export function openStateFile<const Schema extends TSchema>(
   { filesystem, stateDirectory }: StateEdges,
-  { name, schema, ifDamaged, upgrade, isCompressed, maxBytes = 64 * 1024 ** 2 }: StateFileOptions<Schema>,
+  { name, schema, ifDamaged, upgrade, maxBytes = 64 * 1024 ** 2 }: StateFileOptions<Schema>,
 ): StateFile<Static<Schema>> {
   const path = join(stateDirectory, name);
   const checker = Compile(schema);
@@ -46,7 +44,7 @@ export function openStateFile<const Schema extends TSchema>(
 
   function decode(bytes: Buffer): unknown {
     try {
-      return JSON.parse((isCompressed ? gunzipSync(bytes) : bytes).toString());
+      return JSON.parse(bytes.toString());
     } catch (cause) {
       throw new MortarError('bad-input', `${name} is damaged`, { cause });
     }
@@ -77,7 +75,7 @@ export function openStateFile<const Schema extends TSchema>(
         // After a failure, the file may have either value.
         writtenDigest = null;
         if (name.includes('/')) await filesystem.mkdir(dirname(path), { recursive: true, mode: 0o700 });
-        await writeFileDurably(filesystem, path, isCompressed ? gzipSync(text) : text, { mode: 0o600 });
+        await writeFileDurably(filesystem, path, text, { mode: 0o600 });
         writtenDigest = digest;
       });
     },

@@ -15,19 +15,16 @@ function newEdges() {
   return { filesystem, stateDirectory };
 }
 
-test.each([false, true])(
-  'the last value stays, and only root reads it (compressed: %s)',
-  async (isCompressed) => {
-    const file = openStateFile(newEdges(), { ...numbers, name: 'a/b/numbers', isCompressed });
-    expect(await file.read()).toBeNull();
-    await Promise.all([file.write(Array(100_000).fill(1)), file.write([2])]);
-    expect([await file.read(), statSync(file.path).mode & 0o777]).toEqual([[2], 0o600]);
-    await file.remove();
-    expect(await file.read()).toBeNull();
-    await file.write([2]);
-    expect(await file.read()).toEqual([2]);
-  },
-);
+test('the last value stays, and only root reads it', async () => {
+  const file = openStateFile(newEdges(), { ...numbers, name: 'a/b/numbers' });
+  expect(await file.read()).toBeNull();
+  await Promise.all([file.write(Array(100_000).fill(1)), file.write([2])]);
+  expect([await file.read(), statSync(file.path).mode & 0o777]).toEqual([[2], 0o600]);
+  await file.remove();
+  expect(await file.read()).toBeNull();
+  await file.write([2]);
+  expect(await file.read()).toEqual([2]);
+});
 
 test('the same value is written once, unless that has failed', async () => {
   const file = openStateFile(newEdges(), numbers);
@@ -44,7 +41,6 @@ test.each([
   ['[1,', {}, /numbers.json is damaged/],
   ['["one"]', {}, /numbers.json\/0 must be number/],
   ['[1, 2, 3]', { maxBytes: 4 }, /more than 4/],
-  ['[1]', { isCompressed: true }, /numbers.json is damaged/],
 ])('%s with %o is damaged', async (text, options, reason) => {
   const edges = newEdges();
   writeFileSync(join(edges.stateDirectory, numbers.name), text);
