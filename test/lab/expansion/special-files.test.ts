@@ -1,6 +1,6 @@
-// An expansion of replicas can remove the setgid bit of directories, and a removal loops on sparse files whose copies have different holes.
+// An expansion of replicas without a hold can remove the setgid bit of directories, and a removal loops on sparse files whose copies have different holes.
 
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { skipLinkCheck } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
@@ -36,18 +36,22 @@ for (const distribution of triedDistributions()) {
       await carryOut(mortar, `/v1/volumes/${volume}/plans`, { goal: 'grow' });
     }
 
-    test('directories keep their setgid bit', async () => {
-      // The race is rare, so a hook does the same damage to all of them.
-      for (const server of mortar.lab.servers)
-        await server.sh(`printf '#!/bin/sh\\nchmod g-s /bricks/b1/teams/a/b/*\\n' |
-          install -D /dev/stdin /var/lib/glusterd/hooks/1/add-brick/pre/S00-lose-setgid.sh`);
+    test.each([
+      ['held', ':'],
+      // Only a failed hold leaves the race. It is rare, so a hook does the same damage to all directories.
+      ['unheld', 'systemctl kill --signal KILL "mortar-task-*"; chmod g-s /bricks/b1/unheld/a/b/*'],
+    ])('directories keep their setgid bit (%s)', async (name, damage) => {
+      const hook = '/var/lib/glusterd/hooks/1/add-brick/pre/S00-lose-setgid.sh';
+      const onAll = (script: string) => Promise.all(mortar.lab.servers.map((server) => server.sh(script)));
+      await onAll(`printf '#!/bin/sh\\n${damage}\\n' | install -D /dev/stdin ${hook}`);
+      onTestFinished(async () => void (await onAll(`rm ${hook}`)));
       const modes = "find . -type d -printf '%m %p\\n' | sort";
       await fillAndExpand(
-        'teams',
+        name,
         `mkdir -p plain a/b; cd a/b; mkdir -- $(seq 10) '-x $y' "$(printf '\\377\\nz')"; chmod 2770 ./*
         mkdir 1/sub; cd /mnt; ${modes} >~/modes`,
       );
-      await expectIntact(async () => expect(await sh(mounted('teams', modes))).toBe(await sh('cat ~/modes')));
+      await expectIntact(async () => expect(await sh(mounted(name, modes))).toBe(await sh('cat ~/modes')));
     });
 
     test('the loop of a removal is reported, and the command in the guide ends it', async () => {
