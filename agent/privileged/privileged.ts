@@ -68,7 +68,7 @@ import { createLateBrickStarter } from './work/crash/late-bricks.ts';
 import { createMarkings } from './work/crash/markings.ts';
 import { openHalfMovedSearch } from './work/half-moved/half-moved-search.ts';
 import { createHealInspector } from './work/heals/heal-inspector.ts';
-import { watchHolds } from './work/hold/holds.ts';
+import { readKeptHandles, watchHolds } from './work/hold/holds.ts';
 import { createComparisons } from './work/replication/comparisons.ts';
 import { createSavedLister } from './work/saved/list-parts.ts';
 import { startScanner } from './work/scan/scanner.ts';
@@ -147,7 +147,11 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const tickets = createTickets(clock, filesystem.randomName);
     stack.defer('the jobs', () => host.runner.stop());
     const censuses = await openCensuses(host);
-    const scanner = startScanner({ ...host, config: config.brickWalk });
+    const scanner = startScanner({
+      ...host,
+      config: config.brickWalk,
+      keptHandles: (id) => readKeptHandles(host, id),
+    });
     const scrubs = await openScrubs({ ...host, suspect: scanner.suspect });
     const waste = createWasteKeeper(host, config.brickWalk.entriesPerSecond > 0);
     const crashes = await openCrashWatch(host);

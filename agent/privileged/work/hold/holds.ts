@@ -9,7 +9,7 @@ import type { DirectoryJob } from '../../../../shared/model/report/directory-job
 import { type Gluster, mostEntries } from '../../../../shared/model/report/gluster.ts';
 import { subvolumeSize } from '../../../../shared/model/volume/volume.ts';
 import { warnOfFailure } from '../../../../shared/runtime/failures.ts';
-import { isUuid } from '../../brick/handles.ts';
+import { gfidLink, isUuid } from '../../brick/handles.ts';
 import type { VolumeInfo } from '../../gluster/parse-volume-info.ts';
 import type { HostEdges } from '../../host/host-edges.ts';
 import type { Applied, StepEdges } from '../verb.ts';
@@ -72,6 +72,12 @@ export async function withHold(
     ...applied,
     message: `${applied.message}; deleted files that were open were not kept: ${obstacle}`,
   };
+}
+
+/** Their paths are relative to a brick. */
+export async function readKeptHandles(edges: HostEdges, volumeId: string): Promise<Set<string>> {
+  const kept = (await openHoldFiles(edges, volumeId).kept.read()) ?? [];
+  return new Set(kept.map(({ gfid }) => gfidLink(gfid)));
 }
 
 /** Returns a function that adds `directoryJobs` to a look. It comes after that look, so no report shows new bricks without their job. */

@@ -48,6 +48,8 @@ export interface ScannerEdges
     WithReader,
     WithRunner {
   config: BrickWalkConfig;
+  /** The paths of the handles that have no name because a hold keeps their open files. */
+  keptHandles(volumeId: string): Promise<ReadonlySet<string>>;
 }
 
 export interface Scanner {
@@ -110,9 +112,10 @@ export function startScanner(edges: ScannerEdges): Scanner {
       { brick: path, volumeId, hasTimes, paths },
       { ...limits, signal },
     );
+    const handles = await edges.keptHandles(volumeId);
     const watched = lookedAgain(
       state.watched,
-      new Map(due.map((each, at) => [each, found[at] ?? null])),
+      new Map(due.map((each, at) => [each, handles.has(each) ? null : (found[at] ?? null)])),
       clock.now(),
     );
     const suspects = found.slice(due.length).filter((each) => each !== null && each !== 'unreadable');

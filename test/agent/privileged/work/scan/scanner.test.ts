@@ -1,10 +1,21 @@
 // The scan of real directories with real attributes. The lab scans the bricks of GlusterFS.
 
 import { hash } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  globSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { RunTask } from '../../../../../agent/privileged/brick/run-task.ts';
+import { openHoldFiles } from '../../../../../agent/privileged/work/hold/files.ts';
+import { readKeptHandles } from '../../../../../agent/privileged/work/hold/holds.ts';
 import { startScanner } from '../../../../../agent/privileged/work/scan/scanner.ts';
 import { emptyTally } from '../../../../../agent/privileged/work/scan/tally-usage.ts';
 import { createUsageRefresher } from '../../../../../agent/privileged/work/scan/usage-refresher.ts';
@@ -32,6 +43,7 @@ function makeServer() {
     ...brick,
     clock,
     stateDirectory,
+    storeDirectory,
     start(config: Partial<BrickWalkConfig> = {}, runTask: RunTask = runTaskHere) {
       const { log, records } = recordLog();
       const edges = withRunner({
@@ -42,7 +54,11 @@ function makeServer() {
         storeDirectory,
         stateDirectory,
       });
-      const scanner = startScanner({ ...edges, config: { ...quick, ...config } });
+      const scanner = startScanner({
+        ...edges,
+        config: { ...quick, ...config },
+        keptHandles: (id) => readKeptHandles(edges as never, id),
+      });
       const told = (of: MadeBrick = brick) => scanner.told(of);
       const until = (check: () => void) =>
         vi.waitFor(() => clock.advance(1_000).then(check), { timeout: 100_000, interval: 2 });
@@ -92,6 +108,21 @@ describe.runIf(canMakeBricks)('the scan', { timeout: 120_000 }, () => {
     );
     sh('rm films/direct');
     await until(() => expect(told()?.tampered.map(({ kind }) => kind)).toEqual(['replaced', 'removed']));
+  });
+
+  test('passes over the handle that a hold keeps for an open file', async () => {
+    const { path, volumeId, storeDirectory, asClient, sh, start } = makeServer();
+    asClient('touch kept; mkdir films; touch films/gone');
+    sh('rm kept');
+    const [handle] = globSync('.glusterfs/??/??/*', { cwd: path, withFileTypes: true }).filter(
+      (each) => each.isFile() && statSync(join(each.parentPath, each.name)).nlink === 1,
+    );
+    const files = openHoldFiles({ filesystem: systemFilesystem, storeDirectory }, volumeId);
+    await files.kept.write([{ brick: path, gfid: handle?.name ?? '', inode: 0 }]);
+    sh('rm films/gone');
+    const { told, until, nextPass } = start();
+    await until(() => expect(told()?.tampered).toHaveLength(1));
+    expect((await nextPass())?.tampered).toMatchObject([{ kind: 'removed', count: 1 }]);
   });
 
   test.each([
