@@ -124,13 +124,14 @@ function whyNotOrdered<K extends StepKind>({
   rule,
   step,
   progress,
+  isUnattended,
 }: ObservedStep<K>): string | null {
   if (serverNamed(cluster, step.server)?.isFresh !== true) return `${step.server} is offline`;
   const hazards = assessSteps([step], { state, cluster, isOrdering: true });
   return (
     hazards.refusals()[0] ??
     rule.whyNotYet(step, cluster, progress) ??
-    whyPoolStarting(step, cluster) ??
+    whyPoolStarting(step, cluster, isUnattended) ??
     hazards.waits()[0] ??
     (plan === undefined ? null : whyCheckFails(step, plan, cluster, state))
   );

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { approvePlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { exportVolumes } from '../../../../coordinator/core/declared/export-volumes.ts';
+import { advancePlan } from '../../../../coordinator/core/execution/advance-plan.ts';
 import { currentRisks } from '../../../../coordinator/core/plans/risks/find-risks.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
@@ -12,7 +13,9 @@ import {
   autoPolicy,
   buildState,
   morning,
+  onServer,
   type PolicyChange,
+  seenValue,
   type VolumeSpec,
 } from '../../../support/clusters/cluster-builder.ts';
 import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
@@ -30,6 +33,7 @@ interface Scene {
   type?: Partial<VolumeSpec>;
   policy?: PolicyChange;
   now?: number;
+  glusterdAgeMs?: number;
 }
 
 function stateOf(scene: Scene, rest: Partial<State> = {}): State {
@@ -42,6 +46,14 @@ function stateOf(scene: Scene, rest: Partial<State> = {}): State {
     ...(interval && { options: { [option]: interval } }),
   };
   const changes = Object.entries(bricks).map(([server, brick]) => bricksOn(server, brick).change!);
+  if (scene.glusterdAgeMs !== undefined) {
+    const startedAt = now - scene.glusterdAgeMs;
+    changes.push(
+      onServer('gluster3', ({ ports }) => ({
+        ports: { ...ports, value: seenValue(ports).map((each) => ({ ...each, startedAt })) } as never,
+      })),
+    );
+  }
   return buildState(
     {
       servers: {
@@ -81,6 +93,16 @@ test('in mode auto, the check is suspended, the bricks are started and the volum
   expect(kinds).toEqual(expect.arrayContaining(['force-start', 'add-brick']));
   const down = state.findings?.filter(({ code }) => code === 'brick-down');
   expect(down?.map(({ sentence }) => sentence.includes('its disk was full'))).toEqual([true, true, true]);
+});
+
+test.each([
+  [3_000, { status: 'waiting', message: 'waiting: glusterd on gluster3 started less than 30 seconds ago' }],
+  [30_000, { status: 'ordered' }],
+])('%i ms after a restart of glusterd, the suspension is %o', (glusterdAgeMs, progress) => {
+  const { state, now, records } = settle({ bricks: allFull, glusterdAgeMs });
+  const start = records.find(({ plan }) => plan.steps.some(({ kind }) => kind === 'force-start'));
+  const { record } = advancePlan(state, viewCluster(state, now), start as PlanRecord, now);
+  expect(record.steps[0]).toMatchObject(progress);
 });
 
 test.each([
