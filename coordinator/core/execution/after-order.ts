@@ -5,6 +5,7 @@ import type { Outcome } from '../../../shared/model/plan/order.ts';
 import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { changesSeenAt } from '../cluster/server-clock.ts';
+import { freshReportMs } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { latestPossibleEnd, mayRunUntil, onThisClock } from './latest-possible-end.ts';
 import type { ObservedStep } from './observed-step.ts';
@@ -105,7 +106,10 @@ const moves = {
   more: ({ observed }) => ({ kind: 'wait', message: sentenceOf(observed), until: null }),
   /** The step has failed: by its outcome, by what the reports show (`split`), or because they show nothing (`gone`). */
   fail: ({ outcome }) => ({ kind: 'fail', sentence: present(outcome, 'an outcome').message }),
-  split: ({ observed }) => ({ kind: 'fail', sentence: sentenceOf(observed) }),
+  split: ({ observed, progress, now }) =>
+    'mayPass' in observed && now - (progress.stalled?.since ?? now) < freshReportMs
+      ? { kind: 'wait', message: observed.sentence, until: null }
+      : { kind: 'fail', sentence: sentenceOf(observed) },
   gone: () => ({ kind: 'fail', sentence: 'GlusterFS reported success, but no server shows the change' }),
   /** Work that has begun is gone, so it was stopped: the step has failed, unless such orders are repeated from time to time. */
   halt: (flight): Next =>

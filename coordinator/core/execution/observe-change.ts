@@ -63,7 +63,11 @@ export function observeAgreement(step: VolumeStep, { isConsistent }: ClusterVolu
   if (isConsistent === true) return { kind: 'shown', note: null };
   return isConsistent === null
     ? unknown(`the configuration of ${step.volume} could not be compared on all servers`)
-    : partial(`the servers have different configurations of ${step.volume}`);
+    : {
+        kind: 'partial',
+        sentence: `the servers have different configurations of ${step.volume}`,
+        mayPass: true,
+      };
 }
 
 export function listServers(reports: readonly VolumeReport[]): string {

@@ -21,8 +21,8 @@ export type StepObservation =
   | { readonly kind: 'shown'; readonly note: string | null }
   /** All servers that would show the effect report that it is absent. */
   | { readonly kind: 'absent' }
-  /** Some servers show it and some do not. */
-  | { readonly kind: 'partial'; readonly sentence: string }
+  /** Some servers show it and some do not. With `mayPass`, the cause can be another change that not all have reported yet. */
+  | { readonly kind: 'partial'; readonly sentence: string; readonly mayPass?: true }
   /** Gluster is working on it, without a time limit. */
   | { readonly kind: 'running'; readonly sentence: string }
   /** It has failed for good. `endedTask` is our task if it failed without being stopped; another one may then be started. */

@@ -181,7 +181,12 @@ describe('an order whose end was not seen', () => {
       },
     }));
     expect(advance(at, 'done', 1000, { change }).record.steps[addBrick]?.status).toBe('ordered');
-    expect(advance(at, 'done', lostMs + 1, { change }).record).toMatchObject({
+    // Another change, such as the end of a hold, reaches the reports one after the other.
+    const { record } = advance(at, 'done', lostMs + 1, { change });
+    expect(record.status).toBe('running');
+    at.pool.memory = { ...at.pool.memory, plans: new Map([[record.plan.id, record]]) };
+    expect(advance(at, 'done', lostMs + 2_000).record.steps[addBrick]?.status).toBe('done');
+    expect(advance(at, 'done', lostMs + 75_001, { change }).record).toMatchObject({
       status: 'failed',
       message: 'the servers have different configurations of vol1',
     });
