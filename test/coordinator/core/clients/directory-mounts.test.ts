@@ -75,20 +75,6 @@ test('the proposal for a sharded volume is replaced once, when a client mounts a
   ]);
 });
 
-test.each([
-  ['alpha:/films', false],
-  ['alpha:/films/a', true],
-])('with a mount of %s, an expansion without a fix-layout warns: %s', (source, warns) => {
-  const films = { kind: 'distribute' as const, bricks: ['gluster1:b1/films'] };
-  const change = onServer('gluster1', () => ({ mounts: seen([sampleMount({ source })]) }));
-  const state = buildState(
-    { servers: alikeServers(1, { b1: {}, b2: {} }), volumes: { films } },
-    { policies: { films: { rebalance: 'none' } }, change },
-  );
-  const preview = previewRequest(state, { kind: 'grow', volume: name }, morning);
-  expect(JSON.stringify(preview).includes('--layout-only')).toBe(warns);
-});
-
 test.each([true, false])(
   'a layout that was changed without a task (%s) hides files from a mounted directory',
   (hasCommitHash) => {

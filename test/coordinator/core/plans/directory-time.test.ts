@@ -13,10 +13,10 @@ import { addBrick, fixLayout, poolAt, recordOf } from '../../../support/plans/pl
 import { createPool, stateOf } from '../../../support/plans/simulated-pool.ts';
 import { bricks } from '../../../support/reports/section-changes.ts';
 
-function volumeWith(directories: number | null, { earlier = [] as PlanRecord[], options = {} } = {}) {
+function volumeWith(directories: number | null, { earlier = [] as PlanRecord[] } = {}) {
   const pool = createPool({
     servers: alikeServers(1, { b1: { freePercent: 12 }, b2: {} }),
-    volumes: { vol1: { kind: 'distribute', bricks: ['gluster1:b1/vol1-1'], options } },
+    volumes: { vol1: { kind: 'distribute', bricks: ['gluster1:b1/vol1-1'] } },
   });
   const state = stateOf(pool, {
     rest: { plans: new Map(earlier.map((record) => [record.plan.id, record])) },
@@ -41,15 +41,9 @@ test('a million are part of the preview and of the lead time', () => {
   const context = volumeWith(1_003_520);
   const preview = previewGrowth(context.state, context.cluster, context.volume.volume.name);
   expect(preview?.plan?.reasons).toContain(
-    'about 1,000,000 directories must be prepared for the new bricks, which takes about 3h 4m at a typical speed',
+    'about 1,000,000 directories must be prepared for the new bricks, which takes about 1h 7m at a typical speed',
   );
-  expect(leadTimeOf(context)).toBe(75 * hourMs + 4 * minuteMs);
-});
-
-test('the fix-layout of GlusterFS takes longer', () => {
-  expect(directoryTimeOf(volumeWith(1_000_000, { options: { 'features.trash': 'on' } }))?.durationMs).toBe(
-    467 * minuteMs,
-  );
+  expect(leadTimeOf(context)).toBe(73 * hourMs + 7 * minuteMs);
 });
 
 test('the speed of the last expansion counts, without its wait for the window', () => {
