@@ -20,17 +20,15 @@ const automatic = {
 } as const;
 
 const worlds = {
-  preparation: {
-    servers: serversWith(1, ['mounted']),
-    volumes: volumeOn(1, 5),
-    policy: automatic,
-    jobs: [],
-  },
   expansion: {
     servers: serversWith(2, ['mounted', 'blank']),
     volumes: volumeOn(2, 91),
     policy: automatic,
-    jobs: [{ kind: 'request', choices: [grow], waitMs: 60_000 }],
+    // The hold of an expansion fixes the layout itself.
+    jobs: [
+      { kind: 'request', choices: [grow], waitMs: 60_000 },
+      request({ kind: 'rebalance', volume, isLayoutOnly: true, throttle: null }),
+    ],
   },
   enlargement: {
     servers: serversWith(1, ['mounted']),
