@@ -15,8 +15,9 @@ import {
   untilReported,
 } from '../mortar.ts';
 
+/** While the agent looks at a new mount, it is busy. */
 const mounted = (volume: string, script: string) =>
-  `mount -t glusterfs gluster1:${volume} /mnt; (cd /mnt; ${script}); umount /mnt`;
+  `mount -t glusterfs gluster1:${volume} /mnt; (cd /mnt; ${script}); timeout 30 sh -c 'until umount /mnt; do sleep 0.2; done'`;
 
 for (const distribution of triedDistributions()) {
   describeLab(`special files on ${distribution}`, () => {
