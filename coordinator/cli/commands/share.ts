@@ -118,9 +118,9 @@ export function addShareCommand(program: MortarCommand): void {
     });
 }
 
-/** Returns the IDs of all plans that change the shares of `volume`. */
-async function plansFor({ client }: Run, volume: string): Promise<string[]> {
-  const plans = await client.list('/v1/plans', { volume });
+/** Returns the IDs of the plans that change the shares of `volume`. */
+async function plansFor({ client }: Run, volume: string, status?: 'running'): Promise<string[]> {
+  const plans = await client.list('/v1/plans', { volume, ...(status && { status }) });
   return plans.filter(({ goal }) => goal === 'set-shares').map(({ id }) => id);
 }
 
@@ -193,7 +193,7 @@ function show(run: Run, share: ShareView): void {
 }
 
 /** The gateways get a new share within seconds. If they do not, the answer says why. */
-const mostGatewayMs = 30_000;
+const mostSettlingMs = 30_000;
 /** Setting up a share takes seconds, unless something must be fixed first. */
 const usualMs = 60_000;
 
@@ -207,8 +207,11 @@ async function untilReady(run: Run, share: ShareView): Promise<ShareView> {
     const { state, reason } = last;
     if (state === 'ready') readyAt ??= performance.now();
     const problem = gatewayProblem(last);
-    const isServed = problem === null || performance.now() - (readyAt ?? 0) >= mostGatewayMs;
-    const isOver = state === 'failed' || (state === 'ready' && isServed);
+    // The plan ends a little after its effect, and until then a following command would be refused.
+    const isSettled = async (): Promise<boolean> =>
+      performance.now() - (readyAt ?? 0) >= mostSettlingMs ||
+      (problem === null && (await plansFor(run, share.volume, 'running')).length === 0);
+    const isOver = state === 'failed' || (state === 'ready' && (await isSettled()));
     if (!isOver && performance.now() > noteAt) {
       noteAt = Number.POSITIVE_INFINITY;
       run.terminal.complain(

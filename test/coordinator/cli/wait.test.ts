@@ -142,6 +142,21 @@ test('a share is deleted when the next plan for the shares of its volume has end
   });
 });
 
+test('a change of a share ends with its plan, so that the next command is not refused', async () => {
+  const ready = {
+    ...{ name: 'photos', volume: 'films', sizeBytes: GiB, usedBytes: 0, allow: [], mounts: [] },
+    ...{ state: 'ready', fullAt: null, glusterProblem: null, nfsProblem: null, s3: null, volumeAccess: null },
+  };
+  const lists = [[{ ...plan, goal: 'set-shares' }], [{ ...plan, goal: 'set-shares' }], [plan]];
+  const url = await serve((request, query) =>
+    request === 'GET /v1/plans' && query.get('status') === 'running'
+      ? { items: lists.shift(), next: null }
+      : ready,
+  );
+  expect(await runMortar(['share', 'resize', 'photos', '1GiB', '--yes'], { url })).toMatchObject({ code: 0 });
+  expect(lists).toEqual([]);
+});
+
 test.each([
   ['a new share is deleted if it cannot be set up', false, 1],
   ['an existing share is kept if it cannot use the files of its directory', true, 2],
@@ -251,7 +266,8 @@ test.each([
     ...{ name: 'backups', volume: 'films', sizeBytes: GiB, usedBytes: 0, allow: [], mounts: [] },
     ...{ state: 'ready', reason: null, volumeAccess: null, s3: { endpoint, problem, keys: [] } },
   });
-  const url = await serve(oneByOne(['starting', 'starting', 'starting', null].map(shareWith)));
+  const next = oneByOne(['starting', 'starting', 'starting', null].map(shareWith));
+  const url = await serve((request) => (request === 'GET /v1/plans' ? { items: [], next: null } : next()));
   const words = ['share', 'create', 'backups', '--volume', 'films', '--size', '1GiB', '--s3'];
   const { code, stdout } = await runMortar(words, { url });
   expect([code, stdout.includes('S3 and Swift do not work yet')]).toEqual([0, hasProblem]);
