@@ -128,6 +128,15 @@ export async function readSessions(volume: VolumeName, edges: InfoEdges): Promis
   return parseSessions(await readInfoFile(volume, edges));
 }
 
+/** Undefined if it has its default. */
+export async function readStoredOption(
+  volume: string,
+  option: string,
+  edges: InfoEdges,
+): Promise<string | undefined> {
+  return valueIn(option, await readInfoFile(volume as VolumeName, edges));
+}
+
 /** Returns the interval of a volume's health checks in seconds, and the longest normal time between two; null if they are turned off. */
 export async function readHealthCheck(
   volume: VolumeName,

@@ -7,6 +7,7 @@ import { isOptionOn } from '../../../shared/model/volume/volume.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { directoryJobsOf } from '../cluster/directory-jobs.ts';
 import type { State } from '../cluster/state.ts';
+import { areFilesHidden } from '../hazards/files-hidden.ts';
 import { turnsLookupOptimizeOff } from '../plans/checks/check-move.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { assessSteps } from '../plans/risks/step-hazards.ts';
@@ -27,28 +28,26 @@ export function fixingLayout(
   cluster: Cluster,
 ): AddBrick {
   const volume = volumeById(cluster, step.volumeId);
-  const ending = steps.filter(isOfLayout);
+  const ending = steps.filter((each) => each.kind === 'fix-layout' || turnsLookupOptimizeOff(each));
   if (goal.kind !== 'grow' || volume === undefined || ending.at(-1)?.kind !== 'fix-layout') return step;
   const hazards = assessSteps(ending, { state, cluster });
   const mayBegin =
     // Later subvolumes lack the older directories if they were added by hand without a fix-layout.
     volume.subvolumes[0]?.bricks.some(({ server }) => server?.name === step.server) &&
+    // The server turns cluster.lookup-optimize off.
+    (!areFilesHidden(volume.volume) || ending.some(turnsLookupOptimizeOff)) &&
     !untriedOptions.some((option) => isOptionOn(volume.volume, option, false)) &&
     hazards.refusals().length + hazards.waits().length === 0 &&
     windowOpensAt(state, step.volume, policyOf(state, step.volume).window, cluster.now) === null;
   return mayBegin ? { ...step, fixesLayout: true } : step;
 }
 
-function isOfLayout(step: Step): boolean {
-  return step.kind === 'fix-layout' || turnsLookupOptimizeOff(step);
-}
-
-/** Returns `observed`, except for the fix-layout of an expansion and its setting: these are needless if the layout is fixed already. */
+/** Returns `observed`, except for the fix-layout of an expansion: that is needless if the layout is fixed already. */
 export function withEarlyLayout(
   observed: StepObservation,
   { cluster, plan, step, progress }: Omit<StepInput<Step['kind']>, 'step'> & { readonly step: Step },
 ): StepObservation {
-  if (!isOfLayout(step) || plan?.goal.kind !== 'grow' || progress.attempts > 0) return observed;
+  if (step.kind !== 'fix-layout' || plan?.goal.kind !== 'grow' || progress.attempts > 0) return observed;
   const added = plan.steps.find((each) => each.kind === 'add-brick');
   if (added === undefined) return observed;
   const isFixed = directoryJobsOf(cluster, added.volumeId).some(

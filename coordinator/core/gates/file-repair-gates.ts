@@ -1,9 +1,8 @@
 // The conditions for deleting copies of files. The agents check each file.
 import type { RepairFiles } from '../../../shared/model/plan/repair-files.ts';
-import { isOptionOn } from '../../../shared/model/volume/volume.ts';
+import { isOptionOn, lookupOption } from '../../../shared/model/volume/volume.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { isMoving } from '../hazards/files-half-moved.ts';
-import { lookupOption } from '../hazards/files-hidden.ts';
 import { bricksWithoutDaemon, describeDaemonsDown, isHealingOff } from '../redundancy/heal-daemons.ts';
 import { closedGates, closedHealGate } from './volume-gates.ts';
 

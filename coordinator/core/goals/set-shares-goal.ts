@@ -3,6 +3,7 @@
 
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
+import { lookupOption } from '../../../shared/model/volume/volume.ts';
 import { allowOption } from '../clients/allow-list.ts';
 import { type AccessSituation, optionsForClients, setsAccess } from '../clients/kept-access.ts';
 import { accessToSet } from '../clients/share-access.ts';
@@ -12,7 +13,6 @@ import { sharesIn, shareUseOf } from '../cluster/space/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { gatesWithoutShares } from '../execution/rules/set-share-rule.ts';
 import { closedGates } from '../gates/volume-gates.ts';
-import { lookupOption } from '../hazards/files-hidden.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { turnsLookupOptimizeOff } from '../plans/checks/check-move.ts';
 import { checkSteps } from '../plans/checks/check-steps.ts';

@@ -1,15 +1,15 @@
 // Each command that moves files marks the new layout of a directory as complete. With cluster.lookup-optimize, which is on by default, clients
-// then search for a file only where the layout says. They miss those that were written during the move, or not moved. For clients that mount
-// a directory, a fix-layout is enough (clients/directory-mounts.ts).
+// then search for a file only where the layout says. They miss those that were written during the move, or not moved. A fix-layout is enough
+// for clients that mount a directory (clients/directory-mounts.ts), and for an older file that is renamed into a newer directory: the rename
+// relies on a link file, which a file that is known from a listing may lack.
 
 import { memoize } from '../../../shared/lib/memoize.ts';
-import { isOptionOn, isSharded, type Volume } from '../../../shared/model/volume/volume.ts';
+import { isOptionOn, lookupOption, type Volume } from '../../../shared/model/volume/volume.ts';
 import { hasDirectoryMounts } from '../clients/directory-mounts.ts';
 import { asDeclared } from '../cluster/declared-options.ts';
 import { membersAmong, type ReportingMember } from '../cluster/members.ts';
 import { type Hazard, refuse, type Situation, type Symptom, setFirst, setsOption, warn } from './hazard.ts';
 
-export const lookupOption = 'cluster.lookup-optimize';
 const off = { option: lookupOption, value: 'off' };
 
 const onMove = [
@@ -28,11 +28,10 @@ const onLayout = [
   setFirst(
     {
       ...off,
-      note: `${lookupOption} is turned off and stays off if GlusterFS fixes the layout: clients that mount a directory would otherwise miss older files`,
+      note: `${lookupOption} is turned off and stays off: clients could otherwise miss older files`,
     },
-    isWorthTurningOff,
+    (situation) => isOn(situation) && !isDeclaredOn(situation),
   ),
-  warn('shard-writes-fail', warnOfShards),
   warn('older-files-hidden', warnOfOlderFiles),
 ];
 
@@ -69,12 +68,6 @@ function isMountedInPart({ cluster, volume }: Situation): boolean {
   return hasDirectoryMounts(cluster, volume.volume);
 }
 
-/** Writes to a nearly full sharded volume fail more often without the option. */
-function isWorthTurningOff(situation: Situation): boolean {
-  if (!isOn(situation) || isDeclaredOn(situation)) return false;
-  return !isSharded(situation.volume.volume) || isMountedInPart(situation);
-}
-
 function whyMovedFilesHidden(situation: Situation): string | null {
   const { name } = situation.volume.volume;
   const harm = 'clients would not find some of the moved files';
@@ -92,15 +85,9 @@ function whyOlderFilesHidden(situation: Situation): string | null {
     : null;
 }
 
-function warnOfShards({ volume: { volume }, steps = [] }: Situation): string | null {
-  return isSharded(volume) && areFilesHidden(volume) && steps.some((step) => setsOption(step, off))
-    ? `${lookupOption} is turned off: more writes to new shards can then fail below cluster.min-free-disk`
-    : null;
-}
-
 function warnOfOlderFiles(situation: Situation): string | null {
   if (!staysOn(situation)) return null;
-  return `${lookupOption} stays on, so clients that mount a directory ${isMountedInPart(situation) ? 'will' : 'would'} miss older files`;
+  return `${lookupOption} stays on, so clients that mount a directory ${isMountedInPart(situation) ? 'will' : 'would'} miss older files, and all clients can miss renamed ones`;
 }
 
 function findHiddenFiles({ cluster, volume: { volume, subvolumes } }: Situation): Symptom[] {

@@ -47,7 +47,7 @@ export const brickSteps = [
       sparesOpenFiles: Type.Optional(Type.Boolean()),
       /** Set when the step is ordered. The bricks are added even if the clients cannot be held. */
       mayGoUnheld: Type.Optional(Type.Literal(true)),
-      /** Set when the step is ordered. It then also fixes the layout, for the steps that follow it. */
+      /** Set when the step is ordered. It then also turns cluster.lookup-optimize off and fixes the layout, for the steps that follow it. */
       fixesLayout: Type.Optional(Type.Literal(true)),
       isForced,
       reservePercent,

@@ -13,7 +13,6 @@ export const riskCodes = [
   'hard-links-lost',
   'older-files-hidden',
   'clients-unheld',
-  'shard-writes-fail',
   'deleted-open-files',
   'mixed-filesystems',
   'snapshots-ended',
@@ -54,7 +53,13 @@ export type RiskCode = (typeof riskCodes)[number];
 export const Risk = Type.Object({
   /** Stored plans keep the codes of their time. */
   code: Type.Unsafe<RiskCode>(
-    OneOf([...riskCodes, 'directories-missing', 'heal-overwrites', 'thin-arbiter-unknown']),
+    OneOf([
+      ...riskCodes,
+      'directories-missing',
+      'heal-overwrites',
+      'shard-writes-fail',
+      'thin-arbiter-unknown',
+    ]),
   ),
   /** The harm, and how to avoid it. */
   sentence: Type.String(),

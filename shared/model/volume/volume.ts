@@ -125,6 +125,8 @@ export function hasQuota(volume: Pick<Volume, 'options'>): boolean {
   return isOptionOn(volume, 'features.quota', false);
 }
 
+export const lookupOption = 'cluster.lookup-optimize';
+
 export function isSharded(volume: Pick<Volume, 'options'>): boolean {
   return isOptionOn(volume, 'features.shard', false);
 }

@@ -105,6 +105,7 @@ for (const distribution of triedDistributions()) {
       ['all helpers', 'helpers', 'replica 3', [1, 2, 3], killHelper],
       ['the helper of one replica', 'replica', 'replica 3', [3], killHelper],
       ['the helper of one fragment', 'fragment', 'disperse 2+1', [2], killHelper],
+      ["the leader's helper, which hangs", 'hung', 'distribute', [1], killHelper.replace('KILL', 'STOP')],
       ["the leader's server", 'power', 'arbiter', [1], ':'],
     ])(
       'without %s, clients continue and lose nothing',

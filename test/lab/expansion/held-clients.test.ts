@@ -52,7 +52,8 @@ for (const distribution of distributions) {
         const [first, second] = [mortar.lab.server(1), mortar.lab.server(2)];
         await makeVolume(servers, { name, shape, slot: '/bricks/b1' });
         await first.sh(`mkdir -p /mnt/${name}/share/inner; ${setUp}
-        head -c 9M /dev/urandom >/mnt/${name}/large; md5sum /mnt/${name}/large >~/sums`);
+        head -c 9M /dev/urandom >/mnt/${name}/large; md5sum /mnt/${name}/large >~/sums
+        mkdir /mnt/${name}/old; cd /mnt/${name}/old; touch $(seq 40)`);
         await untilReported(mortar, name, shapes[shape].bricks);
         // GlusterFS loses the shards of a volume of which a directory is mounted, also without an expansion.
         const clients = await startRestlessClients(
@@ -85,10 +86,18 @@ for (const distribution of distributions) {
         await expectIntact(() => first.sh('md5sum -c ~/sums'));
         await expectEqualDirectories(servers, name);
 
+        // GlusterFS can omit the link file if a client renames a file that it knows from a listing.
+        await first.sh(`cd /mnt/${name}; mkdir new; ls -l old; mv old/* new`);
+        await expectIntact(() =>
+          first.sh(
+            `umount /mnt/${name}; mount -t glusterfs gluster1:${name} /mnt/${name}; cd /mnt/${name}/new; stat $(seq 40)`,
+          ),
+        );
+
         // Nothing is left: no option, no program, no copy, and no space of the closed files.
         const findLeft = async () =>
           [
-            await first.sh(`gluster volume info ${name} | grep -e lazy-open -e lookup-optimize || true`),
+            await first.sh(`gluster volume info ${name} | grep lazy-open || true`),
             ...(await onAll(`systemctl list-units --plain --no-legend 'mortar-hold-*'; find /bricks -name '*.mortar-stage'
           find /bricks -path '*/.glusterfs/*' -type f -links 1 '(' -path '*/.glusterfs/??/??/*' -o -path '*/unlink/*' ')'`)),
           ].join('');

@@ -148,7 +148,7 @@ for (const [distribution, shape, count] of cases) {
         expect.soft(new Set(tenths), where).toEqual(new Set([index < setSize ? 4 : 6]));
       }
       await clients.verify();
-      expect(await sh('gluster volume get teams cluster.lookup-optimize')).toMatch(/optimize +on/);
+      expect(await sh('gluster volume get teams cluster.lookup-optimize')).toMatch(/optimize +off/);
 
       // Names come first, because a listing would show the client where the files are.
       await sh(mountAnew);

@@ -2,6 +2,9 @@
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
 import { readerOptions, readerProgram } from '../../brick/run-task.ts';
 
+/** A helper that shows no sign of life for this long is given up by the others, and restarted by systemd. */
+export const silenceMs = 120_000;
+
 export interface Helper {
   readonly server: string;
   readonly volumeId: string;
@@ -16,6 +19,9 @@ export async function startHelper(input: Helper, runCommand: RunCommand): Promis
     'Description=Mortar: keeps directories and open files through a change of bricks',
     `StandardInputData=${request.toString('base64')}`,
     'Restart=on-failure',
+    `WatchdogSec=${silenceMs}ms`,
+    'WatchdogSignal=SIGKILL',
+    'NotifyAccess=all',
     'RestrictAddressFamilies=AF_UNIX',
   ];
   await runCommand({

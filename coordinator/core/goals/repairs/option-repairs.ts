@@ -1,6 +1,8 @@
 // Repairs that change one option of a volume. They set its default instead of resetting it: with GlusterFS 10, a reset also changes
 // another option, for which servers with version 11 reject their peer.
+
 import { defaultKeepFreePercent } from '../../../../shared/model/declared/root-slot.ts';
+import { lookupOption } from '../../../../shared/model/volume/volume.ts';
 import { isSameValue } from '../../../../shared/model/volume/volume-options.ts';
 import { bricksOf } from '../../cluster/cluster.ts';
 import { asDeclared } from '../../cluster/declared-options.ts';
@@ -11,7 +13,6 @@ import {
   reserveOption,
 } from '../../cluster/space/root-reserve.ts';
 import { listBricks } from '../../cluster/wording.ts';
-import { lookupOption } from '../../hazards/files-hidden.ts';
 import type { Draft, NoDraft, Repair } from './repair.ts';
 import { draftForVolume, proofInVolume, type VolumeRepairContext } from './volume-parts.ts';
 

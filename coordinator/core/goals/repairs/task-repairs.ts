@@ -2,11 +2,12 @@
 
 import { dayMs } from '../../../../shared/lib/time.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
+import { lookupOption } from '../../../../shared/model/volume/volume.ts';
 import { serverNamed, volumesNamed } from '../../cluster/cluster.ts';
 import { plansFor } from '../../cluster/plan-index.ts';
 import { listed } from '../../cluster/wording.ts';
 import { closedGates, gatesWithoutOptions, whyRemovalOpen } from '../../gates/volume-gates.ts';
-import { areFilesHidden, lookupOption } from '../../hazards/files-hidden.ts';
+import { areFilesHidden } from '../../hazards/files-hidden.ts';
 import { findRisks } from '../../plans/risks/find-risks.ts';
 import { rebalanceGoal } from '../rebalance-goal.ts';
 import { draftOption } from './option-repairs.ts';

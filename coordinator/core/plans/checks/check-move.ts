@@ -7,7 +7,7 @@ import type { Plan } from '../../../../shared/model/plan/plan.ts';
 import { isOfCensus, isSetting, movesFiles, type Step } from '../../../../shared/model/plan/step.ts';
 import { losesDataInRebalance } from '../../../../shared/model/report/gluster-version.ts';
 import type { Throttle } from '../../../../shared/model/volume/throttles.ts';
-import { isOptionOn, type Volume } from '../../../../shared/model/volume/volume.ts';
+import { isOptionOn, lookupOption, type Volume } from '../../../../shared/model/volume/volume.ts';
 import { bricksOf, type ClusterVolume } from '../../cluster/cluster.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
 
@@ -69,7 +69,7 @@ function checkFindable(steps: readonly Step[], volume: Volume): Violation[] {
   const isOff = steps
     .slice(0, Math.max(0, move))
     .some((step) => isOurs(step) && turnsLookupOptimizeOff(step));
-  return isOff || move < 0 || !isOptionOn(volume, 'cluster.lookup-optimize', true)
+  return isOff || move < 0 || !isOptionOn(volume, lookupOption, true)
     ? []
     : [broken('form', `clients would not find some files of ${volume.name} that have moved`)];
 }
@@ -101,7 +101,7 @@ export function checkLimit(steps: readonly Step[], { id, name, options }: Volume
 }
 
 export function turnsLookupOptimizeOff(step: Step): boolean {
-  return step.kind === 'set-option' && step.option === 'cluster.lookup-optimize' && step.value === 'off';
+  return step.kind === 'set-option' && step.option === lookupOption && step.value === 'off';
 }
 
 /** Whether all servers with a brick of `volume` are known to run a version that moves files without data loss. */

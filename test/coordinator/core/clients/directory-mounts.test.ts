@@ -4,17 +4,9 @@ import { expect, test } from 'vitest';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import {
-  alikeServers,
-  autoPolicy,
-  buildState,
-  morning,
-  onServer,
-} from '../../../support/clusters/cluster-builder.ts';
+import { alikeServers, buildState, morning, onServer } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 import { declaring } from '../../../support/clusters/declaring.ts';
-import { riskSentences } from '../../../support/plans/risk-sentences.ts';
-import { activate, createPool } from '../../../support/plans/simulated-pool.ts';
 import { sampleMount } from '../../../support/reports/sample-mount.ts';
 import { bricks } from '../../../support/reports/section-changes.ts';
 import { seen } from '../health/finding-cases.ts';
@@ -27,7 +19,7 @@ test.each([
   ['alpha:/films/', {}, {}, { turnsOff: true, isReported: false }],
   ['fd00::1:films/a', {}, {}, { turnsOff: true, isReported: true }],
   ['alpha:/films/a', on, on, { turnsOff: false, isReported: true }],
-  ['alpha:/films', sharded, {}, { turnsOff: false, isReported: false }],
+  ['alpha:/films', sharded, {}, { turnsOff: true, isReported: false }],
   ['alpha:/films/a', sharded, {}, { turnsOff: true, isReported: true }],
   ['alpha:/films', { ...sharded, 'auth.allow': '/a(web1)' }, {}, { turnsOff: true, isReported: true }],
 ])('a mount of %s with the options %j, and %j declared: %j', (source, options, declared, expected) => {
@@ -56,23 +48,6 @@ test.each([
   expect(reconcile(state, morning).findings.some(({ code }) => code === 'files-hidden')).toBe(
     expected.isReported,
   );
-});
-
-test('the proposal for a sharded volume is replaced once, when a client mounts a directory', () => {
-  const films = { kind: 'distribute' as const, bricks: ['gluster1:b1/films'], options: sharded };
-  const pool = createPool({
-    servers: alikeServers(1, { b1: { freePercent: 8 }, b2: {} }),
-    volumes: { films },
-  });
-  for (const source of ['alpha:/films', 'alpha:/films/a', 'alpha:/films/a', 'alpha:/films']) {
-    const change = onServer('gluster1', () => ({ mounts: seen([sampleMount({ source })]) }));
-    activate(pool, { policies: { films: { ...autoPolicy, mode: 'plan' } }, change });
-    pool.now += 1000;
-  }
-  expect([...pool.memory.plans.values()].map(({ plan }) => riskSentences(plan).join())).toEqual([
-    expect.stringContaining('lookup-optimize stays on'),
-    expect.stringContaining('more writes to new shards can then fail'),
-  ]);
 });
 
 test.each([true, false])(

@@ -50,7 +50,7 @@ describe('a volume', () => {
     expect(decision.reasons).toEqual([
       crossing,
       '1 more subvolume raises the free space of the whole volume from 12.3% to 53.6%; the target is 40%',
-      'cluster.lookup-optimize is turned off and stays off if GlusterFS fixes the layout: clients that mount a directory would otherwise miss older files',
+      'cluster.lookup-optimize is turned off and stays off: clients could otherwise miss older files',
     ]);
   });
 

@@ -30,7 +30,7 @@ test.each([
   ['a distributed volume', withVolume({}), true],
   ['replica 2', withVolume({ kind: 'replicate', replicaCount: 2 }), true],
   ['shards', withVolume({ options: { ...off, 'features.shard': 'on' } }), true],
-  ['cluster.lookup-optimize that stays on', withVolume({ options: {} }), true],
+  ['cluster.lookup-optimize that stays on', withVolume({ options: {} }), undefined],
   ['cluster.nufa', withVolume({ options: { ...off, 'cluster.nufa': 'on' } }), undefined],
   ['a closed window', { ...withVolume({}), policies: { vol1: { ...autoPolicy, window } } }, undefined],
 ] as [string, StateSpec, true | undefined][])('with %s, fixesLayout is right', (_, spec, expected) => {

@@ -1,5 +1,5 @@
-// Gives each directory a layout with the new bricks, from one mount. That saves the crawl of GlusterFS by all servers, and keeps the commit
-// hash of the new bricks, so cluster.lookup-optimize can stay on. It can end at any point, because old and new layouts work side by side.
+// Gives each directory a layout with the new bricks, from one mount. That saves the crawl of GlusterFS by all servers. It can end at any
+// point, because old and new layouts work side by side.
 import { readFileSync } from 'node:fs';
 import { lstat } from 'node:fs/promises';
 import { MortarError } from '../../../../../shared/lib/errors.ts';

@@ -7,6 +7,7 @@ import { dayMs, minuteMs } from '../../../../../shared/lib/time.ts';
 import { delay } from '../../../../../shared/runtime/delay.ts';
 import { nameOf } from '../../../gluster/brick-sets.ts';
 import type { Answer, Part } from '../files.ts';
+import { silenceMs } from '../start-helper.ts';
 import { type Keeper, nameReplacedFiles, openKeeper, type RunningBrick } from './keep-files.ts';
 import {
   beatMs,
@@ -22,7 +23,6 @@ import {
   processOf,
   readAnswers,
   send,
-  silenceMs,
 } from './pool.ts';
 import { type Restoration, restoreDirectories } from './restore.ts';
 import { openStage, type Stage } from './stage.ts';

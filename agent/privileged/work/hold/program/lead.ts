@@ -7,9 +7,10 @@ import { minuteMs } from '../../../../../shared/lib/time.ts';
 import { delay } from '../../../../../shared/runtime/delay.ts';
 import { nameOf } from '../../../gluster/brick-sets.ts';
 import type { Answer, Lead, Wish } from '../files.ts';
+import { silenceMs } from '../start-helper.ts';
+import { prepareClients } from './client-options.ts';
 import { fixLayouts, giveRootLayout } from './fix-layouts.ts';
 import type { RunningBrick } from './keep-files.ts';
-import { suspendLazyOpen } from './lazy-open.ts';
 import { takeLock, whyLockFails } from './lock.ts';
 import {
   graphOf,
@@ -23,7 +24,6 @@ import {
   processOf,
   readAnswers,
   send,
-  silenceMs,
 } from './pool.ts';
 import { type Tracker, trackDirectories } from './track-directories.ts';
 import { findClients, watchClients } from './watch-clients.ts';
@@ -127,7 +127,7 @@ function leaderOf(pool: Pool, note: Leader['note']): Leader {
 /** A brick that joins a subvolume leaves the layout as it is, so no fault can hold the clients. */
 async function keepOnly(leader: Leader): Promise<Job> {
   if ((await awaitWish(leader)) === null) return null;
-  await suspendLazyOpen(leader).catch(() => null);
+  await prepareClients(leader, false).catch(() => null);
   await leader.ask({ signal: 'keep', sparesOpenFiles: false }, answerMs);
   await leader.ask({ signal: 'arm', roots: [], limitMs: 4 * lockMs, isHeld: false }, answerMs);
   if (await awaitSwitch(leader, 4 * lockMs, null)) await delay(switchMs);
@@ -149,7 +149,7 @@ async function expand(leader: Leader): Promise<Job> {
     passes += 1;
   const wish = await awaitWish(leader);
   if (wish === null) return null;
-  await suspendLazyOpen(leader);
+  await prepareClients(leader, wish.fixesLayout);
   await leader.ask({ signal: 'keep', sparesOpenFiles: wish.sparesOpenFiles });
   if (!(await holdClients(leader, { path: own.path, pid }, tracker, trial))) return null;
   await end(leader, false);

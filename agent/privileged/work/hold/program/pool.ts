@@ -19,7 +19,6 @@ import type { Directory } from './directory.ts';
 export const pollMs = 20;
 /** The leader and the others write every few seconds while they work. */
 export const beatMs = 5_000;
-export const silenceMs = 120_000;
 /** glusterd copies at most 1 MiB. */
 const pieceBytes = 900_000;
 const sendLimitMs = 30_000;

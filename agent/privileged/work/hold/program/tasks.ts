@@ -3,15 +3,17 @@ import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { dayMs, minuteMs } from '../../../../../shared/lib/time.ts';
 import { runCommand } from '../../../../../shared/runtime/run-command.ts';
+import { createSystemdNotifier } from '../../../../../shared/runtime/systemd.ts';
 import { patienceMs } from '../../../jobs/runner.ts';
 import type { HoldFiles, Lead, Request, Wish } from '../files.ts';
 import { type Helper, startHelper } from '../start-helper.ts';
+import { resumeLazyOpen } from './client-options.ts';
 import { follow } from './follow.ts';
 import { nameReplacedFiles } from './keep-files.ts';
-import { resumeLazyOpen } from './lazy-open.ts';
 import { lead } from './lead.ts';
 import { lockRoots, tryLock } from './lock.ts';
 import {
+  beatMs,
   filesOf,
   hasBrickFiles,
   hasSwitched,
@@ -79,6 +81,7 @@ async function awaitLead(
 /** Finishes what an earlier process has left, and then takes each new request. */
 async function helpHold(helper: Helper): Promise<void> {
   const files = filesOf(helper);
+  using _ = setInterval(createSystemdNotifier({ log: console }).notifyAlive, beatMs);
   for (;;) {
     const [newest, part] = [await files.request.read(), await files.part.read()];
     const earlier = part?.phase === 'ended' ? null : part;
