@@ -30,7 +30,7 @@ import type { HostEdges } from '../host/host-edges.ts';
 import { isReplacedAndWritten, listNameless } from '../host/open-files.ts';
 import { type ReplicaEdges, readReplicas } from '../work/replication/read-worker.ts';
 import { inspectMarks } from './busy-files.ts';
-import { withFailedCheck } from './failed-checks.ts';
+import { withFailedChecks } from './failed-checks.ts';
 import { type SignalEdges, withFatalSignals } from './fatal-signals.ts';
 import { type DiskEdges, readBrickDisk } from './read-brick-disk.ts';
 import { readDirectoryQuotas } from './read-directory-quotas.ts';
@@ -83,9 +83,7 @@ export async function lookAtBricks(edges: BrickEdges): Promise<Brick[]> {
   });
   const started = new Set(store.volumes.flatMap(({ name, isStarted }) => (isStarted ? name : [])));
   const marked = await answered(edges, 'the logs of ended processes', async () =>
-    mapAtMost(1, await withFatalSignals(looks, edges), async (brick) =>
-      started.has(brick.volume) && !isMultiplexed ? withFailedCheck(brick, edges) : brick,
-    ),
+    withFailedChecks(await withFatalSignals(looks, edges), { started, isMultiplexed }, edges),
   );
   const seen = marked?.value ?? looks.map((look) => look.seen);
   const refusing = await answered(edges, 'the logs of bricks', async () => edges.withRefusals?.(seen));

@@ -180,10 +180,13 @@ const freshCountMs = 5 * minuteMs;
 
 /** An operator's request, an emergency and a very slow brick do not wait for a count. */
 function noteOfWaste({ cluster, volume }: Growth): string | null {
-  if (hasMuchWaste(volume)) return `its disks have ${describeDiskWaste(volume)}. ${adviseFreeing(volume)}`;
   const isFresh = cluster.now - (wasteCountedAt(volume) ?? -Infinity) < freshCountMs;
-  if (isFresh || !bricksOf(volume).every(({ seen }) => seen?.waste)) return null;
-  return `the space that no file holds was not counted in the last ${formatDuration(freshCountMs)}. To count it: mortar volume usage ${volume.volume.name} --refresh`;
+  if (isFresh || !bricksOf(volume).every(({ seen }) => seen?.waste))
+    return hasMuchWaste(volume)
+      ? `its disks have ${describeDiskWaste(volume)}. ${adviseFreeing(volume)}`
+      : null;
+  const earlier = hasMuchWaste(volume) ? `; an earlier count found ${describeDiskWaste(volume)}` : '';
+  return `the space that no file holds was not counted in the last ${formatDuration(freshCountMs)}${earlier}. To count it: mortar volume usage ${volume.volume.name} --refresh`;
 }
 
 /** Why more subvolumes of the volume's shape would not hold more files, in one sentence; null if they would. */

@@ -1,6 +1,6 @@
 // A writer that outruns storage.reserve fills a disk completely, and the health check of GlusterFS then stops its brick.
 
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
 import { makeVolume, mountCommand, shapes } from '../machinery/cluster/volume.ts';
@@ -135,5 +135,36 @@ for (const distribution of triedDistributions()) {
       await mortar.until('the end of the brick', hasEnded, 120_000);
       await expectIntact(() => sh('seq 9999 | cmp - /mnt/new-copies/old/kept'));
     }, 330_000);
+  });
+
+  describeLab(`a full disk of a multiplexed brick on ${distribution}`, () => {
+    test('is named as the cause, and ends with an expansion', { timeout: 600_000 }, async () => {
+      const mortar = await startMortarLab({
+        ...{ name: `brim-shared-${distribution}`, distribution, servers: 1, diskSizeBytes: 320 * 1024 ** 2 },
+        slots: ['/bricks/b1', '/bricks/b2', '/bricks/b3'],
+      });
+      onTestFinished(() => mortar.stop(), 120_000);
+      const server = mortar.lab.server(1);
+      await server.sh('gluster --mode=script volume set all cluster.brick-multiplex on');
+      await makeVolume([server], { name: 'first', shape: 'distribute', slot: '/bricks/b1' });
+      await makeVolume([server], { name: 'second', shape: 'distribute', slot: '/bricks/b2' });
+      expect(await server.sh('pgrep -cx glusterfsd; seq 9999 >/mnt/second/kept')).toBe('1\n');
+      await server.fillFilesystem('/bricks/b2', 20 * 1024 ** 2);
+      await server.sh(`dd if=/dev/zero of=/mnt/second/large bs=1M count=60 || true; ${takeTheRest}`);
+      const down = async () => (await mortar.get('/v1/findings?code=brick-down')).items[0];
+      expect((await mortar.until('the finding', down, 120_000)).sentence).toContain(
+        'because its disk was full',
+      );
+      await mortar.send('PUT', '/v1/volumes/second/policy', eagerPolicy(2));
+      const isExpanded = async () => (await mortar.get('/v1/volumes/second')).subvolumes.length === 2;
+      await mortar.until('the expansion', isExpanded, planLimitMs);
+      const fresh = `mkdir /mnt/new; ${mountCommand(server, 'second', '/mnt/new')}`;
+      await expectIntact(() => server.sh(`${fresh}; seq 9999 | cmp - /mnt/new/kept`));
+      console.log(
+        await server.sh(
+          'grep -h -e "Started running" -e "got attach" -e health_check /var/log/glusterfs/bricks/*',
+        ),
+      );
+    });
   });
 }

@@ -158,6 +158,8 @@ describe('an expansion', () => {
       expect(reasonsWith(waste)).toContain(
         'not counted in the last 5m. To count it: mortar volume usage vol1 --refresh',
       );
+    const outdated = counted(3, 4, 'shards', morning - 600_000);
+    expect(reasonsWith(outdated)).toMatch(/not counted in the last 5m; an earlier count found 3.*--refresh/);
   });
 
   test('waits 15 seconds at most', () => {
