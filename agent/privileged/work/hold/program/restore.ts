@@ -1,5 +1,6 @@
 // Makes up for a hold that has failed, so that GlusterFS creates the directories on the new bricks. It has that done one by one through
 // mounts, undoes the damage with the staged copy as its record, and gives the new bricks the permissions of the old ones.
+import { isDeepStrictEqual } from 'node:util';
 import { dayMs } from '../../../../../shared/lib/time.ts';
 import { runCommand } from '../../../../../shared/runtime/run-command.ts';
 import { attribute, clientAttributes, msOf, timesIn } from '../../../brick/attributes.ts';
@@ -14,6 +15,8 @@ import { isDamaged, isReset, type Seen } from './judge-damage.ts';
 import { graphOf, type Pool } from './pool.ts';
 
 const onMount = { attributes: /./, isWhole: true };
+/** A mount shows the ACLs of one copy, but each has inherited its own. So both are always written or removed. */
+const unknownAcls = { 'system.posix_acl_access': '', 'system.posix_acl_default': '' };
 
 export interface Restoration {
   /** The directories that are still to do, the next one last. An attempt that fails leaves them for the next. */
@@ -93,16 +96,24 @@ function restoreOne(path: string, views: Views, request: Pool['request'], lost: 
     });
     return { gfid, children: listSubdirectories(path, file) };
   });
-  for (const tree of added)
-    old.at(path, onMount, ({ status, attributes }) =>
-      tree.at(path, onMount, (copy, file) => {
-        if (attributeOf(file, attribute.gfidOnMount) !== found?.gfid) return;
-        writeDirectory(file, withPermissions(status, attributes), clientAttributes(copy.attributes));
-        // Reading this heals a brick that alone lacks subdirectories.
-        if (request.isDispersed) attributeOf(file, attribute.fragmentHeal);
-      }),
-    );
+  if (found !== null) copyPermissions(path, found.gfid, views, request.isDispersed);
   return found?.children ?? [];
+}
+
+/** Repeats it if a client has changed the directory meanwhile. */
+function copyPermissions(path: string, gfid: string | null, views: Views, isDispersed: boolean): void {
+  const read = () =>
+    views.old.at(path, onMount, ({ status, attributes }) => withPermissions(status, attributes));
+  const wanted = read();
+  if (wanted === null) return;
+  for (const tree of views.added)
+    tree.at(path, onMount, (copy, file) => {
+      if (attributeOf(file, attribute.gfidOnMount) !== gfid) return;
+      writeDirectory(file, wanted, { ...clientAttributes(copy.attributes), ...unknownAcls });
+      // Reading this heals a brick that alone lacks subdirectories.
+      if (isDispersed) attributeOf(file, attribute.fragmentHeal);
+    });
+  if (!isDeepStrictEqual(read(), wanted)) copyPermissions(path, gfid, views, isDispersed);
 }
 
 function hasMark(file: number): boolean {
