@@ -77,6 +77,7 @@ export const slowLabTests = {
     ['lab/network/mesh', 200, 'turn', 'mesh/ network-findings'],
     ['lab/network/storage-network', 240, 'turn', 'used-hosts observe/names loopback-findings'],
     ['lab/remedies/bad-copies', 400, 'turn', 'work/copies/ file-repairs repair-files brick/entries/'],
+    ['lab/remedies/causes', 200, 'turn', 'brick-findings read-brick-disk server-quorum'],
     ['lab/remedies/executor', 90, 'gate', 'work/copies/'],
     ['lab/remedies/half-moved', 199, 'turn', 'half-moved judge-move executor/fates'],
     ['lab/remedies/merged-bricks', 180, 'turn', 'join-files join-steps adopt-files'],

@@ -1,8 +1,9 @@
-// Tells whether the kernel has given up a mounted filesystem. XFS then answers every call with EIO, while ext4 and Btrfs turn read-only and
-// answer from their caches. Nothing is written.
+// Tells whether the kernel has given up a mounted filesystem. XFS then answers every call with EIO, while ext4 and Btrfs refuse changes
+// and answer from their caches. Some kernels show that in no mount option.
 import { systemCodeOf } from '../../../shared/lib/errors.ts';
 import { isReadOnly, type MountTable } from '../../../shared/lib/mount-table.ts';
 import type { Mount } from '../../../shared/lib/parse-mountinfo.ts';
+import { dayMs } from '../../../shared/lib/time.ts';
 import { readFirstNames } from '../../../shared/runtime/files.ts';
 import { readBrickAttributes } from '../brick/read-brick-attributes.ts';
 import { readDeviceStack } from './device-stack.ts';
@@ -15,8 +16,11 @@ export async function judgeFilesystem(
   mount: Mount,
   edges: DiskEdges,
 ): Promise<'working' | 'failed' | 'shut-down'> {
-  if (!isForcedReadOnly(mount, await edges.readMounts()) && !(await returnsErrors(mount, edges)))
-    return 'working';
+  const hasFailed =
+    isForcedReadOnly(mount, await edges.readMounts()) ||
+    (await returnsErrors(mount, edges)) ||
+    (await refusesWrites(mount, edges));
+  if (!hasFailed) return 'working';
   const { disks, isThin } = await readDeviceStack(mount.source, edges);
   if (!isThin) return 'failed';
   for (const disk of disks) if (!(await isReadable(disk, edges))) return 'failed';
@@ -30,6 +34,22 @@ export function isForcedReadOnly(mount: Mount, { visible }: MountTable): boolean
     ? visible.filter(({ source }) => source === mount.source)
     : [mount];
   return !suspects.some(({ options }) => options.includes('ro'));
+}
+
+/** Asks for a write that needs no space and changes nothing: the removal of an attribute that does not exist. */
+export async function refusesWrites(
+  mount: Mount,
+  { runCommand }: Pick<DiskEdges, 'runCommand'>,
+): Promise<boolean> {
+  if (isReadOnly(mount)) return false;
+  const { stderr } = await runCommand({
+    file: 'setfattr',
+    args: ['-x', 'trusted.mortar-probe', '--', mount.mountPoint],
+    // On a frozen filesystem it cannot be killed, and no second one should start.
+    timeoutMs: 24 * dayMs,
+    maxOutputBytes: 8_192,
+  });
+  return /: (Input\/output error|Read-only file system)$/m.test(stderr);
 }
 
 async function returnsErrors({ mountPoint }: Mount, { filesystem, runCommand }: DiskEdges): Promise<boolean> {

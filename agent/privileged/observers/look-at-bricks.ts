@@ -133,6 +133,10 @@ async function lookAtBrick(
       ? undefined
       : await answered(edges, `the replicas of ${path}`, () => readReplicas(volume, path, edges));
   const pid = process?.value?.pid;
+  const hasVolumeId = attributes.kind === 'read' ? attributes.volumeId === volume.id : null;
+  // The brick of another volume has its own ID.
+  const isUnmarked =
+    attributes.kind === 'read' && (attributes.volumeId === null || (hasVolumeId && disk?.value.isBlank));
   const replaced =
     volume.isDispersed && pid !== undefined && disk !== null
       ? await answered(edges, `the open files of ${path}`, () => findReplacedFiles(path, pid, edges))
@@ -146,7 +150,7 @@ async function lookAtBrick(
     port: process?.value?.port ?? null,
     // The mount table is read without accessing the disk, so a busy or hanging disk does not look unmounted.
     mountPoint: disk === null ? (mounts.mountOf(path).mountPoint as AbsolutePath) : disk.value.mountPoint,
-    hasVolumeId: attributes.kind === 'read' ? attributes.volumeId === volume.id : null,
+    hasVolumeId,
     isRootDirty: attributes.kind === 'read' ? attributes.isRootDirty : null,
     isRootMarked: disk?.value.healIndex?.isRootMarked ?? null,
     quota,
@@ -158,6 +162,7 @@ async function lookAtBrick(
     held: disk?.value.held ?? null,
     ...(disk?.value.directories !== undefined && { directories: disk.value.directories }),
     ...(disk?.value.isBlank === true && { isBlank: true }),
+    ...(isUnmarked && disk?.value.hasEntries && { hasLooseFiles: true }),
     ...(disk?.value.isRootEmpty != null && { isRootEmpty: disk.value.isRootEmpty }),
     ...(disk?.value.isRootLocked === true && { isRootLocked: true }),
     ...(attributes.kind === 'read' && { rootAclCount: attributes.aclCount }),

@@ -8,7 +8,7 @@ import { warnOfFailure } from '../../../shared/runtime/failures.ts';
 import { mapAtMost } from '../../../shared/runtime/map-at-most.ts';
 import { rememberDead } from '../disks/dead-disks.ts';
 import type { DiskEdges } from '../disks/disk-edges.ts';
-import { isForcedReadOnly, judgeFilesystem } from '../disks/judge-filesystem.ts';
+import { isForcedReadOnly, judgeFilesystem, refusesWrites } from '../disks/judge-filesystem.ts';
 import {
   findSource,
   identifyDisk,
@@ -125,13 +125,27 @@ export function watchLostDisks(edges: LostDiskEdges): (bricks: Brick[]) => Promi
     stored = disks;
   }
 
+  /** A brick that runs tests its disk itself, and ends if that fails. */
+  async function findRefusing(bricks: readonly Brick[], mounts: MountTable): Promise<Mount[]> {
+    const idle = bricks.flatMap((brick) => (brick.isUp === false && workingMountOf(brick, mounts)) || []);
+    const found = await mapAtMost(maxAtOnce, [...new Set(idle)], async (mount) => {
+      const isRefusing = inTime(mount.mountPoint, () => refusesWrites(mount, edges));
+      return (await isRefusing.catch(() => lost.get(mount.mountPoint) !== undefined)) ? [mount] : [];
+    });
+    return found.flat();
+  }
+
   async function mark(bricks: Brick[]): Promise<Brick[]> {
     if (stored === undefined) {
       stored = await readKnownDisks(edges);
       for (const disk of stored) known.set(disk.mountPoint, disk);
     }
     const mounts = await edges.readMounts();
-    const byMount = Map.groupBy(bricks, (brick) => workingMountOf(brick, mounts));
+    const refusing = await findRefusing(bricks, mounts);
+    const byMount = Map.groupBy(bricks, (brick) => {
+      const mount = workingMountOf(brick, mounts);
+      return mount === null || refusing.includes(mount) ? null : mount;
+    });
     const fresh = [...byMount.keys()]
       .filter((mount) => mount !== null)
       .filter(({ mountPoint, id }) => mountPoint !== '/' && identifiedMounts.get(mountPoint) !== id);

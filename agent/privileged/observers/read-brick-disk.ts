@@ -7,6 +7,7 @@ import { type DeletedFiles, estimateFiles } from '../../../shared/model/report/b
 import type { DamagedFile } from '../../../shared/model/report/damaged-files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { handleStore } from '../brick/handles.ts';
+import { isOwnName } from '../brick/own-entries.ts';
 import { readDeletedFiles } from '../brick/read-deleted-files.ts';
 import type { HealIndex } from '../brick/read-heal-index.ts';
 import { readCorruptFiles } from '../brick/read-quarantine.ts';
@@ -29,6 +30,7 @@ interface BrickDisk {
   readonly held: number[] | null;
   readonly directories?: number;
   readonly isBlank: boolean;
+  readonly hasEntries: boolean;
   readonly isRootEmpty: boolean | null;
   readonly isRootLocked: boolean | null;
   readonly corruptFiles: DamagedFile[] | null;
@@ -50,6 +52,7 @@ export async function readBrickDisk(
     held,
     ...(directories !== undefined && { directories }),
     isBlank: await isBlank(path, filesystem),
+    hasEntries: await hasEntries(path, filesystem).catch(() => false),
     isRootEmpty: hasFiles ? await isRootEmpty(path, filesystem).catch(() => null) : null,
     isRootLocked: await isRootLocked(path, filesystem).catch(() => null),
     corruptFiles: await readCorruptFiles(path, filesystem).catch(() => null),
@@ -62,6 +65,11 @@ async function isRootEmpty(path: string, filesystem: Filesystem): Promise<boolea
   for await (const { name } of await filesystem.opendir(path))
     if (!name.startsWith('.') && name !== 'lost+found') return false;
   return true;
+}
+
+async function hasEntries(path: string, filesystem: Filesystem): Promise<boolean> {
+  for await (const { name } of await filesystem.opendir(path)) if (!isOwnName(name)) return true;
+  return false;
 }
 
 async function isRootLocked(path: string, filesystem: Filesystem): Promise<boolean> {

@@ -69,6 +69,9 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
   'others-alive': ({ cluster, volume, found, isDead }) => {
     const dead = found.others.filter((one) => isDead && livenessOf(cluster, volume, one).kind === 'dead');
     if (dead.length === 0) return null;
+    const loose = dead.filter(({ seen }) => seen?.hasLooseFiles);
+    if (loose.length > 0)
+      return `the files on ${listBricks(loose)} still exist, but cannot be healed from. First see: mortar findings brick-metadata-missing`;
     return `${listBricks(dead)} of the same subvolume ${dead.length === 1 ? 'is' : 'are'} down, too, and GlusterFS heals a new brick only if the others are up when it is added. First bring back all but one of the bricks that are down, or restore the files from a backup`;
   },
 

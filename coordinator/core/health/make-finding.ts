@@ -22,6 +22,7 @@ type Placeholder =
   | 'SOURCE'
   | 'OPTIONS'
   | 'DEVICE'
+  | 'DIRECTORY'
   | 'DISKS'
   | 'PLAN'
   | 'NAME'

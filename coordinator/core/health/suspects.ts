@@ -58,6 +58,7 @@ export const suspectsOf: Partial<Record<FindingCode, FindSuspects>> = {
       [
         ...troublesOfMachine(server, cluster),
         ...named('disk-replaced', subject),
+        ...named('brick-metadata-missing', subject),
         ...troublesOfDisk(subject, cluster),
         ...named('brick-unmounted', subject),
         ...troublesOfGlusterd(server),

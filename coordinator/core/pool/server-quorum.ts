@@ -18,6 +18,12 @@ export function needsServerQuorum({ status, options }: Volume): boolean {
   return status === 'started' && options['cluster.server-quorum-type'] === 'server';
 }
 
+export function neededServers(poolSize: number, quorumPercent: number | undefined): number {
+  return quorumPercent === undefined
+    ? Math.floor(poolSize / 2) + 1
+    : Math.ceil((poolSize * quorumPercent) / 100);
+}
+
 /** Null if the glusterd has its quorum, even without the `leaving` members. */
 export function lostQuorum(
   gluster: Gluster,
@@ -28,8 +34,7 @@ export function lostQuorum(
   const poolSize = gluster.peers.length + 1;
   const losses = leaving.filter((uuid) => membersListedBy(gluster).has(uuid) && !doubts.has(uuid));
   const connected = poolSize - doubts.size - losses.length;
-  const needed =
-    quorumPercent === undefined ? Math.floor(poolSize / 2) + 1 : Math.ceil((poolSize * quorumPercent) / 100);
+  const needed = neededServers(poolSize, quorumPercent);
   return connected >= needed ? null : { connected, needed, poolSize };
 }
 

@@ -122,6 +122,8 @@ export const Brick = Type.Object({
   directories: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Whether the directory exists without .glusterfs, as on a new disk. Missing if not. */
   isBlank: Type.Optional(Type.Boolean()),
+  /** Whether the directory has files, but lacks .glusterfs or a volume ID. Missing if not. */
+  hasLooseFiles: Type.Optional(Type.Boolean()),
   /** Whether the root directory has only hidden entries, as after `rm -r *`. Missing if the brick has hardly any files in `held`, or if unknown. */
   isRootEmpty: Type.Optional(Type.Boolean()),
   /** Whether the root directory has mode 000. Missing if not, or if unknown. */
@@ -136,7 +138,7 @@ export const Brick = Type.Object({
   fatalSignal: Type.Optional(Type.Integer({ minimum: 0 })),
   /** The same for the self-heal daemon, with `isHealDaemonDown`. */
   healDaemonSignal: Type.Optional(Type.Integer({ minimum: 0 })),
-  /** Why the health check of GlusterFS has stopped it. Missing if it runs, has ended otherwise, or shares its process. */
+  /** Why the health check of GlusterFS has stopped it. Missing if it runs, or has ended otherwise. */
   failedCheck: Type.Optional(OneOf(['no-space', 'other'] as const)),
   /** Whether writes to its disk hang. That can last after the process was killed. Missing as above. */
   isDiskHanging: Type.Optional(Type.Boolean()),

@@ -23,6 +23,7 @@ import {
 import { lostDiskOf } from '../../cluster/disks/lost-disks.ts';
 import type { State } from '../../cluster/state.ts';
 import { lostQuorumFor } from '../../pool/server-quorum.ts';
+import { toleratedLosses } from '../../redundancy/brick-in-set.ts';
 import { describeCrash } from '../crashed-processes.ts';
 import { makeFinding } from '../make-finding.ts';
 import { setFindings } from './redundancy-findings.ts';
@@ -32,7 +33,7 @@ export function subvolumeFindings(state: State, cluster: Cluster, whole: Cluster
   return subvolumes.flatMap((subvolume): Finding[] => [
     ...subvolume.bricks.flatMap((member) => [
       ...findDown(state, cluster, whole, member),
-      ...findDisk(volume, member),
+      ...findDisk(volume, subvolume, member),
       ...findHiddenSpace(volume, member),
       ...findTampering(volume, subvolume, member),
       ...findCorruption(volume, member),
@@ -75,22 +76,26 @@ function findDown(state: State, cluster: Cluster, whole: ClusterVolume, member: 
   return find(`${server.name} is offline`, 'offline');
 }
 
-function findDisk(volume: Volume, member: ClusterBrick): Finding[] {
+function findDisk(volume: Volume, subvolume: Subvolume, member: ClusterBrick): Finding[] {
   const { brick, seen, server, filesystem } = member;
   if (seen === null || server?.isFresh !== true || lostDiskOf(member)?.isDead) return [];
   if (seen.lostDisk !== undefined) return [describeUnmounted(volume, brickSpec(brick), seen.lostDisk)];
   // This spares the search for the slots of nearly all bricks.
   const isServing = seen.isUp === true && filesystem !== null && seen.hasVolumeId === true;
-  if (isServing) return [];
+  if (isServing && !seen.hasLooseFiles) return [];
   const spec = brickSpec(brick);
   const slot = slotOf(server, brick.path);
-  const mountPoint = seen.mountPoint ?? slot?.mountPoint;
+  const mountPoint = seen.mountPoint ?? slot?.mountPoint ?? mountAround(server, brick.path);
   const mounted = server.filesystems.find((filesystem) => filesystem.mountPoint === mountPoint);
   const isInRootSlot = slot !== undefined && isRootSlot(slot) && seen.missingDisk === undefined;
+  // Below an unmounted disk, programs may have left files on the root filesystem.
+  const isOnDisk = mounted?.isRoot === false || isInRootSlot;
+  if (seen.hasLooseFiles && volume.status !== 'created' && (isOnDisk || seen.hasVolumeId))
+    return [describeLooseFiles(volume, subvolume, member)];
   // A brick that was never started is empty too.
   const isNew =
     volume.status === 'started' &&
-    (mounted?.isRoot === false || isInRootSlot) &&
+    isOnDisk &&
     seen.isUp === false &&
     (slot?.problem ?? null) === null &&
     (seen.mountPoint === null ? isGoneFrom(slot, brick.path) : isEmpty(seen));
@@ -106,13 +111,29 @@ function findDisk(volume: Volume, member: ClusterBrick): Finding[] {
   }
   const why = whyNotThere(seen, mounted?.isRoot === true && filesystem === null && !isInRootSlot);
   if (why !== null) {
-    const sentence = isNew
-      ? `the brick ${spec} of ${volume.name} is not on the disk that is mounted: ${why}`
-      : `the disk of the brick ${spec} of ${volume.name} is not mounted: ${why}`;
+    const sentence =
+      isNew || (mounted?.isRoot === false && seen.mountPoint !== null)
+        ? `the brick ${spec} of ${volume.name} is not on the disk that is mounted: ${why}`
+        : `the disk of the brick ${spec} of ${volume.name} is not mounted: ${why}`;
     const as = seen.isUp && seen.hasVolumeId && mounted?.isRoot ? 'running' : undefined;
     findings.push(makeFinding('brick-unmounted', spec, sentence, { ...details, as }));
   }
   return findings;
+}
+
+function describeLooseFiles(volume: Volume, { bricks }: Subvolume, member: ClusterBrick): Finding {
+  const { brick, seen, server } = member;
+  const spec = brickSpec(brick);
+  const hasAttributes = seen?.hasVolumeId === true;
+  const gone = hasAttributes ? 'its directory .glusterfs is' : 'the extended attributes of GlusterFS are';
+  const sentence = `the brick ${spec} of ${volume.name} has files, but ${gone} gone`;
+  const intact = bricks.filter(
+    (other) => other !== member && !other.seen?.isBlank && other.seen?.hasVolumeId !== false,
+  );
+  const canHeal = intact.length === bricks.length - 1 && toleratedLosses(volume, intact) >= 0;
+  const as = canHeal ? undefined : hasAttributes ? 'links' : 'attributes';
+  const details = { as, VOLUME: volume.name, BRICK: spec, SERVER: server?.name, DIRECTORY: brick.path };
+  return makeFinding('brick-metadata-missing', spec, sentence, details);
 }
 
 function describeUnmounted({ name }: Volume, spec: string, disk: LostDisk): Finding {
@@ -136,10 +157,16 @@ function isEmpty({ hasVolumeId, pendingHeals, held, isBlank = false }: Brick): b
   return isBlank || (hasVolumeId === false && pendingHeals === null && (held ?? null) === null);
 }
 
-/** Whether the slot is readable but lacks the directory that leads to `path`. */
+/** Whether the slot is readable but lacks the directory that leads to `path`. Without a slot, the agent knows of no disk further down. */
 function isGoneFrom(slot: Slot | undefined, path: string): boolean {
   const [first = ''] = path.slice((slot?.path.length ?? 0) + 1).split('/');
-  return slot?.entries?.includes(first) === false;
+  return slot === undefined || slot.entries?.includes(first) === false;
+}
+
+/** The mount point of the innermost filesystem that contains `path`. */
+function mountAround({ filesystems }: ClusterServer, path: string): string | undefined {
+  const around = filesystems.flatMap(({ mountPoint }) => (isWithin(path, mountPoint) ? mountPoint : []));
+  return around.sort((a, b) => b.length - a.length)[0];
 }
 
 /** The innermost slot that contains `path`. Deeper in a root slot, `path` may belong to an unmounted disk. */

@@ -4,12 +4,19 @@ import { counted } from '../../../../shared/lib/counted.ts';
 import type { Finding } from '../../../../shared/model/findings/finding.ts';
 import { describeEntry } from '../../../../shared/model/report/heal-entries.ts';
 import type { Volume } from '../../../../shared/model/volume/volume.ts';
-import { brickSpec, type Cluster, type ClusterVolume, type Subvolume } from '../../cluster/cluster.ts';
+import {
+  brickSpec,
+  bricksOf,
+  type Cluster,
+  type ClusterVolume,
+  type Subvolume,
+} from '../../cluster/cluster.ts';
 import { belongsOnRoot } from '../../cluster/space/root-reserve.ts';
 import type { State } from '../../cluster/state.ts';
 import { listBricks, listed, subvolumeSubject } from '../../cluster/wording.ts';
 import { describeUnknownBacklog, healBacklog } from '../../gates/heal-backlog.ts';
 import { whyUnsupported } from '../../gates/unsupported-volume.ts';
+import { neededServers, needsServerQuorum } from '../../pool/server-quorum.ts';
 import {
   bricksWithoutDaemon,
   describeDaemonsDown,
@@ -35,6 +42,7 @@ export function redundancyFindings(state: State, cluster: Cluster): Finding[] {
       ...findDaemonsDown(state, cluster, volume),
       ...findUnfilled(state, volume, cluster.now),
       ...findPairs(volume),
+      ...findFragileQuorum(volume),
     ]);
 }
 
@@ -162,6 +170,23 @@ function findPairs({ volume }: ClusterVolume): Finding[] {
   if (!isPair || volume.unsupported?.length !== 0) return [];
   const sentence = `${volume.name} has two copies of each file and no arbiter`;
   return [makeFinding('two-copies', volume.name, sentence)];
+}
+
+/** Copies that do not keep the volume online. The option group virt has this effect on two servers. */
+function findFragileQuorum(whole: ClusterVolume): Finding[] {
+  const { volume } = whole;
+  if (volume.kind === 'distribute' || whyUnsupported(volume) !== null) return [];
+  const gluster = bricksOf(whole).find(({ server }) => server?.gluster)?.server?.gluster;
+  const needsAll =
+    gluster?.peers.length === 1 && needsServerQuorum(volume) && neededServers(2, gluster.quorumPercent) === 2;
+  const needsBoth = volume.replicaCount === 2 && neededBricks(volume, false) > 1;
+  if (!needsAll && !needsBoth) return [];
+  const why = needsAll
+    ? 'either server fails: its server quorum needs both'
+    : 'the first brick of a subvolume fails: cluster.quorum-type requires it';
+  return [
+    makeFinding('quorum-fragile', volume.name, `${volume.name} has copies, but goes offline if ${why}`),
+  ];
 }
 
 /** `mortar heals` has the whole paths. */

@@ -205,6 +205,27 @@ export const aboutBricks = {
       },
     },
   },
+  'brick-metadata-missing': {
+    severity: 'critical',
+    cause: 'The directory .glusterfs was deleted, or the brick was copied without its extended attributes.',
+    remedy: 'Replace the brick: its files are healed from the other bricks. Keep its directory until then.',
+    command: 'mortar volume replace-brick VOLUME BRICK',
+    actions: ['replace-brick'],
+    cases: {
+      links: {
+        cause: 'The directory .glusterfs was deleted. It is no cache: it has a link to each file.',
+        remedy:
+          'Do not wipe the brick. Create the directory again for each such brick, which then starts. GlusterFS restores the link of each file that a client looks up, so afterwards run ls -lR in a new mount.',
+        on: 'SERVER',
+        command: 'mkdir -p DIRECTORY/.glusterfs/indices && gluster volume start VOLUME force',
+      },
+      attributes: {
+        cause: 'The brick was copied or restored without its extended attributes.',
+        remedy:
+          'Do not wipe the brick. If its original still exists, copy that again as root with rsync -aHAXS. Otherwise follow "Bricks with whole files" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host, with a new volume as the target.',
+      },
+    },
+  },
   'brick-tampered': {
     severity: 'warning',
     cause:

@@ -18,6 +18,7 @@ const table: readonly (readonly [readonly FindingCode[], string])[] = [
     ['brick-unmounted', 'slot-unmounted', 'disk-failed', 'disk-read-only', 'disk-replaced', 'disk-slow'],
     'Check dmesg on the server. Repair the filesystem with xfs_repair or e2fsck and mount it, or attach a new disk. Do not format the old one, even if it looks blank.',
   ],
+  [['brick-metadata-missing'], 'Do not wipe the brick. Copy its files to a safe place, or restore a backup.'],
   [
     ['glusterd-down', 'df-too-small', 'get-state-fails'],
     'Fix the error at the end of /var/log/glusterfs/glusterd.log on the server.',

@@ -111,6 +111,13 @@ export const aboutVolumes = {
       'Without an arbiter, a network failure between the two bricks can cause a split-brain. Add an arbiter, or a third copy with --add copy. Each subvolume needs a free slot on a third server.',
     ...byRepair,
   },
+  'quorum-fragile': {
+    severity: 'warning',
+    cause:
+      'A quorum prevents split-brain only with three servers. The option group virt sets one on two servers, too.',
+    remedy:
+      'Add a third server to the pool, and an arbiter to a volume with two copies. To bring the volume back after a failure, follow "Server quorum" in /usr/share/doc/mortar-cli/guide/servers.md on the coordinator host.',
+  },
   'volume-unsupported': {
     severity: 'info',
     cause: 'The volume uses a feature that Mortar does not support, such as a thin arbiter.',

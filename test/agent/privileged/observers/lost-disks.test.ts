@@ -69,6 +69,16 @@ describe.skipIf(!canMakeLoopDisks())('a disk with ext4', () => {
     expect(await look()).toBeUndefined();
   });
 
+  test('has failed if it refuses writes, although no mount option shows that', async () => {
+    const stopped = { ...brick(true), isUp: false, pendingHeals: 0 };
+    const lookAtStopped = async () => (await watchLostDisks(edges)([stopped]))[0]?.lostDisk;
+    const mounts = await edges.readMounts();
+    expect(await lookAtStopped()).toBeUndefined();
+    fail();
+    edges = { ...edges, readMounts: async () => mounts };
+    expect(await lookAtStopped()).toMatchObject({ state: 'failed', mountPoint });
+  });
+
   test('is unmounted, and missing once another disk has its name', async () => {
     run('umount', mountPoint);
     expect(await look()).toMatchObject({ state: 'unmounted', mountPoint });

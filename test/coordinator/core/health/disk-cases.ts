@@ -197,6 +197,27 @@ export const diskCases: typeof findingCases = [
       ],
     ],
   ],
+  ...[true, false].map((hasVolumeId): (typeof findingCases)[number] => [
+    `files without ${hasVolumeId ? '.glusterfs' : 'attributes'}`,
+    () =>
+      found(
+        withChange('gluster2', ({ bricks }) => ({
+          bricks: seen(
+            seenValue(bricks).map((brick) => ({
+              ...brick,
+              ...{ isUp: false, hasVolumeId, isBlank: hasVolumeId, hasLooseFiles: true },
+            })),
+          ),
+        })),
+      ).filter(([code]) => code !== 'brick-down'),
+    [
+      [
+        'brick-metadata-missing',
+        'gluster2:/bricks/b1/vol1-1',
+        `the brick gluster2:/bricks/b1/vol1-1 of vol1 has files, but ${hasVolumeId ? 'its directory .glusterfs is' : 'the extended attributes of GlusterFS are'} gone`,
+      ],
+    ],
+  ]),
   [
     'a full disk under glusterd',
     () => foundWithRoot({ freeBytes: 1 }),

@@ -154,7 +154,7 @@ export const findingCases: [string, () => [string, string, string][], [string, s
     [['brick-down', 'gluster2:/bricks/b1/vol1-1', 'the brick gluster2:/bricks/b1/vol1-1 of vol1 is down']],
   ],
   [
-    'a brick whose disk is not mounted',
+    'a brick whose directory has no volume ID',
     () =>
       found(
         withChange('gluster2', ({ bricks }) => ({
@@ -165,7 +165,7 @@ export const findingCases: [string, () => [string, string, string][], [string, s
       [
         'brick-unmounted',
         'gluster2:/bricks/b1/vol1-1',
-        'the disk of the brick gluster2:/bricks/b1/vol1-1 of vol1 is not mounted: the directory at its path has no volume ID',
+        'the brick gluster2:/bricks/b1/vol1-1 of vol1 is not on the disk that is mounted: the directory at its path has no volume ID',
       ],
     ],
   ],

@@ -73,6 +73,27 @@ export const optionCases: typeof findingCases = [
       ],
     ],
   ],
+  ...(
+    [
+      [2, { 'cluster.server-quorum-type': 'server' }, 'either server fails: its server quorum needs both'],
+      [3, { 'cluster.server-quorum-type': 'server' }, null],
+      [
+        3,
+        { 'cluster.quorum-type': 'auto' },
+        'the first brick of a subvolume fails: cluster.quorum-type requires it',
+      ],
+      [2, {}, null],
+    ] as const
+  ).map(([count, options, why]): (typeof findingCases)[number] => [
+    `two copies on ${count} servers with ${JSON.stringify(options)}`,
+    () => {
+      const bricks = ['gluster1:b1/vol1', 'gluster2:b1/vol1'];
+      const vol1 = { kind: 'replicate', members: 2, bricks, options } as const;
+      const state = buildState({ servers: alikeServers(count, { b1: {} }), volumes: { vol1 } });
+      return found(state).filter(([code]) => code === 'quorum-fragile');
+    },
+    why === null ? [] : [['quorum-fragile', 'vol1', `vol1 has copies, but goes offline if ${why}`]],
+  ]),
   ['nothing of a sharded volume above its limit', () => foundWith(sharded('40%')), []],
   ['nothing of that limit without shards', () => foundWith({ 'cluster.min-free-disk': '60%' }), []],
 ];
