@@ -79,6 +79,7 @@ export const slowLabTests = {
     ['lab/remedies/bad-copies', 400, 'turn', 'work/copies/ file-repairs repair-files brick/entries/'],
     ['lab/remedies/causes', 200, 'turn', 'brick-findings read-brick-disk server-quorum'],
     ['lab/remedies/executor', 90, 'gate', 'work/copies/'],
+    ['lab/remedies/harmful-options', 150, 'turn', 'harmful-options'],
     ['lab/remedies/half-moved', 199, 'turn', 'half-moved judge-move executor/fates'],
     ['lab/remedies/merged-bricks', 180, 'turn', 'join-files join-steps adopt-files'],
     ['lab/remedies/move-states', 150, 'turn', 'half-moved work/copies/'],

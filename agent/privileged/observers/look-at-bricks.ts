@@ -164,6 +164,7 @@ async function lookAtBrick(
     ...(disk?.value.isBlank === true && { isBlank: true }),
     ...(isUnmarked && disk?.value.hasEntries && { hasLooseFiles: true }),
     ...(disk?.value.isRootEmpty != null && { isRootEmpty: disk.value.isRootEmpty }),
+    ...(disk?.value.hasShards && { hasShards: true }),
     ...(disk?.value.isRootLocked === true && { isRootLocked: true }),
     ...(attributes.kind === 'read' && { rootAclCount: attributes.aclCount }),
     ...(attributes.kind === 'read' && attributes.hasCommitHash && { hasCommitHash: true }),

@@ -5,6 +5,7 @@ import type { MountTable } from '../../../shared/lib/mount-table.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import { type DeletedFiles, estimateFiles } from '../../../shared/model/report/brick.ts';
 import type { DamagedFile } from '../../../shared/model/report/damaged-files.ts';
+import { readFirstNames } from '../../../shared/runtime/files.ts';
 import type { Filesystem } from '../../../shared/runtime/filesystem.ts';
 import { handleStore } from '../brick/handles.ts';
 import { isOwnName } from '../brick/own-entries.ts';
@@ -31,6 +32,7 @@ interface BrickDisk {
   readonly directories?: number;
   readonly isBlank: boolean;
   readonly hasEntries: boolean;
+  readonly hasShards: boolean;
   readonly isRootEmpty: boolean | null;
   readonly isRootLocked: boolean | null;
   readonly corruptFiles: DamagedFile[] | null;
@@ -53,6 +55,7 @@ export async function readBrickDisk(
     ...(directories !== undefined && { directories }),
     isBlank: await isBlank(path, filesystem),
     hasEntries: await hasEntries(path, filesystem).catch(() => false),
+    hasShards: await hasShards(path, filesystem).catch(() => false),
     isRootEmpty: hasFiles ? await isRootEmpty(path, filesystem).catch(() => null) : null,
     isRootLocked: await isRootLocked(path, filesystem).catch(() => null),
     corruptFiles: await readCorruptFiles(path, filesystem).catch(() => null),
@@ -70,6 +73,12 @@ async function isRootEmpty(path: string, filesystem: Filesystem): Promise<boolea
 async function hasEntries(path: string, filesystem: Filesystem): Promise<boolean> {
   for await (const { name } of await filesystem.opendir(path)) if (!isOwnName(name)) return true;
   return false;
+}
+
+/** Beside the shards, their directory has only .remove_me. */
+async function hasShards(path: string, filesystem: Filesystem): Promise<boolean> {
+  const names = await readFirstNames(filesystem, join(path, '.shard'), 2);
+  return names.some((name) => /^[\da-f-]{36}\.\d+$/.test(name));
 }
 
 async function isRootLocked(path: string, filesystem: Filesystem): Promise<boolean> {

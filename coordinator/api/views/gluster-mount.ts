@@ -3,6 +3,7 @@ import { hostInUrl } from '../../../shared/lib/ip-address.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { familyOptions } from '../../../shared/model/volume/ipv6.ts';
 import { lockMountPoint } from '../../../shared/model/volume/lock-mount-point.ts';
+import { withWholeFiles } from '../../../shared/model/volume/whole-files.ts';
 import { bricksOf, type ClusterVolume } from '../../core/cluster/cluster.ts';
 
 /** Servers that a client asks for the volume if the first one is offline. */
@@ -18,7 +19,10 @@ export function glusterMount(
   const [first = '', ...others] = new Set(bricks.map(({ brick }) => brick.host));
   // GlusterFS needs brackets around an IPv6 address in this list, and does not accept them in the source.
   const backups = others.slice(0, mostBackups).map(hostInUrl).join(':');
-  const options = backups === '' ? [] : [`backup-volfile-servers=${backups}`];
+  const options = withWholeFiles(
+    backups === '' ? [] : [`backup-volfile-servers=${backups}`],
+    real.volume.kind,
+  );
   options.push(...familyOptions(real.volume, first));
   const source = `${first}:/${real.volume.name}${directory}`;
   const place = `/mnt/${name}`;

@@ -13,6 +13,7 @@ import { declaredAddressesOf, hostsEntriesOf } from '../../../shared/model/decla
 import { isServerName, type ServerName } from '../../../shared/model/names.ts';
 import { usesIpv6 } from '../../../shared/model/volume/ipv6.ts';
 import { hasQuota, subvolumesOf, type Volume } from '../../../shared/model/volume/volume.ts';
+import { withWholeFiles } from '../../../shared/model/volume/whole-files.ts';
 import { bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import { stableList } from '../cluster/stable-list.ts';
 import { namesOnLoopback } from '../pool/resolved-names.ts';
@@ -33,6 +34,7 @@ export interface MountableVolume {
   /** Set until the first share has turned quotas on. */
   readonly lacksQuota?: boolean;
   readonly isIpv6?: boolean;
+  readonly kind?: Volume['kind'];
 }
 
 export interface MountableVolumes {
@@ -84,7 +86,7 @@ const entryOf = memoize((volume: Volume, count: number, ...replaced: readonly Se
     return [name, { servers: [], waits: `there are ${counted(count, 'volume')} called ${name}` }];
   const hosts = subvolumesOf(volume).flatMap((bricks) => bricks.map(({ host }) => host));
   const servers = [...new Set([...hosts.filter(isServerName), ...replaced])].sort(compareText);
-  const known = { servers, allow: volume.options['auth.allow'], isIpv6: usesIpv6(volume) };
+  const known = { servers, allow: volume.options['auth.allow'], isIpv6: usesIpv6(volume), kind: volume.kind };
   if (volume.status === 'started') return [name, { ...known, waits: null, lacksQuota: !hasQuota(volume) }];
   return [name, { ...known, waits: `the volume ${name} is not started` }];
 });
@@ -101,7 +103,7 @@ export function compileMounts(
   return declared
     .map(({ volume, at, options }): BundleMount => {
       const lookUp = at === mountPointForS3(volume) ? volumeForGateway : volumeNamed;
-      const { servers, waits, isIpv6 } = lookUp(volume, volumes);
+      const { servers, waits, isIpv6, kind } = lookUp(volume, volumes);
       // The machine itself comes first: it is reachable as long as its own mounts are in use.
       const inOrder = [...servers].sort(
         (a, b) => Number(own.has(b)) - Number(own.has(a)) || compareText(a, b),
@@ -110,7 +112,7 @@ export function compileMounts(
         volume,
         at,
         servers: inOrder.slice(0, mostVolfileServers).map((host) => own.get(host) ?? host),
-        options,
+        options: withWholeFiles(options, kind),
         waits,
       };
       return isIpv6 && !isDeclaredAsIpv4(inOrder[0], cluster) ? { ...mount, isIpv6 } : mount;

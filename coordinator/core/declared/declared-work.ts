@@ -10,9 +10,8 @@ import { type Cluster, volumesNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { compareVolume } from '../goals/compare-volume.ts';
 import { disksToPrepare } from '../goals/disks-to-prepare.ts';
-import { creationOf, describeDeclared } from '../goals/plan-creation.ts';
+import { creationOf, describeDeclared, whyNotWithOptions } from '../goals/plan-creation.ts';
 import { poolChanges } from '../goals/plan-pool.ts';
-import { whyNoSharding } from '../hazards/shards-hidden.ts';
 import type { DeclaredWork } from './piece-of-work.ts';
 import { shareWork } from './share-work.ts';
 import { whyMayExist } from './why-may-exist.ts';
@@ -54,7 +53,7 @@ function volumeWork(state: State, cluster: Cluster, { cluster: whole }: Declarat
     if (real === undefined) {
       const doubt = whyMayExist(state, cluster, name);
       if (doubt !== null) return [piece(doubt)];
-      const unsafe = whyNoSharding(state, cluster, declared);
+      const unsafe = whyNotWithOptions(state, cluster, declared);
       if (unsafe !== null)
         return [{ ...piece(unsafe), obstacles: [{ pointer: `/volumes/${index}`, sentence: unsafe }] }];
       const sentence = `there is no volume ${name} yet: ${describeDeclared(creationOf(declared))}`;

@@ -8,7 +8,7 @@ import {
   whyNotAfterStart,
   whyNotWithoutQuota,
 } from '../../../shared/model/volume/unsettable-options.ts';
-import { hasQuota } from '../../../shared/model/volume/volume.ts';
+import { hasQuota, isSharded } from '../../../shared/model/volume/volume.ts';
 import { isSameValue } from '../../../shared/model/volume/volume-options.ts';
 import { describeVolumeType } from '../../../shared/model/volume/volume-type.ts';
 import { allowOption, isSameAllowList, readAllowList, withPeerNames } from '../clients/allow-list.ts';
@@ -23,6 +23,7 @@ import {
 import { withShareAccess } from '../clients/share-access.ts';
 import { declaredClients, declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
 import { variantsOf } from '../cluster/volume-reports.ts';
+import { hasShards, whyHarmful } from '../hazards/harmful-options.ts';
 import { whyBrickVersionsDiffer } from '../hazards/mixed-versions.ts';
 import { whyNoDirectoryMount } from '../hazards/shards-hidden.ts';
 
@@ -97,7 +98,8 @@ export function compareOptions(
       variants.some(({ options }) => !isSameValue(option, options[option] ?? '', value)),
     );
   // Existing files, stored whole or in shards, cannot be read correctly after this option changes.
-  const isShard = ({ option }: WantedOption): boolean => option === 'features.shard';
+  const isShard = ({ option }: WantedOption): boolean =>
+    option === 'features.shard' && (isSharded(volume) || !hasShards(real));
   for (const { option, value } of differing.filter(isShard)) {
     told.push(
       `${option} of ${name} is ${volume.options[option] ?? 'not set'}, and declared as ${value}: it is not changed once there may be files`,
@@ -106,9 +108,13 @@ export function compareOptions(
   const isEarly = ({ option }: WantedOption): boolean =>
     !hasQuota(volume) && whyNotWithoutQuota(name, option) !== null;
   told.push(...differing.filter(isEarly).flatMap(({ option }) => whyNotWithoutQuota(name, option) ?? []));
+  const changes = Object.fromEntries(differing.map(({ option, value }) => [option, value]));
   const refused = differing.flatMap(({ option, value }) => {
     if (option === allowOption) return refuseNewDirectory(situation, value);
-    const sentence = volume.status === 'created' ? null : whyNotAfterStart(name, option, value);
+    // The harm is that of the option without which the others would do none.
+    const { [option]: _, ...others } = changes;
+    const harm = whyHarmful(name, { ...volume, options: { ...volume.options, ...others } }, changes);
+    const sentence = harm ?? (volume.status === 'created' ? null : whyNotAfterStart(name, option, value));
     return sentence === null ? [] : [{ option, sentence }];
   });
   // The record of own hosts changes only with the list.

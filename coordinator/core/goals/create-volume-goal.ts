@@ -13,7 +13,6 @@ import type { State } from '../cluster/state.ts';
 import { unreadOn } from '../cluster/unread.ts';
 import { ongoing } from '../execution/concurrent-plans.ts';
 import { closedCreationGates } from '../gates/pool-gates.ts';
-import { whyNoSharding } from '../hazards/shards-hidden.ts';
 import { isSlotAwaited } from '../placement/awaited-servers.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
 import { checkAllowed } from '../plans/checks/check-allowed.ts';
@@ -32,6 +31,7 @@ import {
   planCreation,
   requestedBy,
   stepsAfterCreation,
+  whyNotWithOptions,
   withStorageHost,
 } from './plan-creation.ts';
 import { type PoolToForm, poolToForm } from './plan-pool.ts';
@@ -47,7 +47,7 @@ export const createVolumeGoal: GoalRule<'create-volume'> = {
     }
     const refusal =
       (requested && (whyNotRequestable(state, name) ?? whyNoClients(state, requested.allow))) ??
-      whyNoSharding(state, cluster, declared);
+      whyNotWithOptions(state, cluster, declared);
     if (refusal) return answerWithoutPlan({ volume: name, kind: 'blocked', what: refusal });
     const pool = poolFor(state, cluster);
     const names = pool.servers.map((server) => server.name);

@@ -27,6 +27,8 @@ import {
 import { openPlans } from '../cluster/plan-index.ts';
 import { reserveOption } from '../cluster/space/root-reserve.ts';
 import type { State } from '../cluster/state.ts';
+import { whyHarmful } from '../hazards/harmful-options.ts';
+import { whyNoSharding } from '../hazards/shards-hidden.ts';
 import { type BrickSet, shapeOf } from '../placement/brick-set.ts';
 import type { Sized } from '../placement/place-bricks.ts';
 import { placeNewVolume } from '../placement/place-new-volume.ts';
@@ -39,7 +41,7 @@ import { placeSteps, writePlan } from '../plans/write-plan.ts';
 import { glusterHosts } from '../pool/gluster-hosts.ts';
 import { poolOf } from '../pool/pool.ts';
 import { adviseOwnDisks } from './disk-sharing.ts';
-import { volumeToBe } from './volume-to-be.ts';
+import { kindOf, volumeToBe } from './volume-to-be.ts';
 
 type NoRoom = { readonly missing: string; readonly candidates: Candidate[] };
 
@@ -75,6 +77,16 @@ export function requestedBy({
       ...(subvolumes !== null && { subvolumes }),
     }
   );
+}
+
+/** Why the volume must not be created with its options, in one sentence; null if it may. */
+export function whyNotWithOptions(state: State, cluster: Cluster, declared: DeclaredVolume): string | null {
+  const { name } = declared;
+  const options = Object.fromEntries(
+    declaredOptions(declaredIn(state), declared).map(({ option, value }) => [option, value]),
+  );
+  const kind = kindOf(typeOf(declared));
+  return whyNoSharding(state, cluster, { name, options }) ?? whyHarmful(name, { kind, options: {} }, options);
 }
 
 /** A new plan that creates `declared` in the pool of `server`, or why it does not fit. */

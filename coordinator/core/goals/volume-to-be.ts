@@ -44,7 +44,7 @@ export function volumeToBe(
   };
 }
 
-function kindOf({ replicaCount, arbiterCount, disperseCount }: VolumeCounts): VolumeKind {
+export function kindOf({ replicaCount, arbiterCount, disperseCount }: VolumeCounts): VolumeKind {
   if (disperseCount > 0) return 'disperse';
   if (arbiterCount > 0) return 'arbiter';
   return replicaCount > 1 ? 'replicate' : 'distribute';

@@ -1,6 +1,7 @@
 // A move corrupts sharded files if a removal of bricks was stopped before. That cannot be detected, and any removal may have to be stopped.
 
 import { isSharded } from '../../../shared/model/volume/volume.ts';
+import { hasShards } from './harmful-options.ts';
 import { type Effect, type Hazard, refuse } from './hazard.ts';
 
 const because = (harm: string): Effect =>
@@ -10,7 +11,7 @@ const noRemoval = because('stopping a removal can corrupt its files');
 
 export const shardsCorrupted: Hazard = {
   id: 'shards-corrupted',
-  appliesTo: ({ volume }) => isSharded(volume.volume),
+  appliesTo: ({ volume }) => isSharded(volume.volume) || hasShards(volume),
   trigger: 'Sharded files move after a stopped removal.',
   harm: 'They can be corrupted.',
   response: 'Never rebalances or shrinks a sharded volume.',

@@ -1,12 +1,10 @@
 // A deletion through a mount of a directory creates `.shard` there, with the fixed gfid of `/.shard`, and takes over its handle on the bricks.
 // New mounts of the whole volume then read wrong content from files that are larger than one shard. Reproduced with GlusterFS 11.1.
 
-import type { DeclaredVolume } from '../../../shared/model/declared/declared-volumes.ts';
-import { isSharded } from '../../../shared/model/volume/volume.ts';
+import { isSharded, type Volume } from '../../../shared/model/volume/volume.ts';
 import { hasDirectoryMounts } from '../clients/directory-mounts.ts';
-import { declaredIn } from '../clients/kept-access.ts';
 import { type Cluster, volumeByName } from '../cluster/cluster.ts';
-import { asDeclared, declaredOptions } from '../cluster/declared-options.ts';
+import { asDeclared } from '../cluster/declared-options.ts';
 import type { State } from '../cluster/state.ts';
 import type { Hazard, Situation, Symptom } from './hazard.ts';
 
@@ -42,11 +40,11 @@ export function whyNoDirectoryMount(
 }
 
 /** Why the volume must not be created like this; null if it may. Shares and mounts can outlast an earlier volume of its name. */
-export function whyNoSharding(state: State, cluster: Cluster, declared: DeclaredVolume): string | null {
-  const { name } = declared;
-  const options = Object.fromEntries(
-    declaredOptions(declaredIn(state), declared).map(({ option, value }) => [option, value]),
-  );
+export function whyNoSharding(
+  state: State,
+  cluster: Cluster,
+  { name, options }: Pick<Volume, 'name' | 'options'>,
+): string | null {
   if (!isSharded({ options })) return null;
   return state.shares.some(({ volume }) => volume === name) || hasDirectoryMounts(cluster, { name, options })
     ? `${name} cannot be sharded while it has shares, or clients for its directories: ${harm}`

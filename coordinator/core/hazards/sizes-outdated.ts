@@ -6,7 +6,7 @@ export const sizesOutdated: Hazard = {
   appliesTo: ({ volume }) => volume.volume.kind === 'disperse',
   trigger: 'A dispersed volume is listed while a brick awaits its heal.',
   harm: 'Files can seem shorter, so tar copies only a part.',
-  response: 'Reports heals that last.',
-  advice: 'Make no backup until they have ended.',
+  response: 'Declares and prints mounts with use-readdirp=no, which avoids it.',
+  advice: 'Add that option to other mounts.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },
 };

@@ -251,7 +251,7 @@ export const defaultPolicy: Policy = {
   snapshots: { intervalSeconds: null, keep: 7 },
   scrub: {
     intervalSeconds: 604_800,
-    contentIntervalSeconds: null,
+    contentIntervalSeconds: 2_592_000,
     bytesPerSecond: 16 * 1024 ** 2,
   },
   thinPools: { allow: [], maxSizeBytes: null },

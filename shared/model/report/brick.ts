@@ -126,6 +126,8 @@ export const Brick = Type.Object({
   hasLooseFiles: Type.Optional(Type.Boolean()),
   /** Whether the root directory has only hidden entries, as after `rm -r *`. Missing if the brick has hardly any files in `held`, or if unknown. */
   isRootEmpty: Type.Optional(Type.Boolean()),
+  /** Whether it stores shards of files. Missing if not, or if unknown. */
+  hasShards: Type.Optional(Type.Boolean()),
   /** Whether the root directory has mode 000. Missing if not, or if unknown. */
   isRootLocked: Type.Optional(Type.Boolean()),
   /** How many of the two POSIX ACLs, access and default, the root directory has. Missing if unknown. */

@@ -1,4 +1,4 @@
-// Repairs that change one option of a volume. They set its default instead of resetting it: with GlusterFS 10, a reset also changes
+// Repairs that change options of a volume. They set the default instead of a reset: with GlusterFS 10, a reset also changes
 // another option, for which servers with version 11 reject their peer.
 
 import { defaultKeepFreePercent } from '../../../../shared/model/declared/root-slot.ts';
@@ -13,6 +13,7 @@ import {
   reserveOption,
 } from '../../cluster/space/root-reserve.ts';
 import { listBricks } from '../../cluster/wording.ts';
+import { harmfulOptionsOf } from '../../hazards/harmful-options.ts';
 import type { Draft, NoDraft, Repair } from './repair.ts';
 import { draftForVolume, proofInVolume, type VolumeRepairContext } from './volume-parts.ts';
 
@@ -34,6 +35,21 @@ export const stopForcingMode = setting('Stop forcing the mode of new files', (co
     'storage.force-create-mode',
     '0000',
     context.volume.subvolumes.length > 1 ? [note] : [],
+  );
+});
+
+export const cureOptions = setting('Correct the harmful options', (context) => {
+  const drafts = harmfulOptionsOf(context.volume)
+    .filter(({ code = 'options-harmful' }) => code === context.finding.code)
+    .map(({ option, when, harm, cure }) =>
+      draftOption(context, option, cure, [`${option} ${when}: ${harm}`]),
+    );
+  const plans = drafts.filter((draft) => 'steps' in draft);
+  return (
+    drafts.find((draft) => 'refusal' in draft) ?? {
+      steps: plans.flatMap(({ steps }) => steps),
+      reasons: plans.flatMap(({ reasons = [] }) => reasons),
+    }
   );
 });
 
@@ -80,10 +96,13 @@ function setting(summary: string, draft: (context: VolumeRepairContext) => Draft
     steps: ['set-option'],
     passesPlans: true,
     draft: draftForVolume(draft),
-    whyNotEnded: proofInVolume(({ volume: { options } }, { steps: [step] }) =>
-      step?.kind === 'set-option' && !isSameValue(step.option, options[step.option] ?? '', step.value)
-        ? `${step.option} was changed again`
-        : null,
-    ),
+    whyNotEnded: proofInVolume(({ volume: { options } }, { steps }) => {
+      const [changed] = steps.flatMap((step) =>
+        step.kind === 'set-option' && !isSameValue(step.option, options[step.option] ?? '', step.value)
+          ? step.option
+          : [],
+      );
+      return changed === undefined ? null : `${changed} was changed again`;
+    }),
   };
 }

@@ -10,6 +10,7 @@ import { healCorrupt, healTampered, settleHalfMoved } from './file-repairs.ts';
 import { recountBricks, startGlusterd } from './glusterd-repairs.ts';
 import { healAfterCrash } from './heal-after-crash.ts';
 import {
+  cureOptions,
   reserveForSystem,
   restoreReserve,
   showHiddenFiles,
@@ -49,6 +50,8 @@ export const repairTable: { readonly [Code in FindingCode]?: Repair } = {
   'layout-unweighted': weighLayout,
   'files-hidden': showHiddenFiles,
   'mode-forced': stopForcingMode,
+  'options-harmful': cureOptions,
+  'sharding-off': cureOptions,
   'reserve-off': restoreReserve,
   'brick-on-root': reserveForSystem,
   'space-wasted': freeWaste,

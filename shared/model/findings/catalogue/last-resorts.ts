@@ -41,7 +41,16 @@ const table: readonly (readonly [readonly FindingCode[], string])[] = [
     `Restore the files from a backup through a mount, or follow ${guide('recovery')}.`,
   ],
   [
-    ['layout-unweighted', 'files-hidden', 'mode-forced', 'reserve-off', 'volume-open', 'allow-list-behind'],
+    [
+      'layout-unweighted',
+      'files-hidden',
+      'mode-forced',
+      'options-harmful',
+      'sharding-off',
+      'reserve-off',
+      'volume-open',
+      'allow-list-behind',
+    ],
     'Check whether cluster.toml or another program sets the option, and change it there.',
   ],
   [

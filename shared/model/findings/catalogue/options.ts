@@ -11,6 +11,20 @@ export const aboutOptions = {
     remedy: `${undeclare} Restore its default. Afterwards, if VOLUME has several subvolumes, follow "Files that read as empty" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host.`,
     ...byRepair,
   },
+  'options-harmful': {
+    severity: 'warning',
+    cause:
+      'The option was set with gluster, by an option group, or before Mortar refused it. The options about caches do no harm if each file has only one client.',
+    remedy: `${undeclare} Restore its default. The preview lists all such options. Afterwards, mount the volume again on clients that may have cached old data.`,
+    ...byRepair,
+  },
+  'sharding-off': {
+    severity: 'critical',
+    cause:
+      'features.shard was turned off, for example by gluster volume reset. The other shards are still on the bricks.',
+    remedy: `Stop the programs that write. ${undeclare} Turn sharding on again. A file that was written meanwhile gets its earlier size back: compare it with a backup.`,
+    ...byRepair,
+  },
   'reserve-off': {
     severity: 'warning',
     cause:

@@ -1,14 +1,15 @@
-// The table of hazards in the guide is generated here. To renew it: npx vitest run --project unit guide-table --update
+// The tables of hazards and harmful options in the guide are generated here. To renew them: npx vitest run --project unit guide-table --update
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { effectsIn } from '../../../../coordinator/core/hazards/assess.ts';
+import { harmfulOptions } from '../../../../coordinator/core/hazards/harmful-options.ts';
 import { allOperations, type Hazard } from '../../../../coordinator/core/hazards/hazard.ts';
 import { hazardTable } from '../../../../coordinator/core/hazards/hazard-table.ts';
 
 const page = join(import.meta.dirname, '../../../../packaging/documentation/guide/risks.md');
-const betweenMarkers = /(?<=<!-- hazards -->\n).*(?=<!-- \/hazards -->)/s;
+const between = (name: string) => new RegExp(`(?<=<!-- ${name} -->\n).*(?=<!-- /${name} -->)`, 's');
 
 function rowOf(hazard: Hazard): string {
   const { id, versions, trigger, harm, response, advice, guide } = hazard;
@@ -25,10 +26,24 @@ const table = [
   ...hazardTable.map(rowOf),
 ].join('\n');
 
-test('the guide has the current table', async () => {
-  const text = readFileSync(page, 'utf8');
-  expect(text).toMatch(betweenMarkers);
-  await expect(text.replace(betweenMarkers, () => `\n${table}\n\n`)).toMatchFileSnapshot(page);
+const options = [
+  '| option | harm |',
+  '| --- | --- |',
+  ...harmfulOptions.map(({ option, when, harm }) =>
+    `| ${option} ${when} | ${harm} |`.replace(
+      /\b(cluster|features|network|performance|storage)\.[a-z-]+/g,
+      '`$&`',
+    ),
+  ),
+].join('\n');
+
+test('the guide has the current tables', async () => {
+  let text = readFileSync(page, 'utf8');
+  for (const [name, rows] of Object.entries({ hazards: table, options })) {
+    expect(text).toMatch(between(name));
+    text = text.replace(between(name), () => `\n${rows}\n\n`);
+  }
+  await expect(text).toMatchFileSnapshot(page);
 });
 
 test('the table stays short', () => {

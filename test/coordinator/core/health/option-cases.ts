@@ -1,6 +1,7 @@
 // What is found about the options of a volume.
-import { alikeServers, buildState } from '../../../support/clusters/cluster-builder.ts';
+import { alikeServers, buildState, onServer } from '../../../support/clusters/cluster-builder.ts';
 import type { DiskSpec } from '../../../support/clusters/disk-spec.ts';
+import { bricks } from '../../../support/reports/section-changes.ts';
 import { type findingCases, found } from './finding-cases.ts';
 
 /** The volume has two subvolumes. The first has 100 GiB, half of them free. */
@@ -25,6 +26,43 @@ export const optionCases: typeof findingCases = [
       ],
     ],
   ],
+  [
+    'options with which clients read old content',
+    () => foundWith({ 'performance.stat-prefetch': 'disable', 'performance.nl-cache': 'on' }),
+    [
+      [
+        'options-harmful',
+        'vol1',
+        'performance.stat-prefetch of vol1 is off: a client keeps reading old content after another has changed a file; 1 more option can do harm',
+      ],
+    ],
+  ],
+  [
+    'nothing of masks with their defaults',
+    () => foundWith({ 'storage.create-mask': '511', 'storage.create-directory-mask': '0777' }),
+    [],
+  ],
+  ...['on', 'off'].map((value): (typeof findingCases)[number] => [
+    `shards while sharding is ${value}`,
+    () => {
+      const vol1 = {
+        kind: 'distribute' as const,
+        bricks: ['gluster1:b1/vol1'],
+        options: { 'features.shard': value },
+      };
+      const change = onServer('gluster1', bricks({ hasShards: true }));
+      return found(buildState({ servers: alikeServers(1, { b1: {} }), volumes: { vol1 } }, { change }));
+    },
+    value === 'on'
+      ? []
+      : [
+          [
+            'sharding-off',
+            'vol1',
+            'features.shard of vol1 is off while the bricks have shards: clients read only the first shard of large files',
+          ],
+        ],
+  ]),
   ...['0', '0%', '0.0', '0GB'].map((reserve): (typeof findingCases)[number] => [
     `a reserve of ${reserve}`,
     () => foundWith({ 'storage.reserve': reserve }),
