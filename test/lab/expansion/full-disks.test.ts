@@ -160,11 +160,6 @@ for (const distribution of triedDistributions()) {
       await mortar.until('the expansion', isExpanded, planLimitMs);
       const fresh = `mkdir /mnt/new; ${mountCommand(server, 'second', '/mnt/new')}`;
       await expectIntact(() => server.sh(`${fresh}; seq 9999 | cmp - /mnt/new/kept`));
-      console.log(
-        await server.sh(
-          'grep -h -e "Started running" -e "got attach" -e health_check /var/log/glusterfs/bricks/*',
-        ),
-      );
     });
   });
 }

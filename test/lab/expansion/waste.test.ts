@@ -10,7 +10,7 @@ import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { type MortarLab, startMortarLab, untilReported } from '../mortar.ts';
 import { untilShown } from '../remedies/file-volumes.ts';
 import { quickScan } from '../remedies/quick-scan.ts';
-import { runRepair } from '../remedies/run-repair.ts';
+import { runRepair, startRepair } from '../remedies/run-repair.ts';
 
 const MiB = 1024 ** 2;
 const unlinkGfid = 'aaaaaaaa-bbbb-4ccc-8ddd-eeeeeeeeeeee';
@@ -23,6 +23,15 @@ hold() {
   until [ -e /run/$1 ]; do sleep 0.1; done
 }
 release() { touch /run/$1.go; while systemctl -q is-active hold-$1; do sleep 0.1; done; cat /run/$1.sum; }`;
+
+const mapOnly = `import ctypes, os, time
+file = os.open('/mnt/unseen/old/mapped', os.O_RDONLY)
+ctypes.CDLL(None).mmap(None, 4096, 1, 2, file, 0); os.close(file)
+if os.fork() == 0: time.sleep(900)`;
+const useLibrary = `import ctypes, time
+api = ctypes.CDLL('libgfapi.so.0'); api.glfs_new.restype = ctypes.c_void_p
+volume = ctypes.c_void_p(api.glfs_new(b'unseen'))
+api.glfs_set_volfile_server(volume, b'tcp', b'gluster1', 24007); api.glfs_init(volume); time.sleep(900)`;
 
 for (const distribution of triedDistributions()) {
   describeLab(`space that no file holds on ${distribution}`, () => {
@@ -132,6 +141,43 @@ for (const distribution of triedDistributions()) {
       await expectIntact(async () => expect(await on(2, 'release read; release unread')).toBe(sums));
       await expectIntact(async () => expect(await on(4, 'release far')).toBe(farSum));
       await expectIntact(() => on(1, `${mount('media')}; grep kept ~/sums | md5sum -c`));
+    }, 300_000);
+
+    test('files that only their program knows of are not freed', async () => {
+      const brick = '/bricks/b1/unseen';
+      await create('unseen', '', [`gluster1:${brick}`]);
+      await on(
+        1,
+        `${mount('unseen')}; mkdir old; fallocate -l 45M old/film; seq 9999 | tee old/mapped >old/short`,
+      );
+      const links = await on(
+        1,
+        `cd ${brick}; for name in old/mapped old/short; do link_of $name; done | xargs`,
+      );
+      await mortar.lab.server(4).writeFile('/run/map.py', mapOnly);
+      await on(
+        4,
+        `${mount('unseen', 'gluster1')}; mkdir /mnt/short; mount -t glusterfs -o enable-ino32 gluster1:unseen /mnt/short
+        hold short 'exec 3</mnt/short/old/short'; systemd-run --quiet --unit mapped --service-type forking python3 /run/map.py`,
+      );
+      await on(1, `rm -r ${brick}/old`);
+      for (const server of [1, 4]) {
+        await mortar.lab.server(server).writeFile('/run/library.py', useLibrary);
+        await on(server, 'systemd-run --quiet --unit library python3 /run/library.py');
+      }
+      await untilShown(mortar, ['space-wasted', 'unseen'], (shown) => /orphans/.test(shown));
+      for (const server of [4, 1]) {
+        const { id } = await startRepair(mortar, ['space-wasted', 'unseen']);
+        await say('wait', id);
+        expect(await say('plan', 'show', id)).toContain(
+          `python3 on gluster${server} can have deleted files open`,
+        );
+        await on(server, 'systemctl stop library');
+      }
+      await runRepair(mortar, ['space-wasted', 'unseen']);
+      expect(await on(1, `find ${brick} -size +40M`)).toBe('');
+      await expectIntact(() => on(1, `cd ${brick}; ls ${links}`));
+      await on(4, 'release short; systemctl stop mapped');
     }, 300_000);
 
     test('shards without a file are freed on all subvolumes, with closed files', async () => {

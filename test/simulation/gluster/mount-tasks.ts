@@ -39,6 +39,8 @@ export const mountTasks = {
   'try-volume': () => ({ directories: 1, files: 0, badDirectories: [], badFiles: [], refusals: [] }),
   'make-share': (share, { world }) => changeShare(world, share, makeDirectories),
   'delete-share': (share, { world }) => changeShare(world, share, removeWhole),
+  'waste-open': () => [],
+  'waste-unseen': () => [],
   'override-limit': () => null,
   'compare-files': () => ({ files: 0, differing: [], gfids: [], problem: null }),
 } satisfies TaskAnswers;

@@ -79,5 +79,8 @@ export function isAmong({ gfid, files }: Remains, gfids: ReadonlySet<string>): b
 
 /** The gfids of the files to which `remains` belong, if a mount shows them with one of `inodes`. */
 export function filesWithInodes(remains: readonly Remains[], inodes: ReadonlySet<string>): string[] {
-  return remains.flatMap(({ files }) => files).filter((gfid) => inodes.has(`${inodeInMount(gfid)}`));
+  // The second is for enable-ino32.
+  const isOpen = (inode: bigint): boolean =>
+    inodes.has(`${inode}`) || inodes.has(`${BigInt.asUintN(32, inode) ^ (inode >> 32n)}`);
+  return remains.flatMap(({ files }) => files).filter((gfid) => isOpen(inodeInMount(gfid)));
 }

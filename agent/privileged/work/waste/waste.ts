@@ -14,7 +14,6 @@ import { readGraph } from '../../mount/volume-graph.ts';
 import { type Applied, refused, type StepEdges, type Verb } from '../verb.ts';
 import { volumeToRearrange } from '../volume-of-step.ts';
 import { deleteLimits, deleteTrash, deleteWaste, type WasteWork } from './judge-waste.ts';
-import { findOpenInodes, isOfGluster } from './open-inodes.ts';
 import type { WasteKeeper } from './waste-keeper.ts';
 import { filesWithInodes, noWaste, type WasteBrick } from './waste-list.ts';
 
@@ -48,6 +47,8 @@ export const wasteVerbs: { [K in WasteStep['kind']]: Verb<K, Own> } = {
       await workFor(step, edges);
       const { list, count } = edges.waste.lastOf(place);
       const remains = list === undefined ? [] : [...list.entries, ...list.open];
+      const unseen = await whyFilesUnseen(step.server, edges);
+      if (unseen !== null) return refused(unseen);
       const isSmall = (count?.tookMs ?? 0) < quickCountMs;
       const spared = await edges.runTask('waste-spared', { ...place, remains, isSmall }, checkLimits);
       if (spared.length > mostSpared)
@@ -61,8 +62,10 @@ export const wasteVerbs: { [K in WasteStep['kind']]: Verb<K, Own> } = {
 
   'check-open-files': {
     isDone,
-    async apply({ server, volume, repair }, { procDirectory, waste }) {
-      const inodes = [...(await findOpenInodes(procDirectory))].filter(isOfGluster);
+    async apply({ server, volume, repair }, { procDirectory, runTask, waste }) {
+      const unseen = await whyFilesUnseen(server, { procDirectory, runTask });
+      if (unseen !== null) return refused(unseen);
+      const inodes = await runTask('waste-open', { procDirectory }, checkLimits);
       if (inodes.length > mostOpenInodes)
         return refused(`more than ${mostOpenInodes} files of volumes are open on ${server}; close some`);
       waste.noteOpen(volume, { repair, inodes });
@@ -73,6 +76,16 @@ export const wasteVerbs: { [K in WasteStep['kind']]: Verb<K, Own> } = {
   'free-waste': { isDone, apply: (step, edges) => freeWaste(step, edges).catch(asUnfinished) },
   'empty-trash': { isDone, apply: (step, edges) => emptyTrash(step, edges).catch(asUnfinished) },
 };
+
+async function whyFilesUnseen(
+  server: string,
+  { procDirectory, runTask }: Pick<StepEdges, 'procDirectory' | 'runTask'>,
+): Promise<string | null> {
+  const users = await runTask('waste-unseen', { procDirectory }, checkLimits);
+  return users.length === 0
+    ? null
+    : `${users.join(', ')} on ${server} can have deleted files open through libgfapi, which Mortar cannot see; stop it for the repair`;
+}
 
 /** A part may be deleted by then. The next attempt continues with the rest. */
 function asUnfinished(error: unknown): Applied {

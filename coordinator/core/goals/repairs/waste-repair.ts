@@ -8,6 +8,7 @@ import { removedOn } from '../../chores/count-waste.ts';
 import { wasteUsersOf } from '../../clients/waste-users.ts';
 import { brickBySpec } from '../../cluster/brick-by-spec.ts';
 import { brickSpec, bricksOf, type ClusterBrick } from '../../cluster/cluster.ts';
+import type { State } from '../../cluster/state.ts';
 import { listBricks } from '../../cluster/wording.ts';
 import { brickOfStep } from '../../execution/rules/waste-rules.ts';
 import type { PlanFor } from '../../plans/goal-rule.ts';
@@ -62,7 +63,7 @@ export function hasOrphans({ seen }: ClusterBrick): boolean {
   return seen?.waste?.count?.parts.some(({ kind }) => kind === 'orphans') ?? false;
 }
 
-function draftFreeing({ cluster, volume, on }: VolumeRepairContext): Draft | NoDraft {
+function draftFreeing({ state, cluster, volume, on }: VolumeRepairContext): Draft | NoDraft {
   const members = bricksOf(volume);
   const unable = members.filter(({ server, seen }) => server === null || seen?.waste === undefined);
   if (unable.length > 0)
@@ -80,8 +81,9 @@ function draftFreeing({ cluster, volume, on }: VolumeRepairContext): Draft | NoD
   const repair = sha256Hex(members.map(({ seen }) => seen?.waste?.count?.list).join());
   const { asked: hosts, unchecked } = wasteUsersOf(cluster, volume);
   const found = members.flatMap(({ seen }) => seen?.waste?.count?.parts ?? []);
-  if (unchecked.length > 0 && found.some(({ kind }) => mayBeOpen.includes(kind)))
-    return { refusal: describeUnchecked(unchecked) };
+  const unseen =
+    whyExported(state, on.volume) ?? (unchecked.length > 0 ? describeUnchecked(unchecked) : null);
+  if (unseen !== null && found.some(({ kind }) => mayBeOpen.includes(kind))) return { refusal: unseen };
   const checks = hosts.map(
     (server): Step => ({ kind: 'check-open-files', server, volume: on.volume, repair }),
   );
@@ -103,6 +105,14 @@ function draftFreeing({ cluster, volume, on }: VolumeRepairContext): Draft | NoD
       'an entry stays if any brick has a name for its file, or a brick or a client shows that it is open',
     ],
   };
+}
+
+/** The agent would start a gateway again that an operator has stopped. */
+function whyExported({ declaration, shares }: State, volume: string): string | null {
+  const hasGateways = (declaration?.cluster.nfs?.gateways.length ?? 0) > 0;
+  return hasGateways && shares.some((share) => share.nfs && share.volume === volume)
+    ? `Mortar cannot see which files the NFS gateways have open: a deleted one would be lost. For the repair, apply a cluster.toml without [nfs]`
+    : null;
 }
 
 function describeUnchecked(hosts: readonly string[]): string {

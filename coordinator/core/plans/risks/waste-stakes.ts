@@ -8,7 +8,7 @@ import type { StepOf } from '../../../../shared/model/plan/step.ts';
 /** It may be all that is left of files that were deleted by mistake. The agent deletes only the entries of the step's list. */
 export function wasteStakes({ server, path, inodes, bytes }: StepOf<'free-waste'>): Stake[] {
   const name = `${server}:${path}`;
-  const sentence = `${name} loses ${counted(inodes, 'entry', 'entries')} without a name (${formatBytes(bytes)}) for good: nothing is saved, so first copy from .glusterfs what was deleted by mistake. Close these files on all clients: Mortar can miss one that is open through NFS, or before its first read if it is only mapped or open through libgfapi or enable-ino32`;
+  const sentence = `${name} loses ${counted(inodes, 'entry', 'entries')} without a name (${formatBytes(bytes)}) for good: nothing is saved, so first copy from .glusterfs what was deleted by mistake`;
   const loss = { code: 'only-copy-lost', sentence, name, files: inodes, bytes } as const;
   return inodes === 0 ? [] : [{ subject: name, survivors: [], writers: [], losses: [loss] }];
 }

@@ -4,9 +4,13 @@ import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { withSpared } from '../../../../coordinator/core/execution/rules/waste-rules.ts';
 import { ruleOf } from '../../../../coordinator/core/execution/step-rules.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import type { OpenFiles } from '../../../../shared/model/report/waste.ts';
-import { alikeServers, morning } from '../../../support/clusters/cluster-builder.ts';
+import { alikeServers, buildState, morning } from '../../../support/clusters/cluster-builder.ts';
+import { declare } from '../../../support/clusters/declare.ts';
+import { declaring } from '../../../support/clusters/declaring.ts';
+import { photos } from '../../../support/clusters/shared-volume.ts';
 import { cluster } from '../../../support/plans/decided-growth.ts';
 import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
 import { counted, stateOf } from '../../../support/reports/waste-counts.ts';
@@ -44,4 +48,15 @@ test('a host with an older kernel prevents the repair, and is named', () => {
   const preview = previewRepair(mounting(), 'space-wasted', 'vol1');
   expect(preview.plan).toBeNull();
   expect(JSON.stringify(preview)).toMatch(/cannot check gluster3.*Unmount/);
+});
+
+test('NFS gateways prevent the repair of a volume that they export', () => {
+  const nfs = { gateways: ['gluster1' as ServerName] };
+  const { declaration } = buildState(cluster(12), declaring({ ...declare({}), nfs }));
+  const planWith = (volume: string) => {
+    const shares = [{ ...photos, volume: volume as VolumeName, nfs: true }];
+    return previewRepair({ ...mounting({}), declaration, shares }, 'space-wasted', 'vol1');
+  };
+  expect(planWith('other').plan).not.toBeNull();
+  expect(JSON.stringify(planWith('vol1'))).toContain('which files the NFS gateways have open');
 });
