@@ -69,6 +69,7 @@ import { createMarkings } from './work/crash/markings.ts';
 import { openHalfMovedSearch } from './work/half-moved/half-moved-search.ts';
 import { createHealInspector } from './work/heals/heal-inspector.ts';
 import { readKeptHandles, watchHolds } from './work/hold/holds.ts';
+import { createLockLister } from './work/locks/lock-lister.ts';
 import { createComparisons } from './work/replication/comparisons.ts';
 import { createSavedLister } from './work/saved/list-parts.ts';
 import { startScanner } from './work/scan/scanner.ts';
@@ -201,6 +202,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       countHeld: createHeldCounter(edges, edges.countInodes),
     };
     const inspector = createHealInspector(brickEdges);
+    const lockLister = createLockLister(host);
     const syncNewBricks = createBrickSync(host);
     const holdCrashedHeals = createHealHolder(host);
     const markLost = watchLostDisks(disks);
@@ -237,6 +239,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
             .then(crashes.withCrashes)
             .then(holdCrashedHeals)
             .then(inspector.withHeals)
+            .then(lockLister.withLocks)
             .then(syncNewBricks)
             .then(leftovers.withLeftovers)
             .then(waste.withWaste)
@@ -270,8 +273,10 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       configure: (...signed: Parameters<typeof reconciler.take>) =>
         reconciler.take(...signed).finally(() => followWsync(disks)),
       confirm: parts.firewall.confirm,
-      inspect: async (inquiry: HealInquiry) =>
-        inquiry.usage ? refresher.refresh(inquiry.usage) : inspector.inspect(inquiry),
+      inspect: async (inquiry: HealInquiry) => {
+        if (inquiry.locks) return lockLister.list(inquiry.locks);
+        return inquiry.usage ? refresher.refresh(inquiry.usage) : inspector.inspect(inquiry);
+      },
     };
     stack.defer('the entrance', await edges.entrance.serve(answers));
   }

@@ -14,7 +14,8 @@ import { viewCluster } from '../core/view/view-cluster.ts';
 import type { RequestEdges } from './request-edges.ts';
 
 /** The servers to take down, one after another, and how long each may be offline. */
-export interface MaintenanceRequest extends Pick<Maintenance, 'limitMs' | 'reason' | 'allowOutage'> {
+export interface MaintenanceRequest
+  extends Pick<Maintenance, 'limitMs' | 'reason' | 'allowOutage' | 'allowLockLoss'> {
   readonly servers: readonly [ServerName, ...ServerName[]];
 }
 
@@ -40,13 +41,23 @@ export function createMaintenanceRequests({ live, clock, commit }: RequestEdges)
     save(intent, server, `an outage of ${listed(added)} was accepted by ${who}`);
   }
 
+  function acceptLockLoss(who: string): void {
+    const maintenance = present();
+    if (maintenance.allowLockLoss) return;
+    const intent = { ...live.view().intent, maintenance: { ...maintenance, allowLockLoss: true } };
+    save(intent, maintenance.server, `the loss of locks was accepted by ${who}`);
+  }
+
   return {
     /**
-     * Starts the maintenance of these servers. A repeated request for the server that is already in maintenance only adds accepted
-     * outages. Throws MortarError: `not-found` for an unknown server or volume, `conflict` while another one is in maintenance, or if one
+     * Starts the maintenance of these servers. A repeated request for the server that is already in maintenance only adds what it
+     * accepts. Throws MortarError: `not-found` for an unknown server or volume, `conflict` while another one is in maintenance, or if one
      * of several servers could never go offline.
      */
-    startMaintenance({ servers, limitMs, reason, allowOutage = [] }: MaintenanceRequest, who: string): void {
+    startMaintenance(
+      { servers, limitMs, reason, allowOutage = [], allowLockLoss }: MaintenanceRequest,
+      who: string,
+    ): void {
       const state = live.view();
       const now = clock.now();
       const cluster = viewCluster(state, now);
@@ -61,6 +72,7 @@ export function createMaintenanceRequests({ live, clock, commit }: RequestEdges)
         const known = [maintenance.server, ...maintenance.next];
         if (servers.every((name) => known.includes(name))) {
           acceptOutages(maintenance, allowOutage, who);
+          if (allowLockLoss) acceptLockLoss(who);
           return;
         }
         throw new MortarError(
@@ -81,6 +93,7 @@ export function createMaintenanceRequests({ live, clock, commit }: RequestEdges)
         server,
         `the maintenance of ${server}${more} was started by ${who}${allowOutage.length === 0 ? '' : `, who accepts an outage of ${listed(allowOutage)}`}`,
       );
+      if (allowLockLoss) acceptLockLoss(who);
     },
     /**
      * Records that the work on `server` is done, so the maintenance can end even if the server was never seen offline. Throws

@@ -7,6 +7,7 @@ import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { createPeriodic, type Periodic } from '../../shared/runtime/periodic.ts';
 import type { State } from '../core/cluster/state.ts';
+import { writeLockInquiries } from '../core/maintenance/write-lock-inquiries.ts';
 import { makeRoster } from '../core/pool/mesh/make-roster.ts';
 import { missedServers } from '../core/pool/mesh/missed-servers.ts';
 import { writeInquiries } from '../core/redundancy/heals/write-inquiries.ts';
@@ -29,6 +30,8 @@ const rosterEveryMs = 2_000;
 const missEveryMs = 1_000;
 /** A split-brain takes one report and three inquiries: the sample, the other copies, and the proof that they stay. */
 const inquireEveryMs = 15_000;
+/** A maintenance or a replacement waits for the answer. */
+const askForLocksEveryMs = 1_000;
 
 interface JobEdges {
   live: Pick<LiveState, 'view'>;
@@ -85,6 +88,11 @@ export function createPeriodicJobs(edges: JobEdges): Periodic[] {
       periodMs: inquireEveryMs,
       task: () => inquire(writeInquiries(viewCluster(live.view(), clock.now()))),
       failure: 'the servers were not asked about pending heals',
+    },
+    {
+      periodMs: askForLocksEveryMs,
+      task: () => inquire(writeLockInquiries(live.view(), viewCluster(live.view(), clock.now()))),
+      failure: 'the servers were not asked about locks',
     },
   ];
   return jobs.map(({ periodMs, task, failure }) =>

@@ -34,6 +34,11 @@ export const Maintenance = Strict({
       description: 'Volumes that may go offline because other servers have too few copies.',
     }),
   ),
+  allowLockLoss: Type.Optional(
+    Type.Boolean({
+      description: 'Whether a server may go offline although locks of files lose their quorum.',
+    }),
+  ),
 });
 export type Maintenance = Static<typeof Maintenance>;
 

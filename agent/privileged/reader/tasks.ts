@@ -10,6 +10,7 @@ import { readBlames } from '../work/crash/read-blames.ts';
 import { findMarked } from '../work/half-moved/marked-files.ts';
 import { healTasks } from '../work/heals/tasks.ts';
 import { holdTasks } from '../work/hold/program/tasks.ts';
+import { listLocks } from '../work/locks/list-locks.ts';
 import { tryVolume } from '../work/proof/try-volume.ts';
 import { compareFiles } from '../work/replication/compare-files.ts';
 import { savedTasks } from '../work/saved/tasks.ts';
@@ -29,6 +30,7 @@ export const tasks = {
   'half-moved': findMarked,
   'find-former-bricks': findFormerBricks,
   'list-changes': listChanges,
+  'list-locks': listLocks,
   'read-blames': readBlames,
   'scrub-close': closeWorkspace,
   'scrub-compare': compareLists,

@@ -15,7 +15,7 @@ import { findServer } from './servers.ts';
 const usualLimitMs = 4 * hourMs;
 
 const Answer = Type.Object({ maintenance: Nullable(MaintenanceView) });
-const { limitMs, reason, allowOutage } = Maintenance.properties;
+const { limitMs, reason, allowOutage, allowLockLoss } = Maintenance.properties;
 
 export function addMaintenanceRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'servers');
@@ -64,15 +64,22 @@ export function addMaintenanceRoutes(api: Api, coordination: Coordination) {
         ),
         reason: Type.Optional(reason),
         allowOutage,
+        allowLockLoss,
       }),
       response: { 200: Answer },
       preValidation: coordination.renewReports,
       handler(request) {
-        const { servers, limitMs = usualLimitMs, reason = null, allowOutage = [] } = request.body;
+        const {
+          servers,
+          limitMs = usualLimitMs,
+          reason = null,
+          allowOutage = [],
+          allowLockLoss = false,
+        } = request.body;
         const [first, ...others] = servers;
         if (first === undefined) throw new MortarError('bad-input', 'servers must name at least one server');
         coordination.startMaintenance(
-          { servers: [first, ...others], limitMs, reason, allowOutage },
+          { servers: [first, ...others], limitMs, reason, allowOutage, allowLockLoss },
           askerOf(request),
         );
         return present();

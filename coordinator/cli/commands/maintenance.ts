@@ -26,6 +26,7 @@ interface Options {
   reason?: string;
   run?: string;
   allowOutage?: readonly string[];
+  allowLockLoss?: boolean;
   done?: boolean;
   end?: boolean;
 }
@@ -47,6 +48,7 @@ export function addMaintenanceCommand(program: MortarCommand): void {
     .option('--all', 'All servers; the next follows when the previous one is healed')
     .option('--run <command>', 'Command to run here for each server; $SERVER is its name')
     .option('--allow-outage <volumes>', 'Let these volumes without copies go offline', collect)
+    .option('--allow-lock-loss', 'Continue even if two programs could then hold one lock')
     .option('--for <duration>', 'Time limit for each server (default 4h)')
     .option('--reason <text>', 'Reason, shown to others')
     .option('--done', 'Report that work is finished; needed only if offline under 10s')
@@ -72,10 +74,10 @@ export function addMaintenanceCommand(program: MortarCommand): void {
       const allowOutage = options.allowOutage?.flatMap((names) =>
         names.split(',').map((name) => name.trim()),
       );
-      if (!isResumed || allowOutage !== undefined) {
+      if (!isResumed || allowOutage !== undefined || options.allowLockLoss) {
         const servers = isResumed ? [maintenance.server] : (named ?? (await allServers(run)));
-        const { reason } = options;
-        await run.client.send('POST', path, { servers, reason, limitMs, allowOutage });
+        const { reason, allowLockLoss } = options;
+        await run.client.send('POST', path, { servers, reason, limitMs, allowOutage, allowLockLoss });
       }
       await follow(run, options.run, named);
     });
@@ -83,7 +85,7 @@ export function addMaintenanceCommand(program: MortarCommand): void {
 
 function problemOf(
   server: string | undefined,
-  { all, check, done, end, run, allowOutage }: Options,
+  { all, check, done, end, run, allowOutage, allowLockLoss }: Options,
 ): string | null {
   if ([all, check, done, end].filter(Boolean).length > 1)
     return 'use only one of --all, --check, --done and --end';
@@ -92,8 +94,8 @@ function problemOf(
     return 'name the server to check: mortar server maintenance SERVER --check';
   const starts = all === true || (server !== undefined && !done && !end && !check);
   if (run !== undefined && !starts) return '--run needs a server or --all';
-  if (allowOutage !== undefined && !starts)
-    return '--allow-outage only applies to the start of a maintenance';
+  if ((allowOutage !== undefined || allowLockLoss) && !starts)
+    return `--allow-${allowLockLoss ? 'lock-loss' : 'outage'} only applies to the start of a maintenance`;
   return null;
 }
 

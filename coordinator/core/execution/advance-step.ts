@@ -19,6 +19,7 @@ import { withEarlyLayout } from './early-layout.ts';
 import { mayRunUntil, onThisClock } from './latest-possible-end.ts';
 import { windowOpensAt } from './long-work-window.ts';
 import type { ObservedStep, StepInput } from './observed-step.ts';
+import { awaitLocks } from './protect-clients.ts';
 import { whyCheckFails } from './repeat-checks.ts';
 import { afterFailure, longestRestMs } from './retry-and-timeout.ts';
 import { ticketOf } from './step-progress.ts';
@@ -98,9 +99,8 @@ function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
     return { kind: 'fail', sentence: unconsented };
   const worse = recheckStakes(seen);
   if (worse !== null) return worse;
-  const unchecked = waitForPorts(seen);
-  if (unchecked !== null) return unchecked;
-  return waitForWindow(seen) ?? { kind: 'order' };
+  const locked = status === 'waiting' ? awaitLocks(step, plan, cluster) : null;
+  return locked ?? waitForPorts(seen) ?? waitForWindow(seen) ?? { kind: 'order' };
 }
 
 /** An order that is repeated may be running already, so no port is held for another check. */

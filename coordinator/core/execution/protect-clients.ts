@@ -1,16 +1,20 @@
-// What an add-brick waits for, so that it harms nothing that clients have: the work on the directories, and an operator's consent to what
-// the hold cannot prevent.
+// What a change of bricks waits for, so that it harms nothing that clients have: the work on the directories, and an operator's consent to
+// what Mortar cannot prevent.
 
 import type { Plan, PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Risk, RiskCode } from '../../../shared/model/plan/risk.ts';
-import type { StepOf } from '../../../shared/model/plan/step.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { directoryJobsOf } from '../cluster/directory-jobs.ts';
 import { whyReplacedFilesLost } from '../hazards/deleted-open-files.ts';
 import { whyClientsUnheld } from '../hazards/directories-reset.ts';
-import { running, type StepObservation } from './step-rule.ts';
+import { departuresBy } from '../hazards/locks-lost.ts';
+import { whyLocksLost, whyLocksUnknown } from '../redundancy/endangered-locks.ts';
+import { running, type StepObservation, type Transition } from './step-rule.ts';
 
 type AddBrick = StepOf<'add-brick'>;
+
+const toAccept = 'To accept that, cancel this plan and request a new one, which names this risk';
 
 /** Returns `bricks`, which is what the reports show of the new bricks, or the work on the directories that precedes or follows them. */
 export function withDirectoryJob(
@@ -29,9 +33,9 @@ export function withDirectoryJob(
   return bricks.kind === 'shown' && notes.size > 0 ? { kind: 'shown', note: [...notes].join('; ') } : bricks;
 }
 
-/** Whether `risk` has appeared after `plan` was shown, and is one that the add-brick then waits for. */
+/** Whether `risk` has appeared after `plan` was shown, and is one that its step then waits for. */
 export function isUnseen({ code }: Risk, plan: Plan): boolean {
-  return (code === 'deleted-open-files' || code === 'clients-unheld') && !names(plan, code);
+  return ['deleted-open-files', 'clients-unheld', 'locks-lost'].includes(code) && !names(plan, code);
 }
 
 /** Returns `step` with the harm that an operator has accepted. No policy accepts any. */
@@ -59,5 +63,18 @@ export function whyConsentAwaited(
   const why =
     (sparesOpenFiles ? whyReplacedFilesLost(volume) : null) ??
     (mayGoUnheld ? null : whyClientsUnheld({ cluster, volume }));
-  return why && `${why}. To accept that, cancel this plan and request a new one, which names this risk`;
+  return why && `${why}. ${toAccept}`;
+}
+
+/** The wait of a replacement for the locks of its subvolume; null if it need not wait. */
+export function awaitLocks(step: Step, plan: Plan | undefined, cluster: Cluster): Transition | null {
+  const volume = step.kind === 'replace-brick' ? volumeById(cluster, step.volumeId) : undefined;
+  const [departure] = volume && plan && !names(plan, 'locks-lost') ? departuresBy([step], volume) : [];
+  if (departure === undefined) return null;
+  const unknown = whyLocksUnknown(departure, cluster.now);
+  if (unknown !== null) return { kind: 'wait', message: `waiting: ${unknown}`, until: null };
+  const lost = whyLocksLost(departure);
+  return lost === null
+    ? null
+    : { kind: 'watch', message: `waiting: ${lost}. Restart those programs. ${toAccept}` };
 }

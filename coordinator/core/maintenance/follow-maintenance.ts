@@ -107,7 +107,8 @@ export function beginMaintenance(
     by,
     total,
     allowOutage = [],
-  }: Pick<Maintenance, 'limitMs' | 'reason' | 'by' | 'total' | 'allowOutage'>,
+    allowLockLoss,
+  }: Pick<Maintenance, 'limitMs' | 'reason' | 'by' | 'total' | 'allowOutage' | 'allowLockLoss'>,
   now: number,
 ): Maintenance {
   const seen = { leftAt: null, doneAt: null, wellSince: null };
@@ -122,6 +123,7 @@ export function beginMaintenance(
     next,
     total,
     ...(allowOutage.length > 0 && { allowOutage }),
+    ...(allowLockLoss && { allowLockLoss }),
   };
 }
 

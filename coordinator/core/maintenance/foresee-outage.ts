@@ -15,12 +15,9 @@ import { upgradeWarning, whyBrickVersionsDiffer } from '../hazards/mixed-version
 import { runningPlans } from '../plans/stored-plans.ts';
 import { knownNames } from '../pool/known-names.ts';
 import { toleratedLosses } from '../redundancy/brick-in-set.ts';
+import { type Departure, whyLocksLost, whyLocksUnknown } from '../redundancy/endangered-locks.ts';
 import { neededBricks } from '../redundancy/needed-bricks.ts';
 import { certainOutages } from './certain-outages.ts';
-
-/** Locks exist only in the memory of bricks, and clients do not take them again. */
-const locksDropped =
-  'a restarted brick loses its file locks, so a rolling restart silently drops all locks: restart programs that keep files locked';
 
 export interface Outage {
   /** Why the server must not go down now, one sentence each; empty if it may. */
@@ -50,7 +47,6 @@ export function foreseeWarnings(state: State, cluster: Cluster, server: ClusterS
     ...volumes.flatMap((volume) => whyBrickVersionsDiffer(volume) ?? upgradeWarning(volume, server) ?? []),
     ...mountsFrom(cluster, server),
     ...gatewayClients(state, cluster, server),
-    ...(volumes.length === 0 ? [] : [locksDropped]),
   ];
 }
 
@@ -69,8 +65,27 @@ export function findObstacles(state: State, cluster: Cluster, server: ClusterSer
     ...closedOutageGates(cluster, server, sets).filter((sentence) => !accepted.includes(sentence)),
     ...volumesOf(sets).flatMap((volume) => whyRebalancing(cluster, volume)),
     ...whyOrdered(state, cluster.now),
+    ...whyLocksWait(state, cluster, server),
     ...(quiet.length === 0 ? [] : [`no current data from ${listNames(quiet)} yet`]),
   ];
+}
+
+/** The subvolumes that `server` is about to leave. */
+export function departuresOf(cluster: Cluster, server: ClusterServer): Departure[] {
+  return setsOn(cluster, server).map(({ volume: { volume }, set: { bricks } }) => ({
+    ...{ volume, bricks },
+    leaving: bricks.filter((member) => member.server?.name === server.name),
+  }));
+}
+
+/** Bricks list their locks only for a maintenance that has begun. */
+function whyLocksWait({ intent: { maintenance } }: State, cluster: Cluster, server: ClusterServer): string[] {
+  if (maintenance?.server !== server.name || maintenance.allowLockLoss) return [];
+  return departuresOf(cluster, server).flatMap((departure) => {
+    const lost = whyLocksLost(departure);
+    const ways = 'Restart those programs, or repeat the command with --allow-lock-loss';
+    return whyLocksUnknown(departure, cluster.now) ?? (lost === null ? [] : `${lost}. ${ways}`);
+  });
 }
 
 function volumesOf(sets: readonly SharedSet[]): ClusterVolume[] {

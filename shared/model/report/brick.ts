@@ -12,6 +12,7 @@ import { BrickDirectoryQuota, mostDirectoryQuotas } from './directory-quota.ts';
 import { HealInspection } from './heal-entries.ts';
 import { InheritedAcls } from './inherited-acls.ts';
 import { Layers } from './layer.ts';
+import { BrickLocks } from './locks.ts';
 import { LostDisk } from './lost-disk.ts';
 import { BrickReplica, mostSessions } from './replication.ts';
 import { BrickWaste } from './waste.ts';
@@ -103,6 +104,8 @@ export const Brick = Type.Object({
    * The part of them that is at least a minute old (`lingeringMs`), which excludes files that are written briefly. Null if unknown.
    */
   lingeringHeals: Type.Optional(Nullable(Type.Integer({ minimum: 0 }))),
+  /** Null unless the coordinator has inquired about them. Missing without a process. */
+  locks: Type.Optional(Nullable(BrickLocks)),
   /** Only while the coordinator inquires about the pending heals of its set. */
   heals: Type.Optional(HealInspection),
   /**

@@ -7,6 +7,7 @@ import { AbsolutePath } from '../names.ts';
 import { inPlace, Nullable, OneOf } from '../schema.ts';
 import { UsageInquiry } from './brick-usage.ts';
 import { ShardedSize, Tree } from './file-parts.ts';
+import { LockInquiry } from './locks.ts';
 
 /** The marks that a server samples at a time, on all its bricks together. */
 export const mostSampled = 64;
@@ -104,8 +105,9 @@ export type BrickInquiry = Static<typeof BrickInquiry>;
 /** The coordinator's request to a server. The next report has the answer. */
 export const HealInquiry = Type.Object({
   bricks: Type.Array(BrickInquiry, { maxItems: mostInspectedBricks }),
-  /** In place of `bricks`. */
+  /** These two come in place of `bricks`. */
   usage: Type.Optional(UsageInquiry),
+  locks: Type.Optional(LockInquiry),
 });
 export type HealInquiry = Static<typeof HealInquiry>;
 

@@ -74,10 +74,7 @@ test('a run of several servers needs consent to the outage of a volume without c
   expect((await ask('GET')).body).toEqual({ maintenance: null });
   expect((await ask('POST', { servers, allowOutage: ['alone'] })).body.maintenance).toMatchObject({
     phase: 'ready',
-    warnings: [
-      'files of alone will be unavailable while gluster10 is offline',
-      expect.stringContaining('drops all locks'),
-    ],
+    warnings: ['files of alone will be unavailable while gluster10 is offline'],
   });
   expect(served.store.load().intent.maintenance?.allowOutage).toEqual(['alone']);
 });

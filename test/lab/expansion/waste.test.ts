@@ -10,7 +10,7 @@ import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { type MortarLab, startMortarLab, untilReported } from '../mortar.ts';
 import { untilShown } from '../remedies/file-volumes.ts';
 import { quickScan } from '../remedies/quick-scan.ts';
-import { runRepair, startRepair } from '../remedies/run-repair.ts';
+import { expectDone, runRepair, startRepair } from '../remedies/run-repair.ts';
 
 const MiB = 1024 ** 2;
 const unlinkGfid = 'aaaaaaaa-bbbb-4ccc-8ddd-eeeeeeeeeeee';
@@ -166,15 +166,13 @@ for (const distribution of triedDistributions()) {
         await on(server, 'systemd-run --quiet --unit library python3 /run/library.py');
       }
       await untilShown(mortar, ['space-wasted', 'unseen'], (shown) => /orphans/.test(shown));
+      const { id } = await startRepair(mortar, ['space-wasted', 'unseen']);
       for (const server of [4, 1]) {
-        const { id } = await startRepair(mortar, ['space-wasted', 'unseen']);
-        await say('wait', id);
-        expect(await say('plan', 'show', id)).toContain(
-          `python3 on gluster${server} can have deleted files open`,
-        );
+        const reason = `python3 on gluster${server} can have deleted files open`;
+        await mortar.until(reason, async () => (await say('plan', 'show', id)).includes(reason), 120_000);
         await on(server, 'systemctl stop library');
       }
-      await runRepair(mortar, ['space-wasted', 'unseen']);
+      await expectDone(mortar, id);
       expect(await on(1, `find ${brick} -size +40M`)).toBe('');
       await expectIntact(() => on(1, `cd ${brick}; ls ${links}`));
       await on(4, 'release short; systemctl stop mapped');

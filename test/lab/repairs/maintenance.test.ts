@@ -87,7 +87,6 @@ describeLab('servers in maintenance', () => {
     expect(await output).toMatch(/The maintenance is complete\.\n$/);
     const lines = (await output).trimEnd().split('\n');
     expect(lines.length, await output).toBeLessThanOrEqual(25);
-    expect(await output).toContain('drops all locks');
     expect(await output).not.toMatch(/firewall|may not have been made/);
     // The line of the last server is the result.
     for (const server of ['gluster1', 'gluster2']) {

@@ -41,6 +41,7 @@ export const mountTasks = {
   'delete-share': (share, { world }) => changeShare(world, share, removeWhole),
   'waste-open': () => [],
   'waste-unseen': () => [],
+  'list-locks': () => [],
   'override-limit': () => null,
   'compare-files': () => ({ files: 0, differing: [], gfids: [], problem: null }),
 } satisfies TaskAnswers;

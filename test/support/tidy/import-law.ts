@@ -30,6 +30,7 @@ const privilegedFolders = [
     'saved',
     'copies',
     'heals',
+    'locks',
     'hold',
   ]
     .concat('proof', 'replication', 'glusterd', 'volumes', 'scrub', 'census', 'waste', 'shares', 'slots')

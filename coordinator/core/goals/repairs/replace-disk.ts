@@ -16,8 +16,8 @@ import { checkDiskReplacement } from './check-disk-replacement.ts';
 import { planDiskReplacement } from './plan-disk-replacement.ts';
 import type { Repair, RepairContext } from './repair.ts';
 
-/** Declaring a spare disk is the consent to format it, and the locks of a dead brick are lost already. */
-const unattendedRisks: readonly RiskCode[] = ['disk-formatted', 'locks-lost'];
+/** Declaring a spare disk is the consent to format it. */
+const unattendedRisks: readonly RiskCode[] = ['disk-formatted'];
 
 export const replaceDisk: Repair = {
   summary: 'Replace the disk',

@@ -214,7 +214,6 @@ export const coordinatorTrials = {
   'replace-disk': {
     step: 'replace-brick',
     consent: { replace: { auto: 'on', holdSeconds: 20 } },
-    accepts: ['locks-lost'],
     due: scene(lostOne(), lost),
     harmful: {
       'an incomplete copy': scene(

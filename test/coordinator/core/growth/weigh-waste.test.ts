@@ -194,11 +194,11 @@ describe('the repair', () => {
     );
   });
 
-  test('warns of files that are open unnoticed, and of the removal of directories', () => {
+  test('warns of the loss, and of the removal of directories', () => {
     const risksOf = (kind: WasteKind) =>
       previewRepair(stateOf(cluster(12), { waste: counted(60, 4, kind) }), 'space-wasted', 'vol1').plan
         ?.risks;
-    const loss = { code: 'only-copy-lost', sentence: expect.stringContaining('before its first read') };
+    const loss = { code: 'only-copy-lost', sentence: expect.stringContaining('nothing is saved') };
     expect(risksOf('orphans')).toEqual([loss, loss]);
     expect(risksOf('directories')).toMatchObject([{ code: 'create-fails' }]);
   });

@@ -35,7 +35,7 @@ function clusterOf(first: number, second: number, members = 3): ClusterSpec {
 }
 
 const rebalance = { kind: 'rebalance', isLayoutOnly: false, throttle: null };
-const brick = { host: 'gluster3', path: '/bricks/b1/vol1-1' };
+export const brick = { host: 'gluster3', path: '/bricks/b1/vol1-1' };
 const dispersed = clusterOf(60, 90);
 dispersed.volumes.vol1 = { ...dispersed.volumes.vol1!, kind: 'disperse', redundancy: 1 };
 const wideDispersed = clusterOf(60, 90, 6);

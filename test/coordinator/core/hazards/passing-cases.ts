@@ -1,10 +1,12 @@
 // The hazards that hold back no plan: how each appears, and which plans must warn of it.
 
+import { morning, onServer } from '../../../support/clusters/cluster-builder.ts';
 import { onVolumes, snapshotFrom } from '../../../support/clusters/volume-snapshots.ts';
 import { bricks, gluster } from '../../../support/reports/section-changes.ts';
 import { all } from '../health/cause-states.ts';
 import {
   adds,
+  brick,
   everywhere,
   type HazardCase,
   moves,
@@ -16,6 +18,12 @@ import {
 } from './case-parts.ts';
 
 const withSnapshot = { change: onVolumes(() => ({ snapshots: [snapshotFrom(1)] })) };
+
+const lock = { id: 'a', words: '/db by process 7 on web1', isLasting: true };
+const lockedOnLeaving = all(
+  everywhere(bricks({ locks: { askedAt: morning, oldest: [] } })),
+  onServer(brick.host, bricks({ locks: { askedAt: morning, oldest: [lock] } })),
+);
 
 export const passingCases: Record<string, HazardCase> = {
   ...Object.fromEntries(
@@ -58,7 +66,7 @@ export const passingCases: Record<string, HazardCase> = {
     of: 'original-disk-needed',
     appears: { change: (report) => withSnapshot.change(everywhere(runs('11.1'))(report)) },
   },
-  locks: { of: 'locks-lost', appears: {}, warns: ['locks-lost', replacements] },
+  locks: { of: 'locks-lost', appears: { change: lockedOnLeaving }, warns: ['locks-lost', replacements] },
   'GlusterFS 11.1': {
     of: 'hard-links-lost',
     appears: { change: everywhere(runs('11.1')) },

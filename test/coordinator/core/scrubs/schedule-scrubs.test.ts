@@ -23,10 +23,10 @@ function scrubsWith(change: Partial<Policy['scrub']>): boolean[] {
   return pool.orders.flatMap(({ task, scope }) => (task === 'compare' && scope ? scope.readsContent : []));
 }
 
-test('metadata weekly by default, content if the policy says so, or none', () => {
-  expect(scrubsWith({})).toEqual([false, false, false, false]);
+test('by default, metadata is scrubbed weekly and content monthly', () => {
+  expect(scrubsWith({})).toEqual([true, false, false, false]);
   expect(scrubsWith({ contentIntervalSeconds: 14 * 86_400 }).filter(Boolean)).toHaveLength(2);
-  expect(scrubsWith({ intervalSeconds: null })).toEqual([]);
+  expect(scrubsWith({ intervalSeconds: null, contentIntervalSeconds: null })).toEqual([]);
 });
 
 test('after an upgrade, the first scrubs are spread over the week, and none begins in the first hour', () => {

@@ -6,9 +6,10 @@ import { describeError, MortarError } from '../../../../../shared/lib/errors.ts'
 import { dayMs, minuteMs } from '../../../../../shared/lib/time.ts';
 import { delay } from '../../../../../shared/runtime/delay.ts';
 import { nameOf } from '../../../gluster/brick-sets.ts';
+import type { RunningBrick } from '../../../gluster/state-dump.ts';
 import type { Answer, Part } from '../files.ts';
 import { silenceMs } from '../start-helper.ts';
-import { type Keeper, nameReplacedFiles, openKeeper, type RunningBrick } from './keep-files.ts';
+import { type Keeper, nameReplacedFiles, openKeeper } from './keep-files.ts';
 import {
   beatMs,
   hasBrickFiles,

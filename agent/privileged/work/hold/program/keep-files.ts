@@ -1,6 +1,7 @@
 // Keeps the open files that have no name any more. After the switch, a client opens each file again by its gfid, which needs a handle. A
 // deleted file gets a hard link to its entry in .glusterfs/unlink. One that a rename has replaced has no link left, so it is copied. Each
 // handle is removed when its clients have switched, and GlusterFS then frees the space as usual.
+
 import {
   constants,
   copyFileSync,
@@ -30,6 +31,7 @@ import {
   withDescriptor,
 } from '../../../brick/system-calls.ts';
 import { openTree } from '../../../brick/tree.ts';
+import type { RunningBrick } from '../../../gluster/state-dump.ts';
 import { isReplacedAndWritten, listNameless, type NamelessFile } from '../../../host/open-files.ts';
 import type { StateFile } from '../../../host/state-file.ts';
 import type { Kept } from '../files.ts';
@@ -49,11 +51,6 @@ type NamedFile = NamelessFile & { readonly brick: string; readonly gfid: string;
 
 /** Before the switch, or after it with or without a hold. */
 type Moment = 'before' | 'held' | 'unheld';
-
-export interface RunningBrick {
-  readonly path: string;
-  readonly pid: number;
-}
 
 export interface Keeper {
   /** Links the files that were deleted since the last call. It is cheap. */

@@ -6,11 +6,11 @@ import { describeError, errorCodeOf, MortarError } from '../../../../../shared/l
 import { minuteMs } from '../../../../../shared/lib/time.ts';
 import { delay } from '../../../../../shared/runtime/delay.ts';
 import { nameOf } from '../../../gluster/brick-sets.ts';
+import type { RunningBrick } from '../../../gluster/state-dump.ts';
 import type { Answer, Lead, Wish } from '../files.ts';
 import { silenceMs } from '../start-helper.ts';
 import { prepareClients } from './client-options.ts';
 import { fixLayouts, giveRootLayout } from './fix-layouts.ts';
-import type { RunningBrick } from './keep-files.ts';
 import { takeLock, whyLockFails } from './lock.ts';
 import {
   graphOf,

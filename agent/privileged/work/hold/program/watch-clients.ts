@@ -1,10 +1,8 @@
 // Finds the clients of a brick and their requests, and notices when they have connected to it again. A client does that for each new volfile, and
 // then switches before its next request.
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { MortarError } from '../../../../../shared/lib/errors.ts';
+
+import { dumpState, type RunningBrick } from '../../../gluster/state-dump.ts';
 import { listFileLinks, socketAt } from '../../../host/open-files.ts';
-import type { RunningBrick } from './keep-files.ts';
 import { poll } from './pool.ts';
 
 /** For the other bricks that a client connects to. */
@@ -29,24 +27,6 @@ export async function hasRequests(brick: RunningBrick): Promise<boolean> {
   return /^op=(MKDIR|RMDIR|RENAME|UNLINK|ENTRYLK|WRITE|F?SETATTR|F?SETXATTR|F?REMOVEXATTR)$/m.test(
     await dumpState(brick, 'callpool'),
   );
-}
-
-/** With one part, a dump takes a millisecond. */
-async function dumpState({ path, pid }: RunningBrick, part: 'fd' | 'callpool'): Promise<string> {
-  const options = `/run/gluster/glusterdump.${pid}.options`;
-  const directory = mkdtempSync('/run/gluster/mortar-dump-');
-  try {
-    writeFileSync(options, `${part}=yes\npath=${directory}\n`);
-    process.kill(pid, 'SIGUSR1');
-    const dump = await poll(longestWaitMs, () => {
-      const name = readdirSync(directory).find((each) => each.includes('.dump.'));
-      return name !== undefined && readFileSync(join(directory, name), 'latin1');
-    });
-    if (dump === null) throw new MortarError('command-timed-out', `${path} does not write a state dump`);
-    return dump;
-  } finally {
-    for (const each of [options, directory]) rmSync(each, { recursive: true, force: true });
-  }
 }
 
 /** With multiplexing, the dump has the connections of other bricks too, once for each of them. PURE. */

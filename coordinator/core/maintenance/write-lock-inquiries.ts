@@ -1,0 +1,32 @@
+// Asks for the locks of the subvolumes whose bricks a maintenance is about to restart, or a plan to replace.
+import type { ServerName } from '../../../shared/model/names.ts';
+import type { HealInquiry } from '../../../shared/model/report/heal-entries.ts';
+import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
+import type { State } from '../cluster/state.ts';
+import { departuresBy } from '../hazards/locks-lost.ts';
+import { runningPlans } from '../plans/stored-plans.ts';
+import { relistMs, unlistedBricks } from '../redundancy/endangered-locks.ts';
+import { departuresOf } from './foresee-outage.ts';
+
+export function writeLockInquiries(state: State, cluster: Cluster): Map<ServerName, HealInquiry> {
+  const { maintenance } = state.intent;
+  const isAwaited = maintenance?.leftAt === null && maintenance.doneAt === null && !maintenance.allowLockLoss;
+  const server = isAwaited ? serverNamed(cluster, maintenance.server) : undefined;
+  const replaced = runningPlans(state).flatMap(({ plan, steps }) => {
+    const step = plan.steps[steps.findIndex(({ status }) => status !== 'done')];
+    const volume = step?.kind === 'replace-brick' ? volumeById(cluster, step.volumeId) : undefined;
+    return step && volume ? departuresBy([step], volume) : [];
+  });
+  const asked = [...replaced, ...(server ? departuresOf(cluster, server) : [])]
+    .flatMap((departure) => unlistedBricks(departure, cluster.now, relistMs))
+    .flatMap(({ server, brick }) => (server ? { name: server.name, path: brick.path } : []));
+  return new Map(
+    Array.from(
+      Map.groupBy(asked, ({ name }) => name),
+      ([name, own]) => [
+        name,
+        { bricks: [], locks: { askedAt: cluster.now, paths: own.map(({ path }) => path) } },
+      ],
+    ),
+  );
+}
