@@ -138,6 +138,7 @@ export const slowLabTests = {
   // A virtual machine starves all other tests, and alone it is too slow for the gate.
   'lab-virtual': [
     ['lab/disks/grow-layers', 180, 'long', 'find-layers watch-layers partition-room space-at-hand'],
+    ['lab/clients/nfs-expansion', 240, 'long', 'restart-gateway'],
     ['lab/disks/own-kernel', 360, 'long', 'disks/lvm device-stack machinery/virtual-machines/'],
     ['lab/disks/snapshots', 330, 'long', 'snapshots.ts snapshot-'],
     ['lab/disks/thin-pools', 600, 'long', 'thin-pool grow-in-place pool-extension'],

@@ -9,7 +9,7 @@ import { runMortar } from '../../coordinator/cli/run-mortar.ts';
 import type { Answer } from '../../support/runtime/coordinator-process.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { exportManager, watchGateways } from '../machinery/clients/nfs-gateways.ts';
-import { keepWriting, writeOverNfs, writeSteadily } from '../machinery/clients/write-over-nfs.ts';
+import { writeOverNfs, writeSteadily } from '../machinery/clients/write-over-nfs.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { untilHealed } from '../machinery/operator/missing-copies.ts';
 import { printedMount } from '../machinery/operator/printed-mount.ts';
@@ -39,7 +39,7 @@ for (const distribution of triedDistributions()) {
       const bind = await provideOptional(distribution, packages);
       mortar = await startMortarLab({
         ...{ name: `nfs-${distribution}`, distribution, servers: 4, clients: 1, binds: [bind] },
-        ...{ diskSizeBytes: 512 * MiB, slots: ['/bricks/b1', '/bricks/b2', '/bricks/b3'] },
+        ...{ diskSizeBytes: 512 * MiB, slots: ['/bricks/b1', '/bricks/b2'] },
       });
       gateways = [mortar.lab.server(1), mortar.lab.server(2)];
       [other, client] = [mortar.lab.server(3), mortar.lab.server(4)];
@@ -281,17 +281,6 @@ for (const distribution of triedDistributions()) {
       done`;
       await expectIntact(async () => expect(await client.sh(`cd /mnt/photos; ${lost}`)).toBe(''));
       await client.sh(unmount('/mnt/photos'));
-    });
-
-    test('the gateways are held during an expansion, and an open file loses no write', async () => {
-      const stopWriting = await keepWriting(client, address, 'photos', 'held');
-      const { steps } = await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'grow' });
-      expect(JSON.stringify(steps)).toContain('clients were held');
-      await writes(client, 'photos');
-      const { error, written } = await stopWriting();
-      expect(error).toBe('');
-      const read = `mkdir /mnt/held; mount -t glusterfs gluster3:films /mnt/held; cat /mnt/held/shares/photos/held; umount /mnt/held`;
-      await expectIntact(async () => expect(await other.sh(read)).toBe(written));
     });
 
     test('without gateways, nothing of Mortar is left', async () => {

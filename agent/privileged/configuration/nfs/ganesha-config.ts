@@ -49,6 +49,11 @@ export function pathOfExport({ volume, share }: Pick<NfsExport, 'volume' | 'shar
   return `${ownPaths}${volume}/${share}`;
 }
 
+/** Whether the file with the exports has one of `volume`. */
+export function exportsVolume(text: string, volume: string): boolean {
+  return text.includes(`"${ownPaths}${volume}/`);
+}
+
 /** Whether Ganesha lists an export of Mortar under `path`. */
 export function isOwnExport(path: string): boolean {
   return path.startsWith(ownPaths);

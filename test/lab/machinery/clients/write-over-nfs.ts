@@ -74,15 +74,3 @@ export async function writeSteadily(
   await client.sh('systemd-run --quiet --unit=writer sh /run/write');
   return async () => (await client.sh('systemctl stop writer; cat /run/written')).trim().split('\n');
 }
-
-/** Keeps the new file `name` open, and appends to it about ten times a second. Returns how to stop that. */
-export async function keepWriting(client: Server, address: string, share: string, name: string) {
-  await client.writeFile(programPath, program);
-  const source = 'until [ -e /run/enough ]; do seq 1000; sleep 0.1; done';
-  const script = `${source} | tee /run/sent | python3 ${programPath} ${address} ${share} ${name}`;
-  const ended = client.run(['sh', '-c', script], { timeoutMs: 900_000 });
-  return async () => {
-    await client.sh('touch /run/enough');
-    return { error: (await ended).stderr, written: await client.sh('cat /run/sent') };
-  };
-}

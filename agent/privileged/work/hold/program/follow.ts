@@ -25,6 +25,7 @@ import {
   readAnswers,
   send,
 } from './pool.ts';
+import { watchGateway } from './restart-gateway.ts';
 import { type Restoration, restoreDirectories } from './restore.ts';
 import { openStage, type Stage } from './stage.ts';
 import { hasRequests } from './watch-clients.ts';
@@ -39,6 +40,7 @@ interface Follower extends Pool {
   readonly stages: readonly Stage[];
   readonly running: readonly RunningBrick[];
   readonly keeper: Keeper;
+  restartGateway(): Promise<void>;
   part(): Part;
   note(change: Partial<Part>): Promise<void>;
   answer(change: Partial<Answer>): Promise<void>;
@@ -58,6 +60,7 @@ export async function follow(pool: Pool, earlier: Part | null): Promise<void> {
     if (problem !== null && part().phase === 'armed' && (await hasSwitched(pool)))
       await keeper.keep('unheld');
     if (problem !== null) await answer({ problem }).catch(() => null);
+    await follower.restartGateway();
     const job = await finish(follower).catch((error: unknown): Part['job'] =>
       jobOf([], [`the directories were not restored: ${describeError(error)}`]),
     );
@@ -97,6 +100,7 @@ async function followerOf(pool: Pool, earlier: Part | null): Promise<Follower> {
     stages: added.map((brick) => openStage(brick.path, marked.includes(brick))),
     running,
     keeper: await openKeeper(running, files.kept),
+    restartGateway: watchGateway(pool),
     part: () => part,
     note(change) {
       part = { ...part, ...change };
@@ -122,6 +126,7 @@ async function obey(follower: Follower): Promise<void> {
       if (part().phase !== 'armed') return next();
       for (const stage of stages) stage.syncIfClaimed();
       await keeper.link();
+      await follower.restartGateway();
       return next();
     });
     if (messages === 'ended') return;
@@ -197,6 +202,7 @@ async function finish(follower: Follower): Promise<Part['job']> {
     await poll(waitMs, async () => (await hasSwitched(follower)) || isReplaced(follower), 200);
   }
   if (!(await hasSwitched(follower))) return null;
+  await follower.restartGateway();
   await keeper.keep('unheld');
   const files = ofFiles(keeper.lost(false));
   if (stages[0] === undefined) return jobOf([], files);
