@@ -136,8 +136,8 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'the window holds only what starts automatically',
     file: 'coordinator/core/execution/advance-step.ts',
-    find: "return waitForWindow(seen) ?? { kind: 'order' };",
-    replace: "return { kind: 'order' };",
+    find: " ?? waitForWindow(seen) ?? { kind: 'order' };",
+    replace: " ?? { kind: 'order' };",
     laws: ['window'],
     foundBy: { seed: 1, focus: 'work-outside-window' },
   },

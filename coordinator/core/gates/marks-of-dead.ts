@@ -11,7 +11,9 @@ import { healBacklog, marksApart } from './heal-backlog.ts';
 export function hasLostFiles(member: ClusterBrick): boolean {
   const { server, seen, isUp } = member;
   if (isUp !== false || server?.isFresh !== true || seen === null) return false;
-  return lostDiskOf(member)?.isDead ?? (seen.isBlank === true || seen.mountPoint === null);
+  return (
+    lostDiskOf(member)?.isDead ?? ((seen.isBlank === true && !seen.hasLooseFiles) || seen.mountPoint === null)
+  );
 }
 
 /**

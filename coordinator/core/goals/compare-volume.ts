@@ -111,9 +111,12 @@ export function compareOptions(
   const changes = Object.fromEntries(differing.map(({ option, value }) => [option, value]));
   const refused = differing.flatMap(({ option, value }) => {
     if (option === allowOption) return refuseNewDirectory(situation, value);
-    // The harm is that of the option without which the others would do none.
+    // An option is to blame if it does harm beside the others, or alone.
     const { [option]: _, ...others } = changes;
-    const harm = whyHarmful(name, { ...volume, options: { ...volume.options, ...others } }, changes);
+    const harm =
+      whyHarmful(name, volume, changes) &&
+      (whyHarmful(name, { ...volume, options: { ...volume.options, ...others } }, changes) ??
+        whyHarmful(name, volume, { [option]: value }));
     const sentence = harm ?? (volume.status === 'created' ? null : whyNotAfterStart(name, option, value));
     return sentence === null ? [] : [{ option, sentence }];
   });

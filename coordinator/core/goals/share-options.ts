@@ -1,9 +1,7 @@
 // The options that a volume with shares needs, because of faults in GlusterFS. A declared value stays, because it would be set again.
-
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
-import type { Volume } from '../../../shared/model/volume/volume.ts';
-import { lookupOption } from '../../../shared/model/volume/volume.ts';
+import { lookupOption, type Volume } from '../../../shared/model/volume/volume.ts';
 import type { State } from '../cluster/state.ts';
 import { areFilesHidden } from '../hazards/files-hidden.ts';
 import { optionStep } from '../plans/risks/step-hazards.ts';

@@ -19,6 +19,9 @@ import { type Departure, whyLocksLost, whyLocksUnknown } from '../redundancy/end
 import { neededBricks } from '../redundancy/needed-bricks.ts';
 import { certainOutages } from './certain-outages.ts';
 
+const locksUnchecked =
+  'a restarted brick forgets its file locks: restart servers only in a maintenance, which waits before a lock is lost';
+
 export interface Outage {
   /** Why the server must not go down now, one sentence each; empty if it may. */
   readonly obstacles: readonly string[];
@@ -47,6 +50,7 @@ export function foreseeWarnings(state: State, cluster: Cluster, server: ClusterS
     ...volumes.flatMap((volume) => whyBrickVersionsDiffer(volume) ?? upgradeWarning(volume, server) ?? []),
     ...mountsFrom(cluster, server),
     ...gatewayClients(state, cluster, server),
+    ...(volumes.length > 0 && state.intent.maintenance === undefined ? [locksUnchecked] : []),
   ];
 }
 
@@ -71,9 +75,9 @@ export function findObstacles(state: State, cluster: Cluster, server: ClusterSer
 }
 
 /** The subvolumes that `server` is about to leave. */
-export function departuresOf(cluster: Cluster, server: ClusterServer): Departure[] {
+export function departuresOf(cluster: Cluster, server: ClusterServer, since: number): Departure[] {
   return setsOn(cluster, server).map(({ volume: { volume }, set: { bricks } }) => ({
-    ...{ volume, bricks },
+    ...{ volume, bricks, since },
     leaving: bricks.filter((member) => member.server?.name === server.name),
   }));
 }
@@ -81,7 +85,7 @@ export function departuresOf(cluster: Cluster, server: ClusterServer): Departure
 /** Bricks list their locks only for a maintenance that has begun. */
 function whyLocksWait({ intent: { maintenance } }: State, cluster: Cluster, server: ClusterServer): string[] {
   if (maintenance?.server !== server.name || maintenance.allowLockLoss) return [];
-  return departuresOf(cluster, server).flatMap((departure) => {
+  return departuresOf(cluster, server, maintenance.startedAt).flatMap((departure) => {
     const lost = whyLocksLost(departure);
     const ways = 'Restart those programs, or repeat the command with --allow-lock-loss';
     return whyLocksUnknown(departure, cluster.now) ?? (lost === null ? [] : `${lost}. ${ways}`);

@@ -13,11 +13,15 @@ export function writeLockInquiries(state: State, cluster: Cluster): Map<ServerNa
   const isAwaited = maintenance?.leftAt === null && maintenance.doneAt === null && !maintenance.allowLockLoss;
   const server = isAwaited ? serverNamed(cluster, maintenance.server) : undefined;
   const replaced = runningPlans(state).flatMap(({ plan, steps }) => {
+    if (plan.risks.some(({ code }) => code === 'locks-lost')) return [];
     const step = plan.steps[steps.findIndex(({ status }) => status !== 'done')];
     const volume = step?.kind === 'replace-brick' ? volumeById(cluster, step.volumeId) : undefined;
     return step && volume ? departuresBy([step], volume) : [];
   });
-  const asked = [...replaced, ...(server ? departuresOf(cluster, server) : [])]
+  const asked = [
+    ...replaced,
+    ...(server && maintenance ? departuresOf(cluster, server, maintenance.startedAt) : []),
+  ]
     .flatMap((departure) => unlistedBricks(departure, cluster.now, relistMs))
     .flatMap(({ server, brick }) => (server ? { name: server.name, path: brick.path } : []));
   return new Map(

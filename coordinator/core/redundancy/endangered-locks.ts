@@ -12,10 +12,12 @@ export interface Departure {
   readonly volume: Volume;
   readonly bricks: readonly ClusterBrick[];
   readonly leaving: readonly ClusterBrick[];
+  /** Earlier lists do not count, ms since 1970. */
+  readonly since?: number;
 }
 
-export const relistMs = minuteMs / 2;
-const validMs = 2 * minuteMs;
+export const relistMs = minuteMs;
+const validMs = 3 * minuteMs;
 const mostNamed = 3;
 
 /** A brick that is down has no locks to lose, and one without copies takes its files offline anyway. */
@@ -26,8 +28,9 @@ function bricksAtStake({ bricks, leaving }: Departure): ClusterBrick[] {
 
 /** The bricks whose list is missing, or older than `ageMs`. */
 export function unlistedBricks(departure: Departure, now: number, ageMs: number): ClusterBrick[] {
+  const limitMs = Math.min(ageMs, Math.abs(now - (departure.since ?? 0)));
   return bricksAtStake(departure).filter(
-    ({ seen }) => seen?.locks !== undefined && Math.abs(now - (seen.locks?.askedAt ?? 0)) > ageMs,
+    ({ seen }) => seen?.locks !== undefined && Math.abs(now - (seen.locks?.askedAt ?? 0)) > limitMs,
   );
 }
 
@@ -45,10 +48,13 @@ export function whyLocksLost(departure: Departure): string | null {
   const up = bricksAtStake(departure);
   const staying = up.filter((member) => !leaving.includes(member));
   if (staying.some(({ seen }) => !seen?.locks)) return null;
+  const failed = staying.filter(({ seen }) => seen?.locks?.oldest === null);
+  if (failed.length > 0)
+    return `locks in ${volume.name} may lose their quorum: those on ${listBricks(failed)} cannot be listed`;
   const holds = ({ seen }: ClusterBrick, id: string): boolean =>
-    seen?.locks?.oldest.some((lock) => lock.id === id) ?? true;
+    seen?.locks?.oldest?.some((lock) => lock.id === id) ?? true;
   // Full lists can end at different locks.
-  const judged = up.flatMap(({ seen }) => seen?.locks?.oldest.slice(0, mostLocks / 2) ?? []);
+  const judged = up.flatMap(({ seen }) => seen?.locks?.oldest?.slice(0, mostLocks / 2) ?? []);
   const lost = judged.filter(({ id, isLasting }) => {
     const holders = staying.filter((member) => holds(member, id));
     const needed = neededBricks(volume, holders[0] === bricks[0]);

@@ -62,6 +62,11 @@ for (const distribution of triedDistributions()) {
       await untilMaintenance('both holders', (text) =>
         volumes.every(({ name }) => holderIn(name).test(text)),
       );
+      // By then, the client has connected to the restarted bricks.
+      await untilMaintenance(
+        'no other obstacle',
+        (text) => JSON.parse(text).maintenance.reasons.length === 2,
+      );
       await lock('parts');
       await untilMaintenance(
         'one holder',

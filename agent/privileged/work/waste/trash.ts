@@ -10,7 +10,8 @@ import type { WasteBrick } from './waste-list.ts';
 /** The directory keeps it if features.trash-dir changes its name. */
 const trashGfid = '00000000-0000-0000-0000-000000000005';
 /** GlusterFS ends each name with the time of the deletion, and version 10 adds the zone. Clients can keep other files there. */
-const timeStamp = /_\d{4}-\d\d-\d\d[_-]\d{6}([_-][+-]\d{4})?$/;
+const timeStamp = /_(\d{4}-\d\d-\d\d)[_-](\d\d)(\d\d)(\d\d)(?:[_-][+-]\d{4})?$/;
+const settleMs = 10_000;
 
 export function countTrash(place: WasteBrick & { readonly before?: number }): Trash {
   const trash = { before: place.before ?? Date.now(), inodes: 0, bytes: 0, shardedBytes: 0 };
@@ -48,7 +49,16 @@ export function emptyTrash(input: Emptying): null {
   return null;
 }
 
-/** The move into the trash sets the ctime on the brick. A filesystem that is mounted there is no part of it. */
+/** The move into the trash sets the ctime, but a dispersed volume sets it again a second later. Infinite for a file of a client. */
+function deletedAt({ name, status: { ctimeMs } }: Entry): number {
+  const [, day, ...parts] = timeStamp.exec(name) ?? [];
+  if (day === undefined) return Number.POSITIVE_INFINITY;
+  // The name has the time in whole seconds.
+  const namedMs = Date.parse(`${day}T${parts.join(':')}Z`) + 1_000;
+  return ctimeMs > namedMs && ctimeMs - namedMs < settleMs ? namedMs : ctimeMs;
+}
+
+/** A filesystem that is mounted there is no part of it. */
 function* filesInTrash(
   { brick, volumeId }: WasteBrick,
   before: number,
@@ -60,5 +70,5 @@ function* filesInTrash(
   const skips = (entry: Entry): boolean =>
     isDirectory(entry) && (entry.status.filesystem !== entry.parent?.status.filesystem || !mayEnter(entry));
   for (const entry of tree.walk({ top, skips, attributes: [attribute.shardSize], onUnreadable: () => {} }))
-    if (!isDirectory(entry) && timeStamp.test(entry.name) && entry.status.ctimeMs < before) yield entry;
+    if (!isDirectory(entry) && deletedAt(entry) < before) yield entry;
 }

@@ -47,7 +47,8 @@ export const wasteVerbs: { [K in WasteStep['kind']]: Verb<K, Own> } = {
       await workFor(step, edges);
       const { list, count } = edges.waste.lastOf(place);
       const remains = list === undefined ? [] : [...list.entries, ...list.open];
-      const unseen = await whyFilesUnseen(step.server, edges);
+      const mayBeOpen = remains.some(({ files }) => files.length > 0);
+      const unseen = mayBeOpen ? await whyFilesUnseen(step.server, edges) : null;
       if (unseen !== null) return refused(unseen);
       const isSmall = (count?.tookMs ?? 0) < quickCountMs;
       const spared = await edges.runTask('waste-spared', { ...place, remains, isSmall }, checkLimits);

@@ -1,6 +1,5 @@
 // Repairs that change options of a volume. They set the default instead of a reset: with GlusterFS 10, a reset also changes
 // another option, for which servers with version 11 reject their peer.
-
 import { defaultKeepFreePercent } from '../../../../shared/model/declared/root-slot.ts';
 import { lookupOption } from '../../../../shared/model/volume/volume.ts';
 import { isSameValue } from '../../../../shared/model/volume/volume-options.ts';

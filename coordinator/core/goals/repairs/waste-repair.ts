@@ -79,11 +79,14 @@ function draftFreeing({ state, cluster, volume, on }: VolumeRepairContext): Draf
   if (uncounted.length > 0) return { refusal: `the space of ${listBricks(uncounted)} is not counted yet` };
 
   const repair = sha256Hex(members.map(({ seen }) => seen?.waste?.count?.list).join());
-  const { asked: hosts, unchecked } = wasteUsersOf(cluster, volume);
+  const { asked, unchecked } = wasteUsersOf(cluster, volume);
   const found = members.flatMap(({ seen }) => seen?.waste?.count?.parts ?? []);
   const unseen =
-    whyExported(state, on.volume) ?? (unchecked.length > 0 ? describeUnchecked(unchecked) : null);
-  if (unseen !== null && found.some(({ kind }) => mayBeOpen.includes(kind))) return { refusal: unseen };
+    whyExported(state, on.volume, [...asked, ...members.flatMap(({ server }) => server?.name ?? [])]) ??
+    (unchecked.length > 0 ? describeUnchecked(unchecked) : null);
+  const hasFiles = found.some(({ kind }) => mayBeOpen.includes(kind));
+  if (unseen !== null && hasFiles) return { refusal: unseen };
+  const hosts = hasFiles ? asked : [];
   const checks = hosts.map(
     (server): Step => ({ kind: 'check-open-files', server, volume: on.volume, repair }),
   );
@@ -107,10 +110,17 @@ function draftFreeing({ state, cluster, volume, on }: VolumeRepairContext): Draf
   };
 }
 
-/** The agent would start a gateway again that an operator has stopped. */
-function whyExported({ declaration, shares }: State, volume: string): string | null {
-  const hasGateways = (declaration?.cluster.nfs?.gateways.length ?? 0) > 0;
-  return hasGateways && shares.some((share) => share.nfs && share.volume === volume)
+/** The `checked` servers cannot tell which volume a gateway uses, and their agents would start one again that an operator has stopped. */
+function whyExported(
+  { declaration, shares }: State,
+  volume: string,
+  checked: readonly string[],
+): string | null {
+  const gateways = declaration?.cluster.nfs?.gateways ?? [];
+  const exported = shares.filter((share) => share.nfs);
+  return gateways.some((gateway) =>
+    exported.some((share) => share.volume === volume || checked.includes(gateway)),
+  )
     ? `Mortar cannot see which files the NFS gateways have open: a deleted one would be lost. For the repair, apply a cluster.toml without [nfs]`
     : null;
 }

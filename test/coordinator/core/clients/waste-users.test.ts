@@ -51,7 +51,7 @@ test('a host with an older kernel prevents the repair, and is named', () => {
 });
 
 test('NFS gateways prevent the repair of a volume that they export', () => {
-  const nfs = { gateways: ['gluster1' as ServerName] };
+  const nfs = { gateways: ['gluster4' as ServerName] };
   const { declaration } = buildState(cluster(12), declaring({ ...declare({}), nfs }));
   const planWith = (volume: string) => {
     const shares = [{ ...photos, volume: volume as VolumeName, nfs: true }];

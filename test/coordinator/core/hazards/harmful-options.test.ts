@@ -53,6 +53,11 @@ test.each<[Options, Options, boolean]>([
   [{}, cached, true],
   [{}, { ...cached, ...notified }, false],
   [{ ...cached, ...notified }, { 'features.cache-invalidation': 'off' }, true],
+  [
+    { ...notified, 'performance.cache-invalidation': 'on', 'performance.md-cache-timeout': '600' },
+    { 'features.cache-invalidation': 'off', 'performance.cache-invalidation': 'off' },
+    true,
+  ],
   [masked, masked, false],
   [masked, { 'performance.cache-size': '1GB' }, false],
   [masked, { 'storage.create-mask': '0777' }, false],

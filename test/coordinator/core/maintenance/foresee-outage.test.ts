@@ -150,6 +150,7 @@ test('subvolumes that are degraded in the same way share one sentence', () => {
   };
   expect(foresee(cluster).effects).toEqual([
     'while gluster2 is offline, films will be degraded: subvolumes 1 and 2 will each have 2 of 3 bricks up; a subvolume that loses one more goes offline',
+    expect.stringContaining('forgets its file locks'),
   ]);
 });
 
@@ -158,6 +159,7 @@ test('a server that can be spared may go, and it says what that means', () => {
     obstacles: [],
     effects: [
       'while gluster2 is offline, films will be degraded: subvolume 1 will have 2 of 3 bricks up; a subvolume that loses one more goes offline',
+      expect.stringContaining('forgets its file locks'),
     ],
   });
   expect(foresee(clusterWith(replica3), {}, 'gluster4')).toEqual({ obstacles: [], effects: [] });

@@ -50,6 +50,18 @@ test.each<[string, (BrickLocks | null)[], RegExp, string]>([
   ['it is being taken', [young, young, none], /^$/, ''],
   ['the leaving brick does not answer', [held, null, none], lost, 'gluster2'],
   ['another list is missing', [held, held, null], /gluster3:\S+ are not listed yet/, 'gluster3'],
+  [
+    'a listing has failed',
+    [held, held, { ...none, oldest: null }],
+    /cannot be listed.*--allow-lock-loss/,
+    '',
+  ],
+  [
+    'a list is older than the maintenance',
+    [{ ...held, askedAt: morning - 1 }, held, held],
+    /not listed yet/,
+    'gluster1',
+  ],
   ['another list is old', [old, held, held], /gluster1:\S+ are not listed yet/, 'gluster1'],
 ])('if %s', (_, lists, obstacles, asked) => {
   expect(judge(lists)).toEqual({ obstacles: expect.stringMatching(obstacles), asked });

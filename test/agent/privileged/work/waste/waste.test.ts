@@ -176,6 +176,15 @@ describeWithAttributes('the trash of a brick', () => {
     ]);
   });
 
+  test('loses a counted file whose attributes change just after its deletion', async () => {
+    const { sh, work } = brickWithTrash();
+    sh('file bin/new_$(date -u -d "-1 second" +%F-%H%M%S) 15; sleep 0.05');
+    const { trash } = await listWaste(work);
+    sh('sleep 0.05; setfattr -n trusted.ec.dirty -v 0x00 bin/new_*');
+    await deleteTrash(trash, work);
+    expect(sh('ls bin')).not.toContain('new_');
+  });
+
   test.skipIf(!canMakeLoopDisks())('does not include a filesystem that is mounted in it', async () => {
     const { sh, work } = brickWithTrash();
     sh(`mkdir bin/mounted; mount -t tmpfs none bin/mounted; touch bin/mounted/c${stamp}; sleep 0.05`);
