@@ -178,7 +178,7 @@ describeWithAttributes('the trash of a brick', () => {
 
   test('loses a counted file whose attributes change just after its deletion', async () => {
     const { sh, work } = brickWithTrash();
-    sh('file bin/new_$(date -u -d "-1 second" +%F-%H%M%S) 15; sleep 0.05');
+    sh('name=bin/new_$(date -u -d "-1 second" +%F-%H%M%S); touch $name; adopt $name 15; sleep 0.05');
     const { trash } = await listWaste(work);
     sh('sleep 0.05; setfattr -n trusted.ec.dirty -v 0x00 bin/new_*');
     await deleteTrash(trash, work);
