@@ -45,7 +45,7 @@ function inTrash(whole: ClusterVolume): AtHand[] {
 function inLayers(state: State, whole: ClusterVolume): AtHand[] {
   const growth = growthOfLayers(state, whole);
   const stacks =
-    growth?.filesystems.map(({ layers, step }) => ({ layers, server: step.server })) ?? belowBtrfs(whole);
+    growth?.filesystems.map(({ layers, step }) => ({ layers, server: step.server })) ?? belowPooled(whole);
   const names = [
     ...new Set(
       stacks.flatMap(({ layers, server }) => layers.map((layer) => `${describeLayer(layer)} on ${server}`)),
@@ -60,13 +60,13 @@ function inLayers(state: State, whole: ClusterVolume): AtHand[] {
   return [{ code: 'space-unallocated', words, ...(!isPlain && { as: 'by-hand' }) }];
 }
 
-/** What a btrfs gains depends on its profile and its other devices, so it is unknown. */
-function belowBtrfs({ subvolumes }: ClusterVolume): { layers: Layer[]; server: string }[] {
+/** What btrfs or ZFS gains depends on its redundancy and its other devices, so it is unknown. */
+function belowPooled({ subvolumes }: ClusterVolume): { layers: Layer[]; server: string }[] {
   return subvolumes
     .filter(({ bricks }) => bricks.every(({ brick, seen }) => brick.isArbiter || seen?.layers))
     .flatMap(({ bricks }) => bricks)
     .flatMap(({ server, filesystem, seen }) =>
-      server && seen?.layers && filesystem?.type === 'btrfs'
+      server && seen?.layers && (filesystem?.type === 'btrfs' || filesystem?.type === 'zfs')
         ? { layers: seen.layers, server: server.name }
         : [],
     );

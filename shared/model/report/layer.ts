@@ -16,10 +16,12 @@ const otherKinds = [
   'raid-array',
   'encrypted-device',
   'multipath-device',
+  'zfs-pool',
 ] as const;
 
 export const Layer = Type.Object({
   kind: OneOf([...plainKinds, ...otherKinds]),
+  /** For a ZFS pool, the mount point of a dataset. */
   device: AbsolutePath,
   /** The size that it can have once the layers below it are enlarged. */
   sizeBytes: Type.Integer({ minimum: 1 }),
@@ -30,6 +32,7 @@ export type Layer = Static<typeof Layer>;
 export const Layers = Type.Array(Layer, { minItems: 1, maxItems: mostLayers });
 
 export function describeLayer({ kind, device }: Layer): string {
+  if (kind === 'zfs-pool') return `the ZFS pool of ${device}`;
   return `the ${kind.replace('-', ' ').replace('raid', 'RAID')} ${device}`;
 }
 

@@ -22,7 +22,7 @@ export const aboutSpaceAtHand = {
       'by-hand': {
         cause: unallocated,
         remedy:
-          'Enlarge the layers of each server from the disk upwards, without a reboot in between: with growpart, mdadm --grow, multipathd resize map, cryptsetup resize, pvresize or lvextend. The next expansion then enlarges XFS and ext4. For btrfs, use btrfs filesystem resize.',
+          'Enlarge the layers of each server from the disk upwards, without a reboot in between: with growpart, mdadm --grow, multipathd resize map, cryptsetup resize, pvresize or lvextend. The next expansion then enlarges XFS and ext4. For btrfs, use btrfs filesystem resize, and for ZFS, zpool online -e.',
       },
     },
   },
