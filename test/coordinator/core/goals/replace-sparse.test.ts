@@ -48,7 +48,7 @@ test.each<[string, ClusterSpec, number, string, RegExp]>([
     healthy,
     70,
     'proposed',
-    /40 GiB of vol1 will be healed to the new brick; [^;]* locks [^;]*$/,
+    /40 GiB of vol1 will be healed to the new brick$/,
   ],
 ])('a brick with %s', (_, cluster, holes, kind, reasons) => {
   const { decision, plan } = preview(cluster, third, withHoles(holes));
