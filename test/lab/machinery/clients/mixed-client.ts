@@ -4,6 +4,7 @@
 import { createCipheriv, randomInt } from 'node:crypto';
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { chmod, chown, mkdir, open, rename, statfs } from 'node:fs/promises';
+import { constants } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 interface Entry {
@@ -22,6 +23,7 @@ const [action, top = '', list = '', fillPercent, bytesPerSecond] = process.argv.
 const entries: Entry[] = existsSync(list) ? JSON.parse(readFileSync(list, 'utf8')) : [];
 const inUse = new Set<Entry>();
 const errors: string[] = [];
+const repeated: string[] = [];
 let writtenBytes = 0;
 
 const pick = <T>(items: readonly T[]): T | undefined => items[randomInt(Math.max(1, items.length))];
@@ -44,7 +46,7 @@ async function write() {
   };
   await Promise.all([work(), work(), work()]);
   writeFileSync(list, JSON.stringify(entries));
-  return { errors };
+  return { errors, repeated };
 }
 
 async function takeTurn(): Promise<void> {
@@ -57,10 +59,19 @@ async function takeTurn(): Promise<void> {
   });
   await withOne(isFile, async (file) => {
     const path = newPath();
-    await rename(file.path, path);
+    await unlessStale(() => rename(file.path, path));
     file.path = path;
   });
   await withOne(() => true, setPermissions);
+}
+
+/** The hazard calls-fail-briefly: such a call is repeated once, and counted. */
+function unlessStale<T>(call: () => Promise<T>): Promise<T> {
+  return call().catch((error) => {
+    if (error.errno !== -constants.errno.ESTALE) throw error;
+    repeated.push(String(error));
+    return sleep(50).then(call);
+  });
 }
 
 async function withOne(isWanted: (entry: Entry) => boolean, change: (entry: Entry) => Promise<void>) {
@@ -77,21 +88,21 @@ function newPath(): string {
 
 async function create(blocks: number[] | null): Promise<void> {
   const entry = { path: newPath(), owner: 0, mode: 0, blocks: blocks && [] };
-  await (blocks === null ? mkdir(entry.path) : writeBlocks(entry, 'wx', 0, blocks));
+  await (blocks === null ? unlessStale(() => mkdir(entry.path)) : writeBlocks(entry, 'wx', 0, blocks));
   await setPermissions(entry);
   entries.push(entry);
 }
 
 async function setPermissions(entry: Entry): Promise<void> {
   const [owner, mode = 0] = [randomInt(1000, 1010), pick(isFile(entry) ? fileModes : directoryModes)];
-  await chown(entry.path, owner, owner + 1000);
+  await unlessStale(() => chown(entry.path, owner, owner + 1000));
   entry.owner = owner;
-  await chmod(entry.path, mode);
+  await unlessStale(() => chmod(entry.path, mode));
   entry.mode = mode;
 }
 
 async function writeBlocks(entry: Entry, flags: string, first: number, blocks: number[]): Promise<void> {
-  await using file = await open(entry.path, flags);
+  await using file = await unlessStale(() => open(entry.path, flags));
   const data = contentOf(blocks);
   const { bytesWritten } = await file.write(data, 0, data.length, flags === 'r+' ? first * blockBytes : null);
   if (bytesWritten < data.length) throw new Error(`short write to ${entry.path}`);

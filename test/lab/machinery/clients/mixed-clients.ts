@@ -22,15 +22,20 @@ export async function mountMixedClients(servers: readonly Server[], volume: stri
     `mkdir -p ${mountPoint}; mountpoint -q ${mountPoint} || ${mount}; mkdir ${mountPoint}/$(hostname)`,
   );
 
-  /** Resolves with the errors of all clients. */
-  const fillTo = async (percent: number, bytesPerSecond: number): Promise<string[]> =>
-    (await run('write', `${percent} ${bytesPerSecond}`)).flatMap((output) => JSON.parse(output).errors);
+  /** Resolves with the errors of all clients. Stale handles are errors if a client gets more than `mostStale`. */
+  const fillTo = async (percent: number, bytesPerSecond: number, mostStale = 0): Promise<string[]> =>
+    (await run('write', `${percent} ${bytesPerSecond}`)).flatMap((output) => {
+      const { errors, repeated } = JSON.parse(output);
+      if (repeated.length > 0) process.stderr.write(`${volume}: ${repeated.length} stale handles\n`);
+      return [...errors, ...repeated.slice(mostStale)];
+    });
 
   return {
     fillTo,
     async writeDuring(event: () => Promise<unknown>, bytesPerSecond: number): Promise<string[]> {
       const [errors] = await Promise.all([
-        fillTo(90, bytesPerSecond),
+        // When the bricks change, a rename between directories can make one call of each worker fail.
+        fillTo(90, bytesPerSecond, 3),
         event().finally(() => onEach(`touch ${list}.stop`)),
       ]);
       await onEach(`rm ${list}.stop`);
