@@ -24,9 +24,9 @@ export const slowTests = {
     ['simulation/proof/focuses', 200, 'turn', 'core/execution/ core/goals/ core/gates/'],
     ['simulation/proof/killed-programs', 200, 'turn', 'core/execution/ privileged/orders/ coordinator/store/'],
     ['simulation/proof/mesh', 40, 'turn', 'mesh/'],
-    ['simulation/proof/mutations', 201, 'turn', 'test/simulation/'],
+    ['simulation/proof/mutations', 80, 'turn', 'test/simulation/'],
     ['simulation/proof/power-cuts', 484, 'turn', 'privileged/work/ privileged/orders/'],
-    ['simulation/proof/seeds', 495, 'gate', 'coordinator/core/ coordinator/loop/ shared/model/ shared/protocol/'],
+    ['simulation/proof/seeds', 260, 'gate', 'coordinator/core/ coordinator/loop/ shared/model/ shared/protocol/'],
     ['simulation/proof/seeds-to-260', 727, 'turn', 'core/decisions/ core/plans/'],
     ['simulation/proof/seeds-to-400', 727, 'turn', 'core/decisions/ core/plans/'],
   ],
@@ -52,13 +52,13 @@ export const slowTests = {
   // These build packages. The first installs the development tools from the npm registry.
   npm: [
     ['packaging/npm/main', 150, 'turn', 'packaging/npm/ packaging/bundle packaging/bootstrap package.json package-lock.json'],
-    ['packaging/packages/printed-paths', 33, 'gate', 'packaging/packages/ packaging/debian'],
+    ['packaging/packages/printed-paths', 30, 'gate', 'packaging/packages/ packaging/debian'],
   ],
-  python: [['python', 4, 'gate', '.py .flake8 .mypy.ini']],
+  python: [['python', 30, 'gate', '.py .flake8 .mypy.ini']],
   // Simulated fleets and groups of coordinators, on the real clock. At the low priority of unit tests, their leases would end.
   fleet: [
     ['coordinator/link/nats-cluster', 45, 'turn', 'coordinator/link/ nats-bus'],
-    ['coordinator/standby/change-log', 16, 'gate', 'coordinator/standby/'],
+    ['coordinator/standby/change-log', 25, 'gate', 'coordinator/standby/'],
     ['coordinator/standby/etcd-space', 90, 'turn', 'coordinator/standby/'],
     ['coordinator/standby/members/real-etcd', 150, 'turn', 'coordinator/standby/'],
     ['coordinator/standby/members/second-leader', 90, 'turn', 'coordinator/standby/ store/restore-backup'],
