@@ -154,7 +154,7 @@ describeLab('servers in maintenance', () => {
       .poll(consequences, patience)
       .toContain('gluster1 sees 2 of 3 servers, and the server quorum needs 3');
 
-    await one.sh(codeUnder('servers.md', 'Server quorum').replace('films', 'vol1'));
+    await one.sh(codeUnder('servers.md', 'Server quorum').replaceAll('films', 'vol1'));
     // Its first mount has ended with the reboot.
     const write = `mkdir -p /mnt/again; mountpoint -q /mnt/again || mount -t glusterfs gluster1:/vol1 /mnt/again
       mountpoint -q /mnt/again && touch /mnt/again/file`;
