@@ -139,7 +139,7 @@ describeLab('new bricks', () => {
     await router.sh(prepare);
     const plan = await carryOut(mortar, `/v1/volumes/${name}/plans`, { goal: 'grow' });
     const proof = stepOf(plan, 'prove-expansion');
-    expect(proof.message).toContain('listed 3 directories and read 1 file');
+    expect(proof.message).toContain('opened 3 directories and read 1 file');
     expect(proof.message).toContain(result);
     expect(JSON.stringify(plan)).not.toContain('ports-unproved');
 

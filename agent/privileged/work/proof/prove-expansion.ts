@@ -47,11 +47,11 @@ function whyNoTestFile(volume: VolumeInfo): string | null {
 function judgeTrial(trial: Trial, whyNoFile: string | null): Applied {
   const { directories, files, badDirectories, badFiles, refusals } = trial;
   const some = (paths: readonly string[]): string => paths.slice(0, 3).join(', ');
-  if (badDirectories.length > 0) return notProved(`it cannot list ${some(badDirectories)}`);
+  if (badDirectories.length > 0) return notProved(`it cannot open ${some(badDirectories)}`);
   if (badFiles.length > 1 && files === 0) return notProved(`it cannot read ${some(badFiles)}`);
   const refusal = refusals.find((code) => code !== null);
   const whyUnwritten = refusal === undefined ? whyNoFile : `they refuse it: ${refusal}`;
-  const read = `a new mount has reached all bricks, listed ${directories} ${directories === 1 ? 'directory' : 'directories'} and read ${counted(files, 'file')}`;
+  const read = `a new mount has reached all bricks, opened ${directories} ${directories === 1 ? 'directory' : 'directories'} and read ${counted(files, 'file')}`;
   const written =
     whyUnwritten === null
       ? 'a test file was written to the new bricks, read and removed'

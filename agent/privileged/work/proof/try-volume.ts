@@ -12,11 +12,14 @@ import { openTree } from '../../brick/tree.ts';
 import { subvolumesIn } from '../../gluster/parse-client-graph.ts';
 import type { VolumeInfo } from '../../gluster/parse-volume-info.ts';
 import { withMounts } from '../../mount/fresh-mounts.ts';
-import { readGraph } from '../../mount/volume-graph.ts';
+import { partsAt, readGraph } from '../../mount/volume-graph.ts';
 import { readSample, type Sample } from './read-sample.ts';
 
 /** Answers of a brick that works. */
 const refusalCodes: readonly string[] = ['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM'];
+
+/** No listing looks up its entries, and each lookup reaches the bricks. */
+const forSample = ['--use-readdirp=no', '--xlator-option=*-md-cache.md-cache-timeout=0'];
 
 export interface Trial extends Sample {
   /** For each subvolume that was tried: null if it has stored the file, else its refusal. */
@@ -34,7 +37,12 @@ interface TrialInput {
 export async function tryVolume({ volume, writesFrom, storeDirectory }: TrialInput): Promise<Trial> {
   const graph = await readGraph(volume.name, { filesystem: systemFilesystem, storeDirectory }, volume);
   const mounting = { graph, runCommand };
-  const read = withMounts(mounting, async ({ rootOf }) => readSample(await rootOf(graph.top)));
+  const read = withMounts(
+    mounting,
+    async ({ rootOf }) =>
+      readSample(...(await Promise.all([rootOf(graph.top), rootOf(partsAt(graph, 0).subvolume)]))),
+    forSample,
+  );
   async function writeEach(): Promise<(string | null)[]> {
     const refusals = [];
     for (const part of subvolumesIn({ bricks: graph.bricks.slice(writesFrom) })) {

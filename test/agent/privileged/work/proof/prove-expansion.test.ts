@@ -37,7 +37,7 @@ async function prove(trial: Partial<Trial> | Error, option = 'user.note', value 
 }
 
 test.each<[Partial<Trial> | Error, string, string]>([
-  [{}, 'done', 'listed 2 directories and read 1 file; a test file was written'],
+  [{}, 'done', 'opened 2 directories and read 1 file; a test file was written'],
   [
     { refusals: [null, 'ENOSPC'] },
     'done',
@@ -45,7 +45,7 @@ test.each<[Partial<Trial> | Error, string, string]>([
   ],
   [{ badFiles: ['/a (EIO)'] }, 'done', 'it cannot read /a (EIO)'],
   [{ files: 0, badFiles: ['/a (EIO)', '/b (EIO)'] }, 'busy', 'it cannot read /a (EIO), /b (EIO)'],
-  [{ badDirectories: ['/old (ESTALE)'] }, 'busy', 'it cannot list /old (ESTALE)'],
+  [{ badDirectories: ['/old (ESTALE)'] }, 'busy', 'it cannot open /old (ESTALE)'],
   [new Error('a brick does not respond'), 'busy', 'a brick does not respond'],
 ])('the trial %j is %s', async (trial, kind, words) => {
   expect(await prove(trial)).toEqual({ kind, message: expect.stringContaining(words), writes: true });

@@ -18,7 +18,12 @@ test('odd names are read, and links are not followed', async () => {
   writeFileSync(Buffer.concat([Buffer.from(`${root}/a\nb/`), Buffer.from([0xff])]), 'text');
   writeFileSync(join(outside, 'file'), 'text');
   symlinkSync(outside, join(root, 'link'));
-  expect(await readSample(root)).toEqual({ directories: 2, files: 1, badDirectories: [], badFiles: [] });
+  expect(await readSample(root, root)).toEqual({
+    directories: 2,
+    files: 1,
+    badDirectories: [],
+    badFiles: [],
+  });
 });
 
 test('of a large tree, only a sample is read', async () => {
@@ -28,7 +33,21 @@ test('of a large tree, only a sample is read', async () => {
     mkdirSync(directory, { recursive: true });
     for (const name of ['a', 'b']) writeFileSync(join(directory, name), '');
   }
-  expect(await readSample(root)).toMatchObject({ directories: 17, files: 16 });
+  expect(await readSample(root, root)).toMatchObject({ directories: 17, files: 16 });
+});
+
+test('a file that the subvolume has and the volume hides is named, unlike its own entries and link files', async () => {
+  const [root, names] = [scratch(), scratch()];
+  for (const name of ['.shard', 'hidden directory']) mkdirSync(join(names, name));
+  for (const place of [root, names]) writeFileSync(join(place, 'visible'), '');
+  writeFileSync(join(names, 'hidden'), '');
+  writeFileSync(join(names, 'link'), '', { mode: 0o1000 });
+  expect(await readSample(root, names)).toEqual({
+    directories: 1,
+    files: 1,
+    badDirectories: ['/hidden directory (ENOENT)'],
+    badFiles: ['/hidden (ENOENT)'],
+  });
 });
 
 test('the test file is removed, with that of an interrupted step', async () => {
