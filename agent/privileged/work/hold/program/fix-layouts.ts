@@ -11,6 +11,7 @@ import { asUuid, rootGfid } from '../../../brick/handles.ts';
 import { setAttribute } from '../../../brick/system-calls.ts';
 import { openTree, type Tree } from '../../../brick/tree.ts';
 import { asGluster, type MountSpec, withMount } from '../../../mount/mount.ts';
+import type { WholeGraph } from '../../../mount/volume-graph.ts';
 import { graphOf, type Pool, patiently } from './pool.ts';
 
 const wholeLayout = '000000010000000000000000ffffffff';
@@ -41,46 +42,60 @@ export async function fixLayouts(
   gfids: Iterator<string, undefined>,
   report: (done: number) => Promise<void>,
 ): Promise<void> {
-  const { volumeId, staying, added } = pool.request;
   const next = (): string[] => Array.from({ length: pathsPerBatch }, () => gfids.next().value ?? []).flat();
   let [batch, done] = [next(), 0];
-
-  /** The mount does not follow later changes, and must not put leaving bricks into a layout. */
-  async function plannedGraph() {
-    const graph = await graphOf(pool);
-    if (
-      graph.bricks.length === staying.length + added.length &&
-      !graph.bricks.some(({ isLeaving }) => isLeaving)
-    )
-      return graph;
-    throw new MortarError('conflict', 'the volume has other bricks than planned');
-  }
-
-  await patiently(mostAttempts, async () => {
-    const { path: volfile, distribute: part } = await plannedGraph();
-    const options = [asGluster, '--aux-gfid-mount'];
-    const spec: MountSpec = { source: { volfile, part }, options, bricks: 'awaited', lifeMs: 30 * dayMs };
-    await withMount(spec, runCommand, async ({ root }) => {
+  await patiently(mostAttempts, () =>
+    withFixer(pool, async (fixAll) => {
       for (; batch.length > 0; batch = next()) {
-        await plannedGraph();
-        if (
-          /^subvolume_status.*= 0$/m.test(readFileSync(`${root}/.meta/graphs/active/${part}/private`, 'utf8'))
-        )
-          throw new MortarError('command-failed', 'the mount has not reached all subvolumes');
-        const paths = batch.map((gfid) => (gfid === rootGfid ? root : `${root}/.gfid/${asUuid(gfid)}`));
-        await mapAtMost(
-          callsAtOnce,
-          [...Map.groupBy(paths, (_, at) => Math.floor(at / pathsPerCall)).values()],
-          fix,
-        );
-        // After the end of the mount, every directory seems to be deleted.
-        await lstat(root);
-        expectFixed(openTree(brick, volumeId), batch);
+        await fixAll(batch);
+        expectFixed(openTree(brick, pool.request.volumeId), batch);
         done += batch.length;
         await report(done);
       }
-    });
-  });
+    }),
+  );
+}
+
+/**
+ * For the last moment of a hold. A client never reads the layout of a working directory again. If that is outdated, each new file there
+ * takes two attempts, and the second one fails with EIO if it meets a subvolume below cluster.min-free-disk.
+ */
+export async function fixBeforeSwitch(pool: Pool, gfids: readonly string[]): Promise<void> {
+  if (gfids.length > 0) await withFixer(pool, (fixAll) => fixAll(gfids));
+}
+
+async function withFixer(
+  pool: Pool,
+  use: (fixAll: (gfids: readonly string[]) => Promise<void>) => Promise<void>,
+): Promise<void> {
+  const { path: volfile, distribute: part } = await plannedGraph(pool);
+  const options = [asGluster, '--aux-gfid-mount'];
+  const spec: MountSpec = { source: { volfile, part }, options, bricks: 'awaited', lifeMs: 30 * dayMs };
+  await withMount(spec, runCommand, ({ root }) =>
+    use(async (gfids) => {
+      await plannedGraph(pool);
+      const state = readFileSync(`${root}/.meta/graphs/active/${part}/private`, 'utf8');
+      if (/^subvolume_status.*= 0$/m.test(state))
+        throw new MortarError('command-failed', 'the mount has not reached all subvolumes');
+      const paths = gfids.map((gfid) => (gfid === rootGfid ? root : `${root}/.gfid/${asUuid(gfid)}`));
+      const calls = Math.max(callsAtOnce, Math.ceil(paths.length / pathsPerCall));
+      await mapAtMost(callsAtOnce, [...Map.groupBy(paths, (_, at) => at % calls).values()], fix);
+      // After the end of the mount, every directory seems to be deleted.
+      await lstat(root);
+    }),
+  );
+}
+
+/** The mount does not follow later changes, and must not put leaving bricks into a layout. */
+async function plannedGraph(pool: Pool): Promise<WholeGraph> {
+  const { staying, added } = pool.request;
+  const graph = await graphOf(pool);
+  if (
+    graph.bricks.length === staying.length + added.length &&
+    !graph.bricks.some(({ isLeaving }) => isLeaving)
+  )
+    return graph;
+  throw new MortarError('conflict', 'the volume has other bricks than planned');
 }
 
 /** With a program, because this one makes only one call at a time. */

@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { formatDuration } from '../../../../../shared/lib/duration.ts';
 import { describeError, errorCodeOf, MortarError } from '../../../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../../../shared/lib/time.ts';
-import { delay } from '../../../../../shared/runtime/delay.ts';
+import { delay, settlesWithin } from '../../../../../shared/runtime/delay.ts';
 import { nameOf } from '../../../gluster/brick-sets.ts';
 import type { RunningBrick } from '../../../gluster/state-dump.ts';
 import type { Answer, Lead, Wish } from '../files.ts';
 import { silenceMs } from '../start-helper.ts';
 import { prepareClients } from './client-options.ts';
-import { fixLayouts, giveRootLayout } from './fix-layouts.ts';
+import { fixBeforeSwitch, fixLayouts, giveRootLayout } from './fix-layouts.ts';
 import { takeLock, whyLockFails } from './lock.ts';
 import {
   graphOf,
@@ -36,6 +36,8 @@ const lockMs = 45_000;
 const answerMs = 10_000;
 /** Without a hold, busy clients have switched after this time. */
 const switchMs = 5_000;
+/** For the layouts of the busy directories, which usually take half a second. */
+const busyMs = 8_000;
 /** A longer pass leaves too many changes for the next one. */
 const shortPassMs = 3_000;
 const mostPasses = 5;
@@ -151,7 +153,7 @@ async function expand(leader: Leader): Promise<Job> {
   if (wish === null) return null;
   await prepareClients(leader, wish.fixesLayout);
   await leader.ask({ signal: 'keep', sparesOpenFiles: wish.sparesOpenFiles });
-  if (!(await holdClients(leader, { path: own.path, pid }, tracker, trial))) return null;
+  if (!(await holdClients(leader, { path: own.path, pid }, tracker, { trial, ...wish }))) return null;
   await end(leader, false);
   const copied = `clients were held while ${volume} got its new bricks`;
   if (!wish.fixesLayout) return { status: 'done', message: copied };
@@ -186,7 +188,7 @@ async function holdClients(
   leader: Leader,
   brick: RunningBrick,
   tracker: Tracker,
-  trial: string | null,
+  { trial, fixesLayout }: { trial: string | null; fixesLayout: boolean },
 ): Promise<boolean> {
   const { ask, tell, request, storeDirectory, files } = leader;
   const passMs = await timed(() => tracker.pass(tell));
@@ -221,6 +223,8 @@ async function holdClients(
   // While one brick has its fault, a client that wakes up now is held too.
   const { problem } = await ask({ signal: 'release' }, published.haveAllAnswered ? answerMs : 1_000);
   if (problem !== null) throw new MortarError('command-failed', problem);
+  // The clients wait for the lock until it ends, but a new mount finds no fault.
+  if (fixesLayout && lock !== null) await settlesWithin(fixBeforeSwitch(leader, tracker.busy(roots)), busyMs);
   return true;
 }
 

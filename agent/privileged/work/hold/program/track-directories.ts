@@ -1,6 +1,7 @@
 // Follows the directories of the leader's brick. A pass reads only the status of each known directory, because every change of its
 // permissions or of its names changes its ctime. A renamed directory counts as removed and created, with all below it.
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { hourMs } from '../../../../../shared/lib/time.ts';
 import { tryOrNull } from '../../../../../shared/runtime/failures.ts';
 import { isDirectory } from '../../../brick/entry.ts';
 import { openDatabase } from '../../../brick/list-store.ts';
@@ -12,6 +13,7 @@ import type { Message } from './pool.ts';
 /** Two changes within one tick of the filesystem's clock leave the same time. The coarsest has seconds. */
 const tickMs = 1_100;
 const rowsPerPage = 2_000;
+const mostBusy = 48;
 /** As a ctime: the next pass reads the directory again. */
 const unsure = 0;
 
@@ -31,6 +33,8 @@ export interface Tracker extends Disposable {
   count(): number;
   /** All gfids, beginning with the directories that have changed last. Those probably get the next files. */
   busiestFirst(): Iterator<string, undefined>;
+  /** The gfids of the few directories that have changed last, if that was recently, without those at the paths `except`. */
+  busy(except: readonly string[]): string[];
 }
 
 /** The list of directories is a temporary file in `scratch`. */
@@ -54,6 +58,9 @@ export function trackDirectories(brick: string, volumeId: string, scratch: strin
     put: query('REPLACE INTO known VALUES (?, ?, ?, ?, ?)'),
     doubt: query(`UPDATE known SET ctimeMs = ${unsure} WHERE path = ?`),
     remove: query('DELETE FROM known WHERE path = ?'),
+    latest: query<Row>(
+      `SELECT path, gfid FROM known WHERE mtimeMs > ? ORDER BY mtimeMs DESC LIMIT ${mostBusy}`,
+    ),
     deepest: query<Row>(
       `SELECT path, gfid FROM known WHERE ${within} ORDER BY path DESC LIMIT ${rowsPerPage}`,
     ),
@@ -124,6 +131,8 @@ export function trackDirectories(brick: string, volumeId: string, scratch: strin
         .prepare("SELECT gfid FROM known ORDER BY path = '.' DESC, mtimeMs DESC")
         .iterate()
         .map(({ gfid }) => `${gfid}`),
+    busy: (except) =>
+      rows.latest(Date.now() - hourMs).flatMap(({ path, gfid }) => (except.includes(path) ? [] : gfid)),
     [Symbol.dispose]: () => database.close(),
   };
 }
