@@ -34,12 +34,13 @@ import { createPrivilegedClient } from './privileged-client.ts';
 
 const name = 'mortar-agent';
 
-const usage = `usage: mortar-agent join TOKEN | doctor [TOKEN] | [--config FILE] | --help | --version
+const usage = `usage: mortar-agent join TOKEN | doctor [TOKEN] | unfence [BRICK...] | [--config FILE] | --help | --version
 
 join      joins this server to a cluster. 'mortar join-token create' on the coordinator host prints the TOKEN
             --slot DIRECTORY       offers a directory on a mounted filesystem for bricks; can be repeated
             --root-slot DIRECTORY  offers one on the root filesystem, and keeps 10% of that for the system
 doctor    checks everything that joining and reporting need
+unfence   starts bricks that Mortar keeps down, although clients may then read old data
 With - as TOKEN, it is read from standard input. Without a command, the agent runs until it is stopped.
 Default FILE: ${agentConfigPath}. For details: man 8 mortar-agent
 `;
@@ -47,6 +48,13 @@ const [, , command, ...rest] = process.argv;
 const asksForHelp = rest.some((word) => word === '-h' || word === '--help');
 if (command === 'join' && !asksForHelp) process.exit(await runJoin(rest));
 if (command === 'doctor' && !asksForHelp) process.exit(await runDoctor(rest));
+if (command === 'unfence' && !asksForHelp)
+  process.execve?.(process.execPath, [
+    process.execPath,
+    `${import.meta.dirname}/privileged.mjs`,
+    command,
+    ...rest,
+  ]);
 const configPath = configPathOf({ name, usage, configPath: agentConfigPath });
 
 void runDaemon({

@@ -80,7 +80,7 @@ export const usesOf: Readonly<Record<Project, readonly Use[]>> = {
  * a lab, a browser or loop devices skip themselves. nats-server is not installed, but unpacked into the cache.
  */
 export const skippedWithout: Readonly<Record<string, readonly string[]>> = {
-  attr: ['agent/privileged/work/crash/list-changes', 'agent/privileged/work/volumes/purge-brick'],
+  attr: ['agent/privileged/work/volumes/purge-brick'],
   'btrfs-progs': ['agent/privileged/disks/filesystem-remains'],
   fdisk: ['agent/privileged/work/slots/grow-layers'],
   flake8: ['python'],

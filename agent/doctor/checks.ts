@@ -20,6 +20,7 @@ export const checks: Readonly<Record<string, (facts: Facts) => Diagnosis | null>
   glusterd: checkGlusterd,
   firewall: checkFirewall,
   fstab: checkFstab,
+  fences: checkFences,
   coordinator: checkCoordinator,
   clock: checkClock,
   membership: checkMembership,
@@ -127,6 +128,15 @@ function checkFstab({ sections }: Facts): Diagnosis | null {
     'warning',
     `in /etc/fstab, but not mounted: ${places.join(', ')}`,
     `Move local files out of these directories, then: ${places.map((place) => `mount --mkdir ${shellWord(place)}`).join('; ')}`,
+  );
+}
+
+function checkFences({ fences }: Facts): Diagnosis {
+  if (fences.length === 0) return fine('no brick is kept down');
+  return ailing(
+    'warning',
+    `Mortar keeps these bricks down: ${fences.map(({ brick, fence }) => `${brick} (${fence})`).join(', ')}`,
+    'See mortar health on the coordinator host. To start them, although clients may then read old data: mortar-agent unfence',
   );
 }
 

@@ -1,11 +1,13 @@
 // Collects the facts for `mortar-agent doctor`: the sections of a report, from the same observers, and the state of the connection to the
 // coordinator. It changes and judges nothing.
 
-import { constants, readdir } from 'node:fs/promises';
+import { constants, readdir, readFile } from 'node:fs/promises';
 import { type Sight, sightOf } from '../../shared/lib/diagnosis.ts';
 import { createInTurn } from '../../shared/lib/in-turn.ts';
+import { createMountTable } from '../../shared/lib/mount-table.ts';
 import { glusterdPort } from '../../shared/model/mesh/roster.ts';
 import type { ProbeResult } from '../../shared/model/mesh/view.ts';
+import { type Fenced, listFences } from '../../shared/model/report/fence.ts';
 import { glusterdStore } from '../../shared/model/report/gluster.ts';
 import type { SectionName, Sections } from '../../shared/model/report/report.ts';
 import { seen } from '../../shared/model/report/section.ts';
@@ -40,6 +42,8 @@ export interface Facts {
   readonly units: Readonly<Record<UnitName, Sight<UnitState>>>;
   /** Whether the files of glusterd name peers or volumes. They do so while it is stopped, too. */
   readonly hasPool: Sight<boolean>;
+  /** From the mount table, so no agent has to run. */
+  readonly fences: readonly Fenced[];
   /** Null before this server has joined. */
   readonly identity: Sight<Identity | null>;
   /** Whether the key that verifies orders is present. */
@@ -95,6 +99,7 @@ export async function lookAround(config: AgentConfig, endpoint: KnownEndpoint | 
     ownPorts,
     units,
     hasPool,
+    fences: listFences(createMountTable(await readFile('/proc/self/mountinfo', 'utf8'))),
     identity,
     hasOrderKey,
     joinPort,

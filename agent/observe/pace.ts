@@ -92,7 +92,7 @@ function isInTrouble({
   usageRefresh,
   isHealDaemonDown = false,
   isDiskHanging = false,
-  marking,
+  fence,
   waste,
 }: Brick): boolean {
   return (
@@ -100,7 +100,7 @@ function isInTrouble({
     isHealDaemonDown ||
     isDiskHanging ||
     usageRefresh?.isRunning === true ||
-    marking?.status === 'running' ||
+    fence !== undefined ||
     waste?.isCounting === true ||
     (walk?.tampered.length ?? 0) > 0 ||
     walk?.halfMoved !== undefined

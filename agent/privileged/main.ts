@@ -20,7 +20,8 @@ import { createProofOfLife, probeThreadPool } from './host/prove-alive.ts';
 import { createPortCounter } from './observers/free-brick-ports.ts';
 import { createUnixSocket } from './orders/socket/unix-socket.ts';
 import { createPrivileged, releaseLimitMs } from './privileged.ts';
-import { holdProgram, holdWord } from './work/crash/before-glusterd.ts';
+import { fencePrograms } from './work/crash/before-start.ts';
+import { createGenerations } from './work/crash/generations.ts';
 
 const name = 'mortar-privileged';
 const usage = `usage: mortar-privileged [--config FILE] | --help | --version
@@ -28,7 +29,8 @@ const usage = `usage: mortar-privileged [--config FILE] | --help | --version
 The part of mortar-agent that runs as root: systemctl start mortar-privileged
 Default FILE: ${agentConfigPath}. For details: man 8 mortar-agent
 `;
-if (process.argv[2] === holdWord) process.exit(await holdProgram(agentConfigPath));
+const program = fencePrograms.get(process.argv[2]);
+if (program) process.exit(await program(process.argv.slice(3), agentConfigPath));
 const configPath = configPathOf({ name, usage, configPath: agentConfigPath });
 // Brick directories get mode 0755, and only the owner may write to files created here.
 process.umask(0o022);
@@ -62,6 +64,7 @@ void runDaemon({
       runDirectory: '/run/gluster',
       hostsPath: '/etc/hosts',
       probeMount,
+      createGenerations,
       async countInodes(path) {
         const { files, ffree } = await statfs(path);
         // btrfs does not count them.

@@ -63,9 +63,10 @@ import { createTickets } from './orders/tickets.ts';
 import { openAclSearches } from './work/acls/acl-searches.ts';
 import { openCensuses } from './work/census/censuses.ts';
 import { openCrashWatch } from './work/crash/crash-watch.ts';
+import type { createGenerations } from './work/crash/generations.ts';
 import { createHealHolder } from './work/crash/hold-heals.ts';
 import { createLateBrickStarter } from './work/crash/late-bricks.ts';
-import { createMarkings } from './work/crash/markings.ts';
+import { createMendings } from './work/crash/mendings.ts';
 import { openHalfMovedSearch } from './work/half-moved/half-moved-search.ts';
 import { createHealInspector } from './work/heals/heal-inspector.ts';
 import { readKeptHandles, watchHolds } from './work/hold/holds.ts';
@@ -101,6 +102,7 @@ export interface PrivilegedEdges
   glusterdVolfile: string;
   probeMount: ProbeMount;
   countInodes: CountInodes;
+  createGenerations: typeof createGenerations;
   /** Directories of the kernel, udev and systemd with data about disks. */
   disks: Omit<DiskEdges, 'declared' | keyof HostEdges> & Pick<HostEdges, 'unitDirectory' | 'fstabPath'>;
 }
@@ -156,7 +158,6 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const scrubs = await openScrubs({ ...host, suspect: scanner.suspect });
     const waste = createWasteKeeper(host, config.brickWalk.entriesPerSecond > 0);
     const crashes = await openCrashWatch(host);
-    const markings = createMarkings(host, crashes);
     const step = {
       ...host,
       gluster,
@@ -165,7 +166,8 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       censuses,
       waste,
       crashes,
-      markings,
+      mendings: createMendings({ ...host, gluster }, crashes),
+      generations: edges.createGenerations(host, crashes),
       scrubs,
       acls: await openAclSearches(host),
     };
@@ -231,12 +233,13 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       bricks: shareLook(
         'bricks',
         () =>
-          markings
-            .withMarkings(() => lookAtBricks(brickEdges))
+          lookAtBricks(brickEdges)
             .then((bricks) => markMissingDisks(bricks, step))
             .then(markHanging)
             .then(markLost)
             .then(crashes.withCrashes)
+            .then(step.generations.withFences)
+            .then(step.mendings.withMendings)
             .then(holdCrashedHeals)
             .then(inspector.withHeals)
             .then(lockLister.withLocks)

@@ -194,7 +194,7 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'discard-copies': null,
   'heal-entries': null,
   'prove-expansion': null,
-  'mark-changes': null,
+  'mend-brick': null,
   'approve-heal': null,
   'settle-crash': null,
   'resume-heals': null,

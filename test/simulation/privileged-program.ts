@@ -86,6 +86,8 @@ export function runPrivileged(process: SimulatedProcess, edges: PrivilegedEdges)
     hostsPath: '/etc/hosts',
     glusterdVolfile: '/etc/glusterfs/glusterd.vol',
     probeMount: async () => ({ kind: 'answers' }),
+    // Simulated bricks lose no writes, and have no stamps.
+    createGenerations: () => ({ withFences: async (bricks) => bricks, renew: async () => {} }),
     countInodes: async () => null,
     disks: { ...systemDisks, devices: edges.whole.devices, newUuid: edges.whole.newUuid },
   });

@@ -8,7 +8,8 @@ import type { Censuses } from '../work/census/censuses.ts';
 import { copyVerbs } from '../work/copies/verbs.ts';
 import type { CrashWatch } from '../work/crash/crash-watch.ts';
 import { crashVerbs } from '../work/crash/crashes.ts';
-import type { Markings } from '../work/crash/markings.ts';
+import type { Generations } from '../work/crash/generations.ts';
+import type { Mendings } from '../work/crash/mendings.ts';
 import { detachPeer, probePeer } from '../work/glusterd/peers.ts';
 import { restartGlusterd } from '../work/glusterd/restart-glusterd.ts';
 import { restorePeers } from '../work/glusterd/restore-peers.ts';
@@ -52,7 +53,8 @@ export interface VerbEdges extends StepEdges {
   scrubs: Scrubs;
   waste: WasteKeeper;
   crashes: CrashWatch;
-  markings: Markings;
+  mendings: Mendings;
+  generations: Generations;
   acls: AclSearches;
 }
 

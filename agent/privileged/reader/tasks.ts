@@ -5,8 +5,7 @@ import { findFormerBricks } from '../observers/find-former-bricks.ts';
 import { compareAcls } from '../work/acls/compare-acls.ts';
 import { takeCensusTask } from '../work/census/program/census-task.ts';
 import type { Repair } from '../work/copies/run-repair.ts';
-import { listChanges } from '../work/crash/list-changes.ts';
-import { readBlames } from '../work/crash/read-blames.ts';
+import type { MendInput } from '../work/crash/program/mend-brick.ts';
 import { findMarked } from '../work/half-moved/marked-files.ts';
 import { healTasks } from '../work/heals/tasks.ts';
 import { holdTasks } from '../work/hold/program/tasks.ts';
@@ -29,9 +28,9 @@ export const tasks = {
   census: takeCensusTask,
   'half-moved': findMarked,
   'find-former-bricks': findFormerBricks,
-  'list-changes': listChanges,
   'list-locks': listLocks,
-  'read-blames': readBlames,
+  'mend-brick': async (input: MendInput) =>
+    (await import('../work/crash/program/mend-brick.ts')).mendBrick(input),
   'scrub-close': closeWorkspace,
   'scrub-compare': compareLists,
   'scrub-fetch': fetchSuspects,

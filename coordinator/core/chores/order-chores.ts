@@ -37,7 +37,7 @@ interface Finder {
 /** The most urgent first. Kinds that take turns share one. */
 const finders: readonly Finder[] = [
   { kinds: ['trim-thin-pool', 'extend-thin-pool'], due: duePoolChores },
-  { kinds: ['mark-changes', 'settle-crash'], due: dueCrashChores },
+  { kinds: ['mend-brick', 'settle-crash'], due: dueCrashChores },
   { kinds: ['reclaim-space'], due: dueReclaims },
   { kinds: ['count-waste'], due: dueCounts },
   { kinds: ['take-census'], due: dueCensusTasks },

@@ -13,7 +13,7 @@ import {
   type CrashedSet,
   crashedSets,
   crashedSetsOf,
-  markingOf,
+  isMended,
   settleSteps,
 } from '../redundancy/crashed-bricks.ts';
 import { hasAll } from '../scrubs/next-job.ts';
@@ -89,7 +89,7 @@ export function dueSettlements(state: State, cluster: Cluster, chores: Chores): 
 function isOnlyBusy({ result }: EndedJob, crashed: CrashedSet): boolean {
   if (result === null || result.differing > 0 || result.unconfirmed) return false;
   if (countUnjudged(result) > result.busy.count) return false;
-  return crashed.doubt === null && markingOf(crashed)?.status === 'marked' && isHealed(crashed);
+  return crashed.doubt === null && isMended(crashed) && isHealed(crashed);
 }
 
 function mayEnd(state: State, crashed: CrashedSet, now: number): boolean {

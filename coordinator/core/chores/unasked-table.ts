@@ -46,14 +46,14 @@ const schedule = {
 const snapshotRests = { usual: usualRestMs, busy: minuteMs };
 
 const rows = {
-  'mark-changes': {
+  'mend-brick': {
     by: 'chore',
-    what: 'Heal recent changes',
-    when: 'A brick crashed',
+    what: 'Repair and start a fenced brick',
+    when: 'It crashed or is outdated',
     rests: { usual: minuteMs, unfinished: 20_000, failed: minuteMs },
     stoppedBy: ['freeze', 'mode=off'],
     isGated: true,
-    harmless: 'Only from complete copies',
+    harmless: 'Saves what it overwrites',
   },
   'settle-crash': {
     by: 'chore',

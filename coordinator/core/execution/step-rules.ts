@@ -89,7 +89,7 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'resume-heals': serverRule(),
   'prove-expansion': proveExpansionRule,
   ...upkeepRules,
-  'mark-changes': serverRule(),
+  'mend-brick': serverRule(),
   'approve-heal': serverRule(),
   'settle-crash': serverRule(),
   ...wasteRules,

@@ -16,6 +16,7 @@ export function stoppedBricks(volume: ClusterVolume): ClusterBrick[] {
     ({ server, seen }) =>
       server?.isFresh === true &&
       seen?.isUp === false &&
+      seen.fence === undefined &&
       seen.mountPoint !== null &&
       seen.hasVolumeId !== null,
   );
@@ -42,6 +43,7 @@ export function whyNotStartable(
   const spec = brickSpec(brick);
   if (server?.isFresh !== true || seen === null) return `no recent data about ${spec}`;
   if (lostQuorumFor(volume, server) !== null) return `${server.name} lacks the server quorum`;
+  if (seen.fence !== undefined) return `${spec} is fenced (to see why: mortar health)`;
   if (seen.isDiskHanging) return `the disk of ${spec} does not respond`;
   if (filesystem === null) return `the disk of ${spec} is not mounted, or cannot be read`;
   if (filesystem.isReadOnly) return `the disk of ${spec} is read-only`;

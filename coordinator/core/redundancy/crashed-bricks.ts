@@ -1,7 +1,7 @@
 // Finds the bricks whose copies are unproved after a crash, and whether the other bricks of their set can be trusted to heal them.
 import { memoize } from '../../../shared/lib/memoize.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
-import type { BrickCrash, Marking } from '../../../shared/model/report/crash.ts';
+import type { BrickCrash } from '../../../shared/model/report/crash.ts';
 import type { Cluster, ClusterBrick, ClusterServer, ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { lateBy } from '../cluster/server-clock.ts';
 import { listBricks } from '../cluster/wording.ts';
@@ -58,22 +58,17 @@ export function windowStart({ crashed }: CrashedSet, server: ClusterServer): num
   return Math.max(0, Math.floor(Math.min(...times)));
 }
 
-/** The work for exactly the present crashes, or for more of them. */
-export function markingOf({ crashed, survivors }: CrashedSet): Marking | undefined {
-  return survivors
-    .flatMap(({ seen }) => seen?.marking ?? [])
-    .find(({ crashes }) => crashed.every(({ crash }) => crashes.includes(crash.id)));
+/** Whether a crashed brick is still kept down. Until it has started, nothing can be compared. */
+export function awaitsHeal({ crashed }: CrashedSet): boolean {
+  return crashed.some(isFenced);
 }
 
-/** Whether the marks are set, or have failed. Their heal may still be pending. */
-export function isMarkingOver(crashed: CrashedSet): boolean {
-  const status = markingOf(crashed)?.status;
-  return status === 'marked' || status === 'failed';
+export function isFenced({ member }: CrashedBrick): boolean {
+  return member.seen?.fence === 'unproved';
 }
 
-/** Whether survivors can still heal it, which needs no choice among the copies. */
-export function awaitsHeal(crashed: CrashedSet): boolean {
-  return crashed.survivors.length > 0 && !isMarkingOver(crashed);
+export function isMended({ crashed }: CrashedSet): boolean {
+  return crashed.every(({ crash }) => crash.isMended === true);
 }
 
 /** The chores that end the crashes of a set whose copies are proved. */

@@ -5,7 +5,7 @@ import { isUnderWay, type PlanRecord } from '../../../shared/model/plan/plan.ts'
 import type { Extent, ScrubJob, SetScrubs } from '../../../shared/model/volume/scrub-record.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
 import { covers, isProof, partsOf, scrubId } from '../cluster/scrubs.ts';
-import { type CrashedSet, isMarkingOver, windowStart } from '../redundancy/crashed-bricks.ts';
+import { awaitsHeal, type CrashedSet, windowStart } from '../redundancy/crashed-bricks.ts';
 import { isRepairing, repairsDifferences } from './scrub-turns.ts';
 
 export interface Occasion {
@@ -36,11 +36,8 @@ export function hasAll(known: readonly string[] | undefined, crashed: CrashedSet
   return crashIdsOf(crashed).every((id) => known?.includes(id));
 }
 
-/** Whether the comparison of these crashes is due: their marking is over, or no trustworthy survivor can begin one. */
 export function needsComparison(crashed: CrashedSet | undefined): crashed is CrashedSet {
-  if (crashed === undefined) return false;
-  const isApproved = crashed.survivors.length > 0 && crashed.crashed.every(({ crash }) => crash.isApproved);
-  return isMarkingOver(crashed) || (crashed.doubt !== null && !isApproved);
+  return crashed !== undefined && !awaitsHeal(crashed);
 }
 
 /** `set` without what was tried for its crashes before a heal that is still to come, so that they are compared again after it. */

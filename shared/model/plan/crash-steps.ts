@@ -1,29 +1,25 @@
 // The steps that follow the crash of a brick (report/crash.ts).
 import { Type } from 'typebox';
-import { CrashId, mostCrashesInSet } from '../report/crash.ts';
-import { BrickName, specsOf } from './brick-name.ts';
+import { CrashId } from '../report/crash.ts';
+import { Nullable } from '../schema.ts';
 import { defineStep, type StepIn } from './define-step.ts';
 import { onBrick } from './step-fields.ts';
 
 export const crashSteps = [
   /**
-   * A chore on a surviving brick, after `approve-heal` or if the other bricks are known to be complete. It allows the marking for a short
-   * time, so the coordinator checks the set again and again.
+   * A chore on a fenced brick, after `approve-heal` or if the other bricks are known to be complete. Once the brick serves, it only starts
+   * an index heal.
    */
-  defineStep('mark-changes', {
+  defineStep('mend-brick', {
     fields: {
       ...onBrick,
-      crashed: Type.Array(Type.Object({ ...BrickName.properties, crash: CrashId }), {
-        minItems: 1,
-        maxItems: mostCrashesInSet,
-      }),
-      /** By the clock of `server`, ms since 1970. */
-      since: Type.Integer({ minimum: 0 }),
+      crash: CrashId,
+      /** In ms since 1970, by the slowest clock of the subvolume. Null if no other bricks can repair it, so that it only starts. */
+      since: Nullable(Type.Integer({ minimum: 0 })),
       /** Set if an operator has asked for it. */
       isApproved: Type.Optional(Type.Literal(true)),
     },
-    describe: ({ server, path, crashed }) =>
-      `mark the recent changes of ${server}:${path} for a heal of ${specsOf(crashed)}`,
+    describe: ({ server, path }) => `repair ${server}:${path} from the other bricks, and start it`,
     traits: ['isHarmless', 'isChore'],
     changes: ['bricks'],
   }),
@@ -31,7 +27,7 @@ export const crashSteps = [
   defineStep('approve-heal', {
     fields: { ...onBrick, crash: CrashId },
     describe: ({ server, path }) =>
-      `heal the files of ${server}:${path} that changed shortly before its crash, from the bricks that did not crash`,
+      `save the files of ${server}:${path} that differ from those of the other bricks, repair them, and start the brick`,
     changes: ['bricks'],
   }),
   /** A chore on a crashed brick whose copies are proved. It syncs the brick, and forgets the crash. */

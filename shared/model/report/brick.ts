@@ -6,9 +6,10 @@ import { inPlace, Nullable, OneOf } from '../schema.ts';
 import { mostShares } from '../share/share.ts';
 import { Leftover, mostUsageRows, UsageRefresh } from './brick-usage.ts';
 import { BrickWalk } from './brick-walk.ts';
-import { BrickCrash, Marking } from './crash.ts';
+import { BrickCrash, Mending } from './crash.ts';
 import { DamagedFiles } from './damaged-files.ts';
 import { BrickDirectoryQuota, mostDirectoryQuotas } from './directory-quota.ts';
+import { Fence } from './fence.ts';
 import { HealInspection } from './heal-entries.ts';
 import { InheritedAcls } from './inherited-acls.ts';
 import { Layers } from './layer.ts';
@@ -95,7 +96,9 @@ export const Brick = Type.Object({
   crash: Type.Optional(BrickCrash),
   /** When its process was first seen after its last interruption, ms since 1970. Missing if none is known. */
   restartedAt: Type.Optional(Type.Integer({ minimum: 0 })),
-  marking: Type.Optional(Marking),
+  /** Set while Mortar keeps it from starting. */
+  fence: Type.Optional(Fence),
+  mending: Type.Optional(Mending),
   /** Whether trusted.glusterfs.volume-id on `path` matches the volume. Null if the attribute is unreadable. */
   hasVolumeId: Nullable(Type.Boolean()),
   /** Entries in .glusterfs/indices/xattrop: the pending heals from this brick. Null if unknown. */

@@ -1,5 +1,6 @@
 // A crash of a brick: its server lost power, or its filesystem failed. The brick may then lack changes that it had confirmed, and GlusterFS
-// has no mark of them. Its own server stores the crash until it is settled, so no coordinator has to see it happen.
+// has no mark of them. Its own server stores the crash until it is settled, so no coordinator has to see it happen. A brick
+// that returns in an earlier state is treated alike.
 import { type Static, Type } from 'typebox';
 import { Nullable, OneOf, otherwise } from '../schema.ts';
 
@@ -8,12 +9,11 @@ const Time = Type.Integer({ minimum: 0 });
 /** A further crash of the brick has another one, which voids all work for the earlier crash. */
 export const CrashId = Type.String({ minLength: 1, maxLength: 64 });
 
-/** More than the bricks that a set can lose. */
-export const mostCrashesInSet = 16;
-
 /** Times are ms since 1970 by the clock of its server. After several crashes, they are those of the first. */
 export const BrickCrash = Type.Object({
   id: CrashId,
+  /** Missing for a crash. misplaced: it has served in the place of another brick. */
+  cause: Type.Optional(OneOf(['outdated', 'misplaced'] as const, otherwise('outdated'))),
   /** When the brick was last seen before it. */
   at: Time,
   /** Changes from this time on may be lost. */
@@ -22,16 +22,10 @@ export const BrickCrash = Type.Object({
   hadPendingHeals: Type.Boolean(),
   /** Set if an operator has approved its heal. */
   isApproved: Type.Optional(Type.Boolean()),
+  /** Set if it was repaired behind its fence. */
+  isMended: Type.Optional(Type.Boolean()),
 });
 export type BrickCrash = Static<typeof BrickCrash>;
 
-/** The work of a surviving brick that marks its recent changes for crashed ones. A restart of its agent ends it. */
-export const Marking = Type.Object({
-  crashes: Type.Array(CrashId, { maxItems: mostCrashesInSet }),
-  /** waiting: it goes on with the next order. marked: the pending heals in the same report include all its marks. */
-  status: OneOf(['running', 'waiting', 'marked', 'failed'] as const, otherwise('failed')),
-  /** How many were marked. */
-  entries: Type.Integer({ minimum: 0 }),
-  problem: Nullable(Type.String({ maxLength: 512 })),
-});
-export type Marking = Static<typeof Marking>;
+/** The repair of a fenced brick. It is running unless it has a problem. A restart of its agent ends it. */
+export const Mending = Type.Object({ problem: Nullable(Type.String({ maxLength: 512 })) });

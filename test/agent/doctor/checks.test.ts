@@ -75,6 +75,7 @@ const healthy: Facts = {
   },
   identity: { value: identity },
   hasPool: { value: true },
+  fences: [],
   hasOrderKey: true,
   joinPort,
   bus,

@@ -27,6 +27,7 @@ import { makeBundle } from './configuration/make-bundle.ts';
 import { createGlusterStandIn, type GlusterStandIn, glusterFixture, withBricks } from './gluster-stand-in.ts';
 import { makeGlusterdStore } from './glusterd-store.ts';
 import { addBrickStep, makeOrder, self } from './orders/make-order.ts';
+import { noCrashes } from './work/crash/no-crashes.ts';
 
 const keys = generateSigningKeys();
 const log = { debug() {}, info() {}, warn() {}, error() {} };
@@ -72,6 +73,7 @@ function start(): Promise<void> {
     glusterdVolfile: '/nonexistent/glusterd.vol',
     hostsPath: join(root, 'hosts'),
     probeMount: async () => ({ kind: 'answers' }),
+    createGenerations: () => noCrashes.generations,
     countInodes: async () => null,
     disks: systemDisks,
   }).start(stack);

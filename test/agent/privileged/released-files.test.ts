@@ -9,7 +9,7 @@ import { readKnownDisks } from '../../../agent/privileged/disks/known-disks.ts';
 import { openEpochStore } from '../../../agent/privileged/host/epoch-store.ts';
 import { openStateDirectory } from '../../../agent/privileged/host/open-state-directory.ts';
 import { openJournal } from '../../../agent/privileged/orders/journal.ts';
-import { listCrashedBricks } from '../../../agent/privileged/work/crash/crash-watch.ts';
+import { readMemory } from '../../../agent/privileged/work/crash/crash-watch.ts';
 import { readFolder } from '../../../agent/privileged/work/saved/read-folder.ts';
 import { systemFilesystem as filesystem } from '../../../shared/runtime/filesystem.ts';
 import { runTaskHere } from '../../support/agent/run-task.ts';
@@ -52,7 +52,9 @@ test('a crash and a dead disk of f56c6e5 are remembered', async () => {
     stateDirectory: join(releasedState('f56c6e5'), 'privileged'),
     procDirectory: '/proc',
   };
-  expect(await listCrashedBricks(edges)).toEqual(['/bricks/d4/mail']);
+  expect((await readMemory(edges))?.bricks.filter(({ crash }) => crash)).toMatchObject([
+    { path: '/bricks/d4/mail' },
+  ]);
   const readMounts = async () => ({ mountAt: () => ({}) });
   const disks = withDeadDisks({ ...edges, readMounts } as unknown as Parameters<typeof withDeadDisks>[0]);
   expect(await disks.dead?.()).toMatchObject([{ mountPoint: '/bricks/d3' }]);

@@ -104,7 +104,7 @@ for (const distribution of triedDistributions()) {
             await server.run([
               'sh',
               '-c',
-              `journalctl -o cat -u mortar-privileged | grep -i 'crash\\|shutdown' | cut -c1-420 | tail -n 20; grep -a 'sharded.*Completed data selfheal' /var/log/glusterfs/glustershd.log | tail -n 20`,
+              `journalctl -o cat -u mortar-privileged | grep -i 'crash\\|shutdown\\|fenced\\|prove' | cut -c1-420 | tail -n 20; grep -a 'sharded.*Completed data selfheal' /var/log/glusterfs/glustershd.log | tail -n 20`,
             ])
           ).stdout,
         );
@@ -146,8 +146,7 @@ for (const distribution of triedDistributions()) {
         let healthy = twist === 'the coordinator is down' ? undefined : untilHealthy(hit.length);
         if (!server.isRunning()) await server.boot();
         if (twist === 'it crashes again') {
-          const marker = mortar.lab.server(index === 1 ? 2 : 1);
-          await marker.sh(
+          await server.sh(
             `until grep -qsa -e '--client-pid=-1[2]' /proc/[0-9]*/cmdline; do sleep 0.2; done; sleep 1`,
             { timeoutMs: limitMs },
           );
@@ -184,12 +183,10 @@ for (const distribution of triedDistributions()) {
             followCommand(mortar, name, `mortar repair brick-crashed ${name}`),
           );
           // The heal of their directory leaves them alone, and cannot end beside them.
-          await mortar.lab
-            .server(2)
-            .sh(
-              `until [ "$(journalctl -u mortar-privileged --since @${cutAt} | grep -c 'marked the changes')" -ge ${hit.length} ]; do sleep 1; done`,
-              { timeoutMs: limitMs },
-            );
+          await server.sh(
+            `until [ "$(journalctl -u mortar-privileged --since @${cutAt} | grep -c 'repaired a fenced')" -ge ${hit.length} ]; do sleep 1; done`,
+            { timeoutMs: limitMs },
+          );
           expect(await inChangedDirectories('cat foreign/file foreign-file')).toBe(
             'only\n'.repeat(2 * hit.length),
           );

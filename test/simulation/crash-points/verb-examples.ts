@@ -29,7 +29,7 @@ const path = (text: string) => text as AbsolutePath;
 export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[] } = {
   // Simulated bricks have no files. The tests of agent/privileged/brick/entries interrupt the work on real ones.
   ...{ 'repair-files': [], 'level-copies': [], 'save-copies': [], 'discard-copies': [], 'heal-entries': [] },
-  ...{ 'mark-changes': [], 'approve-heal': [], 'settle-crash': [], 'resume-heals': [] },
+  ...{ 'mend-brick': [], 'approve-heal': [], 'settle-crash': [], 'resume-heals': [] },
   'prove-expansion': [],
   'scrub-brick': [],
   'grow-layers': [],

@@ -6,7 +6,6 @@ import type { TaskAnswers } from './task-answer.ts';
 
 export const brickTasks = {
   'half-moved': () => [],
-  'list-changes': () => ({ changes: [], next: null }),
   /** Old copies of moved files are not simulated, so the search ends at the first file. */
   'find-left'({ brick }, { daemon }) {
     const [unmoved = null] = brickAt(daemon.machine, brick).data.keys();

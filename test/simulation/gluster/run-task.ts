@@ -11,7 +11,7 @@ import type { TaskAnswers, TaskHost } from './task-answer.ts';
 
 /** These work on single files or directories, which are not simulated. They fail, as on a brick that cannot be read. */
 const unsimulated = [
-  ...(['scan-turn', 'scan-look', 'usage', 'find-former-bricks', 'read-blames'] as const),
+  ...(['scan-turn', 'scan-look', 'usage', 'find-former-bricks', 'mend-brick'] as const),
   ...(['inspect-heals', 'count-files', 'level-times', 'repair', 'restore-step', 'paths-of-file'] as const),
   ...(['help-hold', 'lock-roots', 'try-lock', 'name-replaced-files'] as const),
   ...(['waste-owners', 'waste-find', 'waste-spared', 'waste-delete', 'waste-directories'] as const),

@@ -1,5 +1,5 @@
-// Changes of reports that show crashed bricks, and the work of their survivors.
-import type { BrickCrash, Marking } from '../../../shared/model/report/crash.ts';
+// Changes of reports that show crashed bricks.
+import type { BrickCrash } from '../../../shared/model/report/crash.ts';
 import type { Report } from '../../../shared/model/report/report.ts';
 import { bricksOn } from '../plans/replacement-cases.ts';
 import { morning } from './cluster-builder.ts';
@@ -17,7 +17,14 @@ export function crashOn(server: string, crash: Partial<BrickCrash> = {}): Change
   });
 }
 
-export function markedOn(server: string, crashes: string[], marking: Partial<Marking> = {}): Change {
-  return bricksOn(server, { marking: { crashes, status: 'marked', entries: 3, problem: null, ...marking } })
-    .change!;
+/** The same for a brick that is kept down. */
+export function fencedOn(server: string, crash: Partial<BrickCrash> = {}): Change {
+  const down = bricksOn(server, {
+    isUp: false,
+    pid: null,
+    port: null,
+    pendingHeals: null,
+    fence: 'unproved',
+  });
+  return (report) => down.change!(crashOn(server, crash)(report));
 }

@@ -1,4 +1,4 @@
-// Makes GlusterFS heal entries of some bricks from the others of their set. A mount that cannot reach these bricks applies changes without an
+// Makes GlusterFS heal entries of some replicas from the others of their set. A mount that cannot reach these bricks applies changes without an
 // effect, so GlusterFS sets its own marks under its own locks, also on open files.
 // Blaming the wrong brick destroys the good copy, and a blamed brick loses the names of a marked directory that only it has.
 
@@ -11,17 +11,11 @@ import { type GraphBrick, partnersOf } from '../../gluster/parse-client-graph.ts
 import { withMounts } from '../../mount/fresh-mounts.ts';
 import { absentBrick, type MountEdges } from '../../mount/volume-graph.ts';
 
-export interface Blame {
-  /** Of one set. The others must respond, and have all its files. */
-  readonly blamed: readonly GraphBrick[];
-  readonly isDispersed: boolean;
-}
-
 /** By gfid, which no rename changes. For a missing or extra name, mark the `names` of its directory. */
 export interface Marks {
   /** Only regular files. */
   readonly content: readonly string[];
-  /** Owner, mode and attributes. On a dispersed set, this also heals the names of a directory. */
+  /** Owner, mode and attributes. */
   readonly metadata: readonly string[];
   /** Only directories. This includes their metadata. */
   readonly names: readonly string[];
@@ -35,17 +29,21 @@ export interface BlameEdges extends MountEdges {
 export const mostMarks = 1_000;
 
 const limits = { timeoutMs: 4 * minuteMs, maxOutputBytes: 1024 * 1024 };
-/** Bricks accept it and store nothing. A real attribute could be healed before its removal, and would then keep dispersed copies from agreeing. */
+/** Bricks accept it and store nothing. A real attribute could be healed before its removal. */
 const ignoredAttribute = 'glusterfs.internal-ctx';
 /** Only the mount of an add-brick may set `attribute.replaceBrick`. It also passes quotas and read-only volumes. */
 const internalClient = '--client-pid=-12';
 
 /**
- * Returns the gfids that could not be marked, each with the error; that includes deleted ones. The marks wait for an index heal. Throws
- * MortarError if a brick that is not blamed does not respond.
+ * `blamed` are of one set, whose other bricks have all its files. Returns the gfids that could not be marked, each with the error; that
+ * includes deleted ones. The marks wait for an index heal. Throws MortarError if a brick that is not blamed does not respond.
  */
-export function blameBricks(blame: Blame, marks: Marks, edges: BlameEdges): Promise<Map<string, string>> {
-  return withBlamingMount(blame, edges, async (root) => {
+export function blameBricks(
+  blamed: readonly GraphBrick[],
+  marks: Marks,
+  edges: BlameEdges,
+): Promise<Map<string, string>> {
+  return withBlamingMount(blamed, edges, async (root) => {
     const failed = new Map<string, string>();
     async function run(file: string, args: readonly string[], gfids: readonly string[]): Promise<void> {
       const left = gfids.filter((gfid) => !failed.has(gfid));
@@ -64,22 +62,17 @@ export function blameBricks(blame: Blame, marks: Marks, edges: BlameEdges): Prom
       for (const [, gfid = '', error = ''] of errors) failed.set(gfid, error);
     }
 
-    const { blamed, isDispersed } = blame;
-    if (!isDispersed)
-      for (const { client } of blamed)
-        await run('setfattr', ['-h', '-n', attribute.replaceBrick, '-v', client], marks.names);
-    // A dispersed set does not count a sync as a change.
-    if (isDispersed) for (const gfid of marks.content) await run('fallocate', ['-n', '-l', '1'], [gfid]);
-    else await run('sync', [], marks.content);
-    const metadata = isDispersed ? [...new Set([...marks.names, ...marks.metadata])] : marks.metadata;
-    await run('setfattr', ['-h', '-n', ignoredAttribute, '-v', '1'], metadata);
+    for (const { client } of blamed)
+      await run('setfattr', ['-h', '-n', attribute.replaceBrick, '-v', client], marks.names);
+    await run('sync', [], marks.content);
+    await run('setfattr', ['-h', '-n', ignoredAttribute, '-v', '1'], marks.metadata);
     return failed;
   });
 }
 
 /** Calls `use` with the root of a mount of the set. Each change through it blames the bricks, and needs all others. */
 function withBlamingMount<T>(
-  { blamed, isDispersed }: Blame,
+  blamed: readonly GraphBrick[],
   edges: BlameEdges,
   use: (root: string) => Promise<T>,
 ): Promise<T> {
@@ -89,13 +82,14 @@ function withBlamingMount<T>(
   if (first === undefined || good.length + blamed.length !== others.length + 1 || good.every(isArbiter))
     throw new MortarError('bad-input', 'the blamed bricks must be in one set, and leave a copy of its files');
   const { subvolume } = first;
-  const own = isDispersed ? ['other-eager-lock=off'] : ['quorum-type=fixed', 'post-op-delay-secs=0'];
   const settings = [
     ...blamed.flatMap(({ client }) => [
       `${client}.remote-host=localhost`,
       `${client}.remote-subvolume=${absentBrick}`,
     ]),
-    ...[...own, `quorum-count=${good.length}`, 'eager-lock=off'].map((option) => `${subvolume}.${option}`),
+    ...['quorum-type=fixed', 'post-op-delay-secs=0', `quorum-count=${good.length}`, 'eager-lock=off'].map(
+      (option) => `${subvolume}.${option}`,
+    ),
   ];
   return withMounts(
     edges,

@@ -15,7 +15,6 @@ import {
   keyOf,
   lostRecord,
   marginOf,
-  mayHaveLostWrites,
   type Noted,
 } from './follow-crashes.ts';
 import { awaitShutdown, readOrderlyBoot, type ShutdownEdges } from './note-shutdown.ts';
@@ -23,12 +22,19 @@ import { awaitShutdown, readOrderlyBoot, type ShutdownEdges } from './note-shutd
 type RecordEdges = Pick<HostEdges, 'filesystem' | 'stateDirectory' | 'procDirectory'>;
 type OfBrick = Pick<Noted, 'volumeId' | 'path'>;
 
+export interface Memory extends Pick<CrashRecord, 'bricks' | 'marginMs'> {
+  /** Whether no brick has been seen running in this boot. */
+  readonly hasBooted: boolean;
+}
+
 export interface CrashWatch {
+  readonly marginMs: number;
   of(brick: OfBrick): Noted | undefined;
   /** Takes each look at the bricks, and adds `crash` and `restartedAt`. Its errors are only logged. */
   withCrashes(bricks: Brick[]): Promise<Brick[]>;
   /** Replaces the crash of a brick, or with null ends it. Resolves when that is on disk. */
   change(brick: OfBrick, crash: BrickCrash | null): Promise<void>;
+  amend(bricks: readonly OfBrick[], values: Pick<Noted, 'generation' | 'checkedAt'>): Promise<void>;
 }
 
 /** The time of the last look is stored this often. It tells whether another brick was restarted before or after a crash. */
@@ -84,6 +90,7 @@ export async function openCrashWatch(
   }
 
   return {
+    marginMs,
     of: (brick) => record.bricks.find((noted) => keyOf(noted) === keyOf(brick)),
 
     async withCrashes(bricks) {
@@ -109,18 +116,27 @@ export async function openCrashWatch(
       record = { ...record, bricks };
       return save();
     },
+
+    amend(bricks, values) {
+      const keys = new Set(bricks.map(keyOf));
+      const amended = record.bricks.map((noted) =>
+        keys.has(keyOf(noted)) ? { ...noted, ...values } : noted,
+      );
+      record = { ...record, bricks: amended };
+      return save();
+    },
   };
 }
 
-/** The paths of the crashed bricks that are not running. It changes nothing, and also works before or during the start of the watch. */
-export async function listCrashedBricks(edges: RecordEdges): Promise<string[]> {
+/** Null if the watch has never run. It changes nothing, and also works before or during the start of the watch. */
+export async function readMemory(edges: RecordEdges): Promise<Memory | null> {
   // The watch deletes this note after it has stored the new boot.
   const orderlyBoot = await readOrderlyBoot(edges);
   const last = await openStateFile(edges, stateFile).read();
-  if (last === null) return [];
+  if (last === null) return null;
   const boot = (await readTextOrNull(edges.filesystem, join(edges.procDirectory, bootFile), 1024))?.trim();
   const { bricks } = boot && boot !== last.boot ? afterBoot(last, boot, orderlyBoot === last.boot, 0) : last;
-  return bricks.filter((noted) => noted.pid === null && mayHaveLostWrites(noted)).map(({ path }) => path);
+  return { bricks, marginMs: last.marginMs, hasBooted: bricks.every(({ pid }) => pid === null) };
 }
 
 function outlineOf(record: CrashRecord | null): string {

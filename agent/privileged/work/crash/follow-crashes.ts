@@ -17,6 +17,9 @@ const Noted = Type.Object({
   isNew: Type.Optional(Type.Boolean()),
   restartedAt: Type.Integer(),
   crash: Type.Optional(BrickCrash),
+  /** The last one that its stamp has got, and the `restartedAt` of the last start whose stamp was checked. */
+  generation: Type.Optional(Type.Integer()),
+  checkedAt: Type.Optional(Type.Integer()),
 });
 export type Noted = Static<typeof Noted>;
 
@@ -69,9 +72,9 @@ export function afterLook(record: CrashRecord, look: Look): CrashRecord {
   return { ...record, seenAt: look.now, bricks: [...listed, ...unlisted].slice(0, 2 * mostBricks) };
 }
 
-/** A failed filesystem only gets its crash when it works again. */
-export function mayHaveLostWrites(noted: Noted | undefined): boolean {
-  return noted?.crash !== undefined || noted?.hasFailed === true;
+/** From when on a crash may have lost changes; null without one. A failed filesystem only gets its crash when it works again. */
+export function lostSince(noted: Noted | undefined, marginMs: number): number | null {
+  return noted?.crash?.since ?? (noted?.hasFailed ? Math.max(0, noted.seenAt - marginMs) : null);
 }
 
 export function keyOf({ volumeId, path }: { readonly volumeId: string; readonly path: string }): string {
@@ -122,6 +125,7 @@ function crashOf(
   const at = Math.min(seenAt, crash?.at ?? seenAt);
   return {
     id,
+    ...(crash?.cause && { cause: crash.cause }),
     at,
     since: Math.max(0, Math.min(at - marginMs, crash?.since ?? at)),
     hadPendingHeals: hasPendingHeals || crash?.hadPendingHeals === true,

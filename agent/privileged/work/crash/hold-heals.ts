@@ -1,6 +1,8 @@
-// Keeps GlusterFS from healing good copies from a crashed replica. The `dirty` flag of a write outlasts it by a second, so a crash can leave
-// the flag on the disk without the write. Unless another brick blames that copy, the self-heal daemon then takes it as the source. It finds
-// such files only through the index of flags, so the entries of that index wait in another directory until the crash is settled.
+// Keeps GlusterFS from healing good copies from a crashed replica that serves.
+//
+// The `dirty` flag of a write outlasts it by a second, so a crash can leave the flag on the disk without the write. Unless another brick
+// blames that copy, the self-heal daemon then takes it as the source. It finds such files only through the index of flags, so the entries
+// of that index wait in another directory until the crash is settled.
 import { join } from 'node:path';
 import type { Brick } from '../../../../shared/model/report/brick.ts';
 import { warnOfFailure } from '../../../../shared/runtime/failures.ts';

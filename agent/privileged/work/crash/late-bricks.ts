@@ -11,9 +11,6 @@ import type { GlusterCli } from '../../gluster/gluster-cli.ts';
 import type { BrickStatus } from '../../gluster/parse-volume-status.ts';
 import { readStore, type StoredVolume } from '../../gluster/read-store.ts';
 import type { HostEdges } from '../../host/host-edges.ts';
-import type { CrashWatch } from './crash-watch.ts';
-import { mayHaveLostWrites } from './follow-crashes.ts';
-import { holdHeals } from './hold-heals.ts';
 
 /** How long attempts go on after a change of the disks, and how long a look counts. */
 const patienceMs = 10 * minuteMs;
@@ -23,7 +20,6 @@ const longestPauseMs = 30_000;
 export interface LateBrickEdges
   extends Pick<HostEdges, 'clock' | 'log' | 'filesystem' | 'runCommand' | 'storeDirectory'> {
   gluster: Pick<GlusterCli, 'readBricks' | 'change'>;
-  crashes: Pick<CrashWatch, 'of'>;
 }
 
 export function createLateBrickStarter(edges: LateBrickEdges): StartLateBricks {
@@ -73,9 +69,6 @@ export function createLateBrickStarter(edges: LateBrickEdges): StartLateBricks {
     if (stopped !== undefined) return `that would also start ${specOf(stopped)}`;
     // The command would turn any directory into a brick.
     for (const path of due) await expectBrick({ volumeId: id, path }, edges.runCommand);
-    for (const path of due)
-      if (mayHaveLostWrites(edges.crashes.of({ volumeId: id, path })))
-        await holdHeals(path, edges.filesystem);
     const { kind, message } = await gluster.change(['volume', 'start', name, 'force']);
     if (kind !== 'accepted') return message;
     for (const path of due) started.add(path);

@@ -3,23 +3,29 @@
 import { dayMs } from '../../../../shared/lib/time.ts';
 import { riskOf } from '../../../../shared/model/plan/risk.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
-import { mayHeal, whyMayOverflow, whyNotMarkable } from '../../chores/heal-crashes.ts';
+import { mayHeal, whyMayOverflow, whyNotMendable } from '../../chores/heal-crashes.ts';
 import { bricksOf, type ClusterBrick } from '../../cluster/cluster.ts';
 import { listBricks } from '../../cluster/wording.ts';
-import { crashedSets, crashedSetsOf, describeCrashed, settleSteps } from '../../redundancy/crashed-bricks.ts';
+import {
+  awaitsHeal,
+  crashedSets,
+  crashedSetsOf,
+  describeCrashed,
+  settleSteps,
+} from '../../redundancy/crashed-bricks.ts';
 import type { Repair } from './repair.ts';
 import { draftForVolume, proofInVolume, whyBricksUnseen } from './volume-parts.ts';
 
 export const healAfterCrash: Repair = {
-  summary: 'Heal the recent changes',
+  summary: 'Repair and start the brick',
   steps: ['approve-heal'],
   passesPlans: true,
-  draft: draftForVolume(({ state, volume }) => {
-    const sets = crashedSetsOf(volume).filter((set) => set.survivors.length > 0 && !mayHeal(state, set));
+  draft: draftForVolume(({ state, cluster, volume }) => {
+    const sets = crashedSetsOf(volume).filter((set) => awaitsHeal(set) && !mayHeal(state, set));
     if (sets.length === 0) return { refusal: 'no heal waits for an approval' };
     const steps = sets.flatMap(settleSteps).map((step): Step => ({ ...step, kind: 'approve-heal' }));
     const risks = sets.flatMap((set) => riskOf('heal-fills-disk', whyMayOverflow(set)));
-    return { steps, risks, obstacles: sets.flatMap((set) => whyNotMarkable(set) ?? []) };
+    return { steps, risks, obstacles: sets.flatMap((set) => whyNotMendable(cluster, set) ?? []) };
   }),
   whyNotEnded: proofInVolume((volume, { steps }) => {
     const approved = bricksOf(volume).filter((member) => approvalOf(member, steps) !== undefined);
@@ -29,7 +35,9 @@ export const healAfterCrash: Repair = {
     const later = crashedSets(cluster)
       .filter(
         (set) =>
-          set.crashed.some(({ member }) => approvalOf(member, steps) !== undefined) && !mayHeal(state, set),
+          awaitsHeal(set) &&
+          set.crashed.some(({ member }) => approvalOf(member, steps) !== undefined) &&
+          !mayHeal(state, set),
       )
       .flatMap(({ crashed }) =>
         crashed.flatMap(({ member, crash }) => (approvalOf(member, steps) === crash.id ? [] : member)),

@@ -56,10 +56,13 @@ function findDown(state: State, cluster: Cluster, whole: ClusterVolume, member: 
     return [makeFinding('brick-unknown', spec, sentence, { VOLUME: volume.name })];
   }
   const sentence = `the brick ${spec} of ${volume.name} is down`;
+  if (server.isFresh && seen?.fence === 'unproved' && seen.crash !== undefined) return [];
   const find = (why: string, as: string) => [
     makeFinding('brick-down', spec, `${sentence}: ${why}`, { as, VOLUME: volume.name, SERVER: server.name }),
   ];
   if (isMissing) return find(`glusterd on ${server.name} does not know it`, 'missing');
+  if (server.isFresh && seen?.fence === 'misplaced')
+    return find('its directory is another brick of the volume', 'misplaced');
   if (lostDiskOf(member)?.isDead) return find('its disk is dead', 'dead-disk');
   const quorum = lostQuorumFor(volume, server);
   if (quorum !== null) {

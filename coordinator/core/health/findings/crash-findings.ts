@@ -1,7 +1,7 @@
 // The finding about bricks that have crashed. It lasts until their copies are proved, also while their servers are offline again.
 import type { Finding } from '../../../../shared/model/findings/finding.ts';
 import { hasFailed } from '../../../../shared/model/report/section.ts';
-import { mayHeal, whyNotMarkable, whyOnlyProposed } from '../../chores/heal-crashes.ts';
+import { mayHeal, whyNotMendable, whyOnlyProposed } from '../../chores/heal-crashes.ts';
 import {
   bricksOf,
   type Cluster,
@@ -16,14 +16,20 @@ import {
   awaitsHeal,
   type CrashedSet,
   crashedSets,
-  isMarkingOver,
-  markingOf,
+  isFenced,
+  isMended,
 } from '../../redundancy/crashed-bricks.ts';
 import { judgeComparisons } from '../../scrubs/describe-crash.ts';
 import { makeFinding } from '../make-finding.ts';
 
 /** After this many seconds of an agent, `section-failed` is a warning. */
 const firstBeats = 60;
+
+const causes = {
+  crashed: 'crashed',
+  outdated: 'returned in an earlier state',
+  misplaced: 'served with the files of another brick',
+};
 
 /** One for each volume, with the case that asks most of an operator. */
 export function crashFindings(state: State, cluster: Cluster): Finding[] {
@@ -47,10 +53,12 @@ export function crashFindings(state: State, cluster: Cluster): Finding[] {
 
 function findReported(state: State, cluster: Cluster): Finding[] {
   return [...Map.groupBy(crashedSets(cluster), ({ volume }) => volume)].map(([{ volume }, sets]) => {
-    const bricks = listBricks(sets.flatMap(({ crashed }) => crashed.map(({ member }) => member)));
-    const { as, note } = judge(state, sets);
-    const sentence = `${bricks} crashed, so recent changes of ${volume.name} may be missing there`;
-    return makeFinding('brick-crashed', volume.name, note ? `${sentence}; ${note}` : sentence, { as });
+    const crashed = sets.flatMap((set) => set.crashed);
+    const bricks = listBricks(crashed.map(({ member }) => member));
+    const { as, note } = judge(state, cluster, sets);
+    const sentence = `${bricks} ${causes[crashed[0]?.crash.cause ?? 'crashed']}, so recent changes of ${volume.name} may be missing there`;
+    const details = { as, SERVER: crashed.find(isFenced)?.server.name };
+    return makeFinding('brick-crashed', volume.name, note ? `${sentence}; ${note}` : sentence, details);
   });
 }
 
@@ -108,22 +116,30 @@ function isHeard({ isFresh, role, state: { beat, beatAt, report } }: ClusterServ
 
 function judgeCompared(state: State, sets: readonly CrashedSet[]): { as: string; note: string | null } {
   const judged = judgeComparisons(state, sets);
-  const isAfterHeal = judged.as === 'no-survivor' && sets.every(isMarkingOver);
-  const { as, note } = isAfterHeal ? { as: 'healing', note: null } : judged;
-  const [failure] = sets.flatMap((set) => markingOf(set)?.problem ?? []);
-  if (failure === undefined) return { as, note };
-  return { as, note: `${note === null ? '' : `${note}; `}the heal failed: ${failure}` };
+  const isAfterHeal = judged.as === 'no-survivor' && sets.every(isMended);
+  return isAfterHeal ? { as: 'healing', note: null } : judged;
 }
 
-function judge(state: State, sets: readonly CrashedSet[]): { as?: string; note?: string | null } {
+function judge(
+  state: State,
+  cluster: Cluster,
+  sets: readonly CrashedSet[],
+): { as?: string; note?: string | null } {
   const healable = sets.filter(awaitsHeal);
+  const [obstacle] = healable.flatMap((set) => whyNotMendable(cluster, set) ?? []);
+  if (obstacle !== undefined)
+    return { as: 'waiting', note: `it stays down, and its repair waits: ${obstacle}` };
   const proposed = healable.find((set) => !mayHeal(state, set));
-  if (proposed !== undefined) return { note: whyOnlyProposed(state, proposed) };
-  const [note] = healable.flatMap((set) => whyNotMarkable(set) ?? []);
-  if (note !== undefined) return { as: 'waiting', note: `the heal waits: ${note}` };
+  if (proposed !== undefined)
+    return { note: `it stays down: ${whyOnlyProposed(state, proposed) ?? 'the mode is off'}` };
+  const [problem] = healable
+    .flatMap(({ crashed }) => crashed)
+    .flatMap(({ member }) => member.seen?.mending?.problem ?? []);
+  if (problem !== undefined)
+    return { as: 'waiting', note: `it stays down, and its repair has failed: ${problem}` };
   const compared = sets.filter((set) => !healable.includes(set));
   if (compared.length > 0) return judgeCompared(state, compared);
   return state.intent.isFrozen
-    ? { as: 'waiting', note: 'the heal waits: the cluster is frozen' }
-    : { as: 'healing' };
+    ? { as: 'waiting', note: 'it stays down, and its repair waits: the cluster is frozen' }
+    : { as: 'healing', note: 'it stays down until it is repaired' };
 }

@@ -13,12 +13,12 @@ export function crashStakes(step: StepOf<'approve-heal'>, { cluster }: StakeCont
     );
     if (own === undefined) return [];
     const subject = brickSpec(own.member.brick);
-    const sentence = `${doubt}, so ${subject} may have the only copy of recent changes, and the heal replaces them without saving them. To compare the copies instead: mortar volume scrub ${step.volume} --content`;
+    const sentence = `${doubt}, so ${subject} may have the only copy of recent changes, and the repair replaces them. It saves whole files, but not all fragments and shards can be restored`;
     return {
       subject,
       survivors: survivors.map(({ brick }) => brickSpec(brick)),
       writers: [],
-      losses: lossOf('only-copy-lost', subject, doubt === null ? null : sentence),
+      losses: lossOf('only-copy-lost', subject, doubt === null || survivors.length === 0 ? null : sentence),
     };
   });
 }

@@ -93,6 +93,12 @@ export const aboutBricks = {
         ...byRepair,
       },
       'disk-full-restarting': { ...restarting, cause: diskWasFull },
+      misplaced: {
+        cause:
+          'Disks have changed places. Clients would write to the wrong files, so Mortar keeps the brick down.',
+        remedy:
+          'On SERVER, unmount each of these disks with umount -R, mount it in its own place, and name it by its UUID in /etc/fstab. Then start the bricks: mortar repair.',
+      },
       offline: {
         cause: 'Its server is offline, or cut off from the network.',
         remedy: 'Bring SERVER back online. The brick starts with it.',

@@ -2,30 +2,30 @@
 import { byRepair, type FindingKind } from './finding-kind.ts';
 
 const cause =
-  'Its server lost power, or its filesystem failed. GlusterFS does not notice which changes were lost, so clients can read old data.';
+  'Its server lost power, its filesystem failed, or an older state of it was restored. GlusterFS does not notice which changes it lacks, so clients could read old data.';
 
 export const aboutCrashes = {
   'brick-crashed': {
     severity: 'warning',
     cause,
-    remedy:
-      'Heal the recently changed files from the other bricks. Do not start a full heal: it can spread the old data.',
+    remedy: 'Repair the brick from the others, and start it. What is overwritten is saved first.',
     ...byRepair,
     cases: {
       healing: {
         cause,
         remedy:
-          'No action is required: Mortar heals the recently changed files from the other bricks, and compares them.',
+          'No action is required: Mortar repairs the brick from the others, starts it, and compares the copies.',
         isAutomatic: true,
       },
       waiting: {
         cause,
-        remedy: 'Resolve the obstacle. Mortar then heals the recently changed files from the other bricks.',
+        remedy:
+          'Resolve the obstacle. Mortar then repairs the brick and starts it. If the volume cannot wait, run mortar-agent unfence on SERVER: clients can then read old data, and make it permanent by writing.',
       },
       'no-survivor': {
         cause,
         remedy:
-          'No complete copy is free of a crash. Mortar compares the recently changed files, and reports those that differ.',
+          'The brick serves unrepaired, because the others could not do without it. Mortar compares the recently changed files, and reports those that differ.',
         isAutomatic: true,
       },
       'not-compared': {

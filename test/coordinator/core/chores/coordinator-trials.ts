@@ -15,7 +15,7 @@ import {
   type VolumeSpec,
 } from '../../../support/clusters/cluster-builder.ts';
 import { withConnected } from '../../../support/clusters/connected-clients.ts';
-import { crashOn, markedOn } from '../../../support/clusters/crashes.ts';
+import { crashOn, fencedOn } from '../../../support/clusters/crashes.ts';
 import { declare } from '../../../support/clusters/declare.ts';
 import { declaring } from '../../../support/clusters/declaring.ts';
 import { lostSubject, reportingLost, withLostDisk } from '../../../support/clusters/lost-disks.ts';
@@ -107,9 +107,10 @@ function withFormerHost(clients: readonly string[]): Scene {
   return (spec) => withConnected(scene(withVolume(of, { options }))(spec), clients);
 }
 
-const crashed = (...changes: Change[]): Scene => scene(cluster(60), crashOn('gluster2'), ...changes);
+const crashed = (...changes: Change[]): Scene => scene(cluster(60), fencedOn('gluster2'), ...changes);
+const mended = (): Scene => scene(cluster(60), crashOn('gluster2', { isMended: true }));
 
-/** The crash is marked, and a comparison has then found `differences`. */
+/** The brick is repaired, and a comparison has then found `differences`. */
 function compared(...differences: ReturnType<typeof difference>[]): Scene {
   const before = scene(cluster(60))({});
   const records = [...(scrubbed(before, { result: scrubResult({ differences }) }).scrubs?.values() ?? [])];
@@ -117,8 +118,8 @@ function compared(...differences: ReturnType<typeof difference>[]): Scene {
     ...record,
     sets: record.sets.map((set) => ({ ...set, last: set.last && { ...set.last, crashes: ['gluster2'] } })),
   }));
-  const marked = crashed(markedOn('gluster1', ['gluster2']));
-  return (spec) => ({ ...marked(spec), scrubs: withScrubs(before.scrubs, ofCrash) });
+  const repaired = mended();
+  return (spec) => ({ ...repaired(spec), scrubs: withScrubs(before.scrubs, ofCrash) });
 }
 
 function awaitingHeal(...changes: Change[]): Scene {
@@ -128,20 +129,20 @@ function awaitingHeal(...changes: Change[]): Scene {
 }
 
 export const coordinatorTrials = {
-  'mark-changes': {
-    step: 'mark-changes',
+  'mend-brick': {
+    step: 'mend-brick',
     due: crashed(),
     harmful: {
-      'a crash of the other brick': crashed(crashOn('gluster1')),
+      'the other brick down': crashed(bricks('gluster1', { isUp: false })),
       'a restart of the other brick': crashed(bricks('gluster1', { restartedAt: morning })),
-      'data that only the crashed brick had': crashed(crashOn('gluster2', { hadPendingHeals: true })),
+      'data that only the crashed brick had': crashed(fencedOn('gluster2', { hadPendingHeals: true })),
     },
   },
   'settle-crash': {
     step: 'settle-crash',
     due: compared(),
     harmful: {
-      'no comparison': crashed(markedOn('gluster1', ['gluster2'])),
+      'no comparison': mended(),
       'a difference': compared(difference('/a')),
     },
   },

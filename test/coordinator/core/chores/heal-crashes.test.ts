@@ -1,4 +1,4 @@
-// What follows from the report of a crash: the finding, closed gates, the marking of a survivor, a proposal, and the end.
+// What follows from the report of a crash: the finding, closed gates, the repair of a fenced brick, a proposal, and the end.
 import { describe, expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { closedReplacementGates } from '../../../../coordinator/core/gates/replacement-gates.ts';
@@ -15,7 +15,7 @@ import {
   morning,
   type VolumeSpec,
 } from '../../../support/clusters/cluster-builder.ts';
-import { crashedAt, crashOn, lostSince, markedOn } from '../../../support/clusters/crashes.ts';
+import { crashedAt, crashOn, fencedOn, lostSince } from '../../../support/clusters/crashes.ts';
 import { previewRepair, withFindings } from '../../../support/plans/repairs.ts';
 import { bricksOn } from '../../../support/plans/replacement-cases.ts';
 
@@ -50,125 +50,30 @@ const findingOf = (state: State) =>
   reconcile(state, morning).findings.find(({ code }) => code === 'brick-crashed');
 
 describe('a crash', () => {
-  const done = markedOn('gluster2', ['gluster1']);
+  const [fenced, mended] = [fencedOn('gluster1'), crashOn('gluster1', { isMended: true })];
   const busy = { pendingHeals: 1, lingeringHeals: 1 };
+  const repair = ['mend-brick gluster1'];
+  const survivor = (values: object) => [fenced, on('gluster3', values)];
 
+  // biome-ignore format: one row per line
   test.each<[string, keyof typeof types, Change[], string[], RegExp]>([
-    ['of a replica is healed', 'replica', [first], ['mark-changes gluster2'], /No action/],
-    ['of an arbiter is healed', 'arbiter', [third], ['mark-changes gluster1'], /No action/],
-    [
-      'of a fragment is healed',
-      'disperse',
-      [crashOn('gluster1', { hadPendingHeals: true })],
-      ['mark-changes gluster2'],
-      /No action/,
-    ],
-    ['of two replicas is proposed', 'replica', [first, second], [], /more than one.*mortar repair/],
-    ['of both data bricks is not healed from the arbiter', 'arbiter', [first, second], [], /compares/],
-    ['of too many fragments is not healed', 'disperse', [first, second], [], /compares/],
-    ['of all bricks is not healed', 'replica', [first, second, third], [], /compares/],
+    ['of a replica is repaired', 'replica', [fenced], repair, /stays down.*No action/],
+    ['of an arbiter is repaired', 'arbiter', [fencedOn('gluster3')], ['mend-brick gluster3'], /No action/],
+    ['of a fragment is repaired', 'disperse', [fencedOn('gluster1', { hadPendingHeals: true })], repair, /No action/],
+    ['is not what an old copy is called', 'replica', [fencedOn('gluster1', { cause: 'outdated' })], repair, /in an earlier state/],
+    ['of a brick that serves is only compared', 'replica', [first], [], /serves unrepaired/],
+    ['of two replicas is proposed', 'replica', [fenced, second], [], /more than one.*mortar repair/],
+    ['of all bricks is not repaired', 'replica', [first, second, third], [], /compares/],
     ['without copies is only told', 'distribute', [first], [], /no second copy/],
-    [
-      'waits for a brick that is down',
-      'replica',
-      [first, on('gluster3', { isUp: false })],
-      [],
-      /gluster3.* up/,
-    ],
-    [
-      'is healed after an earlier restart of a survivor',
-      'replica',
-      [first, on('gluster3', { restartedAt: crashedAt - 1 })],
-      ['mark-changes gluster2'],
-      /No action/,
-    ],
-    [
-      'is proposed after a later one',
-      'replica',
-      [first, on('gluster3', { restartedAt: crashedAt + 1 })],
-      [],
-      /did not stay up.*mortar repair/,
-    ],
-    [
-      'is proposed beside corrupt files',
-      'replica',
-      [first, on('gluster3', { hasCorruptFiles: true })],
-      [],
-      /corrupt.*mortar repair/,
-    ],
-    [
-      'needs no order while it is marked',
-      'replica',
-      [first, markedOn('gluster2', ['gluster1'], { status: 'running' })],
-      [],
-      /No action/,
-    ],
-    [
-      'gets the next order when the marking rests',
-      'replica',
-      [first, markedOn('gluster2', ['gluster1'], { status: 'waiting' })],
-      ['mark-changes gluster2'],
-      /No action/,
-    ],
-    [
-      'gets none if a survivor has restarted meanwhile',
-      'replica',
-      [
-        first,
-        markedOn('gluster2', ['gluster1'], { status: 'waiting' }),
-        on('gluster3', { restartedAt: morning }),
-      ],
-      [],
-      /did not stay up/,
-    ],
-    [
-      'names the error of its marking',
-      'replica',
-      [first, markedOn('gluster2', ['gluster1'], { status: 'failed', problem: 'no luck' })],
-      [],
-      /no luck/,
-    ],
-    ['is not settled by the heal alone', 'replica', [first, done], [], /No action/],
-    [
-      'is not settled during it',
-      'replica',
-      [first, done, on('gluster3', busy)],
-      ['mark-changes gluster2'],
-      /No action/,
-    ],
-    [
-      'is not settled while a count is unknown',
-      'replica',
-      [first, done, on('gluster1', { pendingHeals: null })],
-      ['mark-changes gluster2'],
-      /No action/,
-    ],
-    [
-      'is not settled while fragments are marked',
-      'disperse',
-      [
-        first,
-        done,
-        ...['gluster1', 'gluster2', 'gluster3'].map((name) => on(name, { ...busy, isOnlyBusy: false })),
-      ],
-      ['mark-changes gluster2'],
-      /No action/,
-    ],
-    [
-      'is marked again after a second one',
-      'replica',
-      [crashOn('gluster1', { id: 'second' }), done],
-      ['mark-changes gluster2'],
-      /No action/,
-    ],
-    [
-      'is not settled if the brick that marked it crashes',
-      'replica',
-      [first, done, second],
-      [],
-      /more than one/,
-    ],
-  ])('%s', (_, type, changes, orders, words) => {
+    ['waits for a brick that is down', 'replica', survivor({ isUp: false }), [], /gluster3.* up.*unfence on gluster1: .*old data/],
+    ['is repaired after an earlier restart of a survivor', 'replica', survivor({ restartedAt: crashedAt - 1 }), repair, /No action/],
+    ['is proposed after a later one', 'replica', survivor({ restartedAt: crashedAt + 1 }), [], /did not stay up.*mortar repair/],
+    ['is proposed beside corrupt files', 'replica', survivor({ hasCorruptFiles: true }), [], /corrupt.*mortar repair/],
+    ['needs no order during its repair', 'replica', [fenced, on('gluster1', { mending: { problem: null } })], [], /No action/],
+    ['names the error of its repair', 'replica', [fenced, on('gluster1', { mending: { problem: 'no luck' } })], repair, /no luck/],
+    ['is not settled by the repair alone', 'replica', [mended], [], /No action/],
+    ['gets index heals after it', 'replica', [mended, on('gluster3', busy)], repair, /No action/],
+    ])('%s', (_, type, changes, orders, words) => {
     const state = stateWith(type, changes);
     expect(choresOf(state).map(({ kind, server }) => `${kind} ${server}`)).toEqual(orders);
     const { severity, sentence, remedy, command } = findingOf(state)!;
@@ -176,19 +81,28 @@ describe('a crash', () => {
     expect(`${sentence} ${remedy} ${command}`).toMatch(words);
   });
 
-  test('has a window that holds by the clock of the survivor', () => {
+  test('has a window that holds by the slowest clock', () => {
     const behind: Change = (report) =>
       report.server === 'gluster2' ? { ...report, sentAt: report.sentAt - 3_600_000 } : report;
-    expect(choresOf(stateWith('replica', [first]))).toMatchObject([
-      { since: lostSince, crashed: [{ host: 'gluster1' }] },
+    expect(choresOf(stateWith('replica', [fenced]))).toMatchObject([{ since: lostSince }]);
+    expect(choresOf(stateWith('replica', [fenced, behind]))).toMatchObject([
+      { since: lostSince - 3_600_000 },
     ]);
-    expect(choresOf(stateWith('replica', [first, behind]))).toMatchObject([{ since: lostSince - 3_600_000 }]);
   });
+
+  test.each(['arbiter', 'disperse'] as const)(
+    'of the only other data of %s only starts the brick',
+    (type) => {
+      expect(choresOf(stateWith(type, [fenced, second]))).toMatchObject([
+        { kind: 'mend-brick', since: null },
+      ]);
+    },
+  );
 });
 
 describe('the repair', () => {
-  test('is proposed in mode off, and its approval starts the marking', () => {
-    const state = stateWith('replica', [first], 'off');
+  test('is proposed in mode off, and its approval starts it', () => {
+    const state = stateWith('replica', [fencedOn('gluster1')], 'off');
     expect(choresOf(state)).toEqual([]);
     expect(reconcile(withFindings(state), morning).plans).toMatchObject([
       {
@@ -196,10 +110,10 @@ describe('the repair', () => {
         plan: { steps: [{ kind: 'approve-heal', server: 'gluster1', crash: 'gluster1' }] },
       },
     ]);
-    const approved = stateWith('replica', [crashOn('gluster1', { isApproved: true })], 'off');
+    const approved = stateWith('replica', [fencedOn('gluster1', { isApproved: true })], 'off');
     expect(
       reconcile(approved, morning).ordersToSend.map(({ step, isWithdrawn }) => [step.kind, isWithdrawn]),
-    ).toEqual([['mark-changes', undefined]]);
+    ).toEqual([['mend-brick', undefined]]);
   });
 
   test('names the loss if the survivors may be behind', () => {
@@ -207,8 +121,8 @@ describe('the repair', () => {
       previewRepair(stateWith('replica', [change], 'off'), 'brick-crashed', 'vol1').plan?.risks?.map(
         ({ code }) => code,
       ) ?? [];
-    expect(codesOf(first)).toEqual([]);
-    expect(codesOf(crashOn('gluster1', { hadPendingHeals: true }))).toEqual(['only-copy-lost']);
+    expect(codesOf(fencedOn('gluster1'))).toEqual([]);
+    expect(codesOf(fencedOn('gluster1', { hadPendingHeals: true }))).toEqual(['only-copy-lost']);
   });
 });
 

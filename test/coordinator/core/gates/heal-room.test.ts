@@ -8,7 +8,7 @@ import {
   morning,
   type VolumeSpec,
 } from '../../../support/clusters/cluster-builder.ts';
-import { crashOn } from '../../../support/clusters/crashes.ts';
+import { fencedOn } from '../../../support/clusters/crashes.ts';
 import { previewRepair } from '../../../support/plans/repairs.ts';
 
 const bricks = [1, 2, 3].map((number) => `gluster${number}:b1/vol1-1`);
@@ -29,10 +29,10 @@ test.each<[string, VolumeSpec, number, number, string | null]>([
   };
   const state = buildState(
     { servers, volumes: { vol1 } },
-    { change: (report) => crashOn('gluster1')({ ...report, ticket: 'a'.repeat(16) } as Report) },
+    { change: (report) => fencedOn('gluster1')({ ...report, ticket: 'a'.repeat(16) } as Report) },
   );
   const { chores, findings } = reconcile(state, morning);
-  const marks = [...(chores?.values() ?? [])].filter(({ order }) => order.step.kind === 'mark-changes');
+  const marks = [...(chores?.values() ?? [])].filter(({ order }) => order.step.kind === 'mend-brick');
   const risks = previewRepair(state, 'brick-crashed', 'vol1').plan?.risks;
   if (advice === null) return expect({ marks: marks.length, risks }).toEqual({ marks: 1, risks: undefined });
   expect(marks).toEqual([]);

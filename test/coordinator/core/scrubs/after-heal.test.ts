@@ -1,8 +1,6 @@
-// The marks of a survivor prove nothing: a comparison follows them, also if they fail or never heal.
+// The repair of a fenced brick proves nothing: a comparison follows it, also if its heal never ends.
 import { expect, test } from 'vitest';
 import { acceptUnproved } from '../../../../coordinator/core/scrubs/request-scrub.ts';
-import { minuteMs } from '../../../../shared/lib/time.ts';
-import type { Marking } from '../../../../shared/model/report/crash.ts';
 import { alikeServers } from '../../../support/clusters/cluster-builder.ts';
 import { clusterWith, difference } from '../../../support/reports/scrub-results.ts';
 import { ScrubbedPool } from './scrubbed-pool.ts';
@@ -11,9 +9,15 @@ const one = { count: 1, examples: ['/log'] };
 const crashed = (): ScrubbedPool => new ScrubbedPool().crash('a', ['gluster3']);
 const findingOf = ({ findings }: ScrubbedPool) => findings.find(({ code }) => code === 'brick-crashed');
 
-function mark(pool: ScrubbedPool, status: Marking['status'], pendingHeals = 0): ScrubbedPool {
-  const problem = status === 'failed' ? 'no luck' : null;
-  pool.bricks.gluster1 = { marking: { crashes: ['a'], status, entries: 1, problem }, pendingHeals };
+function mark(pool: ScrubbedPool, status: 'fenced' | 'mended' | 'lifted', pendingHeals = 0): ScrubbedPool {
+  const { crash, restartedAt } = pool.bricks.gluster3!;
+  const state = status === 'fenced' && ({ fence: 'unproved', isUp: false } as const);
+  pool.bricks.gluster3 = {
+    restartedAt: restartedAt!,
+    crash: { ...crash!, isMended: status === 'mended' },
+    ...state,
+  };
+  pool.bricks.gluster1 = { pendingHeals };
   return pool;
 }
 
@@ -22,37 +26,37 @@ function approveDespiteDoubt(pool: ScrubbedPool): ScrubbedPool {
   return pool;
 }
 
-test.each(['marked', 'failed'] as const)('an equal window settles a crash that is %s', (status) => {
-  const pool = mark(crashed(), 'running').run();
+test.each(['mended', 'lifted'] as const)('an equal window settles a crash that is %s', (status) => {
+  const pool = mark(crashed(), 'fenced').run();
   expect([pool.tasks(), pool.crashed]).toEqual([[], ['gluster3']]);
   expect(mark(pool, status).run().tasks()).toEqual(['list 1', 'compare 1', 'close']);
   expect(pool.crashed).toEqual([]);
 });
 
-test.each([crashed(), approveDespiteDoubt(crashed())])('what the marks have missed is found', (pool) => {
+test.each([crashed(), approveDespiteDoubt(crashed())])('what the repair has missed is found', (pool) => {
   pool.finds = { differences: [difference('/a')] };
-  expect(mark(pool, 'marked').run(20).crashed).toEqual(['gluster3']);
+  expect(mark(pool, 'mended').run(20).crashed).toEqual(['gluster3']);
   expect(pool.differs).toBeDefined();
   expect(findingOf(pool)?.remedy).toContain('copies-differ');
 });
 
-test('busy names hold it up only after a doubt, or a failed marking', () => {
+test('busy names hold it up only after a doubt, or without a repair', () => {
   const pools = [
-    mark(crashed(), 'marked'),
-    mark(approveDespiteDoubt(crashed()), 'marked'),
-    mark(crashed(), 'failed'),
+    mark(crashed(), 'mended'),
+    mark(approveDespiteDoubt(crashed()), 'mended'),
+    mark(crashed(), 'lifted'),
   ];
   for (const pool of pools) pool.finds = { busy: one };
   expect(pools.map((pool) => pool.run().crashed.length)).toEqual([0, 1, 1]);
 });
 
 test('a name that has differed holds it up while it is busy', () => {
-  const pool = mark(crashed(), 'marked');
+  const pool = mark(crashed(), 'mended');
   pool.finds = { busy: one, unconfirmed: 1 };
   expect(pool.run().crashed).toEqual(['gluster3']);
 });
 
-test.each(['marked', 'failed'] as const)('a heal that never ends can be accepted if %s', (status) => {
+test.each(['mended', 'lifted'] as const)('a heal that never ends can be accepted if %s', (status) => {
   const pool = mark(crashed(), status, 1);
   pool.finds = { healing: one };
   expect(pool.run(12, 10_000).crashed).toEqual(['gluster3']);
@@ -61,27 +65,13 @@ test.each(['marked', 'failed'] as const)('a heal that never ends can be accepted
   expect(pool.run().crashed).toEqual([]);
 });
 
-test('a heal after a comparison is followed by a new one at once', () => {
-  const pool = mark(crashed(), 'failed');
-  pool.finds = { differences: [difference('/a')] };
-  expect(findingOf(pool.run())?.sentence).toMatch(/differ; the heal failed: no luck/);
-  const isMarkedAgain = () =>
-    [...(pool.state().chores?.values() ?? [])].some(({ order }) => order.step.kind === 'mark-changes');
-  expect(isMarkedAgain()).toBe(false);
-  pool.run(1, 5 * minuteMs);
-  expect(isMarkedAgain()).toBe(true);
-  mark(pool, 'running').run(1).finds = {};
-  expect(mark(pool, 'marked').run(10).crashed).toEqual([]);
-  expect(pool.differs).toBeUndefined();
-});
-
 test.each([
   { kind: 'disperse', members: 6, redundancy: 2 },
   { kind: 'replicate', members: 4 },
 ] as const)('the heal of an untested type is only proposed: %j', (type) => {
   const bricks = Array.from({ length: type.members }, (_, at) => `gluster${at + 1}:b1/vol1`);
   const cluster = { ...clusterWith({ ...type, bricks }), servers: alikeServers(6, { b1: {} }) };
-  expect(findingOf(new ScrubbedPool(cluster).crash('a', ['gluster3']).run())).toMatchObject({
+  expect(findingOf(mark(new ScrubbedPool(cluster).crash('a', ['gluster3']), 'fenced').run())).toMatchObject({
     sentence: expect.stringContaining('untested'),
     actions: [{ kind: 'repair' }],
   });

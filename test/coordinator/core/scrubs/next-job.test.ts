@@ -53,10 +53,10 @@ test('a scrub from before the crash is no proof', () => {
   expect(pool.view().running?.reason).toBe('crash');
 });
 
-test('a crash with trustworthy survivors is left to the heal, and a scrub waits for it', () => {
-  const pool = new ScrubbedPool().crash('a', ['gluster3']).scrub(true).run();
+test('a fenced brick is left to its repair, and a scrub waits for it', () => {
+  const pool = new ScrubbedPool().crash('a', ['gluster3']).scrub(true).fence('gluster3').run();
   expect([pool.orders, pool.crashed]).toEqual([[], ['gluster3']]);
-  expect(pool.view().running?.whyPaused).toContain('must be healed after a crash');
+  expect(pool.view().running?.whyPaused).toContain('must be up');
 });
 
 test('heals that never end delay it by a minute', () => {
@@ -95,7 +95,7 @@ test('the finding says what is unknown, and what an operator has to do', () => {
 test('survivors with known differences heal a crashed brick only after an approval', () => {
   const pool = new ScrubbedPool();
   pool.finds = { differences: [difference('/a')] };
-  const { findings } = pool.scrub(true).run().crash('a', ['gluster1']).run();
+  const { findings } = pool.scrub(true).run().crash('a', ['gluster1']).fence('gluster1').run();
   expect(findings.find(({ code }) => code === 'brick-crashed')).toMatchObject({
     sentence: expect.stringContaining('the copies differed before'),
     actions: [{ kind: 'repair' }],

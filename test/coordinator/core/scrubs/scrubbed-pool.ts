@@ -96,6 +96,11 @@ export class ScrubbedPool {
     return this;
   }
 
+  fence(server: string): this {
+    this.bricks[server] = { ...this.bricks[server], fence: 'unproved', isUp: false };
+    return this;
+  }
+
   restartCoordinator(): this {
     this.chores = new Map();
     return this;

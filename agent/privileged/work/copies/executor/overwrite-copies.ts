@@ -83,7 +83,7 @@ export async function overwriteCopies<File extends { readonly path: string; read
       names: [],
     };
     const { graph, runCommand, clock } = work;
-    const failed = await blameBricks({ blamed, isDispersed: false }, marks, { graph, runCommand, clock });
+    const failed = await blameBricks(blamed, marks, { graph, runCommand, clock });
     const expectMarked = async ({ fate }: File) =>
       !failed.has(fate.gfid) || leave(`${failed.get(fate.gfid)}`);
     results.push(...(await tryEach(alike, expectMarked)));

@@ -61,6 +61,45 @@ export function fitTogether(
   });
 }
 
+/** The bytes of a file, from the same whole chunks of as many fragments as it has data bricks. They are the coefficients of the polynomials. */
+export function decode(fragments: readonly Uint8Array[], positions: readonly number[]): Uint8Array {
+  const [count, chunkWords] = [positions.length, planes * wordsPerPlane];
+  const result = new Int32Array((count * (fragments[0]?.length ?? 0)) / 4);
+  for (const [at, fragment] of fragments.entries()) {
+    const words = new Int32Array(fragment.buffer, fragment.byteOffset, fragment.length / 4);
+    for (const [chunk, factor] of basisOf(positions[at] as number, positions).entries())
+      for (let from = 0; from < planes; from += 1)
+        for (let to = 0, bits = times(factor, 1 << from); to < planes; to += 1) {
+          if (((bits >> to) & 1) === 0) continue;
+          for (let start = 0; start < words.length; start += chunkWords)
+            for (let word = 0; word < wordsPerPlane; word += 1) {
+              const target = start * count + chunk * chunkWords + to * wordsPerPlane + word;
+              result[target] =
+                (result[target] as number) ^ (words[start + from * wordsPerPlane + word] as number);
+            }
+        }
+  }
+  return new Uint8Array(result.buffer);
+}
+
+/** The coefficients of Lagrange's polynomial for the fragment `known`, beginning with the highest. */
+function basisOf(known: number, base: readonly number[]): number[] {
+  return base.reduce(
+    (product, other) => {
+      if (other === known) return product;
+      const inverse = powers[(255 - logOf((known + 1) ^ (other + 1))) % 255] as number;
+      return [...product, 0].map((value, at) =>
+        times(inverse, value ^ times(product[at - 1] ?? 0, other + 1)),
+      );
+    },
+    [1],
+  );
+}
+
+function times(a: number, b: number): number {
+  return a && b && (powers[(logOf(a) + logOf(b)) % 255] as number);
+}
+
 function sumsOf(digest: string): number[] {
   return Array.from({ length: planes }, (_, at) => Number.parseInt(digest.slice(at * 8, at * 8 + 8), 16) | 0);
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createSystemctl } from '../../../../../agent/privileged/host/systemctl.ts';
-import { listCrashedBricks, openCrashWatch } from '../../../../../agent/privileged/work/crash/crash-watch.ts';
+import { openCrashWatch, readMemory } from '../../../../../agent/privileged/work/crash/crash-watch.ts';
 import { minuteMs } from '../../../../../shared/lib/time.ts';
 import type { Brick } from '../../../../../shared/model/report/brick.ts';
 import { systemClock } from '../../../../../shared/runtime/clock.ts';
@@ -44,11 +44,10 @@ function createServer() {
     write,
     open,
     listCrashed: () =>
-      listCrashedBricks({
-        filesystem: systemFilesystem,
-        stateDirectory: directory,
-        procDirectory: directory,
-      }),
+      readMemory({ filesystem: systemFilesystem, stateDirectory: directory, procDirectory: directory }).then(
+        (memory) =>
+          memory?.bricks.flatMap(({ pid, crash, path }) => (pid === null && crash ? path : [])) ?? [],
+      ),
     reboot(how: 'orderly' | 'crash'): void {
       if (how === 'orderly') write('orderly-shutdown', `boot-${boot}`);
       boot += 1;

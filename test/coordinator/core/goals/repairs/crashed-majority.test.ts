@@ -5,7 +5,7 @@ import { reconcile } from '../../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../../coordinator/core/view/view-cluster.ts';
 import type { Report } from '../../../../../shared/model/report/report.ts';
 import { morning } from '../../../../support/clusters/cluster-builder.ts';
-import { crashOn, markedOn } from '../../../../support/clusters/crashes.ts';
+import { crashOn, fencedOn } from '../../../../support/clusters/crashes.ts';
 import { previewRepair } from '../../../../support/plans/repairs.ts';
 import { at, file } from '../../../../support/reports/differing-copies.ts';
 import { stateWith } from './differing-cases.ts';
@@ -21,22 +21,26 @@ function crashed(...changes: ((report: Report) => Report)[]) {
 }
 
 test('the finding and its repair refer to the heal from the survivor', () => {
-  const finding = reconcile(crashed(), morning).findings.find(({ code }) => code === 'copies-differ');
+  const finding = reconcile(crashed(fencedOn('gluster1')), morning).findings.find(
+    ({ code }) => code === 'copies-differ',
+  );
   expect(finding?.remedy).toContain('Follow the finding brick-crashed first');
   expect(finding?.remedy).toContain('mortar repair copies-differ vol1');
   expect(finding?.command).toBeUndefined();
-  const { plan, decision } = previewRepair(crashed(), 'copies-differ', 'vol1', {});
+  const { plan, decision } = previewRepair(crashed(fencedOn('gluster1')), 'copies-differ', 'vol1', {});
   expect(plan).toBeNull();
   expect(decision.sentence).toContain('mortar repair brick-crashed vol1');
 });
 
 test('an operator who chooses the copies is told of the crash', () => {
-  const { plan } = previewRepair(crashed(), 'copies-differ', 'vol1', { keep: 'majority' });
+  const { plan } = previewRepair(crashed(fencedOn('gluster1')), 'copies-differ', 'vol1', {
+    keep: 'majority',
+  });
   expect(plan?.reasons.join()).toContain('crashed, and can be healed from the other bricks');
 });
 
-test('they do not outvote it after a failed heal', () => {
-  const state = crashed(markedOn('gluster3', ['gluster1', 'gluster2'], { status: 'failed' }));
+test('they do not outvote it once they serve', () => {
+  const state = crashed();
   const { plan, decision } = previewRepair(state, 'copies-differ', 'vol1', {});
   expect(plan).toBeNull();
   expect(decision.sentence).toContain('the majority is of crashed bricks');

@@ -9,7 +9,7 @@ import {
   buildState,
   morning,
 } from '../../../../support/clusters/cluster-builder.ts';
-import { crashOn } from '../../../../support/clusters/crashes.ts';
+import { crashOn, fencedOn } from '../../../../support/clusters/crashes.ts';
 import { approveRepair, previewRepair, withFindings } from '../../../../support/plans/repairs.ts';
 
 const bricks = [1, 2, 3].map((number) => `gluster${number}:b1/vol1-1`);
@@ -26,7 +26,7 @@ function stateWith(changes: ((report: Report) => Report)[], plans: PlanRecord[] 
 }
 
 function approved(): PlanRecord {
-  const state = stateWith([crashOn('gluster1')]);
+  const state = stateWith([fencedOn('gluster1')]);
   const record = approveRepair(state, previewRepair(state, 'brick-crashed', 'vol1'));
   const steps = record.steps.map((step) => ({
     ...step,
@@ -38,8 +38,8 @@ function approved(): PlanRecord {
 }
 
 test.each([
-  ['the same brick', [crashOn('gluster1', { id: 'again' })]],
-  ['another brick of its set', [crashOn('gluster1', { isApproved: true }), crashOn('gluster2')]],
+  ['the same brick', [fencedOn('gluster1', { id: 'again' })]],
+  ['another brick of its set', [fencedOn('gluster1', { isApproved: true }), crashOn('gluster2')]],
 ])('it fails when %s crashes, and a new repair is possible', (_, crashes) => {
   const record = approved();
   const ended = reconcile(stateWith(crashes, [record]), morning).plans.filter(
@@ -53,7 +53,7 @@ test.each([
 
 test.each([{}, { isApproved: true }])('it waits for the crash that it names: %j', (crash) => {
   const record = approved();
-  expect(reconcile(stateWith([crashOn('gluster1', crash)], [record]), morning).plans).toMatchObject([
+  expect(reconcile(stateWith([fencedOn('gluster1', crash)], [record]), morning).plans).toMatchObject([
     { status: 'running' },
   ]);
 });

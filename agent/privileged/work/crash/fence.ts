@@ -1,0 +1,39 @@
+// Puts up and lifts the fences of bricks (shared/model/report/fence.ts).
+import { MortarError } from '../../../../shared/lib/errors.ts';
+import { type Fence, type Fenced, fencePointOf, sourceOf } from '../../../../shared/model/report/fence.ts';
+import type { Filesystem } from '../../../../shared/runtime/filesystem.ts';
+import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
+import { runInUnit } from '../../host/run-in-unit.ts';
+
+/** Locked while a fence is lifted and its brick starts. */
+export const liftingLock = '/run/mortar-lifting';
+const liftScript = `exec 9>${liftingLock}; flock 9; umount "$1" || exit
+for attempt in $(seq "$3"); do said=$(gluster --mode=script volume start "$2" force 2>&1) && exit; sleep 2; done
+[ "$3" = 0 ] || { echo "$said" >&2; false; }`;
+
+export async function fenceOf(
+  path: string,
+  all: readonly Fenced[],
+  filesystem: Filesystem,
+): Promise<Fenced | undefined> {
+  if (all.length === 0) return undefined;
+  const real = await filesystem.realpath(path).catch(() => path);
+  return all.find(({ brick }) => brick === real);
+}
+
+export function putFence(brick: string, fence: Fence, runCommand: RunCommand): Promise<void> {
+  const script = 'mkdir -p "$2" && mount -t tmpfs -o ro,size=4k,mode=600 "$1" "$2"';
+  return onHost(script, [sourceOf(fence), fencePointOf(brick)], runCommand);
+}
+
+/** With the name of a started volume, it also starts the brick, and with it all other stopped bricks that have no fence. */
+export function liftFence(brick: string, volume: string | null, runCommand: RunCommand): Promise<void> {
+  return onHost(liftScript, [fencePointOf(brick), volume ?? '', volume === null ? '0' : '5'], runCommand);
+}
+
+/** mortar-privileged may not mount, and glusterd must see the result. */
+async function onHost(script: string, args: readonly string[], runCommand: RunCommand): Promise<void> {
+  const unit = { script, args, properties: ['PrivateMounts=no'], timeoutMs: 300_000, maxOutputBytes: 4_096 };
+  const { ok, said } = await runInUnit(unit, runCommand);
+  if (!ok) throw new MortarError('command-failed', said || 'the fence does not respond');
+}
