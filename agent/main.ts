@@ -3,7 +3,7 @@
 // join TOKEN [--config FILE] joins this server to a cluster and exits; main.ts doctor checks the installation.
 import { randomUUID } from 'node:crypto';
 import { agentConfigPath } from '../shared/protocol/agent-config.ts';
-import { askCoordinator } from '../shared/runtime/ask-coordinator.ts';
+import { askCoordinator, askToLeave } from '../shared/runtime/ask-coordinator.ts';
 import { systemClock } from '../shared/runtime/clock.ts';
 import { configPathOf } from '../shared/runtime/daemon-arguments.ts';
 import { createDroppedMessages } from '../shared/runtime/dropped-messages.ts';
@@ -24,6 +24,7 @@ import {
   writeIdentity,
 } from './link/identity.ts';
 import { runJoin } from './link/join.ts';
+import { leaveIfRetired } from './link/leave.ts';
 import { createRenewal } from './link/renew.ts';
 import { listenByTcp } from './mesh/hold-ports.ts';
 import { connectByTcp } from './mesh/tcp-probe.ts';
@@ -65,11 +66,14 @@ void runDaemon({
       read: () => readIdentity(identityPath),
       write: (next: Identity) => writeIdentity(identityPath, next),
     };
+    const privileged = createPrivilegedClient(config.socket, systemClock);
+    stack.defer('the privileged client', () => privileged.close());
     const renewal = createRenewal({
       clock: systemClock,
       log,
       ask: askCoordinator,
       isConnected: (): boolean => bus.isConnected(),
+      onRefused: (door, request) => leaveIfRetired(request, (body) => askToLeave(door, body), privileged),
       ...identity,
     });
     const onRefused = renewal.noteRefusal;
@@ -81,8 +85,6 @@ void runDaemon({
     const link = { server: config.name, bus, clock: systemClock, dropped };
     const leader = followLeader({ ...link, ...addresses, redial: () => bus.redial() });
     stack.defer('the pulse', () => leader.stop());
-    const privileged = createPrivilegedClient(config.socket, systemClock);
-    stack.defer('the privileged client', () => privileged.close());
 
     const agent = createAgent({
       config,

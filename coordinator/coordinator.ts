@@ -3,6 +3,7 @@
 // takes over.
 import { isUnsaved } from '../shared/lib/errors.ts';
 import type { Report } from '../shared/model/report/report.ts';
+import type { SignedBundle } from '../shared/protocol/messages.ts';
 import type { Bus } from '../shared/runtime/bus.ts';
 import type { Clock } from '../shared/runtime/clock.ts';
 import type { DroppedMessages } from '../shared/runtime/dropped-messages.ts';
@@ -152,6 +153,10 @@ export function createCoordinator(edges: CoordinatorEdges) {
     forgetClones(server) {
       live.forgetClones(server);
       activation.activate();
+    },
+    dismiss(member, hasStopped): SignedBundle | null {
+      const dismissal = coordination.dismiss(member, hasStopped);
+      return dismissal && senders.sign(dismissal);
     },
   });
   const moving = createMoving({ ...edges, live, ask: () => asker.ask() });

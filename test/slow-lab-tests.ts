@@ -92,6 +92,7 @@ export const slowLabTests = {
     ['lab/repairs/locks', 330, 'turn', 'work/locks/ endangered-locks lock-inquiries'],
     ['lab/repairs/replace-brick', 420, 'gate', 'replace-brick replacement heal-rule volumes/heal.ts trial-mount'],
     ['lab/repairs/retire', 362, 'turn', 'retire detach-'],
+    ['lab/repairs/retired-returns', 200, 'turn', 'retired link/leave.ts'],
     ['lab/repairs/root-bricks', 300, 'turn', 'root-brick root-reserve check-root'],
     ['lab/resilience/endurance', 600, 'turn', 'privileged/orders/ retry-and-timeout advance- privileged/gluster/ volume-reports machinery/endurance/'],
     ['lab/resilience/planted-bugs', 1500, 'long', 'machinery/endurance/'],

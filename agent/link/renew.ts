@@ -5,7 +5,7 @@ import { hostFromUrl } from '../../shared/lib/ip-address.ts';
 import { isSameJson } from '../../shared/lib/same-json.ts';
 import { hourMs, minuteMs } from '../../shared/lib/time.ts';
 import type { Report } from '../../shared/model/report/report.ts';
-import type { Admission, JoinEndpoint } from '../../shared/protocol/joining.ts';
+import type { Admission, JoinEndpoint, RenewRequest } from '../../shared/protocol/joining.ts';
 import type { AskCoordinator } from '../../shared/runtime/ask-coordinator.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
@@ -37,6 +37,8 @@ export interface RenewalEdges {
   write: (identity: Identity) => Promise<void>;
   ask: AskCoordinator;
   isConnected: () => boolean;
+  /** Called if the coordinator at `door` refuses a renewal, as it does for a retired server. */
+  onRefused?: (door: JoinEndpoint, request: RenewRequest) => Promise<void>;
 }
 
 /** Checks every ten minutes whether a renewal is due, and renews. */
@@ -54,11 +56,16 @@ export function createRenewal(edges: RenewalEdges): Renewal {
     const request = { jwt, signature: signWithNkey(seed, Buffer.from(jwt)).toString('base64') };
     const withNext = (admission: Admission, at = door) =>
       identityOf(admission, { server, seed, door: at }, clock.now());
+    const ask = (at: JoinEndpoint) =>
+      edges.ask(at, '/renew', request).catch(async (error: unknown) => {
+        if (errorCodeOf(error) === 'order-refused') await edges.onRefused?.(at, request);
+        throw error;
+      });
     try {
-      return withNext(await edges.ask(door, '/renew', request));
+      return withNext(await ask(door));
     } catch (error) {
       for (const other of otherDoors(identity)) {
-        const admission = await edges.ask(other, '/renew', request).catch(() => null);
+        const admission = await ask(other).catch(() => null);
         if (admission === null) continue;
         const isMoving = (identity.coordinators ?? admission.coordinators) === undefined;
         return isMoving ? { ...withNext(admission), natsServers } : withNext(admission, other);

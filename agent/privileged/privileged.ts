@@ -21,6 +21,8 @@ import type { ProbeMount } from './configuration/mounts/probe-mount.ts';
 import { createMountWatch } from './configuration/mounts/watch-mounts.ts';
 import { createNfsPart } from './configuration/nfs/nfs-part.ts';
 import { startConfigurationReconciler } from './configuration/reconciler.ts';
+import { createRetiredPart } from './configuration/retired/retired-part.ts';
+import { readOwnPeer } from './configuration/retired/stop-gluster.ts';
 import { createS3Part } from './configuration/s3/s3-part.ts';
 import { withDeadDisks } from './disks/dead-disks.ts';
 import { type DiskEdges, disksOf } from './disks/disk-edges.ts';
@@ -182,8 +184,10 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       mounts: createMountsPart({ ...host, watch }),
       nfs: createNfsPart(host),
       s3: createS3Part(host),
+      retired: createRetiredPart({ ...host, glusterdVolfile: edges.glusterdVolfile }),
     };
-    const reconciler = await startConfigurationReconciler({ ...host, server, readPublicKey, epochs, parts });
+    const own = { server, readPublicKey, epochs, readOwnPeer: () => readOwnPeer(host) };
+    const reconciler = await startConfigurationReconciler({ ...host, ...own, parts });
     stack.defer('the configuration', () => reconciler.stop());
 
     await followWsync(disks);

@@ -18,6 +18,7 @@ import { withScrubs } from './cluster/scrubs.ts';
 import type { Reconciliation, State } from './cluster/state.ts';
 import { isAnyGlusterdOnline } from './cluster/unknown-volumes.ts';
 import { compileBundles } from './configuration/compile-bundles.ts';
+import { followRetired } from './configuration/follow-retired.ts';
 import { behindSince, pendingBundles } from './configuration/pending-bundles.ts';
 import { endObsoleteProposals } from './decisions/approve-plan.ts';
 import { decideRepairs } from './decisions/decide-repairs.ts';
@@ -78,16 +79,23 @@ export function reconcile(before: State, now: number): Reconciliation {
     (stored.shares === before.shares
       ? undefined
       : { shares: [...stored.shares], changes: stored.shareChanges ?? noShares.changes });
-  const configurations = compileBundles(state, cluster);
+  const intent = followRetired({ ...state, intent: current.intent }, cluster, changes.plans);
+  const configured = { ...state, intent };
+  const configurations = compileBundles(configured, cluster);
   const behind = behindSince(state.behindSince, configurations, cluster);
   return {
     ...changes,
-    findings: collectFindings(current, cluster, conclusions, waiting),
+    findings: collectFindings(
+      intent === current.intent ? current : { ...current, intent },
+      cluster,
+      conclusions,
+      waiting,
+    ),
     decisions: conclusions.map((conclusion) => conclusion.decision),
     chores,
     ordersToSend: [...ordersToSend(current), ...choresToSend(current, now, cluster)],
     configurations: configurations.filter((each) => state.configurations.get(each.server) !== each),
-    bundles: pendingBundles(state, cluster, configurations, behind),
+    bundles: pendingBundles(configured, cluster, configurations, behind),
     behindSince: behind,
     missingSince: followMissing(state.missingSince, cluster),
     unfilledSince: followUnfilled(state.unfilledSince ?? {}, cluster),
@@ -98,7 +106,7 @@ export function reconcile(before: State, now: number): Reconciliation {
     ...(scrubs.length > 0 && { scrubs }),
     ...(volumes.length > 0 && { volumes }),
     ...(ended.length > 0 && { ended }),
-    ...(current.intent === state.intent ? {} : { followed: { intent: current.intent, message } }),
+    ...(intent === state.intent ? {} : { followed: { intent, message } }),
     wakeAt: earliest([...wakes, staleAt(cluster)]),
   };
 }

@@ -1,6 +1,7 @@
 // Everything that only a leader sends to the servers, and the key that signs it.
 
 import type { Bundle } from '../../shared/model/configuration/bundle.ts';
+import type { Dismissal } from '../../shared/model/configuration/retired-server.ts';
 import type { ServerName } from '../../shared/model/names.ts';
 import type { Order } from '../../shared/model/plan/order.ts';
 import type { HealInquiry } from '../../shared/model/report/heal-entries.ts';
@@ -27,7 +28,7 @@ interface SenderEdges extends RepeatEdges {
 export function createSenders(edges: SenderEdges) {
   const { bus, clock, store } = edges;
   let keys = store.signingKeys(generateSigningKeys);
-  const sign = (body: Order | Bundle) => signAsCoordinator(body, keys);
+  const sign = (body: Order | Bundle | Dismissal) => signAsCoordinator(body, keys);
   const { sendRoster, answer, miss } = createRosterSender(edges);
 
   /** The servers that were sent the notice of the present key while they were online. */
@@ -46,6 +47,7 @@ export function createSenders(edges: SenderEdges) {
   }
 
   return {
+    sign,
     sendOrders: asLeader(createOrderSender({ ...edges, sign })),
     pushBundles: asLeader(createBundlePusher({ ...edges, sign })),
     /** Asks servers to inspect their pending heals. A lost inquiry is not repeated, because the next one replaces it. */

@@ -9,6 +9,7 @@ import { hostInUrl } from '../../shared/lib/ip-address.ts';
 import { callerNetwork } from '../../shared/lib/ip-network.ts';
 import { createMinuteCounts } from '../../shared/lib/minute-counts.ts';
 import { type Greeting, JoinRequest, RenewRequest } from '../../shared/protocol/joining.ts';
+import { LeaveRequest } from '../../shared/protocol/leaving.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import { keepPortFree } from '../../shared/runtime/keep-port-free.ts';
 import type { Log } from '../../shared/runtime/log.ts';
@@ -29,7 +30,7 @@ export interface JoinServerOptions {
   host: string | undefined;
   port: number;
   certificate: Pick<Certificate, 'certificatePem' | 'keyPem'>;
-  membership: Pick<Membership, 'join' | 'renew'>;
+  membership: Pick<Membership, 'join' | 'renew' | 'leave'>;
   /** The questions of other coordinators. */
   groupQuestions?: Questions;
   clock: Clock;
@@ -44,6 +45,7 @@ export async function serveJoins(options: JoinServerOptions): Promise<() => Prom
     ...options.groupQuestions,
     '/join': question(JoinRequest, membership.join),
     '/renew': question(RenewRequest, membership.renew),
+    '/leave': question(LeaveRequest, membership.leave),
   };
 
   const greeting = (): Greeting => ({ at: Math.round(clock.now()) });

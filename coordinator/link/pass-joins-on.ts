@@ -1,8 +1,8 @@
 // Joining and renewing at any member of a group. A follower decides with its own database, and asks the leader only if something must be
 // saved. So renewals need no majority, and wrong tokens cannot make the leader block a follower.
 import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
-import type { Admission, JoinEndpoint } from '../../shared/protocol/joining.ts';
-import { askCoordinator } from '../../shared/runtime/ask-coordinator.ts';
+import type { JoinEndpoint } from '../../shared/protocol/joining.ts';
+import { askCoordinator, askToLeave } from '../../shared/runtime/ask-coordinator.ts';
 import { delay } from '../../shared/runtime/delay.ts';
 import type { Membership } from '../loop/membership.ts';
 import type { OwnMember } from '../standby/own-member.ts';
@@ -11,7 +11,7 @@ import type { Role } from './nats-cluster.ts';
 /** A follower has a new token within half of this time. */
 const catchUpMs = 1_000;
 
-export type Joins = Pick<Membership, 'join' | 'renew'>;
+export type Joins = Pick<Membership, 'join' | 'renew' | 'leave'>;
 
 interface JoinEdges {
   member: Pick<OwnMember, 'coordinators'>;
@@ -20,15 +20,12 @@ interface JoinEdges {
   fingerprint: string;
 }
 
-/** Both functions also throw MortarError('no-leader'). */
+/** All functions also throw MortarError('no-leader'). */
 export function passJoinsOn(
   membership: Joins & Pick<Membership, 'reload'>,
   { member, role, fingerprint }: JoinEdges,
 ): Joins {
-  async function answer(
-    here: () => Promise<Admission>,
-    at: (door: JoinEndpoint) => Promise<Admission>,
-  ): Promise<Admission> {
+  async function answer<T>(here: () => Promise<T>, at: (door: JoinEndpoint) => Promise<T>): Promise<T> {
     if (!role.isLeading()) membership.reload();
     try {
       return await here();
@@ -54,6 +51,11 @@ export function passJoinsOn(
       answer(
         () => membership.renew(request),
         (door) => askCoordinator(door, '/renew', request),
+      ),
+    leave: (request) =>
+      answer(
+        () => membership.leave(request),
+        (door) => askToLeave(door, request),
       ),
   };
 }

@@ -22,6 +22,7 @@ import { createPlanRequests } from './plan-requests.ts';
 import { createPolicyRequests } from './policy-requests.ts';
 import { type Inquire, refreshUsage } from './refresh-usage.ts';
 import type { RequestEdges } from './request-edges.ts';
+import { createRetiredRequests } from './retired-requests.ts';
 import { createScrubRequests } from './scrub-requests.ts';
 import { createShareRequests } from './share-requests.ts';
 import { topicParts } from './topic-parts.ts';
@@ -87,6 +88,7 @@ export function createCoordination(edges: {
     ...createMaintenanceRequests(requests),
     ...createPlanRequests(requests),
     ...createPolicyRequests(requests),
+    ...createRetiredRequests(requests),
     ...createScrubRequests(requests),
     ...createShareRequests(requests),
     membership: edges.membership,

@@ -12,6 +12,7 @@ import type {
   JoinRequest,
   RenewRequest,
 } from '../../shared/protocol/joining.ts';
+import type { LeaveAnswer, LeaveRequest } from '../../shared/protocol/leaving.ts';
 import { maxMessageBytes } from '../../shared/protocol/messages.ts';
 import type { Clock, Timer } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
@@ -79,6 +80,8 @@ export function createMembership(edges: {
   forget: (server: ServerName) => void;
   /** Called after a server has joined again and the bus has disconnected all agents with its old key. */
   forgetClones: (server: ServerName) => void;
+  /** Returns the signed dismissal for the holder of a revoked key, or saves that it has stopped. */
+  dismiss: (member: BusMember, hasStopped: boolean) => LeaveAnswer['dismissal'];
 }) {
   const { store, clock, log, authority } = edges;
   let { tokens, members, held } = load(store);
@@ -211,6 +214,11 @@ export function createMembership(edges: {
           ? `${member.server} waits for a confirmation after a restore: mortar server confirm`
           : `${member.server} was retired or has joined again since; join again`,
       );
+    },
+    /** Answers a server whose renewal was refused. Only a revoked key of a retired server has an effect. */
+    async leave(request: LeaveRequest): Promise<LeaveAnswer> {
+      const member = members.get(authority.holderOf(request)?.publicKey ?? '');
+      return { dismissal: member?.retiredAt == null ? null : edges.dismiss(member, request.hasStopped) };
     },
     /** The servers that stay off the bus after a restore, sorted by name. */
     unconfirmed: (): ServerName[] => newestHeld(held?.keys ?? [], members).map(({ server }) => server),

@@ -18,13 +18,14 @@ export function createPolicyRequests({ live, clock, commit }: RequestEdges) {
       const now = clock.now();
       const before = live.view().intent;
       const changedAt = request.isFrozen === before.isFrozen ? before.changedAt : now;
-      const { maintenance, isRestored } = before;
+      const { maintenance, isRestored, retired } = before;
       const intent = {
         ...request,
         freezeReason: request.isFrozen ? request.freezeReason : null,
         changedAt,
         ...(isRestored && request.isFrozen && { isRestored }),
         ...(maintenance === undefined ? {} : { maintenance }),
+        ...(retired && { retired }),
       };
       const message = `${describeChange(before, intent)} by ${who}`;
       commit({ intent, journal: [{ at: now, plan: null, event: 'cluster-set', message }] });

@@ -23,6 +23,7 @@ export function createSelfMonitor(edges: {
   log: Log;
   leftOut: () => OwnCondition['leftOut'];
   unconfirmed?: () => readonly string[];
+  authority?: { readonly place: { readonly host: string } };
   onChange: () => void;
   /** In a group: its members, and when one of them and its nats-server was last lost. */
   standby?: { group: () => CoordinatorGroup; hosts: () => string[]; lostAt: () => number } | undefined;
@@ -77,6 +78,7 @@ export function createSelfMonitor(edges: {
         certificate,
         ...(otherGroupAt !== undefined && { otherGroupAt }),
         ...(edges.unconfirmed && { unconfirmed: edges.unconfirmed() }),
+        ...(edges.authority && { host: edges.authority.place.host }),
         ...(standby && { group: standby.group(), groupHosts: standby.hosts() }),
       };
     },

@@ -10,6 +10,7 @@ const units = {
   'mortar-agent.path': 'mortar-agent.path',
   'mortar-agent.service': 'mortar-agent.service',
   'mortar-privileged.service': 'mortar-agent.mortar-privileged.service',
+  'mortar-retired.service': 'mortar-agent.mortar-retired.service',
   'mortar-s3.service': 'mortar-agent.mortar-s3.service',
   'mortar-coordinator.service': 'mortar-coordinator.service',
   'mortar-etcd.path': 'mortar-coordinator.mortar-etcd.path',

@@ -49,7 +49,7 @@ export const commandNouns: Readonly<Record<string, Noun>> = {
         isShortUsual: true,
         summary: 'Print the command with which a new server joins',
       },
-      ...renamed('maintenance', 'config', 'mesh', 'retire', 'forget', 'confirm'),
+      ...renamed('maintenance', 'config', 'mesh', 'retire', 'unblock', 'forget', 'confirm'),
     ],
     related: ['disk', 'join-token', 'doctor'],
   },

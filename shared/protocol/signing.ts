@@ -2,6 +2,7 @@
 // format.
 import { createPrivateKey, createPublicKey, generateKeyPairSync, sign, verify } from 'node:crypto';
 import type { Bundle } from '../model/configuration/bundle.ts';
+import type { Dismissal } from '../model/configuration/retired-server.ts';
 import type { Order } from '../model/plan/order.ts';
 import { mostSuccessions, type SignedOrder, type Succession } from './messages.ts';
 
@@ -29,9 +30,9 @@ export function nextSigningKeys(keys: SigningKeys): SigningKeys {
   return { ...next, successions: [...(keys.successions ?? []), succession].slice(-mostSuccessions) };
 }
 
-/** Signs an order or a bundle. Includes the successions for servers that still trust an earlier key. */
+/** Signs an order, a bundle or a dismissal. Includes the successions for servers that still trust an earlier key. */
 export function signAsCoordinator(
-  body: Order | Bundle,
+  body: Order | Bundle | Dismissal,
   { privatePem, successions }: SigningKeys,
 ): SignedOrder {
   const signed = signText(JSON.stringify(body), privatePem);

@@ -12,6 +12,7 @@ import {
   Refusal,
   type RenewRequest,
 } from '../protocol/joining.ts';
+import { LeaveAnswer, type LeaveRequest } from '../protocol/leaving.ts';
 import { connectSecurely } from './connect-securely.ts';
 import { requestOverHttp } from './http-client.ts';
 import { readBody } from './read-body.ts';
@@ -22,6 +23,7 @@ const maxAnswerBytes = 256 * 1024;
 
 const validAdmission = Compile(Admission);
 const validRefusal = Compile(Refusal);
+const validLeaveAnswer = Compile(LeaveAnswer);
 const validGreeting = Compile(Greeting);
 
 /** Asks the coordinator at a door to join, or to renew. */
@@ -40,6 +42,13 @@ export const askCoordinator: AskCoordinator = async (door, path, body) => {
   if (validRefusal.Check(answer)) throw new MortarError('order-refused', answer.problem);
   throw noCoordinator(door);
 };
+
+/** Asks whether this server is retired, or says that it has stopped. Throws as askCoordinator does. */
+export async function askToLeave(door: JoinEndpoint, body: LeaveRequest): Promise<LeaveAnswer> {
+  const answer = await exchange(door, 'POST', '/leave', () => JSON.stringify(body));
+  if (validLeaveAnswer.Check(answer)) return answer;
+  throw validRefusal.Check(answer) ? new MortarError('order-refused', answer.problem) : noCoordinator(door);
+}
 
 /** Returns the coordinator's greeting, to test the connection only. Throws as askCoordinator does. */
 export async function greetCoordinator(door: JoinEndpoint): Promise<Greeting> {

@@ -208,6 +208,7 @@ async function installAgent(
     'mortar-privileged.service',
     'mortar-agent.service',
     'mortar-s3.service',
+    'mortar-retired.service',
     'glusterd.service.d/mortar.conf',
   ]) {
     const text = await readFile(join(root, 'packaging/systemd', unit), 'utf8');

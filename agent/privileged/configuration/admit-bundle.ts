@@ -5,14 +5,16 @@ import { whyUnreachable } from '../../../shared/lib/ip-address.ts';
 import { formatNetwork, parseNetwork } from '../../../shared/lib/ip-network.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import { Bundle, type BundleMount, hashOfContent } from '../../../shared/model/configuration/bundle.ts';
+import { Dismissal } from '../../../shared/model/configuration/retired-server.ts';
 import { whyNotMountOption, whyNotMountPoint } from '../../../shared/model/declared/mount-rules.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { whyNotPushed } from '../../../shared/model/report/offered-slot.ts';
 import type { SignedBundle } from '../../../shared/protocol/messages.ts';
 import { isSignedBy } from '../../../shared/protocol/signing.ts';
-import { parseOrExplain } from '../../../shared/protocol/valid-json.ts';
+import { parseIfValid, parseOrExplain } from '../../../shared/protocol/valid-json.ts';
 
 const validBundle = Compile(Bundle);
+const validDismissal = Compile(Dismissal);
 
 export type VerifiedBundle = { ok: true; bundle: Bundle } | { ok: false; sentence: string };
 
@@ -24,6 +26,16 @@ export function verifyBundle(signed: SignedBundle, publicPem: string, server: Se
   const read = readBundle(signed.payload);
   const sentence = read.ok ? whyInvalid(read.bundle, server) : null;
   return sentence === null ? read : { ok: false, sentence };
+}
+
+/** Returns the dismissal in `signed` if it was signed with the key of `publicPem` for this server, else null. */
+export function verifyDismissal(
+  signed: SignedBundle,
+  publicPem: string,
+  server: ServerName,
+): Dismissal | null {
+  const dismissal = parseIfValid(validDismissal, signed.payload);
+  return dismissal?.retired.server === server && isSignedBy(signed, publicPem) ? dismissal : null;
 }
 
 function whyInvalid({ server: addressee, content }: Bundle, server: ServerName): string | null {

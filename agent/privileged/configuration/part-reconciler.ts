@@ -55,7 +55,8 @@ export function createPartReconciler<K extends PartKind>(
       problem = found.kind === 'refused' ? found.sentence : null;
       if (found.kind === 'pending') return false;
       const isEdited = found.kind === 'differs' && wasApplied;
-      if (found.kind !== 'differs' || (isEdited && drift === 'report')) return problem === null;
+      const isTolerated = isEdited && drift === 'report' && !part.isAlwaysRepaired;
+      if (found.kind !== 'differs' || isTolerated) return problem === null;
       // An error, such as a full disk, must not stop the other parts.
       problem = await part.write(wanted).catch(describeFailure);
       if (problem === null && isEdited) {

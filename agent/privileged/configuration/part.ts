@@ -28,6 +28,8 @@ export type PartLook<K extends PartKind> = {
 export interface Part<K extends PartKind> {
   /** The name for logs, such as `/etc/hosts`. */
   readonly name: string;
+  /** Set if a manual change is reverted even where the bundle only wants it reported. */
+  readonly isAlwaysRepaired?: true;
   /** Called once at the start if an earlier process accepted a bundle: completes or reverts unfinished work. */
   begin(): Promise<void>;
   /** Compares the machine with `wanted` and changes nothing. Does not throw for any state of the machine. Ends within some seconds. */

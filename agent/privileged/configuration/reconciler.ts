@@ -7,6 +7,7 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { type Bundle, hashOfContent } from '../../../shared/model/configuration/bundle.ts';
 import type { ConfigurationState } from '../../../shared/model/configuration/configuration-state.ts';
 import { type PartKind, partKinds } from '../../../shared/model/configuration/part-kinds.ts';
+import type { Dismissal } from '../../../shared/model/configuration/retired-server.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { GatewayNeed } from '../../../shared/model/report/firewall.ts';
 import type { OfferedSlot } from '../../../shared/model/report/offered-slot.ts';
@@ -19,11 +20,12 @@ import { createPeriodic } from '../../../shared/runtime/periodic.ts';
 import type { EpochStore } from '../host/epoch-store.ts';
 import type { HostEdges } from '../host/host-edges.ts';
 import { createTurns } from '../host/turns.ts';
-import { verifyBundle, whyNotTaken } from './admit-bundle.ts';
+import { verifyBundle, verifyDismissal, whyNotTaken } from './admit-bundle.ts';
 import { openBundleStore, type TakenBundle } from './bundle-store.ts';
 import { gatewayNeeds } from './gateway-needs.ts';
 import type { Part, Wanted } from './part.ts';
 import { createPartReconciler, type PartReconciler } from './part-reconciler.ts';
+import { dismissedBundle } from './retired/dismissed-bundle.ts';
 
 /** The agent's looks find most manual edits earlier. */
 const checkEveryMs = 60_000;
@@ -36,6 +38,8 @@ export interface ReconcilerEdges extends Pick<HostEdges, 'filesystem' | 'stateDi
   server: ServerName;
   readPublicKey(signed: SignedBundle): Promise<string>;
   epochs: EpochStore;
+  /** The UUID of this host's glusterd; null if it has none. */
+  readOwnPeer(): Promise<string | null>;
   /** They are written in the order of `partKinds`. */
   parts: { readonly [K in PartKind]: Part<K> };
 }
@@ -45,7 +49,7 @@ type Reconcilers = { readonly [K in PartKind]: PartReconciler<K> };
 export interface ConfigurationReconciler {
   /**
    * Accepts a bundle and writes it to the machine. Also accepts the notice of a new key, which changes nothing on the machine. Throws
-   * MortarError('order-refused') if the bundle is not valid for this server now.
+   * MortarError('order-refused') if the bundle is not valid for this server now. A dismissal resolves only when GlusterFS has stopped.
    */
   take(signed: SignedBundle): Promise<void>;
   /** The slots that the newest bundle offers for bricks. */
@@ -78,6 +82,8 @@ export async function startConfigurationReconciler(edges: ReconcilerEdges): Prom
     const publicPem = await edges.readPublicKey(signed);
     // A notice only announces the key, which is known now.
     if (isNotice(signed, publicPem)) return;
+    const dismissal = verifyDismissal(signed, publicPem, edges.server);
+    if (dismissal !== null) return dismiss(dismissal);
     const verified = verifyBundle(signed, publicPem, edges.server);
     if (!verified.ok) throw new MortarError('order-refused', verified.sentence);
     const { bundle } = verified;
@@ -89,6 +95,22 @@ export async function startConfigurationReconciler(edges: ReconcilerEdges): Prom
       await store.keep({ bundle, applied: stillApplied(bundle, known) });
       log.info({ generation: bundle.generation }, 'accepted a configuration');
     }
+    await apply();
+  }
+
+  async function dismiss({ retired }: Dismissal): Promise<void> {
+    // With another UUID, this is a new server of the same name, or the dismissal is replayed.
+    if (((await edges.readOwnPeer()) ?? retired.peer) !== retired.peer) return;
+    const known = store.newest();
+    const bundle = dismissedBundle(known?.bundle ?? null, retired);
+    await store.keep({ bundle, applied: stillApplied(bundle, known) });
+    log.warn({}, 'this server is retired: stopping glusterd, its bricks and its mounts');
+    await apply();
+    const { state, problem } = await reconcilers.retired.look(wantedOf('retired', bundle), true);
+    if (state !== 'applied') throw new MortarError('command-failed', problem ?? 'GlusterFS has not stopped');
+  }
+
+  async function apply(): Promise<void> {
     await reconcile();
     if (!isStopped) periodic.start();
     // The timer may still have the interval of the last configuration.
@@ -157,6 +179,7 @@ function createReconcilers(edges: ReconcilerEdges): Reconcilers {
     mounts: createPartReconciler(parts.mounts, edges),
     nfs: createPartReconciler(parts.nfs, edges),
     s3: createPartReconciler(parts.s3, edges),
+    retired: createPartReconciler(parts.retired, edges),
   };
 }
 

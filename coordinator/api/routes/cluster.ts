@@ -17,7 +17,7 @@ import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 import { risksOfPolicy } from '../views/policy-preview-view.ts';
 import { PolicyWarning, viewWarning } from '../views/policy-warning.ts';
 
-/** Accepts a response unchanged. `changedAt`, `isRestored`, `maintenance` and `warning` are ignored. */
+/** Accepts a response unchanged. `changedAt`, `isRestored`, `maintenance`, `retired` and `warning` are ignored. */
 const ClusterBody = Strict({
   defaults: PolicyChange,
   /** Required, because a missing value would lift a freeze by accident. */
@@ -26,6 +26,7 @@ const ClusterBody = Strict({
   changedAt: Type.Optional(ClusterIntent.properties.changedAt),
   isRestored: ClusterIntent.properties.isRestored,
   maintenance: Type.Optional(ClusterIntent.properties.maintenance),
+  retired: ClusterIntent.properties.retired,
   ...PolicyWarning,
 });
 

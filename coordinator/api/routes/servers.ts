@@ -91,6 +91,20 @@ export function addServerRoutes(api: Api, coordination: Coordination) {
         return { name };
       },
     }),
+
+    routes.delete('/v1/retired-servers/:name', {
+      operationId: 'unblockServer',
+      role: 'admin',
+      summary: 'Stop refusing a retired server. Mortar no longer stops GlusterFS there if it returns',
+      params: Strict({ name: ServerName }),
+      body: Strict({}),
+      response: { 200: Strict({ name: ServerName }) },
+      handler(request) {
+        const { name } = request.params;
+        coordination.unblock(name, askerOf(request));
+        return { name };
+      },
+    }),
   ];
 }
 

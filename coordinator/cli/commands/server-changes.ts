@@ -9,6 +9,13 @@ export function addServerChangeCommands(program: MortarCommand): void {
     (server: string, _, command: MortarCommand) => showPreview(command, pathOf(server), { goal: 'retire' }),
   );
 
+  program
+    .apiCommand('unblock <server>', 'Stop refusing a retired server that is wiped or destroyed')
+    .apiAction(async (run, server: string) => {
+      const answer = await run.client.send('DELETE', `/v1/retired-servers/${encodeURIComponent(server)}`, {});
+      run.show(answer, () => `${server} is no longer blocked.\n`);
+    });
+
   // Disks in cluster.toml are prepared automatically, so this is for disks in an agent.toml and for another attempt.
   planCommand(program, 'prepare-disk <server> <mount>', 'Plan to format and mount a declared disk').action(
     (server: string, mount: string, _, command: MortarCommand) =>

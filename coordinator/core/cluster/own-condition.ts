@@ -56,6 +56,8 @@ export interface OwnCondition {
   readonly otherGroupAt?: number;
   /** The servers that stay off the bus after a restore. */
   readonly unconfirmed?: readonly string[];
+  /** The name or address at which servers reach it. */
+  readonly host?: string;
   /** Missing for a single coordinator. */
   readonly group?: CoordinatorGroup;
   /** The names or addresses of its members. */

@@ -145,7 +145,7 @@ export interface Reconciliation extends CarriedOver {
   readonly configurations: ServerConfiguration[];
   /** The configurations to send, again, to servers that have not applied them. */
   readonly bundles: Bundle[];
-  /** Changes to the running maintenance that must be saved, and what has ended; omitted if nothing has changed. */
+  /** Changes to the maintenance and the retired servers that must be saved, and what has ended; omitted if nothing has changed. */
   readonly followed?: { readonly intent: ClusterIntent; readonly message: string | null };
   /** The shares without deleted ones that have left nothing in their volume; omitted if nothing has changed. */
   readonly sharing?: ShareIntents;

@@ -7,6 +7,7 @@ import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { type BundleContent, hashOfContent } from '../../../shared/model/configuration/bundle.ts';
 import type { ConfigurationState } from '../../../shared/model/configuration/configuration-state.ts';
+import type { RetiredServer } from '../../../shared/model/configuration/retired-server.ts';
 import type { ServerConfiguration } from '../../../shared/model/configuration/server-configuration.ts';
 import { type DeclaredCluster, machinesOf } from '../../../shared/model/declared/declared-cluster.ts';
 import { slotsOf } from '../../../shared/model/declared/declared-disks.ts';
@@ -17,7 +18,7 @@ import { type ProvidedDisk, slotOfDisk } from '../../../shared/model/plan/provid
 import { withDeclared } from '../../../shared/model/report/offered-slot.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import type { Share } from '../../../shared/model/share/share.ts';
-import { type Cluster, serverNamed } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { offeredDisks } from '../cluster/disks/disk-supply.ts';
 import { stableList } from '../cluster/stable-list.ts';
 import type { State } from '../cluster/state.ts';
@@ -61,7 +62,7 @@ export function contentFor(
   return Object.keys(parts).length === 0 ? content : withParts(content, parts);
 }
 
-const nothingDeclared: DeclaredCluster = {
+export const nothingDeclared: DeclaredCluster = {
   servers: [],
   clients: [],
   volumes: [],
@@ -69,26 +70,36 @@ const nothingDeclared: DeclaredCluster = {
 };
 
 /**
- * Whether servers receive a configuration: a cluster is declared, or Mortar has created disks. An unreadable declaration must not count as an
- * empty one, which would remove the settings of all servers, and unreadable shares not as none, which would disconnect their clients.
+ * Whether servers receive a configuration: a cluster is declared, or Mortar has created disks or retired a server. An unreadable declaration
+ * must not count as an empty one, which would remove the settings of all servers, and unreadable shares not as none, which would disconnect
+ * their clients.
  */
-export function isConfigured({ declaration, providedDisks, own }: State): boolean {
+export function isConfigured({ declaration, providedDisks, own, intent }: State): boolean {
   const isUnreadable = (what: 'declaration' | 'shares') => own.leftOut.some(({ kind }) => kind === what);
   if (declaration !== null) {
     const { nfs, s3 } = declaration.cluster;
     return (nfs === undefined && s3 === undefined) || !isUnreadable('shares');
   }
-  return (providedDisks?.size ?? 0) > 0 && !isUnreadable('declaration');
+  return ((providedDisks?.size ?? 0) > 0 || intent.retired !== undefined) && !isUnreadable('declaration');
 }
 
 function configuredCluster({ declaration, own }: State): DeclaredCluster {
   return allowingCoordinators(declaration?.cluster ?? nothingDeclared, ...(own.groupHosts ?? []));
 }
 
-/** The configuration of `server`: what is declared for it, and the disks that Mortar has created for it. */
+/** The configuration of `server`: what is declared for it, the disks that Mortar has created for it, and the servers to refuse. */
 export function wantedContent(state: State, server: ServerName, volumes: MountableVolumes): Content {
   const cluster = configuredCluster(state);
-  return contentWithDisks(cluster, server, volumes, state.shares, offeredDisks(state));
+  const content = contentWithDisks(cluster, server, volumes, state.shares, offeredDisks(state));
+  return withRetired(content, refusedServers(state));
+}
+
+export function refusedServers({ intent }: State): RetiredServer[] {
+  return stableList(intent.retired?.filter(({ addresses }) => addresses.length > 0) ?? []);
+}
+
+function withRetired(content: Content, retired: RetiredServer[]): Content {
+  return retired.length === 0 ? content : withParts(content, { retired });
 }
 
 function contentWithDisks(
@@ -104,7 +115,7 @@ function contentWithDisks(
   return withParts(content, { slots: withDeclared(content.content.slots ?? [], disks.map(slotOfDisk)) });
 }
 
-/** The contents of all declared machines, and of formerly declared ones with an agent, sorted by name; cached. */
+/** The contents of all declared machines, and of the others with an agent that had one or must refuse a server, sorted by name; cached. */
 export function wantedContents(view: Cluster, state: State): ReadonlyMap<ServerName, Content> {
   if (!isConfigured(state)) return new Map();
   const cluster = configuredCluster(state);
@@ -113,12 +124,19 @@ export function wantedContents(view: Cluster, state: State): ReadonlyMap<ServerN
   const former = [...state.configurations.keys()].filter(
     (name) => !declared.has(name) && state.servers.has(name),
   );
+  const retired = refusedServers(state);
+  // A configuration that is unknown here comes from a lost declaration. An empty one would remove its mounts.
+  const hasNone = ({ name, state: { report } }: ClusterServer) =>
+    !state.configurations.has(name) && seen(report.sections.configuration)?.generation === 0;
+  const further = retired.length === 0 ? [] : view.servers.filter(hasNone).map(({ name }) => name);
   return contentsOf(
     cluster,
     mountableVolumes(view),
     state.shares,
     stableList(offeredDisks(state)),
+    retired,
     ...former,
+    ...further,
   );
 }
 
@@ -128,6 +146,7 @@ const contentsOf = memoize(
     volumes: MountableVolumes,
     shares: readonly Share[],
     disks: readonly ProvidedDisk[],
+    retired: RetiredServer[],
     ...former: readonly ServerName[]
   ): ReadonlyMap<ServerName, Content> => {
     const names = new Set([
@@ -135,7 +154,8 @@ const contentsOf = memoize(
       ...disks.map(({ server }) => server),
       ...former,
     ]);
-    const contentOf = (name: ServerName) => contentWithDisks(cluster, name, volumes, shares, disks);
+    const contentOf = (name: ServerName) =>
+      withRetired(contentWithDisks(cluster, name, volumes, shares, disks), retired);
     return new Map([...names].sort(compareText).map((name) => [name, contentOf(name)]));
   },
 );

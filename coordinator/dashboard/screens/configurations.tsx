@@ -22,6 +22,7 @@ const partTitles: Readonly<Record<PartKind, string>> = {
   mounts: 'mounts',
   nfs: 'NFS',
   s3: 'S3',
+  retired: 'retired servers',
 };
 
 export function ConfigurationsScreen() {

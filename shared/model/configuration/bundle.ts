@@ -9,6 +9,7 @@ import { NetworkText, ServerName, VolumeName } from '../names.ts';
 import { mostSlots, OfferedSlot } from '../report/offered-slot.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { NfsContent } from './nfs-content.ts';
+import { RetiredServers } from './retired-server.ts';
 import { S3Content } from './s3-content.ts';
 
 /** A client that cannot reach any of nine servers has a general network problem. */
@@ -74,6 +75,8 @@ export const BundleContent = Type.Object({
   nfs: Type.Optional(NfsContent),
   /** The shares of the S3 gateway. */
   s3: Type.Optional(S3Content),
+  /** The servers to refuse. A host that is one of them stops GlusterFS. */
+  retired: Type.Optional(RetiredServers),
 });
 export type BundleContent = Static<typeof BundleContent>;
 

@@ -126,6 +126,7 @@ export const partStates = {
   mounts: MountsState,
   nfs: NfsState,
   s3: S3State,
+  retired: PartState,
 } as const satisfies { [K in PartKind]: TSchema };
 export type StateOf<K extends PartKind> = Static<(typeof partStates)[K]>;
 /** The fields that only this part has. */

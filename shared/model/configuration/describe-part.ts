@@ -57,6 +57,11 @@ const descriptions: { readonly [K in PartKind]: (content: BundleContent[K]) => D
     });
     return { title: `S3 and Swift on port ${s3.port}`, details: shares };
   },
+  retired: (servers) => {
+    if (servers === undefined) return null;
+    const details = servers.map(({ server, addresses }) => `${server}  ${addresses.join(' ')}`);
+    return { title: 'blocked retired servers', details };
+  },
 };
 
 /** Describes the part `kind` of `content`. Returns null if nothing is configured for it. */

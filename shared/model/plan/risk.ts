@@ -32,7 +32,7 @@ export const riskCodes = [
   'clients-unknown',
   'volume-closed',
   'ports-unproved',
-  'mounts-unwatched',
+  'mounts-ended',
   'disk-formatted',
   'disk-deleted',
   'space-allocated',
@@ -56,6 +56,7 @@ export const Risk = Type.Object({
     OneOf([
       ...riskCodes,
       'directories-missing',
+      'mounts-unwatched',
       'heal-overwrites',
       'shard-writes-fail',
       'thin-arbiter-unknown',

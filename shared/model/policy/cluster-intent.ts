@@ -1,6 +1,7 @@
 // The settings of the whole cluster: the default policy of volumes, and the freeze. They are stored, because they cannot be derived from
 // the servers.
 import { type Static, Type } from 'typebox';
+import { RetiredServers } from '../configuration/retired-server.ts';
 import { Maintenance } from '../maintenance.ts';
 import { Nullable, Strict } from '../schema.ts';
 import { defaultPolicy, Policy } from './policy.ts';
@@ -25,6 +26,8 @@ export const ClusterIntent = Strict({
   isRestored: Type.Optional(Type.Boolean()),
   /** The server that is offline or may go offline. Missing if there is none. */
   maintenance: Type.Optional(Maintenance),
+  /** The retired servers that are not known to have stopped, oldest first. Missing before the first retirement. */
+  retired: Type.Optional(RetiredServers),
 });
 export type ClusterIntent = Static<typeof ClusterIntent>;
 

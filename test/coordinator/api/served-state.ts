@@ -121,6 +121,7 @@ export async function serveState(
     isHeard: () => false,
     forget: (server) => live.forget(server, clock.now()),
     forgetClones: (server) => live.forgetClones(server),
+    dismiss: () => null,
   });
   const notifying = createNotifier({ store, clock, log, look: () => null });
   const coordination = createCoordination({

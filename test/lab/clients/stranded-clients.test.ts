@@ -1,17 +1,17 @@
-// A client stays connected to the glusterd of a retired server. It would miss the next expansion, and then lose writes without an error.
+// A client stays connected to the glusterd of a server that was detached by hand. It would miss the next expansion, and then lose writes without an error.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
-import { carryOut, type MortarLab, planLimitMs, startMortarLab, untilReported } from '../mortar.ts';
+import { type MortarLab, planLimitMs, startMortarLab, untilReported } from '../mortar.ts';
 
 const unwatched = '/run/gluster/films';
 const mount = (from: string, at: string) => `mkdir -p ${at}; mount -t glusterfs ${from}:/films ${at}`;
 const append = (at: string) => `for i in $(seq 20); do echo line >>${at}/d/$i; done`;
 
 for (const distribution of triedDistributions()) {
-  describeLab(`the clients of a retired server on ${distribution}`, () => {
+  describeLab(`the clients of a detached server on ${distribution}`, () => {
     let mortar: MortarLab;
     beforeAll(async () => {
       mortar = await startMortarLab({
@@ -24,14 +24,15 @@ for (const distribution of triedDistributions()) {
     afterAll(() => mortar?.stop());
 
     test('hold back an automatic expansion until they use another glusterd, and lose no write', async () => {
-      const [one, retired, client] = [mortar.lab.server(1), mortar.lab.server(3), mortar.lab.server(4)];
+      const [one, detached, client] = [mortar.lab.server(1), mortar.lab.server(3), mortar.lab.server(4)];
       const findings = async () => (await mortar.get('/v1/findings?code=client-stranded')).items;
       await one.sh(`gluster volume create films gluster1:/bricks/b1/films gluster2:/bricks/b1/films; gluster volume start films
         ${mount('localhost', '/mnt/local')}; ${mount('gluster3', '/mnt/films')}; mkdir /mnt/films/d`);
       // The agent ignores this path, so only the servers see that the client is stranded.
       await client.sh(mount('gluster3', unwatched));
       await untilReported(mortar, 'films', 2);
-      await carryOut(mortar, '/v1/servers/gluster3/plans', { goal: 'retire' });
+      await one.sh('gluster --mode=script peer detach gluster3');
+      await mortar.send('DELETE', '/v1/servers/gluster3', {});
       const clients = 'gluster1:/mnt/films and gluster4 are not connected to any glusterd';
       await mortar.until(
         clients,
@@ -50,10 +51,10 @@ for (const distribution of triedDistributions()) {
         ),
       );
 
-      await retired.sh('systemctl disable --now glusterd');
+      await detached.sh('systemctl disable --now glusterd');
       await mortar.until(
         'the expansion',
-        async () => (await mortar.get('/v1/plans?status=done')).items.length > 1,
+        async () => (await mortar.get('/v1/plans?status=done')).items.length > 0,
         planLimitMs,
       );
       await one.sh(`${append('/mnt/local')}; ${append('/mnt/films')}`);

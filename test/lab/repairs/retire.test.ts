@@ -55,7 +55,10 @@ for (const distribution of triedDistributions()) {
       expect(JSON.parse(await during)).toMatchObject({ error: null });
 
       expect(await first.sh('gluster pool list')).not.toContain(third.name);
-      expect(await third.sh('gluster pool list')).not.toContain(first.name);
+      await mortar.until(
+        'GlusterFS to stop on the retired server',
+        async () => (await third.run(['pgrep', '-x', 'gluster(d|fs|fsd)'])).code === 1,
+      );
       const { items } = await mortar.get(`/v1/journal?plan=${plan.id}&event=outcome`);
       expect(JSON.stringify(items)).toMatch(/started the daemons of [^"]*other/);
       expect(await first.sh('gluster volume status other shd')).toMatch(

@@ -2,13 +2,12 @@
 import { createFakeNft, type FakeNft } from '../../support/agent/fake-nft.ts';
 import type { Machine } from './machine.ts';
 
-const kernels = new WeakMap<Machine, { bootedAt: number; nft: FakeNft }>();
+const kernels = new WeakMap<Machine, { bootedAt: number; tables: Map<string, FakeNft> }>();
 
-/** Returns the nft of `machine` since its last boot. */
-export function nftOf(machine: Machine): FakeNft {
+/** Returns the nft for one table of `machine` since its last boot. */
+export function nftOf(machine: Machine, table = 'inet mortar'): FakeNft {
   const known = kernels.get(machine);
-  if (known?.bootedAt === machine.bootedAt) return known.nft;
-  const nft = createFakeNft();
-  kernels.set(machine, { bootedAt: machine.bootedAt, nft });
-  return nft;
+  const tables = known?.bootedAt === machine.bootedAt ? known.tables : new Map<string, FakeNft>();
+  kernels.set(machine, { bootedAt: machine.bootedAt, tables });
+  return tables.getOrInsertComputed(table, createFakeNft);
 }

@@ -59,7 +59,8 @@ async function answerTo(world: World, daemon: Daemon, command: Command): Promise
   await wait(world.clock, 2);
   if (program === 'nft') {
     if (!machine.isOn) return never;
-    const { code, ...said } = await nftOf(machine).runCommand(command);
+    const table = /inet mortar\w*/.exec(command.input ?? args.join(' '))?.[0];
+    const { code, ...said } = await nftOf(machine, table).runCommand(command);
     return { ...said, code: code ?? 1 };
   }
   if (program === 'systemd-run') return machine.isOn ? runUnit(args) : never;

@@ -18,9 +18,8 @@ export interface FakeNft {
   runs(): number;
 }
 
-const begin = 'add table inet mortar\ndelete table inet mortar\n';
-
-export function createFakeNft(): FakeNft {
+export function createFakeNft(name = 'inet mortar'): FakeNft {
+  const begin = `add table ${name}\ndelete table ${name}\n`;
   let table: string | null = null;
   let trouble: string | null = null;
   let runs = 0;
@@ -35,7 +34,7 @@ export function createFakeNft(): FakeNft {
     if (trouble === 'missing') {
       throw new MortarError('command-failed', `cannot run ${words}`, { cause: new Error('ENOENT') });
     }
-    if (words === 'nft --stateless list table inet mortar') {
+    if (words === `nft --stateless list table ${name}`) {
       return table === null ? answer(1, '', 'Error: No such file or directory') : answer(0, table);
     }
     // No other program has rules here, and Mortar's own rules are tested elsewhere.

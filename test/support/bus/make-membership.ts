@@ -21,7 +21,12 @@ export interface MadeMembership {
 }
 
 export function makeMembership(
-  options: { authority?: Authority; store?: Store; now?: number } = {},
+  options: {
+    authority?: Authority;
+    store?: Store;
+    now?: number;
+    dismiss?: Parameters<typeof createMembership>[0]['dismiss'];
+  } = {},
 ): MadeMembership {
   const { log } = recordLog();
   const store = options.store ?? openStore({ directory: ':memory:', log });
@@ -40,6 +45,7 @@ export function makeMembership(
     isHeard: () => false,
     forget: (server) => void forgotten.push(server),
     forgetClones: (server) => void alone.push(server),
+    dismiss: options.dismiss ?? (() => null),
   });
   return {
     ...{ membership, store, clock, forgotten, alone },

@@ -83,8 +83,8 @@ function chain(name: string, allowed: string): string[] {
 }
 
 /** Returns one nft transaction: it installs the table of `text`, or changes nothing if `text` has an error. */
-export function transactionOf(text: string): string {
-  return `add table ${tableName}\ndelete table ${tableName}\n${text}`;
+export function transactionOf(text: string, table = tableName): string {
+  return `add table ${table}\ndelete table ${table}\n${text}`;
 }
 
 function joinRanges(ranges: readonly PortRange[]): PortRange[] {

@@ -1,4 +1,4 @@
-// Runs nft for Mortar's own table. Its listing is kept as text, because each version of nft prints the same rules slightly differently.
+// Runs nft for one of Mortar's own tables. Its listing is kept as text, because each version of nft prints the same rules slightly differently.
 import { describeError, MortarError } from '../../../../shared/lib/errors.ts';
 import type { CommandResult, RunCommand } from '../../../../shared/runtime/run-command.ts';
 import { tableName, transactionOf } from './firewall-rules.ts';
@@ -15,7 +15,7 @@ export interface Nft {
 const timeoutMs = 10_000;
 const maxOutputBytes = 1024 * 1024;
 
-export function createNft(runCommand: RunCommand): Nft {
+export function createNft(runCommand: RunCommand, table = tableName): Nft {
   async function run(args: readonly string[], input?: string): Promise<CommandResult> {
     const limits = { timeoutMs, maxOutputBytes };
     try {
@@ -35,13 +35,13 @@ export function createNft(runCommand: RunCommand): Nft {
   return {
     async list() {
       // Without counters, whose values change constantly.
-      const result = await run(['--stateless', 'list', 'table', ...tableName.split(' ')]);
+      const result = await run(['--stateless', 'list', 'table', ...table.split(' ')]);
       if (result.code === 0) return result.stdout;
       if (/No such file or directory/.test(result.stderr) && !result.isTimedOut) return null;
       throw failed('list the rules', result);
     },
-    replace: (text) => apply(transactionOf(text)),
-    remove: () => apply(transactionOf('')),
+    replace: (text) => apply(transactionOf(text, table)),
+    remove: () => apply(transactionOf('', table)),
   };
 }
 

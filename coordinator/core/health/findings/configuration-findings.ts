@@ -35,7 +35,7 @@ import {
 } from '../../cluster/cluster.ts';
 import type { State } from '../../cluster/state.ts';
 import { listed } from '../../cluster/wording.ts';
-import { contentFor } from '../../configuration/compile-bundles.ts';
+import { contentFor, nothingDeclared, refusedServers } from '../../configuration/compile-bundles.ts';
 import { mountableVolumes } from '../../configuration/compile-mounts.ts';
 import { unservedVolumes } from '../../configuration/compile-s3.ts';
 import { undeclaredAddresses } from '../../configuration/undeclared-addresses.ts';
@@ -49,8 +49,8 @@ const behindLimitMs = 30_000;
 const mostLines = 6;
 
 export function configurationFindings(state: State, cluster: Cluster): Finding[] {
-  if (state.declaration === null) return [];
-  const declared = state.declaration.cluster;
+  if (state.declaration === null && state.intent.retired === undefined) return [];
+  const declared = state.declaration?.cluster ?? nothingDeclared;
   const strange = undeclaredAddresses(declared, cluster).map(({ machine, sentence }) =>
     makeFinding('address-not-own', machine, sentence),
   );
@@ -67,6 +67,10 @@ export function configurationFindings(state: State, cluster: Cluster): Finding[]
     : new Map();
   return [
     ...strange,
+    ...refusedServers(state).map(({ server, addresses }) => {
+      const sentence = `${server} is retired and has not stopped GlusterFS, so all hosts with an agent refuse ${listed(addresses)}`;
+      return makeFinding('retired-blocked', server, sentence);
+    }),
     ...floatingAddressFindings(declared.nfs, state.shares, cluster),
     ...findUnspecifiedClients(state.shares),
     ...configured(state.behindSince.keys()).flatMap((server) => findBehind(state, server, cluster.now)),
@@ -153,6 +157,7 @@ const partWords: { readonly [K in PartKind]: string } = {
   mounts: 'Mortar’s mount configuration',
   nfs: 'Mortar’s NFS configuration',
   s3: 'Mortar’s S3 configuration',
+  retired: 'Mortar’s refusal of retired servers',
 };
 
 function findDrift({ server: name }: Report, said: ConfigurationState, kind: PartKind): Finding[] {

@@ -33,14 +33,10 @@ function warnOfRestart({ server }: StepOf<'restart-glusterd'>): string {
 }
 
 function risksOfDetach({ name }: StepOf<'detach-peer'>, cluster: Cluster): Risk[] {
-  const ofClients = `clients that stay connected to the glusterd of ${name} miss later changes of their volumes: after this plan, keep ${name} turned off, or run systemctl disable --now glusterd on it`;
   const mounts = seen(serverNamed(cluster, name)?.state.report.sections.mounts) ?? [];
   const places = listed(mounts.map(({ mountPoint }) => mountPoint));
-  const ofMounts = `mounts on a retired server are not watched, and can lose writes: after this plan, unmount ${places} on ${name}`;
-  return [
-    ...riskOf('clients-stranded', ofClients),
-    ...riskOf('mounts-unwatched', mounts.length === 0 ? null : ofMounts),
-  ];
+  const ofMounts = `the mounts of a retired server are ended, and their programs get errors: first unmount ${places} on ${name}`;
+  return riskOf('mounts-ended', mounts.length === 0 ? null : ofMounts);
 }
 
 /** Only a replacement may leave the thin pools. */

@@ -51,7 +51,7 @@ export const aboutMounts = {
     cause:
       'The client gets the configuration of the volume from a server that has left the pool, or that it cannot resolve or reach. Mounts from localhost also lose their server after restarts of glusterd. Until the finding ends, Mortar does not add bricks to the volume, rebalance it or shrink it.',
     remedy:
-      'If a retired server still runs glusterd, stop it there with systemctl disable --now glusterd. Most clients then connect to another server. If the finding stays, stop the programs that use the mount: they would keep the old one. Then mount VOLUME again, with a name of a server of the pool that does not resolve to 127.x.x.x. Details are in "Stranded clients" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host.',
+      'If a server that was detached by hand still runs glusterd, stop it there with systemctl disable --now glusterd. Most clients then connect to another server. If the finding stays, stop the programs that use the mount: they would keep the old one. Then mount VOLUME again, with a name of a server of the pool that does not resolve to 127.x.x.x. Details are in "Stranded clients" in /usr/share/doc/mortar-cli/guide/recovery.md on the coordinator host.',
   },
   'mount-missing': {
     severity: 'warning',

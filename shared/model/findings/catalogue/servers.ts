@@ -27,6 +27,16 @@ export const aboutServers = {
       'Check the power, console and network cable of the server. If it is lost, move its bricks to other servers: mortar server retire SERVER.',
     actions: ['retire'],
   },
+  'retired-blocked': {
+    severity: 'info',
+    // An online server stops within seconds.
+    graceMs: 30_000,
+    cause:
+      'The server was offline when it was retired, or its agent does not reach the coordinator. It could serve old files if it returns.',
+    remedy:
+      'This ends when its agent has stopped GlusterFS there, or a new server joins at its address. If the server is wiped or destroyed, unblock it.',
+    command: 'mortar server unblock SERVER',
+  },
   'server-off-bus': {
     severity: 'critical',
     cause:

@@ -25,5 +25,6 @@ export function createParts(
     mounts: idle<'mounts'>('what is mounted', { mounts: [] }),
     nfs: idle<'nfs'>('what is exported', { missing: [] }),
     s3: idle<'s3'>('the S3 gateway', { missing: [], certificate: null }),
+    retired: idle<'retired'>('the retired servers', {}),
   };
 }

@@ -21,6 +21,7 @@ test('a stop during the first bundle starts no timer', async () => {
   const reconciler = await startConfigurationReconciler({
     server: self,
     readPublicKey: async () => keys.publicPem,
+    readOwnPeer: async () => null,
     epochs: await openEpochStore(systemFilesystem, directory),
     filesystem: systemFilesystem,
     stateDirectory: directory,

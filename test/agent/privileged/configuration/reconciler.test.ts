@@ -48,6 +48,7 @@ async function start(): Promise<ConfigurationReconciler> {
   const reconciler = await startConfigurationReconciler({
     server: self,
     readPublicKey: async () => keys.publicPem,
+    readOwnPeer: async () => null,
     epochs: await openEpochStore(systemFilesystem, directory),
     filesystem: systemFilesystem,
     stateDirectory: directory,
@@ -103,6 +104,7 @@ test('a bundle is written into the file, whose other bytes and mode stay, and it
         mounts: { ...applied, mounts: [] },
         nfs: { ...applied, missing: [] },
         s3: { ...applied, missing: [], certificate: null },
+        retired: applied,
       },
     },
     names: ['alpha', 'gluster1', 'beta'],

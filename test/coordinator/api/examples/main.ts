@@ -9,7 +9,7 @@ import type { SubvolumeKey } from '../../../../coordinator/core/cluster/subvolum
 import { dayMs, hourMs } from '../../../../shared/lib/time.ts';
 import { newsEvents } from '../../../../shared/model/findings/notification.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
-import { volumeIdOf } from '../../../support/clusters/build-gluster.ts';
+import { uuidOf, volumeIdOf } from '../../../support/clusters/build-gluster.ts';
 import {
   alikeServers,
   buildState,
@@ -251,6 +251,11 @@ const disks = [{ server: 'gluster4', device: '/dev/sdd' }];
 const { hash: shown } = await ask('previewDisks', 'POST /v1/disks/preview', { disks });
 await ask('addDisks', 'POST /v1/disks', { disks, shown });
 await ask('forgetServer', 'DELETE /v1/servers/gluster4', {});
+const peer = uuidOf({ servers: {}, volumes: {} }, 'gluster9');
+const retired = [{ server: 'gluster9' as ServerName, peer, at: morning, addresses: [] }];
+const blocking = await serveState({ ...state, intent: { ...state.intent, retired } });
+await ask('unblockServer', 'DELETE /v1/retired-servers/gluster9', {}, blocking.api);
+await blocking.api.close();
 await ask('readAudit', 'GET /v1/audit?limit=2');
 await api.close();
 store.close();

@@ -132,7 +132,7 @@ test.each([addBrick, fixLayout])('so does step %i of an approved expansion', (in
   expect(assessSteps([step], { state, cluster: viewCluster(state, morning) }).waits()[0]).toContain(one);
 });
 
-test('a retirement by replacement only warns of the client, and of the server that it detaches', () => {
+test('a retirement by replacement only warns of the client', () => {
   const state = buildState(healthy, { change: stranded });
   expect(previewRequest(state, { kind: 'retire', server: 'gluster3' } as never, morning)).toMatchObject({
     plan: {
@@ -141,18 +141,17 @@ test('a retirement by replacement only warns of the client, and of the server th
           code: 'clients-stranded',
           sentence: expect.stringContaining(`${one} is not connected to any glusterd`),
         },
-        { code: 'clients-stranded', sentence: expect.stringContaining('keep gluster3 turned off') },
       ]),
     },
   });
 });
 
-test('a retirement names the mounts that are no longer watched afterwards', () => {
+test('a retirement names the mounts that it ends', () => {
   const state = buildState(healthy, { change: withMount(local) });
   expect(previewRequest(state, { kind: 'retire', server: 'gluster2' } as never, morning)).toMatchObject({
     plan: {
       risks: expect.arrayContaining([
-        { code: 'mounts-unwatched', sentence: expect.stringContaining('unmount /mnt/films on gluster2') },
+        { code: 'mounts-ended', sentence: expect.stringContaining('unmount /mnt/films on gluster2') },
       ]),
     },
   });
