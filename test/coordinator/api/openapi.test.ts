@@ -12,6 +12,7 @@ const routes = [
   'delete /v1/join-tokens/{id}',
   'delete /v1/maintenance',
   'delete /v1/notifications/{name}',
+  'delete /v1/retired-servers/{name}',
   'delete /v1/servers/{name}',
   'delete /v1/shares/{name}',
   'delete /v1/shares/{name}/keys/{key}',
