@@ -175,7 +175,10 @@ describeLab('the packages', () => {
     });
 
     test('what was removed and comes back goes on where it was', async () => {
+      await server.sh(`echo 'add table inet mortar_retired' >/var/lib/mortar/privileged/retired.nft
+        systemctl start mortar-retired; nft list table inet mortar_retired`);
       await server.sh(`dpkg --remove ${programs.join(' ')}`);
+      expect(await server.sh('nft list tables')).not.toContain('mortar_retired');
       expect(await server.sh('pgrep --full ^/usr/lib/mortar || true')).toBe('');
       await install('old');
       await areUp();

@@ -23,7 +23,7 @@ const retired: RetiredServer = {
   at: morning - 3_600_000,
   addresses: ['10.9.9.9', 'fd00::9'],
 };
-const seenAs = <T>(value: T) => ({ kind: 'seen', at: morning, value }) as const;
+const seenAs = <T>(value: T) => ({ kind: 'seen', seenAt: morning, value }) as const;
 const unconfigured = (report: Report): Report => ({
   ...report,
   sections: { ...report.sections, configuration: seenAs({ generation: 0, hash: null, parts: {} }) },
