@@ -106,6 +106,7 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   planPurge: 'admin',
   planSavedDeletion: 'admin',
   forgetServer: 'admin',
+  unblockServer: 'admin',
   listJoinTokens: 'admin',
   createJoinToken: 'admin',
   revokeJoinToken: 'admin',

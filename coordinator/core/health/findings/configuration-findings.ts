@@ -69,7 +69,7 @@ export function configurationFindings(state: State, cluster: Cluster): Finding[]
     ...strange,
     ...refusedServers(state).map(({ server, addresses }) => {
       const sentence = `${server} is retired and has not stopped GlusterFS, so all hosts with an agent refuse ${listed(addresses)}`;
-      return makeFinding('retired-blocked', server, sentence);
+      return makeFinding('retired-blocked', server, sentence, { SERVER: server });
     }),
     ...floatingAddressFindings(declared.nfs, state.shares, cluster),
     ...findUnspecifiedClients(state.shares),

@@ -3,9 +3,11 @@
 import { expect } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
+import type { ServerName } from '../../../../shared/model/names.ts';
 import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
 import type { NameResolution } from '../../../../shared/model/report/network.ts';
 import type { Report } from '../../../../shared/model/report/report.ts';
+import { uuidOf } from '../../../support/clusters/build-gluster.ts';
 import {
   alikeServers,
   autoPolicy,
@@ -85,6 +87,21 @@ export const findingCases: [string, () => [string, string, string][], [string, s
     'a silent client',
     () => found(withClient(buildState(clusterWith()), 'gamma', { silentMs: 90_000 })),
     [['client-silent', 'gamma', 'gamma is offline: last seen at 2026-11-21 09:58:30Z']],
+  ],
+  [
+    'a retired server that may still run',
+    () => {
+      const peer = uuidOf(clusterWith(), 'gluster9');
+      const retired = [{ server: 'gluster9' as ServerName, peer, at: morning, addresses: ['10.9.9.9'] }];
+      return found(buildState(clusterWith(), { rest: { intent: { ...defaultClusterIntent, retired } } }));
+    },
+    [
+      [
+        'retired-blocked',
+        'gluster9',
+        'gluster9 is retired and has not stopped GlusterFS, so all hosts with an agent refuse 10.9.9.9',
+      ],
+    ],
   ],
   [
     'a section that failed',
