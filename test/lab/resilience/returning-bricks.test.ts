@@ -200,7 +200,7 @@ for (const distribution of triedDistributions()) {
       await server(1).sh(`gluster --mode=script volume set all cluster.brick-multiplex on
         gluster volume create wide replica 3 ${bricks.join(' ')}; gluster volume start wide`);
       await server(2).sh(
-        'until getfattr -n trusted.mortar.generation /bricks/b[12]/wide/.glusterfs/mortar/stamp >/dev/null 2>&1; do sleep 0.5; done',
+        'for slot in b1 b2; do until getfattr -n trusted.mortar.generation /bricks/$slot/wide/.glusterfs/mortar/stamp; do sleep 0.5; done; done',
         { timeoutMs: limitMs },
       );
       const swap = () =>
