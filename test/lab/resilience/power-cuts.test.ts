@@ -175,7 +175,7 @@ for (const distribution of triedDistributions()) {
               timeout: 180_000,
               interval: 2_000,
             })
-            .toMatch(/are unchecked after a crash/);
+            .toMatch(/gluster2 must not.*triple/);
           expect(await crashedVolumes(mortar)).toEqual(names);
           // Only this brick has them.
           await inChangedDirectories('mkdir foreign; echo only | tee foreign/file >foreign-file');
