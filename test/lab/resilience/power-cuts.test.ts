@@ -187,6 +187,8 @@ for (const distribution of triedDistributions()) {
             `until [ "$(journalctl -u mortar-privileged --since @${cutAt} | grep -c 'repaired a fenced')" -ge ${hit.length} ]; do sleep 1; done`,
             { timeoutMs: limitMs },
           );
+          const connected = '/mnt/dispersed/.meta/graphs/active/dispersed-client-0/private';
+          await mortar.lab.server(4).sh(`until grep -qx 'connected = 1' ${connected}; do sleep 0.2; done`);
           expect(await inChangedDirectories('cat foreign/file foreign-file')).toBe(
             'only\n'.repeat(2 * hit.length),
           );

@@ -111,6 +111,7 @@ for (const distribution of triedDistributions()) {
         await server(1).sh(`gluster volume set ${name} network.ping-timeout 10; mkdir -p /srv/model`);
         await untilReported(mortar, name, 3);
       }
+      await prepare('first');
       await untilOk();
     }, limitMs);
     afterAll(() => mortar?.stop());
